@@ -34,7 +34,7 @@ async function more(locator) {
 /** Opens the Spread view with the latest rumor instead of all news. */
 async function rumorCurves(page) {
   await view(page, "Spread");
-  await page.locator("#rumor").selectOption({ label: "the rumor with the latest news" });
+  await page.locator("#rumor").selectOption({ label: "the rumor that spread last" });
 }
 
 /** Clicks a button that saves a file; returns the name and the bytes. */

@@ -13,7 +13,7 @@ use crate::base::time::SimTime;
 use crate::base::{csv, sort};
 use crate::directory::Directory;
 use crate::display::snapshot::seconds;
-use crate::message::NodeId;
+use crate::message::{BookId, NodeId};
 use crate::simulation::{Simulation, Status};
 
 /// The most nodes with a name in the drawing.
@@ -120,6 +120,12 @@ impl Tree {
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn in_run(spread: &Spread, run: &Simulation) -> Self {
         let mut tree = Self::from_beginning(spread, run);
+        if let Some((book, version)) = run.favourite_of(spread.message.origin)
+            && version > spread.message.version
+            && ![spread.message.book, BookId::GONE].contains(&book)
+        {
+            tree.words += &format!(", later replaced by {}", run.directory().title(book));
+        }
 
         let dead = run
             .ids_where(|member| member.status == Status::Dead)
@@ -616,5 +622,24 @@ mod tests {
             "node,port,heard_from,heard_at_us,hop,message,repeats,children\nada,8001,,1000000,0,0,0,1\ntod,8002,ada,1100000,1,2,0,0\n"
         );
         assert_eq!(Tree::default().in_words(), "No rumor has spread yet.");
+    }
+
+    #[test]
+    fn a_tree_says_that_its_book_has_been_replaced() {
+        let lines = [
+            "set gossip off",
+            "new ada book Dune",
+            "new tod",
+            "link ada tod",
+            "gossip ada",
+            "at 2s book ada Emma",
+        ];
+        let words = |lines| tree(lines, Span::from_secs(3)).words;
+
+        assert_eq!(words(&lines[..5]), "Ada's favourite, Dune (version 1)");
+        assert_eq!(
+            words(&lines),
+            "Ada's favourite, Dune (version 1), later replaced by Emma"
+        );
     }
 }

@@ -112,7 +112,7 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
     let on_crosshair = state_setter(&crosshair);
     let fixed_options = [
         ("all news: agreement", Action::AllNews(true)),
-        ("the rumor with the latest news", Action::AllNews(false)),
+        ("the rumor that spread last", Action::AllNews(false)),
     ];
     // The second fixed option if a single rumor is shown, the first for all news.
     let fallback_index = usize::from(curves.rumor.is_some());

@@ -67,7 +67,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
     let subtree_root_index = subtree_choice
         .filter(|(rumor, _)| tree.rumor == Some(*rumor))
         .and_then(|(_, id)| tree.nodes.iter().position(|node| node.id == id));
-    let fixed_options = [("the rumor with the latest news", Action::Follow(None))];
+    let fixed_options = [("the rumor that spread last", Action::Follow(None))];
     if tree.nodes.is_empty() {
         return html! {
             <div class="matrix-room">
