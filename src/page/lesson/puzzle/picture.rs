@@ -19,7 +19,7 @@ use crate::page::room::following::Followed;
 use crate::page::room::suspicions::Suspicion;
 use crate::page::things::{Effect, Icon, Thing, ThingAction};
 use crate::protocol::{Layer, PacketMark, Source};
-use crate::simulation::Simulation;
+use crate::simulation::{Simulation, Status};
 use crate::teaching::lesson::puzzle::goal::{PuzzleGoal, opinion};
 use crate::teaching::lesson::puzzle::moves::{Move, MoveKind, Subject};
 use crate::teaching::lesson::puzzle::review::{
@@ -252,8 +252,23 @@ impl OpenPuzzle {
         };
 
         self.value_note(run, node)
+            .or_else(|| self.books_of_the_dead(run, node))
             .or_else(|| self.other_book(run, node))
             .or_else(restart)
+    }
+
+    /// Returns the books of a dead person who has that of the goal. The dead have no colour to show it.
+    fn books_of_the_dead(&self, run: &Simulation, node: NodeId) -> Option<String> {
+        let goal = self.game.goal();
+        if run.members().get(node)?.status != Status::Dead || !goal.is_known_by(run, node) {
+            return None;
+        }
+
+        let title = shortened(goal.title()?, WHOLE_TITLE_LETTERS);
+        Some(match self.other_book(run, node) {
+            Some(other) => format!("has {title} {other}"),
+            None => format!("has {title}"),
+        })
     }
 
     /// Returns the book of another goal, if a person has it. The colours show only one book.

@@ -619,3 +619,26 @@ fn the_closing_words_of_exile_and_ghost_hold() {
         );
     }
 }
+
+#[test]
+fn the_book_of_a_dead_person_stands_beside_them() {
+    for (turns, has_book) in [(0, false), (2, true)] {
+        let mut puzzle = open("window");
+        for _ in 0..turns {
+            puzzle.press(Next);
+        }
+        let kill = puzzle
+            .options()
+            .iter()
+            .position(|it| puzzle.allowance().object(puzzle.game.run(), *it) == "Donald");
+        puzzle.press(LessonAction::Move(kill.unwrap()));
+        puzzle.press(Finish);
+
+        let mut notes = puzzle.notes();
+        notes.retain(|note| note.contains("Solaris"));
+        assert_eq!(
+            notes,
+            Vec::from_iter(has_book.then_some("donald has Solaris"))
+        );
+    }
+}
