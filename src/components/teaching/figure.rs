@@ -115,10 +115,11 @@ pub(super) fn FigureDrawing(props: &FigureDrawingProps) -> Html {
         .filter(|_| figure.has_walls)
         .map(|ends| brick_wall(ends, font_size));
     let people = figure.people.iter().enumerate();
-    let bubble = figure
+    let (bubble, bubble_box) = figure
         .delivered
         .as_ref()
-        .map(|(index, content)| delivery_bubble(content, *index, &placing, size));
+        .map(|(index, content)| delivery_bubble(content, *index, &placing, size))
+        .unzip();
     html! {
         <svg
             class="figure-drawing"
@@ -134,6 +135,7 @@ pub(super) fn FigureDrawing(props: &FigureDrawingProps) -> Html {
                 {figure}
                 placing={&placing}
                 {link_curves}
+                {bubble_box}
                 animation={props.animation.clone()}
                 is_motion_reduced={props.is_motion_reduced}
             />
@@ -144,13 +146,13 @@ pub(super) fn FigureDrawing(props: &FigureDrawingProps) -> Html {
     }
 }
 
-/// A speech bubble with the content of the message that the person at an index has just received.
+/// A speech bubble with the content of the message that the person at an index has just received, and its centre and size.
 fn delivery_bubble(
     content: &str,
     index: usize,
     placing: &Placing,
     picture_size @ (picture_width, picture_height): Size,
-) -> Html {
+) -> (Html, (Spot, Size)) {
     let (spot, font_size) = (placing.spot(index), placing.font);
     let half_height = person_half_height(placing, index);
     // Towards the middle, where there is room: -1 is up, 1 is down.
@@ -176,12 +178,10 @@ fn delivery_bubble(
     let leeway = (tag_size(content, font_size).0 / 2.0 - font_size).max(0.0);
     let x = (picture_width / 2.0).clamp(spot.x - leeway, spot.x + leeway);
     let centre = Spot::at(x, base_y + direction * TAG_HEIGHT_EM * font_size / 2.0);
-    html! {
-        <g class="figure-delivered">
-            <path d={tail_path} />
-            { tag("", content, clamp_tag_centre(centre, content, font_size, picture_size), font_size) }
-        </g>
-    }
+    let centre = clamp_tag_centre(centre, content, font_size, picture_size);
+
+    let bubble = html! { <g class="figure-delivered"><path d={tail_path} />{ tag("", content, centre, font_size) }</g> };
+    (bubble, (centre, tag_size(content, font_size)))
 }
 
 /// Returns half the height of the person at an index.

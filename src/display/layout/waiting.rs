@@ -4,10 +4,8 @@ use crate::display::geometry::{Area, Size, Spot, distance};
 
 /// The number of steps along a link at which a label is tried.
 const STEPS: u8 = 20;
-/// The distances to the right of its link at which a label is tried, in CSS pixels.
-const OFFSETS: [f64; 11] = [
-    0.0, 6.0, -6.0, 12.0, -12.0, 20.0, -20.0, 28.0, -28.0, 38.0, -38.0,
-];
+/// The distances to either side of its link at which a label is tried, in CSS pixels.
+const OFFSETS: [f64; 10] = [0.0, 6.0, 12.0, 20.0, 28.0, 38.0, 52.0, 68.0, 86.0, 106.0];
 /// The most orders in which the labels choose their places.
 const ORDERS_MAX: usize = 8;
 /// The costs of a pixel beside the link, of covering something, and of the square of its depth. A pixel along the link costs 1.
@@ -42,7 +40,8 @@ impl Label {
 
         (0..=STEPS).flat_map(move |step| {
             let on_link = from.towards(to, f64::from(step) / f64::from(STEPS));
-            OFFSETS.map(|offset| {
+            let offsets = OFFSETS.into_iter().flat_map(|offset| [offset, -offset]);
+            offsets.map(move |offset| {
                 let place = Spot::at(on_link.x + right.0 * offset, on_link.y + right.1 * offset);
                 (
                     place,
@@ -154,5 +153,20 @@ mod tests {
         for (a, b) in [(0, 1), (0, 2), (1, 2)] {
             assert_eq!(covering(areas[a], areas[b]), 0.0, "{areas:?}");
         }
+    }
+
+    #[test]
+    fn a_wide_label_leaves_a_short_link_rather_than_hide_behind_a_person() {
+        let way = (Spot::at(200.0, 80.0), Spot::at(200.0, 120.0));
+        let people = [way.0, way.1].map(|centre| Area::around(centre, (90.0, 30.0)));
+        let label = Label {
+            way,
+            reached: way.0,
+            size: (120.0, 25.0),
+            ahead: Spot::default(),
+        };
+
+        let area = label.area(spread(std::slice::from_ref(&label), &people, (400.0, 200.0))[0]);
+        assert_eq!(people.map(|person| covering(area, person)), [0.0; 2]);
     }
 }

@@ -28,6 +28,8 @@ pub(super) struct FigureMessagesProps {
     pub figure: Rc<Figure>,
     pub placing: Rc<Placing>,
     pub link_curves: Rc<LinkCurves>,
+    /// The centre and the size of the speech bubble.
+    pub bubble_box: Option<(Spot, Size)>,
     pub animation: Option<Animation>,
     pub is_motion_reduced: bool,
 }
@@ -50,6 +52,7 @@ pub(super) fn FigureMessages(props: &FigureMessagesProps) -> Html {
     let radius = font_size * if is_detailed { 0.36 } else { 0.22 };
     let (mut paths_by_kind, mut tails) = (MESSAGES.map(|_| String::new()), String::new());
     let mut title_tags = TitleTags::new(figure, placing);
+    title_tags.occupied_boxes.extend(props.bubble_box);
     // Without a wall, a title right beside a cross would be taken for that of the lost message.
     let cross_size = radius * if figure.has_walls { 2.0 } else { 8.0 };
     let crosses = messages
@@ -121,7 +124,7 @@ struct TitleTags<'a> {
     placing: &'a Placing,
     tags: Vec<Html>,
     titles: Vec<&'a str>,
-    /// The centres and sizes of these tags, of those below people, and of crosses.
+    /// The centres and sizes of these tags, of those below people, of the speech bubble and of crosses.
     occupied_boxes: Vec<(Spot, Size)>,
 }
 

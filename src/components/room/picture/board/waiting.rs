@@ -16,6 +16,8 @@ use crate::page::things::Thing;
 
 /// The side of the square that stands for a link or the sign of a suspicion, in CSS pixels.
 const SIGN_PX: f64 = 22.0;
+/// The width of the rings around a suspect, in CSS pixels.
+const RINGS_PX: f64 = 8.0;
 
 impl InteractivePicture {
     /// Returns the places of the labelled messages, by number; none while they move.
@@ -36,6 +38,11 @@ impl InteractivePicture {
             .filter_map(|suspicion| suspicion_line(suspicion, seating));
         let mut obstacles = self.word_areas(props);
         obstacles.extend(seating.areas());
+        let suspects = room
+            .suspicions
+            .iter()
+            .filter_map(|suspicion| seating.areas().nth(suspicion.about));
+        obstacles.extend(suspects.map(|area| area.shrunk(-RINGS_PX, -RINGS_PX)));
         obstacles.extend(suspicions.map(|[_, sign, _]| square(sign, SIGN_PX)));
 
         let (numbers, labels): (Vec<u64>, Vec<Label>) = with_things(ctx, |things| {
