@@ -27,8 +27,37 @@ impl Section {
     }
 }
 
-/// Splits a file. A `# part:` without any known name splits nothing: in earlier releases it was a remark.
+/// Splits a file. In earlier releases `# part:` was a remark, so it splits nothing if it is prose, or would tear a lesson apart.
 pub(super) fn sections(file: &str) -> Vec<Section> {
+    split(file, !has_part_inside_lesson(file))
+}
+
+/// Returns whether the lessons of a file are whole only if no `# part:` splits them.
+pub(super) fn has_part_inside_lesson(file: &str) -> bool {
+    let is_whole = |section: &Section| {
+        lines_with_keys(&section.text, &["question"]).count() == 1
+            && Lesson::read(&section.text, 0).is_ok_and(|lesson| !lesson.title.is_empty())
+    };
+    let are_whole = |at_parts| {
+        split(file, at_parts)
+            .iter()
+            .filter(|section| section.has_lesson())
+            .all(is_whole)
+    };
+
+    names_part(file) && !are_whole(true) && are_whole(false)
+}
+
+/// Returns whether the words after `# part:` are a list with a known name, unlike "2 of the gossip course".
+fn is_list(words: &str) -> bool {
+    let is_prose = |item: &str| item.split_whitespace().count() > Part::listed(item).len().max(1);
+    words
+        .split(',')
+        .any(|item| !is_prose(item) && !Part::listed(item).is_empty())
+}
+
+/// Splits a file at each `# lesson:`, and at each `# part:` if asked to.
+fn split(file: &str, at_parts: bool) -> Vec<Section> {
     let lines = Vec::from_iter(file.lines());
     let (mut all, mut section) = (Vec::new(), Section::default());
 
@@ -39,12 +68,13 @@ pub(super) fn sections(file: &str) -> Vec<Section> {
         };
         match KeyedLine::parse(line).map(|line| (line.key, line.value)) {
             Some(("lesson", title))
-                if title.is_empty() || begins_with_title(&lines[index + 1..]) => {}
+                if !title.contains(char::is_alphabetic)
+                    || begins_with_title(&lines[index + 1..]) => {}
             Some(("lesson", title)) => {
                 (next.lines_before, next.is_titled) = (index, true);
                 next.text = format!("# {title}\n");
             }
-            Some(("part", list)) if !Part::listed(list).is_empty() => {
+            Some(("part", list)) if at_parts && is_list(list) => {
                 next.parts = Part::listed(list);
             }
             _ => {
@@ -78,7 +108,7 @@ fn begins_with_title(lines: &[&str]) -> bool {
 
 /// Returns whether a file names a built-in part.
 pub(super) fn names_part(file: &str) -> bool {
-    lines_with_keys(file, &["part"]).any(|(_, list)| !Part::listed(list).is_empty())
+    lines_with_keys(file, &["part"]).any(|(_, list)| is_list(list))
 }
 
 /// Returns whether a file has a lesson, or nothing but built-in parts.

@@ -4,7 +4,7 @@
 use super::built_in::{FAILURE_LESSONS, PUZZLES};
 use super::count::unknown_name_sentence;
 use super::fixes::has_fixes;
-use super::lecture::{Section, names_part, sections};
+use super::lecture::{Section, has_part_inside_lesson, names_part, sections};
 use super::part::mistakes;
 use super::presentation::PictureOptions;
 use super::puzzle::is_puzzle;
@@ -71,9 +71,13 @@ pub(crate) fn describe_problems(text: &str) -> Vec<String> {
 
 /// Returns a sentence for each name of a part that is unknown or missing.
 fn describe_part_problems(text: &str) -> Vec<String> {
+    let are_left_out = has_part_inside_lesson(text);
     let of_line = |(line, list)| {
         let sentences = match list {
             "" => vec!["the part needs a name, like # part: swim".to_owned()],
+            _ if are_left_out => {
+                vec!["this part is left out; put each # part: between whole lessons".to_owned()]
+            }
             list => mistakes(list),
         };
         sentences

@@ -27,6 +27,10 @@ fn parts_come_in_the_order_of_the_file() {
         // As earlier releases read them.
         ("# A|…|# lesson: the second|# B|#|# It matters.|…", "A B"),
         ("# A|# part: two|…", "A"),
+        ("# A|…|# part: 2 of the gossip course", "A"),
+        ("# A|# part: gossip|…", "A"),
+        ("# A|seed 1|# part: gossip|…", "A"),
+        ("# A|…|# lesson: 2|# B.|…", "A B."),
     ] {
         let parts = read_parts(&file(short)).expect(short);
         let names = parts.iter().filter_map(|part| match part {
@@ -45,6 +49,7 @@ fn no_part_is_dropped_in_silence() {
     for (short, expected) in [
         ("# A|…|# part: swimm", "line 6: the plan leaves out swimm"),
         ("# part: ttl, swimm", "line 1: the plan leaves out swimm"),
+        ("# A|seed 1|# part: swim|…", "line 3: this part is left out"),
         ("# part: ttl|# part:", "line 2: the part needs a name"),
         (
             "# part: ttl|# Part: swim",
