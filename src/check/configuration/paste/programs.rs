@@ -42,11 +42,41 @@ impl<'a> Program<'a> {
     /// Returns the change that puts a statement above the first line with one of the `uses` of the settings.
     pub(crate) fn before(&self, uses: &[&str], statement: &str) -> Change {
         match self.find(uses) {
-            Some((0, _)) => {
-                Change::instead(1, self.lines[0], format!("{statement}\n{}", self.lines[0]))
-            }
-            Some((at, line)) => Change::above(at + 1, format!("{}{statement}", indentation(line))),
+            Some((at, _)) => self.above_statement(at, &[statement]),
             None => Change::at_end(statement.to_owned()),
+        }
+    }
+
+    /// Returns the index of the first line of the statement that has the line with this index.
+    fn statement_start(&self, at: usize) -> usize {
+        let code = Vec::from_iter(self.config.document.code.lines().map(str::trim));
+        let mut start = at;
+
+        for above in (0..at).rev().filter(|above| !code[*above].is_empty()) {
+            let line = code[start];
+            let is_field =
+                line.ends_with(',') && line.matches('(').count() == line.matches(')').count();
+            if !(is_field
+                || line.starts_with(['.', '=', '?', ':'])
+                || code[above].ends_with(['=', '(', ',', '.']))
+            {
+                break;
+            }
+            start = above;
+        }
+        start
+    }
+
+    /// Returns the change that puts new lines above the statement that has the line with this index.
+    fn above_statement(&self, at: usize, new: &[&str]) -> Change {
+        let start = self.statement_start(at);
+        let line = self.lines[start];
+        let new =
+            Vec::from_iter(new.iter().map(|it| format!("{}{it}", indentation(line)))).join("\n");
+
+        match start {
+            0 => Change::instead(1, line, format!("{new}\n{line}")),
+            _ => Change::above(start + 1, new),
         }
     }
 
@@ -67,13 +97,14 @@ impl<'a> Program<'a> {
 
     /// Returns the change that assigns the setting below the line with one of the `constructors`.
     pub(crate) fn assignment(&self, constructors: &[&str]) -> Change {
+        if let Some(change) = self.with_new_variable(constructors) {
+            return change;
+        }
+
         let is_whole = |line: &str| !self.config.is_rust() || line.trim_end().ends_with(';');
         let Some((at, _)) = self.find(constructors).filter(|(_, line)| is_whole(line)) else {
             return Change::at_end(self.assigned("config."));
         };
-        if let Some(change) = self.with_new_variable(at, constructors) {
-            return change;
-        }
 
         let variable = self.variable(constructors).unwrap_or("config");
         let prefix = format!("{}{variable}.", indentation(self.lines[at]));
@@ -81,12 +112,14 @@ impl<'a> Program<'a> {
     }
 
     /// Returns the change that gives the settings a variable first, if a line has their constructor as an argument.
-    fn with_new_variable(&self, at: usize, constructors: &[&str]) -> Option<Change> {
+    fn with_new_variable(&self, constructors: &[&str]) -> Option<Change> {
+        let (at, _) = self.find(constructors)?;
         let line = self.lines[at];
         let name = constructors.iter().find_map(|it| line.find(it))?;
         let head =
             line[..name].trim_end_matches(|c: char| c.is_alphanumeric() || "_.:".contains(c));
-        let is_argument = head.matches('(').count() > head.matches(')').count();
+        let is_continued = self.statement_start(at) < at;
+        let is_argument = is_continued || head.matches('(').count() > head.matches(')').count();
         let mut depth = 0;
         let length = line[head.len()..].find(|c| {
             depth += i32::from(c == '(') - i32::from(c == ')');
@@ -100,6 +133,11 @@ impl<'a> Program<'a> {
             format!("settings := {call}")
         };
         let (start, assignment) = (indentation(line), self.assigned("settings."));
+        if is_continued {
+            let declaration = format!("{declaration} // use this in place of the call below");
+            return Some(self.above_statement(at, &[&declaration, &assignment]));
+        }
+
         let new = format!("{start}{declaration}\n{start}{assignment}\n{head}settings{rest}");
         Some(Change::instead(at + 1, line, new))
     }

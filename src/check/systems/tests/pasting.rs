@@ -135,3 +135,19 @@ fn a_change_within_a_line_names_the_text_that_it_replaces() {
         assert!(changed.contains(expected), "{changed}");
     }
 }
+
+#[test]
+#[rustfmt::skip]
+fn advice_does_not_go_into_a_statement_of_several_lines() {
+    for (text, name) in [
+        ("Config mine = new Config();\nvar member =\n  Hazelcast.newHazelcastInstance(mine);", "failure-timeout"),
+        ("import com.hazelcast.config.Config; Config mine = new Config();\nvar member = Hazelcast\n  .newHazelcastInstance(mine);", "failure-timeout"),
+        ("func main() {\nlist, err := memberlist.Create(\n  // ours\n  memberlist.DefaultLANConfig(),\n)\n}", "probe-interval"),
+        ("func main() {\nnode := Node{\n  name: name,\n  conf: memberlist.DefaultLANConfig(),\n}\n}", "probe-interval"),
+        ("fn main() {\nlet foca = Foca::new(id,\n  Config::new_lan(size()),\n  rng);\n}", "suspicion-time"),
+    ] {
+        let paste = read(text, "").paste(name, Amount::Time(8_000.0));
+        assert_eq!(paste.place, Destination::Below(1), "{text}");
+        assert!(!paste.line.contains("config."), "{}", paste.line);
+    }
+}
