@@ -300,25 +300,18 @@ impl Grid {
             return Faults::default();
         };
 
-        // A line that waits for a condition has no time; it comes after the others.
-        let timed = run
-            .to_come()
-            .into_iter()
-            .map(|(_, command)| command)
-            .collect::<Vec<_>>();
-        let untimed = run
-            .commands_left()
-            .map(|(_, command)| command)
-            .filter(|command| {
-                run.is_open_ended() && !timed.iter().any(|other| std::ptr::eq(*other, *command))
-            });
+        let commands = if run.is_open_ended() {
+            // After a wait for a condition, a line may come before or after one with `at`.
+            if run.commands_left().any(|(at, _)| at.is_some()) {
+                return Faults::default();
+            }
+            Vec::from_iter(run.commands_left().map(|(_, command)| command))
+        } else {
+            Vec::from_iter(run.to_come().into_iter().map(|(_, command)| command))
+        };
         Faults::lasting(
             self.seed,
-            timed
-                .iter()
-                .copied()
-                .chain(untimed)
-                .filter(|command| !is_varied(command)),
+            commands.into_iter().filter(|command| !is_varied(command)),
         )
     }
 

@@ -138,7 +138,7 @@ impl SweepTask {
                     faults.names()
                 )
             });
-            for note in fault.or(why).into_iter().chain(notes) {
+            for note in why.into_iter().chain(fault).chain(notes) {
                 say(self.program, &note);
             }
         }

@@ -379,3 +379,21 @@ fn no_escape_sequence_of_the_input_is_printed() {
     let graded = fed(&["run", &format!("{RAW}.rhai"), "--json"], "");
     assert_eq!(object(text(&graded.stdout))["file"], format!("{RAW}.rhai"));
 }
+
+#[test]
+fn a_sweep_blames_no_split_that_may_have_healed_and_not_only_the_dead() {
+    let notes = |rest| {
+        done(
+            "sweep -",
+            &format!(
+                "set peers 0; set topology line; new 6\nsweep ttl 1,2, seeds 1\n{rest}; run 20s"
+            ),
+        )
+        .1
+    };
+
+    let healed = notes("at 15s heal; run until 8002 knows 8001; isolate 8001");
+    assert!(!healed.contains("split"), "{healed}");
+    let killed = notes("kill 8006");
+    assert!(killed.contains("no run converged"), "{killed}");
+}
