@@ -8,14 +8,14 @@ use super::own_judge::OwnJudge;
 use super::traffic::TrafficWatch;
 use crate::base::english::{counted, grouped, whole};
 use crate::base::time::{SimTime, Span, seconds, tenths};
-use crate::command::Moment;
+use crate::command::{Command, Moment};
 use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::protocol::Question;
 use crate::protocol::script::Diagnostic;
 use crate::recording::Recording;
 use crate::scenario::file::ScenarioFile;
-use crate::scenario::scheduled_run::ScheduledRun;
+use crate::scenario::scheduled_run::{ScenarioAction, ScheduledRun};
 use crate::simulation::Goal;
 use judge::Judge;
 pub(crate) use judge::RequestCost;
@@ -33,6 +33,8 @@ const EVENTS_PER_CONVERGENCE_TEST: u64 = 32;
 #[derive(Debug)]
 pub struct RoomAttempt {
     scheduled_run: ScheduledRun,
+    /// The lines that change a message in flight. Whether that exists is up to the learner.
+    message_lines: Vec<usize>,
     time_limit: Span,
     /// `None` if the rules of forwarding do not apply.
     forwarding_checker: Option<ForwardingChecker>,
@@ -98,10 +100,15 @@ impl RoomAttempt {
         question: Option<Question>,
         seed: u64,
     ) -> Result<Self, String> {
-        let scheduled_run =
-            ScenarioFile::parse(scenario_text).and_then(|file| file.begin(None, &[]));
+        let file = ScenarioFile::parse(scenario_text).map_err(|error| error.sentence)?;
+        let message_steps = file
+            .steps
+            .iter()
+            .filter(|step| matches!(step.action, ScenarioAction::Do(Command::Message { .. })));
+
         Ok(Self {
-            scheduled_run: scheduled_run.map_err(|error| error.sentence)?,
+            message_lines: message_steps.map(|step| step.line).collect(),
+            scheduled_run: file.begin(None, &[]).map_err(|error| error.sentence)?,
             time_limit: room.within,
             forwarding_checker: room.has_forwarding_rules.then(ForwardingChecker::default),
             traffic: (room.is_peers_only || room.messages_per_request_limit.is_some())
@@ -211,7 +218,7 @@ impl RoomAttempt {
             let run = &self.scheduled_run.simulation;
             let lacks_hook = run.script_question().is_some_and(|it| !it.is_about_nodes())
                 && run.check_takes_requests().is_err();
-            let (kind, subject) = if lacks_hook {
+            let (kind, subject) = if lacks_hook || self.message_lines.contains(&error.line) {
                 (FailureKind::BrokenRule, "the room cannot go on")
             } else {
                 (

@@ -772,6 +772,9 @@ fn the_example_for_authors_passes_a_solution_and_a_slip_in_its_room_is_not_the_l
     };
 
     assert_eq!(failure(example), None);
+    let hint = failure(&example.replace("loss 50%", "message 99 drop")).unwrap();
+    assert!(hint.contains("room cannot go on"), "{hint}");
+
     let hint = failure(&example.replace("loss 50%", "kill zed")).unwrap();
     assert!(
         hint.starts_with(
