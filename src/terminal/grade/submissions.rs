@@ -365,10 +365,14 @@ impl Found {
             .count()
             == 1;
 
+        // Moodle and Blackboard name a student's folder like this, so it is no section.
+        let is_of_student = prefix.contains("_assignsubmission_") || prefix.contains("_attempt_20");
+
         let (mut blanks, mut submitters) = (Vec::new(), BTreeSet::new());
         for ((file, kind), source) in files.iter().zip(sources) {
             let (name, author) = (format!("{prefix}{file}"), author(file, &receipts));
-            let (is_beside_script, position) = (authors.contains(author), self.submissions.len());
+            let is_beside_script = authors.contains(author) || is_of_student && !authors.is_empty();
+            let position = self.submissions.len();
             match kind {
                 Kind::Archive | Kind::MisnamedScript | Kind::Unknown if is_beside_script => {
                     self.others.push(name);
@@ -413,7 +417,7 @@ impl Found {
         }
 
         // A folder with several submissions may be a section of the class.
-        let may_be_students = is_of_class || submitters.len() > 1;
+        let may_be_students = !is_of_student && (is_of_class || submitters.len() > 1);
         if !may_be_students
             && !submitters.is_empty()
             && let Some(row) = self.submissions.last_mut()

@@ -625,3 +625,16 @@ fn a_command_that_takes_an_exercise_for_a_scenario_says_what_it_leaves_out() {
         assert!(text(&output.stderr).contains(note), "{line}");
     }
 }
+
+#[test]
+fn a_students_folder_from_a_course_site_is_no_section() {
+    let right = RIGHT.as_bytes();
+    let [script, copy, report] = ["a.rhai", "old.txt", "report.pdf"]
+        .map(|name| format!("Ann_2_assignsubmission_file/{name}"));
+    folder(
+        "moodle-one",
+        &[(&script, right), (&copy, right), (&report, b"%PDF")],
+    );
+
+    assert_eq!(points("moodle-one", "moodle-one"), [(script, Some(2))]);
+}
