@@ -3,10 +3,12 @@
 use wasm_bindgen::Clamped;
 use web_sys::{CanvasRenderingContext2d as Context, HtmlCanvasElement, ImageData};
 
-use super::canvas::{Palette, SpriteSheet, add_circle, draw_cross, draw_ring, reset_canvas};
+use super::canvas::{
+    Palette, SpriteSheet, add_circle, begin_line, draw_cross, draw_ring, reset_canvas,
+};
 use super::scene::{Journey, PictureScene, uses_origin_colours};
 use super::titles::{TitleBox, titles_fit};
-use crate::display::geometry::{Size, Spot};
+use crate::display::geometry::{Size, Spot, away_from_line};
 use crate::display::people::COLOURS;
 use crate::display::raster::{self, Colour, MarkStyle, Raster};
 use crate::display::snapshot::Dot;
@@ -317,6 +319,13 @@ impl MessageLayer {
         const TITLED_JOURNEY_MIN_PX: f64 = 44.0;
         // Lost, held and second copies keep their symbols, which say more than a title.
         let is_plain = |dot: &Dot| !(dot.is_lost || dot.is_held || dot.is_copy);
+        for message in messages
+            .iter()
+            .filter(|message| scene.has_turns && is_plain(message.dot))
+        {
+            self.draw_leader(message, scene.text_scale);
+        }
+
         let mut drawn_labels: Vec<TitleBox<'_>> = Vec::new();
         for (number, title) in titles {
             let Some(message) = messages
@@ -359,6 +368,29 @@ impl MessageLayer {
                 drawn_labels.push(label);
             }
         }
+    }
+
+    /// Ties a title that has had to leave its link to the place where its message is.
+    fn draw_leader(&self, message: &PlacedMessage<'_>, scale: f64) {
+        /// A title that is nearer to its link still lies on it.
+        const ASIDE_MIN_PX: f64 = 11.0;
+        const DOT_RADIUS_PX: f64 = 3.5;
+
+        let (context, journey, title) = (&self.context, &message.journey, message.position);
+        if away_from_line(title, (journey.from, journey.to)) < ASIDE_MIN_PX * scale {
+            return;
+        }
+
+        let (colour, Spot { x, y }) = (self.colour(message.colour_index), journey.position());
+        begin_line(context, colour, 1.5 * scale);
+        context.move_to(title.x, title.y);
+        context.line_to(x, y);
+        context.stroke();
+
+        context.begin_path();
+        add_circle(context, x, y, DOT_RADIUS_PX * scale);
+        context.set_fill_style_str(colour);
+        context.fill();
     }
 
     /// Draws what has no sprite: the cross of a lost message, an arrow, the pause sign of a held one, and the ring of a highlighted one.
