@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::components::widgets::size::use_size;
 use crate::display::animation::Animation;
+use crate::display::exchange::inset::Inset;
 use crate::display::geometry::px;
 use crate::display::highlight::Highlights;
 use crate::display::layout::Layout;
@@ -74,6 +75,7 @@ const WIDTH_FOR_TWO_LINES_PX: f64 = 480.0;
 const TALLEST: f64 = 1.25;
 /// The width of an inset beside the picture, and the height of one below it, in CSS pixels at the default text size.
 const INSET_PX: (f64, f64) = (296.0, 176.0);
+const INSET_ROW_PX: f64 = 18.0;
 /// The smallest space that has tools, in CSS pixels.
 const WIDTH_FOR_TOOLS_PX: f64 = 280.0;
 const HEIGHT_FOR_TOOLS_PX: f64 = 240.0;
@@ -136,9 +138,16 @@ pub(crate) fn PictureFrame(
     // An inset stands beside the picture, or below it where that leaves the picture more space.
     let inset = exchange.and_then(|exchange| exchange.inset.as_ref());
     let (inset_width, inset_height) = (INSET_PX.0 * props.text, INSET_PX.1 * props.text);
+    // Two tables have a row for each node, a heading and a caption.
+    let needed_height = match inset {
+        Some(Inset::Tables(..)) => {
+            (props.snapshot.nodes.len() + 3) as f64 * INSET_ROW_PX * props.text
+        }
+        _ => inset_height,
+    };
     let (beside_px, below_px) = match inset {
         Some(_) if width >= 2.0 * inset_width => (inset_width, 0.0),
-        Some(_) if height >= 2.2 * inset_height => (0.0, inset_height),
+        Some(_) if height >= 2.2 * inset_height => (0.0, needed_height.min(inset_height)),
         _ => (0.0, 0.0),
     };
     let size @ (board_width, board_height) = (

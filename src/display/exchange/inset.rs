@@ -85,7 +85,9 @@ fn tables(exchange: &Exchange, run: &Simulation, owner: &dyn Fn(NodeId) -> Owner
 
     let row = |about: &NodeId| {
         let rows = tables.each_ref().map(|table| table.get(about).copied());
-        if (0..2).any(|side| rows[side].is_none() && pair[side] == *about) {
+        let is_own_count_old =
+            first.layer == Layer::Membership && pair[0] == *about && rows[0] < rows[1];
+        if is_own_count_old || (0..2).any(|side| rows[side].is_none() && pair[side] == *about) {
             return None;
         }
 

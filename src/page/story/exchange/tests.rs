@@ -352,6 +352,20 @@ fn a_nodes_own_count_is_shown_once_it_is_sent() {
             .map(|row| row.cells[0].clone())
     };
 
-    assert_eq!(own_count(SimTime::ZERO), None);
+    assert_eq!(own_count(SimTime::ZERO + Span::from_secs(1)), None);
     assert_eq!(own_count(exchange.start()).as_deref(), Some("sent 4"));
+}
+
+#[test]
+fn a_node_is_never_behind_on_its_own_count() {
+    let (mut session, exchange) = opening("heartbeat");
+    go_to(&mut session, exchange.end());
+    give(&mut session, "restart edsger");
+    go_to(&mut session, exchange.end() + Span::from_secs(20));
+
+    let Some(Inset::Tables([sender, _], rows)) = ExchangeView::of(&exchange, session.run()).inset
+    else {
+        panic!("no tables")
+    };
+    assert!(rows.iter().all(|row| row.about != sender), "{rows:?}");
 }
