@@ -449,16 +449,19 @@ impl AnswerView {
                 // Its own number is the average of a room in which it is alone.
                 let read = Dissemination::truth(&[member.node.dissemination()])
                     .and_then(|alone| alone.number());
-                let read = read.map(|read| format!("Has read {}", counted(read as u64, "book")));
+                let read = read.map(|read| counted(read as u64, "book"));
                 let mass = member.node.dissemination().mass();
                 let held = mass.filter(|mass| mass.weight != Mass::ONE).map(|mass| {
                     let [sum, weight] =
                         [mass.sum, mass.weight].map(|units| units as f64 / Mass::ONE as f64);
-                    format!(", holds {sum:.1} ÷ {weight:.2}")
+                    format!("Holds {sum:.1} ÷ {weight:.2}, read")
                 });
+                // A narrow card cuts the end off, which must not be the weight.
+                let start = held.as_deref().unwrap_or("Has read");
                 (
                     "Guesses that the average is",
-                    read.into_iter().chain(held).collect(),
+                    read.map(|read| format!("{start} {read}"))
+                        .unwrap_or_default(),
                 )
             }
             Answer::Count(_) => (

@@ -211,11 +211,16 @@ impl CardView {
         let mut groups = peer_groups(run, node, room);
         // Facts that only count what the card shows are left out.
         let is_shown = self.answer.is_some() || !groups.is_empty();
+        // The dead tell nothing.
+        let is_dead = run
+            .members()
+            .get(self.id)
+            .is_some_and(|it| it.status == Status::Dead);
         let of_news = node
             .dissemination()
             .facts(node)
             .into_iter()
-            .filter(|_| !is_shown);
+            .filter(|_| !is_shown && !is_dead);
         let counts = beliefs.map(MemberView::facts).unwrap_or_default();
         let of_members = node
             .membership()

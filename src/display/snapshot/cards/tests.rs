@@ -506,3 +506,14 @@ fn a_fold_always_stands_for_more_than_its_own_line() {
     }
     assert!(folds > 0);
 }
+
+#[test]
+fn a_dead_node_does_not_still_tell_rumors() {
+    let tells = |port| {
+        card("protocol rumor\nnew 3\nrun 1s\nkill 8001", port)
+            .facts
+            .concat()
+            .contains("still tells")
+    };
+    assert_eq!([8001, 8002].map(tells), [false, true]);
+}
