@@ -99,7 +99,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
             "The room runs this code. Select a node or a message to see its lines."
         }
         (None, None) if report.runs_in_room_of_step => "Run it here opens the room of this step.",
-        (None, None) => "The room runs a built-in protocol until you press Run it here.",
+        (None, None) => "A built-in protocol runs until you press Run it here.",
     };
     let is_room_outdated = context.room_runs_editor_code == Some(false);
     let is_traced = view.traced.is_some() && !is_room_outdated;
