@@ -184,7 +184,10 @@ fn MatrixWithTools(props: &MatrixViewProps) -> Html {
                 (Cell::Thinks(Liveness::Alive, true), "alive"),
                 (Cell::Thinks(Liveness::Suspect, true), "suspected"),
                 (Cell::Thinks(Liveness::Dead, true), "dead"),
-                (Cell::Thinks(Liveness::Dead, false), "wrong"),
+                (
+                    Cell::Thinks(Liveness::Dead, false),
+                    "wrong (frozen counts as dead)",
+                ),
                 (Cell::Nothing, "no opinion"),
             ],
         ),

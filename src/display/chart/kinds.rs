@@ -130,7 +130,7 @@ explained: match curves.rumor {
 Some(_) => "Only this rumor, from its first message on. News: the receiver had not heard it. \
                         A table of many books, or a later round of a flood, counts only if it had this news for someone.",
 None => "All books. News told the receiver something new, and a repeat did not. \
-                        Messages without a book show only if they are lost.",
+                        Messages without a book show only if they are lost, which here means not delivered for any reason.",
 }.to_owned(),
             }
         }
@@ -150,7 +150,9 @@ None => "All books. News told the receiver something new, and a repeat did not. 
                     format!("{wrongly} false")
                 }
                 Chart::InDegree => format!("mean {mean:.1}, SD {deviation:.1}"),
-                _ if curves.rumor.is_some() => format!("this rumor: max {most}, mean {mean:.1}"),
+                _ if curves.rumor.is_some() => {
+                    format!("this rumor, except in flight: max {most}, mean {mean:.1}")
+                }
                 _ => format!("whole run: max {most}, mean {mean:.1}"),
             };
             let keys = ["sent", "received"].into_iter().zip(about.keys);
