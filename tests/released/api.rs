@@ -141,3 +141,7 @@ mod v1_0_0;
 #[rustfmt::skip]
 #[path = "api/a183744.rs"]
 mod v1_1_0;
+
+#[rustfmt::skip]
+#[path = "api/f7b1473.rs"]
+mod v1_2_0;

@@ -216,3 +216,13 @@ fn a_room_keeps_its_limit_of_bytes() {
     );
     assert!(said.contains("used up its 60,000 bytes"), "{said}");
 }
+
+#[test]
+fn an_exercise_keeps_its_own_judge() {
+    let said = printed(
+        COMMAND,
+        "f7b1473",
+        "run seven.rhai --exercise exercise.txt".split(' '),
+    );
+    assert!(said.contains("kiran counts 7 peers"), "{said}");
+}

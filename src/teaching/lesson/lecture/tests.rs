@@ -70,3 +70,10 @@ fn no_part_is_dropped_in_silence() {
         );
     }
 }
+
+#[test]
+fn a_released_lecture_keeps_its_parts() {
+    let text = include_str!("../../../../tests/released/f7b1473/lecture.txt");
+    assert_eq!(read_parts(text).map(|parts| parts.len()), Ok(6));
+    assert_eq!(describe_problems(text), [""; 0]);
+}

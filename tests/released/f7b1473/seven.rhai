@@ -1,0 +1,2 @@
+const QUESTION = "same";
+fn answer() { 7 }
