@@ -9,7 +9,7 @@ use crate::base::time::SimTime;
 use crate::base::time::tick_label;
 use crate::display::band::CoverageCurve;
 use crate::display::curves::{Curves, LOADS_MAX, Ranking, nice};
-use crate::display::geometry::{px, segment};
+use crate::display::geometry::{px, segment, width_of};
 use crate::display::lanes::ticks;
 use crate::display::svg::Shape;
 pub use kinds::{Caption, Chart, Counted, caption, counted, csv, drawn, keys, sheet};
@@ -40,6 +40,12 @@ const STRIPE_PX: f64 = 4.0;
 const NAMED_PX: f64 = 15.0;
 /// The width for names of nodes.
 const NAMES_PX: f64 = 84.0;
+
+/// Estimates the width of a label, in pixels.
+fn label_width(text: &str) -> f64 {
+    const FONT_PX: f64 = 12.0;
+    width_of(text) * FONT_PX
+}
 
 /// The style of a chart in a file; the page has the same classes in its own colours.
 pub const STYLE: &str = "\

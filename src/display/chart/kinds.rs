@@ -1,6 +1,6 @@
 //! The kinds of charts, each with its caption, its table and its picture.
 
-use super::{Plot, STYLE, detection, messages, overlay, patterned, ranking, share};
+use super::{Plot, STYLE, detection, label_width, messages, overlay, patterned, ranking, share};
 use crate::base::time::SimTime;
 use crate::display::curves::{Curves, LOADS_MAX, Ranking};
 use crate::display::svg::{Shape, Svg};
@@ -252,7 +252,7 @@ pub fn sheet(curves: &Curves, chart: Chart, title: &str) -> Svg {
             _ => patterned(class, (x, 39.0), (24.0, 13.0), &mut shapes),
         }
         x += 30.0;
-        let wide = words.chars().count() as f64 * 6.4 + 18.0;
+        let wide = label_width(&words) + 18.0;
         shapes.push(Shape::text("tick-label", (x, 50.0), words));
         x += wide;
     }

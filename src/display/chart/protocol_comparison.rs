@@ -1,6 +1,6 @@
 //! The scatter plot of a protocol comparison: messages sent against convergence time, one point per protocol.
 
-use super::Plot;
+use super::{Plot, label_width};
 use crate::base::time::{SimTime, Span};
 use crate::display::svg::Shape;
 
@@ -14,8 +14,6 @@ const DOT_PX: f64 = 4.0;
 const NAME_PX: f64 = 13.0;
 /// The smallest distance between two names in a row.
 const APART_PX: f64 = 8.0;
-/// The approximate width of a letter.
-const LETTER_PX: f64 = 6.5;
 
 /// A protocol in the plot.
 #[derive(Clone, Debug, PartialEq)]
@@ -83,7 +81,7 @@ pub fn contest(marks: &[Mark], (width, height): (f64, f64)) -> Vec<Shape> {
     let mut names: Vec<Area> = Vec::new();
     for (mark, &(x, y)) in marks.iter().zip(&dots) {
         shapes.push(Shape::circle("dot", (x, y), DOT_PX));
-        let length = mark.name.chars().count() as f64 * LETTER_PX;
+        let length = label_width(mark.name);
         // The name is beside its point, above it or below it. If these places are taken, it moves away in steps and gets a line to its
         // point.
         let beside = DOT_PX + 3.0;
@@ -166,12 +164,9 @@ mod tests {
             .collect();
         assert_eq!(names.len(), marks.len());
         for (place, (name, (x, y))) in names.iter().enumerate() {
-            assert!(
-                x + name.len() as f64 * LETTER_PX <= size.0,
-                "{name} is cut off"
-            );
+            assert!(x + label_width(name) <= size.0, "{name} is cut off");
             for (other, (other_x, other_y)) in &names[..place] {
-                let width = |name: &str| name.len() as f64 * LETTER_PX + APART_PX;
+                let width = |name: &str| label_width(name) + APART_PX;
                 let is_beside = x + width(name) <= *other_x || other_x + width(other) <= *x;
                 assert!(
                     is_beside || (y - other_y).abs() >= NAME_PX,

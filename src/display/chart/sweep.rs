@@ -1,6 +1,6 @@
 //! The plot of a sweep's results over the one setting that varies.
 
-use super::{Plot, nice};
+use super::{Plot, label_width, nice};
 use crate::base::time::{SimTime, Span};
 use crate::display::svg::Shape;
 
@@ -33,8 +33,8 @@ pub fn up_to(
     // Steps are whole millionths, so that they can be round numbers.
     let step = nice(((most * 1e6 / 3.0).ceil() as u64).max(1)) as f64 / 1e6;
     let rows = (most / step).ceil().max(1.0);
-    // Long numbers push the axis to the right, by about 7 pixels for each character.
-    let more = (write(rows * step).len() as f64 * 7.0 + 6.0 - plot.left).max(0.0);
+    // Long numbers push the axis to the right.
+    let more = (label_width(&write(rows * step)) + 6.0 - plot.left).max(0.0);
     (plot.left, plot.width) = (plot.left + more, (plot.width - more).max(1.0));
     let mut shapes = Vec::new();
     for row in 0..=rows as u32 {
@@ -89,6 +89,6 @@ mod tests {
     fn long_numbers_have_room_beside_the_axis() {
         let tried = [("1", Some([1.0; 3])), ("2", Some([2.0; 3]))];
         let shapes = sweep(&tried, &|_| "15,000,000".to_owned(), (358.0, 228.0));
-        assert_eq!(paths(&shapes, "share"), ["M76.0 108.0L344.0 8.0"]);
+        assert_eq!(paths(&shapes, "share"), ["M71.5 108.0L344.0 8.0"]);
     }
 }

@@ -3,7 +3,7 @@
 use crate::base::time::SimTime;
 use crate::base::time::tick_label;
 use crate::display::chart::STYLE;
-use crate::display::geometry::{px, segment};
+use crate::display::geometry::{px, segment, width_of};
 use crate::display::infection_tree::{NAMED_MAX, Tree, TreeLayout, TreeSeat};
 use crate::display::lanes::ticks;
 use crate::display::svg::{Shape, Svg};
@@ -14,8 +14,9 @@ const ROW_PX: (f64, f64) = (22.0, 5.0);
 const ROW_MAX_PX: f64 = 200.0;
 /// The margin on the left, and the smallest on the right, for the names in the last column.
 const SIDE_PX: (f64, f64) = (16.0, 96.0);
-/// The approximate width of a letter, and of everything else around a name.
-const LETTER_PX: (f64, f64) = (7.5, 46.0);
+/// The size of a name's letters, and the width of everything around it.
+const NAME_FONT_PX: f64 = 13.0;
+const BESIDE_NAME_PX: f64 = 46.0;
 /// The largest share of the width for the names in the last column.
 const LAST_SHARE: f64 = 0.3;
 /// The height at the top for hops or times.
@@ -78,9 +79,8 @@ impl Drawn {
             let is_last =
                 |seat: &&TreeSeat| matches!(across, Across::Time) || seat.depth == layout.depth;
             let last = layout.seats.iter().filter(is_last);
-            let letters = last.map(|seat| tree.nodes[seat.place].name.chars().count());
-            let longest = letters.max().unwrap_or(0) as f64;
-            (longest * LETTER_PX.0 + LETTER_PX.1)
+            let widths = last.map(|seat| width_of(&tree.nodes[seat.place].name) * NAME_FONT_PX);
+            (widths.fold(0.0, f64::max) + BESIDE_NAME_PX)
                 .min(width * LAST_SHARE)
                 .max(SIDE_PX.1)
         } else {

@@ -3,7 +3,7 @@
 use web_sys::CanvasRenderingContext2d as Context;
 
 use super::canvas::begin_line;
-use crate::display::geometry::{Area, Size, Spot, px};
+use crate::display::geometry::{Area, Size, Spot, px, width_of};
 use crate::display::snapshot::titles::Titles;
 
 /// The height of a label and the size of its letters, in CSS pixels at the default text size.
@@ -32,13 +32,7 @@ pub(super) struct TitleBox<'a> {
 impl<'a> TitleBox<'a> {
     pub(super) fn new(title: &'a str, centre: Spot, scale: f64) -> Self {
         // An estimate is enough, because wider letters are squeezed.
-        let letter_width_em = |letter: char| match letter {
-            'i' | 'l' | 'j' | 't' | 'f' | 'r' | 'I' | ' ' | '.' | ',' => 0.36,
-            // From U+2000 on come wide scripts and emoji.
-            'm' | 'w' | 'M' | 'W' | '\u{2000}'.. => 0.95,
-            _ => 0.64,
-        };
-        let text_width_em: f64 = title.chars().map(letter_width_em).sum();
+        let text_width_em = width_of(title);
         Self {
             title,
             centre,
