@@ -32,6 +32,10 @@ const POSSIBLE: f64 = 0.5;
 /// The number of turns that each person has in a search, and the seats tried in a turn.
 const TURNS: u32 = 50;
 const TRIES: u32 = 6;
+/// The lengths of the steps by which people make way in each turn, relative to the spacing.
+const STEPS: &[f64] = &[0.08, 0.16, 0.08, 0.3, 0.16, 0.5, 0.08, 0.9, 0.3, 0.16, 0.08];
+/// The same for people who keep their part of the picture.
+const SMALL_STEPS: &[f64] = &[0.08, 0.16, 0.08, 0.16, 0.08];
 /// The most people of a room that is searched thoroughly.
 const SMALL_MAX: usize = 10;
 
@@ -48,6 +52,8 @@ pub(crate) struct Graph {
     pub possible: Vec<Pair>,
     /// The user knows the seats from elsewhere, so people step aside only a little.
     pub is_familiar: bool,
+    /// People have joined while the user watched, so nobody leaps to make way.
+    pub has_grown: bool,
 }
 
 impl Graph {
@@ -186,6 +192,14 @@ impl Graph {
         ));
 
         search.seat_newcomers(known);
+        search.spots
+    }
+
+    /// Returns seats for all, in which those who have one move only a little to make room.
+    pub(crate) fn completed_with_room(&self, known: &[Option<Spot>]) -> Vec<Spot> {
+        let mut search = Search::new(self, USUAL_SIZE, 1.0);
+        search.spots = self.completed(known);
+        search.step_aside(SMALL_STEPS);
         search.spots
     }
 
@@ -402,14 +416,19 @@ impl<'a> Search<'a> {
 
     /// Lets people step aside who cover a name, sit on a line, or have a line through somebody.
     fn make_way(&mut self) {
-        const DIRECTIONS: u8 = 12;
-        /// The lengths of the steps in each turn, relative to the spacing.
-        const STEPS: [f64; 11] = [0.08, 0.16, 0.08, 0.3, 0.16, 0.5, 0.08, 0.9, 0.3, 0.16, 0.08];
-        for reach in if self.graph.is_familiar {
+        self.step_aside(if self.graph.is_familiar {
             &STEPS[..2]
+        } else if self.graph.has_grown {
+            SMALL_STEPS
         } else {
-            &STEPS[..]
-        } {
+            STEPS
+        });
+    }
+
+    /// Lets each such person take one step in each turn.
+    fn step_aside(&mut self, steps: &[f64]) {
+        const DIRECTIONS: u8 = 12;
+        for reach in steps {
             for person in 0..self.spots.len() {
                 if (self.graph.is_familiar || self.covering(person) == 0.0)
                     && self.obstruction(person, 0.0, f64::MIN_POSITIVE) == 0.0

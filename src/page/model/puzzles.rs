@@ -105,7 +105,7 @@ impl Model {
             .as_mut()
             .filter(|seats| !seats.has_all(run.members().ids()))
         {
-            *seats = Rc::new(seats.with_newcomers(run));
+            *seats = Rc::new(seats.with_newcomers(run, false));
         }
         if let Some(seats) = room
             .seats

@@ -29,8 +29,8 @@ pub(crate) struct SeatPlan {
     shape: Shape,
     /// The seats of [`Shape::Free`], and those for when a ring has no space for all names. A ring without them stays a ring.
     spots: Vec<Spot>,
-    /// The number of people who were given a seat between the others.
-    newcomers: usize,
+    /// The people around a [`Shape::Ring`], clockwise from the top.
+    ring_order: Vec<NodeId>,
     occasion: Occasion,
 }
 
@@ -65,8 +65,7 @@ impl SeatPlan {
         plan.graph = foreseen(run);
         let links = &plan.graph.links;
         let is_dense = links.len() > 2 * count || links.len() == pairs(count).count();
-        let is_along_ring = links.iter().all(|&(a, b)| b - a == 1 || b - a == count - 1);
-        if !is_dense && !is_along_ring {
+        if !is_dense && !is_along_ring(links, count) {
             plan.shape = Shape::Free;
         }
         if plan.shape == Shape::Ring && count <= ALL_CLEAR_MAX {
@@ -86,7 +85,7 @@ impl SeatPlan {
             graph: present(run),
             shape: Shape::Ring,
             spots: Vec::new(),
-            newcomers: 0,
+            ring_order: run.members().ids().to_vec(),
             occasion: Occasion::NewRoom,
         }
     }
@@ -145,33 +144,81 @@ impl SeatPlan {
         self.ids.iter().position(|other| *other == id)
     }
 
-    /// Returns the seats after people have joined. A few sit down between the others; with many, everyone gets a new seat.
-    pub(crate) fn with_newcomers(&self, run: &Simulation) -> Self {
-        let ids = run.members().ids().to_vec();
-        let known: Vec<Option<Spot>> = ids
-            .iter()
-            .map(|id| self.spots.get(self.index_of(*id)?).copied())
-            .collect();
-        let newcomers = self.newcomers + known.iter().filter(|spot| spot.is_none()).count();
-        if self.shape != Shape::Free || 3 * newcomers > ids.len() {
-            return Self {
-                occasion: Occasion::Newcomers,
-                ..Self::of(run)
-            };
+    /// Returns the seats after people have joined. A few sit down between the others, who keep their part of the picture. With many,
+    /// everyone gets a new seat.
+    pub(crate) fn with_newcomers(&self, run: &Simulation, keeps_ring: bool) -> Self {
+        let ids = run.members().ids();
+        let newcomer_count = ids.iter().filter(|id| !self.ids.contains(id)).count();
+        let are_many = newcomer_count > 1 && 3 * newcomer_count > ids.len();
+
+        let mut plan = if keeps_ring {
+            Self::ring(run)
+        } else {
+            Self::of(run)
+        };
+        plan.occasion = Occasion::Newcomers;
+        if are_many || matches!(plan.shape, Shape::Grid { .. }) {
+            return plan;
         }
 
-        let mut graph = foreseen(run);
-        if graph.links.len() > 2 * ids.len() {
-            graph.links = spanning_tree(&graph.links);
+        let stays_ring = keeps_ring || (self.shape, plan.shape) == (Shape::Ring, Shape::Ring);
+        // A line of people needs its order.
+        let links = &plan.graph.links;
+        let is_line = !keeps_ring && !links.is_empty() && is_along_ring(links, ids.len());
+        if stays_ring && !is_line {
+            plan.ring_order = self.ring_with(ids);
         }
-        Self {
-            spots: graph.completed(&known),
-            ids,
-            graph,
-            shape: Shape::Free,
-            newcomers,
-            occasion: Occasion::Newcomers,
+        if stays_ring && plan.spots.is_empty() {
+            return plan;
         }
+
+        let earlier = if stays_ring { &plan } else { self };
+        let spots = earlier.usual_spots();
+        let known: Vec<Option<Spot>> = ids
+            .iter()
+            .map(|id| Some(spots[earlier.index_of(*id)?]))
+            .collect();
+        plan.graph.has_grown = true;
+        plan.spots = plan.graph.completed_with_room(&known);
+        if !stays_ring {
+            plan.shape = Shape::Free;
+        }
+        plan
+    }
+
+    /// Returns the order of the ring with these people.
+    fn ring_with(&self, ids: &[NodeId]) -> Vec<NodeId> {
+        let mut order = self.ring_order.clone();
+        order.retain(|id| ids.contains(id));
+        for id in ids.iter().filter(|id| !self.ids.contains(id)) {
+            order.insert(place_in_ring(order.len()).min(order.len()), *id);
+        }
+        order
+    }
+
+    /// Returns everyone's seat in a picture of the usual size.
+    fn usual_spots(&self) -> Vec<Spot> {
+        let count = self.ids.len();
+        let size = layout::untangle::USUAL_SIZE;
+        match self.shape {
+            Shape::Free => self.spots.clone(),
+            Shape::Ring => self
+                .in_ring_order(layout::whole_ring(count, size, 1.0), &self.ids)
+                .spots(),
+            Shape::Grid { columns } => layout::grid(count, size, Some(columns)).spots(),
+        }
+    }
+
+    /// Gives the seats of a ring to these people, in the ring's order.
+    fn in_ring_order(&self, mut ring: Seating, ids: &[NodeId]) -> Seating {
+        let order: Vec<&NodeId> = self
+            .ring_order
+            .iter()
+            .filter(|id| ids.contains(id))
+            .collect();
+        let seat_of = |id| Some(ring.seats[order.iter().position(|other| *other == id)?]);
+        ring.seats = ids.iter().filter_map(seat_of).collect();
+        ring
     }
 
     /// Returns the same seats, from which people step aside for the links that commands have added since; `None` if there are none.
@@ -226,12 +273,13 @@ impl SeatPlan {
                 return layout::circular(ids.len(), size, text);
             }
             Shape::Ring => {
-                let ring = layout::clear_ring(ids.len(), size, text, is_wide);
+                let ring =
+                    self.in_ring_order(layout::clear_ring(ids.len(), size, text, is_wide), ids);
                 if ids.len() <= ALL_CLEAR_MAX || self.names_fit(&ring, ids, size, text) {
                     return ring;
                 }
                 // Names may stand inside a ring that takes the whole picture.
-                let whole = layout::whole_ring(ids.len(), size, text);
+                let whole = self.in_ring_order(layout::whole_ring(ids.len(), size, text), ids);
                 if self.spots.is_empty() || self.names_fit(&whole, ids, size, text) {
                     return whole;
                 }
@@ -311,6 +359,21 @@ impl SeatPlan {
         crossings(&spots, links)
             + TANGLES_MIN * usize::from(clearance(&spots, links) < seating.disc())
     }
+}
+
+/// Returns whether all links are between people who were created one after the other, or between the last and the first.
+fn is_along_ring(links: &[Pair], count: usize) -> bool {
+    links.iter().all(|&(a, b)| b - a == 1 || b - a == count - 1)
+}
+
+/// Returns the place at which a newcomer enters a ring of `count` people. Newcomers spread around it by the golden ratio, so that the
+/// others are not all pushed the same way.
+fn place_in_ring(count: usize) -> usize {
+    const GOLDEN: f64 = 0.618;
+    /// The sixth person sits opposite the first.
+    const START: f64 = 0.41;
+    let share = (START + count as f64 * GOLDEN).fract();
+    1 + (share * count as f64) as usize
 }
 
 fn pairs(count: usize) -> impl Iterator<Item = Pair> {
@@ -452,12 +515,8 @@ impl Planner {
                 )
             }
             _ if !is_small => None,
-            Some(_) if keeps_ring => Some(Rc::new(SeatPlan {
-                occasion: Occasion::Newcomers,
-                ..SeatPlan::ring(run)
-            })),
             None if keeps_ring => Some(Rc::new(SeatPlan::ring(run))),
-            Some(plan) => Some(Rc::new(plan.with_newcomers(run))),
+            Some(plan) => Some(Rc::new(plan.with_newcomers(run, keeps_ring))),
             None => Some(Rc::new(SeatPlan::of(run))),
         };
         self.plan.clone()

@@ -117,3 +117,49 @@ fn the_columns_of_a_lesson_stay_columns() {
             .is_sorted_by(|upper, lower| (upper.x - lower.x).abs() < 50.0 && upper.y < lower.y)
     );
 }
+
+#[test]
+fn people_keep_their_part_of_the_picture_as_others_join() {
+    let home = crate::scenario::file::SCENARIOS[0].text;
+    let rooms = [
+        (home, true),
+        (TREE, false),
+        ("seed 2\nnew 5", false),
+        ("protocol mail over everyone\nnew 5", false),
+    ];
+    for (room, is_home) in rooms {
+        let (mut run, mut planner) = (played(room), Planner::default());
+        let mut seats = |run: &Simulation| {
+            let plan = planner.update(run, is_home, false).expect("a small room");
+            let spots = plan
+                .seated(run.members().ids(), (480.0, 440.0), 1.0, false)
+                .spots();
+            Vec::from_iter(
+                spots
+                    .iter()
+                    .map(|spot| Spot::at(spot.x / 480.0, spot.y / 440.0)),
+            )
+        };
+        let farthest = |a: &[Spot], b: &[Spot]| {
+            let ways = a
+                .iter()
+                .zip(b)
+                .map(|(a, b)| crate::display::geometry::distance(*a, *b));
+            ways.fold(0.0, f64::max)
+        };
+
+        let first = seats(&run);
+        let mut before = first.clone();
+        while before.len() < PLANNED_MAX {
+            give(&mut run, "new 1");
+            let after = seats(&run);
+            let (step, way) = (farthest(&before, &after), farthest(&first, &after));
+            assert!(
+                step < 0.35 && way < 0.45,
+                "{} people: a step of {step}, {way} in all\n{room}",
+                after.len()
+            );
+            before = after;
+        }
+    }
+}
