@@ -4,7 +4,7 @@ use std::ops::Deref;
 
 use super::geometry::{Area, RIM, Seating, Size, Spot, away_from_line, cross, distance, width_of};
 use crate::display::layout::{LARGE_TEXT, PLANNED_MAX};
-use crate::display::people::{NAME_CHARS_MAX, shortened};
+use crate::display::people::name_in_picture;
 
 /// The height of a pill, and the space beside its name, relative to the size of its letters.
 const HEIGHT_EM: f64 = 1.9;
@@ -26,7 +26,7 @@ pub(crate) struct Pills {
 impl Pills {
     fn new(names: &[&str], font: f64, usual_font: f64) -> Self {
         let size = |name: &&str| {
-            let width = width_of(&shortened(name, NAME_CHARS_MAX)) + PADDING_EM;
+            let width = width_of(&name_in_picture(name)) + PADDING_EM;
             (width.max(HEIGHT_EM) * font, HEIGHT_EM * font)
         };
 

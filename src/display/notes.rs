@@ -136,7 +136,7 @@ impl NoteSides {
                     .iter()
                     .chain(notes.iter().flatten().map(|note| &note.area));
                 // A long note that is as near to somebody else would seem to be theirs.
-                let around = area.shrunk(0.0, -2.0 * OUTLINE_PX);
+                let around = area.shrunk(0.0, -(0.7 * pills.note_font).max(2.0 * OUTLINE_PX));
                 let is_ambiguous = letters > TITLE_LETTERS[2]
                     && people
                         .iter()

@@ -121,9 +121,20 @@ pub(crate) fn proper_names<'a>(
 /// The most letters of a name in the picture.
 pub(crate) const NAME_CHARS_MAX: usize = 12;
 
+/// Returns a name as the picture has it. A long one keeps its end, which may be all that tells it from another.
+pub(crate) fn name_in_picture(name: &str) -> String {
+    const END_LETTERS: usize = 3;
+    let count = name.chars().count();
+    if count <= NAME_CHARS_MAX {
+        return name.to_owned();
+    }
+    let end: String = name.chars().skip(count - END_LETTERS).collect();
+    shortened(name, NAME_CHARS_MAX - END_LETTERS) + &end
+}
+
 /// Returns the width of a name in the picture with the space around it, in CSS pixels at the default text size.
 pub(crate) fn name_width(name: &str) -> f64 {
-    width_of(&shortened(name, NAME_CHARS_MAX)) * 14.0 + 6.0
+    width_of(&name_in_picture(name)) * 14.0 + 6.0
 }
 
 /// Returns the size of names for a text size: the style sheet enlarges them further on a projector.
@@ -187,5 +198,13 @@ mod tests {
             assert_eq!(css.matches(&format!("--person-{colour}: #")).count(), 2);
             assert!(css.contains(&format!(".{} ", colour_class(colour))));
         }
+    }
+
+    #[test]
+    fn long_names_that_differ_at_their_ends_differ_in_the_picture() {
+        assert_eq!(
+            ["Maximiliana-Rose", "Maximiliana-Jane", "rabindranath"].map(name_in_picture),
+            ["Maximili…ose", "Maximili…ane", "rabindranath"]
+        );
     }
 }

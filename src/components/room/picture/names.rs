@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::PictureProps;
 use crate::display::geometry::{Area, LevelName, RIM, Seating, Size, Viewport, px, width_of};
 use crate::display::layout::untangle::NAME_HEIGHT;
-use crate::display::people::{NAME_CHARS_MAX, name_scale, name_width, shortened};
+use crate::display::people::{name_in_picture, name_scale, name_width};
 use crate::display::snapshot::NodeView;
 
 /// The horizontal space around a name, in CSS pixels.
@@ -31,7 +31,7 @@ pub(super) enum NamePlacement {
 
 /// Returns a node's name in the picture. Its tooltip and its card have all of a long one.
 pub(super) fn short_name(node: &NodeView) -> String {
-    shortened(&node.name, NAME_CHARS_MAX)
+    name_in_picture(&node.name)
 }
 
 /// Returns the position of each name: in small rooms beside its disc, in larger ones around the ring, in other layouts below each disc
