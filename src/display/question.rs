@@ -150,7 +150,13 @@ impl Answers {
 impl QuestionView {
     /// Returns the view; `None` while the question is about books, or if nobody is there to answer.
     pub(crate) fn of(run: &Simulation) -> Option<Self> {
-        match (run.doubt(), run.news_question()) {
+        Self::of_subject(run, false)
+    }
+
+    /// Returns the view in a room that may be about one book. Then it does not ask who is alive.
+    pub(crate) fn of_subject(run: &Simulation, is_about_book: bool) -> Option<Self> {
+        let doubt = if is_about_book { None } else { run.doubt() };
+        match (doubt, run.news_question()) {
             (Some(doubt), _) => Self::of_doubt(run, doubt),
             (None, question) if question.has_one_answer() => {
                 Self::of_poll(run, &run.poll(question))

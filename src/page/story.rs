@@ -39,6 +39,7 @@ pub(crate) mod path;
 pub(crate) mod rehearsal;
 mod results;
 mod showcase;
+mod subject;
 mod switch;
 mod teller;
 mod trouble;
@@ -155,6 +156,8 @@ pub(crate) struct Situation<'a> {
     pub opening: usize,
     /// A new favourite among them is told too.
     pub tells_opening_news: bool,
+    /// The visitor has made a book the subject, so who is alive is not told.
+    pub is_about_book: bool,
     pub giver: CommandSource<'a>,
     /// What the scenario asks the user to try, until that is done.
     pub task: Option<&'a Offer>,
@@ -190,7 +193,7 @@ fn of_question(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
         doubt,
         takes_requests,
         ..
-    }) = QuestionView::of(run)
+    }) = QuestionView::of_subject(run, situation.is_about_book)
     {
         let request = || takes_requests.then(|| offers::request(situation)).flatten();
         let blockage = situation
@@ -226,7 +229,7 @@ fn of_question(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
             ..Story::default()
         };
     }
-    if let Some(suspicion) = suspicion(run, snapshot) {
+    if let Some(suspicion) = suspicion(run, snapshot).filter(|_| !situation.is_about_book) {
         return Story {
             figures: Figures::Everywhere,
             ..Story::plain(capital(&suspicion))

@@ -124,7 +124,8 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
     let explanation = SecondLine::Premise(EXPLANATION.to_owned());
     let second_line = match &props.second_line {
         Some(welcome @ SecondLine::WelcomeBack(_)) => Some(welcome),
-        _ => (props.step == Step::Spread).then_some(&explanation),
+        // It explains a room that tells of a book.
+        _ => (props.step == Step::Spread && props.story.topic.is_some()).then_some(&explanation),
     };
 
     html! {

@@ -449,7 +449,8 @@ impl Snapshotter {
         viewer: Option<Viewer<'_>>,
     ) {
         let before = std::mem::take(&mut self.cards);
-        self.cards.question = QuestionView::of(run).map(Rc::new);
+        self.cards.question =
+            QuestionView::of_subject(run, self.logs.focus.is_about_book).map(Rc::new);
         self.cards.is_playing = viewer.is_some();
         self.cards.commands_given = snapshot.commands_given;
         let viewer = viewer.filter(|_| before.commands_given == snapshot.commands_given);

@@ -136,8 +136,9 @@ impl Model {
             .rumor_chosen_under
             .take_if(|choice| *choice != room_choice);
         if self.selection.rumor_chosen_under.is_none() {
-            // While a node is doubted, the room is about that.
-            let is_about_news = self.session.run().doubt().is_none();
+            // While a node is doubted, the room is about that, unless the visitor has made a book its subject.
+            let is_about_news =
+                self.story.teller.is_about_book() || self.session.run().doubt().is_none();
             // A flood repeats news under new ids. The charts begin with the first; the diagram has the latest in sight.
             self.selection.rumor = self
                 .charted_news()

@@ -21,7 +21,6 @@ use crate::page::joining::{called, introducer};
 use crate::page::keys::TimeWord;
 use crate::page::room_context::NamedCard;
 use crate::page::story::rehearsal::ttl_after_growing;
-use crate::scenario::showcase::{Objection, Timing};
 
 /// The most lines in the command bar's history.
 const HISTORY_MAX: usize = 200;
@@ -207,7 +206,6 @@ impl Model {
                             Ok(forked)
                         });
                         given.map(|forked| {
-                            self.warn_of_timing(&command);
                             self.name_card(&command, node_count);
                             in_run(effect(&command), forked)
                         })
@@ -256,23 +254,7 @@ impl Model {
             [first, ..] => Some(*first),
         };
         let command = run.commands().len();
-        // A frame must not scroll the page that it is in.
-        let is_newcomer = run.members().len() == node_count + 1 && !self.mode.is_embedded;
-        self.story.room.named_card = node.map(|node| NamedCard {
-            node,
-            command,
-            is_newcomer,
-        });
-    }
-
-    /// Says below the caption why the room's timing does not suit a command's protocol, if it does not.
-    fn warn_of_timing(&mut self, command: &Command) {
-        if let Command::Protocol(config) = command
-            && let Some(Objection { sentence, commands }) =
-                Timing::of(self.session.run()).objection(config)
-        {
-            self.texts.notes.push(format!("{sentence} Try: {commands}"));
-        }
+        self.story.room.named_card = node.map(|node| NamedCard { node, command });
     }
 
     pub(super) fn typed(&mut self, text: String) {

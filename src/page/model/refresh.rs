@@ -177,6 +177,7 @@ impl Model {
 
         LogFocus {
             book: news.map(|news| (news.origin, news.version)),
+            is_about_book: self.story.teller.is_about_book(),
             exchange: arrows
                 .filter_map(|arrow| {
                     Some((*ids.get(arrow.from)?, *ids.get(arrow.to)?, arrow.sent_at))

@@ -246,6 +246,7 @@ impl Model {
             path: self.story.path.as_ref().filter(|_| has_path),
             tried: None,
             tells_opening_news: false,
+            is_about_book: false,
             prospects: None,
         };
         read(&mut self.story.teller, situation, history)
@@ -284,7 +285,8 @@ impl Model {
         room.followed_news = teller.pictured().cloned();
         room.has_books = self.session.run().tells_favourites();
         room.follow_choice = teller.choice();
-        let lines = room.is_interactive.then(|| suspicions(self.session.run()));
+        let shows_doubts = room.is_interactive && !teller.is_about_book();
+        let lines = shows_doubts.then(|| suspicions(self.session.run()));
         keep_if_equal(&mut room.suspicions, lines.unwrap_or_default());
         keep_if_equal(&mut room.implied_links, implied_links(self.session.run()));
         keep_if_equal(&mut room.cuts, CutLinks::of(self.session.run()));
@@ -380,10 +382,10 @@ impl Model {
             .copied()
             .filter(|id| members.get(*id).is_some());
         let mut shared_rows = open_cards(&state.room.shared_rows, topics.clone(), SHARED_ROW_COUNT);
-        // A card on a projector may have room for only one of them.
-        let first = shared_rows.iter().position(|id| Some(*id) == origin);
-        if let Some(first) = first.filter(|_| self.mode.is_presenting) {
-            shared_rows.swap(0, first);
+        // A low card has room for only one of them: the followed book's, or else that of the node in the caption.
+        let subject = topics.clone().next();
+        if let Some(place) = shared_rows.iter().position(|id| Some(*id) == subject) {
+            shared_rows.swap(0, place);
         }
         // The cards of those nodes have a row to spare.
         let spare = topics.clone().find(|id| !shared_rows.contains(id));

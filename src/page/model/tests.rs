@@ -17,6 +17,7 @@ mod offers;
 mod race;
 mod runs;
 mod stage;
+mod subject;
 mod transcripts;
 mod visitor;
 mod walk;

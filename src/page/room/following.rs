@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 
 use super::prospect::{Prospects, Stop};
 use crate::base::time::Span;
-use crate::command::Command;
 use crate::display::layout::PLANNED_MAX;
 use crate::display::layout::rings::Rings;
 use crate::display::news::{Audience, News};
@@ -20,6 +19,9 @@ use crate::simulation::Simulation;
 /// The most nodes among which all news can be watched at once. Larger rooms follow one piece by default.
 pub(crate) const UNFOLLOWED_MAX: usize = 12;
 
+/// The most people who have the followed title beside them once they have heard it. Among more, their colour says that.
+const TITLED_MAX: usize = 8;
+
 /// The longest wait for the first node's favourite to leave, and the number of nodes among which an earlier one is looked for.
 const PATIENCE: Span = Span::from_secs(1);
 const CANDIDATES_MAX: usize = 64;
@@ -32,6 +34,15 @@ pub(crate) enum Choice {
     Automatic,
     News(News),
     Everything,
+    /// The favourite of a node, whichever that is by now.
+    BookOf(NodeId),
+}
+
+impl Choice {
+    /// Returns whether it is one book, which then comes before the question of who is alive.
+    pub(crate) fn is_book(self) -> bool {
+        matches!(self, Self::News(_) | Self::BookOf(_))
+    }
 }
 
 /// The news that is followed, as the page shows it.
@@ -98,9 +109,12 @@ pub(super) fn belief(run: &Simulation, holder: NodeId, followed: News) -> Option
         (Meaning::OtherTitle, None)
     };
 
-    // Beside more than a dozen people, the same title again and again would hide the links.
-    let is_brief = run.members().len() > UNFOLLOWED_MAX && holder != followed.origin;
-    let text = match (flaw, is_brief) {
+    // Beside many people, the same title again and again would hide the links.
+    let is_among_more_than = |count| run.members().len() > count && holder != followed.origin;
+    if meaning == Meaning::Heard && is_among_more_than(TITLED_MAX) {
+        return None;
+    }
+    let text = match (flaw, is_among_more_than(UNFOLLOWED_MAX)) {
         (Some(flaw), false) => format!("{flaw}: {title}"),
         (Some(flaw), true) => format!("{flaw} book"),
         (None, false) if believed.book == BookId::GONE => "book deleted".to_owned(),
@@ -168,9 +182,13 @@ impl Follower {
     pub(crate) fn update(&mut self, run: &Simulation, snapshot: &Snapshot, cue: Cue) {
         let is_idle = match self.choice {
             Choice::Automatic => {
-                snapshot.nodes.len() <= UNFOLLOWED_MAX || run.news_question().has_one_answer()
+                snapshot.nodes.len() <= UNFOLLOWED_MAX
+                    || run.news_question().has_one_answer()
+                    || run
+                        .doubt()
+                        .is_some_and(|doubt| doubt.status != Some(Status::Up))
             }
-            Choice::News(_) => false,
+            Choice::News(_) | Choice::BookOf(_) => false,
             Choice::Everything => true,
         };
         if is_idle || !run.tells_favourites() {
@@ -181,24 +199,17 @@ impl Follower {
     }
 
     fn follow(&mut self, run: &Simulation, snapshot: &Snapshot, cue: Cue) {
-        let change = if cue == Cue::Command {
-            users_change(run)
-        } else {
-            None
+        let news = match self.choice {
+            Choice::News(news) => Some(news).filter(|news| has_happened(run, *news)),
+            Choice::BookOf(origin) => News::newest(run, origin),
+            Choice::Automatic | Choice::Everything => self.automatic(run, cue),
         };
-        let news = match (self.choice, change) {
-            (Choice::News(_), Some(change)) => {
-                self.choice = Choice::News(change);
-                Some(change)
-            }
-            (Choice::News(news), None) if has_happened(run, news) => Some(news),
-            (Choice::News(_), None) => {
-                self.choice = Choice::Automatic;
-                return self.update(run, snapshot, cue);
-            }
-            _ => change.or_else(|| self.automatic(run, cue)),
-        };
-        let Some(audience) = news.and_then(|news| Audience::of(run, news)) else {
+        if news.is_none() && self.choice.is_book() {
+            self.choice = Choice::Automatic;
+            return self.update(run, snapshot, cue);
+        }
+        let audience = news.and_then(|news| Audience::of(run, news));
+        let Some(audience) = audience.filter(|audience| audience.alive > 0) else {
             self.followed = None;
             return;
         };
@@ -318,16 +329,6 @@ fn first_to_leave(run: &Simulation) -> Option<News> {
             .is_some_and(|member| member.status == Status::Up)
     });
     running.min_by_key(wait)
-}
-
-/// Returns the news that the last command has made: a new favourite, or that of a newcomer.
-fn users_change(run: &Simulation) -> Option<News> {
-    match &run.commands().last()?.command {
-        Command::New { .. } | Command::NewMany { count: 1, .. } => {
-            News::newest(run, *run.members().ids().last()?)
-        }
-        command => News::changed_by(run, command),
-    }
 }
 
 /// Returns whether news exists at this point of the run: the user may have gone back before it.

@@ -31,6 +31,11 @@ pub(super) fn story(situation: Situation<'_>, followed: Option<&Audience>) -> St
         };
     }
     match followed {
+        // "Everyone has heard" would be said of one person.
+        Some(audience) if audience.alive < 2 && situation.stop(audience).is_none() => Story {
+            topic: Some(audience.news),
+            ..of_everything(situation)
+        },
         Some(audience) if !audience.news.is_newest(situation.run) => {
             of_old_news(situation, audience)
         }

@@ -257,8 +257,14 @@ impl Path {
         given.find_map(|given| News::changed_by(run, &given.command))
     }
 
-    /// Returns the story of the step. `of_room` tells what the room would say without the path.
-    pub(super) fn story(&self, situation: Situation<'_>, of_room: impl FnOnce() -> Story) -> Story {
+    /// Returns the story of the step. `followed` is the owner of the book that is the subject, and `of_room` tells what the room would say
+    /// without the path.
+    pub(super) fn story(
+        &self,
+        situation: Situation<'_>,
+        followed: Option<NodeId>,
+        of_room: impl FnOnce() -> Story,
+    ) -> Story {
         let run = situation.run;
         let situation = Situation {
             opening: situation.opening.max(self.since),
@@ -279,6 +285,7 @@ impl Path {
         let attempt = match self.step {
             Step::Block => self.of_dare(situation),
             Step::Crowd => return ending(situation, of_room),
+            _ if self.is_left_for(followed, run) => return self.detour(of_room()),
             _ => self.of_spread(situation),
         };
         let Some(mut story) = attempt else {
@@ -334,6 +341,23 @@ impl Path {
             }
         }
         Some(story)
+    }
+
+    /// Returns whether the subject is no longer the favourite that was given in this step, but another book or another question.
+    fn is_left_for(&self, followed: Option<NodeId>, run: &Simulation) -> bool {
+        self.news(run).is_some_and(|news| match followed {
+            Some(origin) => origin != news.origin,
+            None => run.doubt().is_some() || !run.tells_favourites(),
+        })
+    }
+
+    /// Returns the room's story after the visitor has changed the subject. It leads on to the next step, unless it has a remedy.
+    fn detour(&self, mut story: Story) -> Story {
+        let has_remedy = story.is_trouble || !story.left_out.is_empty();
+        if !has_remedy {
+            story.offer = Some(self.step.next().offer());
+        }
+        story
     }
 
     /// Tells how the attempt to block goes; `None` if the run has left it behind.

@@ -69,7 +69,7 @@ fn ending(run: &Simulation, situation: Situation<'_>, choice: Choice) -> Option<
     let mut follower = Follower::default();
     follower.choice = choice;
 
-    if let Some(view) = QuestionView::of(run) {
+    if let Some(view) = QuestionView::of_subject(run, situation.is_about_book) {
         return match view.doubt {
             Some(doubt) => {
                 (doubt.count(Liveness::Dead) == doubt.witnesses.len()).then_some(Ending::Stuck)

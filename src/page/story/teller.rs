@@ -5,8 +5,10 @@ use std::rc::Rc;
 
 use super::dare::Dare;
 use super::exchange::Tracker;
+use super::path::Step;
 use super::results::{self, Sighting};
 use super::showcase::Progress;
+use super::subject::{Circumstances, Subjects};
 use super::{Figures, Situation, Story, story};
 use crate::base::time::SimTime;
 use crate::command::Command;
@@ -25,6 +27,7 @@ const STAYS_MS: f64 = 4_000.0;
 /// Keeps what the user follows and attempts, and the story that is on the page.
 #[derive(Debug, Default)]
 pub(crate) struct Storyteller {
+    subjects: Subjects,
     follower: Follower,
     pub tracker: Tracker,
     /// The label of the task of a protocol's scenario, while the user has done that and nothing else.
@@ -76,6 +79,11 @@ impl Storyteller {
         self.follower.choice
     }
 
+    /// Returns whether the visitor has made a book the subject. Doubts about who is alive then stay on the cards.
+    pub(crate) fn is_about_book(&self) -> bool {
+        self.choice().is_book() && self.followed().is_some()
+    }
+
     /// Returns the story on the page.
     pub(crate) fn shown(&self) -> Option<&Story> {
         self.shown.as_ref()
@@ -96,6 +104,7 @@ impl Storyteller {
 
     /// Follows what the user has chosen.
     pub(crate) fn choose(&mut self, run: &Simulation, choice: Choice) {
+        self.subjects.choose(choice);
         self.follower.choice = choice;
         self.follower.forget();
         self.dare = None;
@@ -151,13 +160,7 @@ impl Storyteller {
             self.chosen_after = 0;
         }
         let is_complete = || self.followed().is_some_and(|it| it.audience.is_complete());
-        let cue = match command.map(|given| &given.command) {
-            // The first minute stays with the visitor's book.
-            Some(Command::New { .. } | Command::NewMany { count: 1, .. })
-                if situation.path.is_some() =>
-            {
-                Cue::Time
-            }
+        let cue = match command {
             Some(_) => Cue::Command,
             None if !self.is_attempting() && (self.has_rested || !is_playing && is_complete()) => {
                 Cue::Settled
@@ -174,7 +177,10 @@ impl Storyteller {
                 is_over || change.is_some_and(|news| news.origin != dare.before.origin)
             });
             self.interrupt();
+            self.subjects
+                .note(run, &given.command, self.circumstances(situation));
         }
+        self.follower.choice = self.subjects.at(commands);
         let topic = |teller: &Self| teller.followed().map(|it| it.audience.news.origin);
         let before = topic(self);
         self.follower.update(run, situation.snapshot, cue);
@@ -199,6 +205,15 @@ impl Storyteller {
         }
     }
 
+    fn circumstances(&self, situation: Situation<'_>) -> Circumstances {
+        let has_dare =
+            self.dare.is_some() || situation.path.is_some_and(|path| path.step == Step::Block);
+        Circumstances {
+            pictured: self.pictured().map(|it| it.audience.news.origin),
+            has_own_story: has_dare || situation.showcase.is_some(),
+        }
+    }
+
     /// Leaves out of a situation what came before the user's choice.
     fn as_chosen<'a>(&self, situation: Situation<'a>) -> Situation<'a> {
         Situation {
@@ -206,6 +221,7 @@ impl Storyteller {
             tells_opening_news: self.choice() == Choice::Automatic
                 && situation.path.is_none()
                 && situation.showcase.is_none(),
+            is_about_book: self.is_about_book(),
             ..situation
         }
     }
@@ -240,7 +256,11 @@ impl Storyteller {
         let of_room = || story(situation, self.followed().map(|it| &it.audience));
         let story = match (attempt, situation.path) {
             (Some(attempt), _) => attempt,
-            (None, Some(path)) => path.story(situation, of_room),
+            (None, Some(path)) => path.story(
+                situation,
+                self.followed().map(|it| it.audience.news.origin),
+                of_room,
+            ),
             (None, None) => of_room(),
         };
         match progress {

@@ -1,15 +1,19 @@
-//! What is wrong with a room whatever it is doing: nobody running, newcomers without peers, forgotten IDs, and rounds that are too short.
+//! What is wrong with a room whatever it is doing: nobody running, newcomers without peers, forgotten IDs, and a timing that does not suit
+//! its protocol.
 
 use std::collections::BTreeSet;
 
 use super::{Offer, Situation, Story, left_out};
 use crate::analysis::diagnosis::Remedy;
 use crate::base::english::whole;
+use crate::command::Command;
+use crate::display::caption::YOU;
 use crate::journal::EventKind;
-use crate::page::action::Action;
+use crate::page::action::{Action, RoomAction};
 use crate::page::joining::Joining;
 use crate::page::notices::{newcomers, of_late_answers};
 use crate::protocol::Forwarding;
+use crate::scenario::showcase::{Objection, Timing};
 use crate::settings::Settings;
 use crate::simulation::Simulation;
 
@@ -28,7 +32,10 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
         return trouble;
     }
 
-    let (aside, label, line) = if let Some(latency) = snapshot.outlasts {
+    let (aside, label, line) = if let Some(Objection { sentence, commands }) = objection(situation)
+    {
+        (sentence, "Adjust the timing", commands)
+    } else if let Some(latency) = snapshot.outlasts {
         let (consequence, line) = of_late_answers(latency, &snapshot.choice);
         (whole(&consequence), "Make the rounds longer", line)
     } else if let Some(line) = remedy_of_forgetting(situation.run) {
@@ -43,10 +50,21 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
     if !has_remedy {
         story.offer = Some(Offer {
             label: label.to_owned(),
-            action: Action::Command(line),
+            action: Action::Room(RoomAction::Try(line)),
         });
     }
     story
+}
+
+/// Returns why the room's timing does not suit the protocol that the user has just chosen.
+fn objection(situation: Situation<'_>) -> Option<Objection> {
+    let Command::Protocol(config) = &situation.last_command()?.command else {
+        return None;
+    };
+    let is_by_user = (situation.giver)(situation.run.commands().len() - 1) == YOU;
+    Timing::of(situation.run)
+        .objection(config)
+        .filter(|_| is_by_user)
 }
 
 /// Returns the command that lets nodes remember IDs, if one has lately passed the same message on twice.

@@ -52,7 +52,8 @@ pub(super) fn follow_menu(
         toggle_button(dispatch, "", label, is_current, Some(Action::Room(action)))
     };
     let favourites = snapshot.nodes.iter().take(MENU_FAVOURITES_MAX).enumerate().map(|(index, node)| {
-        let is_current = matches!(choice, Choice::News(news) if (news.origin, news.version) == (node.id, node.version));
+        let is_current = choice == Choice::BookOf(node.id)
+            || matches!(choice, Choice::News(news) if (news.origin, news.version) == (node.id, node.version));
         menu_item(news_label(&node.favourite, index), is_current, RoomAction::Follow { holder: node.id, origin: node.id })
     });
     html! {

@@ -13,11 +13,13 @@ use crate::message::NodeId;
 use crate::network::Flight;
 use crate::simulation::Simulation;
 
-/// The messages that no log folds.
+/// What the room is about, and so the messages that no log folds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LogFocus {
     /// The followed book, in its first round.
     pub book: Option<Topic>,
+    /// The visitor has made that book the subject, so the room does not ask who is alive.
+    pub is_about_book: bool,
     /// Those of the followed exchange.
     pub exchange: Vec<Sending>,
     /// All of them.

@@ -48,7 +48,7 @@ fn the_picture_of_a_small_room_shows_what_the_caption_counts() {
 }
 
 #[test]
-fn the_picture_follows_a_new_favourite_until_the_caption_moves_on() {
+fn the_picture_stays_with_a_new_favourite_after_a_fault() {
     let mut tab = open("?explore");
     tab.give("run 20s; book grace Kim");
     assert_eq!(pictured(&tab), Some(("Kim", 1)));
@@ -57,7 +57,7 @@ fn the_picture_follows_a_new_favourite_until_the_caption_moves_on() {
     assert_eq!(pictured(&tab), Some(("Kim", 5)));
 
     tab.give("freeze ada");
-    assert_eq!(pictured(&tab), None);
+    assert_eq!(pictured(&tab), Some(("Kim", 5)));
 }
 
 #[test]
@@ -69,15 +69,14 @@ fn a_favourite_that_a_link_gives_at_the_start_is_followed_too() {
 }
 
 #[test]
-fn the_users_choice_of_news_wins_over_the_caption() {
+fn the_users_choice_of_news_lasts_until_the_next_favourite() {
     let mut tab = open("?explore");
     tab.give("run 20s; book grace Kim");
 
     tab.act(Action::Room(RoomAction::FollowAll));
-    tab.give("book ada Emma");
     assert_eq!(pictured(&tab), None);
 
-    tab.act(Action::Room(RoomAction::FollowLatest));
+    tab.give("book ada Emma");
     assert_eq!(pictured(&tab), Some(("Emma", 1)));
 }
 
@@ -286,13 +285,18 @@ fn the_premise_outlasts_the_start_and_the_timetable_but_not_a_command() {
 }
 
 #[test]
-fn a_newcomer_does_not_take_the_picture_from_the_book_of_the_first_minute() {
+fn a_newcomer_in_the_first_minute_is_followed_and_the_next_step_is_offered() {
     let mut tab = open("");
     tab.act(path::action(PathAction::Tell("Kim".to_owned())));
     tab.give("new momo book Momo join ada");
 
-    assert!(caption(&tab).contains("Kim"), "{}", caption(&tab));
-    assert_eq!(pictured(&tab), Some(("Kim", 1)));
+    assert!(
+        caption(&tab).contains("Momo likes Momo"),
+        "{}",
+        caption(&tab)
+    );
+    assert_eq!(pictured(&tab), Some(("Momo", 1)));
+    assert_eq!(offer(&tab).0, "Next: block it");
 }
 
 #[test]

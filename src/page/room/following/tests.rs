@@ -73,7 +73,7 @@ fn above_twelve_nodes_the_latest_change_is_followed_or_else_the_first_favourite(
 }
 
 #[test]
-fn the_change_of_a_user_is_followed_at_once_and_any_other_once_the_news_has_settled() {
+fn a_room_that_is_only_watched_follows_a_change_once_the_news_has_settled() {
     let mut room = Watched::new("new 13\nrun 1s");
     room.origin(Cue::Time);
     assert_eq!(room.origin(Cue::Settled), Some(8001), "nothing is newer");
@@ -82,10 +82,6 @@ fn the_change_of_a_user_is_followed_at_once_and_any_other_once_the_news_has_sett
         [Cue::Time, Cue::Settled].map(|cue| room.origin(cue)),
         [Some(8001), Some(8005)]
     );
-    give(&mut room.run, "book 8009 Kim");
-    assert_eq!(room.origin(Cue::Command), Some(8009));
-    give(&mut room.run, "new 1");
-    assert_eq!(room.origin(Cue::Command), Some(8014));
 }
 
 #[test]

@@ -1,0 +1,105 @@
+//! The room's subject, as the visitor's last action has set it. Caption, picture, legend, meter and the cards' lit row all read it.
+
+use crate::command::{Command, Target};
+use crate::display::news::News;
+use crate::message::NodeId;
+use crate::page::room::following::Choice;
+use crate::simulation::Simulation;
+
+/// The most subjects that are remembered for *Undo* and for going back in time.
+const REMEMBERED_MAX: usize = 200;
+
+/// The subjects of a run so far.
+#[derive(Debug, Default)]
+pub(super) struct Subjects {
+    /// The latest choice under *Following*. It holds at every time before the next command.
+    chosen: Choice,
+    /// The subjects that commands have set since, each with the number of commands from which on it holds.
+    set_by_commands: Vec<(usize, Choice)>,
+}
+
+/// What the page was doing when a command came.
+#[derive(Clone, Copy)]
+pub(super) struct Circumstances {
+    /// The owner of the book in the picture.
+    pub pictured: Option<NodeId>,
+    /// A dare or a protocol's scenario has a story of its own, which only a new favourite changes.
+    pub has_own_story: bool,
+}
+
+impl Subjects {
+    /// Returns the subject of a run that has had this many commands.
+    pub(super) fn at(&self, command_count: usize) -> Choice {
+        let mut latest_first = self.set_by_commands.iter().rev();
+        let set = latest_first.find(|(since, _)| *since <= command_count);
+        set.map_or(self.chosen, |(_, choice)| *choice)
+    }
+
+    pub(super) fn choose(&mut self, choice: Choice) {
+        self.chosen = choice;
+        self.set_by_commands.clear();
+    }
+
+    /// Takes note of the visitor's command, which is the run's last.
+    pub(super) fn note(
+        &mut self,
+        run: &Simulation,
+        command: &Command,
+        circumstances: Circumstances,
+    ) {
+        let count = run.commands().len();
+        // Those belong to commands that were undone, or that a fork has left behind.
+        self.set_by_commands.retain(|(since, _)| *since < count);
+
+        if let Some(choice) = subject_after(run, command, self.at(count), circumstances) {
+            self.set_by_commands.push((count, choice));
+        }
+        if self.set_by_commands.len() > REMEMBERED_MAX {
+            self.chosen = self.set_by_commands.remove(0).1;
+        }
+    }
+}
+
+/// Returns the subject that a command sets; `None` if it leaves the choice as it is.
+fn subject_after(
+    run: &Simulation,
+    command: &Command,
+    before: Choice,
+    circumstances: Circumstances,
+) -> Option<Choice> {
+    // Left to itself, such a room tells who is alive.
+    if takes_node_down(command) && run.doubt().is_some() {
+        return Some(Choice::Automatic);
+    }
+    let has_other_question = !run.tells_favourites() || run.news_question().has_one_answer();
+    if has_other_question && before == Choice::Automatic {
+        return None;
+    }
+
+    if let Some(news) = News::changed_by(run, command) {
+        return Some(Choice::BookOf(news.origin));
+    }
+    if circumstances.has_own_story {
+        return None;
+    }
+    if let Command::New { .. } | Command::NewMany { count: 1, .. } = command {
+        return run.members().ids().last().copied().map(Choice::BookOf);
+    }
+
+    // The room would go on to other books by itself. Under a failure detector it stays free to tell of a false suspicion.
+    let is_adrift = before == Choice::Automatic && !run.detects_failures();
+    circumstances
+        .pictured
+        .filter(|_| is_adrift)
+        .map(Choice::BookOf)
+}
+
+fn takes_node_down(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Kill(Target::Node(_))
+            | Command::Freeze(Target::Node(_))
+            | Command::Remove(Target::Node(_))
+            | Command::Isolate(_)
+    )
+}
