@@ -48,22 +48,50 @@ test("cards: rows are in one order, and say what is missing, old or just learnt"
   assert.deepEqual((await axe(page)).violations, []);
 });
 
-test("cards: twelve have whole tables in one order, with three lines of log", async ({ newPage }) => {
-  for (const options of [{}, { viewport: { width: 390, height: 664 } }]) {
-    const page = await open(newPage, options);
-    await must(page, "new 7");
-    await run(page, "20s");
-    const tables = await page.locator(".card-table").evaluateAll((tables) =>
+test("cards: a press on a shortened table shows twelve whole ones in one order, until it is taken back", async ({
+  newPage,
+}) => {
+  const page = await open(newPage);
+  await must(page, "new 7");
+  await run(page, "20s");
+  const wholeTables = () =>
+    page.locator(".card-table").evaluateAll((tables) =>
       tables.map((table) => {
         const cells = [...table.querySelectorAll("tbody :is(th, .port)")];
         const isWhole = table.scrollHeight <= table.clientHeight + 1 && cells.every((cell) => cell.offsetWidth > 0);
         return isWhole && cells.map((cell) => cell.textContent).join(" ");
       }),
     );
-    assert.deepEqual(tables, Array(12).fill(tables[0]));
-    assert.match(tables[0], /^ada 8001 grace 8002( \w+ \d+){10}$/);
-    assert.ok(Math.min(...(await logLines(page))) >= 3);
-  }
+  const last = cards(page).last();
+  const lastName = await last.locator(".name").textContent();
+
+  await last.locator(".other-rows").click();
+  await must(page, "run 1s");
+  const tables = await wholeTables();
+  assert.deepEqual(tables, Array(12).fill(tables[0]));
+  assert.match(tables[0], /^ada 8001 grace 8002( \w+ \d+){10}$/);
+  assert.ok(Math.min(...(await logLines(page))) >= 3);
+  assert.ok((await inSight(page)).includes(lastName), "the pressed card stays in sight");
+
+  await button(last, "Show fewer rows").click();
+  await becomes(async () => (await inSight(page)).length, 12);
+  assert.deepEqual((await axe(page)).violations, []);
+});
+
+test("cards: a log of one line keeps the news, and an open fold can be read", async ({ newPage }) => {
+  const page = await open(newPage, { viewport: { width: 1366, height: 650 } });
+  await must(page, "set ttl 9; new 7; run 9s; book ada Kim");
+  await run(page, "30s");
+  assert.deepEqual(new Set(await logLines(page)), new Set([1]));
+  const lines = await texts(page.locator(".card-log li"));
+  assert.equal(lines.filter((line) => /Kim new$/.test(line)).length, 11);
+
+  const ada = card(page, "ada");
+  await ada.locator(".fold button").click();
+  await becomes(async () => (await logLines(page))[0], 4);
+  await page.mouse.move(0, 0);
+  await becomes(() => ada.locator("tbody tr").count(), 2);
+  assert.equal(await page.locator('.fold [aria-expanded="true"]').count(), 0);
 });
 
 test("cards: in a larger room all show the rows that the caption is about, and the rest on request", async ({
@@ -85,9 +113,7 @@ test("cards: in a larger room all show the rows that the caption is about, and t
   }
 
   await card(page, "ada").locator(".other-rows").click();
-  const table = card(page, "ada").locator(".card-table");
-  await table.press("End");
-  await becomes(() => table.evaluate((one) => one.scrollTop > 0), true);
+  await becomes(() => card(page, "grace").locator("tbody tr").count(), 16);
 });
 
 /** Returns the names on the cards that are whole in the pane, and "cut" for each that is partly in it. */
@@ -102,7 +128,7 @@ const inSight = (page) =>
     });
   });
 
-test("cards: in a class, rows are whole with three lines of log, and a named card comes into view", async ({
+test("cards: in a class, rows are whole with two lines of log or more, and a named card comes into view", async ({
   newPage,
 }) => {
   const page = await open(newPage);
@@ -115,7 +141,7 @@ test("cards: in a class, rows are whole with three lines of log, and a named car
     await must(page, lines);
     await run(page, "3s");
     assert.ok(!(await inSight(page)).includes("cut"), lines);
-    assert.ok(Math.min(...(await logLines(page))) >= 3, lines);
+    assert.ok(Math.min(...(await logLines(page))) >= 2, `the logs after ${lines}`);
   }
   assert.deepEqual(await inSight(page), ["ada", "grace", "edsger", "barbara"]);
   await becomes(() => texts(page.locator(".out-of-sight")), ["20 more below ↓"]);
@@ -179,6 +205,11 @@ test("cards: beyond 24 nodes a click on a tile opens its card, and one on a book
   assert.equal(await page.locator(".heard-by").innerText(), "1 of 25");
   await opened.locator(".other-rows").click();
   await becomes(() => opened.locator("tbody tr").count(), 25);
+
+  await must(page, "new 25");
+  const table = opened.locator(".card-table");
+  await table.press("End");
+  await becomes(() => table.evaluate((one) => one.scrollTop > 0), true);
 });
 
 test("cards: a double click on Kill does not restart the node", async ({ newPage }) => {

@@ -9,11 +9,13 @@ import {
   caption,
   card,
   cards,
+  choose,
   clock,
   eventually,
   isPlaying,
   must,
   open,
+  rest,
   run,
   scenario,
   speed,
@@ -334,4 +336,46 @@ test("layout: a person's menu leaves the person and the neighbours in sight", as
     }
     await page.keyboard.press("Escape");
   }
+});
+
+test("layout: every step of the browser's zoom enlarges the titles on cards", async ({ newPage }) => {
+  const page = await open(newPage);
+  const sizes = [];
+  for (const zoom of [0.67, 0.75, 0.8, 0.9, 1, 1.1, 1.25, 1.5, 1.75, 2]) {
+    // To the page, zoom is a smaller window.
+    await page.setViewportSize({ width: Math.round(1920 / zoom), height: Math.round(945 / zoom) });
+    await rest(page);
+    const title = page.locator(".card .books td.title").first();
+    sizes.push(zoom * (await title.evaluate((one) => Number.parseFloat(getComputedStyle(one).fontSize))));
+  }
+
+  assert.deepEqual(
+    sizes,
+    sizes.toSorted((a, b) => a - b),
+  );
+  assert.ok(sizes.at(-1) >= 1.5 * sizes[4], String(sizes));
+});
+
+test("layout: a note or a warning leaves the room where it is", async ({ newPage }) => {
+  const page = await open(newPage);
+  const top = async () => (await page.locator(".stage").boundingBox()).y;
+  const before = await top();
+
+  await choose(page, "Everyone", "Add twelve nodes");
+  await page.getByText("A TTL of 4 would not reach everyone").waitFor();
+  assert.equal(await top(), before);
+  await must(page, "protocol anti-entropy");
+  await button(page, "Adjust the timing").waitFor();
+  assert.equal(await top(), before);
+});
+
+test("layout: an upright tablet gives its width to the cards, and a low window has the whole task", async ({
+  newPage,
+}) => {
+  const tablet = await open(newPage, { viewport: { width: 820, height: 1100 } });
+  assert.ok((await tablet.locator(".cards-room").boundingBox()).width > 780);
+
+  const write = await open(newPage, { path: "?write", viewport: { width: 1366, height: 650 } });
+  await write.locator(".results .checks").waitFor();
+  assert.equal(await write.locator(".task-scroll").evaluate((task) => task.scrollHeight - task.clientHeight), 0);
 });

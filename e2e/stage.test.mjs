@@ -93,6 +93,7 @@ test("stage: a plan keeps its chart and its tables, and has the type of its less
   const viewport = { width: 1920, height: 1080 };
   const swim = await open(newPage, { path: "?lesson=swim,ttl&present=1", viewport });
   await swim.keyboard.press("PageDown");
+  assert.equal(await swim.locator(".plan-part").innerText(), "Part 1 of 2");
   const lesson = await open(newPage, { path: "?lesson=swim,ttl&part=2&present=1", viewport });
   await becomes(() => typeOf(swim.locator(".caption p")), await typeOf(lesson.locator(".lesson-main")));
 });

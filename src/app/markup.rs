@@ -159,6 +159,10 @@ impl App {
                             { self.view_lesson(&scene) }
                         } else {
                             <div class={classes!("narration", path.map(|_| "on-path"))}>
+                                // Elsewhere the header says it.
+                                if let Some(plan) = model.route.plan().filter(|_| is_bare) {
+                                    <p class="plan-part">{ plan.position() }</p>
+                                }
                                 if let Some(path) = path {
                                     <PathCaption
                                         {dispatch}
@@ -245,9 +249,12 @@ impl App {
                 { live_region(&Rc::clone(&model.texts.spoken).into()) }
             </div>
         };
-        let page = html! {
-            <ContextProvider<RoomContext> context={model.story.room.clone()}>{ page }</ContextProvider<RoomContext>>
+        let context = RoomContext {
+            has_unfolded_tables: model.stage.has_unfolded_tables,
+            is_bare,
+            ..model.story.room.clone()
         };
+        let page = html! { <ContextProvider<RoomContext> {context}>{ page }</ContextProvider<RoomContext>> };
         let form = model.stage.form.view.clone();
         let page = html! { <ContextProvider<NodeFormContext> context={form}>{ page }</ContextProvider<NodeFormContext>> };
         let context = Rc::clone(&model.stage.typed_titles);

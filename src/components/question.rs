@@ -14,7 +14,7 @@ use crate::display::people::{Colours, initial};
 use crate::display::question::plot::{At, MARKER_RADIUS, Plot, Trace};
 use crate::display::question::script::{Item, ItemState, Items};
 use crate::display::question::{AnswerView, Answers, QuestionView};
-use crate::display::snapshot::cards::{CardViews, Seems};
+use crate::display::snapshot::cards::CardViews;
 use crate::page::action::Action;
 
 /// The most nodes whose lines begin with their initial.
@@ -120,33 +120,6 @@ pub(crate) fn RequestButton(
                 { "Request" }
             </button>
         }
-    }
-}
-
-/// Returns how a node seems to a failure detector, in a word or two.
-pub(crate) fn opinion_words(seems: &Seems) -> String {
-    let seconds = seems.suspected_for.filter(|seconds| *seconds > 0);
-    let duration = seconds.map_or(String::new(), |seconds| format!(" {seconds} s"));
-    format!(
-        "{}{duration}{}",
-        seems.is.word(),
-        if seems.is_mistaken { "!" } else { "" }
-    )
-}
-
-/// The cell with those words, after the detector's evidence.
-pub(crate) fn opinion_cell(opinion: Option<&Seems>) -> Html {
-    let Some(seems) = opinion else {
-        return html! { <td class="seems" /> };
-    };
-    html! {
-        <td
-            class={classes!("seems", format!("seems-{}", seems.is.word()), seems.is_mistaken.then_some("seems-wrong"))}
-            title={seems.is_mistaken.then_some("That is wrong")}
-        >
-            if let Some(evidence) = &seems.evidence { <span class="evidence">{ evidence }{ " " }</span> }
-            { opinion_words(seems) }
-        </td>
     }
 }
 

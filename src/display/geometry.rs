@@ -13,6 +13,7 @@ pub(crate) use self::cards::{FULL_CARDS_MAX, WHOLE_TABLES_MAX};
 pub use self::viewport::{Direction, Viewport, ZOOM_MAX};
 pub use seating::{Cluster, DISC, HALO, LevelName, NAME_BELOW, NAMES_BELOW_MAX, RIM, Seating};
 
+pub(crate) mod card;
 mod cards;
 mod names;
 pub(crate) mod pane;

@@ -413,6 +413,8 @@ pub enum RoomAction {
     SetFavourite(NodeId, Option<String>),
     /// Opens or closes a fold in the log on a node's card, by its id.
     ToggleFold(NodeId, u64),
+    /// Shows whole tables on all cards (`true`), or lets low cards shorten them.
+    UnfoldTables(bool),
     /// Acts on the form for a new node.
     Form(FormAction),
     /// Acts on the panel of a message.

@@ -93,6 +93,11 @@ impl LessonPlan {
         &self.parts[self.at]
     }
 
+    /// Returns the place of the open part in words: "Part 3 of 6".
+    pub(crate) fn position(&self) -> String {
+        format!("Part {} of {}", self.at + 1, self.parts.len())
+    }
+
     /// Returns the label of the button that leaves the open part.
     pub(crate) fn onward_label(&self) -> &'static str {
         if self.at + 1 < self.parts.len() {

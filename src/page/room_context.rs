@@ -63,6 +63,10 @@ pub(crate) struct RoomContext {
     pub full_card_nodes: Rc<Vec<NodeId>>,
     /// The nodes whose rows all cards show where no table is whole, the first most urgently.
     pub shared_rows: Rc<Vec<NodeId>>,
+    /// The user has asked for whole tables on all cards.
+    pub has_unfolded_tables: bool,
+    /// The stage of *Present* has only its few controls.
+    pub is_bare: bool,
     /// The number of the message that is open.
     pub open_message: Option<u64>,
     /// The page has an inspector.
@@ -100,8 +104,6 @@ pub(crate) struct NamedCard {
     pub node: NodeId,
     /// The number of the command in its run.
     pub command: usize,
-    /// The command has added this one node, so even the page scrolls to it.
-    pub is_newcomer: bool,
 }
 
 /// The meter's count of the nodes that are not dead, and of those among them that have heard of a book.

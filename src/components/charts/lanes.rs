@@ -11,8 +11,8 @@ use crate::base::time::tenths;
 use crate::components::inspector::context::PageContext;
 use crate::components::inspector::log::range_chip;
 use crate::components::widgets::controls::{
-    button, index_or_zero, labelled_select, paragraph, save_picture_buttons, send_on_click,
-    table_head, toggle_button,
+    button, index_or_zero, labelled_select, named_table_head, paragraph, save_picture_buttons,
+    send_on_click, toggle_button,
 };
 use crate::components::widgets::handlers::{has_shortcut_modifier, send_on_key, state_setter};
 use crate::components::widgets::icons::{status_icon, status_word};
@@ -307,7 +307,7 @@ fn events_table(dispatch: &Callback<Action>, lanes: &Lanes, highlights: &Highlig
             <div>
                 <table class="log">
                     <caption>{ caption }</caption>
-                    { table_head("", &["Time", "What"]) }
+                    { named_table_head(&[("time-column", "Time"), ("", "What")]) }
                     <tbody>{ for rows }</tbody>
                 </table>
                 if lanes.told.len() == TOLD_MAX {

@@ -124,7 +124,7 @@ pub(super) fn mentions_table(configuration: &Configuration, mentions: &[MentionR
                     <code translate="no">{ &mention.name }</code>
                     <small>{ capital(mention.meaning) }</small>
                 </th>
-                <td>{ &mention.value }</td>
+                <td class="read-value">{ &mention.value }</td>
                 <td>{ &mention.default }</td>
             </tr>
         }

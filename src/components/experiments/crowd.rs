@@ -11,7 +11,7 @@ use crate::base::english::{counted, grouped};
 use crate::base::text::printable;
 use crate::command::NODES_MAX;
 use crate::components::widgets::controls::{
-    button, checkbox, index_or_zero, labelled_select, send_on_click, table_head,
+    button, checkbox, index_or_zero, labelled_select, named_table_head, send_on_click,
 };
 use crate::components::widgets::handlers::{state_setter, store_on_click, target_value};
 use crate::components::widgets::shapes::shape_elements;
@@ -23,6 +23,16 @@ use crate::scenario::link::Extent;
 use picture::{CrowdPicture, colour_scale_for};
 
 mod picture;
+
+/// The columns of the table of rooms. A narrow window leaves out the details.
+const COLUMNS: [(&str, &str); 6] = [
+    ("", "People"),
+    ("", "Rounds"),
+    ("", "Heard"),
+    ("", "Messages each"),
+    ("detail", "Repeats each"),
+    ("detail", "Traffic each"),
+];
 
 /// The time for which a round is shown while the rumor plays, in milliseconds.
 const ROUND_MS: u32 = 700;
@@ -508,15 +518,15 @@ fn results_table(rooms: &[RoomResult]) -> Html {
                 <td>{ spread.goes_on.then_some("over ") }{ room.last_round() }</td>
                 <td>{ format!("{}.{}%", reached_permille / 10, reached_permille % 10) }</td>
                 <td>{ per_person(spread.sent) }</td>
-                <td>{ per_person(repeats) }</td>
-                <td>{ format!("{} B", spread.bytes / population as u64) }</td>
+                <td class="detail">{ per_person(repeats) }</td>
+                <td class="detail">{ format!("{} B", spread.bytes / population as u64) }</td>
             </tr>
         }
     });
     html! {
         <table class="numbers">
             <caption class="unseen">{ "The rumor in the three rooms" }</caption>
-            { table_head("", &["People", "Rounds", "Heard", "Messages each", "Repeats each", "Traffic each"]) }
+            { named_table_head(&COLUMNS) }
             <tbody>{ for rows }</tbody>
         </table>
     }

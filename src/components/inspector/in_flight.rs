@@ -5,12 +5,21 @@ use yew::prelude::*;
 use super::panel::InspectorProps;
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{
-    BAR_LEVEL_MAX, log_filter_field, paragraph, table_cell, table_head, toggle_button,
+    BAR_LEVEL_MAX, log_filter_field, named_table_head, paragraph, table_cell, toggle_button,
 };
 use crate::components::widgets::handlers::open_message_action;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{FlightRow, progress, seconds};
 use crate::page::action::{Action, Tab};
+
+/// The columns of the table, each with its CSS class.
+const COLUMNS: [(&str, &str); 5] = [
+    ("number-column", "No."),
+    ("ends-column", "From → to"),
+    ("", "What"),
+    ("ttl-column", "TTL"),
+    ("effect-column", "Arrives"),
+];
 
 /// The button that switches from the `current_tab` list, the log or the messages in flight, to the other.
 pub(super) fn in_flight_toggle(dispatch: &Callback<Action>, current_tab: Tab) -> Html {
@@ -39,7 +48,7 @@ pub fn in_flight_panel(props: &InspectorProps) -> Html {
         html! {
             <table class="log flights">
                 <caption class="unseen">{ "Messages in flight, oldest first" }</caption>
-                { table_head("", &["No.", "From → to", "What", "TTL", "Arrives"]) }
+                { named_table_head(&COLUMNS) }
                 <tbody>{ for rows.iter().map(|row| message_row(row, now, &props.lit, dispatch)) }</tbody>
             </table>
         }

@@ -7,13 +7,22 @@ use super::node::node_panel;
 use super::panel::InspectorProps;
 use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::{
-    button, log_filter_field, paragraph, send_on_click, table_cell, table_head, toggle_button,
+    button, log_filter_field, named_table_head, paragraph, send_on_click, table_cell, toggle_button,
 };
 use crate::components::widgets::handlers::open_message_action;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{LogRow, seconds};
 use crate::page::action::{Action, FileKind, LogAction, Tab};
+
+/// The columns of the table, each with its CSS class.
+const COLUMNS: [(&str, &str); 5] = [
+    ("time-column", "Time"),
+    ("ends-column", "From → to"),
+    ("", "What"),
+    ("ttl-column", "TTL"),
+    ("effect-column", "Effect"),
+];
 
 /// The log. Above it stand the answer to "Why?", and the facts about the selected node if the log is limited to that.
 pub fn log_panel(props: &InspectorProps) -> Html {
@@ -56,7 +65,7 @@ pub fn log_panel(props: &InspectorProps) -> Html {
             <div class="rows" role="log" aria-live="off" aria-label="Log">
                 <table class="log">
                     <caption class="unseen">{ "What happened, latest first" }</caption>
-                    { table_head("", &["Time", "From → to", "What", "TTL", "Effect"]) }
+                    { named_table_head(&COLUMNS) }
                     <tbody>{ for rows }</tbody>
                 </table>
             </div>

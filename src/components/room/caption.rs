@@ -119,6 +119,11 @@ pub(super) fn caption_with(
         _ => (&story.aside, false),
     };
 
+    let notes =
+        html! { <ul>{ for content.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul> };
+    // A row of its own would move the room down. Only the notes on a file can be too many for the caption's.
+    let has_row_of_notes = content.notes.len() > 1;
+
     html! {
         <div class="caption">
             <Fitted class="caption-text">
@@ -131,17 +136,16 @@ pub(super) fn caption_with(
                         { sentence(&bind_units_to_numbers(aside)) }
                     </div>
                 }
-                if let Some(SecondLine::WelcomeBack(label)) = second_line {
-                    { welcome_back(dispatch, label) }
+                if content.notes.len() == 1 {
+                    { notes.clone() }
                 }
+                if let Some(SecondLine::WelcomeBack(label)) = second_line { { welcome_back(dispatch, label) } }
             </Fitted>
             <Toolbar class="caption-buttons" label="What to do next">
                 { for action_buttons(dispatch, content) }
                 { next_steps }
             </Toolbar>
-            if !content.notes.is_empty() {
-                <ul>{ for content.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul>
-            }
+            if has_row_of_notes { { notes } }
         </div>
     }
 }

@@ -17,8 +17,8 @@ use crate::components::widgets::icons::{status_icon, status_word};
 use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::is_within;
-use crate::display::geometry::Density;
-use crate::display::geometry::pane::{CardLines, TABLE_LINES_MIN};
+use crate::display::geometry::card::{CardLines, TABLE_LINES_MIN};
+use crate::display::geometry::{Density, width_of};
 use crate::display::highlight::Pointed;
 use crate::display::people::{colour_class, own_colour};
 use crate::display::snapshot::cards::CardView;
@@ -129,7 +129,7 @@ pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
         side.filter(|_| is_small).map(side_class),
         props.has_full_card.then_some("open"),
         (!props.lines.has_headings).then_some("no-headings"),
-        (!props.lines.has_peers).then_some("no-peers"),
+        props.lines.has_short_answer.then_some("short-answer"),
         props.shade.class(),
     );
     // A field keeps the browser's menu, with Paste.
@@ -176,9 +176,7 @@ pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
         ))
     });
     let body = match (density, &props.content) {
-        (Density::Full, Some(full_content)) => {
-            body::full_body(props, full_content, status_line(node), *is_hovered)
-        }
+        (Density::Full, Some(full_content)) => body::full_body(props, full_content, *is_hovered),
         (Density::Compact, _) => {
             html! { <>{ favourite_line(node) }{ knowledge_line(node) }{ body::facts_line(&compact_facts(node)) }</> }
         }
@@ -255,6 +253,7 @@ fn name_button_content(
     } else {
         format!(":{}", node.port)
     };
+    let is_long = width_of(&node.name) > lines.name_width;
     let side_tag = side.map(|side| {
         let number = side + 1;
         html! { <span class="side-tag" title={format!("on side {number} of the partition")}>{ number }</span> }
@@ -282,7 +281,7 @@ fn name_button_content(
         Density::Compact | Density::Full => html! {
             <>
                 { avatar(node) }
-                <span class="name" translate="no">{ &*node.name }</span>
+                <span class={classes!("name", is_long.then_some("long"))} translate="no">{ &*node.name }</span>
                 { for side_tag }
                 <span class="port" translate="no">{ beside_name }</span>
             </>
@@ -300,16 +299,14 @@ fn avatar(node: &NodeView) -> Html {
     html! { <span class="avatar" aria-hidden="true">{ for icon_path.map(icon) }</span> }
 }
 
-/// A line about a node's status and faults; nothing if it is up and has none.
+/// A line about a node's status and faults.
 fn status_line(node: &NodeView) -> Html {
     html! {
-        if node.status != Status::Up || !node.health.signs.is_empty() {
-            <p class="card-state">
-                if node.status != Status::Up { <span class="status-word">{ status_word(node.status) }</span> }
-                { fault_mark(node, FaultStyle::Words) }
-                { for waiting_text(node) }
-            </p>
-        }
+        <p class="card-state">
+            if node.status != Status::Up { <span class="status-word">{ status_word(node.status) }</span> }
+            { fault_mark(node, FaultStyle::Words) }
+            if let Some(waiting) = waiting_text(node) { <span class="waiting">{ waiting }</span> }
+        </p>
     }
 }
 

@@ -15,9 +15,10 @@ use crate::components::widgets::handlers::{send_if_some, state_setter};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::popover::is_within;
 use crate::components::widgets::size::use_size;
-use crate::display::geometry::pane::{CardLines, CardNeeds, Pane, Sizes};
+use crate::display::geometry::card::{CardLines, CardNeeds};
+use crate::display::geometry::pane::{Grid, Pane, Priority, Screen, Tiles};
 use crate::display::geometry::table::TableNeeds;
-use crate::display::geometry::{Density, FULL_CARDS_MAX, GAP, columns};
+use crate::display::geometry::{Density, FULL_CARDS_MAX, Size, columns};
 use crate::display::highlight::Highlights;
 use crate::display::people::colours;
 use crate::display::snapshot::Snapshot;
@@ -26,7 +27,10 @@ use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
 use crate::page::joining::Joining;
 use crate::page::room_context::RoomContext;
-use scrolling::{OutOfSight, use_cards_in_sight, use_scroll_to_named, use_scroll_to_top_at_start};
+use scrolling::{
+    OutOfSight, use_cards_in_sight, use_keep_pressed_card, use_scroll_to_named,
+    use_scroll_to_top_at_start,
+};
 
 mod scrolling;
 
@@ -54,9 +58,6 @@ const CARDS_MAX: usize = 300;
 
 /// The padding of the pane on two sides of its cards, together, in CSS pixels.
 const PANE_PADDING_PX: f64 = 6.0;
-
-/// The smallest cell that has room for the form for a new node, in CSS pixels at the default text size.
-const FORM_PX: (f64, f64) = (200.0, 220.0);
 
 /// The data from which the cards of a room are built.
 struct CardBuilder<'a> {
@@ -89,70 +90,75 @@ enum Placement {
 pub fn Cards(props: &CardsProps) -> Html {
     let container = use_node_ref();
     let (width, height) = use_size(&container);
-    let nodes = &props.snapshot.nodes;
-    let sizes = if props.is_presenting {
-        Sizes::PROJECTOR
-    } else {
-        Sizes::DESK
-    };
-    let (unscaled_width, unscaled_height) =
-        ((width - PANE_PADDING_PX) / props.text, height / props.text);
     let context = use_context::<RoomContext>().unwrap_or_default();
+    let card_contents = use_context::<CardViews>().unwrap_or_default();
+    let nodes = &props.snapshot.nodes;
+
+    let pane = Pane {
+        screen: use_screen(&container, (width, height), props.is_presenting),
+        size: (width - PANE_PADDING_PX, height - PANE_PADDING_PX),
+        text: props.text,
+    };
+    let needs = needs_of(&props.snapshot, &card_contents, &context);
     let has_tiles =
         props.density.is_none() && (nodes.len() > FULL_CARDS_MAX || context.shows_rules);
-    let card_contents = use_context::<CardViews>().unwrap_or_default();
-    let needs = needs_of(&props.snapshot, &card_contents);
-    let tile_layout =
-        has_tiles.then(|| Pane::of(nodes.len(), unscaled_width, unscaled_height, sizes, needs));
-    let top_row = use_state_eq(|| 0);
-    let rendered_range = match tile_layout {
-        Some(tile_layout) => {
-            let rows = tile_layout.rows_around(nodes.len(), *top_row);
-            rows.start * tile_layout.tile_columns
-                ..nodes.len().min(rows.end * tile_layout.tile_columns)
-        }
-        None => 0..nodes.len().min(CARDS_MAX),
-    };
-    let selected_index = rendered_range
-        .clone()
-        .find(|index| Some(nodes[*index].id) == props.selected);
     let density = props.density.unwrap_or(if has_tiles {
         Density::Tile
     } else {
         Density::Full
     });
-    // Gaps and paddings do not grow with the text.
-    let (inner_height, gap) = ((height - PANE_PADDING_PX) / props.text, GAP / props.text);
-    let grid = sizes.grid(
-        rendered_range.len(),
-        (unscaled_width, inner_height),
-        gap,
-        needs,
-    );
+    let (grid, tiles) = if has_tiles {
+        pane.cards_above_tiles(needs, priority(&context))
+    } else {
+        (
+            pane.grid(nodes.len().min(CARDS_MAX), needs),
+            pane.tiles(needs),
+        )
+    };
     let columns = match density {
         Density::Full => grid.columns,
-        Density::Tile => sizes.tile_columns(unscaled_width, needs),
-        Density::Compact | Density::Cell => columns(unscaled_width / sizes.card_scale, density),
+        Density::Tile => tiles.columns,
+        Density::Compact | Density::Cell => columns(pane.size.0 / props.text, density),
     };
 
-    // A puzzle needs its tiles in sight more than whole tables.
-    let least_height = if context.allowed_actions.is_some() {
-        0.0
-    } else {
-        sizes.least_height(needs)
-    };
-    let (card_columns, card_height) = tile_layout.map_or((columns, grid.height), |tile_layout| {
-        let height = tile_layout
-            .card_height(inner_height, sizes)
-            .max(least_height);
-        (tile_layout.card_columns, height)
+    let top_row = use_state_eq(|| 0);
+    let onscroll = has_tiles.then(|| {
+        state_setter(&top_row).reform(move |event: Event| {
+            let scrolled = event.target_unchecked_into::<Element>().scroll_top();
+            (f64::from(scrolled) / tiles.row_height) as usize
+        })
     });
-    let card_width = (unscaled_width + gap) / card_columns as f64 - gap;
-    let zoom = if density == Density::Full {
-        grid.zoom
+    let rendered_range = if has_tiles {
+        tiles.around(nodes.len(), *top_row)
     } else {
-        1.0
+        0..nodes.len().min(CARDS_MAX)
     };
+    let selected_index = rendered_range
+        .clone()
+        .find(|index| Some(nodes[*index].id) == props.selected);
+    let full_count = if density == Density::Full {
+        rendered_range.len()
+    } else {
+        0
+    };
+
+    // The app chooses which nodes get full cards, so it has to know how many fit.
+    let dispatch = props.dispatch.clone();
+    let is_measured = pane.size.0 > 0.0;
+    use_effect_with(
+        (has_tiles && is_measured).then_some(tiles.full_card_count),
+        move |count| {
+            if let Some(count) = *count {
+                dispatch.emit(Action::Room(RoomAction::FitCards(count)));
+            }
+        },
+    );
+    use_scroll_to_top_at_start(&container, props.snapshot.now);
+    use_scroll_to_named(&container, context.named_card, &props.snapshot);
+    let onclick = use_keep_pressed_card(&container, context.has_unfolded_tables);
+    let in_sight = use_cards_in_sight(&container, &props.dispatch, full_count, &grid, height);
+
+    let style = style_of(&grid, tiles, props.text, context.news_colour());
     let builder = CardBuilder {
         props,
         card_contents,
@@ -160,56 +166,16 @@ pub fn Cards(props: &CardsProps) -> Html {
         colour_indexes: colours(nodes.iter().map(|node| node.port)),
         tab_stop_index: selected_index.unwrap_or(rendered_range.start),
         rendered_range,
-        lines: sizes.lines(card_width / zoom, card_height / zoom, needs),
-        does_form_fit: card_width >= FORM_PX.0 && card_height >= FORM_PX.1,
+        lines: grid.lines,
+        does_form_fit: pane.has_room_for_form(&grid),
     };
-    let tile_row_height = sizes.tile_height * props.text;
-    let onscroll = tile_layout.map(|_| {
-        state_setter(&top_row).reform(move |event: Event| {
-            (f64::from(event.target_unchecked_into::<Element>().scroll_top()) / tile_row_height)
-                as usize
-        })
-    });
-    // The app chooses which nodes get full cards, so it has to know how many fit.
-    let dispatch = props.dispatch.clone();
-    use_effect_with(
-        tile_layout
-            .map(|tile_layout| tile_layout.full_card_count)
-            .filter(|_| unscaled_width > 0.0),
-        move |full_card_count| {
-            if let Some(full_card_count) = *full_card_count {
-                dispatch.emit(Action::Room(RoomAction::FitCards(full_card_count)));
-            }
-        },
-    );
-    use_scroll_to_top_at_start(&container, props.snapshot.now);
-    use_scroll_to_named(&container, builder.context.named_card, &props.snapshot);
-    let full_count = if density == Density::Full {
-        builder.rendered_range.len()
-    } else {
-        0
-    };
-    let in_sight = use_cards_in_sight(&container, &props.dispatch, full_count, columns, height);
-    let followed_colour_style = builder
-        .context
-        .news_colour()
-        .map_or(String::new(), |colour| {
-            format!("--rumor: var(--person-{colour}); ")
-        });
-    let style = format!(
-        "{followed_colour_style}--zoom: {zoom}; --card-height: {:.2}px; --least-card-height: {:.2}px; --rows: {}; --tile-rows: {}",
-        grid.height * props.text - 0.01,
-        least_height * props.text,
-        builder.lines.table,
-        tile_layout.map_or(0, |tile_layout| tile_layout.tile_rows)
-    );
     html! {
-        <div class={classes!("cards-room", has_tiles.then_some("mixed"))} {style} ref={&container}>
-            if unscaled_width > 0.0 {
+        <div class={classes!("cards-room", has_tiles.then_some("mixed"))} {style} {onclick} ref={&container}>
+            if is_measured {
                 if density == Density::Cell { { cells_legend() } }
-                if let Some(tile_layout) = tile_layout { { builder.full_cards(tile_layout) } }
-                { builder.list(density, columns, onscroll) }
-                if full_count > 0 && grid.scrolls {
+                if has_tiles { { builder.full_cards(tiles.full_card_count, grid.columns) } }
+                if tiles.rows > 0 { { builder.list(density, columns, onscroll) } }
+                if full_count > 0 && grid.scrolls && pane.screen != Screen::Phone {
                     <OutOfSight {container} above={in_sight.start} below={full_count.saturating_sub(in_sight.end)} />
                 }
             }
@@ -217,8 +183,72 @@ pub fn Cards(props: &CardsProps) -> Html {
     }
 }
 
+/// Returns the kind of screen. Only the style sheet knows whether the page has the layout of a phone, so it is asked at each new size.
+#[hook]
+fn use_screen(container: &NodeRef, size: Size, is_presenting: bool) -> Screen {
+    let is_phone = use_memo((container.clone(), size), |(container, _)| {
+        let style = web_sys::window()?
+            .get_computed_style(&container.cast()?)
+            .ok()??;
+        Some(!style.get_property_value("--is-phone").ok()?.is_empty())
+    });
+
+    if *is_phone == Some(true) {
+        Screen::Phone
+    } else if is_presenting {
+        Screen::Projector
+    } else {
+        Screen::Desk
+    }
+}
+
+fn priority(context: &RoomContext) -> Priority {
+    if context.allowed_actions.is_some() {
+        Priority::Tiles
+    } else if context.is_bare && context.shows_rules {
+        // Below the rules there is room for one card, and the picture has everyone.
+        Priority::OnlyCards
+    } else {
+        Priority::Cards
+    }
+}
+
+/// Returns the layout as properties for the style sheet.
+fn style_of(grid: &Grid, tiles: Tiles, text: f64, news_colour: Option<usize>) -> String {
+    let sizes = grid.sizes;
+    let row = if grid.lines.has_headings {
+        sizes.roomy_row
+    } else {
+        sizes.line
+    };
+    let lengths = [
+        // Rounding must not make the pane scroll.
+        ("card-height", grid.card.1 - 0.02),
+        ("card-name", sizes.name_font),
+        ("card-text", sizes.table_font),
+        ("card-heading", sizes.heading_font),
+        ("card-small", sizes.small_font),
+        ("card-edge", sizes.edge),
+        ("card-top", sizes.head),
+        ("card-line", sizes.line),
+        ("table-row", row),
+        ("tile-row", tiles.row_height),
+        ("tile-gap", tiles.gap),
+        ("tiles-height", tiles.list_height()),
+    ];
+
+    let mut properties = vec![
+        format!("--rows: {}", grid.lines.table),
+        format!("--answer-lines: {}", grid.lines.answer),
+    ];
+    // In rem, because paper has its own size of type.
+    properties.extend(lengths.map(|(name, px)| format!("--{name}: {:.5}rem", px / (16.0 * text))));
+    properties.extend(news_colour.map(|colour| format!("--rumor: var(--person-{colour})")));
+    properties.join("; ")
+}
+
 /// Returns what the full cards of a room need space for.
-fn needs_of(snapshot: &Snapshot, cards: &CardViews) -> CardNeeds {
+fn needs_of(snapshot: &Snapshot, cards: &CardViews, context: &RoomContext) -> CardNeeds {
     let node_count = snapshot.nodes.len();
     let longest = |length: fn(&CardView) -> usize| {
         cards
@@ -227,9 +257,7 @@ fn needs_of(snapshot: &Snapshot, cards: &CardViews) -> CardNeeds {
             .max()
             .unwrap_or(0)
     };
-    let has_tables = cards.contents().all(|content| content.has_books);
-
-    let rows = if has_tables {
+    let table_rows = if cards.contents().all(|content| content.has_books) {
         node_count.max(longest(|content| content.table.len()))
     } else {
         0
@@ -238,8 +266,16 @@ fn needs_of(snapshot: &Snapshot, cards: &CardViews) -> CardNeeds {
     // So many have every built-in name.
     let nodes = snapshot.nodes.iter().take(PEOPLE.len());
     let nodes = nodes.map(|node| (&*node.name, node.port, &*node.favourite));
-    let table = TableNeeds::of(nodes, cards.contents().any(|content| content.keeps_watch));
-    CardNeeds::of(node_count, rows, longest(CardView::extra_lines), table)
+    CardNeeds {
+        node_count,
+        table_rows,
+        table: TableNeeds::of(nodes, cards.contents().any(|content| content.keeps_watch)),
+        answer_lines: longest(CardView::answer_lines),
+        has_facts: cards
+            .contents()
+            .any(|content| content.answer.is_none() && !content.facts.is_empty()),
+        is_unfolded: context.has_unfolded_tables,
+    }
 }
 
 impl CardBuilder<'_> {
@@ -299,20 +335,12 @@ impl CardBuilder<'_> {
     }
 
     /// The full cards of a large room.
-    fn full_cards(&self, tile_layout: Pane) -> Html {
+    fn full_cards(&self, count: usize, columns: usize) -> Html {
         let nodes = &self.props.snapshot.nodes;
-        let ids = self
-            .context
-            .full_card_nodes
-            .iter()
-            .take(tile_layout.full_card_count);
+        let ids = self.context.full_card_nodes.iter().take(count);
         let indexes = ids.filter_map(|id| nodes.iter().position(|node| node.id == *id));
         html! {
-            <ul
-                class="open-cards full"
-                style={format!("--columns: {}", tile_layout.card_columns)}
-                aria-label="Open cards"
-            >
+            <ul class="open-cards full" style={format!("--columns: {columns}")} aria-label="Open cards">
                 { for indexes.map(|index| self.card(index, Density::Full, Placement::AboveTiles)) }
             </ul>
         }

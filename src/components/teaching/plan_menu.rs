@@ -33,12 +33,7 @@ pub(crate) fn PlanMenu(props: &PlanMenuProps) -> Html {
             action,
         )
     });
-    let label = format!(
-        "Part {} of {}: {}",
-        plan.at + 1,
-        plan.parts.len(),
-        plan.part().title()
-    );
+    let label = format!("{}: {}", plan.position(), plan.part().title());
     // The link to a file is too long for paper.
     let plan_options = plan.link.is_none().then(|| plan.options(0));
 

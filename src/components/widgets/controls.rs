@@ -213,6 +213,14 @@ pub fn table_head(class: &'static str, labels: &[&'static str]) -> Html {
     html! { <thead {class}><tr>{ for labels }</tr></thead> }
 }
 
+/// The column headers of a table whose columns the style sheet knows by name: each is a CSS class and a label.
+pub(crate) fn named_table_head(columns: &[(&'static str, &'static str)]) -> Html {
+    let headers = columns
+        .iter()
+        .map(|&(class, label)| html! { <th scope="col" {class}>{ label }</th> });
+    html! { <thead><tr>{ for headers }</tr></thead> }
+}
+
 /// A table row: its header, then its cells, each with its CSS class. It has no key, because headers may repeat.
 pub fn table_row(
     class: &'static str,

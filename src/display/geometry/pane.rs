@@ -1,391 +1,341 @@
 //! The pane of cards: whole rows of full cards, or in a large room some full cards above a small tile for every node.
+//!
+//! It is the one owner of their layout: the components and the style sheet only draw what it has decided.
 
 use std::ops::Range;
 
-use super::cards::{Density, GAP, WHOLE_TABLES_MAX};
-use super::table::{TableColumns, TableNeeds};
+use super::Size;
+use super::card::{
+    CardLines, CardNeeds, CardSizes, LOG_LINES_KEPT, LOG_LINES_ROOMY, LOG_LINES_USUAL,
+};
+use super::cards::{GAP, WHOLE_TABLES_MAX};
 use crate::message::NodeId;
 
-/// The least sizes of the parts, each with the gap to the next, in CSS pixels at the default text size. `cards.css` has the same.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Sizes {
-    /// The width of a full card, relative to the usual one.
-    pub card_scale: f64,
-    /// Cards give up rows of their tables, so that all are in sight. Otherwise they scroll.
-    shows_all_cards: bool,
-    /// The size of the letters in a table, and on a tile.
-    table_font: f64,
-    tile_font: f64,
-    /// A card's borders and padding, on both sides together.
-    card_edges: f64,
-    /// The height of a full card above tiles.
-    card_height: f64,
-    /// The height of a full card's name, line of peers, borders and margins.
-    card_frame: f64,
-    /// The height of a row of its table.
-    table_row: f64,
-    /// The height of its other lines.
-    line: f64,
-    /// The mean width of a letter in such a line.
-    letter: f64,
-    /// The width of the narrowest card with column headings.
-    headed_card: f64,
-    /// The width of a tile beside its name.
-    tile_frame: f64,
-    pub tile_height: f64,
-}
+// These sizes are in CSS pixels at the default text size.
 
-/// The usual lines of a card's log, the fewest on cards that scroll, and the fewest that keep all cards in sight.
-const LOG_LINES_USUAL: usize = 4;
-const LOG_LINES_MIN: usize = 3;
-const LOG_LINES_IN_SIGHT: usize = 2;
-/// The rows that all cards of a larger room show below their own.
-pub(crate) const SHARED_ROW_COUNT: usize = 3;
-/// The most lines of a table in a small room, which strangers and nodes that have left make longer.
-const TABLE_LINES_MAX: usize = WHOLE_TABLES_MAX + 4;
-/// The fewest lines of a table: a node's own row, and that of the caption's news.
-pub(crate) const TABLE_LINES_MIN: usize = 2;
-/// Rounding must take no line away.
-const TOLERANCE: f64 = 0.1;
-/// The height of the line that counts the cards out of sight.
-const FOOTER: f64 = 18.0;
-/// The width of a card that has room for every column. A wider one gets larger letters.
+/// The width of the narrowest card. It has room for a name and its buttons, and for a name beside a title of 18 letters.
+const NARROWEST_CARD: f64 = 196.0;
+/// The width of a card that has room for every column.
 const ROOMY_CARD: f64 = 290.0;
-/// The smallest and the largest letters on a card, relative to the page's.
-const ZOOM: (f64, f64) = (0.75, 1.5);
-/// The smallest that a card takes only to show more rows.
-const ZOOM_FOR_ROWS: f64 = 0.875;
-
-/// Rounds a scale down to a sixteenth, which is a pixel of the root font.
-pub(crate) fn stepped(scale: f64) -> f64 {
-    (scale * 16.0).floor() / 16.0
-}
-
-/// The content that the full cards of a room need space for.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct CardNeeds {
-    table_lines: usize,
-    /// The lines that the protocols add.
-    extra_lines: usize,
-    is_whole: bool,
-    table: TableNeeds,
-}
-
-impl CardNeeds {
-    /// Returns the needs of a room whose longest table has so many rows; 0 if its cards have no tables.
-    pub(crate) fn of(
-        nodes: usize,
-        longest_table: usize,
-        extra_lines: usize,
-        table: TableNeeds,
-    ) -> Self {
-        let is_whole = nodes <= WHOLE_TABLES_MAX;
-        // A node's own row, the shared ones, and the line that counts the others.
-        let most = if is_whole {
-            TABLE_LINES_MAX
-        } else {
-            SHARED_ROW_COUNT + 2
-        };
-        Self {
-            table_lines: longest_table.min(most),
-            extra_lines,
-            is_whole,
-            table,
-        }
-    }
-}
-
-/// What a full card has room for.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct CardLines {
-    /// The lines of its table, without the headings.
-    pub table: usize,
-    pub columns: TableColumns,
-    pub has_headings: bool,
-    pub has_peers: bool,
-    /// The most lines of log that can be seen at once.
-    pub log: usize,
-    /// The letters in its line of peers.
-    pub letters: usize,
-}
-
-impl CardLines {
-    /// For a card whose size is not known.
-    pub(crate) const ALL: Self = Self {
-        table: usize::MAX,
-        columns: TableColumns::ALL,
-        has_headings: true,
-        has_peers: true,
-        log: usize::MAX,
-        letters: usize::MAX,
-    };
-}
-
-/// The full cards in a pane without tiles.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Grid {
-    pub columns: usize,
-    /// Not all rows are in sight.
-    pub scrolls: bool,
-    /// The height of each card.
-    pub height: f64,
-    /// The size of all that is on a card, relative to the rest of the page.
-    pub zoom: f64,
-}
-
-impl Sizes {
-    pub(crate) const DESK: Self = Self {
-        card_scale: 1.0,
-        shows_all_cards: false,
-        table_font: 13.0,
-        tile_font: 12.0,
-        card_edges: 18.0,
-        card_height: 272.0 + GAP,
-        card_frame: 55.0,
-        table_row: 19.0,
-        line: 17.0,
-        letter: 6.8,
-        headed_card: 0.0,
-        tile_frame: 34.0,
-        tile_height: 28.0,
-    };
-    /// Cards are tight, and tiles are flat: nobody scrolls there.
-    pub(crate) const PROJECTOR: Self = Self {
-        card_scale: 0.8,
-        shows_all_cards: true,
-        table_font: 14.0,
-        tile_font: 13.0,
-        card_edges: 15.0,
-        card_height: 186.0 + GAP,
-        card_frame: 43.0,
-        table_row: 15.5,
-        line: 15.5,
-        letter: 7.7,
-        headed_card: 225.0,
-        tile_frame: 24.0,
-        tile_height: 22.0,
-    };
-
-    /// Returns the height of a card without headings, with so many lines of log.
-    fn height_with(self, log_lines: usize, needs: CardNeeds) -> f64 {
-        self.card_frame
-            + needs.table_lines as f64 * self.table_row
-            + (needs.extra_lines + log_lines) as f64 * self.line
-    }
-
-    /// Returns the least height of a card above tiles. Where nobody scrolls, an excerpt of its table is enough.
-    pub(crate) fn least_height(self, mut needs: CardNeeds) -> f64 {
-        if self.shows_all_cards {
-            needs.table_lines = needs.table_lines.min(SHARED_ROW_COUNT + 2);
-        }
-        self.height_with(1, needs)
-    }
-
-    /// Returns the height of a card that lacks nothing.
-    fn usual_height(self, needs: CardNeeds) -> f64 {
-        self.height_with(LOG_LINES_USUAL, needs) + self.table_row
-    }
-
-    /// Arranges `count` full cards in a pane. Spare room goes into larger letters. Without any, the log gets shorter, and then the cards
-    /// scroll; on a projector a small room rather shortens its tables. `gap` is the space between the cards.
-    pub(crate) fn grid(
-        self,
-        count: usize,
-        (width, height): (f64, f64),
-        gap: f64,
-        needs: CardNeeds,
-    ) -> Grid {
-        let share = |length: f64, parts: usize| (length + gap) / parts as f64 - gap;
-        let narrowest = self.narrowest_card(needs);
-        let most = self.columns(width, gap, needs);
-
-        // A single card leaves a place for the form.
-        let count = count.max(2);
-        let in_sight = |columns, (card_width, card_height): (f64, f64)| {
-            let height = share(height, count.div_ceil(columns));
-            let zoom = (share(width, columns) / card_width).min(height / card_height);
-            Grid {
-                columns,
-                scrolls: false,
-                height,
-                zoom,
-            }
-        };
-        let by_zoom = |a: &Grid, b: &Grid| a.zoom.total_cmp(&b.zoom);
-
-        // A line of facts may come and go, and must not change the letters.
-        let steady = CardNeeds {
-            extra_lines: needs.extra_lines.saturating_sub(1),
-            ..needs
-        };
-        let least = self.height_with(LOG_LINES_MIN, needs);
-        let roomy = (1..=most)
-            .rev()
-            .map(|columns| in_sight(columns, (ROOMY_CARD, self.usual_height(steady))));
-        if let Some(grid) = roomy
-            .filter(|grid| grid.height >= self.height_with(LOG_LINES_IN_SIGHT, needs))
-            .max_by(by_zoom)
-        {
-            return Grid {
-                zoom: stepped(grid.zoom).clamp(1.0, ZOOM.1),
-                ..grid
-            };
-        }
-
-        if self.shows_all_cards && needs.is_whole && width >= 2.0 * ZOOM.0 * narrowest {
-            // A line of log has the place of the peers.
-            let lowest = self.card_frame + TABLE_LINES_MIN as f64 * self.table_row;
-            let grids = (1..=most + 1).map(|columns| in_sight(columns, (narrowest, lowest)));
-            let grids = grids.map(|grid| Grid {
-                zoom: stepped(grid.zoom).min(1.0),
-                ..grid
-            });
-            // Only the shortest table is worth slightly smaller letters.
-            let merit = |grid: &Grid| {
-                let percent = |zoom: f64| (zoom * 100.0) as u32;
-                let has_more_rows =
-                    self.table_lines(grid.height / grid.zoom, needs) > TABLE_LINES_MIN;
-                (
-                    percent(grid.zoom.min(ZOOM_FOR_ROWS)),
-                    has_more_rows,
-                    percent(grid.zoom),
-                    grid.height as u32,
-                )
-            };
-            if let Some(grid) = grids.filter(|grid| grid.zoom >= ZOOM.0).max_by_key(merit) {
-                return grid;
-            }
-        }
-
-        // Whole rows fill the pane. A single one leaves its spare height to the tables of the next.
-        let rows = ((height - FOOTER + gap) / (least + gap)) as usize;
-        Grid {
-            columns: most,
-            scrolls: true,
-            height: match rows {
-                0 | 1 if most == 1 => self.usual_height(needs),
-                0 | 1 => least,
-                _ => share(height - FOOTER, rows),
-            },
-            zoom: 1.0,
-        }
-    }
-
-    fn narrowest_card(self, needs: CardNeeds) -> f64 {
-        let (usual, _) = Density::Full.size();
-        (needs.table.narrowest() * self.table_font + self.card_edges).max(usual * self.card_scale)
-    }
-
-    /// Returns the most full cards in a row.
-    fn columns(self, width: f64, gap: f64, needs: CardNeeds) -> usize {
-        (((width + gap) / (self.narrowest_card(needs) + gap)) as usize).max(1)
-    }
-
-    /// Divides a card of this size. The headings go before the log has fewer than its least lines, and the table keeps its rows as long as
-    /// the log has one.
-    pub(crate) fn lines(self, width: f64, height: f64, needs: CardNeeds) -> CardLines {
-        let table = self.table_lines(height, needs);
-        let spare = height + TOLERANCE
-            - self.height_with(
-                0,
-                CardNeeds {
-                    table_lines: table,
-                    ..needs
-                },
-            );
-
-        CardLines {
-            table,
-            columns: needs
-                .table
-                .columns((width - self.card_edges) / self.table_font),
-            has_peers: spare >= self.line,
-            has_headings: width >= self.headed_card
-                && spare >= self.table_row + LOG_LINES_MIN as f64 * self.line,
-            log: ((spare / self.line) as usize + needs.extra_lines).max(LOG_LINES_USUAL),
-            letters: ((width - self.card_edges) / self.letter) as usize,
-        }
-    }
-
-    /// Returns the lines of table that fit above one line of log. A table that is not whole has no use for more than its excerpt.
-    fn table_lines(self, height: f64, needs: CardNeeds) -> usize {
-        let spare = height + TOLERANCE - self.height_with(1, needs);
-        match (-spare / self.table_row).ceil() as usize {
-            0 => needs.table_lines,
-            lacking => needs
-                .table_lines
-                .saturating_sub(lacking)
-                .clamp(TABLE_LINES_MIN, SHARED_ROW_COUNT + 2)
-                .min(needs.table_lines),
-        }
-    }
-
-    /// Returns the number of tiles in a row.
-    pub(crate) fn tile_columns(self, width: f64, needs: CardNeeds) -> usize {
-        ((width / (self.tile_frame + needs.table.name * self.tile_font)) as usize).max(1)
-    }
-}
+/// The smallest cell that has room for the form for a new node.
+const FORM: Size = (220.0, 220.0);
+/// The height of the line that counts the cards out of sight.
+const FOOTER: f64 = 19.0;
 
 /// The most tiles on the page. In larger rooms they are those around the place to which the list is scrolled.
 const TILES_MAX: usize = 400;
+/// The most rows of tiles on a page that scrolls.
+const PHONE_TILE_ROWS_MAX: usize = 9;
 /// The most cards that are open.
 const OPEN_MAX: usize = 24;
 
-/// The division of the pane.
+/// The kind of screen that cards are shown on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Pane {
-    /// The number of full cards.
-    pub full_card_count: usize,
-    pub card_columns: usize,
-    pub tile_columns: usize,
-    /// The rows of tiles in sight; the others scroll.
-    pub tile_rows: usize,
+pub(crate) enum Screen {
+    Desk,
+    /// The page scrolls, so the pane is as high as its cards.
+    Phone,
+    Projector,
 }
 
-impl Pane {
-    /// Divides a pane, whose size is given at the default text size. It has a row of cards, and more if all tiles are in sight.
-    pub(crate) fn of(
-        nodes: usize,
-        width: f64,
-        height: f64,
-        sizes: Sizes,
-        needs: CardNeeds,
-    ) -> Self {
-        let card_height = sizes
-            .card_height
-            .max(sizes.height_with(LOG_LINES_MIN, needs) + GAP);
-        let (card_columns, tile_columns) = (
-            sizes.columns(width, GAP, needs),
-            sizes.tile_columns(width, needs),
-        );
-        let wanted_rows = nodes.div_ceil(tile_columns);
-        let card_rows = ((height - wanted_rows as f64 * sizes.tile_height) / card_height) as usize;
-        let card_rows = card_rows.min(OPEN_MAX / card_columns).max(1);
-        let fitting_rows = ((height - card_rows as f64 * card_height) / sizes.tile_height) as usize;
-        Self {
-            full_card_count: card_rows * card_columns,
-            card_columns,
-            tile_columns,
-            tile_rows: fitting_rows.min(wanted_rows).max(1),
+impl Screen {
+    fn card_sizes(self) -> CardSizes {
+        match self {
+            Self::Desk => CardSizes::DESK,
+            Self::Phone => CardSizes::PHONE,
+            Self::Projector => CardSizes::PROJECTOR,
         }
     }
 
-    /// Returns the height of the full cards, which share what the tiles leave.
-    pub(crate) fn card_height(self, height: f64, sizes: Sizes) -> f64 {
-        let card_rows = self.full_card_count / self.card_columns;
-        (height - self.tile_rows as f64 * sizes.tile_height) / card_rows as f64 - GAP
+    /// Returns the sizes of letters that cards may have, relative to the page's. Only those of a projector are large enough to shrink.
+    fn letter_scales(self) -> &'static [f64] {
+        match self {
+            Self::Desk | Self::Phone => &[1.0],
+            Self::Projector => &[1.0, 0.9375, 0.875, 0.8125, 0.75],
+        }
     }
 
-    /// Returns the rows of tiles that are on the page while this row is the first in sight.
-    pub(crate) fn rows_around(self, nodes: usize, top_row: usize) -> Range<usize> {
-        let all = nodes.div_ceil(self.tile_columns);
-        let kept = (TILES_MAX / self.tile_columns)
-            .max(self.tile_rows + 4)
-            .min(all);
-        let first = top_row
-            .saturating_sub(kept.saturating_sub(self.tile_rows) / 2)
-            .min(all - kept);
-        first..first + kept
+    /// Returns the least width of a card, unless a narrower one keeps more in sight.
+    fn usual_card_width(self) -> f64 {
+        match self {
+            Self::Desk | Self::Phone => 256.0,
+            Self::Projector => 211.0,
+        }
+    }
+
+    fn tile_sizes(self) -> TileSizes {
+        match self {
+            Self::Desk | Self::Phone => TileSizes {
+                font: 12.0,
+                beside_name: 34.0,
+                row: 28.0,
+                gap: 4.0,
+            },
+            Self::Projector => TileSizes {
+                font: 13.0,
+                beside_name: 24.0,
+                row: 22.0,
+                gap: 2.0,
+            },
+        }
+    }
+}
+
+/// The sizes of a tile, in CSS pixels at the default text size.
+struct TileSizes {
+    font: f64,
+    beside_name: f64,
+    /// Its height with the gap to the next.
+    row: f64,
+    gap: f64,
+}
+
+/// The space for the cards.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Pane {
+    pub screen: Screen,
+    /// In CSS pixels. On a phone the height counts only in a puzzle.
+    pub size: Size,
+    /// The size of the page's type; 1 is the default.
+    pub text: f64,
+}
+
+/// Full cards in rows.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Grid {
+    pub columns: usize,
+    /// The size of each card, in CSS pixels.
+    pub card: Size,
+    pub sizes: CardSizes,
+    pub lines: CardLines,
+    /// Not all rows are in sight.
+    pub scrolls: bool,
+}
+
+/// A tile for every node, below a few full cards.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Tiles {
+    pub columns: usize,
+    /// The rows in sight; the others scroll.
+    pub rows: usize,
+    /// The height of a row with its gap, and that gap, in CSS pixels.
+    pub row_height: f64,
+    pub gap: f64,
+    /// The number of full cards above them.
+    pub full_card_count: usize,
+}
+
+/// How a pane with tiles is divided.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Priority {
+    /// A card has all its parts, even if the pane then scrolls.
+    Cards,
+    /// The tiles stay in sight, as in a puzzle.
+    Tiles,
+    /// The tiles are not shown.
+    OnlyCards,
+}
+
+/// Returns the length of each of some parts that share a length, with gaps between them.
+fn share(length: f64, part_count: usize) -> f64 {
+    (length + GAP) / part_count as f64 - GAP
+}
+
+/// Returns the number of parts of a length that fit, with gaps between them.
+fn fitting(length: f64, part: f64) -> usize {
+    ((length + GAP) / (part + GAP)) as usize
+}
+
+/// Returns the arrangement with the tables that the user has asked for. Tables that are whole anyway need no line that folds them.
+fn as_asked<T>(needs: CardNeeds, arrange: impl Fn(CardNeeds) -> (Grid, T)) -> (Grid, T) {
+    let folded = arrange(CardNeeds {
+        is_unfolded: false,
+        ..needs
+    });
+    if needs.is_unfolded && folded.0.lines.table < needs.table_rows {
+        arrange(needs)
+    } else {
+        folded
+    }
+}
+
+impl Pane {
+    /// Arranges `count` full cards. If at all possible, all are in sight.
+    pub(crate) fn grid(self, count: usize, needs: CardNeeds) -> Grid {
+        let arrange = |needs| {
+            let in_sight = self.all_in_sight(count, needs);
+            (in_sight.unwrap_or_else(|| self.scrolling(needs)), ())
+        };
+        as_asked(needs, arrange).0
+    }
+
+    /// Returns whether a free cell among these cards gets the form for a new node. It is the first thing to go.
+    pub(crate) fn has_room_for_form(self, grid: &Grid) -> bool {
+        let (width, height) = grid.card;
+        width >= FORM.0 * self.text && height >= FORM.1 * self.text
+    }
+
+    fn all_in_sight(self, count: usize, needs: CardNeeds) -> Option<Grid> {
+        if self.screen == Screen::Phone {
+            return None;
+        }
+
+        // A single card leaves a place for the form.
+        let count = count.max(2);
+        // Only a small room is worth narrow cards, smaller letters or shorter tables.
+        let may_tighten = count <= WHOLE_TABLES_MAX;
+        let (narrowest, scales) = if may_tighten {
+            (NARROWEST_CARD, self.screen.letter_scales())
+        } else {
+            (self.screen.usual_card_width(), &[1.0][..])
+        };
+
+        let mut grids = Vec::new();
+        for scale in scales {
+            let text = self.text * scale;
+            for columns in 1..=fitting(self.size.0, narrowest * text) {
+                let height = share(self.size.1, count.div_ceil(columns));
+                grids.push(self.grid_of(columns, height, text, needs));
+            }
+        }
+
+        let may_shorten = may_tighten && !needs.is_unfolded;
+        grids.retain(|grid| {
+            let lines = grid.lines;
+            let lacks_nothing = lines.table == needs.table_lines() && lines.log >= LOG_LINES_KEPT;
+            lines.has_peers && (may_shorten || lacks_nothing)
+        });
+        grids.into_iter().max_by_key(|grid| self.merit(grid, needs))
+    }
+
+    /// Returns what an arrangement keeps, first what is given up last.
+    fn merit(self, grid: &Grid, needs: CardNeeds) -> [usize; 11] {
+        let lines = grid.lines;
+        let (width, height) = grid.card;
+        [
+            usize::from(needs.is_summed_up_in(lines.table)),
+            (grid.sizes.table_font * 16.0) as usize,
+            lines.log.min(LOG_LINES_KEPT),
+            lines.table,
+            lines.answer,
+            lines.log.min(LOG_LINES_ROOMY),
+            width.min(self.screen.usual_card_width() * self.text) as usize,
+            lines.log.min(LOG_LINES_USUAL),
+            width.min(ROOMY_CARD * self.text) as usize,
+            height as usize,
+            width as usize,
+        ]
+    }
+
+    /// Returns the arrangement for cards that scroll. Whole rows fill the pane.
+    fn scrolling(self, needs: CardNeeds) -> Grid {
+        let sizes = self.screen.card_sizes().scaled(self.text);
+        let least = sizes.height_with(needs.table_lines() + needs.answer_lines + LOG_LINES_ROOMY);
+        let above_footer = self.size.1 - FOOTER * self.text;
+        let height = match fitting(above_footer, least) {
+            _ if self.screen == Screen::Phone => sizes.roomy_height(needs, LOG_LINES_USUAL),
+            // A single row leaves its spare height to the tables of the next.
+            0 | 1 => least,
+            rows => share(above_footer, rows),
+        };
+        Grid {
+            scrolls: true,
+            ..self.grid_of(self.usual_columns(), height, self.text, needs)
+        }
+    }
+
+    fn grid_of(self, columns: usize, height: f64, text: f64, needs: CardNeeds) -> Grid {
+        let sizes = self.screen.card_sizes().scaled(text);
+        let width = share(self.size.0, columns);
+        Grid {
+            columns,
+            card: (width, height),
+            sizes,
+            lines: sizes.divide(width, height, needs),
+            scrolls: false,
+        }
+    }
+
+    fn usual_columns(self) -> usize {
+        fitting(self.size.0, self.screen.usual_card_width() * self.text).max(1)
+    }
+
+    /// Returns tiles for all nodes, without any full card.
+    pub(crate) fn tiles(self, needs: CardNeeds) -> Tiles {
+        let sizes = self.screen.tile_sizes();
+        let tile_width = (sizes.beside_name + needs.table.name * sizes.font) * self.text;
+        let columns = ((self.size.0 / tile_width) as usize).max(1);
+        Tiles {
+            columns,
+            rows: needs.node_count.div_ceil(columns),
+            row_height: sizes.row * self.text,
+            gap: sizes.gap * self.text,
+            full_card_count: 0,
+        }
+    }
+
+    /// Divides the pane between tiles and full cards. It has a row of cards, and more if all tiles are in sight.
+    pub(crate) fn cards_above_tiles(self, needs: CardNeeds, priority: Priority) -> (Grid, Tiles) {
+        as_asked(needs, |needs| self.divided(needs, priority))
+    }
+
+    fn divided(self, needs: CardNeeds, priority: Priority) -> (Grid, Tiles) {
+        let sizes = self.screen.card_sizes().scaled(self.text);
+        // Nobody scrolls the tiles on a projector, so they get a line of the log.
+        let log_lines = match self.screen {
+            Screen::Projector => LOG_LINES_ROOMY,
+            Screen::Desk | Screen::Phone => LOG_LINES_USUAL,
+        };
+        let usual_height = sizes.roomy_height(needs, log_lines);
+        let columns = self.usual_columns();
+        let mut tiles = self.tiles(needs);
+        if priority == Priority::OnlyCards {
+            tiles.rows = 0;
+        }
+
+        // A puzzle fits the window even there.
+        if self.screen == Screen::Phone && priority != Priority::Tiles {
+            tiles.rows = tiles.rows.min(PHONE_TILE_ROWS_MAX);
+            tiles.full_card_count = columns;
+            return (self.grid_of(columns, usual_height, self.text, needs), tiles);
+        }
+
+        let card_rows = fitting(self.size.1 - tiles.height(), usual_height);
+        let card_rows = card_rows.min(OPEN_MAX / columns).max(1);
+        let below_cards = self.size.1 - card_rows as f64 * (usual_height + GAP);
+        let fitting_rows = (below_cards / tiles.row_height) as usize;
+        tiles.rows = tiles.rows.min(fitting_rows.max(1));
+        tiles.full_card_count = card_rows * columns;
+
+        let mut height = share(self.size.1 - tiles.height(), card_rows);
+        if priority != Priority::Tiles {
+            height = height.max(sizes.height_with(needs.excerpt_lines()));
+        }
+        (self.grid_of(columns, height, self.text, needs), tiles)
+    }
+}
+
+impl Tiles {
+    /// Returns the height of the rows in sight, with the gap above them, in CSS pixels.
+    fn height(self) -> f64 {
+        match self.rows {
+            0 => 0.0,
+            _ => GAP + self.list_height(),
+        }
+    }
+
+    /// Returns the height of the rows in sight, in CSS pixels. One more keeps rounding from making them scroll.
+    pub(crate) fn list_height(self) -> f64 {
+        self.rows as f64 * self.row_height - self.gap + 1.0
+    }
+
+    /// Returns the indexes of the tiles that are on the page while this row is the first in sight.
+    pub(crate) fn around(self, node_count: usize, top_row: usize) -> Range<usize> {
+        let all = node_count.div_ceil(self.columns);
+        let kept = (TILES_MAX / self.columns).max(self.rows + 4).min(all);
+        let above = kept.saturating_sub(self.rows) / 2;
+        let first = top_row.saturating_sub(above).min(all - kept);
+        first * self.columns..node_count.min((first + kept) * self.columns)
     }
 }
 
@@ -417,148 +367,134 @@ pub(crate) fn open_cards(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::display::geometry::card::tests::needs_of;
 
-    fn needs_of(nodes: usize, extra_lines: usize) -> CardNeeds {
-        let table = TableNeeds::of([("margaret", 8001, "Dune")].into_iter(), false);
-        CardNeeds::of(nodes, nodes, extra_lines, table)
+    /// The panes in windows of 1366 x 650, 1280 x 720 and 1920 x 945, the last one with larger type.
+    const LOW: Pane = desk(897.0, 402.0, 1.0);
+    const NARROW: Pane = desk(838.0, 472.0, 1.0);
+    const LARGE: Pane = desk(1_386.0, 666.0, 1.125);
+
+    const fn desk(width: f64, height: f64, text: f64) -> Pane {
+        Pane {
+            screen: Screen::Desk,
+            size: (width, height),
+            text,
+        }
+    }
+
+    fn projector(size: Size) -> Pane {
+        Pane {
+            screen: Screen::Projector,
+            size,
+            text: 1.3,
+        }
     }
 
     #[test]
-    fn spare_room_goes_into_larger_letters_whatever_the_facts() {
-        for (nodes, pane, expected) in [
-            (1, (520.0, 470.0), (1, 1.375)),
-            (2, (520.0, 470.0), (1, 1.25)),
-            (2, (1_240.0, 470.0), (2, 1.5)),
-            (3, (690.0, 470.0), (2, 1.125)),
-            (5, (845.0, 470.0), (3, 1.0)),
-        ] {
-            for extra_lines in [0, 1] {
-                let grid = Sizes::DESK.grid(nodes, pane, GAP, needs_of(nodes, extra_lines));
-                assert_eq!((grid.columns, grid.zoom), expected, "{nodes} in {pane:?}");
+    fn up_to_twelve_cards_are_in_sight_with_all_their_parts() {
+        let stages = [(660.0, 590.0), (890.0, 545.0)].map(projector);
+        for pane in [LOW, NARROW, LARGE].into_iter().chain(stages) {
+            for count in 1..=WHOLE_TABLES_MAX {
+                let Grid { scrolls, lines, .. } = pane.grid(count, needs_of(count));
+                assert!(
+                    !scrolls && lines.has_peers && lines.table >= count.min(3),
+                    "{count} in {pane:?}: {lines:?}"
+                );
             }
         }
+    }
+
+    #[test]
+    fn tables_stay_whole_as_long_as_they_can() {
+        let most_whole = |pane: Pane| {
+            let is_whole =
+                |count: &usize| pane.grid(*count, needs_of(*count)).lines.table == *count;
+            (1..=WHOLE_TABLES_MAX).take_while(is_whole).last()
+        };
+        assert_eq!([LOW, NARROW, LARGE].map(most_whole), [6, 8, 12].map(Some));
+    }
+
+    #[test]
+    fn cards_are_narrow_only_if_that_keeps_a_line() {
+        let columns = |count| NARROW.grid(count, needs_of(count)).columns;
+        assert_eq!([5, 6, 7, 8, 9, 10, 12].map(columns), [3, 3, 4, 4, 3, 4, 4]);
+    }
+
+    #[test]
+    fn the_form_goes_before_anything_else() {
+        let has_form = |count| NARROW.has_room_for_form(&NARROW.grid(count, needs_of(count)));
+        assert_eq!([5, 7, 10].map(has_form), [true, false, false]);
+    }
+
+    #[test]
+    fn only_a_projector_shrinks_its_letters_and_only_to_keep_all_parts() {
+        let font = |pane: Pane, count| pane.grid(count, needs_of(count)).sizes.table_font;
+        let stage = projector((660.0, 590.0));
+
+        assert_eq!([1, 5, 12].map(|count| font(LARGE, count)), [14.625; 3]);
+        assert_eq!(font(stage, 8), 14.0 * 1.3);
+        assert!(font(stage, 12) < font(stage, 8));
+    }
+
+    #[test]
+    fn cards_that_scroll_have_whole_tables_up_to_twelve_nodes() {
+        let phone = Pane {
+            screen: Screen::Phone,
+            ..desk(406.0, 5_000.0, 1.0)
+        };
+        for pane in [phone, desk(500.0, 300.0, 1.0), desk(838.0, 472.0, 1.75)] {
+            for (count, table) in [(12, 12), (24, 5)] {
+                let Grid { scrolls, lines, .. } = pane.grid(count, needs_of(count));
+                assert!(
+                    scrolls && lines.table == table && lines.log >= LOG_LINES_ROOMY,
+                    "{count} in {pane:?}: {lines:?}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn tables_unfold_on_request_unless_they_are_whole_anyway() {
+        let unfolded = |count| {
+            let needs = CardNeeds {
+                is_unfolded: true,
+                ..needs_of(count)
+            };
+            let grid = NARROW.grid(count, needs);
+            (grid.lines.table, grid.lines.is_unfolded, grid.scrolls)
+        };
+        assert_eq!(
+            [8, 12, 24].map(unfolded),
+            [(8, false, false), (13, true, true), (25, true, true)]
+        );
     }
 
     #[test]
     fn cards_take_the_space_that_the_tiles_leave() {
-        let pane = |nodes, width, height| {
-            let pane = Pane::of(nodes, width, height, Sizes::DESK, needs_of(nodes, 0));
-            (pane.full_card_count, pane.tile_rows)
+        let divided = |count, pane: Pane| {
+            let (_, tiles) = pane.cards_above_tiles(needs_of(count), Priority::Cards);
+            (tiles.full_card_count, tiles.rows)
         };
         assert_eq!(
-            [25, 60, 2_000].map(|nodes| pane(nodes, 580.0, 531.0)),
-            [(2, 5), (2, 8), (2, 8)]
+            [25, 60, 2_000].map(|count| divided(count, desk(580.0, 531.0, 1.0))),
+            [(2, 5), (2, 10), (2, 10)]
         );
         assert_eq!(
-            [25, 60, 2_000].map(|nodes| pane(nodes, 880.0, 891.0)),
-            [(6, 3), (6, 7), (3, 21)]
+            [25, 60, 2_000].map(|count| divided(count, desk(880.0, 891.0, 1.0))),
+            [(9, 3), (6, 7), (3, 23)]
         );
-        assert_eq!(pane(25, 0.0, 0.0), (1, 1));
-    }
-
-    #[test]
-    fn whole_tables_get_a_shorter_log_and_then_scroll() {
-        for (nodes, pane, expected) in [
-            (5, (845.0, 470.0), (3, false, true)),
-            (5, (900.0, 400.0), (3, false, false)),
-            (6, (845.0, 470.0), (3, false, false)),
-            (7, (845.0, 470.0), (3, true, false)),
-            (12, (845.0, 470.0), (3, true, false)),
-            (12, (1_640.0, 890.0), (6, false, true)),
-        ] {
-            let needs = needs_of(nodes, 0);
-            let grid = Sizes::DESK.grid(nodes, pane, GAP, needs);
-            let lines = Sizes::DESK.lines(280.0, grid.height, needs);
-            assert_eq!(
-                (grid.columns, grid.scrolls, lines.has_headings),
-                expected,
-                "{nodes} in {pane:?}"
-            );
-        }
-    }
-
-    #[test]
-    fn on_a_desk_every_table_of_up_to_twelve_nodes_is_whole_in_every_pane() {
-        let sizes = Sizes::DESK;
-        for nodes in 1..=WHOLE_TABLES_MAX {
-            for pane in [
-                (366.0, 0.0),
-                (500.0, 300.0),
-                (850.0, 525.0),
-                (1_290.0, 890.0),
-            ] {
-                let needs = needs_of(nodes, nodes % 3);
-                let height = sizes.grid(nodes, pane, GAP, needs).height;
-                assert_eq!(
-                    sizes.lines(280.0, height, needs).table,
-                    nodes,
-                    "{nodes} in {pane:?}"
-                );
-                assert!(
-                    height >= sizes.height_with(LOG_LINES_IN_SIGHT, needs),
-                    "{nodes} in {pane:?}"
-                );
-            }
-        }
-    }
-
-    #[test]
-    fn on_a_projector_all_cards_of_up_to_twelve_nodes_are_in_sight() {
-        // The panes at 1024 x 768, 1280 x 720 and 1920 x 1080.
-        for (pane, most_whole) in [
-            ((540.0, 450.0), 4),
-            ((690.0, 420.0), 6),
-            ((820.0, 510.0), 6),
-        ] {
-            for nodes in 1..=WHOLE_TABLES_MAX {
-                let needs = needs_of(nodes, 1);
-                let grid = Sizes::PROJECTOR.grid(nodes, pane, GAP / 1.3, needs);
-                let rows = Sizes::PROJECTOR
-                    .lines(200.0, grid.height / grid.zoom, needs)
-                    .table;
-
-                assert!(!grid.scrolls, "{nodes} in {pane:?}");
-                assert!(
-                    rows == nodes || nodes > most_whole && rows >= TABLE_LINES_MIN,
-                    "{rows} of {nodes} in {pane:?}"
-                );
-            }
-        }
-    }
-
-    #[test]
-    fn a_projector_trades_only_a_little_of_its_letters_for_rows() {
-        let columns = |width| {
-            Sizes::PROJECTOR
-                .grid(9, (width, 420.0), GAP, needs_of(9, 0))
-                .columns
-        };
-        assert_eq!([620.0, 540.0].map(columns), [3, 2]);
-
-        let twelve = Sizes::PROJECTOR.grid(12, (825.0, 515.0), GAP, needs_of(12, 0));
-        assert_eq!((twelve.columns, twelve.zoom), (3, 1.0));
-    }
-
-    #[test]
-    fn a_low_card_shortens_its_log_then_its_table_and_then_drops_its_peers() {
-        let shown = |height| {
-            let lines = Sizes::PROJECTOR.lines(280.0, height, needs_of(4, 0));
-            (lines.table, lines.has_peers)
-        };
-        assert_eq!(
-            [125.0, 115.0, 75.0].map(shown),
-            [(4, true), (3, true), (2, false)]
-        );
+        assert_eq!(divided(25, desk(0.0, 0.0, 1.0)), (1, 1));
     }
 
     #[test]
     fn every_tile_can_be_scrolled_to() {
-        let pane = Pane::of(5_000, 580.0, 531.0, Sizes::DESK, needs_of(5_000, 0));
+        let (_, tiles) =
+            desk(580.0, 531.0, 1.0).cards_above_tiles(needs_of(5_000), Priority::Cards);
         assert_eq!(
-            [0, 400, 826].map(|top| pane.rows_around(5_000, top)),
-            [0..66, 371..437, 768..834]
+            [0, 400, 826].map(|top| tiles.around(5_000, top)),
+            [0..396, 2_232..2_628, 4_608..5_000]
         );
-        assert_eq!(pane.rows_around(60, 2), 0..10);
+        assert_eq!(tiles.around(60, 2), 0..60);
     }
 
     #[test]

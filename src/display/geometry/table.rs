@@ -11,7 +11,9 @@ const WHOLE_TITLE: f64 = 8.75;
 /// The width of the longest built-in name. A user's longer name is cut.
 const NAME_MAX: f64 = 7.0;
 /// The width of "not heard yet".
-const MISSING_TITLE: f64 = 6.6;
+const MISSING_TITLE: f64 = 6.3;
+/// The width of a usual name. On a narrow card a longer one takes its space from its own row only.
+const USUAL_NAME: f64 = 3.9;
 /// The dot and the gap of a name. `cards.css` has the same.
 const AROUND_NAME: f64 = 1.25;
 const DIGIT: f64 = 0.65;
@@ -53,14 +55,10 @@ impl TableNeeds {
         needs
     }
 
-    /// Returns the width of the narrowest table. It ignores the present titles, so that news never rearranges the cards.
-    pub(super) fn narrowest(self) -> f64 {
-        AROUND_NAME + self.name + WHOLE_TITLE + self.opinion
-    }
-
     /// Divides a table of this width.
-    pub(super) fn columns(self, width: f64) -> TableColumns {
-        let name = self.name + AROUND_NAME;
+    pub(crate) fn columns(self, width: f64) -> TableColumns {
+        let beside_titles = width - self.title.min(WHOLE_TITLE) - AROUND_NAME;
+        let name = self.name.min(beside_titles.max(USUAL_NAME)) + AROUND_NAME;
         let beside_name = width - name;
         let least_rest = self.title.min(WHOLE_TITLE) + self.opinion;
         let port = Some(self.port).filter(|port| beside_name - port >= least_rest);
@@ -101,7 +99,20 @@ impl TableColumns {
         self.rest >= HEADINGS
     }
 
-    /// Returns them for the node's own book, which is bold and has a pencil.
+    /// Returns the columns of the row with this name, which are the usual ones unless the name is wider than its column.
+    pub(crate) fn with_name(self, name: &str) -> Self {
+        if self.port.is_some() {
+            return self;
+        }
+        let lacking = (width_of(name).min(NAME_MAX) + AROUND_NAME - self.name).max(0.0);
+        Self {
+            name: self.name + lacking,
+            rest: self.rest - lacking,
+            ..self
+        }
+    }
+
+    /// Returns the columns of the node's own book, which is bold and has a pencil.
     pub(crate) fn of_own_row(self) -> Self {
         const PENCIL: f64 = 1.1;
         const BOLD: f64 = 1.05;
@@ -123,6 +134,12 @@ impl TableColumns {
         width_of(title) <= self.beside(note)
     }
 
+    /// Returns whether a title beside a note can be read without effort: its letters are at most a little smaller.
+    pub(crate) fn nearly_fits(self, title: &str, note: &str) -> bool {
+        const SCALE: f64 = 0.85;
+        width_of(title).min(WHOLE_TITLE) * SCALE <= self.beside(note)
+    }
+
     /// Returns the smaller size of letters that keeps a title whole beside a note; `None` if it fits, or is long enough to be cut.
     pub(crate) fn title_scale(self, title: &str, note: &str) -> Option<f64> {
         let shrinks = !self.fits(title, note) && title.chars().count() <= WHOLE_TITLE_LETTERS;
@@ -135,6 +152,9 @@ mod tests {
     use super::*;
     use crate::base::names::{PEOPLE, SHELF};
     use crate::display::people::NAME_CHARS_MAX;
+
+    /// The width of the table on the narrowest card.
+    const NARROWEST: f64 = 14.0;
 
     fn needs(name: &str, title: &str, has_opinions: bool) -> TableNeeds {
         TableNeeds::of([(name, 8001, title)].into_iter(), has_opinions)
@@ -173,10 +193,20 @@ mod tests {
             );
         }
         for title in SHELF {
-            let needs = needs("ada", title, false);
-            let scale = needs.columns(needs.narrowest()).title_scale(title, "");
+            let columns = needs("rabindranath", title, false).columns(NARROWEST);
+            let scale = columns.with_name("barbara").title_scale(title, "");
             assert!(scale.is_none_or(|scale| scale > 0.8), "{title}: {scale:?}");
         }
+    }
+
+    #[test]
+    fn on_a_narrow_card_a_long_name_takes_space_from_its_own_title_only() {
+        let columns = needs("rabindranath", "Nervous Conditions", false).columns(NARROWEST);
+        let long = columns.with_name("rabindranath");
+
+        assert_eq!(columns.with_name("barbara"), columns);
+        assert!(long.name >= width_of("rabindranath") + AROUND_NAME - 0.001);
+        assert!((long.name + long.rest - NARROWEST).abs() < 0.001);
     }
 
     #[test]

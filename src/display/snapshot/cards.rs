@@ -170,6 +170,8 @@ pub(crate) struct CardView {
     pub facts: Vec<String>,
     /// Latest first.
     pub log: Vec<Rc<LogLine>>,
+    /// The [id](LogLine::id) of the line in which the followed book arrived.
+    pub news_line: Option<u64>,
 }
 
 impl CardView {
@@ -196,6 +198,7 @@ impl CardView {
             }],
             facts: node.facts.iter().map(phrase).collect(),
             log: node.last.iter().map(line).collect(),
+            news_line: None,
         }
     }
 
@@ -274,8 +277,8 @@ impl CardView {
         self.overwritten_favourite = Some((title, version));
     }
 
-    /// Returns the number of lines that its answer or its facts add to table, peers and log.
-    pub(crate) fn extra_lines(&self) -> usize {
+    /// Returns the number of lines that its answer adds to table, peers and log.
+    pub(crate) fn answer_lines(&self) -> usize {
         /// An answer beside a table, with two rows of items.
         const ANSWER_WITH_ITEMS: usize = 4;
         /// An answer in place of a table.
@@ -284,7 +287,7 @@ impl CardView {
             Some(_) if !self.has_books => LARGE_ANSWER,
             Some(answer) if !answer.items.listed.is_empty() => ANSWER_WITH_ITEMS,
             Some(_) => 1,
-            None => usize::from(!self.facts.is_empty()),
+            None => 0,
         }
     }
 
@@ -507,6 +510,7 @@ impl Snapshotter {
             } else {
                 content.log = known.to_vec();
             }
+            content.news_line = self.logs.arrival(id).map(LogLine::id_of_entry);
             let same = before
                 .map(|before| &before.content)
                 .filter(|before| ***before == content);

@@ -1,7 +1,6 @@
 //! How the page looks: the user's display settings, those of the system, and the title of the tab.
 
 use super::Model;
-use crate::display::geometry::pane::stepped;
 use crate::page::action::{Display, Place, TEXT_SIZES, Theme};
 use crate::page::env::Effect;
 use crate::scenario::storage::backend::Storage;
@@ -22,8 +21,8 @@ pub(super) fn stored_display(storage: &dyn Storage) -> Display {
     display
 }
 
-/// Returns the size of type for the user's choice in percent. It grows half as fast as the window, so that a larger one also shows more,
-/// and the browser's zoom keeps its effect.
+/// Returns the size of type for the user's choice in percent. It is the page's only scale. It grows half as fast as the window, so that
+/// a larger one also shows more, and the browser's zoom keeps its effect.
 fn type_scale(percent: f64, is_presenting: bool, (width, height): (f64, f64)) -> f64 {
     const PROJECTOR: f64 = 1.3;
     /// The share of the user's enlargement that a projector adds to its own.
@@ -31,7 +30,9 @@ fn type_scale(percent: f64, is_presenting: bool, (width, height): (f64, f64)) ->
     const GROWTH_MAX: f64 = 2.0;
 
     let window = (width / LAPTOP.0).min(height / LAPTOP.1);
-    let growth = stepped(window.midpoint(1.0).clamp(1.0, GROWTH_MAX));
+    let growth = window.midpoint(1.0).clamp(1.0, GROWTH_MAX);
+    // A sixteenth is a pixel of the root font.
+    let growth = (growth * 16.0).floor() / 16.0;
     let chosen = percent / 100.0;
     if is_presenting {
         growth * (PROJECTOR + ON_PROJECTOR * (chosen - 1.0))
@@ -118,5 +119,16 @@ mod tests {
             [false, true].map(|is_presenting| type_scale(150.0, is_presenting, windows[3])),
             [1.875, 2.0]
         );
+    }
+
+    #[test]
+    fn every_step_of_the_browsers_zoom_enlarges_text() {
+        let zooms = [
+            0.5, 0.67, 0.75, 0.8, 0.9, 1.0, 1.1, 1.25, 1.5, 1.75, 2.0, 3.0,
+        ];
+        let seen = |zoom: f64| zoom * type_scale(100.0, false, (1_920.0 / zoom, 945.0 / zoom));
+
+        assert!(zooms.map(seen).is_sorted(), "{:?}", zooms.map(seen));
+        assert!(seen(2.0) >= 1.5 * seen(1.0));
     }
 }

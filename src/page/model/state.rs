@@ -212,6 +212,8 @@ pub(crate) struct Stage {
     pub density: Option<Density>,
     /// The indexes of the nodes whose full cards are on the screen.
     pub(super) cards_in_sight: std::ops::Range<usize>,
+    /// The user has asked for whole tables on all cards.
+    pub has_unfolded_tables: bool,
     pub form: FormState,
     pub typed_titles: Rc<TypedTitles>,
     /// On the stage of *Present*, the other controls are in sight too.

@@ -5,7 +5,8 @@ use std::rc::Rc;
 use super::Model;
 use crate::command::{Statement, parse, statements};
 use crate::display::geometry::FULL_CARDS_MAX;
-use crate::display::geometry::pane::{SHARED_ROW_COUNT, open_cards};
+use crate::display::geometry::card::SHARED_ROW_COUNT;
+use crate::display::geometry::pane::open_cards;
 use crate::display::news::News;
 use crate::display::snapshot::{CutLinks, keep_if_equal};
 use crate::history::runs::History;
@@ -84,6 +85,10 @@ impl Model {
             RoomAction::ToggleFold(node, id) => {
                 self.snapshotter.toggle_fold(node, id);
                 return self.refresh_panel();
+            }
+            RoomAction::UnfoldTables(is_unfolded) => {
+                self.stage.has_unfolded_tables = is_unfolded;
+                return;
             }
             RoomAction::CardsInSight(indexes) => return self.show_cards(indexes),
             RoomAction::Wait(is_waiting) => return self.wait_for_choice(is_waiting),

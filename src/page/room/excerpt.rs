@@ -1,6 +1,7 @@
 //! What a card shows of content that does not fit: the same few rows as all other cards, and the first peers.
 
 use crate::base::english::grouped;
+use crate::display::geometry::width_of;
 use crate::display::snapshot::cards::{PeerGroup, RowState, TableRow};
 use crate::message::{Liveness, NodeId};
 
@@ -82,21 +83,34 @@ fn tally(rows: &[&TableRow]) -> String {
     }
 }
 
-/// Returns how many people of the first group a line of so many letters can name, beside the titles and sizes of all groups.
-pub(crate) fn named_peer_count(groups: &[PeerGroup], letters: usize) -> usize {
-    /// The letters that a name's dot and gap take, or a number with its gap.
-    const MARK: usize = 3;
+/// Returns how many people of the first group a line can name, beside the titles and sizes of all groups. Its `width` is relative to the
+/// size of its letters.
+pub(crate) fn named_peer_count(groups: &[PeerGroup], width: f64) -> usize {
+    const GAP: f64 = 0.5;
+    const DOT: f64 = 1.0;
     let Some(first) = groups.first() else {
         return 0;
     };
-    let titles: usize = groups.iter().map(|group| group.label.len() + 1).sum();
-    let mut used = titles + (groups.len() - 1) * MARK;
-    let size = first.people.len() + first.more;
-    let fitting = first.people.iter().zip(1..).take_while(|(person, count)| {
-        used += person.name.chars().count() + MARK;
-        *count == 1 || used + if *count < size { MARK } else { 0 } <= letters
-    });
-    fitting.count()
+
+    let size_of = |group: &PeerGroup| group.people.len() + group.more;
+    let mut used = width_of(&first.label);
+    for group in &groups[1..] {
+        used += 2.0 * GAP + width_of(&group.label) + width_of(&size_of(group).to_string());
+    }
+
+    let mut count = 0;
+    for person in &first.people {
+        used += GAP + DOT + width_of(&person.name);
+        let rest = match size_of(first) - count - 1 {
+            0 => 0.0,
+            rest => GAP + width_of(&format!("+{rest}")),
+        };
+        if used + rest > width {
+            break;
+        }
+        count += 1;
+    }
+    count
 }
 
 #[cfg(test)]
@@ -115,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_names_the_peers_that_fit_and_at_least_one() {
+    fn a_line_names_the_peers_that_fit() {
         let group = |label: &str, names: &str| PeerGroup {
             label: label.to_owned(),
             people: names.split(' ').map(|name| person(0, name)).collect(),
@@ -123,13 +137,13 @@ mod tests {
         };
         let peers = [group("Peers", "ada grace edsger")];
         assert_eq!(
-            [0, 22, 23, 28, 29].map(|letters| named_peer_count(&peers, letters)),
-            [1, 1, 2, 2, 3]
+            [7.0, 8.0, 13.0, 15.0, 16.0].map(|width| named_peer_count(&peers, width)),
+            [0, 1, 2, 2, 3]
         );
         assert_eq!(
             named_peer_count(
                 &[group("Mesh", "ada grace edsger"), group("Others", "tod")],
-                32
+                18.0
             ),
             2
         );

@@ -6,45 +6,73 @@ use yew::prelude::*;
 
 use super::log::{CardLog, stop_scroll_key_propagation};
 use super::table::BooksTable;
-use super::{RoomCardProps, name_with_left_mark};
+use super::{RoomCardProps, name_with_left_mark, status_line, waiting_text};
 use crate::components::question::{RequestButton, card_answer};
 use crate::components::widgets::controls::{send_on_click, tab_index};
-use crate::components::widgets::handlers::store_on_click;
-use crate::display::geometry::pane::TABLE_LINES_MIN;
+use crate::components::widgets::icons::status_word;
+use crate::display::geometry::card::{CardLines, StatusPlace, TABLE_LINES_MIN};
 use crate::display::geometry::table::TableColumns;
+use crate::display::geometry::width_of;
 use crate::display::people::colour_class;
-use crate::display::snapshot::Status;
 use crate::display::snapshot::cards::{
     CardView, PEERS, PeerGroup, Person, TABLE_ROWS_MAX, TableRow,
 };
+use crate::display::snapshot::{NodeView, Status};
 use crate::message::NodeId;
-use crate::page::action::Action;
+use crate::page::action::{Action, RoomAction};
 use crate::page::room::excerpt::{Excerpt, named_peer_count};
+use crate::page::room::short_log::has_open_fold;
 
-/// The parts of a full card. `status_line` takes the place of the table's headings, so that the log keeps its lines.
-pub(super) fn full_body(
-    props: &RoomCardProps,
-    content: &CardView,
-    status_line: Html,
-    is_hovered: bool,
-) -> Html {
-    let (dispatch, node) = (&props.card_props.dispatch, &props.card_props.node);
-    let name = &node.name;
+/// The fewest lines in which an open fold can be read: its own, and three messages.
+const FOLD_LINES_MIN: usize = 4;
+
+/// The parts of a full card.
+pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: bool) -> Html {
+    let dispatch = &props.card_props.dispatch;
+    let node = &props.card_props.node;
     let has_tab_stops = props.card_props.is_stop || is_hovered;
+    let lines = props.lines;
+
+    let has_status = node.status != Status::Up || !node.health.signs.is_empty();
+    let status_place = has_status.then(|| lines.status_place());
+    let mut log_lines = lines.log - usize::from(status_place == Some(StatusPlace::Log));
+    // A dead node has no answer.
+    if content.answer.is_none() {
+        log_lines += lines.answer;
+    }
+    // The facts would repeat an answer.
+    let has_facts = content.answer.is_none()
+        && !content.facts.is_empty()
+        && CardLines::has_room_for_facts(log_lines, props.has_tile);
+    log_lines -= usize::from(has_facts);
+
+    // While a fold is open, a short log borrows the lines of the table.
+    let is_table_hidden = content.has_books
+        && log_lines < FOLD_LINES_MIN
+        && has_open_fold(&content.log, log_lines + lines.table);
+    if is_table_hidden {
+        log_lines += lines.table + usize::from(lines.has_headings && !has_status);
+    }
+
     html! {
         <>
-            if content.answer.is_some() { <RequestButton {dispatch} node_name={Rc::clone(name)} /> }
-            { for content.answer.iter().map(|answer| card_answer(answer, content.has_books)) }
-            { status_line }
-            if content.has_books {
-                <CollapsibleBooksTable
+            if let Some(answer) = &content.answer {
+                <RequestButton {dispatch} node_name={Rc::clone(&node.name)} />
+                { card_answer(answer, content.has_books) }
+            }
+            if status_place == Some(StatusPlace::Headings) {
+                { status_line(node) }
+            }
+            if content.has_books && !is_table_hidden {
+                <ShortenedTable
                     {dispatch}
                     holder={node.id}
-                    holder_name={Rc::clone(name)}
+                    holder_name={Rc::clone(&node.name)}
                     rows={&content.table}
                     unlisted_count={content.more_books}
-                    lines_max={props.lines.table}
-                    columns={props.lines.columns}
+                    lines_max={lines.table}
+                    is_unfolded={lines.is_unfolded}
+                    columns={lines.columns}
                     shared_rows={props.shared_rows.clone().unwrap_or_default()}
                     {has_tab_stops}
                     is_own_book_tab_stop={props.card_props.is_stop}
@@ -52,39 +80,71 @@ pub(super) fn full_body(
                     has_failure_detector={content.keeps_watch}
                 />
             }
-            if let Some(command) = &props.join_command {
-                <p class="peers newcomer">
-                    <span class="peers-title">{ "No peers" }</span>
-                    <button
-                        type="button"
-                        class="inline"
-                        tabindex={tab_index(has_tab_stops)}
-                        translate="no"
-                        onclick={send_on_click(dispatch, Action::Command(command.clone()))}
-                    >
-                        { command }
-                    </button>
-                </p>
-            } else {
-                <PeersLine
-                    groups={content.peers.clone()}
-                    knows_everybody={node.knows_everybody}
-                    letters={props.lines.letters}
-                />
+            if lines.has_peers || props.join_command.is_some() {
+                { peers_line(props, content, status_place == Some(StatusPlace::BesidePeers), has_tab_stops) }
             }
-            { facts_line(&content.facts) }
+            if status_place == Some(StatusPlace::Log) { { status_line(node) } }
+            if has_facts { { facts_line(&content.facts) } }
             <CardLog
                 holder={node.id}
                 {dispatch}
-                holder_name={Rc::clone(name)}
+                holder_name={Rc::clone(&node.name)}
                 lines={content.log.clone()}
-                visible_count={props.lines.log}
+                visible_count={log_lines}
+                news_line={content.news_line}
+                hides_table={is_table_hidden}
                 is_playing={props.is_playing}
                 {is_hovered}
                 open_message={props.open_message}
                 is_tab_stop={has_tab_stops}
             />
         </>
+    }
+}
+
+/// The line of peers, or the command that gives the node its first. It may end with the node's status.
+fn peers_line(
+    props: &RoomCardProps,
+    content: &CardView,
+    has_status: bool,
+    is_tab_stop: bool,
+) -> Html {
+    /// The gap before the status, relative to the size of the letters.
+    const GAP: f64 = 0.5;
+    let node = &props.card_props.node;
+    let status = has_status.then(|| brief_status(node));
+    let status_width = status.as_ref().map_or(0.0, |status| GAP + width_of(status));
+
+    html! {
+        <p class={classes!("peers", props.join_command.is_some().then_some("newcomer"))}>
+            if let Some(command) = &props.join_command {
+                <span class="peers-title">{ "No peers" }</span>
+                <button
+                    type="button"
+                    class="inline"
+                    tabindex={tab_index(is_tab_stop)}
+                    translate="no"
+                    onclick={send_on_click(&props.card_props.dispatch, Action::Command(command.clone()))}
+                >
+                    { command }
+                </button>
+            } else {
+                <Peers
+                    groups={content.peers.clone()}
+                    knows_everybody={node.knows_everybody}
+                    width={props.lines.line_width - status_width}
+                />
+                if let Some(status) = status { <span class="status-word" title={waiting_text(node)}>{ status }</span> }
+            }
+        </p>
+    }
+}
+
+/// Returns a node's status, or else its first fault, in a word.
+fn brief_status(node: &NodeView) -> &'static str {
+    match node.health.signs.first() {
+        Some(fault) if node.status == Status::Up => fault.word,
+        _ => status_word(node.status),
     }
 }
 
@@ -100,7 +160,7 @@ pub(super) fn facts_line(facts: &[String]) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct CollapsibleBooksTableProps {
+struct ShortenedTableProps {
     dispatch: Callback<Action>,
     /// The node whose table it is.
     holder: NodeId,
@@ -110,6 +170,8 @@ struct CollapsibleBooksTableProps {
     unlisted_count: usize,
     /// The number of lines that fit.
     lines_max: usize,
+    /// The user has asked for all rows.
+    is_unfolded: bool,
     columns: TableColumns,
     shared_rows: Rc<Vec<NodeId>>,
     /// The Tab key may stop in it.
@@ -120,37 +182,36 @@ struct CollapsibleBooksTableProps {
     has_failure_detector: bool,
 }
 
-/// The table of books. If it does not fit, its last line counts the other rows, and switches to the whole table, which scrolls.
+/// The table of books. If it does not fit, its last line says how the other rows stand, and unfolds the tables of all cards.
 #[component]
-fn CollapsibleBooksTable(props: &CollapsibleBooksTableProps) -> Html {
-    let is_expanded = use_state_eq(|| false);
-    let lines_max = props.lines_max.max(TABLE_LINES_MIN);
-    let overflows = props.rows.len() > lines_max;
-    // The button takes the last line, unless the caption's row needs it.
-    let has_toggle =
-        overflows && (lines_max > TABLE_LINES_MIN || props.holder_status.is_none() || *is_expanded);
-    let (rows, toggle_label): (Vec<TableRow>, _) = if overflows && !*is_expanded {
-        let count = lines_max - usize::from(has_toggle);
-        let excerpt = Excerpt::of(&props.rows, props.holder, &props.shared_rows, count);
+fn ShortenedTable(props: &ShortenedTableProps) -> Html {
+    let is_unfolded = props.is_unfolded;
+    let is_shortened = props.rows.len() > props.lines_max && !is_unfolded;
+    // The button takes the last line, unless the followed row needs it. A puzzle has no other way to the rows.
+    let has_spare_line = props.lines_max > TABLE_LINES_MIN || props.holder_status.is_none();
+    let has_toggle = is_unfolded || is_shortened && has_spare_line;
+    let row_lines = props.lines_max - usize::from(has_toggle);
+
+    let (rows, toggle_label): (Vec<TableRow>, _) = if is_shortened {
+        let excerpt = Excerpt::of(&props.rows, props.holder, &props.shared_rows, row_lines);
         (excerpt.rows.into_iter().cloned().collect(), excerpt.rest)
     } else {
-        (
-            props.rows.iter().take(TABLE_ROWS_MAX).cloned().collect(),
-            "Show fewer rows".to_owned(),
-        )
+        let rows = props.rows.iter().take(TABLE_ROWS_MAX);
+        (rows.cloned().collect(), "Show fewer rows".to_owned())
     };
     // Rows beyond `TABLE_ROWS_MAX` are counted with the books that the view has left out.
-    let truncated_row_count = if *is_expanded {
-        props.rows.len() - rows.len()
-    } else {
+    let truncated_row_count = if is_shortened {
         0
+    } else {
+        props.rows.len() - rows.len()
     };
     let unlisted_count = props.unlisted_count + truncated_row_count;
-    let can_scroll = overflows && *is_expanded || unlisted_count > 0;
+    let can_scroll = rows.len() > row_lines || unlisted_count > 0;
+    let toggle = Action::Room(RoomAction::UnfoldTables(!is_unfolded));
     html! {
         <>
             <div
-                class={classes!("card-table", "scrolls", has_toggle.then_some(if *is_expanded { "long expanded" } else { "long" }))}
+                class={classes!("card-table", "scrolls", has_toggle.then_some("long"), is_shortened.then_some("shortened"))}
                 role="group"
                 aria-label={format!("Table of {}", props.holder_name)}
                 tabindex={tab_index(props.has_tab_stops && can_scroll)}
@@ -173,9 +234,9 @@ fn CollapsibleBooksTable(props: &CollapsibleBooksTableProps) -> Html {
                     type="button"
                     class="other-rows inline"
                     tabindex={tab_index(props.has_tab_stops)}
-                    aria-expanded={is_expanded.to_string()}
-                    title={toggle_label.clone()}
-                    onclick={store_on_click(&is_expanded, !*is_expanded)}
+                    aria-expanded={is_unfolded.to_string()}
+                    title={(!is_unfolded).then(|| format!("{toggle_label}. Click for whole tables on all cards."))}
+                    onclick={send_on_click(&props.dispatch, toggle)}
                 >
                     <span>{ toggle_label }</span>
                 </button>
@@ -185,16 +246,16 @@ fn CollapsibleBooksTable(props: &CollapsibleBooksTableProps) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct PeersLineProps {
+struct PeersProps {
     groups: Vec<PeerGroup>,
     knows_everybody: bool,
-    /// The number of letters that fit.
-    letters: usize,
+    /// The width that they have, relative to the size of their letters.
+    width: f64,
 }
 
-/// The peers in one line: the first group by name as far as it fits, the others by their size. Pointing shows all names and ports.
+/// The peers: the first group by name as far as it fits, the others by their size. Pointing shows all names and ports.
 #[component]
-fn PeersLine(props: &PeersLineProps) -> Html {
+fn Peers(props: &PeersProps) -> Html {
     let address = |person: &Person| match person.port {
         Some(port) => format!("{} :{port}", person.name),
         None => person.name.to_string(),
@@ -208,7 +269,7 @@ fn PeersLine(props: &PeersLineProps) -> Html {
     };
     let group = |(index, group): (usize, &PeerGroup)| {
         let named_count = if index == 0 {
-            named_peer_count(&props.groups, props.letters)
+            named_peer_count(&props.groups, props.width)
         } else {
             0
         };
@@ -237,5 +298,5 @@ fn PeersLine(props: &PeersLineProps) -> Html {
             </>
         }
     };
-    html! { <p class="peers">{ for props.groups.iter().enumerate().map(group) }</p> }
+    props.groups.iter().enumerate().map(group).collect()
 }

@@ -15,6 +15,7 @@ use crate::display::highlight::Pointed;
 use crate::display::snapshot::cards::LogLine;
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
+use crate::page::room::short_log::{has_open_fold, with_news_in_sight};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct CardLogProps {
@@ -23,8 +24,12 @@ pub(super) struct CardLogProps {
     pub holder_name: Rc<str>,
     /// Latest first.
     pub lines: Vec<Rc<LogLine>>,
-    /// The most lines that can be seen at once.
+    /// The lines that can be seen at once.
     pub visible_count: usize,
+    /// The id of the line that stays in sight.
+    pub news_line: Option<u64>,
+    /// An open fold has taken the place of the table. It closes when the user leaves the card.
+    pub hides_table: bool,
     pub is_playing: bool,
     /// The pointer is on the card.
     pub is_hovered: bool,
@@ -58,11 +63,14 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
             }
         },
     );
+    use_closed_folds(props, props.hides_table && !is_in_use);
     let drawn_count = if is_in_use || *is_scrolled {
         usize::MAX
     } else {
         props.visible_count
     };
+    // An open fold stays with its lines, and the keyboard goes through the log in its order.
+    let is_read = *has_focus || has_open_fold(&props.lines, props.visible_count);
     let onkeydown = {
         let list = list.clone();
         move |event: KeyboardEvent| navigate_lines(&list, event)
@@ -85,7 +93,12 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
         (line.at.as_micros() / 1_000_000).max(10).ilog10() + 1
     });
     let is_behind = shown.first() != props.lines.first();
-    let items = shown.iter().take(drawn_count).map(|line| {
+    let ordered = with_news_in_sight(
+        &shown,
+        props.news_line.filter(|_| !is_read),
+        props.visible_count,
+    );
+    let items = ordered.into_iter().take(drawn_count).map(|line| {
         let is_open = props
             .open_message
             .is_some_and(|number| line.messages.contains(&number));
@@ -115,6 +128,19 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
             if is_behind { <span class="card-log-waits" aria-hidden="true">{ "The log waits for you" }</span> }
         </div>
     }
+}
+
+/// Closes all open folds whenever `must_close` becomes true.
+#[hook]
+fn use_closed_folds(props: &CardLogProps, must_close: bool) {
+    let ids: Vec<u64> = open_folds(&props.lines).collect();
+    let dispatch = props.dispatch.clone();
+    let holder = props.holder;
+    use_effect_with(must_close, move |must_close| {
+        for id in ids.into_iter().filter(|_| *must_close) {
+            dispatch.emit(Action::Room(RoomAction::ToggleFold(holder, id)));
+        }
+    });
 }
 
 fn open_folds(lines: &[Rc<LogLine>]) -> impl Iterator<Item = u64> {

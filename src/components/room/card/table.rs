@@ -6,9 +6,8 @@ use yew::prelude::*;
 
 use super::name_with_left_mark;
 use crate::base::text::is_blank;
-use crate::components::question::{opinion_cell, opinion_words};
 use crate::components::room::favourite_field::FavouriteField;
-use crate::components::widgets::controls::{send_on_click, tab_index, table_head};
+use crate::components::widgets::controls::{named_table_head, send_on_click, tab_index};
 use crate::components::widgets::floating::focus_first;
 use crate::components::widgets::handlers::{send_on_first_click, state_setter};
 use crate::components::widgets::keys::key_of;
@@ -19,6 +18,7 @@ use crate::display::snapshot::Status;
 use crate::display::snapshot::cards::{RowState, TableRow};
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
+use crate::page::room::opinion::Opinion;
 use crate::page::room_context::TypedTitles;
 
 #[derive(PartialEq, Properties)]
@@ -49,20 +49,27 @@ pub(crate) struct BooksTableProps {
 #[component]
 pub(crate) fn BooksTable(props: &BooksTableProps) -> Html {
     let columns = props.columns;
-    let mut headings = if props.has_failure_detector {
-        vec!["Node", "Port", "Book", "Seems"]
-    } else if columns.has_long_heading() {
-        vec!["Node", "Port", "Favourite book", "Version"]
+    let title_heading = if columns.has_long_heading() && !props.has_failure_detector {
+        "Favourite book"
     } else {
-        vec!["Node", "Port", "Book", "Version"]
+        "Book"
     };
-    headings.extend(props.has_why_buttons.then_some("Why"));
+    let mut headings = vec![
+        ("origin", "Node"),
+        ("port", "Port"),
+        ("title", title_heading),
+    ];
+    headings.push(if props.has_failure_detector {
+        ("seems", "Seems")
+    } else {
+        ("version", "Version")
+    });
+    headings.extend(props.has_why_buttons.then_some(("ask", "Why")));
     let class = classes!(
         "books",
         columns.port.is_none().then_some("no-ports"),
         (!columns.has_versions).then_some("no-versions"),
         props.has_why_buttons.then_some("node-books"),
-        props.has_failure_detector.then_some("watching"),
     );
     html! {
         <table
@@ -70,7 +77,7 @@ pub(crate) fn BooksTable(props: &BooksTableProps) -> Html {
             style={format!("--names: {:.2}em; --ports: {:.2}em", columns.name, columns.port.unwrap_or(0.0))}
         >
             <caption class="unseen">{ format!("Books that {} knows", props.holder_name) }</caption>
-            { table_head("", &headings) }
+            { named_table_head(&headings) }
             <tbody>{ for props.rows.iter().map(|row| origin_row(props, row)) }</tbody>
         </table>
     }
@@ -99,20 +106,19 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
     } else {
         format!("{version_prefix}{version}")
     };
+    let mut columns = props.columns.with_name(&row.person.name);
     // A title does not shrink for the pencil.
-    let has_pencil = row.person.id == props.holder
-        && props.columns.of_own_row().title_scale(&title, "").is_none();
-    let columns = if has_pencil {
-        props.columns.of_own_row()
-    } else {
-        props.columns
-    };
-    let note = match (&row.seems, row.state) {
-        (Some(seems), _) => format!(
-            "{} {}",
-            seems.evidence.as_deref().unwrap_or_default(),
-            opinion_words(seems)
-        ),
+    let has_pencil =
+        row.person.id == props.holder && columns.of_own_row().title_scale(&title, "").is_none();
+    if has_pencil {
+        columns = columns.of_own_row();
+    }
+    let opinion = row
+        .seems
+        .as_ref()
+        .map(|seems| Opinion::beside(&title, seems, columns));
+    let note = match (&opinion, row.state) {
+        (Some(opinion), _) => opinion.text(),
         _ if props.has_failure_detector => String::new(),
         (_, RowState::Current) if !columns.has_versions => String::new(),
         _ if columns.fits(&title, &version_label) => version_label.clone(),
@@ -120,9 +126,15 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
         _ if columns.has_versions => version,
         _ => String::new(),
     };
-    let style = columns
+    let title_style = columns
         .title_scale(&title, &note)
         .map(|scale| format!("--title-scale: {scale:.2}"));
+    let name_style =
+        (columns.name > props.columns.name).then(|| format!("--names: {:.2}em", columns.name));
+    let style = [title_style, name_style]
+        .into_iter()
+        .flatten()
+        .reduce(|a, b| format!("{a}; {b}"));
 
     let (origin, holder) = (&row.person, props.holder);
     let origin_name = name_with_left_mark(&origin.name, origin.has_left);
@@ -141,7 +153,7 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
     );
     html! {
         <tr key={key_of(origin.id)} {style} {class}>
-            <th scope="row" class="who" translate="no" title={origin_name.clone()}>{ origin_name }</th>
+            <th scope="row" class="origin who" translate="no" title={origin_name.clone()}>{ origin_name }</th>
             <td class="port" translate="no">{ for origin.port }</td>
             if let Some(status) = props.holder_status.filter(|_| origin.id == holder) {
                 <OwnFavourite
@@ -164,16 +176,33 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
                 </td>
             }
             if props.has_failure_detector {
-                { opinion_cell(row.seems.as_ref()) }
+                { opinion_cell(opinion.as_ref()) }
             } else {
                 <td class="version" title={version_label.clone()}>
                     if note.is_empty() { <span class="unseen">{ version_label }</span> } else { { note } }
                 </td>
             }
             if props.has_why_buttons {
-                <td>{ why_button(props, row) }</td>
+                <td class="ask">{ why_button(props, row) }</td>
             }
         </tr>
+    }
+}
+
+/// The cell that says how a node seems to the holder's failure detector.
+fn opinion_cell(opinion: Option<&Opinion<'_>>) -> Html {
+    let Some(opinion) = opinion else {
+        return html! { <td class="seems" /> };
+    };
+    let seems = opinion.seems;
+    html! {
+        <td
+            class={classes!("seems", format!("seems-{}", seems.is.word()), seems.is_mistaken.then_some("seems-wrong"))}
+            title={opinion.sentence()}
+        >
+            if let Some(evidence) = opinion.evidence { <span class="evidence">{ evidence }{ " " }</span> }
+            { &opinion.words }
+        </td>
     }
 }
 

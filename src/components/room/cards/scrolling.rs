@@ -9,6 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::base::time::SimTime;
+use crate::display::geometry::pane::Grid;
 use crate::display::snapshot::Snapshot;
 use crate::page::action::{Action, RoomAction};
 use crate::page::room_context::NamedCard;
@@ -16,24 +17,36 @@ use crate::page::room_context::NamedCard;
 /// The part of a card that may show at an edge without counting as in sight, in CSS pixels.
 const SLIVER_PX: f64 = 12.0;
 
-/// Returns the indexes of those of `count` full cards that are on the screen, and reports them to the app. The pane scrolls, or on a phone
-/// the page.
+/// The indexes of the full cards on the screen.
+#[derive(Clone, PartialEq)]
+struct InSight {
+    at_least_partly: Range<usize>,
+    wholly: Range<usize>,
+}
+
+/// Returns the indexes of those of `count` full cards that are wholly on the screen. It reports to the app those of which any part is. The
+/// pane scrolls, or on a phone the page.
 #[hook]
 pub(super) fn use_cards_in_sight(
     container: &NodeRef,
     dispatch: &Callback<Action>,
     count: usize,
-    columns: usize,
+    grid: &Grid,
     height: f64,
 ) -> Range<usize> {
-    let in_sight = use_state_eq(|| 0..count);
+    let columns = grid.columns;
+    let all = move || InSight {
+        at_least_partly: 0..count,
+        wholly: 0..count,
+    };
+    let in_sight = use_state_eq(all);
     let (container, setter) = (container.clone(), in_sight.setter());
-    use_effect_with((count, columns, height), move |_| {
+    use_effect_with((count, columns, grid.card.1, height), move |_| {
         let measure = move || {
             let measured = container
                 .cast::<Element>()
                 .and_then(|pane| measure_in_sight(&pane, count, columns));
-            setter.set(measured.unwrap_or(0..count));
+            setter.set(measured.unwrap_or_else(all));
         };
         measure();
         let listeners = ["scroll", "resize"].map(|name| {
@@ -48,14 +61,14 @@ pub(super) fn use_cards_in_sight(
         move || drop(listeners)
     });
     let dispatch = dispatch.clone();
-    use_effect_with((*in_sight).clone(), move |in_sight| {
+    use_effect_with(in_sight.at_least_partly.clone(), move |in_sight| {
         dispatch.emit(Action::Room(RoomAction::CardsInSight(in_sight.clone())));
     });
-    (*in_sight).clone()
+    in_sight.wholly.clone()
 }
 
 /// Returns the indexes of the cards that are inside both the pane and the window; `None` while there are none to measure.
-fn measure_in_sight(pane: &Element, count: usize, columns: usize) -> Option<Range<usize>> {
+fn measure_in_sight(pane: &Element, count: usize, columns: usize) -> Option<InSight> {
     let window_height = web_sys::window()
         .filter(|_| count > 0)?
         .inner_height()
@@ -65,10 +78,16 @@ fn measure_in_sight(pane: &Element, count: usize, columns: usize) -> Option<Rang
     let pane = pane.get_bounding_client_rect();
     let row_height = list.height() / count.div_ceil(columns) as f64;
     let row_at = |y: f64| (y - list.top()) / row_height;
-    let first_row = row_at(pane.top().max(0.0) + SLIVER_PX) as usize;
-    let end_row = row_at(pane.bottom().min(window_height) - 2.0 * SLIVER_PX).ceil() as usize;
-    let index = |row: usize| row.saturating_mul(columns).min(count);
-    Some(index(first_row)..index(end_row))
+    let top = pane.top().max(0.0);
+    let bottom = pane.bottom().min(window_height);
+    let index = |row: f64| (row as usize).saturating_mul(columns).min(count);
+
+    let first_whole = index(row_at(top - SLIVER_PX).ceil());
+    Some(InSight {
+        at_least_partly: index(row_at(top + SLIVER_PX))
+            ..index(row_at(bottom - 2.0 * SLIVER_PX).ceil()),
+        wholly: first_whole..index(row_at(bottom + SLIVER_PX)).max(first_whole),
+    })
 }
 
 #[derive(PartialEq, Properties)]
@@ -130,6 +149,27 @@ pub(super) fn use_scroll_to_named(
     });
 }
 
+/// Returns the callback for clicks in the pane. When tables unfold or fold, all cards move, and the one that was pressed stays in sight.
+#[hook]
+pub(super) fn use_keep_pressed_card(
+    container: &NodeRef,
+    has_unfolded_tables: bool,
+) -> Callback<MouseEvent> {
+    let pressed = use_mut_ref(|| None::<Element>);
+    let container = container.clone();
+    let kept = Rc::clone(&pressed);
+    use_effect_with(has_unfolded_tables, move |_| {
+        if let Some((container, card)) = container.cast::<Element>().zip(kept.take()) {
+            scroll_into_list(&container, &card);
+        }
+    });
+
+    Callback::from(move |event: MouseEvent| {
+        let card = event.target_unchecked_into::<Element>().closest(".card");
+        pressed.replace(card.ok().flatten());
+    })
+}
+
 /// Returns the element that scrolls the list of cards.
 fn scrolling_list(container: &Element) -> Element {
     let tiles = container.query_selector(".mixed > .cards").ok().flatten();
@@ -152,28 +192,17 @@ fn scroll_to_card(container: &Element, named: NamedCard, snapshot: &Snapshot) ->
         list.set_scroll_top(middle as i32 - list.client_height() / 2);
         return Some(());
     };
-    let card = name_button
-        .closest(".card")
-        .ok()??
-        .get_bounding_client_rect();
+    scroll_into_list(&list, &name_button.closest(".card").ok()??);
+    Some(())
+}
+
+/// Scrolls a list as little as it takes to show a card. On a phone the list does not scroll, and the page stays where it is.
+fn scroll_into_list(list: &Element, card: &Element) {
+    let card = card.get_bounding_client_rect();
     let bounds = list.get_bounding_client_rect();
     let shift_px = (card.bottom() - bounds.bottom())
         .max(0.0)
         .min(card.top() - bounds.top());
     // Rows of full cards snap into place.
     list.set_scroll_top(list.scroll_top() + shift_px.ceil() as i32);
-
-    // On a phone the page scrolls, and not the list.
-    if named.is_newcomer && list.scroll_height() <= list.client_height() + SLIVER_PX as i32 {
-        scroll_page_to(&name_button.closest(".card").ok()??)?;
-    }
-    Some(())
-}
-
-/// Puts a card into the middle of the window, if the page scrolls at all.
-fn scroll_page_to(card: &Element) -> Option<()> {
-    let (window, card) = (web_sys::window()?, card.get_bounding_client_rect());
-    let margin = (window.inner_height().ok()?.as_f64()? - card.height()) / 2.0;
-    window.scroll_by_with_x_and_y(0.0, card.top() - margin * 0.8);
-    Some(())
 }

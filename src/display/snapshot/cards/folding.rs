@@ -93,6 +93,12 @@ impl Logs {
         }
     }
 
+    /// Returns the number of the entry in which the followed book arrived at a node.
+    pub(super) fn arrival(&self, node: NodeId) -> Option<u64> {
+        let ledger = self.ledgers.iter().find(|ledger| ledger.node == node)?;
+        ledger.arrival(self.focus.book?)
+    }
+
     /// Returns the lines of a node's log, latest first. Those in `known` are not worded again.
     pub(super) fn lines(
         &self,
@@ -168,6 +174,16 @@ impl Logs {
             if count == LINES_MAX {
                 break;
             }
+        }
+
+        // The arrival of the followed book stays, however much has happened since.
+        let is_listed = |number: &u64| {
+            lines
+                .iter()
+                .any(|line| line.id() == LogLine::id_of_entry(*number))
+        };
+        if let Some(number) = self.arrival(node).filter(|number| !is_listed(number)) {
+            lines.extend(writer.logged(number));
         }
 
         // The lines of an open fold go between the others.

@@ -120,6 +120,8 @@ pub(super) struct Ledger {
     /// Oldest first.
     pub stretches: VecDeque<Stretch>,
     first_rounds: BTreeMap<NodeId, FirstRound>,
+    /// For each origin, the latest version that was new to the node, and the number of that entry.
+    arrivals: BTreeMap<NodeId, (u64, u64)>,
 }
 
 impl Ledger {
@@ -129,7 +131,14 @@ impl Ledger {
             read: 0,
             stretches: VecDeque::from([Stretch::default()]),
             first_rounds: BTreeMap::new(),
+            arrivals: BTreeMap::new(),
         }
+    }
+
+    /// Returns the number of the entry in which a book arrived, unless a newer one has replaced it.
+    pub(super) fn arrival(&self, (origin, version): Topic) -> Option<u64> {
+        let &(latest, number) = self.arrivals.get(&origin)?;
+        (latest == version).then_some(number)
     }
 
     /// Reads an entry of its own node.
@@ -142,6 +151,16 @@ impl Ledger {
             sending: entry.what.transit().and_then(sending),
             first_round: self.count_first_round(&entry.what),
         };
+
+        if let EventKind::Heard {
+            message,
+            verdict: Verdict::New { .. },
+            ..
+        } = &entry.what
+        {
+            self.arrivals
+                .insert(message.origin, (message.version, number));
+        }
 
         match &entry.what {
             // The messages that it sent say the same.

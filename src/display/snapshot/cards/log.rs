@@ -63,8 +63,13 @@ impl LogLine {
     pub(crate) fn id(&self) -> u64 {
         match self.fold {
             Some(fold) => fold.id * 3 + 2,
-            None => self.number * 3 + u64::from(self.is_outgoing),
+            None => Self::id_of_entry(self.number) + u64::from(self.is_outgoing),
         }
+    }
+
+    /// Returns the id of the incoming line for the entry with this number.
+    pub(super) fn id_of_entry(number: u64) -> u64 {
+        number * 3
     }
 
     /// Returns the number of messages or events that its words tell of.

@@ -517,3 +517,27 @@ fn a_dead_node_does_not_still_tell_rumors() {
     };
     assert_eq!([8001, 8002].map(tells), [false, true]);
 }
+
+#[test]
+fn the_log_keeps_the_line_in_which_the_followed_book_arrived() {
+    let changes = "book flo Emma\nrun 2s\n".repeat(ledger::LINES_MAX);
+    for protocol in ["flooding", "anti-entropy", "scuttlebutt"] {
+        let focus = LogFocus {
+            book: Some((NodeId(81), 2)),
+            ..LogFocus::default()
+        };
+        let lines = format!("protocol {protocol}\n{TRIANGLE}\nbook ada Kim\nrun 9s\n{changes}");
+        let cards = focused(&lines, None, focus);
+        let news_of = |port| {
+            let card = cards.get(NodeId(port)).expect("it is there");
+            let line = card
+                .log
+                .iter()
+                .find(|line| Some(line.id()) == card.news_line)?;
+            Some(format!("{} {}", line.content, line.outcome))
+        };
+
+        assert_eq!(news_of(82).as_deref(), Some("Kim new"), "{protocol}");
+        assert_eq!(news_of(81), None, "{protocol}");
+    }
+}
