@@ -137,7 +137,7 @@ e2e: $(if $(filter dev,$(BUILD)),dev-site) ## test the site in headless Chromium
 e2e-dev: dev-site ## run the random walk and a few tests of each place on the page of make serve
 	@BUILD=dev $(WITH) chromium headless_shell e2e -- node e2e/run.mjs --both-builds
 
-screens: $(if $(filter dev,$(BUILD)),dev-site,dist) ## check every screen in four sizes, and save contact sheets in e2e/out/; BUILD and E2E as for make e2e
+screens: $(if $(filter dev,$(BUILD)),dev-site,dist) ## check every screen in several sizes, and save contact sheets in e2e/out/; BUILD and E2E as for make e2e
 	@BUILD=$(BUILD) $(WITH) chromium headless_shell e2e -- node e2e/all-screens.mjs "$(E2E)"
 
 e2e-firefox: ## test a typical visit in headless Firefox (run make dist first)

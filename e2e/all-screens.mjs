@@ -1,7 +1,7 @@
 // `make screens`: checks every screen in every size, and saves contact sheets. Arguments select the tests whose names contain them.
 
 import { launch, run, saveScreenshot } from "./harness.mjs";
-import { KINDS, SIZES, testScreens } from "./screens.mjs";
+import { SERIES, testScreens } from "./screens.mjs";
 
 /** @typedef {{ label: string, jpeg: Buffer }} Picture */
 
@@ -27,16 +27,14 @@ async function saveSheets(page, { name, columns, pictures }) {
 }
 
 const allSeries = [];
-for (const kind of KINDS) {
-  for (const size of SIZES) {
-    const pictures = [];
-    allSeries.push({ name: `${kind.name} ${size.name}`, columns: size.hasTouch ? 8 : 4, pictures });
+for (const { kind, size } of SERIES) {
+  const pictures = [];
+  allSeries.push({ name: `${kind.name} ${size.name}`, columns: size.hasTouch ? 8 : 4, pictures });
 
-    const keep = async (page, label) => {
-      pictures.push({ label, jpeg: await page.screenshot({ type: "jpeg", caret: "initial" }) });
-    };
-    for (const subject of kind.subjects) testScreens(kind, subject, size, keep);
-  }
+  const keep = async (page, label) => {
+    pictures.push({ label, jpeg: await page.screenshot({ type: "jpeg", caret: "initial" }) });
+  };
+  for (const subject of kind.subjects) testScreens(kind, subject, size, keep);
 }
 process.exitCode = (await run(process.argv.slice(2).join(" "))) ? 0 : 1;
 

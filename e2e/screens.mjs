@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { openHeld, pass, passUntil } from "./clock.mjs";
+import { WINDOWS, tourGrowing } from "./growing.mjs";
 import { saveScreenshot, test } from "./harness.mjs";
 import { button, header, isPlaying, must, open, playButton, rest, showMore, tab, view } from "./page.mjs";
 import { playLesson, playPuzzle } from "./playing.mjs";
@@ -10,10 +11,12 @@ import { faultsOfSight } from "./sight.mjs";
 
 /**
  * @typedef {import("playwright-core").Page} Page
- * @typedef {(moment?: string) => Promise<void>} Look
+ * @typedef {(moment?: string, otherFaults?: string[]) => Promise<void>} Look
  * @typedef {{ name: string, query: string, task?: string }} Subject
- * @typedef {{ name: string, open: Function, tour: (page: Page, look: Look, subject: Subject) => Promise<void>, subjects: Subject[] }} Kind
- * @typedef {{ name: string, viewport: { width: number, height: number }, hasTouch?: boolean, isPresented?: boolean }} Size
+ * @typedef {(page: Page, look: Look, subject: Subject, size: Size) => Promise<void>} Tour
+ * @typedef {{ name: string, open: Function, tour: Tour, subjects: Subject[] }} Kind
+ * @typedef {{ name: string, viewport: { width: number, height: number }, hasTouch?: boolean, isPresented?: boolean, wholeTables?: number,
+ *   scrolls?: boolean }} Size
  */
 
 /** @type {Size[]} */
@@ -177,6 +180,18 @@ export const KINDS = [
   { name: "place", open: openStill, tour: tourPlace, subjects: PLACES },
 ];
 
+/**
+ * The visitor who adds nodes. It has sizes of its own.
+ * @type {Kind}
+ */
+export const GROWING = { name: "growing", open: openHeld, tour: tourGrowing, subjects: [{ name: "home", query: "" }] };
+
+/** Each kind with the sizes in which it is checked. */
+export const SERIES = [
+  ...WINDOWS.map((size) => ({ kind: GROWING, size })),
+  ...KINDS.flatMap((kind) => SIZES.map((size) => ({ kind, size }))),
+];
+
 /** Only a user's own text may make the caption scroll. */
 const isScrolling = (captions) => captions.some((caption) => caption.scrollHeight > caption.clientHeight + 2);
 
@@ -195,16 +210,16 @@ export function testScreens(kind, subject, size, onScreen) {
 
     const faults = [];
     let count = 0;
-    const look = async (moment = "") => {
+    const look = async (moment = "", otherFaults = []) => {
       count += 1;
       const label = `${subject.name} ${count} ${moment}`.trim();
-      const found = await faultsOfSight(page);
+      const found = [...otherFaults, ...(await faultsOfSight(page))];
       if (await page.locator(".caption-text[tabindex]").evaluateAll(isScrolling)) found.push("the caption scrolls");
       faults.push(...found.map((fault) => `${label}: ${fault}`));
       if (found.length > 0) await saveScreenshot(page, `${size.name} ${kind.name} ${label}`);
       await onScreen?.(page, label);
     };
-    await kind.tour(page, look, subject);
+    await kind.tour(page, look, subject, size);
 
     assert.ok(faults.length === 0, ["", ...faults].join("\n"));
   });

@@ -1,6 +1,10 @@
-// A fixed sample of `make screens`: every kind of screen in every size, each time with another subject.
+// A fixed sample of `make screens`: every kind of screen in every size, each time with another subject. The room grows in the lowest
+// window.
 
-import { KINDS, SIZES, testScreens } from "./screens.mjs";
+import { WINDOWS } from "./growing.mjs";
+import { GROWING, KINDS, SIZES, testScreens } from "./screens.mjs";
+
+testScreens(GROWING, GROWING.subjects[0], WINDOWS[0]);
 
 for (const kind of KINDS) {
   for (const [index, size] of SIZES.entries()) {
