@@ -21,6 +21,9 @@ const SIDES: [(f64, f64); 8] = [
 ];
 /// The lengths to which a title is cut, one after the other, until it fits.
 const TITLE_LETTERS: [usize; 3] = [32, 18, 12];
+/// The most people who all have titles beside them, and the lengths of a title among more.
+pub(crate) const TITLED_MAX: usize = 8;
+const TITLE_LETTERS_AMONG_MANY: [usize; 3] = [24, 18, 12];
 
 /// What a line beside a person says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -158,11 +161,16 @@ impl NoteSides {
         for person in noted() {
             notes[person] = free_note(&notes, person, 1, TITLE_LETTERS[2]);
         }
+        let title_lengths = if self.0.len() > TITLED_MAX {
+            &TITLE_LETTERS_AMONG_MANY
+        } else {
+            &TITLE_LETTERS
+        };
         for person in noted() {
             notes[person] = None;
             let mut lengths = (1..=lines[person].len())
                 .rev()
-                .flat_map(|count| TITLE_LETTERS.map(|letters| (count, letters)));
+                .flat_map(|count| title_lengths.map(|letters| (count, letters)));
             notes[person] =
                 lengths.find_map(|(count, letters)| free_note(&notes, person, count, letters));
         }

@@ -253,7 +253,7 @@ fn name_button_content(
     } else {
         format!(":{}", node.port)
     };
-    let is_long = width_of(&node.name) > lines.name_width;
+    let is_long = is_name_long(node, side.is_some(), lines);
     let side_tag = side.map(|side| {
         let number = side + 1;
         html! { <span class="side-tag" title={format!("on side {number} of the partition")}>{ number }</span> }
@@ -287,6 +287,22 @@ fn name_button_content(
             </>
         },
     }
+}
+
+/// Returns whether a name is too wide for one line of its card's head.
+fn is_name_long(node: &NodeView, has_side_tag: bool, lines: CardLines) -> bool {
+    /// The widths of a side's tag, and what the sign of a frozen or dead node takes, relative to the size of the name's letters.
+    const SIDE_TAG: f64 = 1.3;
+    const SIGN: f64 = 0.6;
+
+    let mut width = width_of(&node.name);
+    if has_side_tag {
+        width += SIDE_TAG;
+    }
+    if node.status != Status::Up {
+        width += SIGN;
+    }
+    width > lines.name_width
 }
 
 /// A dot in the node's colour, or the sign of its state.

@@ -140,6 +140,9 @@ fn MarkerStrip(props: &MarkerStripProps) -> Html {
                 onclick={send_on_click(dispatch, Action::Time(TimeAction::Seek(next_of(marker, now))))}
             >
                 { icon(mark_icon(marker.kind)) }
+                if marker.ats.len() > 1 {
+                    <span class="how-many" aria-hidden="true">{ format!("+{}", marker.ats.len() - 1) }</span>
+                }
             </button>
         }
     });

@@ -174,6 +174,29 @@ pub(crate) struct CardNeeds {
 }
 
 impl CardNeeds {
+    /// Returns the needs without the user's wish for whole tables.
+    pub(super) fn folded(self) -> Self {
+        Self {
+            is_unfolded: false,
+            ..self
+        }
+    }
+
+    /// Returns whether that wish changes a card with these lines. Tables that are whole anyway need no line that folds them.
+    pub(super) fn unfolds(self, lines: CardLines) -> bool {
+        self.is_unfolded && lines.table < self.table_rows
+    }
+
+    /// Returns the lines of a card that has no need to be low, beside its peers.
+    pub(super) fn lines_to_scroll(self) -> usize {
+        self.table_lines() + self.answer_lines + LOG_LINES_ROOMY
+    }
+
+    /// Returns the lines of a card with the shortest table that still says how all rows stand, beside its peers.
+    pub(super) fn tight_lines(self) -> usize {
+        self.table_rows.min(EXCERPT_LINES_MIN) + self.short_answer_lines() + LOG_LINES_KEPT
+    }
+
     /// Returns the lines of a table on a card that is high enough.
     pub(super) fn table_lines(self) -> usize {
         if self.is_unfolded && self.table_rows > FULL_CARDS_MAX + STRANGERS_MAX {

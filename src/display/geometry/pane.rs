@@ -146,27 +146,17 @@ fn fitting(length: f64, part: f64) -> usize {
     ((length + GAP) / (part + GAP)) as usize
 }
 
-/// Returns the arrangement with the tables that the user has asked for. Tables that are whole anyway need no line that folds them.
-fn as_asked<T>(needs: CardNeeds, arrange: impl Fn(CardNeeds) -> (Grid, T)) -> (Grid, T) {
-    let folded = arrange(CardNeeds {
-        is_unfolded: false,
-        ..needs
-    });
-    if needs.is_unfolded && folded.0.lines.table < needs.table_rows {
-        arrange(needs)
-    } else {
-        folded
-    }
-}
-
 impl Pane {
     /// Arranges `count` full cards. If at all possible, all are in sight.
     pub(crate) fn grid(self, count: usize, needs: CardNeeds) -> Grid {
-        let arrange = |needs| {
-            let in_sight = self.all_in_sight(count, needs);
-            (in_sight.unwrap_or_else(|| self.scrolling(needs)), ())
-        };
-        as_asked(needs, arrange).0
+        let folded = self
+            .all_in_sight(count, needs.folded())
+            .unwrap_or_else(|| self.most_in_sight(needs.folded()));
+        if !needs.unfolds(folded.lines) {
+            return folded;
+        }
+        // The card that was pressed stays in its column.
+        self.scrolling(folded.columns, needs.lines_to_scroll(), needs)
     }
 
     /// Returns whether a free cell among these cards gets the form for a new node. It is the first thing to go.
@@ -199,11 +189,10 @@ impl Pane {
             }
         }
 
-        let may_shorten = may_tighten && !needs.is_unfolded;
         grids.retain(|grid| {
             let lines = grid.lines;
             let lacks_nothing = lines.table == needs.table_lines() && lines.log >= LOG_LINES_KEPT;
-            lines.has_peers && (may_shorten || lacks_nothing)
+            lines.has_peers && (may_tighten || lacks_nothing)
         });
         grids.into_iter().max_by_key(|grid| self.merit(grid, needs))
     }
@@ -227,10 +216,27 @@ impl Pane {
         ]
     }
 
-    /// Returns the arrangement for cards that scroll. Whole rows fill the pane.
-    fn scrolling(self, needs: CardNeeds) -> Grid {
+    /// Returns the arrangement for cards that have to scroll. Those of a small room are tight if that brings more of them into sight.
+    fn most_in_sight(self, needs: CardNeeds) -> Grid {
+        let usual = self.scrolling(self.usual_columns(), needs.lines_to_scroll(), needs);
+        if self.screen == Screen::Phone || needs.node_count > WHOLE_TABLES_MAX {
+            return usual;
+        }
+
+        let narrow_columns = fitting(self.size.0, NARROWEST_CARD * self.text).max(1);
+        let tight = self.scrolling(narrow_columns, needs.tight_lines(), needs);
+        let in_sight = |grid: &Grid| grid.columns * fitting(self.size.1, grid.card.1);
+        if in_sight(&tight) > in_sight(&usual) {
+            tight
+        } else {
+            usual
+        }
+    }
+
+    /// Returns cards that scroll, with at least this many lines beside their peers. Whole rows fill the pane.
+    fn scrolling(self, columns: usize, line_count: usize, needs: CardNeeds) -> Grid {
         let sizes = self.screen.card_sizes().scaled(self.text);
-        let least = sizes.height_with(needs.table_lines() + needs.answer_lines + LOG_LINES_ROOMY);
+        let least = sizes.height_with(line_count);
         let above_footer = self.size.1 - FOOTER * self.text;
         let height = match fitting(above_footer, least) {
             _ if self.screen == Screen::Phone => sizes.roomy_height(needs, LOG_LINES_USUAL),
@@ -240,7 +246,7 @@ impl Pane {
         };
         Grid {
             scrolls: true,
-            ..self.grid_of(self.usual_columns(), height, self.text, needs)
+            ..self.grid_of(columns, height, self.text, needs)
         }
     }
 
@@ -276,7 +282,12 @@ impl Pane {
 
     /// Divides the pane between tiles and full cards. It has a row of cards, and more if all tiles are in sight.
     pub(crate) fn cards_above_tiles(self, needs: CardNeeds, priority: Priority) -> (Grid, Tiles) {
-        as_asked(needs, |needs| self.divided(needs, priority))
+        let (grid, tiles) = self.divided(needs.folded(), priority);
+        if needs.unfolds(grid.lines) {
+            self.divided(needs, priority)
+        } else {
+            (grid, tiles)
+        }
     }
 
     fn divided(self, needs: CardNeeds, priority: Priority) -> (Grid, Tiles) {
@@ -437,19 +448,29 @@ mod tests {
     }
 
     #[test]
-    fn cards_that_scroll_have_whole_tables_up_to_twelve_nodes() {
+    fn cards_that_scroll_are_tight_only_if_that_shows_more_of_a_small_room() {
         let phone = Pane {
             screen: Screen::Phone,
             ..desk(406.0, 5_000.0, 1.0)
         };
-        for pane in [phone, desk(500.0, 300.0, 1.0), desk(838.0, 472.0, 1.75)] {
-            for (count, table) in [(12, 12), (24, 5)] {
-                let Grid { scrolls, lines, .. } = pane.grid(count, needs_of(count));
-                assert!(
-                    scrolls && lines.table == table && lines.log >= LOG_LINES_ROOMY,
-                    "{count} in {pane:?}: {lines:?}"
-                );
-            }
+        let large_text = desk(830.0, 410.0, 1.25);
+        for (pane, count, expected) in [
+            (phone, 12, (1, 12)),
+            (phone, 24, (1, 5)),
+            (large_text, 12, (3, 3)),
+            (large_text, 24, (2, 5)),
+            (desk(300.0, 250.0, 1.0), 5, (1, 5)),
+        ] {
+            let grid = pane.grid(count, needs_of(count));
+            assert!(
+                grid.scrolls && grid.lines.log >= LOG_LINES_KEPT,
+                "{count} in {pane:?}"
+            );
+            assert_eq!(
+                (grid.columns, grid.lines.table),
+                expected,
+                "{count} in {pane:?}"
+            );
         }
     }
 
@@ -461,6 +482,7 @@ mod tests {
                 ..needs_of(count)
             };
             let grid = NARROW.grid(count, needs);
+            assert_eq!(grid.columns, NARROW.grid(count, needs_of(count)).columns);
             (grid.lines.table, grid.lines.is_unfolded, grid.scrolls)
         };
         assert_eq!(

@@ -90,6 +90,8 @@ pub(crate) struct TableRow {
     /// The title and its version; `None` if the row is missing.
     pub book: Option<(Rc<str>, u64)>,
     pub state: RowState,
+    /// It is wrong only by its version: the title is the person's favourite.
+    pub is_too_new: bool,
     /// The followed book is this person's.
     pub is_followed: bool,
     /// What the node's failure detector thinks of the person.
@@ -207,6 +209,7 @@ impl CardView {
         let beliefs = node.membership().members();
         for row in Rc::make_mut(&mut self.table) {
             row.seems = Seems::of(run, node, row.person.id);
+            row.is_too_new = row.state == RowState::Wrong && has_true_title(run, row);
         }
         self.has_books = run.tells_favourites();
         self.keeps_watch = beliefs.is_some();
@@ -314,6 +317,12 @@ impl CardView {
     }
 }
 
+/// Returns whether a row has the title of its person's favourite.
+fn has_true_title(run: &Simulation, row: &TableRow) -> bool {
+    let both = row.book.as_ref().zip(run.members().get(row.person.id));
+    both.is_some_and(|((title, _), origin)| title == run.directory().title(origin.node.favourite()))
+}
+
 /// Joins the two parts of a fact.
 fn phrase((beginning, end): &(&str, String)) -> String {
     format!("{beginning} {end}")
@@ -329,6 +338,7 @@ fn table(node: &NodeView, room: &[Person], fresh_since: SimTime) -> Vec<TableRow
             None if book.is_fresh && book.heard_at >= Some(fresh_since) => RowState::JustLearnt,
             None => RowState::Current,
         }),
+        is_too_new: false,
         is_followed: false,
         seems: None,
     };

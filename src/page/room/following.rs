@@ -9,7 +9,7 @@ use crate::base::time::Span;
 use crate::display::layout::PLANNED_MAX;
 use crate::display::layout::rings::Rings;
 use crate::display::news::{Audience, News};
-use crate::display::notes::{Meaning, NoteLine};
+use crate::display::notes::{Meaning, NoteLine, TITLED_MAX};
 use crate::display::people::colours;
 use crate::display::snapshot::titles::{Titles, titled, ttl_matters, ttl_titles};
 use crate::display::snapshot::{Snapshot, Status};
@@ -18,9 +18,6 @@ use crate::simulation::Simulation;
 
 /// The most nodes among which all news can be watched at once. Larger rooms follow one piece by default.
 pub(crate) const UNFOLLOWED_MAX: usize = 12;
-
-/// The most people who have the followed title beside them once they have heard it. Among more, their colour says that.
-const TITLED_MAX: usize = 8;
 
 /// The longest wait for the first node's favourite to leave, and the number of nodes among which an earlier one is looked for.
 const PATIENCE: Span = Span::from_secs(1);
@@ -109,12 +106,9 @@ pub(super) fn belief(run: &Simulation, holder: NodeId, followed: News) -> Option
         (Meaning::OtherTitle, None)
     };
 
-    // Beside many people, the same title again and again would hide the links.
-    let is_among_more_than = |count| run.members().len() > count && holder != followed.origin;
-    if meaning == Meaning::Heard && is_among_more_than(TITLED_MAX) {
-        return None;
-    }
-    let text = match (flaw, is_among_more_than(UNFOLLOWED_MAX)) {
+    // Beside many people, titles would hide the links, and seem to be a neighbour's.
+    let is_brief = run.members().len() > TITLED_MAX && holder != followed.origin;
+    let text = match (flaw, is_brief) {
         (Some(flaw), false) => format!("{flaw}: {title}"),
         (Some(flaw), true) => format!("{flaw} book"),
         (None, false) if believed.book == BookId::GONE => "book deleted".to_owned(),

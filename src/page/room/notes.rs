@@ -118,7 +118,7 @@ mod tests {
             ("run 5s", "Dune"),
             ("run 5s\nbook ada Kim", "old: Dune"),
             ("run 5s\nfreeze bob", "Dune; frozen"),
-            ("run 5s\nnew 11\nbook ada Kim", "old book"),
+            ("run 5s\nnew 7\nbook ada Kim", "old book"),
             ("run 5s\nnew 6", "Dune"),
             ("run 5s\nnew 7", ""),
             ("run 5s\nkill bob", "dead"),

@@ -17,6 +17,8 @@ use crate::simulation::Simulation;
 
 /// The most people among whom the line between any two is kept clear, for links and messages that nobody can foresee.
 const ALL_CLEAR_MAX: usize = 10;
+/// The most people who swap their seats beside a wall.
+const SWAPPED_MAX: usize = 12;
 /// The length of each half of the look-ahead, and the most [work](Simulation::work) for it.
 const LOOK_AHEAD: Span = Span::from_secs(6);
 const LOOK_AHEAD_WORK_MAX: u64 = 5_000;
@@ -311,7 +313,10 @@ impl SeatPlan {
         size: Size,
         text: f64,
     ) -> Seating {
-        let rings = walls::apart(side_of, size, text);
+        let mut rings = walls::apart(side_of, size, text);
+        if ids.len() <= SWAPPED_MAX {
+            swap_out_of_the_way(&mut rings, side_of, &self.links_among(ids));
+        }
         if ids.len() <= ALL_CLEAR_MAX
             || rings.has_level_names && self.names_fit(&rings, ids, size, text)
         {
@@ -374,6 +379,39 @@ fn place_in_ring(count: usize) -> usize {
     const START: f64 = 0.41;
     let share = (START + count as f64 * GOLDEN).fract();
     1 + (share * count as f64) as usize
+}
+
+/// Returns the number of times that a link within a side runs behind a third person.
+fn hidden_links(seating: &Seating, side_of: &[u32], links: &[Pair]) -> usize {
+    // A pill is about this much wider than a disc.
+    let reach = 1.8 * seating.disc();
+    let spots = seating.spots();
+    let within_sides = links.iter().filter(|&&(a, b)| side_of[a] == side_of[b]);
+    let in_the_way = |&(a, b): &Pair| {
+        let others = (0..spots.len()).filter(|other| ![a, b].contains(other));
+        others
+            .filter(|other| away_from_line(spots[*other], (spots[a], spots[b])) < reach)
+            .count()
+    };
+    within_sides.map(in_the_way).sum()
+}
+
+/// Lets two people of one side swap their seats, as long as that frees a link.
+fn swap_out_of_the_way(seating: &mut Seating, side_of: &[u32], links: &[Pair]) {
+    let mut hidden = hidden_links(seating, side_of, links);
+    while hidden > 0 {
+        let before = hidden;
+        for (a, b) in pairs(side_of.len()).filter(|&(a, b)| side_of[a] == side_of[b]) {
+            seating.seats.swap(a, b);
+            match hidden_links(seating, side_of, links) {
+                fewer if fewer < hidden => hidden = fewer,
+                _ => seating.seats.swap(a, b),
+            }
+        }
+        if hidden == before {
+            break;
+        }
+    }
 }
 
 fn pairs(count: usize) -> impl Iterator<Item = Pair> {

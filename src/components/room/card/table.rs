@@ -122,6 +122,8 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
         _ if props.has_failure_detector => String::new(),
         (_, RowState::Current) if !columns.has_versions => String::new(),
         _ if columns.fits(&title, &version_label) => version_label.clone(),
+        // Without its version, "false" would seem to be said of the title.
+        _ if row.is_too_new => "too new".to_owned(),
         (_, RowState::Old | RowState::Wrong) => version_prefix.trim_end().to_owned(),
         _ if columns.has_versions => version,
         _ => String::new(),

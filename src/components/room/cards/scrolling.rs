@@ -82,11 +82,13 @@ fn measure_in_sight(pane: &Element, count: usize, columns: usize) -> Option<InSi
     let bottom = pane.bottom().min(window_height);
     let index = |row: f64| (row as usize).saturating_mul(columns).min(count);
 
-    let first_whole = index(row_at(top - SLIVER_PX).ceil());
+    let first_whole_row = row_at(top - SLIVER_PX).ceil();
+    // A card that is higher than the pane counts once its head is in sight.
+    let end_row = row_at(bottom + SLIVER_PX).max(first_whole_row + 1.0);
     Some(InSight {
         at_least_partly: index(row_at(top + SLIVER_PX))
             ..index(row_at(bottom - 2.0 * SLIVER_PX).ceil()),
-        wholly: first_whole..index(row_at(bottom + SLIVER_PX)).max(first_whole),
+        wholly: index(first_whole_row)..index(end_row),
     })
 }
 

@@ -93,6 +93,13 @@ fn a_row_is_just_learnt_then_current_then_old() {
 }
 
 #[test]
+fn a_forged_version_of_the_true_title_is_too_new() {
+    let is_too_new =
+        |title| card(&format!("{LINE}\n{}", hand("a", 9, title)), 82).table[1].is_too_new;
+    assert_eq!(["Dune", "Forgery"].map(is_too_new), [true, false]);
+}
+
+#[test]
 fn an_own_row_that_a_script_has_overwritten_is_shown_with_the_favourite() {
     let card_after = |on_timer: &str| {
         let script = format!("script mine\n```\nfn on_timer() {{ {on_timer} }}\n```");

@@ -163,3 +163,21 @@ fn people_keep_their_part_of_the_picture_as_others_join() {
         }
     }
 }
+
+#[test]
+fn beside_a_wall_people_swap_seats_so_that_fewer_links_run_behind_them() {
+    const NARROW: Size = (400.0, 400.0);
+    let side_of = [0, 0, 0, 0, 0, 0, 1, 1, 1, 1, 1, 1];
+    let (mut in_order, mut swapped) = (0, 0);
+    for seed in 0..5 {
+        let run = played(&format!("seed {seed}\nset topology random 1\nnew 12"));
+        let (plan, ids) = (SeatPlan::of(&run), run.members().ids());
+        let hidden = |seating: &Seating| hidden_links(seating, &side_of, &plan.links_among(ids));
+
+        let mut rings = walls::apart(&side_of, NARROW, 1.0);
+        in_order += hidden(&rings);
+        swap_out_of_the_way(&mut rings, &side_of, &plan.links_among(ids));
+        swapped += hidden(&rings);
+    }
+    assert!(2 * swapped < in_order, "{swapped} of {in_order}");
+}
