@@ -348,7 +348,8 @@ async fn user_text_is_never_markup() {
     let run = played("new ada:8001 book \"<img src=x onerror=alert(1)>\"");
     let bench = card(&run, 0, Density::Full).await;
     assert_eq!(bench.count("img"), 0);
-    assert_eq!(bench.text(".books .title"), "<img src=x onerror=alert(1)>");
+    let title = bench.text(".books tbody .title");
+    assert_eq!(title, "<img src=x onerror=alert(1)>");
 }
 
 #[wasm_bindgen_test]
