@@ -68,3 +68,18 @@ test("print: every view is printed whole, light and without controls", async ({ 
   const pages = pdf.match(/\/Type \/Page\b/g).length;
   assert.ok(pages >= 2 && pages <= 4, `${pages} pages`);
 });
+
+test("print: the cards come to rest on paper", async ({ newPage }) => {
+  const page = await open(newPage);
+  await run(page, "9s");
+  await page.emulateMedia({ media: "print" });
+  const heights = await page.evaluate(async () => {
+    const seen = [];
+    while (seen.length < 10) {
+      await new Promise(requestAnimationFrame);
+      seen.push(document.querySelector(".cards-room").offsetHeight);
+    }
+    return seen;
+  });
+  assert.equal(new Set(heights.slice(5)).size, 1, `the heights of the pane: ${heights}`);
+});
