@@ -159,15 +159,16 @@ impl SeatPlan {
             Self::of(run)
         };
         plan.occasion = Occasion::Newcomers;
-        if are_many || matches!(plan.shape, Shape::Grid { .. }) {
+        if are_many {
             return plan;
         }
 
-        let stays_ring = keeps_ring || (self.shape, plan.shape) == (Shape::Ring, Shape::Ring);
-        // A line of people needs its order.
+        // On a ring, a line of people would need its order, so each newcomer would push all the others along.
         let links = &plan.graph.links;
-        let is_line = !keeps_ring && !links.is_empty() && is_along_ring(links, ids.len());
-        if stays_ring && !is_line {
+        let is_line = !links.is_empty() && is_along_ring(links, ids.len());
+        let are_both_rings = (self.shape, plan.shape) == (Shape::Ring, Shape::Ring);
+        let stays_ring = keeps_ring || are_both_rings && !is_line;
+        if stays_ring {
             plan.ring_order = self.ring_with(ids);
         }
         if stays_ring && plan.spots.is_empty() {

@@ -126,6 +126,9 @@ fn people_keep_their_part_of_the_picture_as_others_join() {
         (TREE, false),
         ("seed 2\nnew 5", false),
         ("protocol mail over everyone\nnew 5", false),
+        ("set peers 0\nset topology line\nnew 5", false),
+        ("set peers 0\nset topology ring\nnew 8", false),
+        ("set peers 0\nset topology grid\nnew 16", false),
     ];
     for (room, is_home) in rooms {
         let (mut run, mut planner) = (played(room), Planner::default());
