@@ -17,7 +17,7 @@ use crate::components::widgets::icons::{status_icon, status_word};
 use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::is_within;
-use crate::display::geometry::card::{CardLines, TABLE_LINES_MIN};
+use crate::display::geometry::card::CardLines;
 use crate::display::geometry::{Density, width_of};
 use crate::display::highlight::Pointed;
 use crate::display::people::{colour_class, own_colour};
@@ -247,11 +247,10 @@ fn name_button_content(
     density: Density,
     lines: CardLines,
 ) -> Html {
-    // The shortest table has no line that counts its other rows.
-    let beside_name = if lines.table == TABLE_LINES_MIN && node.of as usize > TABLE_LINES_MIN {
-        format!("{}/{}", node.knows, node.of)
-    } else {
+    let beside_name = if lines.has_line_for_rest {
         format!(":{}", node.port)
+    } else {
+        format!("{}/{}", node.knows, node.of)
     };
     let is_long = is_name_long(node, side.is_some(), lines);
     let side_tag = side.map(|side| {

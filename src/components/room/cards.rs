@@ -266,11 +266,13 @@ fn needs_of(snapshot: &Snapshot, cards: &CardViews, context: &RoomContext) -> Ca
     // So many have every built-in name.
     let nodes = snapshot.nodes.iter().take(PEOPLE.len());
     let nodes = nodes.map(|node| (&*node.name, node.port, &*node.favourite));
+    let has_opinions = cards.contents().any(|content| content.keeps_watch);
     CardNeeds {
         node_count,
         table_rows,
-        table: TableNeeds::of(nodes, cards.contents().any(|content| content.keeps_watch)),
+        table: TableNeeds::of(nodes, has_opinions),
         answer_lines: longest(CardView::answer_lines),
+        has_subject_row: context.followed_news.is_some() || has_opinions,
         has_facts: cards
             .contents()
             .any(|content| content.answer.is_none() && !content.facts.is_empty()),

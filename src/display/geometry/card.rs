@@ -11,8 +11,8 @@ pub(crate) const SHARED_ROW_COUNT: usize = 3;
 const EXCERPT_LINES_MAX: usize = SHARED_ROW_COUNT + 2;
 /// The fewest such lines: its own row, the followed one, and the line about the others.
 const EXCERPT_LINES_MIN: usize = 3;
-/// The lines of a table that has no room for the line about the others.
-pub(crate) const TABLE_LINES_MIN: usize = 2;
+/// The lines of the shortest table: its own row, and either the row that the room is about or the line about the others.
+const TABLE_LINES_MIN: usize = 2;
 /// The rows that a table may have beyond those of the room's nodes: strangers, and nodes that have left.
 const STRANGERS_MAX: usize = 4;
 /// The lines in which a table scrolls if it is too long to be whole.
@@ -126,6 +126,7 @@ impl CardSizes {
             columns: needs.table.columns(inner_width / self.table_font),
             answer: needs.answer_lines,
             has_short_answer: false,
+            has_line_for_rest: true,
             has_headings: false,
             has_peers: true,
             log: 0,
@@ -145,8 +146,14 @@ impl CardSizes {
         let spare = line_count.saturating_sub(1);
         if spare < lines.table + lines.answer + LOG_LINES_KEPT {
             lines.answer = needs.short_answer_lines();
-            lines.has_short_answer = lines.answer < needs.answer_lines;
             lines.table = needs.table_lines_among(spare.saturating_sub(lines.answer));
+            // The room is about a row, so the answer gives way.
+            if !needs.is_summed_up_in(lines.table) && needs.has_subject_row {
+                lines.answer = 0;
+                lines.table = needs.table_lines_among(spare);
+            }
+            lines.has_short_answer = lines.answer < needs.answer_lines;
+            lines.has_line_for_rest = needs.is_summed_up_in(lines.table) || !needs.has_subject_row;
         }
 
         lines.log = spare.saturating_sub(lines.table + lines.answer);
@@ -167,6 +174,8 @@ pub(crate) struct CardNeeds {
     pub table: TableNeeds,
     /// The lines of the longest answer to the room's question.
     pub answer_lines: usize,
+    /// The room is about one node: its book, or whether it is alive. Every table shows that row.
+    pub has_subject_row: bool,
     /// The protocols add a line of facts.
     pub has_facts: bool,
     /// The user has asked for whole tables.
@@ -257,8 +266,10 @@ pub(crate) struct CardLines {
     pub columns: TableColumns,
     /// The lines of its answer.
     pub answer: usize,
-    /// The answer is only its value and its verdict.
+    /// The answer is only its value and its verdict, or has no line at all.
     pub has_short_answer: bool,
+    /// A shortened table ends with a line about its other rows. Otherwise the card's head counts them.
+    pub has_line_for_rest: bool,
     pub has_headings: bool,
     pub has_peers: bool,
     /// The lines of its log. The node's status and its facts may each take one.
@@ -277,12 +288,18 @@ impl CardLines {
         columns: TableColumns::ALL,
         answer: 0,
         has_short_answer: false,
+        has_line_for_rest: true,
         has_headings: true,
         has_peers: true,
         log: usize::MAX,
         line_width: f64::INFINITY,
         name_width: f64::INFINITY,
     };
+
+    /// Returns whether a node's answer has given its line to the table.
+    pub(crate) fn hides_answer(self) -> bool {
+        self.has_short_answer && self.answer == 0
+    }
 
     /// Returns the place of the words "frozen" and "dead", and of a node's faults.
     pub(crate) fn status_place(self) -> StatusPlace {
@@ -323,6 +340,7 @@ pub(crate) mod tests {
             table_rows: node_count,
             table: TableNeeds::of([("margaret", 8001, "Dune")].into_iter(), false),
             answer_lines: 0,
+            has_subject_row: false,
             has_facts: false,
             is_unfolded: false,
         }
@@ -373,6 +391,23 @@ pub(crate) mod tests {
         assert_eq!(shown(6, 4, 12), (6, 4, false));
         assert_eq!(shown(6, 4, 9), (6, 1, true));
         assert_eq!(shown(0, 5, 4), (0, 2, true));
+    }
+
+    #[test]
+    fn the_lowest_card_with_an_answer_still_says_how_the_other_rows_stand() {
+        let shown = |has_subject_row, line_count| {
+            let needs = CardNeeds {
+                answer_lines: 4,
+                has_subject_row,
+                ..needs_of(12)
+            };
+            let lines = divided(line_count, needs);
+            (lines.table, lines.hides_answer(), lines.has_line_for_rest)
+        };
+        assert_eq!(shown(false, 4), (2, false, true));
+        assert_eq!(shown(true, 4), (3, true, true));
+        assert_eq!(shown(true, 5), (3, false, true));
+        assert_eq!(shown(true, 3), (2, true, false));
     }
 
     #[test]

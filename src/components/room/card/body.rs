@@ -10,7 +10,7 @@ use super::{RoomCardProps, name_with_left_mark, status_line, waiting_text};
 use crate::components::question::{RequestButton, card_answer};
 use crate::components::widgets::controls::{send_on_click, tab_index};
 use crate::components::widgets::icons::status_word;
-use crate::display::geometry::card::{CardLines, StatusPlace, TABLE_LINES_MIN};
+use crate::display::geometry::card::{CardLines, StatusPlace};
 use crate::display::geometry::table::TableColumns;
 use crate::display::geometry::width_of;
 use crate::display::people::colour_class;
@@ -56,7 +56,7 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
 
     html! {
         <>
-            if let Some(answer) = &content.answer {
+            if let Some(answer) = content.answer.as_ref().filter(|_| !lines.hides_answer()) {
                 <RequestButton {dispatch} node_name={Rc::clone(&node.name)} />
                 { card_answer(answer, content.has_books) }
             }
@@ -71,6 +71,8 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
                     rows={&content.table}
                     unlisted_count={content.more_books}
                     lines_max={lines.table}
+                    // A puzzle has no other way to the rows.
+                    has_line_for_rest={lines.has_line_for_rest || props.is_in_puzzle}
                     is_unfolded={lines.is_unfolded}
                     columns={lines.columns}
                     shared_rows={props.shared_rows.clone().unwrap_or_default()}
@@ -170,6 +172,8 @@ struct ShortenedTableProps {
     unlisted_count: usize,
     /// The number of lines that fit.
     lines_max: usize,
+    /// If it is shortened, the last of them is about the other rows.
+    has_line_for_rest: bool,
     /// The user has asked for all rows.
     is_unfolded: bool,
     columns: TableColumns,
@@ -187,9 +191,7 @@ struct ShortenedTableProps {
 fn ShortenedTable(props: &ShortenedTableProps) -> Html {
     let is_unfolded = props.is_unfolded;
     let is_shortened = props.rows.len() > props.lines_max && !is_unfolded;
-    // The button takes the last line, unless the followed row needs it. A puzzle has no other way to the rows.
-    let has_spare_line = props.lines_max > TABLE_LINES_MIN || props.holder_status.is_none();
-    let has_toggle = is_unfolded || is_shortened && has_spare_line;
+    let has_toggle = is_unfolded || is_shortened && props.has_line_for_rest;
     let row_lines = props.lines_max - usize::from(has_toggle);
 
     let (rows, toggle_label): (Vec<TableRow>, _) = if is_shortened {
