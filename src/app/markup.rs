@@ -30,6 +30,7 @@ use crate::display::snapshot::cards::CardViews;
 use crate::page::action::{Action, Place, View, WriteAction};
 use crate::page::model::Model;
 use crate::page::notices::switched;
+use crate::page::room::rounds::RoundBars;
 use crate::page::room_context::{RoomContext, TypedTitles};
 use crate::page::story::Story;
 
@@ -265,6 +266,8 @@ impl App {
             model.snapshotter.cards()
         };
         let page = html! { <ContextProvider<CardViews> context={cards}>{ page }</ContextProvider<CardViews>> };
+        let context = model.story.round_bars.clone();
+        let page = html! { <ContextProvider<RoundBars> {context}>{ page }</ContextProvider<RoundBars>> };
         let context = SentenceContext(Rc::clone(snapshot));
         let page = html! { <ContextProvider<SentenceContext> {context}>{ page }</ContextProvider<SentenceContext>> };
         let context = PageContext {

@@ -10,7 +10,6 @@ use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Target};
 use crate::message::{BookId, NodeId, Packet};
 use crate::node::Source;
-use crate::protocol::Timer;
 use crate::simulation::{NodeEntry, Simulation, Status};
 
 /// One version of a node's favourite.
@@ -91,19 +90,18 @@ impl News {
 
     /// Returns the time until the next round of its origin; `None` if it is on its way, or no round will come.
     pub(crate) fn wait(self, run: &Simulation) -> Option<Span> {
-        if run.members().get(self.origin)?.status != Status::Up || self.is_in_flight(run) {
+        let origin = run.members().get(self.origin)?;
+        if origin.status != Status::Up || self.is_in_flight(run) {
             return None;
         }
-        let rounds = run
-            .network()
-            .timers(self.origin)
-            .filter_map(|(at, timer)| match timer {
-                Timer::Gossip(token) => Some((*token, at)),
-                _ => None,
-            });
-        // Only the latest token is valid.
-        let (_, at) = rounds.max().filter(|_| run.settings().gossip().is_some())?;
+        let mut timers = run.network().timers(self.origin);
+        let (at, _) = timers.find(|(_, timer)| **timer == origin.node.round_timer())?;
         Some(at.since(run.now()))
+    }
+
+    /// Returns the time at which it left its origin; `None` if it has not, or is outdated.
+    pub(crate) fn first_sent_at(self, run: &Simulation) -> Option<SimTime> {
+        run.book_first_sent_at(self.origin, self.version)
     }
 }
 

@@ -71,6 +71,12 @@ impl<W: Clone> Network<W> {
 
     /// Returns the timers of a node with their times, unordered.
     pub(crate) fn timers(&self, of: NodeId) -> impl Iterator<Item = (SimTime, &W)> {
+        let own = self.all_timers().filter(move |(node, ..)| *node == of);
+        own.map(|(_, at, payload)| (at, payload))
+    }
+
+    /// Returns the timers that are not yet due, with their nodes and times, unordered.
+    pub(crate) fn all_timers(&self) -> impl Iterator<Item = (NodeId, SimTime, &W)> {
         self.queue
             .all()
             .filter_map(move |due| match self.pending.get(due.slot as usize)? {
@@ -78,9 +84,7 @@ impl<W: Clone> Network<W> {
                     node,
                     incarnation,
                     payload,
-                }) if (*node, *incarnation) == (of, self.incarnation(of)) => {
-                    Some((due.at, payload))
-                }
+                }) if *incarnation == self.incarnation(*node) => Some((*node, due.at, payload)),
                 _ => None,
             })
     }

@@ -9,6 +9,11 @@ use crate::message::BookId;
 use crate::settings::Rounds;
 
 impl Node {
+    /// Returns the timer that begins its next round. Its earlier ones are void.
+    pub(crate) fn round_timer(&self) -> Timer {
+        Timer::Gossip(self.gossip_token)
+    }
+
     /// Restarts the gossip timer at the node's own offset in the period.
     #[inline(never)]
     pub(super) fn schedule_first_round(&mut self, step: &mut Step<'_>) {

@@ -9,6 +9,7 @@ pub(crate) mod node_form;
 pub(crate) mod notes;
 pub(crate) mod opinion;
 pub(crate) mod prospect;
+pub(crate) mod rounds;
 pub(crate) mod seat_plan;
 pub(crate) mod shade;
 pub(crate) mod short_log;

@@ -40,6 +40,8 @@ pub(crate) struct RoomContext {
     pub follow_choice: Choice,
     /// The news that is followed, and who has heard it.
     pub followed_news: Option<Rc<Followed>>,
+    /// The words beside its owner while it waits for a round.
+    pub countdown: Option<String>,
     /// The race in Compare, if a book is followed.
     pub race: Option<Rc<Race>>,
     /// The seats of a small room.
@@ -193,6 +195,7 @@ impl RoomContext {
             .followed_news
             .as_ref()
             .map_or(&[][..], |followed| &followed.beliefs);
+        let owner = self.followed_news.as_ref().map(|it| it.audience.origin);
         let people = snapshot
             .nodes
             .iter()
@@ -201,6 +204,7 @@ impl RoomContext {
                 node,
                 shade: self.shows_knowledge().then(|| self.shade(index)),
                 belief: beliefs.get(index).and_then(Option::as_ref),
+                countdown: self.countdown.as_deref().filter(|_| owner == Some(index)),
                 remark: highlights.note(node.id).map(|note| &**note),
                 doubts: snapshot.doubts.get(index).copied().unwrap_or_default(),
             });

@@ -38,6 +38,7 @@ mod offers;
 pub(crate) mod path;
 pub(crate) mod rehearsal;
 mod results;
+mod rounds;
 mod showcase;
 mod subject;
 mod switch;
@@ -169,6 +170,8 @@ pub(crate) struct Situation<'a> {
     pub tried: Option<&'a str>,
     /// The storyteller's latest diagnosis.
     pub prospects: Option<&'a Prospects>,
+    /// The cards show how far it is to each node's next round.
+    pub has_round_bars: bool,
 }
 
 /// Returns the story of the room.

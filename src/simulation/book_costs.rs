@@ -1,6 +1,7 @@
 //! The messages that each node's newest favourite has cost. The log cannot tell: it is bounded, and omits most rows of a table.
 
 use super::{RunMode, Simulation};
+use crate::base::time::SimTime;
 use crate::message::{NodeId, Packet};
 use crate::node_map::NodeMap;
 use crate::protocol::is_question_about_news;
@@ -36,6 +37,8 @@ struct Account {
     own: BookCost,
     /// The whole cost when a node last learned it.
     at_last_hearing: BookCost,
+    /// The time of the first message that carried it.
+    first_sent_at: Option<SimTime>,
 }
 
 impl Account {
@@ -88,6 +91,12 @@ impl Simulation {
         })
     }
 
+    /// Returns the time at which a message first carried a favourite; `None` if none has yet, or if it is not the newest.
+    pub(crate) fn book_first_sent_at(&self, origin: NodeId, version: u64) -> Option<SimTime> {
+        let account = self.book_costs.accounts.get(origin)?;
+        account.first_sent_at.filter(|_| account.version == version)
+    }
+
     /// Starts to count for a node's favourite, unless that has begun. Only a run with a whole log counts.
     pub(super) fn open_book_account(&mut self, origin: NodeId) {
         let version = self.member(origin).node.version();
@@ -121,11 +130,13 @@ impl Simulation {
         let open_questions = receivers
             * u64::from(!names_books && (is_question_about_news(packet) || is_push_pull()));
 
+        let sent_at = Some(self.now()).filter(|_| receivers > 0);
         let costs = &mut self.book_costs;
         costs.open_questions += open_questions;
         for rumor in packet.rumors() {
             if let Some(account) = costs.account(rumor.origin, rumor.version) {
                 account.own.copies += receivers;
+                account.first_sent_at = account.first_sent_at.or(sent_at);
                 account.uncounted_questions += open_questions;
             }
         }

@@ -28,9 +28,11 @@ use crate::page::action::{Action, MenuAt};
 use crate::page::room::shade::Shade;
 use crate::page::things::person::status_actions;
 use crate::page::things::{Effect, Icon};
+use round_bar::RoundBar;
 
 mod body;
 mod log;
+mod round_bar;
 pub(crate) mod table;
 
 /// Properties of [`Card`].
@@ -209,6 +211,7 @@ pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
                         />
                     </span>
                 }
+                if density == Density::Full { <RoundBar node={id} /> }
             </div>
             { body }
         </li>

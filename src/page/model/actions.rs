@@ -254,7 +254,11 @@ impl Model {
             TimeAction::Undo => self.undo(),
             TimeAction::Redo => self.redo(),
             TimeAction::Bookmark => self.bookmark(),
-            TimeAction::Speed(speed) => self.session.playback.speed = speed,
+            TimeAction::Speed(speed) => {
+                self.session.playback.speed = speed;
+                // The rounds may have become too quick to watch, or slow enough.
+                self.refresh_panel();
+            }
         }
     }
 

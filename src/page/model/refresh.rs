@@ -163,7 +163,12 @@ impl Model {
         self.snapshotter.focus_logs(self.log_focus());
         self.snapshotter
             .update_cards(run, &self.snapshot, open, viewer);
-        self.story.room.update_verdicts(&self.snapshotter.cards());
+        let cards = self.snapshotter.cards();
+        self.story.room.update_verdicts(&cards);
+
+        let nodes: Vec<NodeId> = cards.contents().map(|card| card.id).collect();
+        let speed = self.session.playback.speed();
+        self.story.round_bars = self.story.round_bars.updated(run, &nodes, speed);
     }
 
     /// Returns what the logs keep in sight. In a puzzle, and beside a script, every message matters.

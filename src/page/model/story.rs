@@ -16,6 +16,7 @@ use crate::page::env::Effect;
 use crate::page::notices::Words;
 use crate::page::room::following::Choice;
 use crate::page::room::implied_links::implied_links;
+use crate::page::room::rounds::{RoundBars, countdown, watchable_round};
 use crate::page::room::seat_plan::Planner;
 use crate::page::room::suspicions::suspicions;
 use crate::page::room_context::RoomContext;
@@ -35,6 +36,7 @@ pub(crate) struct StoryState {
     planner: Planner,
     /// What the parts of the room are told of it.
     pub room: RoomContext,
+    pub round_bars: RoundBars,
     /// The nodes that the user has picked, latest first.
     picked: Vec<NodeId>,
     /// The number of full cards that fit in a large room.
@@ -253,6 +255,7 @@ impl Model {
             tells_opening_news: false,
             is_about_book: false,
             prospects: None,
+            has_round_bars: watchable_round(self.session.run(), self.session.playback.speed()).is_some(),
         };
         read(&mut self.story.teller, situation, history)
     }
@@ -288,6 +291,9 @@ impl Model {
         // The two pictures of a comparison have to look alike.
         room.is_interactive = self.stage.view != View::Compare;
         room.followed_news = teller.pictured().cloned();
+        let speed = self.session.playback.speed();
+        let audience = teller.pictured().map(|followed| &followed.audience);
+        room.countdown = audience.and_then(|audience| countdown(self.session.run(), audience, speed));
         room.has_books = self.session.run().tells_favourites();
         room.follow_choice = teller.choice();
         let shows_doubts = room.is_interactive && !teller.is_about_book();

@@ -14,6 +14,8 @@ pub(crate) struct PersonFacts<'a> {
     /// `None` where the picture is not about what people know.
     pub shade: Option<Shade>,
     pub belief: Option<&'a NoteLine>,
+    /// The time until their followed book leaves.
+    pub countdown: Option<&'a str>,
     /// The words of a highlight. They take the place of what the person knows.
     pub remark: Option<&'a str>,
     /// The number of others that suspect them, and the number that think they are dead.
@@ -27,7 +29,9 @@ impl PersonFacts<'_> {
             .node
             .city
             .map(|city| line(Meaning::Plain, city.to_owned()));
-        [city, self.knowledge(), self.state(), self.doubt()]
+        let countdown = self.countdown.filter(|_| self.shade.is_some());
+        let countdown = countdown.map(|text| line(Meaning::Plain, text.to_owned()));
+        [city, self.knowledge(), countdown, self.state(), self.doubt()]
             .into_iter()
             .flatten()
             .collect()
@@ -98,6 +102,7 @@ mod tests {
             News::newest(&run, NodeId(8001)).expect("ada is there"),
         );
         let facts = PersonFacts {
+            countdown: None,
             node,
             shade: Some(shade),
             belief: belief.as_ref(),

@@ -1,10 +1,10 @@
 //! The story of a room that spreads favourite books: of one piece of news, or of everyone's.
 
 use super::offers::{dare, new_favourite};
-use super::{Figures, Offer, Situation, Story, activity, left_out};
+use super::{Figures, Offer, Situation, Story, activity, left_out, rounds};
 use crate::analysis::diagnosis::{Remedy, is_quiet, missing};
 use crate::base::english::{counted, grouped, percent};
-use crate::base::time::{SimTime, Span, tenths};
+use crate::base::time::{SimTime, Span, elapsed, tenths};
 use crate::command::Command;
 use crate::display::caption::YOU;
 use crate::display::news::{Audience, News};
@@ -12,7 +12,7 @@ use crate::message::{BookId, NodeId};
 use crate::page::action::{Action, RoomAction};
 use crate::page::room::following::UNFOLLOWED_MAX;
 use crate::page::room::prospect::{Divide, Stop};
-use crate::simulation::Status;
+use crate::simulation::{Simulation, Status};
 
 /// The shortest wait for a node's round that is worth skipping.
 const LONG_WAIT: Span = Span::from_secs(6);
@@ -106,7 +106,7 @@ fn of_everything(situation: Situation<'_>) -> Story {
             ),
             None if at > began => (
                 format!("{everyone} knows everything."),
-                format!("It took {}.", duration(at.since(began))),
+                format!("It took {}.", elapsed(at.since(began))),
             ),
             None => (format!("{everyone} still knows everything."), String::new()),
         };
@@ -169,13 +169,13 @@ pub(super) fn of_news(situation: Situation<'_>, audience: &Audience) -> Story {
         tell_stop(&mut story, situation, audience, &stop, &that);
     } else if audience.is_complete() {
         story.outcome = Some(if that.is_empty() {
-            everyone_heard(audience)
+            everyone_heard(run, audience)
         } else if let Some(at) =
             scenario_acted_at(situation).filter(|at| *at < audience.last_heard_at())
         {
             format!(
                 "After {}, everyone had heard{that}.",
-                duration(audience.last_heard_at().since(at))
+                elapsed(audience.last_heard_at().since(at))
             )
         } else {
             format!("Everyone has heard{that}.")
@@ -307,7 +307,7 @@ pub(super) fn count(audience: &Audience, one: &str, many: &str) -> String {
     )
 }
 
-fn everyone_heard(audience: &Audience) -> String {
+fn everyone_heard(run: &Simulation, audience: &Audience) -> String {
     let born = audience.hearings[audience.origin].map_or(SimTime::ZERO, |hearing| hearing.at);
     // After amnesia an origin can tell the same news again, which the others heard in its earlier life.
     if audience.hearers().any(|(_, hearing)| hearing.at < born) {
@@ -319,13 +319,16 @@ fn everyone_heard(audience: &Audience) -> String {
         .map(|(_, hearing)| hearing.hops)
         .max()
         .unwrap_or(0);
-    let took = duration(audience.last_heard_at().since(born));
-    format!(
-        "Everyone has heard. It took {took} and {}.",
-        counted(hops.into(), "hop")
-    )
-}
-
-fn duration(span: Span) -> String {
-    tenths(SimTime::ZERO + span)
+    let hops = counted(hops.into(), "hop");
+    match rounds::wait(run, audience) {
+        Some(wait) => format!(
+            "Everyone has heard. It waited {} for a round, and then took {} and {hops}.",
+            elapsed(wait),
+            elapsed(audience.last_heard_at().since(born + wait))
+        ),
+        None => format!(
+            "Everyone has heard. It took {} and {hops}.",
+            elapsed(audience.last_heard_at().since(born))
+        ),
+    }
 }

@@ -9,7 +9,7 @@ use super::path::Step;
 use super::results::{self, Sighting};
 use super::showcase::Progress;
 use super::subject::{Circumstances, Subjects};
-use super::{Figures, Situation, Story, story};
+use super::{Figures, Situation, Story, rounds, story};
 use crate::base::time::SimTime;
 use crate::command::Command;
 use crate::display::caption::YOU;
@@ -254,7 +254,8 @@ impl Storyteller {
             .is_none_or(|exchange| situation.run.now() >= exchange.end());
 
         let of_room = || story(situation, self.followed().map(|it| &it.audience));
-        let story = match (attempt, situation.path) {
+        let is_of_room = attempt.is_none();
+        let mut story = match (attempt, situation.path) {
             (Some(attempt), _) => attempt,
             (None, Some(path)) => path.story(
                 situation,
@@ -263,6 +264,15 @@ impl Storyteller {
             ),
             (None, None) => of_room(),
         };
+        if let Some(audience) = self.followed().map(|it| &it.audience)
+            && situation.is_about_book
+            && is_of_room
+            && story.topic == Some(audience.news)
+            && story.aside.is_empty()
+            && story.left_out.is_empty()
+        {
+            story.aside = rounds::aside(situation, audience).unwrap_or_default().to_owned();
+        }
         match progress {
             Some(progress) => progress.explain(story, situation, is_over),
             None => story,

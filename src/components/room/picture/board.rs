@@ -390,6 +390,10 @@ impl Component for InteractivePicture {
                             is_still={picture_props.is_still}
                         />
                     }
+                    // Pills have it among their notes.
+                    if self.screen_seating.pills.is_none() && exchange.is_none() {
+                        { for following::countdown_label(&ctx.props().room_context, &self.screen_seating) }
+                    }
                     if let Some(border) = ttl_border {
                         { following::ttl_label(border, size, picture_props.text, &names()) }
                     }

@@ -11,12 +11,13 @@ use crate::components::widgets::popover::Popover;
 use crate::components::widgets::shapes::view_box;
 use crate::display::bodies::Bodies;
 use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
-use crate::display::geometry::{Area, Size, Spot, distance, on_circle, px, segment};
+use crate::display::geometry::{Area, HALO, Size, Spot, distance, on_circle, px, segment};
 use crate::display::people::shortened;
 use crate::display::snapshot::Snapshot;
 use crate::page::action::{Action, RoomAction, View};
 use crate::page::room::following::{Choice, Followed};
 use crate::page::room::prospect::Stop;
+use crate::page::room_context::RoomContext;
 
 /// The most favourites in the menu; a click on any book follows it too.
 const MENU_FAVOURITES_MAX: usize = 6;
@@ -103,6 +104,15 @@ pub(super) fn ttl_label(
             { "the TTL ends here" }
         </p>
     }
+}
+
+/// The label above the dot of a book's owner while the book waits for a round.
+pub(super) fn countdown_label(room: &RoomContext, seating: &Bodies) -> Option<Html> {
+    let countdown = room.countdown.clone()?;
+    let owner = room.followed_news.as_ref()?.audience.origin;
+    let Spot { x, y } = seating.seats.get(owner)?.place;
+    let style = format!("left: {}px; top: {}px", px(x), px(y - HALO * seating.disc()));
+    Some(html! { <p class="countdown" aria-hidden="true" {style}>{ countdown }</p> })
 }
 
 /// Returns the class and the legend's label of the marks of a stop.
