@@ -12,7 +12,7 @@ use crate::components::inspector::panel::MessageDraft;
 use crate::components::page_header::PageHeader;
 use crate::components::room::caption::{SecondLine, story_caption};
 use crate::components::room::command_bar::CommandBar;
-use crate::components::room::command_bar::Echo;
+use crate::components::room::command_bar::{Echo, OfferedLine};
 use crate::components::room::node_form::NodeFormContext;
 use crate::components::room::node_menu::NodeMenu;
 use crate::components::room::path::PathCaption;
@@ -268,6 +268,8 @@ impl App {
         let page = html! { <ContextProvider<CardViews> context={cards}>{ page }</ContextProvider<CardViews>> };
         let context = model.story.round_bars.clone();
         let page = html! { <ContextProvider<RoundBars> {context}>{ page }</ContextProvider<RoundBars>> };
+        let context = OfferedLine(model.offered_line().map(str::to_owned));
+        let page = html! { <ContextProvider<OfferedLine> {context}>{ page }</ContextProvider<OfferedLine>> };
         let context = SentenceContext(Rc::clone(snapshot));
         let page = html! { <ContextProvider<SentenceContext> {context}>{ page }</ContextProvider<SentenceContext>> };
         let context = PageContext {

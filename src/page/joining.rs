@@ -67,6 +67,16 @@ pub(crate) fn add_node_command(snapshot: &Snapshot) -> String {
     }
 }
 
+/// Returns the command by which the newest node joins the others; `None` unless it knows nobody and another node runs.
+pub(crate) fn join_of_newest(snapshot: &Snapshot) -> Option<String> {
+    let newest = snapshot.nodes.last()?;
+    let joining = Joining::of(snapshot)?;
+    joining.command(newest)?;
+
+    let introducer = Some(joining.introducer).filter(|node| node.status == Status::Up)?;
+    Some(format!("join {} {}", called(newest), called(introducer)))
+}
+
 /// Returns what a command calls a node: its name, or its port if the name could be taken for something else.
 pub(crate) fn called(node: &NodeView) -> String {
     let is_plain = node.name.chars().all(char::is_alphanumeric);

@@ -15,7 +15,6 @@ use crate::command::{
 };
 use crate::display::caption::{YOU, paused_caption};
 use crate::display::snapshot::Snapshotter;
-use crate::page::notices::newcomers;
 use crate::scenario::file::SEED;
 use crate::scenario::loader::to_script;
 use crate::scenario::scheduled_run::{
@@ -116,17 +115,6 @@ impl InteractiveRun {
     pub(super) fn caption(&self) -> Option<String> {
         let snapshot = Snapshotter::default().snapshot(self.simulation(), 0);
         paused_caption(self.simulation(), &snapshot, 0, &|_| YOU)
-    }
-
-    /// Names the nodes that know nobody, and the line that lets them join.
-    pub(super) fn advice(&self) -> Option<String> {
-        let notice = newcomers(&Snapshotter::default().snapshot(self.simulation(), 0))?;
-        let commands: Vec<String> = notice
-            .buttons
-            .into_iter()
-            .map(|(command, _)| command)
-            .collect();
-        Some(format!("{} Type: {}", notice.text, commands.join("; ")))
     }
 
     /// Takes out the planned commands that failed since the last call, a sentence each.
@@ -465,19 +453,6 @@ impl InteractiveRun {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn newcomers_are_told_what_to_type() {
-        let mut room = InteractiveRun::new("test");
-        assert_eq!(room.follow("new jimmy:81; new tod:82"), Ok(Answer::Room));
-        assert_eq!(
-            room.advice().as_deref(),
-            Some("Jimmy and Tod know nobody yet. Type: link tod jimmy")
-        );
-
-        assert_eq!(room.follow("link tod jimmy"), Ok(Answer::Room));
-        assert_eq!(room.advice(), None);
-    }
 
     #[test]
     fn waiting_for_a_day_without_success_is_reported() {

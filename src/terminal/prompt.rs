@@ -17,6 +17,7 @@ use super::input;
 use super::interactive_run::{Answer, InteractiveRun, PROMPT_VERBS, is_prompt_word};
 use super::knowledge_table::{Screen, wrapped};
 use super::output::{VERSION, print, print_coloured, say};
+use super::run::about_loners;
 use crate::base::text::printable;
 use crate::command::{Vocabulary, complete, cut_titles, parse, statements};
 
@@ -91,6 +92,9 @@ pub(super) fn open(program: &'static str, first: &[String]) -> Result<bool, Stri
         is_whole &= tell_failed(&mut room, program);
     }
     print_coloured(&screen.room(room.simulation()));
+    if let Some(advice) = about_loners(room.simulation()) {
+        say(program, &advice);
+    }
     Ok(is_whole)
 }
 
@@ -163,7 +167,7 @@ fn show(room: &mut InteractiveRun, screen: Screen, answer: Answer) {
                 print(&(wrapped(&caption, screen.width) + "\n\n"));
             }
             print_coloured(&screen.room(room.simulation()));
-            if let Some(advice) = room.advice() {
+            if let Some(advice) = about_loners(room.simulation()) {
                 print(&(wrapped(&advice, screen.width) + "\n"));
             }
         }

@@ -12,7 +12,8 @@ use crate::base::rng::Seed;
 use crate::base::time::{SimTime, seconds};
 use crate::command::{Command, Moment, Setting, Until, Variation};
 use crate::display::question::script::describe;
-use crate::page::notices::of_late_answers;
+use crate::display::snapshot::Snapshotter;
+use crate::page::notices::{newcomers, of_late_answers};
 use crate::protocol::script::{Diagnostic, Finding};
 use crate::recording::TimedCommand;
 use crate::scenario::file::ScenarioFile;
@@ -147,6 +148,7 @@ pub(super) fn run_to_mistake(request: &Request) -> Result<FinishedRun, String> {
     for sentence in warnings
         .chain(about_caveat(&ended.run, 0))
         .chain(about_broken(&ended.run))
+        .chain(about_loners(&ended.run))
     {
         say(request.program, &sentence);
     }
@@ -167,6 +169,19 @@ pub(super) fn about_caveat(run: &Simulation, first_index: usize) -> Option<Strin
     let mut commands = run.commands().iter().skip(first_index);
     let caveat = commands.find_map(|it| run.script_caveat(&it.command))?;
     Some(format!("warning: {caveat}"))
+}
+
+/// Names the nodes that know nobody, and the line that lets them join.
+pub(super) fn about_loners(run: &Simulation) -> Option<String> {
+    // The snapshot of a crowd takes time.
+    let mut members = run.members().values();
+    if run.choice().knows_everybody() || !members.any(|member| member.node.peers().is_empty()) {
+        return None;
+    }
+
+    let notice = newcomers(&Snapshotter::default().snapshot(run, 0))?;
+    let commands: Vec<String> = notice.buttons.into_iter().map(|(line, _)| line).collect();
+    Some(format!("{} Type: {}", notice.text, commands.join("; ")))
 }
 
 /// Returns the sentence for a warning about a script.

@@ -76,6 +76,10 @@ impl From<&echo::Echo> for Echo {
     }
 }
 
+/// The line that Enter gives while nothing is typed. It is a context, because the bar's properties are public API.
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct OfferedLine(pub Option<String>);
+
 /// Properties of [`CommandBar`].
 #[derive(PartialEq, Properties)]
 pub struct CommandBarProps {
@@ -101,6 +105,8 @@ pub struct CommandBarProps {
 #[component]
 pub fn CommandBar(props: &CommandBarProps) -> Html {
     let dispatch = &props.dispatch;
+    let OfferedLine(offered_line) = use_context().unwrap_or_default();
+    let can_run = !props.text.is_empty() || offered_line.is_some();
     // While there is nothing to undo or redo, the buttons are invisible but keep their space, so that the others do not move.
     let is_undo_enabled = props.can_undo || props.previous_run_label.is_some();
     let hidden_class = (!is_undo_enabled && !props.can_redo).then_some("away");
@@ -199,7 +205,7 @@ pub fn CommandBar(props: &CommandBarProps) -> Html {
                 </label>
                 <input
                     id="command-input"
-                    class="command-input"
+                    class={classes!("command-input", offered_line.is_some().then_some("offers"))}
                     value={props.text.clone()}
                     {oninput}
                     {onkeydown}
@@ -207,10 +213,10 @@ pub fn CommandBar(props: &CommandBarProps) -> Html {
                     autocomplete="off"
                     autocapitalize="none"
                     spellcheck="false"
-                    placeholder="Type a command, such as loss 20%"
+                    placeholder={offered_line.map_or("Type a command, such as loss 20%".to_owned(), |line| format!("{line}   (press Enter)"))}
                     aria-describedby="echo"
                 />
-                <button class={classes!("run", "small", props.text.is_empty().then_some("away"))} type="submit">
+                <button class={classes!("run", "small", (!can_run).then_some("away"))} type="submit">
                     { "Run" }
                 </button>
             </div>

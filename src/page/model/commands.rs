@@ -17,7 +17,7 @@ use crate::display::snapshot;
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::{Action, Dialog};
 use crate::page::env::Effect;
-use crate::page::joining::{called, introducer};
+use crate::page::joining::{called, introducer, join_of_newest};
 use crate::page::keys::TimeWord;
 use crate::page::room_context::NamedCard;
 use crate::page::story::rehearsal::ttl_after_growing;
@@ -35,11 +35,14 @@ fn cut_title(text: &str) -> Option<CutTitle> {
 impl Model {
     /// Gives the line in the command bar. A line that is refused and has changed nothing stays there, to be corrected.
     pub(super) fn submit(&mut self) {
-        let line = std::mem::take(&mut self.bar.text);
+        let typed = std::mem::take(&mut self.bar.text);
         self.bar.completions.clear();
-        if line.trim().is_empty() {
-            return;
-        }
+        let line = match self.offered_line() {
+            _ if !typed.trim().is_empty() => typed,
+            Some(offered) => offered.to_owned(),
+            None => return,
+        };
+        let node_count = self.snapshot.nodes.len();
         let state = |model: &Self| (model.revision(), model.session.run().now());
         let before = state(self);
         self.apply_all(&line);
@@ -47,9 +50,13 @@ impl Model {
         if is_refused && state(self) == before {
             self.bar.text = line;
         }
+        if self.snapshot.nodes.len() == node_count + 1 {
+            self.offer_join();
+        }
 
         // The room needs the space, and the presenter the keys.
         if !is_refused
+            && self.offered_line().is_none()
             && self.is_on_stage()
             && !self.stage.shows_more
             && self.overlays.dialog.is_none()
@@ -59,8 +66,26 @@ impl Model {
         }
     }
 
-    /// Gives the command of a button. If it adds nodes that a flood would not reach, the TTL is raised with it.
+    /// Offers the `join` that the newest node needs, if it knows nobody and another node runs.
+    fn offer_join(&mut self) {
+        if let Some(line) = join_of_newest(&self.snapshot) {
+            self.add_to_echo(&format!("press Enter for {line}"));
+            self.say_echo();
+            self.bar.offer = Some((self.revision(), line));
+        }
+    }
+
+    /// Returns the line that the command bar offers, until the run gets another command.
+    pub(crate) fn offered_line(&self) -> Option<&str> {
+        let (revision, line) = self.bar.offer.as_ref()?;
+        (*revision == self.revision()).then_some(line)
+    }
+
+    /// Gives the commands of a button. If one adds nodes that a flood would not reach, the TTL is raised with it.
     pub(super) fn press(&mut self, line: &str) {
+        if statements(line).nth(1).is_some() {
+            return self.apply_all(line);
+        }
         let Some(ttl) = ttl_after_growing(self.session.run(), line) else {
             return self.apply(&format!("watercooler {line}"));
         };

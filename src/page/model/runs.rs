@@ -87,6 +87,7 @@ impl Model {
         self.screens.write.forget_run();
         self.session.playback.speed = speed;
         self.overlays.menu = None;
+        self.bar.offer = None;
         self.texts.is_task_done = false;
         self.story.forget_run(true);
         self.selection.range = None;

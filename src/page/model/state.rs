@@ -74,6 +74,8 @@ pub(crate) struct BarState {
     pub(super) queue: VecDeque<String>,
     /// The commands that were last entered together.
     pub(super) together: Option<Batch>,
+    /// The line that Enter gives while nothing is typed, and the run to which it applies.
+    pub(super) offer: Option<(Revision, String)>,
     /// The unfinished line from before the history was opened.
     pub(super) unfinished: String,
     /// The position in the history; its length if none of it is shown.

@@ -55,7 +55,7 @@ impl Model {
                     ..Story::plain(incident)
                 };
             }
-            if let Some(advice) = self.advice_while_paused() {
+            if let Some(advice) = self.advice_while_paused(&story) {
                 story.left_out = format!("{} {advice}", story.left_out)
                     .trim_start()
                     .to_owned();
@@ -70,7 +70,7 @@ impl Model {
     }
 
     /// Returns how to go on from the end of a recording, or from the start of a room that the user builds.
-    fn advice_while_paused(&self) -> Option<&'static str> {
+    fn advice_while_paused(&self, story: &Story) -> Option<&'static str> {
         let is_built_by_user = self.session.scenario.is_some()
             && self.session.history.beginning().members().is_empty();
         if self.is_at_recorded_end() {
@@ -78,7 +78,9 @@ impl Model {
         } else if !is_built_by_user || self.session.run().now() > SimTime::ZERO {
             None
         } else if self.strip.is_live {
-            Some("Press Start to let time run.")
+            // Time would pass without a message.
+            let can_gossip = !story.is_trouble && self.snapshot.summary.up > 1;
+            can_gossip.then_some("Press Start to let time run.")
         } else {
             Some("Press Start to replay your commands, or start afresh in the scenario's menu.")
         }

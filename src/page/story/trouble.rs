@@ -9,6 +9,7 @@ use crate::base::english::whole;
 use crate::command::Command;
 use crate::display::caption::YOU;
 use crate::journal::EventKind;
+use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
 use crate::page::joining::Joining;
 use crate::page::notices::{newcomers, of_late_answers};
@@ -103,25 +104,26 @@ pub(super) fn standstill(situation: Situation<'_>) -> Option<Story> {
     })
 }
 
-/// Returns the story of nodes that know nobody. It offers to introduce the first.
+/// Returns the story of nodes that know nobody. It offers to introduce them all.
 pub(super) fn loners(situation: Situation<'_>) -> Option<Story> {
     let joining = Joining::of(situation.snapshot)?;
-    let mut commands = joining
+    let (people, lines): (Vec<NodeId>, Vec<String>) = joining
         .newcomers
         .iter()
-        .filter_map(|node| Some((node.id, joining.command(node)?)));
-    let (newcomer, line) = commands.next()?;
+        .filter_map(|node| Some((node.id, joining.command(node)?)))
+        .unzip();
+    let who = match people[..] {
+        [] => return None,
+        [only] => situation.name(only),
+        _ => "them".to_owned(),
+    };
 
     Some(Story {
         lead: situation.deed().unwrap_or_default(),
         left_out: newcomers(situation.snapshot)?.text,
         offer: Some(Offer {
-            label: format!(
-                "Introduce {} to {}",
-                situation.name(newcomer),
-                situation.name(joining.introducer.id)
-            ),
-            action: Action::Command(line),
+            label: format!("Introduce {who} to {}", situation.name(joining.introducer.id)),
+            action: Action::Command(lines.join("; ")),
         }),
         is_trouble: true,
         ..Story::default()
