@@ -76,6 +76,20 @@ pub struct Run {
     varied: Varied,
     /// It was opened, but its commands are those that the user has given before.
     is_own: bool,
+    occasion: Occasion,
+}
+
+/// The reason why a run was made.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Occasion {
+    /// It was opened, or is the first of a scenario.
+    Beginning,
+    /// The user gave a command in the past.
+    CommandInPast,
+    /// The user took a command back. To the user it is the same run as before.
+    Undo,
+    /// The user asked for another run, or planned a command in the past.
+    Variation,
 }
 
 /// Commands to restart a run with, each with a time if it is not for the beginning.
@@ -345,6 +359,7 @@ impl History {
             plans: Vec::new(),
             varied: Varied::default(),
             is_own: false,
+            occasion: Occasion::Beginning,
         };
         Self::of(run, 1)
     }
@@ -471,6 +486,12 @@ impl History {
     /// Takes the commands of the opened run for the user's own, as after a reload.
     pub(crate) fn mark_as_own(&mut self) {
         self.current_mut().is_own = true;
+    }
+
+    /// Returns whether the current run comes from a fork that the user has made on purpose, and not only from undoing.
+    pub(crate) fn is_on_chosen_fork(&self) -> bool {
+        let mut line = std::iter::successors(Some(self.current()), |run| self.run(run.parent()?));
+        line.any(|run| matches!(run.occasion, Occasion::CommandInPast | Occasion::Variation))
     }
 
     /// Returns whether the user has given the current run no command.

@@ -52,6 +52,8 @@ struct Seek {
     failures_left: usize,
     /// Whether it leads to the moment at which a file or link opens.
     is_opening: bool,
+    /// Whether playback starts when it has arrived.
+    plays_on: bool,
     /// The goal that the script makes a further mistake, if that ends it.
     mistake: Goal,
     /// A description, as the beginning of a sentence.
@@ -223,6 +225,7 @@ impl Session {
             given: None,
             failures_left: 0,
             is_opening: false,
+            plays_on: false,
             mistake: Goal::Nothing,
             what,
             done: None,
@@ -235,6 +238,18 @@ impl Session {
     pub fn start_history_seek(&mut self, what: String, done: Option<String>) {
         let by = self.history.destination().unwrap_or(self.run().now());
         self.start_seek(SeekGoal::Position, what, by).done = done;
+    }
+
+    /// Lets playback start when the seek in progress has arrived.
+    pub(crate) fn play_after_seek(&mut self) {
+        if let Some(seek) = &mut self.seek {
+            seek.plays_on = true;
+        }
+    }
+
+    /// Returns whether it is playing, or will be after the seek in progress.
+    pub(crate) fn is_meant_to_play(&self) -> bool {
+        self.playback.is_playing || self.seek.as_ref().is_some_and(|seek| seek.plays_on)
     }
 
     /// Sets the message for when the seek is done.
@@ -441,6 +456,9 @@ impl Session {
         let passing = in_slices(is_late, slice).unwrap_or(Progress::GoesOn);
         match passing {
             Progress::Over => {
+                if seek.plays_on {
+                    self.playback.play();
+                }
                 let skipped_failures = self.skipped_failures(seek.failures_left);
                 skipped_failures.map_or(Progress::Over, |why| self.opened_with(why, seek.done))
             }

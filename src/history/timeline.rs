@@ -20,7 +20,7 @@ pub struct Strip {
     pub goes_to: SimTime,
     /// Whether the position is at the live edge.
     pub is_live: bool,
-    /// The name of the run.
+    /// The name of the run; empty if it is not to be shown.
     pub run: String,
     /// Commands, planned commands and events, in order of time.
     pub marks: Vec<Mark>,

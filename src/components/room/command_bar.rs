@@ -179,7 +179,7 @@ pub fn CommandBar(props: &CommandBarProps) -> Html {
         Some(previous_run) if !props.can_undo => {
             format!("Go back to the previous run: {previous_run} (Ctrl+Z)")
         }
-        _ => "Undo the last command, in a new run (Ctrl+Z)".to_owned(),
+        _ => "Undo the last command (Ctrl+Z)".to_owned(),
     };
     html! {
         <form

@@ -269,9 +269,11 @@ fn clock(props: &TransportProps, step_unit: StepUnit) -> Html {
                 >
                     { format!("round {}", props.snapshot.round) }
                 </span>
-                <span class={classes!("run-name", hidden_unless(strip.run != FIRST_RUN_NAME))}>
-                    { format!("run {}", strip.run) }
-                </span>
+                if !strip.run.is_empty() {
+                    <span class={classes!("run-name", hidden_unless(strip.run != FIRST_RUN_NAME))}>
+                        { format!("run {}", strip.run) }
+                    </span>
+                }
                 <span class={classes!("badge", badge.to_lowercase(), hidden_unless(!strip.is_live))} {title}>
                     { badge }
                 </span>

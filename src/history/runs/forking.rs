@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::checkpoints::Checkpoint;
 use super::marks::{MarkKind, kind_of};
 use super::{
-    Checkpoints, Fork, History, RUNS_MAX, RestartCommands, Run, RunId, SeekPlan, SeekStep, Varied,
+    Checkpoints, Fork, History, Occasion, RUNS_MAX, RestartCommands, Run, RunId, SeekPlan, SeekStep, Varied,
     run_name,
 };
 use crate::base::time::SimTime;
@@ -39,6 +39,7 @@ impl History {
                 return Err(why);
             }
             name = Some(self.branch(command.to_string()));
+            self.current_mut().occasion = Occasion::CommandInPast;
         }
         let live = &mut self.current_mut().live;
         live.simulation.begin(command)?;
@@ -305,6 +306,7 @@ impl History {
             plans: self.current().plans.clone(),
             varied: varied.unwrap_or_default(),
             is_own: self.current().is_own,
+            occasion: Occasion::Variation,
             live,
         };
         self.runs.push(run);

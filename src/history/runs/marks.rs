@@ -1,6 +1,6 @@
 //! Marks on the timeline: commands given and planned, forks, bookmarks and violations.
 
-use super::History;
+use super::{History, Occasion};
 use crate::base::time::SimTime;
 use crate::command::Command;
 
@@ -97,7 +97,7 @@ impl History {
         for (at, word) in &run.bookmarks {
             insert(*at, MarkKind::Bookmark, word.clone());
         }
-        for other in &self.runs {
+        for other in self.runs.iter().filter(|it| it.occasion != Occasion::Undo) {
             if let Some(fork) = other.fork.as_ref().filter(|fork| fork.parent == run.id) {
                 let what = format!("run {} branched off: {}", other.name, fork.why);
                 insert(fork.at, MarkKind::Fork, what);

@@ -1,6 +1,6 @@
 //! Moving within a run: to an instant, to a step, by steps and by rounds, in time slices.
 
-use super::{History, SeekPlan, SeekStep, is_before, run_name};
+use super::{History, Occasion, SeekPlan, SeekStep, is_before, run_name};
 use crate::base::time::SimTime;
 use crate::scenario::scheduled_run::{ScenarioError, StopReason};
 use crate::simulation::{Goal, Simulation};
@@ -123,6 +123,7 @@ impl History {
                 let mut live = self.current().live.resumed_with(here, given, *count);
                 live.loosen(place.0);
                 self.add(live, format!("without {command}"), place);
+                self.current_mut().occasion = Occasion::Undo;
                 Ok(true)
             }
             SeekStep::ClearRedo => {

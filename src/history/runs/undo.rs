@@ -1,6 +1,6 @@
 //! Undo and redo.
 
-use super::{History, SeekStep};
+use super::{History, Occasion, SeekStep};
 use crate::recording::TimedCommand;
 
 impl History {
@@ -45,6 +45,7 @@ impl History {
             let place = (live.simulation.now(), live.simulation.steps());
             let left = self.current;
             self.add(live, format!("without {what}"), place);
+            self.current_mut().occasion = Occasion::Undo;
             self.undone.push(left);
             self.begin_seek(now);
             return Ok(what);
@@ -64,6 +65,32 @@ impl History {
             .pending
             .extend([without, SeekStep::Until(now)]);
         Ok(given)
+    }
+
+    /// Starts to undo the `count` commands with which the user has forked the current run, if it has had no others: goes back to the run
+    /// that was left, which still has its later time. Returns the first of them in words.
+    pub(crate) fn begin_undo_of_fork(&mut self, count: usize) -> Option<String> {
+        let run = self.current();
+        let fork = run.fork.as_ref().filter(|fork| self.run(fork.parent).is_some())?;
+        let since_fork = run.own_commands().filter(|(steps, _)| *steps >= fork.steps);
+        let has_planned = run.last_plan().is_some_and(|(steps, _)| steps > fork.steps);
+        if run.occasion != Occasion::CommandInPast
+            || since_fork.count() != count
+            || has_planned
+            || self.simulation().steps() <= fork.steps
+        {
+            return None;
+        }
+
+        let why = fork.why.clone();
+        let parent = fork.parent;
+        let now = self.simulation().now();
+        self.undone.push(self.current);
+        self.begin_switch(parent);
+        if now > self.live_at() {
+            self.seek_plan.pending.push_back(SeekStep::Until(now));
+        }
+        Some(why)
     }
 
     /// Undoes the user's last command: a new run goes as far without it. Returns the command in words.

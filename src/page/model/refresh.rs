@@ -50,6 +50,12 @@ impl Model {
         }
         let mut strip = timeline::strip(&self.session.history);
         strip.before = self.stored_runs.before().map(str::to_owned);
+        // Undo makes a new run too, but that is nothing to know.
+        let history = &self.session.history;
+        let is_by_undo_alone = history.current().fork.is_some() && !history.is_on_chosen_fork();
+        if is_by_undo_alone && self.stage.view != View::Compare {
+            strip.run.clear();
+        }
         keep_if_equal(&mut self.strip, strip);
         self.refresh_lesson();
         self.refresh_following();

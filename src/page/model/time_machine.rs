@@ -159,6 +159,7 @@ impl Model {
     }
 
     pub(super) fn undo(&mut self) {
+        let was_playing = self.session.is_meant_to_play();
         self.session.pause();
         if !self.session.history.can_undo() && self.back_to_run_before() {
             return;
@@ -166,16 +167,29 @@ impl Model {
         let count = self.undo_count();
         self.bar.together = None;
         let history = &mut self.session.history;
-        let name = history.next_name();
-        match history.begin_undo(count) {
+        let undone = match history.begin_undo_of_fork(count) {
+            Some(command) => Ok(command),
+            None => history.begin_undo(count),
+        };
+        match undone {
             Ok(command) => {
                 let what = format!("Running again without {command}");
-                let done = format!("undid {command}: this is run {name}, without it");
-                self.finish_seek(&what, Some(done));
+                self.change_past(what, format!("undid {command}"), was_playing);
             }
             Err(why) => self.bar.echo = Echo::Refused(why.into()),
         }
         self.say_echo();
+    }
+
+    /// Completes the seek of *Undo* or *Redo*. A room that was playing plays on.
+    fn change_past(&mut self, what: String, done: String, was_playing: bool) {
+        self.session.start_history_seek(what, Some(done));
+        if was_playing {
+            self.session.play_after_seek();
+        }
+        // If it fails, the command bar says why.
+        let _ = self.advance_at_once();
+        self.jumped();
     }
 
     /// Returns the number of commands that *Undo* takes back: those that were entered together, or else one.
@@ -188,11 +202,16 @@ impl Model {
     }
 
     pub(super) fn redo(&mut self) {
+        let was_playing = self.session.is_meant_to_play();
         self.session.pause();
         match self.session.history.begin_redo() {
             Ok(name) => {
-                let done = format!("this is run {name} again");
-                self.finish_seek(&format!("Going to run {name}"), Some(done));
+                let done = if self.session.history.is_on_chosen_fork() {
+                    format!("this is run {name} again")
+                } else {
+                    "redid what was undone".to_owned()
+                };
+                self.change_past("Redoing it".to_owned(), done, was_playing);
             }
             Err(why) => self.bar.echo = Echo::Refused(why.into()),
         }

@@ -57,11 +57,14 @@ impl Logs {
     /// Lets the ledgers of the nodes that are `due` read the new entries, and forgets those of nodes without `cards`.
     pub(super) fn catch_up(&mut self, run: &Simulation, cards: &[NodeId], due: &[NodeId]) {
         let journal = run.journal();
-        self.ledgers
-            .retain(|ledger| cards.contains(&ledger.node) && ledger.read <= journal.length());
+        // A seek passes through a checkpoint, whose journal is short, and gets the earlier entries back when it arrives.
+        self.ledgers.retain(|ledger| {
+            let is_whole = ledger.first_read <= journal.dropped();
+            cards.contains(&ledger.node) && is_whole && ledger.read <= journal.length()
+        });
         for &node in due {
             if !self.ledgers.iter().any(|ledger| ledger.node == node) {
-                self.ledgers.push(Ledger::new(node));
+                self.ledgers.push(Ledger::new(node, journal.dropped()));
             }
         }
 

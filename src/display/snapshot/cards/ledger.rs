@@ -115,7 +115,8 @@ struct FirstRound {
 #[derive(Clone, Debug)]
 pub(super) struct Ledger {
     pub node: NodeId,
-    /// The number of entries that it has read.
+    /// The numbers of the first entry that it has read, and of the next.
+    pub first_read: u64,
     pub read: u64,
     /// Oldest first.
     pub stretches: VecDeque<Stretch>,
@@ -125,10 +126,11 @@ pub(super) struct Ledger {
 }
 
 impl Ledger {
-    pub(super) fn new(node: NodeId) -> Self {
+    pub(super) fn new(node: NodeId, first_read: u64) -> Self {
         Self {
             node,
-            read: 0,
+            first_read,
+            read: first_read,
             stretches: VecDeque::from([Stretch::default()]),
             first_rounds: BTreeMap::new(),
             arrivals: BTreeMap::new(),
