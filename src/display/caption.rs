@@ -48,21 +48,37 @@ pub fn paused_caption(
         .map(|said| printable(&said).into_owned())
 }
 
-/// Returns the caption of a paused run on the page, with times as people say them, if the run stands at something that
-/// the story of the room does not tell: a command, the mistake of a script, the action of a schedule, or many false alarms.
-pub(crate) fn incident(
+/// Returns the caption of a paused run on the page, with times as people say them, if the run stands at something that the story of
+/// the room does not tell: the mistake of a script, the action of a schedule, or many false alarms. A later command outranks them.
+pub(crate) fn incident(run: &Simulation, snapshot: &Snapshot) -> Option<String> {
+    let captioner = Captioner::spoken(run, snapshot);
+    let is_at_command = run
+        .commands_after()
+        .next_back()
+        .is_some_and(|(after, _)| after == run.events());
+    if is_at_command {
+        return None;
+    }
+
+    let said = captioner
+        .mistake()
+        .or_else(|| captioner.last_scheduled())
+        .or_else(|| false_accuser(run))?;
+    Some(printable(&said).into_owned())
+}
+
+/// Returns what became of the message that the last command has sent or intercepted, if nothing has happened since.
+pub(crate) fn message_by_hand(
     run: &Simulation,
     snapshot: &Snapshot,
     opening: usize,
     giver: CommandSource<'_>,
 ) -> Option<String> {
-    let said = Captioner {
-        run,
-        snapshot,
-        clock: tenths,
+    let command = &run.commands().last()?.command;
+    if !matches!(command, Command::Send { .. } | Command::Message { .. }) {
+        return None;
     }
-    .incident(opening, giver)
-    .or_else(|| false_accuser(run))?;
+    let said = Captioner::spoken(run, snapshot).last_command(opening, giver)?;
     Some(printable(&said).into_owned())
 }
 
@@ -207,17 +223,26 @@ impl<'a> Captioner<'a> {
             clock: seconds,
         }
     }
+
+    /// Returns one that writes times as people say them.
+    fn spoken(run: &'a Simulation, snapshot: &'a Snapshot) -> Self {
+        Self {
+            clock: tenths,
+            ..Self::exact(run, snapshot)
+        }
+    }
 }
 
 impl Captioner<'_> {
     fn incident(self, opening: usize, giver: CommandSource<'_>) -> Option<String> {
-        let mistake = || {
-            latest_mistake(self.run)
-                .map(|entry| self.timed(entry.at, &Narrator::of(self.run).wording(&entry).sentence))
-        };
         self.last_command(opening, giver)
-            .or_else(mistake)
+            .or_else(|| self.mistake())
             .or_else(|| self.last_scheduled())
+    }
+
+    fn mistake(self) -> Option<String> {
+        let entry = latest_mistake(self.run)?;
+        Some(self.timed(entry.at, &Narrator::of(self.run).wording(&entry).sentence))
     }
 
     fn timed(self, at: SimTime, sentence: &Sentence) -> String {

@@ -80,7 +80,7 @@ pub(crate) enum Figures {
     InProgress,
     /// Its lead repeats those of its progress.
     InLead,
-    /// It is about the room's question, and has to keep up with the meter.
+    /// It has to keep up with the run: it is about the room's question, or about a cut that comes and goes.
     Everywhere,
 }
 
@@ -159,6 +159,8 @@ pub(crate) struct Situation<'a> {
     pub tells_opening_news: bool,
     /// The visitor has made a book the subject, so who is alive is not told.
     pub is_about_book: bool,
+    /// All books at once are the subject, so the story does not turn to one of them.
+    pub is_about_everything: bool,
     pub giver: CommandSource<'a>,
     /// What the scenario asks the user to try, until that is done.
     pub task: Option<&'a Offer>,

@@ -254,6 +254,7 @@ impl Model {
             tried: None,
             tells_opening_news: false,
             is_about_book: false,
+            is_about_everything: false,
             prospects: None,
             has_round_bars: watchable_round(self.session.run(), self.session.playback.speed()).is_some(),
         };

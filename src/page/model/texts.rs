@@ -44,22 +44,19 @@ impl Model {
             return self.introduce();
         }
         let mut story = self.current_story();
-        if !is_playing {
-            let is_outranked =
-                story.is_attempt || story.is_trouble || self.story.teller.tells_step();
-            if let Some(incident) = self.incident().filter(|_| !is_outranked) {
-                story = Story {
-                    offer: story.offer,
-                    named: story.named,
-                    aside: story.aside,
-                    ..Story::plain(incident)
-                };
-            }
-            if let Some(advice) = self.advice_while_paused(&story) {
-                story.left_out = format!("{} {advice}", story.left_out)
-                    .trim_start()
-                    .to_owned();
-            }
+        let is_outranked = story.is_attempt || story.is_trouble || self.story.teller.tells_step();
+        if let Some(incident) = self.incident().filter(|_| !is_outranked) {
+            story = Story {
+                offer: story.offer,
+                named: story.named,
+                aside: story.aside,
+                ..Story::plain(incident)
+            };
+        }
+        if let Some(advice) = self.advice_while_paused(&story).filter(|_| !is_playing) {
+            story.left_out = format!("{} {advice}", story.left_out)
+                .trim_start()
+                .to_owned();
         }
         self.show_story(story);
     }
@@ -159,12 +156,17 @@ impl Model {
         self.show_story(Story::plain(text));
     }
 
-    /// Describes the command, mistake or suspicion at which the run stands.
+    /// Describes a message that the user has just handled, or the event at which a paused run stands.
     fn incident(&self) -> Option<String> {
         let history = &self.session.history;
         let opening = history.beginning().commands().len();
         let giver = |place| history.current().command_source(place);
-        caption::incident(self.session.run(), &self.snapshot, opening, &giver)
+        let run = self.session.run();
+        let by_hand = caption::message_by_hand(run, &self.snapshot, opening, &giver);
+        if self.session.playback.is_playing {
+            return by_hand;
+        }
+        by_hand.or_else(|| caption::incident(run, &self.snapshot))
     }
 
     pub(super) fn state_in_words(&self) -> String {

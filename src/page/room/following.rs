@@ -223,7 +223,7 @@ impl Follower {
             .filter(|(_, member)| member.status != Status::Dead);
         let current = self.followed.as_ref().map(|it| it.audience.news.origin);
         let Some((origin, member)) = current.and_then(|id| Some((id, members.get(id)?))) else {
-            return News::last_changed(run).or_else(|| first_to_leave(run));
+            return usual_news(run);
         };
         let has_stopped = self.followed.as_ref().is_some_and(|it| it.stop.is_some());
         let is_changed = |id| News::newest(run, id).is_some_and(|news| news.version > 1);
@@ -297,6 +297,11 @@ pub(crate) fn playground_titles(run: &Simulation, followed: Option<NodeId>) -> T
         Some(_) if count > UNFOLLOWED_MAX => Titles::new(),
         _ => titled(run, followed, has_ttl),
     }
+}
+
+/// Returns the news that a large room follows if nobody has chosen any.
+pub(crate) fn usual_news(run: &Simulation) -> Option<News> {
+    News::last_changed(run).or_else(|| first_to_leave(run))
 }
 
 /// Returns the first living node's favourite, unless that would keep the user waiting: then the one that is ahead, or leaves first.

@@ -13,7 +13,6 @@ const FAR_HOPS: u32 = 6;
 pub(super) fn peculiarity(situation: Situation<'_>) -> Option<String> {
     let run = situation.run;
     liar(situation)
-        .or_else(|| cuts(run))
         .or_else(|| losses(run))
         .or_else(|| distance(run))
 }
@@ -32,9 +31,16 @@ fn liar(situation: Situation<'_>) -> Option<String> {
     })
 }
 
-fn cuts(run: &Simulation) -> Option<String> {
-    let has_cut = !run.schedules().all().is_empty() && run.network().tally().cut > 0;
-    has_cut.then(|| "While the network is cut, news cannot cross.".to_owned())
+/// Returns how a network stands that a schedule cuts now and then. The sentence holds only for the moment.
+pub(super) fn scheduled_cuts(run: &Simulation) -> Option<String> {
+    if run.schedules().all().is_empty() {
+        None
+    } else if !run.network().links.layers().is_empty() {
+        Some("While the network is cut, news cannot cross.".to_owned())
+    } else {
+        let has_healed = run.network().tally().cut > 0 && run.network().links.is_whole();
+        has_healed.then(|| "The network has healed, and news can cross again.".to_owned())
+    }
 }
 
 fn losses(run: &Simulation) -> Option<String> {

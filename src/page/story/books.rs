@@ -40,6 +40,7 @@ pub(super) fn story(situation: Situation<'_>, followed: Option<&Audience>) -> St
             of_old_news(situation, audience)
         }
         Some(audience) => of_news(situation, audience),
+        None if situation.is_about_everything => of_everything(situation),
         None => match latest_change(situation) {
             Some(audience) => of_news(situation, &audience),
             None => of_everything(situation),
@@ -69,7 +70,9 @@ fn latest_change(situation: Situation<'_>) -> Option<Audience> {
 fn of_everything(situation: Situation<'_>) -> Story {
     let (run, summary) = (situation.run, &situation.snapshot.summary);
     let deed = situation.deed();
-    let lead = deed.clone().or_else(|| activity::peculiarity(situation));
+    let cuts = activity::scheduled_cuts(run).filter(|_| deed.is_none());
+    let is_fleeting = cuts.is_some() && run.coverage().converged_at().is_none();
+    let lead = deed.clone().or(cuts).or_else(|| activity::peculiarity(situation));
     let plain = if run.choice().about().floods {
         "Everyone passes on what they hear."
     } else {
@@ -82,6 +85,7 @@ fn of_everything(situation: Situation<'_>) -> Story {
             percent(summary.coverage)
         ),
         named: run.ids_where(|member| member.status != Status::Up),
+        figures: if is_fleeting { Figures::Everywhere } else { Figures::InProgress },
         ..Story::default()
     };
     if summary.up < 2 {
@@ -120,9 +124,20 @@ fn of_everything(situation: Situation<'_>) -> Story {
             .or_else(|| new_favourite(situation, None));
     } else if (is_quiet(run, run.coverage().progressed_at()) || missing(run).next().is_none())
         && let Some(audience) = least_known(situation)
-        && situation.stop(&audience).is_some()
+        && let Some(stop) = situation.stop(&audience)
     {
-        return of_news(situation, &audience);
+        let of_book = of_news(situation, &audience);
+        if !situation.is_about_everything {
+            return of_book;
+        }
+        story.left_out = format!(
+            "Only {} heard {}'s news. {}",
+            count(&audience, "has", "have"),
+            situation.name(audience.news.origin),
+            left_out::told(situation, &stop, audience.news.origin)
+        );
+        story.offer = of_book.offer;
+        story.named = of_book.named;
     } else if let Some(Divide { origin, finding }) =
         situation.prospects.and_then(|it| it.cut_off(run))
     {

@@ -3,7 +3,7 @@
 use crate::command::{Command, Target};
 use crate::display::news::News;
 use crate::message::NodeId;
-use crate::page::room::following::Choice;
+use crate::page::room::following::{Choice, UNFOLLOWED_MAX, usual_news};
 use crate::simulation::Simulation;
 
 /// The most subjects that are remembered for *Undo* and for going back in time.
@@ -51,7 +51,14 @@ impl Subjects {
         // Those belong to commands that were undone, or that a fork has left behind.
         self.set_by_commands.retain(|(since, _)| *since < count);
 
-        if let Some(choice) = subject_after(run, command, self.at(count), circumstances) {
+        let before = match self.at(count) {
+            // Nobody has chosen to see everything at once, and a large room is too much for that.
+            Choice::Everything if self.chosen != Choice::Everything && is_large(run) => {
+                Choice::Automatic
+            }
+            before => before,
+        };
+        if let Some(choice) = subject_after(run, command, before, circumstances) {
             self.set_by_commands.push((count, choice));
         }
         if self.set_by_commands.len() > REMEMBERED_MAX {
@@ -86,12 +93,22 @@ fn subject_after(
         return run.members().ids().last().copied().map(Choice::BookOf);
     }
 
-    // The room would go on to other books by itself. Under a failure detector it stays free to tell of a false suspicion.
-    let is_adrift = before == Choice::Automatic && !run.detects_failures();
-    circumstances
-        .pictured
-        .filter(|_| is_adrift)
-        .map(Choice::BookOf)
+    if before != Choice::Automatic {
+        return None;
+    }
+    // Left to itself, the room would go on to other books.
+    match circumstances.pictured {
+        // Under a failure detector it stays free to tell of a false suspicion.
+        Some(_) if run.detects_failures() => None,
+        Some(origin) => Some(Choice::BookOf(origin)),
+        None if !is_large(run) => Some(Choice::Everything),
+        None if run.detects_failures() => Some(Choice::Automatic),
+        None => usual_news(run).map(|news| Choice::BookOf(news.origin)),
+    }
+}
+
+fn is_large(run: &Simulation) -> bool {
+    run.members().len() > UNFOLLOWED_MAX
 }
 
 fn takes_node_down(command: &Command) -> bool {

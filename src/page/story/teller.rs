@@ -222,6 +222,7 @@ impl Storyteller {
                 && situation.path.is_none()
                 && situation.showcase.is_none(),
             is_about_book: self.is_about_book(),
+            is_about_everything: self.choice() == Choice::Everything,
             ..situation
         }
     }
