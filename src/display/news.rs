@@ -179,6 +179,12 @@ impl Audience {
         self.heard == self.alive
     }
 
+    /// Returns the messages that the news has cost: so far, or until all had heard. `None` if it is outdated.
+    pub(crate) fn messages(&self, run: &Simulation) -> Option<u64> {
+        let cost = run.book_cost(self.news.origin, self.news.version, self.is_complete())?;
+        Some(cost.messages())
+    }
+
     /// Returns the indexes of those who have heard, each with its hearing.
     pub(crate) fn hearers(&self) -> impl Iterator<Item = (usize, Hearing)> {
         let all = self.hearings.iter().enumerate();

@@ -42,6 +42,10 @@ pub(crate) struct RoomContext {
     pub followed_news: Option<Rc<Followed>>,
     /// The words beside its owner while it waits for a round.
     pub countdown: Option<String>,
+    /// The messages that it has cost, if they are counted.
+    pub followed_messages: Option<u64>,
+    /// The person from whom the user is to keep it.
+    pub outsider: Option<NodeId>,
     /// The race in Compare, if a book is followed.
     pub race: Option<Rc<Race>>,
     /// The seats of a small room.
@@ -205,6 +209,7 @@ impl RoomContext {
                 shade: self.shows_knowledge().then(|| self.shade(index)),
                 belief: beliefs.get(index).and_then(Option::as_ref),
                 countdown: self.countdown.as_deref().filter(|_| owner == Some(index)),
+                is_outsider: self.outsider == Some(node.id),
                 remark: highlights.note(node.id).map(|note| &**note),
                 doubts: snapshot.doubts.get(index).copied().unwrap_or_default(),
             });

@@ -61,6 +61,8 @@ pub(crate) struct Story {
     /// Why that is so, in a protocol's own scenario. It stands apart from the [text](Self::text).
     pub aside: String,
     pub offer: Option<Offer>,
+    /// The user should do something else first, so the offer's button is not the strong one.
+    pub is_offer_early: bool,
     /// A second way to go on, after a dare or the first minute.
     pub other_offer: Option<Offer>,
     /// It is about what the user is trying to do, which outranks whatever else could be said.
@@ -69,6 +71,8 @@ pub(crate) struct Story {
     pub is_trouble: bool,
     /// The people that it names, the most important first.
     pub named: Vec<NodeId>,
+    /// The person from whom the user is to keep the news.
+    pub outsider: Option<NodeId>,
     /// It must not outlast its figures, which are those of the cards.
     pub figures: Figures,
 }

@@ -61,6 +61,7 @@ impl App {
                     dispatch,
                     it,
                     model.crowd_book().map(str::to_owned),
+                    !model.is_on_last_step(),
                     look.is_dark,
                     look.is_still,
                 )

@@ -20,8 +20,10 @@ use crate::experiments::crowd::{CrowdConditions, CrowdSpread, DEAD, NEVER, SIZES
 use crate::page::action::{Action, CrowdAction, Dialog, Place};
 use crate::page::panels::CrowdPageState;
 use crate::scenario::link::Extent;
+use own_book::OwnBookForm;
 use picture::{CrowdPicture, colour_scale_for};
 
+mod own_book;
 mod picture;
 
 /// The columns of the table of rooms. A narrow window leaves out the details.
@@ -49,13 +51,14 @@ const LOSS_PERCENTS: [u32; 5] = [0, 10, 20, 30, 50];
 /// The numbers of rounds for which the room can be split.
 const SPLIT_ROUNDS: [u32; 4] = [0, 10, 20, 40];
 
-/// The page. A visitor who comes by the path of the first minute brings a `title`.
+/// The page. A visitor who comes by the path of the first minute brings a `title`, and one who comes by a link gets that of its sender.
 ///
 /// With `skips_animation` the rumor is shown at its end and does not play by itself.
 pub(crate) fn crowd_page(
     dispatch: &Callback<Action>,
     state: &CrowdPageState,
     title: Option<String>,
+    is_by_link: bool,
     is_dark: bool,
     skips_animation: bool,
 ) -> Html {
@@ -65,7 +68,7 @@ pub(crate) fn crowd_page(
     let conditions = job.map(|job| job.work.given);
     html! {
         <div class="crowds">
-            <CrowdExperiment {dispatch} {conditions} {spreads} {title} {is_dark} {skips_animation} />
+            <CrowdExperiment {dispatch} {conditions} {spreads} {title} {is_by_link} {is_dark} {skips_animation} />
         </div>
     }
 }
@@ -78,6 +81,8 @@ struct CrowdExperimentProps {
     /// The results, once there are all three.
     spreads: Vec<Rc<CrowdSpread>>,
     title: Option<String>,
+    /// The title is somebody else's.
+    is_by_link: bool,
     is_dark: bool,
     skips_animation: bool,
 }
@@ -282,6 +287,7 @@ fn CrowdExperiment(props: &CrowdExperimentProps) -> Html {
                 <div class="crowd-side">
                     if let Some(title) = &props.title {
                         { visitors_rumor(dispatch, title, conditions, &rooms, playback.has_ever_finished) }
+                        if props.is_by_link { <OwnBookForm {dispatch} /> }
                     }
                     if has_started {
                         <p class="crowd-caption" aria-hidden="true">{ progress_text }</p>

@@ -1,4 +1,4 @@
-//! The meter in the time bar: how far the news has spread.
+//! The meter in the time bar: how far the news has spread, and how many messages that has taken.
 
 use std::rc::Rc;
 
@@ -9,14 +9,14 @@ use crate::display::snapshot::Snapshot;
 use crate::page::room_context::{HeardCount, RoomContext};
 
 #[derive(PartialEq, Properties)]
-pub(crate) struct SpreadMeterProps {
+pub(crate) struct MeterProps {
     pub snapshot: Rc<Snapshot>,
 }
 
 /// The number of nodes that have heard the followed news, and the share of all favourites that is known. While news is followed, only
 /// screen readers get the share.
 #[component]
-pub(crate) fn SpreadMeter(props: &SpreadMeterProps) -> Html {
+pub(crate) fn SpreadMeter(props: &MeterProps) -> Html {
     let room: RoomContext = use_context().unwrap_or_default();
     if let Some(standing) = room.standing {
         return html! { <span><strong class="share">{ standing.figures }</strong>{ " " }{ standing.counted }</span> };
@@ -40,5 +40,33 @@ pub(crate) fn SpreadMeter(props: &SpreadMeterProps) -> Html {
                 { " known" }
             </span>
         </>
+    }
+}
+
+/// The number of messages for the followed book, or else that of all messages.
+#[component]
+pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
+    let room: RoomContext = use_context().unwrap_or_default();
+    let summary = &props.snapshot.summary;
+    let book = room.followed_news.as_ref().filter(|_| room.exchange.is_none() && room.race.is_none());
+
+    let (count, scope, title) = if let Some((book, count)) = book.zip(room.followed_messages) {
+        let title = format!(
+            "The messages for {}, until all have heard. The room has sent {} in all",
+            book.audience.title,
+            grouped(summary.sent)
+        );
+        (count, "", title)
+    } else {
+        let is_about_one_book = room.heard_count(&props.snapshot).is_some();
+        let title = format!("All messages since 0 s; {} in flight", summary.in_flight);
+        (summary.sent, if is_about_one_book { " in all" } else { "" }, title)
+    };
+    html! {
+        <span class="sent-so-far" {title}>
+            <strong>{ grouped(count) }</strong>
+            { if count == 1 { " message" } else { " messages" } }
+            { scope }
+        </span>
     }
 }

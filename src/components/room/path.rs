@@ -88,9 +88,10 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
     });
     let onward = props.step.next().action();
     let is_done = props.step == Step::Crowd || offer.is_some_and(|offer| offer.action == onward);
+    let offer_class = if props.story.is_offer_early { "" } else { "primary" };
     let next_steps = html! {
         if question.is_none() {
-            { for offer.map(|offer| offer_button(dispatch, "primary", offer)) }
+            { for offer.map(|offer| offer_button(dispatch, offer_class, offer)) }
             { for other_offer_button(dispatch, &props.story) }
             if !is_done {
                 <button type="button" class="quiet skip-step" onclick={send_on_first_click(dispatch, onward)}>

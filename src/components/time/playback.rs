@@ -5,10 +5,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::timeline::Timeline;
-use crate::base::english::grouped;
 use crate::base::time::{SimTime, tenths};
 use crate::components::question::QuestionMeterOrChildren;
-use crate::components::room::meter::SpreadMeter;
+use crate::components::room::meter::{MessageMeter, SpreadMeter};
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::{store_on_click, target_value};
 use crate::components::widgets::lucide::{self, icon};
@@ -170,13 +169,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             <div class="standing">
                 <p class="figures">
                     <QuestionMeterOrChildren><SpreadMeter {snapshot} /></QuestionMeterOrChildren>
-                    <span
-                        class="sent-so-far"
-                        title={format!("All messages since 0 s, about any book; {} in flight", snapshot.summary.in_flight)}
-                    >
-                        <strong>{ grouped(snapshot.summary.sent) }</strong>
-                        { if snapshot.summary.sent == 1 { " message" } else { " messages" } }
-                    </span>
+                    <MessageMeter {snapshot} />
                 </p>
             </div>
         </section>

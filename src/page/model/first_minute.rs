@@ -4,12 +4,14 @@ use std::rc::Rc;
 
 use super::Model;
 use super::echo::Echo;
+use crate::base::text::printable;
 use crate::display::news::News;
+use crate::message::PAYLOAD_CHARS_MAX;
 use crate::page::action::{Action, PathAction, Place, View};
 use crate::page::env::Effect;
 use crate::page::room::following::Choice;
 use crate::page::route::Route;
-use crate::page::story::path::{Path, Step};
+use crate::page::story::path::{EXAMPLE_TITLE, Path, Step};
 
 /// The storage key that is set while the visitor has closed the path.
 const CLOSED_KEY: &str = "watercooler.path-closed";
@@ -41,6 +43,7 @@ impl Model {
                 self.run_notes.forget_paths();
                 self.tell_choice();
             }
+            PathAction::Tell(title) if self.crowd_book().is_some() => self.tell_crowd(title),
             _ => self.walk_path(action),
         }
     }
@@ -62,6 +65,16 @@ impl Model {
         self.effects.push(Effect::Focus("path-title".to_owned()));
     }
 
+    /// Lets the crowd spread another title.
+    fn tell_crowd(&mut self, title: &str) {
+        let title = printable(title.trim());
+        if title.chars().count() > PAYLOAD_CHARS_MAX {
+            return self.refuse(format!("a title can have at most {PAYLOAD_CHARS_MAX} characters"));
+        }
+        let title = if title.is_empty() { EXAMPLE_TITLE } else { &title };
+        self.go(Route::Crowd(title.to_owned()));
+    }
+
     fn walk_path(&mut self, action: &PathAction) {
         // The first steps need the small room again.
         let is_grown = self
@@ -79,7 +92,8 @@ impl Model {
         let Some(path) = &mut self.story.path else {
             return;
         };
-        let lines = path.act(action, self.session.run()).join("; ");
+        let commands = path.act(action, self.session.run());
+        let lines = commands.join("; ");
 
         if *action == PathAction::Step(Step::Crowd as usize) {
             let title = path.title().to_owned();
@@ -94,8 +108,8 @@ impl Model {
         if !lines.is_empty() {
             self.try_line(&lines);
         }
-        if self.bar.echo.refused().is_none() && lines.contains("; ") {
-            self.bar.echo = Echo::Done(format!("watercooler {lines}").into());
+        if self.bar.echo.refused().is_none() && commands.len() > 1 {
+            self.bar.echo = Echo::Done(echo_of(&commands).into());
         }
 
         if shrinks {
@@ -125,5 +139,17 @@ impl Model {
     /// Returns whether the crowd is in sight as the last step of the path.
     pub(crate) fn is_on_last_step(&self) -> bool {
         self.crowd_book().is_some() && self.story.path.is_some()
+    }
+}
+
+/// Returns the command bar's message for the commands of a step. Of many, it shows the last.
+fn echo_of(commands: &[String]) -> String {
+    const SHOWN_MAX: usize = 3;
+    match commands {
+        [earlier @ .., last] if commands.len() > SHOWN_MAX => format!(
+            "watercooler {last}: after {} commands that prepared the room; the inspector lists them",
+            earlier.len()
+        ),
+        _ => format!("watercooler {}", commands.join("; ")),
     }
 }

@@ -295,6 +295,7 @@ impl Model {
         let speed = self.session.playback.speed();
         let audience = teller.pictured().map(|followed| &followed.audience);
         room.countdown = audience.and_then(|audience| countdown(self.session.run(), audience, speed));
+        room.followed_messages = audience.and_then(|audience| audience.messages(self.session.run()));
         room.has_books = self.session.run().tells_favourites();
         room.follow_choice = teller.choice();
         let shows_doubts = room.is_interactive && !teller.is_about_book();
@@ -372,6 +373,7 @@ impl Model {
         if let Some(node) = selected {
             state.pick(node);
         }
+        state.room.outsider = state.teller.shown().and_then(|story| story.outsider);
         let followed = state.room.followed_news.as_deref();
         let origin = followed.map(|it| it.audience.news.origin);
         let story = state.teller.shown().map_or(&[][..], |story| &story.named);

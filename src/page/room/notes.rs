@@ -16,6 +16,8 @@ pub(crate) struct PersonFacts<'a> {
     pub belief: Option<&'a NoteLine>,
     /// The time until their followed book leaves.
     pub countdown: Option<&'a str>,
+    /// The user is to keep the next book from them.
+    pub is_outsider: bool,
     /// The words of a highlight. They take the place of what the person knows.
     pub remark: Option<&'a str>,
     /// The number of others that suspect them, and the number that think they are dead.
@@ -29,9 +31,10 @@ impl PersonFacts<'_> {
             .node
             .city
             .map(|city| line(Meaning::Plain, city.to_owned()));
+        let dare = self.is_outsider.then(|| line(Meaning::Warning, "must not hear".to_owned()));
         let countdown = self.countdown.filter(|_| self.shade.is_some());
         let countdown = countdown.map(|text| line(Meaning::Plain, text.to_owned()));
-        [city, self.knowledge(), countdown, self.state(), self.doubt()]
+        [dare, city, self.knowledge(), countdown, self.state(), self.doubt()]
             .into_iter()
             .flatten()
             .collect()
@@ -103,6 +106,7 @@ mod tests {
         );
         let facts = PersonFacts {
             countdown: None,
+            is_outsider: false,
             node,
             shade: Some(shade),
             belief: belief.as_ref(),

@@ -6,11 +6,10 @@ use super::books::of_news;
 use super::offers::new_favourite;
 use super::{Figures, Offer, Situation, Story, left_out};
 use crate::analysis::diagnosis::Remedy;
-use crate::base::english::listed;
 use crate::display::news::{Audience, News};
 use crate::message::NodeId;
 use crate::page::action::{Action, LessonAction, RoomAction};
-use crate::simulation::Status;
+use crate::simulation::{Simulation, Status};
 
 const MEANS: &str =
     "First click the people in between and freeze or kill them, or cut their links.";
@@ -56,6 +55,7 @@ impl Dare {
         let mut story = of_news(situation, &audience);
         story.named.insert(0, self.outsider);
         story.is_attempt = true;
+        story.outsider = Some(self.outsider).filter(|_| !audience.has(outsider));
 
         let (name, title) = (situation.name(self.outsider), &audience.title);
         if let Some(hearing) = audience.hearings[outsider] {
@@ -68,7 +68,7 @@ impl Dare {
                 "{name} has heard of {title} after all, from {}.",
                 teller.as_deref().unwrap_or("you")
             );
-            story.aside = self.hint(situation);
+            story.aside = format!("One path is enough for gossip, so block every path to {name}.");
             story.other_offer = Some(puzzles());
             story.offer = after_loss;
         } else if let Some(foul) = self.foul(situation) {
@@ -81,23 +81,33 @@ impl Dare {
         Some(story)
     }
 
-    /// Tells which ways lead to the outsider.
-    fn hint(self, situation: Situation<'_>) -> String {
-        /// The most peers that are worth naming.
-        const NAMED_MAX: usize = 4;
+    /// Returns the outsider's neighbours that the next favourite can reach without the outsider, and that can pass it on.
+    fn open_tellers(self, run: &Simulation) -> Vec<NodeId> {
+        let is_open = |from, to| run.can_tell(from, to) && run.can_cross(from, to);
+        let mut unreached = run.ids_where(|member| member.status == Status::Up);
+        unreached.retain(|id| *id != self.outsider);
 
-        let name = situation.name(self.outsider);
-        let outsider = situation.run.members().get(self.outsider);
-        let peers = outsider.map_or(&[][..], |member| member.node.peers());
-        if peers.is_empty() || peers.len() > NAMED_MAX {
-            return format!("News takes any open way, so block every way to {name}.");
+        let mut reached: Vec<NodeId> = unreached
+            .extract_if(.., |id| *id == self.before.origin)
+            .collect();
+        let mut next = 0;
+        while let Some(&teller) = reached.get(next) {
+            reached.extend(unreached.extract_if(.., |id| is_open(teller, *id)));
+            next += 1;
         }
 
-        let names: Vec<String> = peers.iter().map(|peer| situation.name(*peer)).collect();
-        format!(
-            "News takes any open way. {name} hears from {}.",
-            listed(&names)
-        )
+        let ids = run.members().ids().iter().copied();
+        ids.filter(|id| is_open(*id, self.outsider) && reached.contains(id))
+            .collect()
+    }
+
+    /// Tells which ways lead to the outsider now.
+    fn hint(self, situation: Situation<'_>) -> String {
+        let name = situation.name(self.outsider);
+        match &self.open_tellers(situation.run)[..] {
+            [] => format!("Nobody can pass the news on to {name} now."),
+            tellers => format!("{name} can still hear it from {}.", situation.names(tellers)),
+        }
     }
 
     /// Tells that stopping the outsider does not count, if the user has done that.
@@ -124,7 +134,8 @@ impl Dare {
         let origin = self.before.origin;
         let name = situation.name(origin);
 
-        let (left_out, offer) = match wake(situation, origin) {
+        let remedy = wake(situation, origin);
+        let (left_out, offer) = match remedy {
             Some(remedy) => (
                 format!("{name} has to run, or there is no news."),
                 Some(left_out::offer(situation, remedy)),
@@ -146,6 +157,8 @@ impl Dare {
                 .map(|_| self.hint(situation))
                 .unwrap_or_default(),
             offer,
+            is_offer_early: remedy.is_none() && situation.last_command().is_none(),
+            outsider: Some(self.outsider),
             named: vec![self.outsider, origin],
             is_attempt: true,
             ..Story::default()

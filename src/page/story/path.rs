@@ -377,12 +377,10 @@ impl Path {
     fn invitation(&self, situation: Situation<'_>, of_room: impl FnOnce() -> Story) -> Story {
         let run = situation.run;
         if self.step != Step::Spread && run.commands().len() < self.since {
+            // The visitor has undone the step, or gone back in time.
             return Story {
-                offer: Some(Offer {
-                    label: "Begin it again".to_owned(),
-                    action: self.step.action(),
-                }),
-                ..Story::plain("You have gone back to before this step.".to_owned())
+                offer: Some(self.step.offer()),
+                ..of_room()
             };
         }
         if self.step != Step::Spread {

@@ -136,10 +136,7 @@ fn a_step_that_was_undone_says_so_and_begins_again() {
     );
 
     visit.press(Action::Time(TimeAction::Undo));
-    assert_eq!(
-        visit.caption(),
-        "You have gone back to before this step. [Begin it again]"
-    );
+    assert!(visit.wait(1).ends_with("[Next: grow it]"), "{}", visit.caption());
     assert_eq!(visit.accept_offer(), growing);
 }
 

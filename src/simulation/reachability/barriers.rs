@@ -17,7 +17,7 @@ pub(crate) enum Barrier {
 
 impl Simulation {
     /// Returns whether messages on a link can arrive at all.
-    pub(super) fn can_cross(&self, from: NodeId, to: NodeId) -> bool {
+    pub(crate) fn can_cross(&self, from: NodeId, to: NodeId) -> bool {
         !self.network.links.is_cut(from, to)
             && !self.network.is_holding(from, to)
             && !self.loses_all(from, to)
