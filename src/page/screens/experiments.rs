@@ -18,6 +18,7 @@ use crate::page::lesson::progress;
 use crate::page::panels::{CrowdPageState, SweepPageState};
 use crate::page::route::Route;
 use crate::scenario::link::{Extent, Link};
+use crate::scenario::loader::LoadedRun;
 
 /// The experiments, with their results so far.
 #[derive(Default)]
@@ -244,8 +245,8 @@ impl Experiments {
                 }
             }
             ContestAction::Open(index) => {
-                if let Some(example) = example_for_contest(cx.session) {
-                    cx.ask(Request::Begin(Box::new(example)));
+                if let Some(measured) = measured_room(cx.session, &self.contest_without) {
+                    cx.ask(Request::Begin(Box::new(measured)));
                 }
                 cx.ask(Request::Act(Action::View(View::Compare)));
                 if let Some(entrant) = contest.work.entrants().get(index) {
@@ -261,6 +262,17 @@ impl Experiments {
 fn swept_room(session: &Session) -> (u32, usize) {
     let run = session.history.current();
     (run.id.0, run.live().commands().len() + run.left())
+}
+
+/// Returns the room in which the protocols were compared, unless that is the playground's own.
+fn measured_room(session: &Session, without: &Faults) -> Option<Session> {
+    if without.is_empty() {
+        return example_for_contest(session);
+    }
+
+    let recording = without.removed_from(session.history.current().live().recording());
+    let title = format!("{}, without {}", session.title, without.names());
+    LoadedRun::recording(&title, &recording).ok().map(Session::opened)
 }
 
 /// Returns the example room, if the playground still has the first scenario as it began. Five people tell no protocols apart.
