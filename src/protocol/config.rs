@@ -371,32 +371,6 @@ impl ProtocolConfig {
         format!(" over {}{options}", self.about_membership().name)
     }
 
-    /// Returns its name with the options that matter, like `anti-entropy push`. The membership protocol is named if `before` has another.
-    pub(crate) fn name_after(&self, before: &Self) -> String {
-        let name = |layer| {
-            let about = self.about_layer(layer);
-            let is_same = about.name == before.about_layer(layer).name;
-            let mut name = about.name.to_owned();
-            for (index, option) in about.options.iter().enumerate() {
-                let chosen = self.option(layer, index);
-                let is_style = index == 0 && option.label.is_empty() && option.words.len() > 1;
-                if is_style
-                    || chosen != self.default_value(layer, index)
-                    || is_same && chosen != before.option(layer, index)
-                {
-                    name += &format!(" {}", option.write(chosen));
-                }
-            }
-            name
-        };
-
-        let news = name(Layer::Dissemination) + &self.custom_name();
-        if self.layer_difference(before, Layer::Membership).is_empty() {
-            return news;
-        }
-        format!("{news} over {}", name(Layer::Membership))
-    }
-
     /// Returns what it has that another lacks: the names of its protocols, or of their options.
     pub(crate) fn difference(&self, other: &Self) -> Vec<String> {
         [Layer::Dissemination, Layer::Membership]

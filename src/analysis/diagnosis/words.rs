@@ -25,7 +25,7 @@ impl Cause {
             Self::Dead => "dead",
             Self::TellersDown(_) => "could tell it",
             // Another way may be open, on which nobody tells the news any more.
-            Self::Behind(_) => "waiting",
+            Self::Behind(_) => "for the news",
             Self::CutOff(_) | Self::NoReply(_) | Self::Unanswered(_) => "cut off",
             Self::Silent { .. } => "the script has sent nothing",
             Self::NotForwarded(_) => "reaches only the peers",
@@ -38,7 +38,7 @@ impl Cause {
             Self::TtlRanOut { .. } => "the TTL ran out",
             Self::Lost(_) => "lost",
             Self::LostInterest { .. } => "the tellers lost interest",
-            Self::PassedOver => "nobody told",
+            Self::PassedOver => "never told",
             Self::NeverSent(_) => "it was never sent",
             Self::SameId => "under the same ID",
             Self::Refused { .. } => "it arrived and was refused",
@@ -83,6 +83,7 @@ impl<'a> Wording<'a> {
         let (who, cause) = (self.names(nodes), finding.cause.name());
         let are = |nodes: &[NodeId]| if nodes.len() == 1 { "is" } else { "are" };
         let who_are = format!("{who} {}", are(nodes));
+        let who_were = format!("{who} {}", if nodes.len() == 1 { "was" } else { "were" });
         let first = self.name(nodes[0]);
         match &finding.cause {
             Cause::Frozen | Cause::Dead => format!("{who_are} {cause}"),
@@ -100,7 +101,10 @@ impl<'a> Wording<'a> {
                     are(down)
                 )
             }
-            Cause::Behind(down) => format!("{who_are} {cause} behind {}", self.names(down)),
+            Cause::Behind(down) => {
+                let depend = if nodes.len() == 1 { "depends" } else { "depend" };
+                format!("{who} {depend} on {} {cause}", self.names(down))
+            }
             Cause::CutOff(Barrier::Cut) => format!("{who_are} {cause}"),
             Cause::CutOff(Barrier::Hold(..) | Barrier::HeldMessage(_)) => {
                 format!("{who_are} {cause}: messages there are held")
@@ -203,9 +207,9 @@ impl<'a> Wording<'a> {
             ),
             Cause::LostInterest { .. } => format!("{cause} before {who} had heard"),
             Cause::PassedOver if self.run.choice().about().chooses_links => format!(
-                "{cause} {who}: nodes forward only over the links that they have chosen by then, and this protocol does not repeat it"
+                "{who_were} {cause}: nodes forward only over the links that they have chosen by then, and this protocol does not repeat the news"
             ),
-            Cause::PassedOver => format!("{cause} {who}, and this protocol does not repeat it"),
+            Cause::PassedOver => format!("{who_were} {cause}, and this protocol does not repeat the news"),
             Cause::NeverSent(Silence::Since(at)) => format!(
                 "{cause} to {who}: no message has come since {}",
                 tenths(*at)

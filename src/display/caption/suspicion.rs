@@ -59,9 +59,9 @@ impl Captioner<'_> {
         if suspect.is_empty() && dead.is_empty() {
             return Some(match command {
                 Command::Thaw(_) | Command::Restart { .. } => {
-                    format!("{name} is back, and nobody suspects it.")
+                    format!("{name} is back, and no longer under suspicion.")
                 }
-                _ => format!("{name} {is}, but nobody suspects it yet."),
+                _ => format!("{name} {is}, but nobody has noticed yet."),
             });
         }
         let opinions = [

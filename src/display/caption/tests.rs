@@ -230,7 +230,7 @@ fn under_a_failure_detector_a_silent_node_is_a_matter_of_suspicion() {
         ),
         (
             "kill 8005\nrun 300ms",
-            " is dead, but nobody suspects it yet.",
+            " is dead, but nobody has noticed yet.",
         ),
         ("kill 8005\nrun 4500ms", " suspect it"),
         (
@@ -243,7 +243,7 @@ fn under_a_failure_detector_a_silent_node_is_a_matter_of_suspicion() {
         ),
         (
             "freeze 8005\nrun 2s\nthaw 8005\nrun 9s",
-            " is back, and nobody suspects it.",
+            " is back, and no longer under suspicion.",
         ),
         (
             "kill 8005\nrun 30s\nbook 8001 Kim\nrun 9s",

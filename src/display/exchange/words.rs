@@ -191,7 +191,7 @@ pub(super) fn loss(run: &Simulation, exchange: &Exchange, arrow: &Arrow) -> Opti
     let sentence = match loss {
         Loss::Lost => format!("{from}'s message to {to} is lost."),
         Loss::Cut => format!("{from}'s message does not reach {to}: the link is cut."),
-        Loss::Dead => format!("{from}'s message finds {to} dead."),
+        Loss::Dead => format!("{to} is down, so {from}'s message is lost."),
         Loss::Overflow => format!("{from}'s message to {to} is dropped: too many are in flight."),
         Loss::QueueFull => {
             format!("{from}'s message to {to} is dropped: the link's queue is full.")

@@ -4,6 +4,8 @@ use super::{Situation, Story};
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
 use crate::display::news::News;
+use crate::protocol::guide::running;
+use crate::protocol::{Layer, ProtocolConfig};
 use crate::teaching::exercise::PROTOCOL_NAME;
 
 /// The time for which any story names a switch.
@@ -53,8 +55,23 @@ pub(super) fn name(situation: Situation<'_>, index: usize) -> String {
         Command::Protocol(config) => Some(config),
         _ => None,
     });
-    situation
-        .run
-        .choice()
-        .name_after(&before.unwrap_or_default())
+    let before = before.unwrap_or_default();
+    let config = situation.run.choice();
+
+    let news = title(config, Layer::Dissemination);
+    if config.about_membership().name != before.about_membership().name {
+        return format!("{news} over {}", title(config, Layer::Membership));
+    }
+    if config.about().name == before.about().name && *config != before {
+        return format!("{news} with other options");
+    }
+    news
+}
+
+/// Returns the title of the protocol in a layer, as the Protocol dialog has it.
+fn title(config: &ProtocolConfig, layer: Layer) -> String {
+    match running(config, layer) {
+        Some(entry) => entry.title(config).to_owned(),
+        None => config.about().name.to_owned(),
+    }
 }
