@@ -141,7 +141,7 @@ fn numbers_table(snapshot: &Snapshot) -> Html {
         ("rare of-which", "per rumor", per_rumor),
         ("", "Delivered", format_count(summary.delivered)),
         ("of-which", "news", format_count(summary.new)),
-        ("of-which", "known", format_count(summary.stale)),
+        ("of-which", "no news", format_count(summary.stale)),
         ("of-which", "duplicates", format_count(summary.duplicates)),
         ("rare of-which", "forged", format_count(summary.forged)),
         (

@@ -12,13 +12,11 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::history::runs::MarkKind;
-use crate::history::timeline::{Strip, curve, next_of, stops, stretch};
+use crate::history::timeline::{Strip, next_of, stops, stretch};
 use crate::page::action::{Action, TimeAction};
 
 /// The number of steps of the scrubber; the last is the end of the strip.
 const SCRUBBER_STEPS: u64 = 1_000;
-/// The width and height of the square in which [`curve`] draws.
-const CURVE_SIZE: u32 = 1_000;
 /// The gap between two markers, in CSS pixels. Each is the button for the events at one point, and as wide as the strip is high.
 const MARKER_GAP_PX: f64 = 2.0;
 /// Another page's styles may make the strip far higher than a marker.
@@ -107,7 +105,7 @@ struct MarkerStripProps {
     range: Option<(SimTime, SimTime)>,
 }
 
-/// The strip: markers for the run's commands, forks, bookmarks and violations, with the coverage curve behind them.
+/// The strip: markers for the run's commands, forks, bookmarks and violations.
 #[component]
 fn MarkerStrip(props: &MarkerStripProps) -> Html {
     let (dispatch, strip, now) = (&props.dispatch, &props.strip, props.now);
@@ -118,10 +116,6 @@ fn MarkerStrip(props: &MarkerStripProps) -> Html {
     let markers = use_memo(
         (Rc::clone(strip), marker_count_max),
         |(strip, marker_count_max)| stops(&strip.marks, strip.goes_to, *marker_count_max),
-    );
-    let curve_points = use_memo(
-        (Rc::clone(&strip.points), strip.live_at, strip.goes_to),
-        |(points, live_at, until)| curve(points, *live_at, *until),
     );
     let fraction_of =
         |time: SimTime| time.as_micros() as f64 / strip.goes_to.as_micros().max(1) as f64;
@@ -140,9 +134,6 @@ fn MarkerStrip(props: &MarkerStripProps) -> Html {
                 onclick={send_on_click(dispatch, Action::Time(TimeAction::Seek(next_of(marker, now))))}
             >
                 { icon(mark_icon(marker.kind)) }
-                if marker.ats.len() > 1 {
-                    <span class="how-many" aria-hidden="true">{ format!("+{}", marker.ats.len() - 1) }</span>
-                }
             </button>
         }
     });
@@ -160,27 +151,8 @@ fn MarkerStrip(props: &MarkerStripProps) -> Html {
                     aria-hidden="true"
                 />
             }
-            <svg
-                class="curve"
-                viewBox={format!("0 0 {CURVE_SIZE} {CURVE_SIZE}")}
-                preserveAspectRatio="none"
-                aria-hidden="true"
-                focusable="false"
-            >
-                <polygon points={area_points(&curve_points)} />
-            </svg>
             <Toolbar class="stops" label="Commands on the timeline">{ for buttons }</Toolbar>
         </div>
-    }
-}
-
-/// Returns the points of a polygon: those of a curve, closed along the bottom of the strip.
-fn area_points(curve: &str) -> String {
-    let x_of = |point: Option<&str>| point?.split_once(',').map(|(x, _)| x.to_owned());
-    let mut points = curve.split_whitespace();
-    match x_of(points.clone().next()).zip(x_of(points.next_back())) {
-        Some((first, last)) => format!("{first},{CURVE_SIZE} {curve} {last},{CURVE_SIZE}"),
-        None => String::new(),
     }
 }
 
@@ -210,8 +182,8 @@ fn mark_icon(kind: MarkKind) -> &'static str {
         MarkKind::Kill => lucide::X,
         MarkKind::Cut => lucide::SCISSORS,
         MarkKind::Heal => lucide::LINK,
-        MarkKind::Freeze => lucide::SNOWFLAKE,
-        MarkKind::Thaw => lucide::FLAME,
+        // The style sheet strikes out that of a thaw.
+        MarkKind::Freeze | MarkKind::Thaw => lucide::SNOWFLAKE,
         MarkKind::Restart => lucide::ROTATE_CCW,
         MarkKind::Spawn => lucide::PLUS,
         MarkKind::Command => lucide::TERMINAL,

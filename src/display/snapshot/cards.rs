@@ -17,7 +17,7 @@ use crate::simulation::{Simulation, Status};
 pub(crate) use folding::LogFocus;
 pub(super) use folding::Logs;
 pub(crate) use log::LogLine;
-pub(super) use log::outcome_of_entry;
+pub(super) use log::{NO_NEWS, outcome_of_entry};
 
 mod folding;
 mod ledger;

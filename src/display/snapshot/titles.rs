@@ -4,11 +4,12 @@ use crate::analysis::narration::Narrator;
 use crate::base::sort;
 use crate::base::text::printable;
 use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
+use crate::display::layout::PLANNED_MAX;
 use crate::display::people::shortened;
 use crate::message::{NodeId, Packet};
 use crate::network::Flight;
 use crate::protocol::{PacketMark, kind};
-use crate::simulation::Simulation;
+use crate::simulation::{Simulation, Ways};
 
 /// The most messages in flight that have titles.
 const TITLES_MAX: usize = 48;
@@ -57,12 +58,14 @@ pub(crate) fn ttl_matters(run: &Simulation) -> bool {
     let (count, reach) = (run.members().len(), usize::from(run.settings().ttl()) + 1);
     // If everyone has d peers, a shortest way has at most 3n / (d + 1) nodes.
     let is_thin = |peers: usize| reach < 3 * count / (peers + 1);
-    run.choice().about().floods
+    let may_matter = run.choice().about().floods
         && reach < count
         && run
             .members()
             .values()
-            .any(|member| is_thin(member.node.peers().len()))
+            .any(|member| is_thin(member.node.peers().len()));
+    // In a small room it is cheap to know for certain.
+    may_matter && (count > PLANNED_MAX || Ways::to_peers(run).diameter(0) as usize >= reach)
 }
 
 /// Returns the TTL of each rumor of one origin as its title. Empty if there are too many, or the protocol has no use for a TTL.

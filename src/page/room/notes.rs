@@ -49,7 +49,7 @@ impl PersonFacts<'_> {
         match self.shade.filter(|_| node.status != Status::Dead)? {
             Shade::Heard(_) => self.belief.cloned(),
             Shade::Person => (node.knows < node.of)
-                .then(|| line(Meaning::Plain, format!("{} of {}", node.knows, node.of))),
+                .then(|| line(Meaning::Plain, format!("{} of {} books", node.knows, node.of))),
             Shade::Answer(verdict) => {
                 let meaning = if verdict?.is_right {
                     Meaning::Right
@@ -143,7 +143,7 @@ mod tests {
 
     #[test]
     fn a_count_goes_when_all_is_known_and_a_city_stays() {
-        assert_eq!(beside_bob("", Shade::Person), ["1 of 2"]);
+        assert_eq!(beside_bob("", Shade::Person), ["1 of 2 books"]);
         assert_eq!(beside_bob("run 5s", Shade::Person), [""; 0]);
         assert_eq!(beside_bob("latency cities\nrun 5s", Shade::Person).len(), 1);
     }

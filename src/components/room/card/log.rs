@@ -248,7 +248,7 @@ fn LogItem(
                         <span class="what">{ heading }</span>
                     } else {
                         { parts }
-                        <span class="count">{ format!("+{unlisted}") }<span class="others">{ " earlier" }</span></span>
+                        <span class="count">{ format!("{unlisted} more") }</span>
                     }
                 </button>
             </li>

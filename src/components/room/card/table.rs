@@ -119,7 +119,10 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
         .map(|seems| Opinion::beside(&title, seems, columns));
     let note = match (&opinion, row.state) {
         (Some(opinion), _) => opinion.text(),
-        _ if props.has_failure_detector => String::new(),
+        _ if props.has_failure_detector => {
+            let word = without_opinion(props, row);
+            if columns.nearly_fits(&title, word) { word } else { "" }.to_owned()
+        }
         (_, RowState::Current) if !columns.has_versions => String::new(),
         _ if columns.fits(&title, &version_label) => version_label.clone(),
         // Without its version, "false" would seem to be said of the title.
@@ -178,7 +181,7 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
                 </td>
             }
             if props.has_failure_detector {
-                { opinion_cell(opinion.as_ref()) }
+                { opinion_cell(opinion.as_ref(), &note) }
             } else {
                 <td class="version" title={version_label.clone()}>
                     if note.is_empty() { <span class="unseen">{ version_label }</span> } else { { note } }
@@ -191,10 +194,21 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
     }
 }
 
-/// The cell that says how a node seems to the holder's failure detector.
-fn opinion_cell(opinion: Option<&Opinion<'_>>) -> Html {
+/// Returns why the holder's failure detector has no opinion on a row.
+fn without_opinion(props: &BooksTableProps, row: &TableRow) -> &'static str {
+    if props.holder_status == Some(Status::Dead) {
+        ""
+    } else if row.person.id == props.holder {
+        "itself"
+    } else {
+        "unknown"
+    }
+}
+
+/// The cell that says how a node seems to the holder's failure detector. Without an opinion it has a `note`.
+fn opinion_cell(opinion: Option<&Opinion<'_>>, note: &str) -> Html {
     let Some(opinion) = opinion else {
-        return html! { <td class="seems" /> };
+        return html! { <td class="seems no-opinion">{ note }</td> };
     };
     let seems = opinion.seems;
     html! {

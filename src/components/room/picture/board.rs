@@ -347,9 +347,7 @@ impl Component for InteractivePicture {
                     oncontextmenu={link.callback(PictureMsg::ContextMenu)}
                     onkeydown={link.callback(PictureMsg::KeyDown)}
                 >
-                    if has_news_rings && is_unzoomed_and_at_rest {
-                        { following::ring_guides(&self.node_layout.ring_radii, ttl_border, size) }
-                    }
+                    if let Some(border) = ttl_border { { following::ttl_reach(border, size) } }
                     if has_nodes_on_canvas {
                         <canvas class="layer links-layer" ref={self.links_canvas.clone()} aria-hidden="true" />
                         <canvas class="layer nodes-layer" ref={self.nodes_canvas.clone()} aria-hidden="true" />

@@ -1,4 +1,4 @@
-//! The parts of the picture that belong to followed news: the menu that chooses it, the rings around its origin, and where it stops.
+//! The parts of the picture that belong to followed news: the menu that chooses it, the wait of its owner, and where it stops.
 
 use std::rc::Rc;
 
@@ -68,18 +68,13 @@ pub(super) fn follow_menu(
     }
 }
 
-/// The rings on which the nodes sit, as thin lines, or else the area within which the TTL lets news travel.
-pub(super) fn ring_guides(
-    radii: &[Size],
-    ttl_border: Option<Size>,
-    size @ (width, height): Size,
-) -> Html {
-    let ring = |&(rx, ry): &Size| html! { <ellipse cx={px(width / 2.0)} cy={px(height / 2.0)} rx={px(rx)} ry={px(ry)} /> };
-    let (class, radii) = match &ttl_border {
-        Some(border) => ("ttl-reach layer", std::slice::from_ref(border)),
-        None => ("rings layer", radii),
-    };
-    html! { <svg {class} viewBox={view_box(size)} aria-hidden="true">{ for radii.iter().map(ring) }</svg> }
+/// The area within which the TTL lets news travel.
+pub(super) fn ttl_reach((wide, high): Size, size @ (width, height): Size) -> Html {
+    html! {
+        <svg class="ttl-reach layer" viewBox={view_box(size)} aria-hidden="true">
+            <ellipse cx={px(width / 2.0)} cy={px(height / 2.0)} rx={px(wide)} ry={px(high)} />
+        </svg>
+    }
 }
 
 /// The label on the border of that area: at the top, or wherever it covers no name.

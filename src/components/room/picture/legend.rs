@@ -7,7 +7,7 @@ use super::following::stop_key;
 use crate::base::time::{SimTime, Span};
 use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
 use crate::display::people::shortened;
-use crate::display::snapshot::{Dot, Frame, LinkMark, NodeView, Snapshot, Status};
+use crate::display::snapshot::{Dot, Frame, LinkMark, Snapshot, Status};
 use crate::page::room::following::UNFOLLOWED_MAX;
 use crate::page::room::implied_links::is_implied;
 use crate::page::room::prospect::Stop;
@@ -152,17 +152,8 @@ impl Legend<'_> {
                 .into()
             }
             _ if class == "key-unheard" && self.is_in_puzzle() => "lacks it".into(),
-            _ if class == "key-count" => {
-                format!("… of {}: {label}", self.learner().map_or(0, |node| node.of)).into()
-            }
             _ => label.into(),
         }
-    }
-
-    /// Returns a living node that does not know all books.
-    fn learner(&self) -> Option<&NodeView> {
-        let mut nodes = self.snapshot.nodes.iter().map(|node| &**node);
-        nodes.find(|node| node.status != Status::Dead && node.knows < node.of)
     }
 
     fn is_in_puzzle(&self) -> bool {
@@ -314,7 +305,7 @@ impl Legend<'_> {
             ),
             (
                 "key-one-way",
-                (shows_dashes && snapshot.links.iter().any(is_one_way)).then_some("one way"),
+                (shows_dashes && snapshot.links.iter().any(is_one_way)).then_some("only tells this way"),
             ),
             (
                 "key-of-use",
@@ -341,7 +332,7 @@ impl Legend<'_> {
 
     /// Returns the entries for the nodes' states and answers. Only SVG nodes show doubts, and only nodes on a canvas need their shapes
     /// explained.
-    fn node_entries(&self) -> [Entry; 8] {
+    fn node_entries(&self) -> [Entry; 7] {
         let (snapshot, room_context) = (self.snapshot, self.room_context);
         let are_doubts_wordless = !self.has_nodes_on_canvas && !self.has_pills;
         let has_suspected = are_doubts_wordless
@@ -372,11 +363,6 @@ impl Legend<'_> {
             (
                 "key-node",
                 (counts_books && !self.has_pills).then_some("node, filled as it learns"),
-            ),
-            (
-                "key-count",
-                (counts_books && self.has_pills && self.learner().is_some())
-                    .then_some("books up to date"),
             ),
             (
                 "key-right",

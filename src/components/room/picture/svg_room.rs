@@ -238,7 +238,7 @@ struct LinksProps {
     highlights: Rc<Highlights>,
 }
 
-/// The links: a line each, dashed if only one end knows the other, marked if it has a fault. Separate from the nodes, which change far
+/// The links: a line each, with an arrow if only one end knows the other, marked if it has a fault. Separate from the nodes, which change far
 /// more often.
 #[component]
 fn Links(props: &LinksProps) -> Html {
@@ -272,6 +272,14 @@ fn Links(props: &LinksProps) -> Html {
             <line key={key_of(a << 16 | b)} {class} x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} />
         })
     });
+    let one_way = links.iter().enumerate().filter(|(index, (a, _, is_mutual))| {
+        !is_mutual && !is_implied(*index) && props.is_dead_by_node.get(*a) == Some(&false)
+    });
+    let arrows: String = one_way
+        .filter_map(|(_, &(a, b, _))| seating.between(a, b))
+        .filter(|&(from, to)| seating.wall_between(from, to).is_none())
+        .map(|(from, to)| arrowhead(from, to))
+        .collect();
     let shows_latency =
         link_marks.iter().filter(|mark| mark.is_slow()).count() <= LATENCY_LABELS_MAX;
     let symbols = link_marks.iter().filter_map(|mark| {
@@ -290,10 +298,21 @@ fn Links(props: &LinksProps) -> Html {
         <>
             <g class={classes!("links", (links.len() <= FEW_LINKS_MAX).then_some("few"))} style={fade_style}>
                 { for lines }
+                <path class="link-directions" d={arrows} />
             </g>
             <g class="link-signs">{ for symbols }</g>
         </>
     }
+}
+
+/// Returns the path of an arrowhead in the middle of a line, which points to its end.
+fn arrowhead(from: Spot, to: Spot) -> String {
+    const ARM_PX: f64 = 4.5;
+    let length = distance(from, to).max(1.0);
+    let (x, y) = ((to.x - from.x) / length * ARM_PX, (to.y - from.y) / length * ARM_PX);
+    let tip = from.towards(to, 0.55);
+    let arm = |side: f64| segment((tip.x - 1.5 * x - side * y, tip.y - 1.5 * y + side * x), (tip.x, tip.y));
+    arm(1.0) + &arm(-1.0)
 }
 
 /// The most links that keep their full contrast while news is followed. More would hide its way.

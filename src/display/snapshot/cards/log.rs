@@ -18,7 +18,7 @@ const NAMED_MAX: usize = 2;
 const LINE_READING_MS: f64 = 250.0;
 const READING_MS_MAX: f64 = 1_000.0;
 /// The outcome of a new message with nothing new in it.
-const KNOWN: &str = "known";
+pub(in crate::display::snapshot) const NO_NEWS: &str = "no news";
 const SENT: &str = "sent";
 
 /// A line of the log on a card.
@@ -201,7 +201,7 @@ pub(in crate::display::snapshot) fn outcome_of_entry(
             _,
         ) => match verdict {
             Verdict::Stale { known } if *known != message.version => "outdated",
-            Verdict::Stale { .. } => KNOWN,
+            Verdict::Stale { .. } => NO_NEWS,
             Verdict::Duplicate => "duplicate",
             Verdict::New { .. } | Verdict::Forged { .. } => &wording.effect,
         },
@@ -220,7 +220,7 @@ pub(in crate::display::snapshot) fn outcome_of_entry(
             return (format!("now {guess:.1}"), Tone::New);
         }
         (EventKind::Read(_, packet), _) if packet.rumors().is_empty() => "",
-        (EventKind::Read(..), _) => KNOWN,
+        (EventKind::Read(..), _) => NO_NEWS,
         _ => &wording.effect,
     };
     (word.to_owned(), wording.tone)

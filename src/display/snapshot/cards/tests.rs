@@ -147,7 +147,7 @@ fn the_log_says_direction_partner_book_and_outcome() {
     let outcomes: Vec<&str> = outcomes.take(4).collect();
     assert_eq!(
         outcomes,
-        ["outdated", "known", "duplicate", "new"],
+        ["outdated", "no news", "duplicate", "new"],
         "{tod:?}"
     );
     assert!(
