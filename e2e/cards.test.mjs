@@ -255,7 +255,7 @@ test("cards: a person has one colour, and a rumor carries its title in it", asyn
 
 test("cards: a partition is a wall between the sides, and the legend lists only what is there", async ({ newPage }) => {
   const page = await open(newPage);
-  assert.deepEqual(await texts(page.locator(".legend span")), ["… of 5: books up to date"]);
+  assert.deepEqual(await texts(page.locator(".legend span")), []);
   await must(page, "partition ada,edsger | grace,barbara,leslie");
   await becomes(() => page.locator(".picture.settling").count(), 0);
   const wall = await page
@@ -272,7 +272,7 @@ test("cards: a partition is a wall between the sides, and the legend lists only 
   await must(page, "heal");
   await must(page, "cut ada -> grace");
   assert.equal(await page.locator(".wall").count(), 0);
-  assert.deepEqual(await texts(page.locator(".legend span")), ["cut", "… of 5: books up to date"]);
+  assert.deepEqual(await texts(page.locator(".legend span")), ["cut"]);
 });
 
 test("cards: the narrowest ones show names of seven letters whole", async ({ newPage }) => {

@@ -52,7 +52,7 @@ test("log: a fold opens under the pointer while time runs, and closes by keyboar
   const fold = log.locator(".fold button").first();
   await fold.click();
   await becomes(() => fold.getAttribute("aria-expanded"), "true");
-  assert.match(await log.locator("li").nth(1).innerText(), /sent|known|duplicate/);
+  assert.match(await log.locator("li").nth(1).innerText(), /sent|no news|duplicate/);
 
   await fold.press("Enter");
   await becomes(() => fold.getAttribute("aria-expanded"), "false");

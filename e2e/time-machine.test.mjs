@@ -290,7 +290,7 @@ test("time machine: undo and redo by button and by keys", async ({ newPage }) =>
   const with_ = await fingerprint(page);
   assert.notEqual(with_, plain);
   await undo.click();
-  await becomes(() => echo(page), /^undid freeze grace: this is run B, without it$/);
+  await becomes(() => echo(page), /^undid freeze grace$/);
   await becomes(frozen, 0);
   assert.equal(await fingerprint(page), plain);
   await redo.click();

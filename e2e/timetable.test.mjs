@@ -87,7 +87,7 @@ test("timetable: planned commands are shared, stepped through, undone, and survi
   // The link contains the whole run, regardless of the current instant.
   assert.deepEqual(linesOf(await shared(other)).slice(5), linesOf(address).slice(5));
   await button(other, "Undo").click();
-  await becomes(() => echo(other), /^undid book ada "?Solaris"?: this is run B, without it$/);
+  await becomes(() => echo(other), /^undid book ada "?Solaris"?$/);
   await becomes(() => planned(other), ["heal"]);
   await button(other, "Redo").click();
   await becomes(() => runName(other), "run A");

@@ -431,10 +431,7 @@ async fn every_node_of_a_small_room_is_a_button_and_every_link_a_line() {
     );
     assert_eq!(bench.count("line.link.cut.held"), 1);
     assert_eq!(bench.count("g.node[tabindex='0']"), 1, "one stop for tab");
-    assert_eq!(
-        bench.texts(".legend span"),
-        ["cut", "held", "… of 2: books up to date"]
-    );
+    assert_eq!(bench.texts(".legend span"), ["cut", "held"]);
     bench.open(".picture-tools").await;
     assert_eq!(bench.count(".picture-tools button"), 5);
 }

@@ -267,7 +267,8 @@ impl App {
         };
         let page = html! { <ContextProvider<CardViews> context={cards}>{ page }</ContextProvider<CardViews>> };
         let context = model.story.round_bars.clone();
-        let page = html! { <ContextProvider<RoundBars> {context}>{ page }</ContextProvider<RoundBars>> };
+        let page =
+            html! { <ContextProvider<RoundBars> {context}>{ page }</ContextProvider<RoundBars>> };
         let context = OfferedLine(model.offered_line().map(str::to_owned));
         let page = html! { <ContextProvider<OfferedLine> {context}>{ page }</ContextProvider<OfferedLine>> };
         let context = SentenceContext(Rc::clone(snapshot));

@@ -193,7 +193,7 @@ pub fn crowd_dialog(
 ) -> Html {
     html! {
         <ModalDialog {dispatch} title="A rumor among 100,000">
-            { crowd_page(dispatch, window, None, is_dark, is_still) }
+            { crowd_page(dispatch, window, None, false, is_dark, is_still) }
         </ModalDialog>
     }
 }

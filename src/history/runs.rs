@@ -490,8 +490,13 @@ impl History {
 
     /// Returns whether the current run comes from a fork that the user has made on purpose, and not only from undoing.
     pub(crate) fn is_on_chosen_fork(&self) -> bool {
-        let mut line = std::iter::successors(Some(self.current()), |run| self.run(run.parent()?));
-        line.any(|run| matches!(run.occasion, Occasion::CommandInPast | Occasion::Variation))
+        self.ancestry()
+            .any(|run| matches!(run.occasion, Occasion::CommandInPast | Occasion::Variation))
+    }
+
+    /// Returns the current run, the run that it branched off, and so on.
+    fn ancestry(&self) -> impl Iterator<Item = &Run> {
+        std::iter::successors(Some(self.current()), |run| self.run(run.parent()?))
     }
 
     /// Returns whether the user has given the current run no command.

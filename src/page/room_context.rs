@@ -46,6 +46,8 @@ pub(crate) struct RoomContext {
     pub followed_messages: Option<u64>,
     /// The person from whom the user is to keep it.
     pub outsider: Option<NodeId>,
+    /// The subject is a node that is down, or that others doubt.
+    pub asks_who_is_alive: bool,
     /// The race in Compare, if a book is followed.
     pub race: Option<Rc<Race>>,
     /// The seats of a small room.

@@ -129,6 +129,19 @@ bob:8002  Emma            (dead)
 }
 
 #[test]
+fn a_run_of_nodes_without_peers_names_the_line_to_type() {
+    let alone = "new jimmy:81\nnew tod:82\nrun 5s\n";
+    for arguments in [&[][..], &["run", "-"]] {
+        let errors = |input: &str| text(&fed(arguments, input).stderr).to_owned();
+        assert!(
+            errors(alone).contains("Jimmy and Tod know nobody yet. Type: link tod jimmy"),
+            "{arguments:?}"
+        );
+        assert!(!errors(&format!("{alone}link tod jimmy\n")).contains("nobody"));
+    }
+}
+
+#[test]
 fn the_prompt_names_the_usual_command_for_what_it_understands() {
     let output = fed(&["add", "ada"], "book Ada Moby Dick\nstop all\nstart all\n");
 

@@ -219,7 +219,7 @@ fn a_stuck_wait_soon_names_the_obstacle_and_a_remedy_that_works() {
         (
             &*format!("{line}; new 5; run 9s; freeze 8002; kill 8004; book 8003 Kim"),
             "8005 knows 8003",
-            "behind daphne;",
+            "on daphne for the news;",
             "restart daphne",
         ),
         (
@@ -249,7 +249,7 @@ fn a_stuck_wait_soon_names_the_obstacle_and_a_remedy_that_works() {
         (
             "seed 62; protocol piggyback over memberlist; new 6; hold 8002 <-> 8003",
             "converged",
-            "nobody told dora",
+            "dora was never told",
             "protocol anti-entropy over memberlist",
         ),
         (
@@ -369,7 +369,10 @@ fn a_wait_for_answers_names_the_node_that_is_in_the_way() {
             "isolate 8003; request 8001 5; request 8003 5",
             "alba is cut off; heal",
         ),
-        ("kill 8002; request 8001 5", "behind ivo; restart ivo"),
+        (
+            "kill 8002; request 8001 5",
+            "on ivo for the news; restart ivo",
+        ),
     ] {
         let code = include_str!("../../../tests/scripts/counter/counts.rhai");
         let (_, why) =

@@ -102,7 +102,11 @@ impl<'a> Wording<'a> {
                 )
             }
             Cause::Behind(down) => {
-                let depend = if nodes.len() == 1 { "depends" } else { "depend" };
+                let depend = if nodes.len() == 1 {
+                    "depends"
+                } else {
+                    "depend"
+                };
                 format!("{who} {depend} on {} {cause}", self.names(down))
             }
             Cause::CutOff(Barrier::Cut) => format!("{who_are} {cause}"),
@@ -209,7 +213,9 @@ impl<'a> Wording<'a> {
             Cause::PassedOver if self.run.choice().about().chooses_links => format!(
                 "{who_were} {cause}: nodes forward only over the links that they have chosen by then, and this protocol does not repeat the news"
             ),
-            Cause::PassedOver => format!("{who_were} {cause}, and this protocol does not repeat the news"),
+            Cause::PassedOver => {
+                format!("{who_were} {cause}, and this protocol does not repeat the news")
+            }
             Cause::NeverSent(Silence::Since(at)) => format!(
                 "{cause} to {who}: no message has come since {}",
                 tenths(*at)

@@ -211,7 +211,9 @@ pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
                         />
                     </span>
                 }
-                if density == Density::Full { <RoundBar node={id} /> }
+                if density == Density::Full {
+                    <RoundBar node={id} />
+                }
             </div>
             { body }
         </li>

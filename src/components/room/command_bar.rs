@@ -106,6 +106,10 @@ pub struct CommandBarProps {
 pub fn CommandBar(props: &CommandBarProps) -> Html {
     let dispatch = &props.dispatch;
     let OfferedLine(offered_line) = use_context().unwrap_or_default();
+    let placeholder = match &offered_line {
+        Some(line) => format!("{line}   (press Enter)"),
+        None => "Type a command, such as loss 20%".to_owned(),
+    };
     let can_run = !props.text.is_empty() || offered_line.is_some();
     // While there is nothing to undo or redo, the buttons are invisible but keep their space, so that the others do not move.
     let is_undo_enabled = props.can_undo || props.previous_run_label.is_some();
@@ -213,12 +217,10 @@ pub fn CommandBar(props: &CommandBarProps) -> Html {
                     autocomplete="off"
                     autocapitalize="none"
                     spellcheck="false"
-                    placeholder={offered_line.map_or("Type a command, such as loss 20%".to_owned(), |line| format!("{line}   (press Enter)"))}
+                    {placeholder}
                     aria-describedby="echo"
                 />
-                <button class={classes!("run", "small", (!can_run).then_some("away"))} type="submit">
-                    { "Run" }
-                </button>
+                <button class={classes!("run", "small", (!can_run).then_some("away"))} type="submit">{ "Run" }</button>
             </div>
             <div class="echo-line">
                 if !props.completions.is_empty() {

@@ -48,7 +48,10 @@ pub(crate) fn SpreadMeter(props: &MeterProps) -> Html {
 pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
     let room: RoomContext = use_context().unwrap_or_default();
     let summary = &props.snapshot.summary;
-    let book = room.followed_news.as_ref().filter(|_| room.exchange.is_none() && room.race.is_none());
+    let book = room
+        .followed_news
+        .as_ref()
+        .filter(|_| room.exchange.is_none() && room.race.is_none());
 
     let (count, scope, title) = if let Some((book, count)) = book.zip(room.followed_messages) {
         let title = format!(
@@ -56,11 +59,15 @@ pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
             book.audience.title,
             grouped(summary.sent)
         );
-        (count, "", title)
+        (count, " for it", title)
     } else {
         let is_about_one_book = room.heard_count(&props.snapshot).is_some();
         let title = format!("All messages since 0 s; {} in flight", summary.in_flight);
-        (summary.sent, if is_about_one_book { " in all" } else { "" }, title)
+        (
+            summary.sent,
+            if is_about_one_book { " in all" } else { "" },
+            title,
+        )
     };
     html! {
         <span class="sent-so-far" {title}>

@@ -88,7 +88,11 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
     });
     let onward = props.step.next().action();
     let is_done = props.step == Step::Crowd || offer.is_some_and(|offer| offer.action == onward);
-    let offer_class = if props.story.is_offer_early { "" } else { "primary" };
+    let offer_class = if props.story.is_offer_early {
+        ""
+    } else {
+        "primary"
+    };
     let next_steps = html! {
         if question.is_none() {
             { for offer.map(|offer| offer_button(dispatch, offer_class, offer)) }

@@ -113,7 +113,9 @@ pub(crate) fn PictureFrame(
     let has_tools = is_only_picture && width >= WIDTH_FOR_TOOLS_PX && height >= HEIGHT_FOR_TOOLS_PX;
     let followed_news = room_context.followed_news.as_ref();
     let has_choice = props.snapshot.nodes.len() > UNFOLLOWED_MAX
-        || room_context.follow_choice == Choice::Everything;
+        || room_context.follow_choice == Choice::Everything
+        || room_context.asks_who_is_alive
+        || room_context.outsider.is_some();
     let exchange = room_context.exchange.as_deref();
     let has_follow_menu = has_tools
         && room_context.is_interactive
@@ -176,7 +178,7 @@ pub(crate) fn PictureFrame(
             if let Some(exchange) = exchange.filter(|_| has_follow_menu) {
                 { exchange::menu(&props.dispatch, exchange, room_context) }
             } else if has_follow_menu {
-                { following::follow_menu(&props.dispatch, &props.snapshot, room_context.follow_choice, followed_news) }
+                { following::follow_menu(&props.dispatch, &props.snapshot, room_context) }
             }
             if board_width > 0.0 && board_height > 0.0 {
                 <InteractivePicture

@@ -267,7 +267,10 @@ fn clock(props: &TransportProps, step_unit: StepUnit) -> Html {
                         { format!("run {}", strip.run) }
                     </span>
                 }
-                <span class={classes!("badge", badge.to_lowercase(), hidden_unless(!strip.is_live))} {title}>
+                <span
+                    class={classes!("badge", badge.to_lowercase(), hidden_unless(!strip.is_live))}
+                    {title}
+                >
                     { badge }
                 </span>
             </div>

@@ -151,7 +151,12 @@ fn MarkerStrip(props: &MarkerStripProps) -> Html {
                     aria-hidden="true"
                 />
             }
-            <Toolbar class="stops" label="Commands on the timeline">{ for buttons }</Toolbar>
+            <Toolbar
+                class="stops"
+                label="Commands on the timeline"
+            >
+                { for buttons }
+            </Toolbar>
         </div>
     }
 }

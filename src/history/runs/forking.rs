@@ -5,8 +5,8 @@ use std::rc::Rc;
 use super::checkpoints::Checkpoint;
 use super::marks::{MarkKind, kind_of};
 use super::{
-    Checkpoints, Fork, History, Occasion, RUNS_MAX, RestartCommands, Run, RunId, SeekPlan, SeekStep, Varied,
-    run_name,
+    Checkpoints, Fork, History, Occasion, RUNS_MAX, RestartCommands, Run, RunId, SeekPlan,
+    SeekStep, Varied, run_name,
 };
 use crate::base::time::SimTime;
 use crate::command::{Command, Moment};

@@ -70,13 +70,27 @@ impl History {
     /// Starts to undo the `count` commands with which the user has forked the current run, if it has had no others: goes back to the run
     /// that was left, which still has its later time. Returns the first of them in words.
     pub(crate) fn begin_undo_of_fork(&mut self, count: usize) -> Option<String> {
+        // The runs that later undos have made are the same run to the user.
         let run = self.current();
-        let fork = run.fork.as_ref().filter(|fork| self.run(fork.parent).is_some())?;
+        let forked = self.ancestry().find(|it| it.occasion != Occasion::Undo)?;
+        let fork = forked
+            .fork
+            .as_ref()
+            .filter(|fork| self.run(fork.parent).is_some())?;
         let since_fork = run.own_commands().filter(|(steps, _)| *steps >= fork.steps);
         let has_planned = run.last_plan().is_some_and(|(steps, _)| steps > fork.steps);
-        if run.occasion != Occasion::CommandInPast
+        let has_older_undo = self
+            .ancestry()
+            .take_while(|it| it.id != forked.id)
+            .any(|it| {
+                it.fork
+                    .as_ref()
+                    .is_some_and(|undo| undo.steps <= fork.steps)
+            });
+        if forked.occasion != Occasion::CommandInPast
             || since_fork.count() != count
             || has_planned
+            || has_older_undo
             || self.simulation().steps() <= fork.steps
         {
             return None;

@@ -69,9 +69,15 @@ impl Model {
     fn tell_crowd(&mut self, title: &str) {
         let title = printable(title.trim());
         if title.chars().count() > PAYLOAD_CHARS_MAX {
-            return self.refuse(format!("a title can have at most {PAYLOAD_CHARS_MAX} characters"));
+            return self.refuse(format!(
+                "a title can have at most {PAYLOAD_CHARS_MAX} characters"
+            ));
         }
-        let title = if title.is_empty() { EXAMPLE_TITLE } else { &title };
+        let title = if title.is_empty() {
+            EXAMPLE_TITLE
+        } else {
+            &title
+        };
         self.go(Route::Crowd(title.to_owned()));
     }
 

@@ -70,9 +70,7 @@ impl Model {
         self.show_view(parked.view);
         self.bar.together = parked.together;
         if parked.followed != Choice::Automatic {
-            self.story
-                .teller
-                .choose(self.session.run(), parked.followed);
+            self.story.teller.restore(parked.followed);
         }
         self.resume_run(parked.stored_at);
         left

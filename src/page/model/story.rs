@@ -256,7 +256,8 @@ impl Model {
             is_about_book: false,
             is_about_everything: false,
             prospects: None,
-            has_round_bars: watchable_round(self.session.run(), self.session.playback.speed()).is_some(),
+            has_round_bars: watchable_round(self.session.run(), self.session.playback.speed())
+                .is_some(),
         };
         read(&mut self.story.teller, situation, history)
     }
@@ -272,7 +273,7 @@ impl Model {
         }
         let has_arrived = !self.session.is_seeking();
         if let Some(choice) = self.story.followed_on_arrival.take_if(|_| has_arrived) {
-            self.story.teller.choose(self.session.run(), choice);
+            self.story.teller.restore(choice);
         }
 
         let is_playing = self.session.playback.is_playing;
@@ -294,11 +295,14 @@ impl Model {
         room.followed_news = teller.pictured().cloned();
         let speed = self.session.playback.speed();
         let audience = teller.pictured().map(|followed| &followed.audience);
-        room.countdown = audience.and_then(|audience| countdown(self.session.run(), audience, speed));
-        room.followed_messages = audience.and_then(|audience| audience.messages(self.session.run()));
+        room.countdown =
+            audience.and_then(|audience| countdown(self.session.run(), audience, speed));
+        room.followed_messages =
+            audience.and_then(|audience| audience.messages(self.session.run()));
         room.has_books = self.session.run().tells_favourites();
         room.follow_choice = teller.choice();
         let shows_doubts = room.is_interactive && !teller.is_about_book();
+        room.asks_who_is_alive = shows_doubts && self.session.run().doubt().is_some();
         let lines = shows_doubts.then(|| suspicions(self.session.run()));
         keep_if_equal(&mut room.suspicions, lines.unwrap_or_default());
         keep_if_equal(&mut room.implied_links, implied_links(self.session.run()));

@@ -31,13 +31,22 @@ impl PersonFacts<'_> {
             .node
             .city
             .map(|city| line(Meaning::Plain, city.to_owned()));
-        let dare = self.is_outsider.then(|| line(Meaning::Warning, "must not hear".to_owned()));
+        let dare = self
+            .is_outsider
+            .then(|| line(Meaning::Warning, "must not hear".to_owned()));
         let countdown = self.countdown.filter(|_| self.shade.is_some());
         let countdown = countdown.map(|text| line(Meaning::Plain, text.to_owned()));
-        [dare, city, self.knowledge(), countdown, self.state(), self.doubt()]
-            .into_iter()
-            .flatten()
-            .collect()
+        [
+            dare,
+            city,
+            self.knowledge(),
+            countdown,
+            self.state(),
+            self.doubt(),
+        ]
+        .into_iter()
+        .flatten()
+        .collect()
     }
 
     fn knowledge(&self) -> Option<NoteLine> {
@@ -48,8 +57,12 @@ impl PersonFacts<'_> {
 
         match self.shade.filter(|_| node.status != Status::Dead)? {
             Shade::Heard(_) => self.belief.cloned(),
-            Shade::Person => (node.knows < node.of)
-                .then(|| line(Meaning::Plain, format!("{} of {} books", node.knows, node.of))),
+            Shade::Person => (node.knows < node.of).then(|| {
+                line(
+                    Meaning::Plain,
+                    format!("{} of {} books", node.knows, node.of),
+                )
+            }),
             Shade::Answer(verdict) => {
                 let meaning = if verdict?.is_right {
                     Meaning::Right

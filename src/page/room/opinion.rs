@@ -63,7 +63,11 @@ fn word(seems: &Seems) -> String {
 }
 
 fn short_word(seems: &Seems) -> &'static str {
-    if seems.is_mistaken { "wrong" } else { seems.is.word() }
+    if seems.is_mistaken {
+        "wrong"
+    } else {
+        seems.is.word()
+    }
 }
 
 /// Returns the word with the time for which a node has been suspected.

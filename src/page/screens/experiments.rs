@@ -272,7 +272,9 @@ fn measured_room(session: &Session, without: &Faults) -> Option<Session> {
 
     let recording = without.removed_from(session.history.current().live().recording());
     let title = format!("{}, without {}", session.title, without.names());
-    LoadedRun::recording(&title, &recording).ok().map(Session::opened)
+    LoadedRun::recording(&title, &recording)
+        .ok()
+        .map(Session::opened)
 }
 
 /// Returns the example room, if the playground still has the first scenario as it began. Five people tell no protocols apart.

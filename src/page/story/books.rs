@@ -72,7 +72,10 @@ fn of_everything(situation: Situation<'_>) -> Story {
     let deed = situation.deed();
     let cuts = activity::scheduled_cuts(run).filter(|_| deed.is_none());
     let is_fleeting = cuts.is_some() && run.coverage().converged_at().is_none();
-    let lead = deed.clone().or(cuts).or_else(|| activity::peculiarity(situation));
+    let lead = deed
+        .clone()
+        .or(cuts)
+        .or_else(|| activity::peculiarity(situation));
     let plain = if run.choice().about().floods {
         "Everyone passes on what they hear."
     } else {
@@ -85,7 +88,11 @@ fn of_everything(situation: Situation<'_>) -> Story {
             percent(summary.coverage)
         ),
         named: run.ids_where(|member| member.status != Status::Up),
-        figures: if is_fleeting { Figures::Everywhere } else { Figures::InProgress },
+        figures: if is_fleeting {
+            Figures::Everywhere
+        } else {
+            Figures::InProgress
+        },
         ..Story::default()
     };
     if summary.up < 2 {

@@ -106,7 +106,10 @@ impl Dare {
         let name = situation.name(self.outsider);
         match &self.open_tellers(situation.run)[..] {
             [] => format!("Nobody can pass the news on to {name} now."),
-            tellers => format!("{name} can still hear it from {}.", situation.names(tellers)),
+            tellers => format!(
+                "{name} can still hear it from {}.",
+                situation.names(tellers)
+            ),
         }
     }
 

@@ -82,7 +82,8 @@ fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
             "{took}"
         );
 
-        assert_eq!(visit.teller().shown().expect("a story").aside, "");
+        let aside = &visit.teller().shown().expect("a story").aside;
+        assert!(aside.starts_with("Messages still fly"), "{aside}");
     }
 }
 
@@ -136,7 +137,11 @@ fn a_step_that_was_undone_says_so_and_begins_again() {
     );
 
     visit.press(Action::Time(TimeAction::Undo));
-    assert!(visit.wait(1).ends_with("[Next: grow it]"), "{}", visit.caption());
+    assert!(
+        visit.wait(1).ends_with("[Next: grow it]"),
+        "{}",
+        visit.caption()
+    );
     assert_eq!(visit.accept_offer(), growing);
 }
 

@@ -60,18 +60,24 @@ pub(super) fn name(situation: Situation<'_>, index: usize) -> String {
 
     let news = title(config, Layer::Dissemination);
     if config.about_membership().name != before.about_membership().name {
-        return format!("{news} over {}", title(config, Layer::Membership));
+        format!("{news} over {}", title(config, Layer::Membership))
+    } else if news == title(&before, Layer::Dissemination) && *config != before {
+        format!("{news} with other options")
+    } else {
+        news
     }
-    if config.about().name == before.about().name && *config != before {
-        return format!("{news} with other options");
-    }
-    news
 }
 
-/// Returns the title of the protocol in a layer, as the Protocol dialog has it.
+/// Returns the title of the protocol in a layer as the Protocol dialog has it, with its direction: `Anti-entropy (push)`.
 fn title(config: &ProtocolConfig, layer: Layer) -> String {
-    match running(config, layer) {
-        Some(entry) => entry.title(config).to_owned(),
-        None => config.about().name.to_owned(),
+    let Some(entry) = running(config, layer) else {
+        return config.about().name.to_owned();
+    };
+
+    let title = entry.title(config);
+    let first_option = config.about_layer(layer).options.first();
+    match first_option.filter(|option| option.words.contains(&"pull")) {
+        Some(direction) => format!("{title} ({})", direction.write(config.option(layer, 0))),
+        None => title.to_owned(),
     }
 }

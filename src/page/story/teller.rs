@@ -104,11 +104,16 @@ impl Storyteller {
 
     /// Follows what the user has chosen.
     pub(crate) fn choose(&mut self, run: &Simulation, choice: Choice) {
+        self.restore(choice);
+        self.dare = None;
+        self.chosen_after = run.commands().len();
+    }
+
+    /// Takes up the subject that a run had when it was left. Its last command is still told.
+    pub(crate) fn restore(&mut self, choice: Choice) {
         self.subjects.choose(choice);
         self.follower.choice = choice;
         self.follower.forget();
-        self.dare = None;
-        self.chosen_after = run.commands().len();
         self.interrupt();
     }
 
@@ -272,7 +277,9 @@ impl Storyteller {
             && story.aside.is_empty()
             && story.left_out.is_empty()
         {
-            story.aside = rounds::aside(situation, audience).unwrap_or_default().to_owned();
+            story.aside = rounds::aside(situation, audience)
+                .unwrap_or_default()
+                .to_owned();
         }
         match progress {
             Some(progress) => progress.explain(story, situation, is_over),

@@ -111,7 +111,7 @@ fn it_tells_who_is_left_out_and_why_and_offers_the_remedy() {
         ),
         (
             "kill grace\nkill leslie",
-            "Solaris has stopped at 1 of 3. Grace and Leslie are dead. Edsger and Barbara are waiting behind Grace and Leslie. \
+            "Solaris has stopped at 1 of 3. Grace and Leslie are dead. Edsger and Barbara depend on Grace and Leslie for the news. \
             [Restart all]",
         ),
         (
@@ -156,7 +156,7 @@ fn a_sentence_stays_for_four_seconds_while_its_numbers_count_up() {
         visit.caption()
     );
     assert!(
-        visit.wait(2).contains("Everyone has heard. It took "),
+        visit.wait(2).contains("Everyone has heard. It waited "),
         "{}",
         visit.caption()
     );
@@ -166,14 +166,14 @@ fn a_sentence_stays_for_four_seconds_while_its_numbers_count_up() {
 fn news_that_begins_again_after_amnesia_gets_no_duration() {
     let mut visit = Visit::first_rumor();
     visit.give("book ada Solaris");
-    assert!(visit.wait(20).contains("It took "), "{}", visit.caption());
+    assert!(visit.wait(20).contains(" took "), "{}", visit.caption());
 
     for line in ["kill ada", "restart ada amnesia", "book ada Solaris"] {
         visit.give(line);
     }
     let caption = visit.wait(15);
     assert!(caption.contains("Everyone has heard."), "{caption}");
-    assert!(!caption.contains("It took"), "{caption}");
+    assert!(!caption.contains(" took "), "{caption}");
 }
 
 #[test]
@@ -225,7 +225,7 @@ fn a_dare_is_lost_or_won() {
     let won = visit.wait(20);
     assert!(
         won.starts_with("You kept ")
-            && won.contains(" from Barbara. Edsger is dead. Leslie is frozen. Barbara is waiting behind Edsger and Leslie."),
+            && won.contains(" from Barbara. Edsger is dead. Leslie is frozen. Barbara depends on Edsger and Leslie for the news."),
         "{won}"
     );
 }
@@ -381,7 +381,7 @@ fn caption_why_not_and_terminal_name_each_cause_alike() {
             format!("{LINE}new 3\nrun 5s\nbook 8001 Kim\nfreeze 8001"),
         ),
         (
-            "waiting behind",
+            "for the news",
             format!("{LINE}new 5\nrun 5s\nfreeze 8002\nbook 8001 Kim"),
         ),
         (
@@ -409,7 +409,7 @@ fn caption_why_not_and_terminal_name_each_cause_alike() {
             format!("{ALL}protocol rumor blind counter 1 over everyone\nnew 9"),
         ),
         (
-            "nobody told",
+            "never told",
             format!("{ALL}protocol infect-and-die fanout 1 over everyone\nnew 9"),
         ),
         ("it was never sent", format!("{LINE}set gossip off\nnew 3")),
@@ -553,10 +553,8 @@ fn each_protocols_scenario_explains_its_idea_and_then_what_its_task_does() {
         };
         let (_, task) = showcase.scenario().task().expect("a task");
         let asides = [aside_after(""), aside_after(task), aside_after("new 1")];
-        assert_eq!(
-            asides,
-            [showcase.idea(), showcase.effect_of_task(), String::new()]
-        );
+        assert_eq!(asides[..2], [showcase.idea(), showcase.effect_of_task()]);
+        assert!(!asides[..2].contains(&asides[2]), "{asides:?}");
         // Three lines of the caption.
         assert!(
             asides[..2]
@@ -629,7 +627,10 @@ fn a_room_with_a_question_names_the_node_that_is_in_the_way() {
         for (fault, ending) in [
             ("freeze 8003", "Alba is frozen. [Thaw Alba]"),
             ("isolate 8003", "Alba is cut off. [Heal the network]"),
-            ("kill 8002", "Alba is waiting behind Ivo. [Restart Ivo]"),
+            (
+                "kill 8002",
+                "Alba depends on Ivo for the news. [Restart Ivo]",
+            ),
         ] {
             let mut visit = Visit::to(played(&format!(
                 "set gossip 1s; set topology line\n{protocol}\nnew 3; run 9s; {fault}; {news}"

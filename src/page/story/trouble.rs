@@ -122,7 +122,10 @@ pub(super) fn loners(situation: Situation<'_>) -> Option<Story> {
         lead: situation.deed().unwrap_or_default(),
         left_out: newcomers(situation.snapshot)?.text,
         offer: Some(Offer {
-            label: format!("Introduce {who} to {}", situation.name(joining.introducer.id)),
+            label: format!(
+                "Introduce {who} to {}",
+                situation.name(joining.introducer.id)
+            ),
             action: Action::Command(lines.join("; ")),
         }),
         is_trouble: true,

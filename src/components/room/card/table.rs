@@ -121,7 +121,12 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
         (Some(opinion), _) => opinion.text(),
         _ if props.has_failure_detector => {
             let word = without_opinion(props, row);
-            if columns.nearly_fits(&title, word) { word } else { "" }.to_owned()
+            if columns.nearly_fits(&title, word) {
+                word
+            } else {
+                ""
+            }
+            .to_owned()
         }
         (_, RowState::Current) if !columns.has_versions => String::new(),
         _ if columns.fits(&title, &version_label) => version_label.clone(),

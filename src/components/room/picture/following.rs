@@ -26,9 +26,10 @@ const MENU_FAVOURITES_MAX: usize = 6;
 pub(super) fn follow_menu(
     dispatch: &Callback<Action>,
     snapshot: &Snapshot,
-    choice: Choice,
-    followed: Option<&Rc<Followed>>,
+    room: &RoomContext,
 ) -> Html {
+    let choice = room.follow_choice;
+    let followed = room.followed_news.as_ref();
     let news_label = |title: &str, origin_index: usize| {
         format!(
             "{}, from {}",
@@ -44,6 +45,8 @@ pub(super) fn follow_menu(
             if let Some(Followed { audience, .. }) = followed.map(Rc::as_ref) {
                 <span class="who chosen" translate="no">{ &*audience.title }</span>
                 <span class="unseen">{ format!(", from {}", snapshot.nodes[audience.origin].name) }</span>
+            } else if room.asks_who_is_alive {
+                { "who is alive" }
             } else {
                 { "everything" }
             }
@@ -106,7 +109,11 @@ pub(super) fn countdown_label(room: &RoomContext, seating: &Bodies) -> Option<Ht
     let countdown = room.countdown.clone()?;
     let owner = room.followed_news.as_ref()?.audience.origin;
     let Spot { x, y } = seating.seats.get(owner)?.place;
-    let style = format!("left: {}px; top: {}px", px(x), px(y - HALO * seating.disc()));
+    let style = format!(
+        "left: {}px; top: {}px",
+        px(x),
+        px(y - HALO * seating.disc())
+    );
     Some(html! { <p class="countdown" aria-hidden="true" {style}>{ countdown }</p> })
 }
 

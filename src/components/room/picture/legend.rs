@@ -305,7 +305,8 @@ impl Legend<'_> {
             ),
             (
                 "key-one-way",
-                (shows_dashes && snapshot.links.iter().any(is_one_way)).then_some("only tells this way"),
+                (shows_dashes && snapshot.links.iter().any(is_one_way))
+                    .then_some("only tells this way"),
             ),
             (
                 "key-of-use",

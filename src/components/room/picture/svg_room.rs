@@ -272,9 +272,12 @@ fn Links(props: &LinksProps) -> Html {
             <line key={key_of(a << 16 | b)} {class} x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} />
         })
     });
-    let one_way = links.iter().enumerate().filter(|(index, (a, _, is_mutual))| {
-        !is_mutual && !is_implied(*index) && props.is_dead_by_node.get(*a) == Some(&false)
-    });
+    let one_way = links
+        .iter()
+        .enumerate()
+        .filter(|(index, (a, _, is_mutual))| {
+            !is_mutual && !is_implied(*index) && props.is_dead_by_node.get(*a) == Some(&false)
+        });
     let arrows: String = one_way
         .filter_map(|(_, &(a, b, _))| seating.between(a, b))
         .filter(|&(from, to)| seating.wall_between(from, to).is_none())
@@ -309,9 +312,17 @@ fn Links(props: &LinksProps) -> Html {
 fn arrowhead(from: Spot, to: Spot) -> String {
     const ARM_PX: f64 = 4.5;
     let length = distance(from, to).max(1.0);
-    let (x, y) = ((to.x - from.x) / length * ARM_PX, (to.y - from.y) / length * ARM_PX);
+    let (x, y) = (
+        (to.x - from.x) / length * ARM_PX,
+        (to.y - from.y) / length * ARM_PX,
+    );
     let tip = from.towards(to, 0.55);
-    let arm = |side: f64| segment((tip.x - 1.5 * x - side * y, tip.y - 1.5 * y + side * x), (tip.x, tip.y));
+    let arm = |side: f64| {
+        segment(
+            (tip.x - 1.5 * x - side * y, tip.y - 1.5 * y + side * x),
+            (tip.x, tip.y),
+        )
+    };
     arm(1.0) + &arm(-1.0)
 }
 

@@ -548,3 +548,20 @@ fn the_log_keeps_the_line_in_which_the_followed_book_arrived() {
         assert_eq!(news_of(81), None, "{protocol}");
     }
 }
+
+#[test]
+fn a_log_gets_its_history_back_when_the_journal_does() {
+    let whole = played("set gossip 1s\nnew 3\nrun 60s");
+    let checkpoint = crate::simulation::CompactRun::new(&mut whole.clone(), 32, 4_096).restored();
+    let log_after = |runs: &[&Simulation]| {
+        let mut snapshotter = Snapshotter::default();
+        for run in runs {
+            let snapshot = snapshotter.snapshot(run, TABLE_ROWS_MAX);
+            snapshotter.update_cards(run, &snapshot, &[], None);
+        }
+        log(snapshotter.cards().get(NodeId(8001)).expect("it is there"))
+    };
+
+    assert_ne!(log_after(&[&checkpoint]), log_after(&[&whole]));
+    assert_eq!(log_after(&[&checkpoint, &whole]), log_after(&[&whole]));
+}

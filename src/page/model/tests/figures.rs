@@ -64,6 +64,12 @@ fn experiments_name_a_split_and_run_without_it() {
         assert!(conclusion.contains(words), "{conclusion}");
     }
     assert_eq!(tab.model.session.run().commands(), commands);
+
+    tab.act(Action::Contest(ContestAction::Open(0)));
+    tab.give("run 1s");
+    assert_eq!(tab.model.stage.view, View::Compare);
+    assert_eq!(tab.model.snapshot.nodes.len(), 5);
+    assert!(tab.model.session.run().network().links.is_whole());
 }
 
 #[test]

@@ -56,7 +56,7 @@ fn the_crowd_keeps_the_visitors_book_in_its_address() {
     assert!(tab.model.is_on_last_step());
 
     tab.act(Action::Dialog(Some(Dialog::Share(Extent::Moment))));
-    let guest = open(
+    let mut guest = open(
         tab.model
             .overlays
             .shared
@@ -69,6 +69,9 @@ fn the_crowd_keeps_the_visitors_book_in_its_address() {
         !guest.model.is_on_last_step(),
         "a guest has not taken the other steps"
     );
+
+    guest.act(tell(" Kim "));
+    assert_eq!(guest.model.crowd_book(), Some("Kim"));
 }
 
 #[test]

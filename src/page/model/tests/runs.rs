@@ -2,7 +2,9 @@
 
 use super::browser::{BASE, Browser, Tab};
 use super::{UNDO, caption, open, scenario, status};
-use crate::page::action::{Action, Dialog, LessonAction, RunAction, TimeAction};
+use crate::base::time::SimTime;
+use crate::history::runs::MarkKind;
+use crate::page::action::{Action, BarAction, Dialog, LessonAction, RunAction, TimeAction};
 use crate::scenario::link::Extent;
 use crate::scenario::storage::PREFIX;
 use crate::scenario::storage::backend::Storage as _;
@@ -296,4 +298,105 @@ fn a_planned_name_in_another_case_works_here_and_in_the_link() {
         tab.give("run 5s");
         assert_eq!(super::status(&tab, 8002), crate::simulation::Status::Dead);
     }
+}
+
+#[test]
+fn undo_lets_the_room_play_on_and_shows_no_other_run() {
+    for plays in [false, true] {
+        let mut tab = open("?explore");
+        tab.give("run 9s");
+        tab.give("kill grace");
+        if plays {
+            tab.act(Action::Time(TimeAction::Play));
+        }
+
+        for action in [UNDO, Action::Time(TimeAction::Redo), UNDO] {
+            tab.act(action);
+            assert_eq!(tab.model.session.playback.is_playing, plays);
+            assert!(["", "A"].contains(&&*tab.model.strip.run) && !echo(&tab).contains("run "));
+            assert!(
+                tab.model
+                    .strip
+                    .marks
+                    .iter()
+                    .all(|mark| mark.kind != MarkKind::Fork)
+            );
+        }
+        assert_eq!(status(&tab, 8002), Status::Up);
+    }
+}
+
+#[test]
+fn undo_of_a_command_in_the_past_returns_to_the_run_that_was_left() {
+    let mut tab = open("?explore");
+    tab.give("run 80s");
+    tab.act(Action::Time(TimeAction::Seek(SimTime::from_micros(
+        4_000_000,
+    ))));
+    tab.give("kill grace");
+    tab.give("freeze ada");
+    assert_eq!(tab.model.strip.run, "B");
+
+    tab.act(UNDO);
+    assert_eq!(
+        (status(&tab, 8002), &*tab.model.strip.run),
+        (Status::Dead, "C")
+    );
+    tab.act(UNDO);
+    let strip = &tab.model.strip;
+    assert_eq!((&*strip.run, strip.live_at.as_micros()), ("A", 80_000_000));
+    assert_eq!(tab.model.session.run().now().as_micros(), 4_000_000);
+
+    tab.act(Action::Time(TimeAction::Redo));
+    assert_eq!(status(&tab, 8002), Status::Dead);
+}
+
+#[test]
+fn after_the_owners_command_enter_takes_the_join_and_typing_replaces_it() {
+    let enter = |tab: &mut Tab, line: &str| {
+        tab.act(Action::Bar(BarAction::Type(line.to_owned())));
+        tab.act(Action::Bar(BarAction::Submit));
+        tab.model.offered_line().map(str::to_owned)
+    };
+    let mut tab = open("?scenario=empty-room");
+    assert_eq!(enter(&mut tab, "watercooler new jimmy:81"), None);
+    assert_eq!(
+        enter(&mut tab, "watercooler new tod:82").as_deref(),
+        Some("join tod jimmy")
+    );
+    assert_eq!(enter(&mut tab, ""), None);
+    assert_eq!(tab.model.snapshot.nodes[1].peer_count(), 1);
+
+    assert_eq!(enter(&mut tab, "new ann join tod"), None);
+    assert_eq!(
+        enter(&mut tab, "new bob").as_deref(),
+        Some("join bob jimmy")
+    );
+    assert_eq!(enter(&mut tab, "freeze all"), None);
+    assert_eq!(enter(&mut tab, "new cy"), None, "no other node runs");
+}
+
+#[test]
+fn one_button_introduces_all_who_are_alone_before_the_caption_suggests_start() {
+    let mut tab = open("?scenario=empty-room");
+    for line in ["new jimmy:81", "new tod:82", "new ann:83"] {
+        tab.give(line);
+        assert!(!caption(&tab).contains("Start"), "{}", caption(&tab));
+    }
+
+    let offer = tab
+        .model
+        .story
+        .teller
+        .shown()
+        .and_then(|story| story.offer.clone());
+    tab.act(offer.expect("a button").action);
+    assert!(
+        tab.model
+            .snapshot
+            .nodes
+            .iter()
+            .all(|node| node.peer_count() > 0)
+    );
+    assert!(caption(&tab).contains("Start"), "{}", caption(&tab));
 }

@@ -91,7 +91,7 @@ fn a_large_room_turns_to_a_planned_favourite() {
 
 #[test]
 fn the_caption_names_a_switch_of_protocol_when_it_happens() {
-    const SWITCH: &str = "Now the protocol is anti-entropy push. ";
+    const SWITCH: &str = "Now the protocol is Anti-entropy (push). ";
     let mut tab = open("?scenario=to-tell-or-to-ask&present=1");
     tab.give("run to 14.5s");
     tab.act(Action::Time(TimeAction::Play));
@@ -230,17 +230,17 @@ fn the_third_step_compares_its_hops_with_those_of_the_small_room() {
         "{}",
         story.text()
     );
-    assert_eq!(story.aside, "");
+    assert!(!story.aside.contains("TTL"), "{}", story.aside);
 }
 
 #[test]
 fn a_ttl_of_one_is_one_link() {
     let mut tab = open("?explore");
     tab.give("set ttl 1");
+    let echo = tab.model.bar.echo.text();
     assert!(
-        caption(&tab).contains("1 link") && !caption(&tab).contains("1 links"),
-        "{}",
-        caption(&tab)
+        echo.contains("1 link") && !echo.contains("1 links"),
+        "{echo}"
     );
 }
 

@@ -1,8 +1,13 @@
 //! Tests of what the room is about after a visitor's actions.
 
 use super::browser::Tab;
+use super::visitor::checklist::Checklist;
+use super::visitor::oracle;
 use super::{UNDO, caption, open};
+use crate::base::rng::{Purpose, Seed, Stream};
 use crate::page::action::{Action, RoomAction, TimeAction};
+use crate::page::story::path::Step;
+use crate::test_support::played;
 
 /// Returns the owner of the book that the room is about, after checking that caption, picture and cards agree.
 fn subject(tab: &Tab) -> Option<u16> {
@@ -173,4 +178,153 @@ fn the_first_minute_yields_to_a_protocol_without_books() {
 
     assert_eq!(subject(&tab), None);
     assert!(!caption(&tab).contains("Kim"), "{}", caption(&tab));
+}
+
+#[test]
+fn after_any_actions_the_story_holds_and_only_an_action_changes_its_subject() {
+    const LINES: [&str; 16] = [
+        "book grace Kim",
+        "book leslie Emma",
+        "new 1",
+        "new 1",
+        "new 9",
+        "kill edsger",
+        "kill ada",
+        "restart all",
+        "freeze leslie",
+        "freeze grace",
+        "thaw all",
+        "partition ada,grace | edsger,barbara,leslie",
+        "isolate barbara",
+        "heal",
+        "loss 20%",
+        "set ttl 1",
+    ];
+    let list = &mut Checklist::default();
+    for seed in 0..12 {
+        let mut tab = playing(["", "?explore"][seed as usize % 2]);
+        let mut given = Vec::new();
+        for index in 0..8 {
+            let draw = Stream::new(Seed(seed), Purpose::Name, index).draw(0);
+            let line = LINES[draw.below(LINES.len() as u32) as usize];
+            if tab.try_to_give(line).is_some() {
+                continue;
+            }
+            given.push(line);
+
+            let pictured = |tab: &Tab| {
+                Some(
+                    tab.model
+                        .story
+                        .room
+                        .followed_news
+                        .as_ref()?
+                        .audience
+                        .news
+                        .origin,
+                )
+            };
+            let before = pictured(&tab);
+            let at_once = oracle::check(&tab.model, list);
+            tab.wait(14_000);
+            tab.act(Action::Time(TimeAction::Pause));
+            if let Err(fault) = at_once.and_then(|()| oracle::check(&tab.model, list)) {
+                panic!("{given:?}: {fault:?}");
+            }
+            assert_eq!(pictured(&tab), before, "{given:?}");
+            tab.act(Action::Time(TimeAction::Play));
+        }
+    }
+}
+
+#[test]
+fn an_action_gets_the_same_sentence_whether_the_room_plays_or_not() {
+    for line in [
+        "new 1",
+        "new 3",
+        "new jimmy:81",
+        "book grace Kim",
+        "freeze grace",
+        "kill grace",
+        "partition ada | grace",
+        "loss 20%",
+        "protocol anti-entropy",
+        r#"send ada {"uuid": "a", "address": "1.2.3.4", "port": 80, "version": 1, "ttl": 2, "payload": "Kim"}"#,
+    ] {
+        let [paused, playing] = [false, true].map(|plays| {
+            let mut tab = open("?explore");
+            tab.give("run 9s");
+            if plays {
+                tab.act(Action::Time(TimeAction::Play));
+            }
+            tab.give(line);
+            caption(&tab)
+        });
+        assert_eq!(paused, playing);
+    }
+}
+
+#[test]
+fn the_result_tells_waiting_from_spreading_and_why_messages_still_fly() {
+    let aside = |tab: &Tab| {
+        tab.model
+            .story
+            .teller
+            .shown()
+            .expect("a story")
+            .aside
+            .clone()
+    };
+    for (protocol, result, goes_on) in [
+        (
+            "flooding",
+            "It waited 3.0 s for a round, and then took 0.2 s and 1 hop.",
+            true,
+        ),
+        ("mail", "It took 0.2 s and 1 hop.", false),
+    ] {
+        let mut tab = Tab::with_room(played(&format!(
+            "protocol {protocol}; set gossip 4s; set rounds synchronous; latency 200ms; set topology complete; new 3; run 5s"
+        )));
+        tab.give("book 8001 Kim");
+        assert_eq!(aside(&tab).contains("bar"), goes_on, "{protocol}");
+        tab.act(Action::Time(TimeAction::Play));
+        tab.wait(9_000);
+
+        assert!(caption(&tab).ends_with(result), "{}", caption(&tab));
+        assert_eq!(aside(&tab).contains("still fly"), goes_on, "{protocol}");
+        let messages = tab.model.story.room.followed_messages;
+        assert!(
+            messages.is_some_and(|count| (2..=4).contains(&count)),
+            "{messages:?}"
+        );
+    }
+}
+
+#[test]
+fn a_quick_spread_is_told_in_milliseconds() {
+    let mut tab = open("?explore#latency 5ms; set gossip 20ms; new 5");
+    tab.give("run 1s");
+    assert!(caption(&tab).ends_with(" ms."), "{}", caption(&tab));
+}
+
+#[test]
+fn the_dare_marks_its_outsider_and_names_only_those_who_can_tell() {
+    let mut tab = playing("");
+    tab.act(Step::Block.action());
+    let story = |tab: &Tab| tab.model.story.teller.shown().expect("a story").clone();
+    assert!(story(&tab).is_offer_early);
+    assert_eq!(
+        tab.model.story.room.outsider.and_then(|id| id.port()),
+        Some(8004)
+    );
+
+    press(&mut tab, "freeze leslie");
+    assert_eq!(story(&tab).aside, "Barbara can still hear it from Edsger.");
+    assert!(!story(&tab).is_offer_early);
+    press(&mut tab, "kill grace");
+    assert_eq!(
+        story(&tab).aside,
+        "Nobody can pass the news on to Barbara now."
+    );
 }

@@ -22,6 +22,7 @@ use crate::scenario::storage::backend::{Refusal, Storage as _};
 use checklist::{Checklist, Fault, panel_of};
 
 pub(super) mod checklist;
+pub(super) mod oracle;
 
 pub(super) const HOMEWORK: &str = "?lesson=bridge,narrow&homework=week-3";
 pub(super) const PLAN: &str = "?lesson=ttl,swim,bridge,write";
@@ -224,6 +225,9 @@ fn take_in_tab(
         list.same("no panel outlives its screen", None, panel_of(model))?;
     }
     list.same("no typed text is lost", typed.after(step), Typed::of(model))?;
+    if matches!(step, Step::Press(_)) {
+        oracle::check(model, list)?;
+    }
     check_win(model, list)?;
     check_draft(model, step, list)
 }

@@ -7,7 +7,10 @@ use crate::page::action::{Dialog, Place};
 use crate::page::model::Model;
 use crate::page::route::Route;
 
-const PROMISES: [&str; 20] = [
+const PROMISES: [&str; 23] = [
+    "all parts have the same subject",
+    "those who are counted as informed are",
+    "those who are blamed are down or cut off",
     "an offered button is not refused",
     "every change is rendered",
     "no panel outlives its screen",

@@ -1,0 +1,86 @@
+//! What has to hold of the playground's story after each action. It compares typed facts with the run, and reads no sentence.
+
+use super::checklist::{Checklist, Fault};
+use crate::analysis::diagnosis::{Barrier, Cause, Finding};
+use crate::message::NodeId;
+use crate::page::action::{Place, View};
+use crate::page::model::Model;
+use crate::page::room::following::Followed;
+use crate::simulation::{Simulation, Status};
+
+pub(crate) fn check(model: &Model, list: &mut Checklist) -> Result<(), Fault> {
+    let room = &model.story.room;
+    // An exchange and a comparison have stories of their own, and a seek shows only its progress.
+    let is_playground = model.route == Place::Playground.into()
+        && model.stage.view != View::Compare
+        && room.exchange.is_none()
+        && !model.session.is_seeking();
+    let Some(story) = model.story.teller.shown().filter(|_| is_playground) else {
+        return Ok(());
+    };
+
+    // The picture, the legend and the meter read the same field.
+    let followed = room.followed_news.as_deref();
+    let subject = followed.map(|it| it.audience.news.origin);
+    if let Some(topic) = story.topic {
+        list.same(
+            "all parts have the same subject",
+            subject,
+            Some(topic.origin),
+        )?;
+    }
+    // While time passes, a card is updated only if it is in sight.
+    let cards = model.snapshotter.cards();
+    for card in cards.contents().filter(|_| !cards.is_playing) {
+        let subject_row = card.table.iter().find(|row| Some(row.person.id) == subject);
+        let lit_row = card.table.iter().find(|row| row.is_followed);
+        list.same("all parts have the same subject", subject_row, lit_row)?;
+    }
+
+    followed.map_or(Ok(()), |followed| {
+        check_facts(model.session.run(), followed, list)
+    })
+}
+
+fn check_facts(run: &Simulation, followed: &Followed, list: &mut Checklist) -> Result<(), Fault> {
+    let news = followed.audience.news;
+    if !news.is_newest(run) {
+        return Ok(());
+    }
+
+    let mut informed = run.ids_where(|member| member.status != Status::Dead);
+    informed.retain(|id| *id == news.origin || run.holds_newest(*id, news.origin));
+    list.same(
+        "those who are counted as informed are",
+        informed.len(),
+        followed.audience.heard,
+    )?;
+
+    for finding in followed
+        .stop
+        .iter()
+        .flat_map(|stop| &stop.diagnosis.findings)
+    {
+        let wrong = Some(finding).filter(|finding| !holds(run, finding, &informed));
+        list.same("those who are blamed are down or cut off", None, wrong)?;
+    }
+    Ok(())
+}
+
+fn holds(run: &Simulation, finding: &Finding, informed: &[NodeId]) -> bool {
+    let status = |id: &NodeId| run.members().get(*id).map(|member| member.status);
+    let nodes = &finding.nodes;
+    if nodes.iter().any(|id| informed.contains(id)) {
+        return false;
+    }
+
+    match &finding.cause {
+        Cause::Frozen => nodes.iter().all(|id| status(id) == Some(Status::Frozen)),
+        Cause::Dead => nodes.iter().all(|id| status(id) == Some(Status::Dead)),
+        Cause::Behind(down) | Cause::TellersDown(down) => {
+            down.iter().all(|id| status(id) != Some(Status::Up))
+        }
+        Cause::CutOff(Barrier::Cut) => !run.network().links.is_whole(),
+        _ => true,
+    }
+}
