@@ -99,6 +99,11 @@ impl News {
         Some(at.since(run.now()))
     }
 
+    /// Returns the number of messages that it has cost so far; `None` if it is outdated.
+    pub(crate) fn messages(self, run: &Simulation) -> Option<u64> {
+        Some(run.book_cost(self.origin, self.version, false)?.messages())
+    }
+
     /// Returns the time at which it left its origin; `None` if it has not, or is outdated.
     pub(crate) fn first_sent_at(self, run: &Simulation) -> Option<SimTime> {
         run.book_first_sent_at(self.origin, self.version)
@@ -177,12 +182,6 @@ impl Audience {
     /// Returns whether every node that is not dead has heard.
     pub(crate) fn is_complete(&self) -> bool {
         self.heard == self.alive
-    }
-
-    /// Returns the messages that the news has cost: so far, or until all had heard. `None` if it is outdated.
-    pub(crate) fn messages(&self, run: &Simulation) -> Option<u64> {
-        let cost = run.book_cost(self.news.origin, self.news.version, self.is_complete())?;
-        Some(cost.messages())
     }
 
     /// Returns the indexes of those who have heard, each with its hearing.

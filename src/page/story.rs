@@ -254,6 +254,7 @@ fn of_question(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
             counted(snapshot.summary.sent, "message")
         ),
         offer: situation.task.cloned(),
+        figures: Figures::Everywhere,
         ..Story::default()
     }
 }

@@ -211,7 +211,8 @@ impl<'a> Wording<'a> {
             ),
             Cause::LostInterest { .. } => format!("{cause} before {who} had heard"),
             Cause::PassedOver if self.run.choice().about().chooses_links => format!(
-                "{who_were} {cause}: nodes forward only over the links that they have chosen by then, and this protocol does not repeat the news"
+                "{who_were} {cause}: nodes forward only over the links that they have chosen by then, \
+                 and this protocol does not repeat the news"
             ),
             Cause::PassedOver => {
                 format!("{who_were} {cause}, and this protocol does not repeat the news")

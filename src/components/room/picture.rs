@@ -18,7 +18,6 @@ use crate::display::layout::Layout;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::action::{Action, Side};
-use crate::page::room::following::{Choice, UNFOLLOWED_MAX};
 
 use crate::page::room_context::RoomContext;
 use board::InteractivePicture;
@@ -112,14 +111,12 @@ pub(crate) fn PictureFrame(
     let is_only_picture = props.side.is_none();
     let has_tools = is_only_picture && width >= WIDTH_FOR_TOOLS_PX && height >= HEIGHT_FOR_TOOLS_PX;
     let followed_news = room_context.followed_news.as_ref();
-    let has_choice = props.snapshot.nodes.len() > UNFOLLOWED_MAX
-        || room_context.follow_choice == Choice::Everything
-        || room_context.asks_who_is_alive
-        || room_context.outsider.is_some();
+    // Some rooms are about their members, whatever books those have.
+    let has_choice = room_context.has_books && room_context.standing.is_none();
     let exchange = room_context.exchange.as_deref();
     let has_follow_menu = has_tools
         && room_context.is_interactive
-        && (followed_news.is_some() || has_choice && room_context.has_books || exchange.is_some());
+        && (followed_news.is_some() || has_choice || exchange.is_some());
     // Neither row depends on what is followed, so the board keeps its size.
     let line_px = (LINE_PX * props.text).ceil();
     let is_narrow = is_only_picture && width < WIDTH_FOR_ONE_LINE_PX * props.text;

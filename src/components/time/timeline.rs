@@ -187,8 +187,8 @@ fn mark_icon(kind: MarkKind) -> &'static str {
         MarkKind::Kill => lucide::X,
         MarkKind::Cut => lucide::SCISSORS,
         MarkKind::Heal => lucide::LINK,
-        // The style sheet strikes out that of a thaw.
-        MarkKind::Freeze | MarkKind::Thaw => lucide::SNOWFLAKE,
+        MarkKind::Freeze => lucide::SNOWFLAKE,
+        MarkKind::Thaw => lucide::PLAY,
         MarkKind::Restart => lucide::ROTATE_CCW,
         MarkKind::Spawn => lucide::PLUS,
         MarkKind::Command => lucide::TERMINAL,

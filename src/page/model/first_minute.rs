@@ -153,7 +153,7 @@ fn echo_of(commands: &[String]) -> String {
     const SHOWN_MAX: usize = 3;
     match commands {
         [earlier @ .., last] if commands.len() > SHOWN_MAX => format!(
-            "watercooler {last}: after {} commands that prepared the room; the inspector lists them",
+            "watercooler {last}: after {} commands that prepared the room",
             earlier.len()
         ),
         _ => format!("watercooler {}", commands.join("; ")),

@@ -298,7 +298,7 @@ impl Model {
         room.countdown =
             audience.and_then(|audience| countdown(self.session.run(), audience, speed));
         room.followed_messages =
-            audience.and_then(|audience| audience.messages(self.session.run()));
+            audience.and_then(|audience| audience.news.messages(self.session.run()));
         room.has_books = self.session.run().tells_favourites();
         room.follow_choice = teller.choice();
         let shows_doubts = room.is_interactive && !teller.is_about_book();

@@ -289,7 +289,7 @@ impl Path {
             _ => self.of_spread(situation),
         };
         let Some(mut story) = attempt else {
-            return self.invitation(situation, of_room);
+            return self.invitation(situation, followed, of_room);
         };
 
         let last_change = run.commands().last().map(|given| given.moment.at);
@@ -374,7 +374,12 @@ impl Path {
     }
 
     /// Returns the story before an attempt: the room's if the visitor has done something else, with the way back to the path.
-    fn invitation(&self, situation: Situation<'_>, of_room: impl FnOnce() -> Story) -> Story {
+    fn invitation(
+        &self,
+        situation: Situation<'_>,
+        followed: Option<NodeId>,
+        of_room: impl FnOnce() -> Story,
+    ) -> Story {
         let run = situation.run;
         if self.step != Step::Spread && run.commands().len() < self.since {
             // The visitor has undone the step, or gone back in time.
@@ -405,17 +410,16 @@ impl Path {
                 ..of_room()
             };
         }
+        // The picture begins with one story.
+        let first = run.members().ids().first().copied();
+        let owner = followed
+            .or(first)
+            .filter(|_| !situation.is_about_everything);
         Story {
             lead: instruction,
             offer,
             is_attempt: true,
-            // The picture begins with one story.
-            topic: situation
-                .run
-                .members()
-                .ids()
-                .first()
-                .and_then(|first| News::newest(situation.run, *first)),
+            topic: owner.and_then(|owner| News::newest(run, owner)),
             ..Story::default()
         }
     }

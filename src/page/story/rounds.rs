@@ -18,8 +18,12 @@ pub(super) fn aside(situation: Situation<'_>, audience: &Audience) -> Option<&'s
     } else {
         // The sentence stays after the book has left, so that the caption changes only once.
         let waits = audience.news.first_sent_at(run).is_none() || wait(run, audience).is_some();
-        (waits && situation.has_round_bars)
-            .then_some("Nodes gossip in rounds: each one when the bar on its card is full.")
+        let sentence = if run.choice().about().floods {
+            "A node tells its own book each time the bar on its card is full. The others pass it on at once."
+        } else {
+            "Nodes gossip in rounds: each one when the bar on its card is full."
+        };
+        (waits && situation.has_round_bars).then_some(sentence)
     }
 }
 

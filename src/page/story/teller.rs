@@ -114,6 +114,8 @@ impl Storyteller {
         self.subjects.choose(choice);
         self.follower.choice = choice;
         self.follower.forget();
+        // The commands so far are older than this subject.
+        self.commands = None;
         self.interrupt();
     }
 
@@ -197,7 +199,8 @@ impl Storyteller {
                 let origin = News::changed_by(run, &given.command).map(|news| news.origin);
                 self.follower.goes_by_caption() || origin.is_some() && origin == topic(self)
             }
-            _ => false,
+            // Any command changes the words around the count of the visitor's book, and that count has to keep up with the meter.
+            _ => self.choice().is_book(),
         };
         let has_urgent = run
             .commands()

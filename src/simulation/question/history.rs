@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::Poll;
 use crate::base::time::{SimTime, Span};
+use crate::command::Command;
 use crate::message::NodeId;
 use crate::protocol::{Answer, Question};
 use crate::simulation::Simulation;
@@ -95,6 +96,13 @@ impl Simulation {
                 question: Some(question),
                 ..AnswerHistory::default()
             });
+        }
+        // After a switch the nodes begin one by one, all at the same instant. In between, the truth would be that of the first few.
+        let last = self.commands().last();
+        if last.is_some_and(|it| {
+            matches!(it.command, Command::Protocol(_)) && it.moment.at == self.now()
+        }) {
+            return;
         }
         let is_too_large = question == Question::Value && self.members.len() > REPLICAS_MAX;
         if question.has_one_answer() && !is_too_large && self.now() >= self.answers.next_at {

@@ -238,8 +238,8 @@ struct LinksProps {
     highlights: Rc<Highlights>,
 }
 
-/// The links: a line each, with an arrow if only one end knows the other, marked if it has a fault. Separate from the nodes, which change far
-/// more often.
+/// The links: a line each, with an arrow if only one end knows the other, marked if it has a fault. Separate from the nodes, which
+/// change far more often.
 #[component]
 fn Links(props: &LinksProps) -> Html {
     let (links, link_marks, seating) = (&props.links, &props.link_marks, &props.seating);

@@ -3,7 +3,7 @@
 use super::browser::Tab;
 use super::visitor::checklist::Checklist;
 use super::visitor::oracle;
-use super::{UNDO, caption, open};
+use super::{UNDO, caption, open, scenario};
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::page::action::{Action, RoomAction, TimeAction};
 use crate::page::story::path::Step;
@@ -293,10 +293,10 @@ fn the_result_tells_waiting_from_spreading_and_why_messages_still_fly() {
 
         assert!(caption(&tab).ends_with(result), "{}", caption(&tab));
         assert_eq!(aside(&tab).contains("still fly"), goes_on, "{protocol}");
-        let messages = tab.model.story.room.followed_messages;
+        let messages = tab.model.story.room.followed_messages.expect("a count");
         assert!(
-            messages.is_some_and(|count| (2..=4).contains(&count)),
-            "{messages:?}"
+            (2..tab.model.snapshot.summary.sent).contains(&messages),
+            "{messages}"
         );
     }
 }
@@ -326,5 +326,61 @@ fn the_dare_marks_its_outsider_and_names_only_those_who_can_tell() {
     assert_eq!(
         story(&tab).aside,
         "Nobody can pass the news on to Barbara now."
+    );
+}
+
+#[test]
+fn a_scenarios_command_does_not_stop_the_count_of_the_visitors_book() {
+    let mut tab = playing("?scenario=ping-ask-suspect");
+    tab.give("run to 9s");
+    tab.act(Action::Time(TimeAction::Play));
+    press(&mut tab, "new 1");
+
+    while tab.model.snapshot.now.as_micros() < 13_000_000 {
+        tab.wait(500);
+        let story = tab.model.story.teller.shown().expect("a story");
+        let count = tab
+            .model
+            .story
+            .room
+            .heard_count(&tab.model.snapshot)
+            .expect("a book");
+        let words = format!("{} of {}", count.heard, count.alive);
+        assert!(
+            story.outcome.is_some() || story.progress.starts_with(&words),
+            "{words}: {story:?}"
+        );
+    }
+}
+
+#[test]
+fn a_room_that_undo_brings_back_has_its_subject() {
+    let mut tab = playing("?scenario=ping-ask-suspect");
+    press(&mut tab, "new 1");
+    tab.give("run to 14s");
+    let before = subject(&tab);
+    assert!(before.is_some());
+
+    tab.act(scenario("lossy-room"));
+    tab.act(UNDO);
+    assert_eq!(subject(&tab), before);
+}
+
+#[test]
+fn after_a_switch_to_push_sum_chart_and_caption_are_true_from_the_start() {
+    let mut tab = playing("?explore");
+    tab.give("new 20; run 11.9s");
+    tab.act(Action::Time(TimeAction::Play));
+    press(&mut tab, "protocol push-sum");
+    tab.wait(3_000);
+
+    assert!(caption(&tab).contains("true average"), "{}", caption(&tab));
+    let cards = tab.model.snapshotter.cards();
+    let answers = cards.question().and_then(|view| view.answers.as_ref());
+    let history = &answers.expect("an average").history;
+    assert!(
+        history
+            .iter()
+            .all(|sample| sample.truth == history[0].truth)
     );
 }
