@@ -99,9 +99,9 @@ impl News {
         Some(at.since(run.now()))
     }
 
-    /// Returns the number of messages that it has cost so far; `None` if it is outdated.
+    /// Returns the number of messages that have carried it; `None` if it is outdated.
     pub(crate) fn messages(self, run: &Simulation) -> Option<u64> {
-        Some(run.book_cost(self.origin, self.version, false)?.messages())
+        Some(run.book_cost(self.origin, self.version, false)?.copies)
     }
 
     /// Returns the time at which it left its origin; `None` if it has not, or is outdated.

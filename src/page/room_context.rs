@@ -42,7 +42,7 @@ pub(crate) struct RoomContext {
     pub followed_news: Option<Rc<Followed>>,
     /// The words beside its owner while it waits for a round.
     pub countdown: Option<String>,
-    /// The messages that it has cost, if they are counted.
+    /// The messages that have carried it, if they are counted.
     pub followed_messages: Option<u64>,
     /// The person from whom the user is to keep it.
     pub outsider: Option<NodeId>,

@@ -231,7 +231,9 @@ impl Timing {
         }
         let usual = guide.needs_rounds.then(|| Showcase::of(entry).round())?;
         let is_tedious = round.as_micros() >= TEDIOUS * usual.as_micros();
-        is_tedious.then(|| format!("{title} will be slow to watch: a round takes {round} in your room, and {usual} in its own."))
+        is_tedious.then(|| {
+            format!("{title} will be slow to watch: a round takes {round} in your room, and {usual} in its own scenario.")
+        })
     }
 }
 

@@ -159,6 +159,7 @@ pub fn Cards(props: &CardsProps) -> Html {
     let in_sight = use_cards_in_sight(&container, &props.dispatch, full_count, &grid, height);
 
     let style = style_of(&grid, tiles, props.text, context.news_colour());
+    let is_following = context.followed_news.is_some();
     let builder = CardBuilder {
         props,
         card_contents,
@@ -170,7 +171,12 @@ pub fn Cards(props: &CardsProps) -> Html {
         does_form_fit: pane.has_room_for_form(&grid),
     };
     html! {
-        <div class={classes!("cards-room", has_tiles.then_some("mixed"))} {style} {onclick} ref={&container}>
+        <div
+            class={classes!("cards-room", has_tiles.then_some("mixed"), is_following.then_some("follows-book"))}
+            {style}
+            {onclick}
+            ref={&container}
+        >
             if is_measured {
                 if density == Density::Cell { { cells_legend() } }
                 if has_tiles { { builder.full_cards(tiles.full_card_count, grid.columns) } }

@@ -55,7 +55,7 @@ pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
 
     let (count, scope, title) = if let Some((book, count)) = book.zip(room.followed_messages) {
         let title = format!(
-            "The messages for {}. The room has sent {} in all",
+            "The messages that have carried {}. The room has sent {} in all",
             book.audience.title,
             grouped(summary.sent)
         );

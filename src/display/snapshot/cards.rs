@@ -323,6 +323,12 @@ fn has_true_title(run: &Simulation, row: &TableRow) -> bool {
     both.is_some_and(|((title, _), origin)| title == run.directory().title(origin.node.favourite()))
 }
 
+/// Returns whether a row's person has a newer favourite than the row.
+fn is_behind(run: &Simulation, row: &TableRow) -> bool {
+    let both = row.book.as_ref().zip(run.members().get(row.person.id));
+    both.is_some_and(|((_, version), origin)| *version < origin.node.version())
+}
+
 /// Joins the two parts of a fact.
 fn phrase((beginning, end): &(&str, String)) -> String {
     format!("{beginning} {end}")
@@ -508,6 +514,10 @@ impl Snapshotter {
                     .focus
                     .book
                     .is_some_and(|(origin, _)| origin == row.person.id);
+                // Nobody is expected to keep up with the dead, unless the room is about their book.
+                if row.is_followed && is_behind(run, row) {
+                    row.state = RowState::Old;
+                }
             }
             let before = before.card(id);
             let known = before.map_or(&[][..], |before| &before.content.log);

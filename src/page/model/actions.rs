@@ -35,6 +35,10 @@ impl Model {
             Action::GoOn => self.continue_without_limit(),
             Action::StopOpening => self.stop_opening(),
             Action::Present => {
+                // The stage has no first minute, whose caption has chosen the book so far.
+                if self.path_in_sight().is_some() {
+                    self.story.teller.keep_pictured();
+                }
                 self.mode.is_presenting = !self.mode.is_presenting;
                 if self.mode.is_presenting {
                     (self.inspector.is_open, self.bar.is_open) = (false, false);

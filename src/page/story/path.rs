@@ -331,10 +331,10 @@ impl Path {
             story.lead = format!("Now there are {people} people, each with only a few peers.");
             // The people of the small room may have the same title from the first step.
             story.progress = format!(
-                "{} heard of {}, version {}.",
-                count(&audience, "has", "have"),
+                "{} tells {} anew, and {} heard.",
+                situation.name(audience.news.origin),
                 audience.title,
-                audience.news.version
+                count(&audience, "has", "have")
             );
             if let Some(small_room) = self.small_room.filter(|_| audience.is_complete()) {
                 tell_growth(&mut story, &audience, small_room);
@@ -403,7 +403,7 @@ impl Path {
         });
 
         let instruction = format!("Give {name} your favourite book.");
-        if situation.last_command().is_some() {
+        if situation.last_command().is_some() || situation.is_about_book {
             return Story {
                 offer,
                 aside: instruction,

@@ -132,7 +132,7 @@ fn a_step_that_was_undone_says_so_and_begins_again() {
 
     let growing = visit.press(Step::Grow.action());
     assert!(
-        growing.ends_with("1 of 60 has heard of Moby Dick, version 2."),
+        growing.ends_with("Ada tells Moby Dick anew, and 1 of 60 has heard."),
         "{growing}"
     );
 

@@ -119,6 +119,16 @@ impl Storyteller {
         self.interrupt();
     }
 
+    /// Makes the book in the picture the subject, unless the user has set one.
+    pub(crate) fn keep_pictured(&mut self) {
+        let pictured = self
+            .pictured()
+            .filter(|_| self.choice() == Choice::Automatic);
+        if let Some(origin) = pictured.map(|it| it.audience.news.origin) {
+            self.restore(Choice::BookOf(origin));
+        }
+    }
+
     /// Accepts the dare to keep the next favourite of `origin` from `outsider`.
     pub(crate) fn dare(&mut self, run: &Simulation, origin: NodeId, outsider: NodeId) {
         self.dare = News::newest(run, origin).map(|before| Dare { before, outsider });

@@ -374,7 +374,7 @@ fn an_objection_gives_the_reason_and_commands_that_meet_it() {
         [
             "SWIM works in rounds, and your room has none. set gossip 2s",
             "SWIM expects an answer within 1s, but in your room one message takes up to 1s. latency 100ms",
-            "SWIM will be slow to watch: a round takes 6s in your room, and 2s in its own. latency 100ms; set gossip 2s",
+            "SWIM will be slow to watch: a round takes 6s in your room, and 2s in its own scenario. latency 100ms; set gossip 2s",
             "SWIM expects an answer within 100ms, but in your room one message takes up to 90ms. latency 25ms"
         ]
     );

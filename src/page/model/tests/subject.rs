@@ -5,6 +5,8 @@ use super::visitor::checklist::Checklist;
 use super::visitor::oracle;
 use super::{UNDO, caption, open, scenario};
 use crate::base::rng::{Purpose, Seed, Stream};
+use crate::display::snapshot::cards::RowState;
+use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction, TimeAction};
 use crate::page::story::path::Step;
 use crate::test_support::played;
@@ -315,7 +317,7 @@ fn the_dare_marks_its_outsider_and_names_only_those_who_can_tell() {
     let story = |tab: &Tab| tab.model.story.teller.shown().expect("a story").clone();
     assert!(story(&tab).is_offer_early);
     assert_eq!(
-        tab.model.story.room.outsider.and_then(|id| id.port()),
+        tab.model.story.room.outsider.and_then(NodeId::port),
         Some(8004)
     );
 
@@ -331,7 +333,7 @@ fn the_dare_marks_its_outsider_and_names_only_those_who_can_tell() {
 
 #[test]
 fn a_scenarios_command_does_not_stop_the_count_of_the_visitors_book() {
-    let mut tab = playing("?scenario=ping-ask-suspect");
+    let mut tab = playing("?scenario=who-is-still-there");
     tab.give("run to 9s");
     tab.act(Action::Time(TimeAction::Play));
     press(&mut tab, "new 1");
@@ -355,7 +357,7 @@ fn a_scenarios_command_does_not_stop_the_count_of_the_visitors_book() {
 
 #[test]
 fn a_room_that_undo_brings_back_has_its_subject() {
-    let mut tab = playing("?scenario=ping-ask-suspect");
+    let mut tab = playing("?scenario=who-is-still-there");
     press(&mut tab, "new 1");
     tab.give("run to 14s");
     let before = subject(&tab);
@@ -383,4 +385,34 @@ fn after_a_switch_to_push_sum_chart_and_caption_are_true_from_the_start() {
             .iter()
             .all(|sample| sample.truth == history[0].truth)
     );
+}
+
+#[test]
+fn the_cards_call_a_followed_book_old_even_if_its_owner_is_dead() {
+    let mut tab = open("?explore");
+    tab.give("protocol anti-entropy; run 60s");
+    tab.give("book leslie Hamlet");
+    tab.give("kill leslie; run 9s");
+
+    let cards = tab.model.snapshotter.cards();
+    let table = &cards.get(NodeId(8001)).expect("a card").table;
+    let row = table.iter().find(|row| row.is_followed).expect("a row");
+    assert_eq!(row.state, RowState::Old);
+    assert_eq!(tab.model.story.room.followed_messages, Some(0));
+}
+
+#[test]
+fn the_first_screen_gives_way_to_a_choice_and_keeps_its_book_on_the_stage() {
+    let mut tab = playing("");
+    tab.act(Action::Present);
+    assert_eq!(subject(&tab), Some(8001));
+
+    let mut tab = playing("");
+    let edsger = NodeId(8003);
+    tab.act(Action::Room(RoomAction::Follow {
+        holder: edsger,
+        origin: edsger,
+    }));
+    assert_eq!(subject(&tab), Some(8003));
+    assert!(caption(&tab).contains("Walden"), "{}", caption(&tab));
 }
