@@ -405,6 +405,7 @@ fn the_cards_call_a_followed_book_old_even_if_its_owner_is_dead() {
 fn the_first_screen_gives_way_to_a_choice_and_keeps_its_book_on_the_stage() {
     let mut tab = playing("");
     tab.act(Action::Present);
+    tab.act(Action::Time(TimeAction::Pause));
     assert_eq!(subject(&tab), Some(8001));
 
     let mut tab = playing("");
@@ -413,6 +414,7 @@ fn the_first_screen_gives_way_to_a_choice_and_keeps_its_book_on_the_stage() {
         holder: edsger,
         origin: edsger,
     }));
+    tab.act(Action::Time(TimeAction::Pause));
     assert_eq!(subject(&tab), Some(8003));
     assert!(caption(&tab).contains("Walden"), "{}", caption(&tab));
 }
