@@ -225,10 +225,10 @@ test("cards: under SWIM they and the caption tell who is thought dead", async ({
   for (const line of ["latency 100ms", "protocol flooding over swim", "set gossip 1s"]) await must(page, line);
   await run(page, "20s");
   await must(page, "kill edsger");
-  assert.match(await caption(page), /suspicion/);
+  assert.match(await caption(page), /^Edsger has crashed\. Nobody is told/);
   await run(page, "30s");
   // Ada does not watch herself, nor Barbara, whom she has never met.
-  assert.deepEqual(await texts(card(page, "ada").locator("td.seems")), ["", "alive", "dead", "", "alive"]);
+  assert.deepEqual(await texts(card(page, "ada").locator("td.seems")), ["itself", "alive", "dead", "unknown", "alive"]);
   assert.match(await caption(page), /Edsger has crashed. All 4 others have declared Edsger dead/);
 });
 

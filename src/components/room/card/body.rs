@@ -209,6 +209,8 @@ fn ShortenedTable(props: &ShortenedTableProps) -> Html {
     };
     let unlisted_count = props.unlisted_count + truncated_row_count;
     let can_scroll = rows.len() > row_lines || unlisted_count > 0;
+    // A button for the favourite would be too close to the toggle. The node's menu has the same action.
+    let holder_status = props.holder_status.filter(|_| row_lines > 1 || !has_toggle);
     let toggle = Action::Room(RoomAction::UnfoldTables(!is_unfolded));
     html! {
         <>
@@ -226,7 +228,7 @@ fn ShortenedTable(props: &ShortenedTableProps) -> Html {
                     {rows}
                     columns={props.columns}
                     has_tab_stop={props.is_own_book_tab_stop}
-                    holder_status={props.holder_status}
+                    {holder_status}
                     has_failure_detector={props.has_failure_detector}
                 />
                 if unlisted_count > 0 { <p class="more">{ format!("and {unlisted_count} more") }</p> }

@@ -325,6 +325,7 @@ impl Component for InteractivePicture {
             has_walls: self.screen_seating.has_walls(),
             draws_static_arrows: picture_props.is_still,
         };
+        let room = &ctx.props().room_context;
         let names = || self.word_areas(picture_props);
         let zoom_percent = format!("{}", (self.viewport.zoom * 100.0).round());
         html! {
@@ -389,8 +390,8 @@ impl Component for InteractivePicture {
                         />
                     }
                     // Pills have it among their notes.
-                    if self.screen_seating.pills.is_none() && exchange.is_none() {
-                        { for following::countdown_label(&ctx.props().room_context, &self.screen_seating) }
+                    if room.countdown.is_some() && self.screen_seating.pills.is_none() && exchange.is_none() {
+                        { for following::countdown_label(room, &self.screen_seating, size, picture_props.text, &names()) }
                     }
                     if let Some(border) = ttl_border {
                         { following::ttl_label(border, size, picture_props.text, &names()) }

@@ -104,16 +104,40 @@ pub(super) fn ttl_label(
     }
 }
 
-/// The label above the dot of a book's owner while the book waits for a round.
-pub(super) fn countdown_label(room: &RoomContext, seating: &Bodies) -> Option<Html> {
+/// The label beside the dot of a book's owner while the book waits for a round. It takes the nearest place that covers no name.
+pub(super) fn countdown_label(
+    room: &RoomContext,
+    seating: &Bodies,
+    size: Size,
+    text: f64,
+    names: &[Area],
+) -> Option<Html> {
     let countdown = room.countdown.clone()?;
     let owner = room.followed_news.as_ref()?.audience.origin;
-    let Spot { x, y } = seating.seats.get(owner)?.place;
-    let style = format!(
-        "left: {}px; top: {}px",
-        px(x),
-        px(y - HALO * seating.disc())
-    );
+    let dot = seating.seats.get(owner)?.place;
+    let label = (104.0 * text, 22.0 * text);
+    let aside = HALO * seating.disc() + label.0 / 2.0;
+    let above = HALO * seating.disc() + label.1 / 2.0;
+
+    let offsets = [
+        (0.0, -above),
+        (aside, 0.0),
+        (-aside, 0.0),
+        (0.0, above),
+        (0.0, -above - label.1),
+        (0.0, above + label.1),
+    ];
+    let is_free = |spot: &Spot| {
+        let area = Area::around(*spot, label);
+        let is_inside = Area::of(size)
+            .shrunk(label.0 / 2.0, label.1 / 2.0)
+            .has(*spot);
+        is_inside && !names.iter().any(|name| name.overlaps(area))
+    };
+    let spots = offsets.map(|(x, y)| Spot::at(dot.x + x, dot.y + y));
+    let Spot { x, y } = spots.into_iter().find(is_free)?;
+
+    let style = format!("left: {}px; top: {}px", px(x), px(y));
     Some(html! { <p class="countdown" aria-hidden="true" {style}>{ countdown }</p> })
 }
 

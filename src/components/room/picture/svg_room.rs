@@ -258,7 +258,6 @@ fn Links(props: &LinksProps) -> Html {
         let class = classes!(
             "link",
             seating.wall_between(from, to).map(|_| "across"),
-            (!is_mutual).then_some("one-way"),
             is_abandoned.then_some("gone"),
             mark.is_some_and(LinkMark::is_of_use).then_some("of-use"),
             mark.is_some_and(LinkMark::is_spare).then_some("spare"),
