@@ -2,7 +2,6 @@
 
 use yew::prelude::*;
 
-use crate::components::widgets::keys::key_of;
 use crate::message::NodeId;
 use crate::page::room::rounds::RoundBars;
 
@@ -19,10 +18,9 @@ pub(super) fn RoundBar(props: &RoundBarProps) -> Html {
         return Html::default();
     };
 
-    // Each round gets a new element, because the old one would glide back to the start.
     html! {
         <span class="round-bar" title="The node gossips each time this bar is full" aria-hidden="true">
-            <span key={key_of(progress.count)} style={format!("scale: {:.3} 1", progress.share)} />
+            <span style={format!("scale: {:.3} 1", progress.share)} />
         </span>
     }
 }
