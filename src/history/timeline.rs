@@ -56,6 +56,11 @@ pub struct MarkGroup {
 /// Returns the strip of the current run.
 #[must_use]
 pub fn strip(history: &History) -> Strip {
+    strip_with_marks(history, history.marks())
+}
+
+/// Returns the strip of the current run, with a choice of its marks.
+pub(crate) fn strip_with_marks(history: &History, marks: Vec<Mark>) -> Strip {
     let run = history.current();
     let now = history.simulation().now();
     Strip {
@@ -63,7 +68,7 @@ pub fn strip(history: &History) -> Strip {
         goes_to: run.goes_to(),
         is_live: history.is_live(),
         run: run.name.clone(),
-        marks: history.marks(),
+        marks,
         to_come: to_come(history),
         refused: refused(history),
         points: run.live().series().points(),

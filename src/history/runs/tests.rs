@@ -583,6 +583,20 @@ fn runs_differ_in_events_and_not_in_commands() {
 }
 
 #[test]
+fn the_fork_of_an_undo_is_a_mark_for_programs_but_not_for_visitors() {
+    let mut history = lossy();
+    run_to(&mut history, 1_000);
+    give(&mut history, "freeze 8001");
+    run_to(&mut history, 2_000);
+    history.undo().expect("a command to undo");
+    history.switch(RunId(0));
+
+    let has_fork = |marks: Vec<Mark>| marks.iter().any(|mark| mark.kind == MarkKind::Fork);
+    assert!(has_fork(history.marks()));
+    assert!(!has_fork(history.marks_without_undos()));
+}
+
+#[test]
 fn the_timeline_marks_commands_forks_and_bookmarks() {
     let mut history = lossy();
     run_to(&mut history, 1_000);

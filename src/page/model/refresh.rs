@@ -48,10 +48,10 @@ impl Model {
                 messages: summary.sent,
             });
         }
-        let mut strip = timeline::strip(&self.session.history);
-        strip.before = self.stored_runs.before().map(str::to_owned);
         // Undo makes a new run too, but that is nothing to know.
         let history = &self.session.history;
+        let mut strip = timeline::strip_with_marks(history, history.marks_without_undos());
+        strip.before = self.stored_runs.before().map(str::to_owned);
         let is_by_undo_alone = history.current().fork.is_some() && !history.is_on_chosen_fork();
         if is_by_undo_alone && self.stage.view != View::Compare {
             strip.run.clear();

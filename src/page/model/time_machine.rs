@@ -95,7 +95,7 @@ impl Model {
     /// Moves to the next or previous mark on the timeline and says what it is. A presenter also stops at the results in between.
     pub(super) fn go_to_mark(&mut self, way: Travel) {
         let now = self.session.run().now();
-        let marks = self.session.history.marks();
+        let marks = self.session.history.marks_without_undos();
         let mark = neighbour(&marks, now, way == Travel::On);
         if self.mode.is_presenting
             && let Some(result) = self.result_before_mark(way, mark)
