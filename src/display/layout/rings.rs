@@ -29,9 +29,7 @@ pub(crate) struct Rings {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct RingSeating {
     pub seating: Seating,
-    /// The horizontal and vertical radius of each ring, in CSS pixels.
-    pub radii: Vec<Size>,
-    /// The same for the line between each ring and the next.
+    /// The horizontal and vertical radius of the line between each ring and the next, in CSS pixels.
     pub borders: Vec<Size>,
 }
 
@@ -182,7 +180,6 @@ impl Rings {
                 seats[node].place = Spot::at(centre.x + x * wide, centre.y + y * high);
             }
         }
-        let middle = |band: &Band| (band.inner + (band.lanes - 1) as f64 / 2.0) * lane / radius;
         let border =
             |band: &Band| (band.inner + band.lanes as f64 - (1.0 - GAP) / 2.0) * lane / radius;
         let in_pixels = |share: f64| (share * wide, share * high);
@@ -197,7 +194,6 @@ impl Rings {
                 },
                 ..Seating::default()
             },
-            radii: bands.iter().map(middle).map(in_pixels).collect(),
             borders: bands.iter().map(border).map(in_pixels).collect(),
         }
     }

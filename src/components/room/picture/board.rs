@@ -283,7 +283,7 @@ impl Component for InteractivePicture {
         let has_nodes_on_canvas = self.has_nodes_on_canvas(ctx);
         let followed = ctx.props().room_context.followed_news.as_ref();
         let exchange = ctx.props().room_context.exchange.as_ref();
-        let has_news_rings = !self.node_layout.ring_radii.is_empty();
+        let has_news_rings = self.node_layout.has_rings();
         let is_unzoomed_and_at_rest = self.viewport == Viewport::default() && self.glide.is_none();
         let class = classes!(
             "picture",
@@ -439,7 +439,7 @@ impl Component for InteractivePicture {
             has_nodes_on_canvas: self.has_nodes_on_canvas(ctx),
             followed_news: ctx.props().room_context.followed_news.clone(),
             verdicts: Rc::clone(&ctx.props().room_context.verdicts),
-            has_news_rings: !self.node_layout.ring_radii.is_empty(),
+            has_news_rings: self.node_layout.has_rings(),
         };
         let canvases = Canvases {
             links: self.links_canvas.cast(),
@@ -675,7 +675,7 @@ impl InteractivePicture {
             *size,
             &preferred_indexes,
         );
-        if !self.node_layout.ring_radii.is_empty() {
+        if self.node_layout.has_rings() {
             if nodes.len() > FULL_CARDS_MAX && self.viewport == Viewport::default() {
                 // A few names at random would only hide the news.
                 placements.fill(NamePlacement::Hidden);

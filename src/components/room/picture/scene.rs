@@ -8,7 +8,7 @@ use crate::components::widgets::icons::status_word;
 use crate::display::bodies::{Bodies, OUTLINE_PX};
 use crate::display::geometry::{Area, FULL_CARDS_MAX, Seating, Size, Spot, distance};
 use crate::display::highlight::Highlights;
-use crate::display::layout::rings::{RingSeating, Rings};
+use crate::display::layout::rings::Rings;
 use crate::display::layout::walls::{SIDES_MAX, apart};
 use crate::display::layout::{self, Force, Layout, widened};
 use crate::display::people::colours;
@@ -100,9 +100,7 @@ pub(super) struct NodeLayout {
     pub unzoomed_seating: Rc<Bodies>,
     /// The colour of each node.
     pub colour_indexes: Rc<Vec<usize>>,
-    /// The radii of the rings around the origin of followed news; empty in other layouts.
-    pub ring_radii: Vec<Size>,
-    /// The same for the line between each ring and the next.
+    /// The radii of the line between each ring around the origin of followed news and the next; empty in other layouts.
     pub ring_borders: Vec<Size>,
     /// The positions in which the force layout has left each node.
     resting_positions: BTreeMap<NodeId, Spot>,
@@ -318,21 +316,21 @@ impl NodeLayout {
         }
     }
 
+    /// Returns whether the nodes sit in rings around the origin of followed news.
+    pub(super) fn has_rings(&self) -> bool {
+        self.inputs.as_ref().is_some_and(|it| it.rings.is_some())
+    }
+
     /// Computes the positions for the current inputs.
     fn compute_seating(&mut self) {
         let Some(inputs) = &self.inputs else {
             return;
         };
-        self.ring_radii.clear();
         self.ring_borders.clear();
         if let Some(rings) = &inputs.rings {
-            let RingSeating {
-                seating,
-                radii,
-                borders,
-            } = rings.seated(inputs.size, inputs.text_scale);
-            (self.unzoomed_seating, self.ring_radii, self.ring_borders) =
-                (inputs.bodies(seating), radii, borders);
+            let seated = rings.seated(inputs.size, inputs.text_scale);
+            self.unzoomed_seating = inputs.bodies(seated.seating);
+            self.ring_borders = seated.borders;
             return;
         }
         if let Some(plan) = &inputs.plan {
