@@ -180,7 +180,7 @@ fn foldable_variables(
         )
     });
     html! {
-        <div class="node-variables">
+        <div class={classes!("node-variables", shows_long_values.then_some("long-values"))}>
             <table class="variables" aria-label={format!("What {} remembers", node.name)}>
                 <tbody>{ for rows }</tbody>
             </table>
