@@ -11,8 +11,8 @@ kept=$(cd "$cache/target" && pwd)
 if [ "$(readlink target)" = "$kept" ]; then rm target; fi
 
 exec 8>"$cache/target.lock"
-if [ -e target ] || ! flock -n 8 2>/dev/null; then
-  echo "Building in the clone: it has a target/ already, or the cache cannot be locked."
+if [ -e target ] || ! "$(dirname "${BASH_SOURCE[0]}")/lock.sh" <&8; then
+  echo "Building in the clone: it has a target/ already, or another run is using the cache."
   exec "$@" 8>&-
 fi
 

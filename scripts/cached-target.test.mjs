@@ -9,7 +9,6 @@ import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 
 const SCRIPT = fileURLToPath(new URL("cached-target.sh", import.meta.url));
-const skip = spawnSync("flock", ["--version"]).status !== 0 && "the cache needs flock";
 const root = mkdtempSync(join(tmpdir(), "cached-target-"));
 after(() => rmSync(root, { recursive: true }));
 
@@ -39,7 +38,7 @@ const env = {
 };
 const run = (cwd, ...command) => spawnSync(SCRIPT, command, { cwd, env, encoding: "utf8" });
 
-test("a second clone builds its own code, and no dependency", { skip }, () => {
+test("a second clone builds its own code, and no dependency", () => {
   const [first, second] = ["first", "second"].map((word) => run(clone(word), "cargo", "run", "--offline"));
 
   assert.deepEqual([first.stdout, second.stdout], ["first", "second"]);
@@ -47,14 +46,14 @@ test("a second clone builds its own code, and no dependency", { skip }, () => {
   assert.doesNotMatch(second.stderr, /Compiling dependency/);
 });
 
-test("a failure keeps its status, and leaves no link", { skip }, () => {
+test("a failure keeps its status, and leaves no link", () => {
   const cwd = clone("failing");
 
   assert.equal(run(cwd, "sh", "-c", "test -L target && exit 3").status, 3);
   assert.ok(!existsSync(join(cwd, "target")));
 });
 
-test("a run builds in its clone while another has the cache", { skip }, () => {
+test("a run builds in its clone while another has the cache", () => {
   const inner = ["sh", "-c", 'cd "$1" && "$2" test ! -L target', "sh", clone("inner"), SCRIPT];
 
   assert.equal(run(clone("outer"), ...inner).status, 0);

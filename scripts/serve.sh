@@ -10,13 +10,23 @@ if is_listening; then
   exit 1
 fi
 
+step() { printf '\nmake serve, step %d of 3: %s\n' "$1" "$2"; }
 began=$SECONDS
-# Compiles the page and installs the tools in parallel; Trunk then finds the page compiled.
-# wasm-opt is missing here because Trunk runs it for releases only.
-scripts/with.sh wasm32 -- cargo build --locked --target wasm32-unknown-unknown --bin watercooler &
+
+step 1 "checking Rust and its target for WebAssembly."
+scripts/with.sh wasm32
+
+step 2 "compiling the page, and installing missing tools meanwhile. On two cores, the first run takes 4 to 10 minutes."
+# Trunk then finds the page compiled. wasm-opt is missing here because Trunk runs it for releases only.
+cargo build --locked --target wasm32-unknown-unknown --bin watercooler &
 page=$!
-scripts/with.sh wasm32 wasm_bindgen trunk
+# Otherwise the compiler would go on after a failure or Ctrl-C.
+trap 'kill "$page" 2>/dev/null' EXIT
+scripts/with.sh wasm_bindgen trunk
 wait "$page"
+trap - EXIT
+
+step 3 "packing the page with its editor and its manual, which takes less than a minute."
 # Trunk listens once it has built the page. It takes the place of this script, with the same process id.
 announce() {
   until is_listening; do

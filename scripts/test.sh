@@ -10,10 +10,7 @@ mkdir -p target/suites
 times=target/suites/times
 touch "$times"
 
-# Without flock, two lanes could install the same tool at once.
-at_once=1
-if command -v flock >/dev/null 2>&1; then at_once=$#; fi
-printf '%s\n' "$@" | xargs -P "$at_once" -I LANE scripts/lane.sh LANE || true
+printf '%s\n' "$@" | xargs -P $# -I LANE scripts/lane.sh LANE || true
 
 awk -v seconds="$SECONDS" -v count="$(wc -w <<<"$*")" '
   BEGIN { printf "%-18s %7s %7s\n", "suite", "CPU s", "wall s" }

@@ -43,12 +43,14 @@ get_rust() {
 
 use_checkers() { cargo fmt --version >/dev/null 2>&1 && cargo clippy --version >/dev/null 2>&1; }
 get_checkers() {
-  rustup component add rustfmt clippy || fail "rustfmt and clippy are needed: 'rustup component add rustfmt clippy' failed."
+  say "adding rustfmt and Clippy to Rust"
+  rustup_add component rustfmt clippy || fail "rustfmt and clippy are needed: 'rustup component add rustfmt clippy' failed."
 }
 
 use_wasm32() { [ -d "$(rustc --print target-libdir --target wasm32-unknown-unknown)" ]; }
 get_wasm32() {
-  rustup target add wasm32-unknown-unknown ||
+  say "adding the target wasm32-unknown-unknown to Rust"
+  rustup_add target wasm32-unknown-unknown ||
     fail "the wasm32-unknown-unknown target is needed: 'rustup target add wasm32-unknown-unknown' failed."
 }
 
@@ -65,7 +67,7 @@ get_trunk() {
     conda trunk "$trunk" ||
     binstall trunk "$trunk" ||
     # Without default features, and so without TLS: Trunk has no tools to download, since this script installs them.
-    cargo_install trunk "$trunk"
+    cargo_install trunk "$trunk" "three to five minutes"
 }
 
 use_wasm_bindgen() {
@@ -82,11 +84,12 @@ get_wasm_bindgen() {
   fetch "wasm-bindgen/wasm-bindgen/releases/download/$wasm_bindgen/$archive.tar.gz" "wasm-bindgen-cli-$wasm_bindgen" \
     "$archive/wasm-bindgen" "$archive/wasm-bindgen-test-runner" ||
     binstall wasm-bindgen-cli "$wasm_bindgen" ||
-    cargo_install wasm-bindgen-cli "$wasm_bindgen" --bin wasm-bindgen --bin wasm-bindgen-test-runner "${optimised[@]}"
+    cargo_install wasm-bindgen-cli "$wasm_bindgen" "four to seven minutes" \
+      --bin wasm-bindgen --bin wasm-bindgen-test-runner "${optimised[@]}"
 }
 
 use_yew_fmt() { [ "$(version_of yew-fmt --version)" = "$yew_fmt" ] || from_cache "yew-fmt-$yew_fmt" bin/yew-fmt; }
-get_yew_fmt() { cargo_install yew-fmt "$yew_fmt"; }
+get_yew_fmt() { cargo_install yew-fmt "$yew_fmt" "a minute or two"; }
 
 use_cargo_deny() { have cargo-deny || from_cache "cargo-deny-$cargo_deny" bin/cargo-deny; }
 # Never compiled here: that takes minutes.
@@ -170,9 +173,11 @@ use_firefox() {
   false
 }
 get_firefox() {
-  have apt-get || fail "Firefox is needed: install it, or name one in WATERCOOLER_FIREFOX."
+  local needed="Firefox is needed: install it, or name one in WATERCOOLER_FIREFOX."
+  have apt-get || fail "$needed"
   say "installing Firefox"
-  apt_install firefox-esr || fail "Firefox is needed: install it, or name one in WATERCOOLER_FIREFOX."
+  apt_install firefox-esr ||
+    fail "$needed Ubuntu has no package firefox-esr: install the package firefox from Mozilla's own APT repository."
 }
 
 use_webkit() { have WebKitWebDriver && have xvfb-run && have xauth; }
@@ -182,6 +187,14 @@ get_webkit() {
   say "installing WebKitGTK"
   apt_install webkit2gtk-driver xvfb xauth || fail "$needed"
 }
+
+# Adds a target or components to Rust, one addition at a time: two runs of rustup would use the same files for their downloads.
+rustup_add() (
+  local kind=$1
+  shift
+  take_turn rustup
+  rustup "$kind" add "$@"
+)
 
 # Installs Debian's packages, one installation at a time: `apt-get update` does not wait for its lock.
 apt_install() (
@@ -261,12 +274,13 @@ binstall() {
   keep "$part" "$1-$2"
 }
 
-# Compiles a tool without optimisation, unless further arguments ask for some: most of it runs too briefly to gain.
+# Compiles a tool. Arguments: crate, version, how long that takes on two cores while other work runs, and further arguments for cargo.
+# There is no optimisation unless those ask for some: most of a tool runs too briefly to gain.
 cargo_install() {
-  local crate=$1 version=$2
-  shift 2
+  local crate=$1 version=$2 duration=$3
+  shift 3
   local began=$SECONDS
-  say "compiling $crate $version, which takes a minute or two on two cores"
+  say "compiling $crate $version, which takes $duration on two cores"
   rm -rf "$part"
   # The directory is on PATH only to avoid cargo's warning that it is not.
   env -u CARGO_BUILD_TARGET PATH="$part/bin:$PATH" CARGO_FUTURE_INCOMPAT_REPORT_FREQUENCY=never \
@@ -284,7 +298,7 @@ cargo_install() {
 take_turn() {
   local told=
   exec 9>"$cache/$1.lock"
-  while have flock && ! flock -n 9; do
+  until scripts/lock.sh <&9; do
     [ -n "$told" ] || say "waiting for $1, which another process is using"
     told=yes
     sleep 1

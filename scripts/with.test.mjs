@@ -1,8 +1,8 @@
-// Tests of scripts/with.sh: tools are downloaded where release archives can be reached, and compiled elsewhere. A
+// Tests of scripts/with.sh and scripts/serve.sh: tools are downloaded where release archives can be reached, and compiled elsewhere. A
 // server on 127.0.0.1 replaces that of the releases, and a small script replaces cargo.
 
 import assert from "node:assert/strict";
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -11,6 +11,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const WITH = fileURLToPath(new URL("./with.sh", import.meta.url));
+const SERVE = fileURLToPath(new URL("./serve.sh", import.meta.url));
 const TABLE = readFileSync(new URL("./tools.sha256", import.meta.url), "utf8");
 const trunk = /^trunk=(\S+)$/m.exec(readFileSync(WITH, "utf8"))[1];
 const bindgen = /name = "wasm-bindgen"\nversion = "(.+)"/.exec(
@@ -31,41 +32,26 @@ function archive(home, folder, commands) {
   return execFileSync("tar", ["-czf", "-", "-C", root, ...commands.map(([name]) => join(folder, name))]);
 }
 
-/** Sets up an environment without the two tools: a home directory, a mock of the release server and one of cargo. */
-async function machine() {
+/** The programs that the scripts may use on every system, and those that only Linux or only macOS has. */
+const PORTABLE = "awk basename bash cat chmod curl cut dirname env gzip id mkdir mv rm sed sh sleep tar uname".split(
+  " ",
+);
+const SYSTEMS = { Linux: ["flock", "sha256sum"], macOS: ["perl", "shasum"] };
+
+/** Returns the path of a program of this computer; empty if it is missing. */
+const pathOf = (name) => spawnSync("sh", ["-c", 'command -v "$1"', "sh", name], { encoding: "utf8" }).stdout.trim();
+
+/** Sets up an environment with only these programs and the portable ones: a home directory, a mock of the release server and of cargo. */
+async function machine(programs) {
   const home = mkdtempSync(join(tmpdir(), "with-"));
   const bin = join(home, "bin");
   mkdirSync(bin);
-  for (const name of [
-    "bash",
-    "sh",
-    "env",
-    "awk",
-    "sed",
-    "tar",
-    "gzip",
-    "curl",
-    "sha256sum",
-    "cut",
-    "dirname",
-    "basename",
-    "chmod",
-    "mkdir",
-    "mv",
-    "rm",
-    "id",
-    "uname",
-    "flock",
-    "sleep",
-    "cat",
-  ]) {
-    const real = execFileSync("sh", ["-c", 'command -v "$1"', "sh", name], { encoding: "utf8" }).trim();
-    script(join(bin, name), `exec ${real} "$@"`);
-  }
+  for (const name of [...PORTABLE, ...programs]) script(join(bin, name), `exec ${pathOf(name)} "$@"`);
   // Logs its arguments and writes the requested command instead of compiling it.
   script(
     join(bin, "cargo"),
     `echo "cargo $*" >>${home}/log
+[ "$1" = install ] || exit 0
 crate=$2 root=
 while [ $# -gt 0 ]; do case $1 in --root) root=$2 ;; esac; shift; done
 mkdir -p "$root/bin"
@@ -90,7 +76,7 @@ for name in $names; do printf '#!/bin/sh\\necho "%s %s"\\n' "$name" "$says" >"$r
     files.set(path, bytes);
     writeFileSync(checksums, `${readFileSync(checksums, "utf8")}${sum}  ${path}\n`);
   };
-  const run = async (tools, more = {}, heard = () => {}) => {
+  const start = async (program, given, more = {}, heard = () => {}) => {
     const env = {
       HOME: home,
       PATH: bin,
@@ -99,18 +85,20 @@ for name in $names; do printf '#!/bin/sh\\necho "%s %s"\\n' "$name" "$says" >"$r
       WATERCOOLER_CHECKSUMS: checksums,
       ...more,
     };
-    const child = spawn(WITH, [...tools, "--", "sh", "-c", "trunk --version; wasm-bindgen --version; true"], { env });
+    const child = spawn(program, given, { env });
     let [out, said] = ["", ""];
     child.stdout.on("data", (text) => (out += text));
     child.stderr.on("data", (text) => heard((said += text)));
     const code = await new Promise((done) => child.on("close", done));
     return { code, out, said, compiled: existsSync(join(home, "log")) ? readFileSync(join(home, "log"), "utf8") : "" };
   };
+  const run = (tools, more, heard) =>
+    start(WITH, [...tools, "--", "sh", "-c", "trunk --version; wasm-bindgen --version; true"], more, heard);
   const close = () => {
     server.close();
     rmSync(home, { recursive: true });
   };
-  return { home, bin, asked, publish, run, close };
+  return { home, bin, asked, publish, start, run, close };
 }
 
 const kind = (libc) =>
@@ -119,6 +107,19 @@ const TRUNK = `trunk-rs/trunk/releases/download/v${trunk}/trunk-${kind("gnu")}.t
 const folder = `wasm-bindgen-${bindgen}-${kind("musl")}`;
 const BINDGEN = `wasm-bindgen/wasm-bindgen/releases/download/${bindgen}/${folder}.tar.gz`;
 const trunks = ({ home }) => archive(home, "", [["trunk", `trunk ${trunk}`]]);
+
+/** Replaces Rust with one that lacks its target and its checkers, and a rustup that fails if another is running, like the real one. */
+function bareRust({ home, bin }, meanwhile = "true") {
+  script(join(bin, "rustc"), `echo ${home}/target`);
+  script(
+    join(bin, "rustup"),
+    `mkdir ${home}/rustup || { echo "could not rename downloaded file" >&2; mkdir ${home}/came; exit 1; }
+echo "rustup $*" >>${home}/log
+${meanwhile}
+mkdir "${home}/$1"
+rm -r ${home}/rustup`,
+  );
+}
 
 const TESTS = {
   "the checksums cover both tools for every supported target, at the required versions": async () => {
@@ -227,6 +228,31 @@ rm -r ${one.home}/apt`,
     const both = await Promise.all(["shellcheck", "firefox"].map((tool) => one.run([tool], {}, heard)));
     for (const { code, said } of both) assert.equal(code, 0, said);
   },
+  "additions to Rust take turns": async (one) => {
+    bareRust(one, `until [ -d ${one.home}/came ]; do sleep 0.05; done`);
+    script(join(one.bin, "cargo"), `[ -d ${one.home}/component ]`);
+    const heard = (text) => /waiting for rustup/.test(text) && mkdirSync(join(one.home, "came"), { recursive: true });
+    const both = await Promise.all(["wasm32", "checkers"].map((tool) => one.run([tool], {}, heard)));
+    for (const { code, said } of both) assert.equal(code, 0, said);
+  },
+  "the first make serve adds the target before it compiles, and names its steps": async (one) => {
+    bareRust(one);
+    // It must not need a lock.
+    for (const name of ["flock", "perl"]) rmSync(join(one.bin, name), { force: true });
+    // Nothing can listen on port 0, and the mock of Trunk ends at once.
+    const { code, out, said, compiled } = await one.start(SERVE, ["0"]);
+    assert.equal(code, 0, said);
+    assert.deepEqual(compiled.match(/^rustup .*/gm), ["rustup target add wasm32-unknown-unknown"]);
+    assert.match(compiled, /^rustup [^]*cargo build /);
+    assert.match(out, /step 1 of 3[^]*step 2 of 3[^]*step 3 of 3[^]*trunk \d/);
+  },
+  "without Debian's package of Firefox, the message says what to install on Ubuntu": async (one) => {
+    script(join(one.bin, "apt-get"), "exit 100");
+    for (const name of ["sudo", "setsid"]) script(join(one.bin, name), '[ "$1" != --wait ] || shift; exec "$@"');
+    const { code, said } = await one.run(["firefox"]);
+    assert.equal(code, 1);
+    assert.match(said, /Ubuntu has no package firefox-esr: install /);
+  },
   "cargo-binstall is not used if the server cannot be reached": async (one) => {
     script(join(one.bin, "cargo-binstall"), `echo "binstall $*" >>${one.home}/log; exit 1`);
     const { compiled } = await one.run(["trunk"], { WATERCOOLER_RELEASES: "http://127.0.0.1:9" });
@@ -234,17 +260,27 @@ rm -r ${one.home}/apt`,
   },
 };
 
-let failed = 0;
-for (const [name, test] of Object.entries(TESTS)) {
-  const one = await machine();
-  try {
-    await test(one);
-    console.log(`ok      tools: ${name}`);
-  } catch (error) {
-    failed += 1;
-    console.log(`not ok  tools: ${name}\n${(error.stack ?? String(error)).replace(/^/gm, "        ")}`);
+const counts = { passed: 0, failed: 0 };
+for (const [system, programs] of Object.entries(SYSTEMS)) {
+  const missing = programs.filter((name) => !pathOf(name));
+  if (missing.length > 0) {
+    console.log(`skipped tools as on ${system}: this computer lacks ${missing.join(" and ")}`);
+    continue;
   }
-  one.close();
+  for (const [name, test] of Object.entries(TESTS)) {
+    const one = await machine(programs);
+    try {
+      await test(one);
+      counts.passed += 1;
+      console.log(`ok      tools as on ${system}: ${name}`);
+    } catch (error) {
+      counts.failed += 1;
+      console.log(
+        `not ok  tools as on ${system}: ${name}\n${(error.stack ?? String(error)).replace(/^/gm, "        ")}`,
+      );
+    }
+    one.close();
+  }
 }
-console.log(`tools: ${Object.keys(TESTS).length - failed} passed, ${failed} failed`);
-process.exitCode = failed > 0 ? 1 : 0;
+console.log(`tools: ${counts.passed} passed, ${counts.failed} failed`);
+process.exitCode = counts.failed > 0 || counts.passed === 0 ? 1 : 0;
