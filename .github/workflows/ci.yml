@@ -20,6 +20,7 @@ defaults:
     shell: bash
 
 # Warnings are errors, so a newer compiler could stop a release. A rust-toolchain.toml would make every clone download this one.
+# publish.yml names the same version.
 env:
   RUSTUP_TOOLCHAIN: 1.95.0
   CARGO_INCREMENTAL: 0
@@ -37,30 +38,16 @@ jobs:
   page:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
-    permissions:
-      contents: read
-      pages: read
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/set-up
-      # The preview of a link needs the site's address. Where Pages is off there is none, and the tests run anyway.
-      - id: pages
-        if: github.ref == 'refs/heads/main'
-        uses: actions/configure-pages@v5
-        continue-on-error: true
       - run: make test-all PARTS=page
-        env:
-          SITE_URL: ${{ steps.pages.outputs.base_url }}
-      # The jobs below publish the very site that was tested.
+      # The jobs below pack the very site that was tested.
       - uses: actions/upload-artifact@v7
         with:
           name: site
           path: dist
           if-no-files-found: error
-      - if: github.ref == 'refs/heads/main'
-        uses: actions/upload-pages-artifact@v5
-        with:
-          path: dist
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
@@ -84,20 +71,56 @@ jobs:
           path: dist
       - run: make test-all PARTS=packages
 
-  pages:
+  # The README's two commands on a Mac without our tools. The runner has the bash 3.2 and the BSD tools that macOS ships.
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      - name: Install Rust
+        run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --no-self-update --profile minimal
+      - name: make serve, until it answers with the page
+        run: |
+          make serve &
+          make=$!
+          until curl --fail --silent --output served.html http://127.0.0.1:8080/; do
+            kill -0 "$make"
+            sleep 5
+          done
+          grep -q data-wasm served.html
+          kill "$make"
+      - run: make test
+      - name: Test the set-up
+        run: node scripts/with.test.mjs
+
+  # The README's commands for PowerShell.
+  windows:
+    runs-on: windows-latest
+    timeout-minutes: 45
+    defaults:
+      run:
+        shell: pwsh
+    steps:
+      - uses: actions/checkout@v7
+      - name: Install Rust
+        run: rustup toolchain install $env:RUSTUP_TOOLCHAIN --no-self-update --profile minimal
+      - run: rustup target add wasm32-unknown-unknown
+      - run: cargo install --locked trunk@0.21.14
+      - run: trunk build
+      # Without Node.js, the build passes and leaves these out.
+      - name: Check that the page has its editor and its manual
+        run: Get-Item dist/index.html, dist/editor.js, dist/manual.html
+
+  publish:
     needs: [core, page, packages]
     if: github.ref == 'refs/heads/main'
-    runs-on: ubuntu-24.04
-    timeout-minutes: 10
     permissions:
+      contents: read
       pages: write
       id-token: write
-    environment:
-      name: github-pages
-      url: ${{ steps.deployment.outputs.page_url }}
-    steps:
-      - id: deployment
-        uses: actions/deploy-pages@v5
+    uses: ./.github/workflows/publish.yml
+    with:
+      after-tests: true
 
   # It runs on the main branch too, so that a tag is not the first to try a system. docs/terminal.md lists the files.
   command:

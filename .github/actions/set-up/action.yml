@@ -11,7 +11,7 @@ runs:
       with:
         node-version: 22
     # The project itself is compiled anew.
-    - uses: actions/cache@v5
+    - uses: actions/cache@v6
       with:
         path: |
           ~/.cache/watercooler
