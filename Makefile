@@ -19,7 +19,6 @@ LANE_tests := test test-slow test-native test-idioms test-browser test-wasm
 LANE_linters := fmt tools deny lint doc lint-benches test-comparisons
 LINTERS_DIR := --target-dir target/linters
 run_suites = scripts/test.sh $(foreach lane,site tests linters,"$(filter $1,$(LANE_$(lane)))")
-FEW_CASES := , and most cases of the slowest property tests
 # The profile of "make serve", whose build these tests share.
 TEST_WASM := cargo test $(WASM) --profile dev
 # With their folders, which change when a file is deleted.
@@ -41,9 +40,11 @@ help: ## list these commands
 serve: ## build the page and serve it on 127.0.0.1, port PORT (8080); rebuilds on change
 	@scripts/serve.sh $(PORT)
 
-test: ## test the core and the page's logic; needs only Rust. CASES=all gives the property tests all their cases
-	@$(WITH) -- cargo test --lib --quiet
-	@echo 'Left out: the slowest tests, the terminal command, golden runs, other implementations, browsers, linters, packages$(if $(filter all,$(CASES)),,$(FEW_CASES)).'
+# The profile dev does not optimise our crate, which then compiles in a third of the time. The dependencies are those of "cargo test".
+test: ## run the quick tests of the core and the page's logic; needs only Rust
+	@echo 'Compiling the tests. On two cores, the first run takes about six minutes, three of them for the last crate, watercooler.'
+	@CASES= $(WITH) -- cargo test --lib --profile dev --features quick-tests -- --quiet
+	@echo 'Left out: the slow tests (shown as "i"), the terminal command, golden runs, other implementations, browsers, linters and packages.'
 	@echo '"make test-all" runs everything.'
 
 test-ci: ## run make test and the other suites that CI runs, and install their tools
@@ -81,10 +82,10 @@ deny: ## check the licences, sources and duplicate versions of the dependencies 
 
 tools: ## test the build scripts, and the links of the documents
 	@$(WITH) node -- node scripts/with.test.mjs
-	@$(WITH) node -- node --test scripts/names.test.mjs scripts/cached-target.test.mjs
+	@$(WITH) node -- node --test scripts/names.test.mjs scripts/cached-target.test.mjs scripts/pages-address.test.mjs
 	@$(WITH) node editor -- node --test scripts/documents.test.mjs scripts/long-lines.test.mjs scripts/pin-file.test.mjs scripts/preview.test.mjs
 
-test-core: ## run the native tests: those of make test and make test-native
+test-core: ## run the native tests except the slowest, in an optimised build
 	@$(WITH) -- cargo test
 
 # The first command builds the examples, which some tests run.
@@ -93,8 +94,8 @@ test-native: ## test the library and the terminal command from outside: property
 	@cargo test --test '*'
 	@cargo test --doc
 
-test-slow: ## run the unit tests that make test leaves out for their time
-	@$(WITH) -- cargo test --lib --quiet -- --ignored --skip proofs_tests
+test-slow: ## run all unit tests in an optimised build, also the slow ones. CASES=all gives the property tests all their cases
+	@$(WITH) -- cargo test --lib --quiet -- --include-ignored --skip proofs_tests
 
 test-idioms: ## compare what Apply makes of Python and JavaScript with the results of those languages
 	@$(WITH) python node -- cargo test --lib --quiet -- --ignored proofs_tests

@@ -521,6 +521,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
     fn a_free_name_is_the_first_unused_one_from_an_index_on() {
         let mut directory = Directory::default();
         let first_free = |directory: &Directory, first: usize| {

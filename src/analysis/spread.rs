@@ -708,6 +708,7 @@ pub(crate) mod tests {
     }
 
     #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
     fn entries_dropped_before_they_are_read_are_known_to_be_missing() {
         let mut run = run(&["set gossip 50ms", "new 30"], 300);
         let mut spread = spread(&run);

@@ -351,6 +351,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
     fn lognormal_deviates_have_the_given_median_and_99th_percentile() {
         for (median, p99) in [(50_000, 400_000), (100_000, 10_000_000), (80_000, 81_000)] {
             let all = sorted(|draw| lognormal(draw, median, p99, u64::MAX) as i64);

@@ -495,6 +495,7 @@ mod tests {
     use crate::test_support::{cases, logged};
 
     #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
     fn every_protocol_with_favourites_runs_and_time_slices_do_not_change_it() {
         let file = "latency 50ms\nset gossip 1s\nnew 12\nrun 5s\nbook 8001 \"Dune\"\nrun 1s";
         let contest = || ProtocolComparison::of(finished(file).recording());
@@ -520,6 +521,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
     fn in_the_example_flooding_is_quick_and_dear_and_there_is_a_conclusion() {
         let contest = ProtocolComparison::of(finished(EXAMPLE).recording());
         assert_eq!(contest.conclusion(), None);
@@ -562,6 +564,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
     fn the_cost_of_every_protocol_is_all_that_was_sent_in_the_stated_time() {
         let mut compared = std::collections::BTreeSet::new();
         for seed in 0..cases(9, 60) {

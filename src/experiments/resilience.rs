@@ -123,6 +123,7 @@ mod tests {
     use crate::test_support::sessions::finished;
 
     #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
     fn repaired_views_keep_a_larger_component_than_random_links() {
         let live = finished(
             "set topology regular 5\nset gossip 1s\nprotocol plumtree over hyparview\nnew 160\nrun 15s",

@@ -151,6 +151,7 @@ fn any_depth_is_refused_without_a_crash() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn too_large_a_graph_is_refused_and_the_largest_fits_into_a_run() {
     let line = |n: usize| {
         (0..n)

@@ -136,6 +136,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
     fn a_rumor_whose_beginning_the_log_has_dropped_is_complete_again() {
         // Twenty rounds a second, so that the log of two seconds is too long to be kept.
         let room = "set gossip 50ms\nnew 30\n";

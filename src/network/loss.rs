@@ -142,6 +142,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
     fn bursts_have_the_given_share_and_mean_length() {
         for (percent, length) in [(10, 5), (30, 20), (50, 2), (1, 100)] {
             let loss = Loss::burst(Ratio::from_ppm(percent * 10_000), length).expect("a burst");

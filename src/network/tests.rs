@@ -391,6 +391,7 @@ fn each_port_counts_sent_and_delivered_messages() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_message_is_accounted_for_after_any_change_of_ports() {
     for links in [ACCOUNTS_MAX, 3] {
         is_reported(links);

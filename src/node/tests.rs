@@ -844,6 +844,7 @@ fn repicking_makes_a_version_with_another_book_and_repeats_after_a_period() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_book_that_is_not_on_the_shelf_can_be_followed_by_any_that_is() {
     let mut me = node(ME).with(|s| s.set(REPICK, period(Some(GOSSIP))));
     me.tell(Input::Start);

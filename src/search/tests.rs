@@ -68,6 +68,7 @@ fn mended_puzzle() -> String {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
     assert_eq!(
         check_scenario(
@@ -115,6 +116,7 @@ fn the_mended_puzzle_passes_and_the_search_says_what_it_tried() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn nodes_need_not_agree_while_a_fault_lasts_or_nothing_connects_them() {
     for fault in [
         "partition 8001 | 8002,8003",
@@ -227,6 +229,7 @@ fn a_right_protocol_with_a_large_table_passes() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_timer_of_a_millisecond_is_a_bug_and_a_longer_one_is_not() {
     let code = "fn on_start(b) { wake(1, 1); }\nfn on_wake(w) { wake(1, 1); }";
     let bug = bug_in(code, "new 2");
@@ -254,6 +257,7 @@ fn a_timer_of_a_millisecond_is_a_bug_and_a_longer_one_is_not() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_timer_of_no_time_is_a_bug_and_does_not_hang_a_room() {
     use crate::protocol::{CustomProtocol, Host};
     #[derive(Clone, Debug)]
@@ -309,6 +313,7 @@ fn a_costly_protocol_is_judged_before_its_work_runs_out() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn silence_is_claimed_only_of_the_room_that_was_tried() {
     let greeting = r#"fn on_timer() {
         if this.has_heard == true && this.has_greeted == true { return; }
@@ -337,6 +342,7 @@ fn a_token_that_can_get_lost_is_not_taken_for_a_protocol_that_falls_silent() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_long_freeze_does_not_make_a_storm_of_a_right_flood() {
     let solution = include_str!("../../tests/scripts/solution.rhai");
     let new_uuid_per_peer = "{ send(peer, this.news(mine.book, mine.version)); }\n}";
@@ -374,6 +380,7 @@ fn messages_that_multiply_by_timers_are_stopped_early() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn endless_repeats_are_found_in_a_pair_although_three_nodes_never_fall_silent() {
     let ack = "send(from, #{ kind: \"ack\", key: m.key, version: m.row.version });";
     let code = ACKING_SCRIPT.replace(ack, "").replace(
@@ -436,6 +443,7 @@ fn the_largest_room_can_be_chosen() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_search_uses_only_the_faults_that_were_chosen() {
     for (index, name) in Faults::NAMES.into_iter().enumerate() {
         let faults = Faults::parse(name).expect(name);
@@ -473,6 +481,7 @@ fn faults_are_read_and_written() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn workers_find_the_same_bug_in_any_order() {
     let search = Search::of_scenario("protocol infect-and-die", Faults::default(), 20, Seed(1));
     let search = search.expect("a protocol");

@@ -154,6 +154,7 @@ mod schedules;
 // -- refused commands --
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn no_random_draw_is_repeated() {
     for protocol in Dissemination::ALL {
         for more in ["", " over everyone"] {
@@ -180,6 +181,7 @@ fn all_means_every_node_in_a_fitting_state() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_recording_has_a_bound() {
     let mut run = Simulation::new(Seed(7));
     for _ in 0..COMMANDS_MAX / 2 {
@@ -192,6 +194,7 @@ fn a_recording_has_a_bound() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_recording_can_be_parsed_again() {
     let mut run = room("new ada");
     // Six characters in the recording for each one in the title.
@@ -374,6 +377,7 @@ const LIVELY: &str = "latency uniform 20ms..700ms
     new 8";
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn freezing_and_thawing_at_one_instant_changes_nothing() {
     for seed in 0..5 {
         for whom in ["", "8003"] {

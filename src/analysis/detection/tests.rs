@@ -90,6 +90,7 @@ fn a_false_alarm_is_no_detection() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_first_detection_time_agrees_with_theory() {
     /// The number of runs of each kind.
     const RUNS: u32 = 150;

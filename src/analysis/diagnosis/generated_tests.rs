@@ -61,6 +61,7 @@ fn hopeless(run: &Simulation) -> Vec<(NodeId, NodeId)> {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_room_that_is_called_stuck_for_certain_does_not_agree() {
     for_rooms("called stuck, and stayed so", |room| {
         let since = room.run.now();
@@ -102,6 +103,7 @@ fn a_room_that_is_called_stuck_for_certain_does_not_agree() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_wait_for_answers_that_is_given_up_names_its_obstacle_and_would_not_have_ended() {
     for_kind(
         Room::with_script_or_value,
@@ -164,6 +166,7 @@ fn excuse(room: &Room, is_explained: bool) -> Option<&'static str> {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_standstill_has_a_cause_and_no_remedy_is_offered_twice() {
     for_rooms("agreed after remedies", |room| {
         if !room.run.tells_favourites() && room.run.script_question().is_none() {

@@ -485,6 +485,7 @@ fn a_pull_is_stuck_behind_the_link_on_which_its_questions_end() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_push_is_never_called_stuck_behind_a_cut_in_the_other_direction() {
     for seconds in 1..25 {
         let run = line_with(

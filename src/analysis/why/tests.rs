@@ -247,6 +247,7 @@ fn an_old_version_and_the_missed_news_are_both_explained() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_answer_about_a_long_run_agrees_with_the_tables() {
     let run = played(
         "seed 5\nset topology random 2\nloss 20%\nset repick 5s\nnew 20\nrun 40s\nkill 8003\nfreeze 8004\nrun 10s",

@@ -61,6 +61,7 @@ fn first_outcome(safety: &SafetyCheck) -> SafetyOutcome {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_defaults_of_every_system_are_safe_unless_a_split_stays() {
     for system in SYSTEMS.iter() {
         let safety = checked("", system.name, among(3, 2.0));
@@ -75,6 +76,7 @@ fn the_defaults_of_every_system_are_safe_unless_a_split_stays() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 #[rustfmt::skip]
 fn figures_follow_from_the_rules_of_each_system() {
     let (phi, foca) = ("hazelcast.heartbeat.failuredetector.type = phi-accrual", "suspect_to_down_after = 4s");
@@ -138,6 +140,7 @@ fn there_is_no_verdict_before_the_runs_of_the_user_are_done() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn workers_come_to_the_same_answer() {
     for (system, pause) in [("Serf", 6), ("Quickwit", 5), ("Nomad", 15), ("Lotus", 1)] {
         let safety = asked("", system, among(4, pause.into()));
@@ -151,6 +154,7 @@ fn workers_come_to_the_same_answer() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_crash_tells_the_same_chance_as_pauses_of_that_length() {
     // A pause that is survived leaves the curve as the crashes give it.
     let [short, long] = [1.0, 6.0].map(|pause| checked("", "Serf", among(10, pause)).figures(0));
@@ -177,6 +181,7 @@ fn the_curve_passes_through_the_share_that_the_verdict_names() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn rare_false_deaths_are_counted_in_calm_runs() {
     // `watercooler run` counts 1.8 for each node and hour in a day of this room.
     let safety = begun(asked("", "Alertmanager", lossy(3, 200_000)));
@@ -239,6 +244,7 @@ fn modelled_settings() -> impl Iterator<Item = (&'static str, &'static str)> {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_setting_that_is_listed_as_modelled_changes_the_model() {
     // Some count only in these modes.
     let modes = format!(

@@ -124,6 +124,7 @@ fn each_system_has_its_own_units_and_defaults() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn line_ends_and_byte_order_marks_change_nothing() {
     for text in examples() {
         let marked = format!("\u{feff}{text}\n\n");
@@ -134,6 +135,7 @@ fn line_ends_and_byte_order_marks_change_nothing() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn no_system_is_named_outside_its_file() {
     // These are also the playground's protocols, or other words.
     let is_common = |word: &str| has_word("memberlist gossipsub go rust js lan wan qw", word);

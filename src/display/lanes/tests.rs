@@ -152,6 +152,7 @@ fn a_line_is_found_by_pointing_near_it() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn in_a_large_room_the_busiest_nodes_have_lanes_and_the_others_share_one() {
     let run =
         played("set gossip 1s\nset topology ring\nnew 100\nrun 3s\nbook 8050 Dune\nrun 300ms");

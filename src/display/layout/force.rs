@@ -522,6 +522,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
     fn two_thousand_nodes_take_a_bounded_number_of_slices() {
         let links: Vec<(usize, usize)> = (0..2_000)
             .flat_map(|i| [(i, (i + 1) % 2_000), (i, (mix(i as u64) % 2_000) as usize)])

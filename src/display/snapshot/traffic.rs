@@ -203,6 +203,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
     fn the_traffic_of_nodes_and_links_adds_up_to_the_total() {
         let text = "set gossip 300ms\nset topology random 2\nlatency uniform 20ms..200ms\nloss 10%\nduplicate 5%\nnew 30\nrun 2s\n\
                     kill 8003\nisolate 8004\nbandwidth 2kB/s queue 1\nsend all \

@@ -47,6 +47,7 @@ fn a_rumor_survives_every_choice_of_the_dialog() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_rumor_that_outlasts_the_run_is_not_taken_for_over() {
     let given = CrowdConditions {
         fanout: 1,

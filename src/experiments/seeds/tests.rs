@@ -30,6 +30,7 @@ const ROOM: [&str; 4] = [
 ];
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_band_does_not_depend_on_how_the_work_is_sliced() {
     let live = run(7, &ROOM, 3_000);
     for spread in [None, Some(first(&live))] {
@@ -67,6 +68,7 @@ fn other_seeds_are_drawn_from_the_run_s_own_seed() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_same_rumor_is_followed_in_every_run() {
     let live = run(7, &ROOM, 3_000);
     let spread = first(&live);

@@ -86,6 +86,7 @@ fn a_run_waits_ten_minutes_for_its_condition() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn time_slices_do_not_change_a_run_that_never_converges() {
     // Nodes lose interest after one useless contact: the rumor dies out early, and only questions are sent from then on.
     let text = "protocol rumor push-pull feedback counter 1 over everyone\nset gossip 1s\nnew 30\n\
@@ -173,6 +174,7 @@ fn the_limit_is_where_runs_stop_converging() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_closer_sweep_narrows_the_limit_if_the_seeds_suffice() {
     let made = |varied: &str| done(sweep(varied));
     let coarse = made("loss 0%..100% by 50%, seeds 4");
@@ -246,6 +248,7 @@ fn runs_with_failed_commands_are_counted_separately() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_sweep_without_contrast_says_so() {
     let said = |varied: &str| {
         let all = sweep(varied);
@@ -291,6 +294,7 @@ fn the_line_of_a_chart_is_the_median() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_finished_sweep_concludes_what_agreement_costs_and_where_it_fails() {
     assert_eq!(sweep("ttl 1..3, seeds 3").conclusion(Gauge::Share), None);
     let concluded = |varied, shown| done(sweep(varied)).conclusion(shown).expect(varied);

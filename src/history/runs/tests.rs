@@ -68,6 +68,7 @@ fn afresh(history: &History, instant: SimTime) -> Simulation {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn seeking_any_instant_equals_a_fresh_run_up_to_it() {
     let mut history = eventful();
     assert!(
@@ -102,6 +103,7 @@ fn a_glimpse_equals_a_fresh_run_and_keeps_the_position() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn instants_with_commands_and_events_can_be_sought_too() {
     let mut history = eventful();
     let instants: Vec<SimTime> = history
@@ -132,6 +134,7 @@ fn after_going_back_the_next_thousand_events_are_the_same() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_step_can_be_undone_and_repeated() {
     let mut history = eventful();
     let position = |run: &Simulation| (run.steps(), run.fingerprint());
@@ -402,6 +405,7 @@ fn the_run_before_an_instant_has_none_of_its_events_even_if_a_checkpoint_has() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn checkpoints_are_bounded_and_their_reported_gap_is_right() {
     let mut history =
         history("set gossip 20ms\nset peers 4\nset cache 50\nlatency 1ms\nnew 12\nrun 1s");
@@ -507,6 +511,7 @@ fn in_the_past_the_log_reaches_back_as_far_as_in_the_live_run() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn all_checkpoints_together_are_bounded_and_shared_ones_count_once() {
     let mut history = history("set gossip 200ms\nnew 30");
     run_to(&mut history, 4_000);

@@ -176,6 +176,7 @@ fn faults(lesson: &Lesson, screen: &Screen) -> Vec<String> {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn page_down_reaches_every_result_and_each_screen_shows_its_people_and_numbers() {
     let mut found = Vec::new();
     for BuiltInLesson { slug, .. } in LESSONS.iter().chain(FAILURE_LESSONS) {
@@ -379,6 +380,7 @@ fn a_file_begins_with_its_story_unless_it_has_fixes() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_pictures_of_failures_show_their_causes() {
     let refused = screen("graft-and-prune-for-ever", Stop::Choice).figure;
     assert!(!refused.traces.is_empty(), "the requests are shown");
@@ -391,6 +393,7 @@ fn the_pictures_of_failures_show_their_causes() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn pictures_have_the_wall_the_tree_and_the_states_that_captions_name() {
     let keys = |figure: &Figure| {
         figure

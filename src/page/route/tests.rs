@@ -84,6 +84,7 @@ fn rows() -> impl Iterator<Item = (&'static str, &'static str)> {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_released_address_leads_where_it_did() {
     for (address, expected) in rows() {
         assert_eq!(shown(&opened(address)), expected.trim(), "{address}");

@@ -165,6 +165,7 @@ fn promised(session: &mut Session, showcase: Showcase, is_broken: bool) -> Excha
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_step_of_every_protocol_can_be_read() {
     let mut faults = Vec::new();
     for name in entries().map(|entry| entry.about.name) {
@@ -299,6 +300,7 @@ fn trees_and_rings_of_up_to_thirty_can_be_read() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn dense_and_split_rooms_have_all_their_names() {
     let mut faults = Vec::new();
     for count in [12, 17, 24, 30] {

@@ -22,6 +22,7 @@ fn next_step(visit: &Visit) -> Option<Action> {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
     for means in [
         "freeze leslie; freeze edsger",

@@ -103,6 +103,7 @@ fn the_first_room_says_that_it_worked_and_then_keeps_still() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn it_tells_who_is_left_out_and_why_and_offers_the_remedy() {
     for (fault, outcome) in [
         (
@@ -177,6 +178,7 @@ fn news_that_begins_again_after_amnesia_gets_no_duration() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn without_the_user_no_sentence_goes_sooner_in_a_restless_room() {
     for size in [6, 14] {
         let mut visit = Visit::to(played(&format!(
@@ -241,6 +243,7 @@ fn dared() -> Visit {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn stopping_the_outsider_does_not_win_the_dare() {
     for (before, after, says) in [
         ("freeze barbara", "", "Freezing Barbara does not count."),
@@ -273,6 +276,7 @@ fn what_the_user_attempts_outranks_a_remedy() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_trouble_of_the_room_is_its_one_next_step_and_that_helps() {
     for (lines, says) in [
         (
@@ -301,6 +305,7 @@ fn a_trouble_of_the_room_is_its_one_next_step_and_that_helps() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_button_that_grows_the_room_knows_a_ttl_that_reaches_everyone() {
     use super::rehearsal::ttl_after_growing;
 
@@ -328,6 +333,7 @@ fn a_button_that_grows_the_room_knows_a_ttl_that_reaches_everyone() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_grown_first_room_names_the_ttl_before_a_frozen_node_and_its_remedy_works() {
     let mut visit = Visit::first_rumor();
     visit.wait(10);
@@ -356,6 +362,7 @@ fn the_grown_first_room_names_the_ttl_before_a_frozen_node_and_its_remedy_works(
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn caption_why_not_and_terminal_name_each_cause_alike() {
     use crate::analysis::diagnosis::{Lack, diagnose};
     const LINE: &str = "set gossip 1s\nset peers 0\nlatency 50ms\nset topology line\n";
@@ -542,6 +549,7 @@ fn the_wait_ends_when_the_news_leaves() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn each_protocols_scenario_explains_its_idea_and_then_what_its_task_does() {
     for entry in crate::protocol::guide::entries() {
         let showcase = Showcase::of(&entry);
@@ -615,6 +623,7 @@ fn a_large_room_follows_news_that_leaves_at_once() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_room_with_a_question_names_the_node_that_is_in_the_way() {
     let counter = format!(
         "script counts\n```\n{}```",

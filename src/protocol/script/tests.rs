@@ -71,6 +71,7 @@ fn the_solution_of_the_exercise_spreads_everything() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn built_in_protocols_as_scripts_give_the_same_runs() {
     use crate::protocol::Verdict;
     for (label, text) in EXAMPLES {
@@ -330,6 +331,7 @@ fn a_run_with_a_script_can_be_recorded_and_replayed() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn hostile_scripts_end_in_a_sentence() {
     let on_timer = |body: &str| format!("fn on_timer() {{\n{body}\n}}");
     let nested = |depth: usize| {

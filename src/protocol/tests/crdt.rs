@@ -21,6 +21,7 @@ fn value(node: &TestNode) -> String {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_result_does_not_depend_on_the_order_of_events() {
     let event = |origin, version, book| Message {
         book,
@@ -185,6 +186,7 @@ fn settle(nodes: &mut [TestNode; 2]) {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_size_of_the_state_does_not_grow_with_time() {
     for (kind, kept) in [("g-set", 11), ("pn-counter", 3), ("lww", 2), ("or-set", 11)] {
         let mut node = TestNode::new(A, B, &format!("crdt {kind} state"));
@@ -226,6 +228,7 @@ fn a_delta_has_the_whole_interval_although_additions_and_removals_alternate() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn after_many_deletions_a_new_book_spreads_about_as_fast_by_delta_as_by_state() {
     let changes = (1..=60).map(|second| match (8001 + (second - 1) / 2 % 8, second % 2) {
         (port, 1) => format!("at {second}s book {port} \"Book {second}\"\n"),

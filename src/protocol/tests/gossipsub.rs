@@ -258,6 +258,7 @@ fn wasted_and_meshes(run: &Simulation) -> (u64, Vec<Vec<u32>>) {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_peer_that_crashes_or_leaves_is_dropped_from_every_mesh() {
     for protocol in [
         "gossipsub over fixed",

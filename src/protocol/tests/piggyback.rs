@@ -73,6 +73,7 @@ fn spreads(options: &str) -> (Vec<u64>, Vec<u64>) {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn news_gossip_follows_the_interval_the_fanout_and_the_copies_of_memberlist() {
     let (usual, copies) = spreads("news gossip");
     assert!(

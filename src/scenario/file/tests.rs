@@ -768,6 +768,7 @@ fn the_set_up_of_every_built_in_scenario_equals_its_recording() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_built_in_scenario_converges_within_a_minute_without_violations() {
     for scenario in SCENARIOS {
         let mut room = set_up(scenario.text);

@@ -313,6 +313,7 @@ fn an_invalid_file_is_refused_with_its_name_and_the_line() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_file_that_is_too_large_is_not_read() {
     let why = "big is larger than 4 MB, the limit; a run usually has a few kB";
     for filler in ["#", "{", " ", "\u{0}"] {

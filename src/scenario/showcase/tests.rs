@@ -289,6 +289,7 @@ fn claims(protocol: &str) -> [fn(&Play) -> bool; 2] {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_scenario_shows_what_it_says_and_breaks_as_it_says() {
     let mut untrue = Vec::new();
     for entry in entries() {

@@ -57,6 +57,7 @@ fn assert_explains(
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_stuck_flag_is_named_with_the_line_that_has_set_it() {
     assert_explains(
         PULL_SCRIPT,
@@ -111,6 +112,7 @@ fn a_favourite_that_two_nodes_lack_is_one_favourite() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_condition_that_only_helps_by_chance_is_not_blamed() {
     // A sum of ports as the digest. Taking "rows" for a digest would bring the news.
     let sum = "let have = 0; for key in this.books.keys() { have += parse_int(key); }";
@@ -180,6 +182,7 @@ fn an_exchange_without_the_news_is_explained_if_no_condition_is_to_blame() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_row_that_is_lost_again_is_explained_with_its_line() {
     let expiry = "fn on_timer() {\n    if this.port == \"8001\" && now() > 20000 { this.books.remove(\"8002\"); }\n}\nfn on_news";
     assert_explains(
@@ -202,6 +205,7 @@ fn a_row_that_is_lost_again_is_explained_with_its_line() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_long_message_without_a_kind_is_not_spelt_out() {
     let push = "fn on_timer() { send(this.peers[0], #{ books: this.books }); }
         fn on_message(m, from) { this.books.mixin(m.books); }";
@@ -210,6 +214,7 @@ fn a_long_message_without_a_kind_is_not_spelt_out() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn an_old_answer_that_ends_the_repeats_is_explained() {
     assert_explains(
         ACKING_SCRIPT,
@@ -240,6 +245,7 @@ fn repeats_that_a_partition_stops_are_counted() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn mistakes_wrong_rows_and_warnings_are_explained_with_their_lines() {
     assert_explains(
         ACKING_SCRIPT,
@@ -296,6 +302,7 @@ fn a_ttl_that_is_too_short_is_explained() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_script_that_claims_the_rules_of_flooding_has_to_follow_them() {
     let script = include_str!("../../../tests/scripts/solution.rhai");
     let claims_flooding = format!("{script}\nconst FLOODS = true;");
@@ -319,6 +326,7 @@ fn a_script_that_claims_the_rules_of_flooding_has_to_follow_them() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_node_that_ignores_the_news_is_blamed_before_one_that_could_send_it() {
     let script = include_str!("../../../tests/scripts/solution.rhai");
     let amnesia = "at 3s kill 8001; at 3s restart 8001 amnesia; at 3s link 8001 8002";
@@ -375,6 +383,7 @@ fn a_flood_that_goes_wrong_without_any_condition_is_explained() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_message_that_moves_a_cursor_is_blamed_and_not_the_condition_that_reads_it() {
     assert_explains(
         include_str!("../../../tests/bugs/cursor-skips-gap.rhai"),
@@ -389,6 +398,7 @@ fn the_message_that_moves_a_cursor_is_blamed_and_not_the_condition_that_reads_it
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_change_that_only_lets_a_later_outage_be_noticed_is_not_blamed() {
     let never_forgives = r#"fn on_start(book) { this.heard = #{}; }
         fn on_timer() { for peer in this.peers { send(peer, #{ kind: "table", books: this.books }); } }
@@ -410,6 +420,7 @@ fn a_change_that_only_lets_a_later_outage_be_noticed_is_not_blamed() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn an_outage_is_explained_with_its_duration() {
     let gives_up = "fn on_timer() { if now() < 4000 { send(this.peers[0], #{ kind: \"table\", books: this.books }); } }
         fn on_message(m, from) { this.books[from] = m.books[from]; }";
@@ -426,6 +437,7 @@ fn an_outage_is_explained_with_its_duration() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_topology_holds_only_at_first_if_links_are_added_later() {
     let code = include_str!("../../../tests/bugs/last-wins.rhai");
     let delayed_message = "new 3; message 1 of 8001 -> 8002 delay 9s; at 2s book 8001 \"Emma\"";
@@ -444,6 +456,7 @@ fn the_topology_holds_only_at_first_if_links_are_added_later() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn of_two_maps_the_one_with_the_later_request_is_taken_as_right() {
     let script = r#"const QUESTION = "same";
 fn on_start(book) { this.d = #{}; }

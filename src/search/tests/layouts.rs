@@ -112,6 +112,7 @@ fn a_fork_shows_the_condition_in_every_layout() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_table_has_every_field_that_the_condition_has_read() {
     let bug = bug_with(
         "let d = this.d;\nlet e = d;\nif this.a == this.b\n&& this.c == m.epoch * e && (NEWER) { STORE }",
@@ -144,6 +145,7 @@ fn an_if_in_the_head_of_a_loop_changes_no_sentence() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_closure_does_not_read_what_an_earlier_one_in_its_chain_reads() {
     let bug = bug_with(
         "for row in [row].filter(|row| this.a > 0).filter(|row| this.b > 0 && (NEWER)) { STORE }",

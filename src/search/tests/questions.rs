@@ -68,6 +68,7 @@ fn the_usual_faults_depend_on_the_question() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn right_solutions_pass_after_requests_crashes_and_joins() {
     let Search { bug, tried, .. } = finished_search(COUNTER, Faults::default(), 20);
     assert!(
@@ -145,6 +146,7 @@ fn a_value_that_is_sent_only_once_is_found_and_no_line_is_blamed() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_dead_member_that_comes_back_is_explained_with_the_line_that_takes_it_in() {
     let expiry_code = "this.heard[this.port] = now();
     for port in this.heard.keys() { if now() - this.heard[port] >= 9000 { this.heard.remove(port); this.beats.remove(port); } }";
@@ -177,6 +179,7 @@ fn the_line_that_first_lists_a_dead_member_is_not_blamed() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_timeout_that_is_too_short_is_explained_as_flapping() {
     let code = HEARTBEATS.replace("this.answer().filter", "this.heard.keys().filter");
     for timeout in ["700", "850"] {
@@ -190,6 +193,7 @@ fn a_timeout_that_is_too_short_is_explained_as_flapping() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_rounds_of_a_script_with_a_question_keep_their_length() {
     let bug = finished_search(&replaced(HEARTBEATS, "9000", "700"), Faults::default(), 5)
         .bug
@@ -225,6 +229,7 @@ fn a_mistake_in_the_answer_is_explained_with_its_line() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn lateness_counts_from_the_end_of_the_last_fault() {
     let delay_scenario = "new 2; request 8001 7; message 1..9 of 8001 -> 8002 delay 5s";
     assert_eq!(
@@ -257,6 +262,7 @@ fn lateness_counts_from_the_end_of_the_last_fault() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_script_that_sends_nothing_or_has_nothing_to_be_judged_by_does_not_pass() {
     let chatty = "fn on_timer() { send(this.peers[0], #{ kind: \"hi\" }); } // books";
     for code in [
@@ -274,6 +280,7 @@ fn a_script_that_sends_nothing_or_has_nothing_to_be_judged_by_does_not_pass() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn answers_that_nothing_has_put_to_the_test_do_not_pass() {
     let chatty = "fn on_timer() { send(this.peers[0], #{ kind: \"hi\" }); }";
     for (question, answer) in [("set", "[]"), ("sum", "0"), ("same", "1")] {
@@ -308,6 +315,7 @@ fn a_slow_link_shows_a_flood_that_keeps_only_the_first_copy() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_room_with_nobody_running_cannot_be_judged() {
     for code in [HEARTBEATS, COUNTER, PUZZLE_SCRIPT] {
         for expectation in ["", "# expect: no bug within 100ms"] {
@@ -323,6 +331,7 @@ fn a_room_with_nobody_running_cannot_be_judged() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn an_answer_may_come_back_to_the_first_but_has_to_leave_it() {
     let switch =
         replaced(COUNTER, "\"sum\"", "\"same\"").replace("count, 0)", "count, 0) % 2 == 1");
@@ -334,6 +343,7 @@ fn an_answer_may_come_back_to_the_first_but_has_to_leave_it() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_merge_is_not_blamed_for_keeping_the_value_that_should_spread() {
     let code = "const QUESTION = \"same\";
 fn on_start(book) { this.v = 0; }
@@ -460,6 +470,7 @@ fn a_drawn_room_whose_members_are_not_all_peers_is_not_judged() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_search_without_a_bug_names_the_code_and_the_clocks_that_it_has_not_tried() {
     let tried = |code: &str| {
         finished_search(code, Faults::default(), 5)

@@ -26,6 +26,7 @@ fn assert_shows(code: &str, scenario: &str, line: usize, part: &str) {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_tie_is_shown_in_the_table() {
     let code = include_str!("../../../tests/bugs/clock-tie.rhai");
     assert_shows(code, SAME_INSTANT, 8, "r.t 2000 2000 2000 2000");
@@ -73,6 +74,7 @@ fn the_conditions_that_remove_a_living_member_or_revive_a_dead_one_are_named() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_return_that_ends_a_repair_is_named() {
     let scenario = "new 2; message 1 of ivo -> kiran duplicate";
     let never_grafts = PLUMTREE.replace("if id !in", "if id in");
@@ -82,6 +84,7 @@ fn the_return_that_ends_a_repair_is_named() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_shortcut_that_skips_a_removal_is_named() {
     let code = r#"const QUESTION = "same";
         fn on_start(book) { this.clock = 0; this.items = []; }
@@ -101,6 +104,7 @@ fn a_shortcut_that_skips_a_removal_is_named() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_field_that_was_written_long_ago_is_not_traced_to_its_first_value() {
     let code = include_str!("../../../tests/scripts/wrong/broadcast-quiet-backoff.rhai");
     let scenario = "set gossip 1s; new 2; partition 8001 | 8002; request 8001 7; at 1500s heal; run to 1501s\n# expect: no bug within 60s";
@@ -114,6 +118,7 @@ fn a_field_that_was_written_long_ago_is_not_traced_to_its_first_value() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_line_that_leaves_a_value_out_is_blamed() {
     let code = include_str!("../../../tests/bugs/short-cache.rhai");
     let scenario = "set gossip 1s; new 2; partition 8001 | 8002; request 8001 61; at 40s heal";
@@ -121,6 +126,7 @@ fn the_line_that_leaves_a_value_out_is_blamed() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_cursor_under_a_computed_name_is_blamed_with_its_line() {
     let code = include_str!("../../../tests/bugs/split-batch.rhai");
     let scenario = "set gossip 1s; new 2; request 8001 29; at 200ms request 8001 33";

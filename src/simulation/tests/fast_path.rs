@@ -85,6 +85,7 @@ fn compare(room: &str, (trouble, end): (&str, &str), each: Span) {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn plain_events_have_their_usual_effect_under_every_fault() {
     for (protocol, gossip) in [
         ("flooding", "1s"),
@@ -102,6 +103,7 @@ fn plain_events_have_their_usual_effect_under_every_fault() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_protocol_that_is_idle_does_nothing_in_a_round() {
     let alone = Dissemination::ALL.iter().filter(|about| !about.rides_along);
     let protocols = alone.map(|about| format!("{} over fixed", about.name));

@@ -190,6 +190,7 @@ fn a_cut_does_not_stop_queued_messages() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn messages_beyond_the_queue_limit_are_dropped_and_counted() {
     let mut run = room(TWO);
     run.play("slow tod 1h");

@@ -5,6 +5,7 @@ use super::*;
 const SEND: &str = r#"send all {"uuid": "x", "address": "x", "port": 1, "ttl": 9, "payload": "p"}"#;
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn slicing_a_command_does_not_change_its_result() {
     let rooms = [
         ("set topology complete\nset peers 0", "new 40"),

@@ -40,6 +40,7 @@ fn the_name_and_port_of_a_removed_node_are_free() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn nodes_can_be_replaced_up_to_a_bound() {
     let mut run = room("new 5\nrun 1s\nremove all");
     assert_sound(&run);

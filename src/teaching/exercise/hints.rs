@@ -166,6 +166,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
     fn a_room_gets_the_line_that_a_fork_shows_and_else_the_diagnosis() {
         let flood =
             include_str!("../../../protocols/flooding.rhai").replace("const SAME_AS", "// ");

@@ -120,6 +120,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
     fn a_long_cut_shows_a_backoff_without_a_bound() {
         let code = include_str!("../../../tests/scripts/wrong/broadcast-endless-backoff.rhai");
         let bounded = code.replace("*= 2", "= min(2 * it.pause, 16000)");

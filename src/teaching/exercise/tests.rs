@@ -61,6 +61,7 @@ fn failures_of_rooms(grading: &Grading) -> Vec<Option<&FailureReport>> {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_solution_passes_with_every_seed() {
     let exercise = Exercise::read(BUILT_IN_EXERCISE).expect("an exercise");
     let grading = grade_fully(&exercise, SOLUTION, Scope::All);
@@ -74,6 +75,7 @@ fn the_solution_passes_with_every_seed() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_manuals_example_passes_the_rooms() {
     let exercise = Exercise::read(BUILT_IN_EXERCISE).expect("an exercise");
     let page = include_str!("../../../docs/scripts.md");
@@ -86,6 +88,7 @@ fn the_manuals_example_passes_the_rooms() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn right_solutions_pass_in_any_style() {
     let long_comment = format!(
         "{}fn news(",
@@ -477,6 +480,7 @@ fn each_mistake_gets_the_hint_of_its_cause() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_rooms_find_what_the_checks_cannot_see() {
     // In checks the time is 0.
     let cases = [
@@ -669,6 +673,7 @@ fn a_room_ends_when_its_result_is_known() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn earlier_steps_stay_checked_and_no_stub_passes() {
     let exercise = shortened_exercise();
     let code = changed_solution(&[("version: version", "version: 1")]);
@@ -696,6 +701,7 @@ fn earlier_steps_stay_checked_and_no_stub_passes() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn empty_functions_pass_no_step() {
     let signatures = [
         "on_message(m, from)",

@@ -123,6 +123,7 @@ fn answer(question: &Question) -> Option<String> {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_link_has_no_secret_and_gets_the_same_answer() {
     let examples = examples();
     let (mut simulated, mut mistaken) = (0, 0);
@@ -172,6 +173,7 @@ fn a_link_has_no_secret_and_gets_the_same_answer() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_link_keeps_every_known_mistake_and_every_setting() {
     let defaults = SYSTEMS.iter().map(|system| {
         let keys = system.keys.iter().filter(|key| !key.is_fixed);

@@ -66,6 +66,7 @@ fn advice_that_is_pasted_back_is_safe() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn two_settings_of_a_new_section_come_in_one_block() {
     let json = "{\n\"bootstrap_expect\": 3\n}\n";
     let texts = ["bootstrap_expect = 3\n", json, &json.replace('\n', "")];

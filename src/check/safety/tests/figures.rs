@@ -72,6 +72,7 @@ fn for_each_system_an_absurd_setting_turns_the_verdict() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_verdict_on_gossipsub_names_the_peers_that_it_assumes() {
     for (text, nodes, verdict, assumed) in [
         (
@@ -187,6 +188,7 @@ fn an_update_spreads_as_fast_as_a_favourite_in_the_playground() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn only_systems_on_memberlist_have_the_row_of_updates_and_it_changes_no_verdict() {
     for system in SYSTEMS.iter() {
         let figures = asked("", system.name, among(3, 2.0))

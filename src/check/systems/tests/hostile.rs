@@ -51,6 +51,7 @@ fn aliases_of_aliases_are_refused() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn no_text_around_a_setting_hides_it() {
     let pieces = "/*|*/|{{|}}|{%|{#|\"|'|`|\\|{|}|[|]|(|)|<|>|-|- |--|:|: |=|,|;|&a |*a|!|---|é|\t|a|a: |a = |x(|const ";
     let pieces: Vec<&str> = pieces.split('|').collect();
@@ -69,6 +70,7 @@ fn no_text_around_a_setting_hides_it() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_file_that_is_cut_anywhere_is_read_and_gets_advice() {
     for (nth, text) in examples().into_iter().enumerate() {
         let system = Configuration::read(text, None).expect("an example").system;

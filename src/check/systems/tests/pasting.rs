@@ -77,6 +77,7 @@ fn a_value_that_is_pasted_into_a_program_reaches_the_library() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn pasted_fixes_mend_all_failures() {
     let mesh = |d, low| {
         format!("p := pubsub.DefaultGossipSubParams()\np.D = {d}\np.Dlo = {low}\np.Dhi = 7")

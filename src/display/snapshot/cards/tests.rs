@@ -170,6 +170,7 @@ fn a_log_that_is_kept_equals_a_new_one() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn during_playback_only_cards_in_sight_change_and_their_logs_keep_a_pace() {
     let (seen, unseen) = (NodeId(8001), NodeId(8024));
     let mut snapshotter = Snapshotter::default();

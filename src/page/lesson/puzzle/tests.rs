@@ -60,6 +60,7 @@ impl OpenPuzzle {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_puzzle_explains_a_loss_and_shows_a_solution_after_two_hints() {
     for built_in in PUZZLES {
         let mut puzzle = open(built_in.slug);
@@ -368,6 +369,7 @@ fn an_added_link_stands_out() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn random_losses_in_every_puzzle_have_a_reason() {
     for built_in in PUZZLES {
         let start = open(built_in.slug).start;
@@ -392,6 +394,7 @@ fn random_losses_in_every_puzzle_have_a_reason() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_stored_play_goes_on_where_it_was_and_can_be_taken_back() {
     for built_in in PUZZLES {
         let mut mine = open(built_in.slug);

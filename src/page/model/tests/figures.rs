@@ -32,6 +32,7 @@ fn a_sweep_counts_from_the_book_and_says_so() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn experiments_name_a_split_and_run_without_it() {
     let mut tab = open("?explore");
     tab.act(Action::Split);

@@ -162,6 +162,7 @@ fn going_on_in_another_tab_keeps_the_steps() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_room_that_has_hardly_grown_has_no_lesson_about_growth() {
     for (line, has_lesson) in [("run 1s", true), ("new 35", false)] {
         let mut tab = open("");

@@ -118,6 +118,7 @@ fn each_kind_of_file_opens_in_its_place() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn each_lesson_ends_alike_from_its_start_and_from_the_next_part() {
     let shown = |tab: &Tab| {
         let view = &tab.model.screens.lesson.view;

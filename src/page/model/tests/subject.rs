@@ -44,6 +44,7 @@ fn playing(address: &str) -> Tab {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_fault_a_repair_a_setting_or_a_crowd_leaves_the_subject_as_it_is() {
     for address in ["", "?explore"] {
         let mut tab = playing(address);
@@ -73,6 +74,7 @@ fn the_book_of_the_first_screen_stays_after_a_fault() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn each_newcomer_brings_the_subject_and_undo_takes_it_back() {
     for address in ["", "?explore"] {
         let mut tab = playing(address);
@@ -183,6 +185,7 @@ fn the_first_minute_yields_to_a_protocol_without_books() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn after_any_actions_the_story_holds_and_only_an_action_changes_its_subject() {
     const LINES: [&str; 16] = [
         "book grace Kim",

@@ -184,6 +184,7 @@ fn play(room: &Scenario) -> Transcript {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_scenario() {
     let differences = SCENARIOS
         .iter()
@@ -193,6 +194,7 @@ fn every_scenario() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_first_minute() {
     let mut visit = Transcript::at("");
     visit.note("The first visit");
@@ -252,6 +254,7 @@ fn the_exercise_by_hand() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_protocol_in_a_plan_takes_at_most_twelve_presses() {
     let names = Vec::from_iter(entries().map(|entry| entry.guide.scenario));
     let mut visit = Transcript::at(&format!("?lesson={}&present=1", names.join(",")));

@@ -146,6 +146,7 @@ fn report(mut failures: Vec<Failure>) -> String {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn random_visits_reach_and_keep_every_promise() {
     let count = cases(75, 2_500);
     let planned: Vec<_> = (0..count).into_par_iter().map(visit).collect();

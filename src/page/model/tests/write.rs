@@ -5,6 +5,7 @@ use crate::page::action::{Action, BugAction, WriteAction};
 use crate::page::model::Event;
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_bug_that_the_search_finds_opens_in_the_room() {
     let code = include_str!("../../../../tests/bugs/last-wins.rhai");
     let mut tab = open("?write");

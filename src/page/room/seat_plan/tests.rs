@@ -119,6 +119,7 @@ fn the_columns_of_a_lesson_stay_columns() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn people_keep_their_part_of_the_picture_as_others_join() {
     let home = crate::scenario::file::SCENARIOS[0].text;
     let rooms = [

@@ -70,6 +70,7 @@ impl Observed {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_whole_flood_crosses_each_link_twice_except_those_of_its_tree() {
     for seed in 0..cases(8, 45) {
         let nodes = [8, 2, 10, 3, 12, 24, 5, 60, 80][seed as usize % 9];
@@ -100,6 +101,7 @@ fn a_whole_flood_crosses_each_link_twice_except_those_of_its_tree() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn an_exchange_has_the_messages_that_the_run_sent() {
     let (mut whole, mut cut_short, mut silent) = (0, 0, 0);
     for seed in 0..cases(26, 240) {

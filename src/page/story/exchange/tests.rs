@@ -63,6 +63,7 @@ fn sentences(exchange: &Exchange) -> Vec<&str> {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_scenario_applies_the_rules_that_it_promises_in_order() {
     let mut broken = Vec::new();
     for entry in entries() {

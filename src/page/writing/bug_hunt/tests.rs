@@ -21,6 +21,7 @@ fn finish(hunt: &mut BugHunt) -> bool {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_case_is_found_and_run_again_until_it_is_mended() {
     let mut hunt = BugHunt::default();
     hunt.search(Subject::Script(FAILS.to_owned()));
@@ -62,6 +63,7 @@ fn a_cancelled_search_gives_no_verdict_and_the_next_one_tries_other_rooms() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_search_that_is_cancelled_while_it_shrinks_is_repeated_with_the_same_rooms() {
     let mut hunt = BugHunt::default();
     hunt.search(Subject::Script(FAILS.to_owned()));
@@ -108,6 +110,7 @@ fn a_pass_holds_only_for_its_code_and_its_faults() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_pass_comes_while_the_search_goes_on_and_is_taken_back_by_a_bug() {
     for code in [TELLS, FAILS] {
         let mut hunt = BugHunt::default();

@@ -121,6 +121,7 @@ fn an_exercise_has_its_own_draft_even_with_the_title_of_another() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn two_tabs_keep_both_texts_and_each_goes_on_with_its_own() {
     let shared = Memory::default();
     let [mut one, mut other] = [Tab::new(&shared), Tab::new(&shared)];
@@ -255,6 +256,7 @@ fn the_draft_that_c190ec9_stored_is_migrated() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_script_of_a_run_changes_no_draft_until_it_is_edited() {
     let shared = Memory::default();
     let mut tab = Tab::new(&shared);

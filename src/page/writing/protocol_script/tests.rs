@@ -173,6 +173,7 @@ fn a_script_quotes_each_rule_once() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_script_ends_like_the_built_in_protocol_before_and_after_its_task() {
     for protocol in ProtocolScript::all() {
         let scenario = Showcase::of(&protocol.entry).scenario();
@@ -216,6 +217,7 @@ fn a_script_ends_like_the_built_in_protocol_before_and_after_its_task() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn each_thing_to_try_has_its_effect() {
     type Effect = fn(&Played, &Played) -> bool;
     let fails: Effect = |usual, changed| usual.ends_right() && !changed.ends_right();
@@ -321,6 +323,7 @@ fn a_script_passes_the_search_unless_it_says_that_it_cannot() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_detectors_do_not_solve_the_challenge() {
     let exercise =
         Exercise::read(Challenge::named("alive").expect("a challenge").text).expect("an exercise");

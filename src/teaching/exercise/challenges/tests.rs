@@ -200,6 +200,7 @@ fn a_bug_that_the_rooms_miss_costs_the_last_point_and_is_its_hint() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_search_that_cannot_tell_is_no_pass_and_only_the_last_step_has_one() {
     let exercise = search_of_challenge("counter");
     let idle = "const QUESTION = \"sum\"; fn answer() { 0 }";
@@ -234,6 +235,7 @@ fn right_detectors_pass() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn wrong_counters_get_true_hints() {
     let [counts, log, _] = COUNTER_SOLUTIONS;
     assert_all_fail(
@@ -300,6 +302,7 @@ fn wrong_counters_get_true_hints() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn wrong_broadcasts_get_true_hints() {
     let [batches, _, repair] = BROADCAST_SOLUTIONS;
     let loop_over_non_peers = "for peer in [\"8001\", \"8005\"].filter(|port| port != this.port) {";
@@ -412,6 +415,7 @@ fn wrong_detectors_get_true_hints() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_cost_of_a_broadcast_is_known_also_if_it_is_late() {
     let mut exercise = shortened_challenge("broadcast");
     exercise.steps.drain(..2);

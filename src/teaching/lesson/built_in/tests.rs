@@ -41,6 +41,7 @@ fn people_named_in(text: &str) -> impl Iterator<Item = String> {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn lessons_name_only_people_who_are_there_and_the_one_they_are_about() {
     for BuiltInLesson { slug, text } in LESSONS.iter().chain(FAILURE_LESSONS) {
         let lesson = Lesson::read(text, 0).expect(slug);
@@ -110,6 +111,7 @@ fn a_node_that_forgot_its_version_is_ignored_for_as_many_versions_as_it_had() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn islands_need_few_peer_slots_and_simultaneous_joins() {
     let island_run_count = |changes: &[(&str, &str)]| {
         let runs = (0..15).map(|seed| final_count(ISLAND_SLUG, Some(seed), changes));
@@ -130,6 +132,7 @@ fn islands_need_few_peer_slots_and_simultaneous_joins() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn rejoining_never_settles_with_more_nodes_than_peer_slots() {
     let slug = "the-repair-that-prevents-repair";
     let lost_link_count = |newcomers: &str, run_command: &str| {

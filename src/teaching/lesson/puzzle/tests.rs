@@ -34,6 +34,7 @@ fn check(text: &str) -> Findings {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_built_in_puzzle_takes_all_its_moves_and_few_ways_win() {
     assert_eq!(PUZZLES.len(), 24);
     let with_several_moves = PUZZLES.iter().filter(|it| begin(it.text).moves_left() > 1);

@@ -40,6 +40,7 @@ fn is_drawn_clearly(game: &Game) -> bool {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_room_is_as_hard_as_its_original_and_seldom_falls_to_the_solution_of_another() {
     let count = cases(8, ROOM_COUNT as u64) as usize;
 

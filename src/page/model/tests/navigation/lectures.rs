@@ -24,6 +24,7 @@ fn guest_of(tab: &mut Tab, dialog: Dialog) -> Tab {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn page_down_gives_the_lecture_of_a_file() {
     assert_eq!(describe_problems(LECTURE), [""; 0]);
     let mut tab = open("?present=1");
@@ -46,6 +47,7 @@ fn page_down_gives_the_lecture_of_a_file() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_part_shares_the_whole_file_and_outlasts_a_reload_and_back() {
     let mut tab = open("?explore");
     tab.give("kill 8003");
@@ -118,6 +120,7 @@ fn a_mistake_is_shown_even_if_the_first_part_is_no_lesson() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn page_up_retraces_the_walk_through_a_protocol() {
     for name in ["swim", "push-sum", "anti-entropy", "until-it-is-old"] {
         let mut tab = open(&format!("?lesson={name}&present=1"));
@@ -132,6 +135,7 @@ fn page_up_retraces_the_walk_through_a_protocol() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn page_up_takes_back_the_press_that_has_left_a_lesson() {
     for name in ["race", "partition", "the-message-that-never-dies"] {
         let mut tab = open(&format!("?lesson={name},swim"));

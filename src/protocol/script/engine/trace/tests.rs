@@ -243,6 +243,7 @@ fn meaning(program: &Program, call: &Call) -> Vec<String> {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_rewritten_script_has_the_same_expressions_and_results() {
     for code in [
         CONSTRUCTS,

@@ -90,6 +90,7 @@ fn mend(
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn advice_leads_to_the_result_or_says_why_not() {
     let mut failures = Vec::new();
     for case in CASES.lines().filter(|line| !line.is_empty()) {
@@ -445,6 +446,7 @@ fn a_changed_copy_that_is_used_gives_no_warning() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_truncated_case_reports_its_mistake_on_line_one() {
     for case in CASES.lines().step_by(13) {
         for (end, _) in case.char_indices().take(40) {
