@@ -7,6 +7,8 @@ use std::collections::BTreeMap;
 
 mod comments;
 mod handover;
+mod helper;
+mod loops;
 mod programs;
 mod statements;
 mod templates;
@@ -16,6 +18,7 @@ mod words;
 mod yaml;
 
 pub(crate) use handover::{Handover, OtherCode, Unclear};
+pub(crate) use loops::plain_loops;
 pub(crate) use programs::{Call, calls, options, written_names};
 pub(crate) use words::is_variable_name;
 

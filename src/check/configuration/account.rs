@@ -322,7 +322,12 @@ impl Configuration {
                 )
             }
             Gap::Variable => "comes from a variable; put in its value".into(),
-            Gap::Conditional => "depends on a condition; keep only the branch that applies".into(),
+            Gap::Conditional => self
+                .system
+                .vendor
+                .why_conditional(key)
+                .unwrap_or("depends on a condition; keep only the branch that applies")
+                .into(),
             Gap::Misplaced => {
                 format!("is outside {sections}; move it there if it is meant for gossip")
             }

@@ -121,6 +121,11 @@ pub(crate) trait Vendor: Debug + Sync + RefUnwindSafe {
         Vec::new()
     }
 
+    /// Returns what is wrong with a setting under a condition, and what to do, if it is not enough to paste one branch.
+    fn why_conditional(&self, _: &Key) -> Option<&'static str> {
+        None
+    }
+
     /// Returns whether an entry only looks as if it stood in one of its [sections](Info::sections).
     fn is_outside(&self, _: &Entry) -> bool {
         false

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::Range;
 use std::rc::Rc;
 
+use super::helper::fields_set_by_helper;
 use super::tokens::{Tokens, is_word};
 use super::{Call, Entry, Form, tail};
 
@@ -361,6 +362,11 @@ impl Search<'_> {
             match code.assigned(at) {
                 Some(value) if self.extends(value, name) => self.open.push_back((value, applies)),
                 Some(value) => _ = self.unclear.insert((Unclear::Source, value)),
+                None if let Some(fields) =
+                    used.and_then(|used| fields_set_by_helper(&code, at, used)) =>
+                {
+                    self.applied.extend(fields);
+                }
                 None => {
                     let end = self.chain(at + 1, applies);
                     self.mention(at, end);

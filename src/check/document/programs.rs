@@ -1,8 +1,8 @@
 //! What only programs have: calls and constants.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::tokens::is_of_word;
+use super::tokens::{Tokens, is_of_word};
 use super::words::is_of_name;
 use super::{Document, Form, KEPT_MAX};
 
@@ -105,6 +105,38 @@ pub(crate) fn written_names(line: &str) -> String {
 }
 
 impl Document {
+    /// Forgets a field in the literals of another type, where it has the name of a setting but is none.
+    pub(crate) fn forget_field(&mut self, of_type: &str, field: &str) {
+        if !self.is_code || !self.code.contains(of_type) {
+            return;
+        }
+
+        let code = Tokens::of(&self.code);
+        let mut lines = BTreeSet::new();
+        let mut lines_with_setting = BTreeSet::new();
+        for at in code.inside(0).filter(|at| code.text(*at) == field) {
+            let token = code.get(at);
+            if code.is(token.parent.saturating_sub(1), of_type) {
+                lines.insert(token.line);
+            } else {
+                lines_with_setting.insert(token.line);
+            }
+        }
+        lines.retain(|line| !lines_with_setting.contains(line));
+
+        self.entries
+            .retain(|it| it.name != field || !lines.contains(&it.line));
+        let mut renamed = String::new();
+        for (line, text) in (1..).zip(self.code.split_inclusive('\n')) {
+            if lines.contains(&line) {
+                renamed += &text.replace(field, "other");
+            } else {
+                renamed += text;
+            }
+        }
+        self.code = renamed;
+    }
+
     /// Gives settings the values of the constants that they name.
     pub(super) fn resolve_constants(&mut self) {
         let mut constants = BTreeMap::new();

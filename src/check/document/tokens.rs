@@ -1,6 +1,6 @@
 //! The words, strings and signs of a program in any of our languages, with its brackets. A place is the index of a token.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 /// The signs of several characters.
@@ -27,34 +27,84 @@ pub(super) struct Tokens<'a> {
 }
 
 impl<'a> Tokens<'a> {
+    /// Reads a program. The braces of a [bare block](Self::bare_braces) are left out.
     pub(super) fn of(code: &'a str) -> Self {
+        let mut pieces = Vec::new();
+        for (line, mut rest) in (1..).zip(code.lines().map(str::trim)) {
+            while !rest.is_empty() {
+                let (text, after) = rest.split_at(token_length(rest));
+                pieces.push((text, line));
+                rest = after.trim_start();
+            }
+        }
+
+        let tokens = Self::nested(pieces.iter().copied());
+        let bare = tokens.bare_braces();
+        if bare.is_empty() {
+            return tokens;
+        }
+        let kept = (1..).zip(pieces).filter(|(at, _)| !bare.contains(at));
+        Self::nested(kept.map(|(_, piece)| piece))
+    }
+
+    /// Returns the braces of the blocks that only group statements: they follow a whole statement, and declare no variable.
+    fn bare_braces(&self) -> BTreeSet<usize> {
+        let is_go = self.inside(0).any(|at| self.is(at, ":="));
+        let declarations =
+            Vec::from_iter(self.inside(0).filter(|at| self.is(*at, ":= let var const")));
+
+        let mut braces = BTreeSet::new();
+        let mut line_start = 1;
+        for at in self
+            .inside(0)
+            .filter(|at| self.get(*at).line > self.get(at - 1).line)
+        {
+            let previous_line = std::mem::replace(&mut line_start, at);
+            // Go needs no semicolon, and has the brace of a condition or a function on the same line.
+            let ends_in_go = is_go
+                && (self.is(at - 1, ") ]")
+                    || is_word(self.text(at - 1))
+                    || self.text(at - 1).starts_with('"'))
+                && !self.is(previous_line, "if else for func switch select type }");
+            let end = self.get(at).next - 1;
+            let is_block =
+                self.is(at, "{") && self.is(end, "}") && self.is(self.get(at).parent, "{");
+            let next_declaration = declarations.get(declarations.partition_point(|it| *it < at));
+            if is_block
+                && (ends_in_go || self.is(at - 1, ";"))
+                && next_declaration.is_none_or(|it| *it > end)
+            {
+                braces.extend([at, end]);
+            }
+        }
+        braces
+    }
+
+    /// Pairs the brackets among some texts, each of which comes with its line.
+    fn nested(pieces: impl Iterator<Item = (&'a str, usize)>) -> Self {
         let mut all = vec![Token {
             text: "{",
             ..Token::default()
         }];
         let (mut open, mut aliases) = (vec![0], BTreeMap::new());
-        for (line, mut rest) in (1..).zip(code.lines().map(str::trim)) {
-            while !rest.is_empty() {
-                let (text, after) = rest.split_at(token_length(rest));
-                let (at, parent) = (all.len(), open[open.len() - 1]);
-                let next = at + 1;
-                all.push(Token {
-                    text,
-                    line,
-                    parent,
-                    next,
-                });
+        for (text, line) in pieces {
+            let (at, parent) = (all.len(), open[open.len() - 1]);
+            let next = at + 1;
+            all.push(Token {
+                text,
+                line,
+                parent,
+                next,
+            });
 
-                if matches!(text, "(" | "[" | "{") {
-                    open.push(at);
-                } else if matches!(text, ")" | "]" | "}") && parent > 0 {
-                    all[parent].next = next;
-                    open.pop();
-                } else if text.starts_with("\"github.com/") && is_word(all[at - 1].text) {
-                    let package = text.trim_end_matches('"').rsplit('/').next();
-                    aliases.extend(package.map(|it| (all[at - 1].text, it)));
-                }
-                rest = after.trim_start();
+            if matches!(text, "(" | "[" | "{") {
+                open.push(at);
+            } else if matches!(text, ")" | "]" | "}") && parent > 0 {
+                all[parent].next = next;
+                open.pop();
+            } else if text.starts_with("\"github.com/") && is_word(all[at - 1].text) {
+                let package = text.trim_end_matches('"').rsplit('/').next();
+                aliases.extend(package.map(|it| (all[at - 1].text, it)));
             }
         }
 

@@ -1,7 +1,7 @@
 //! memberlist, the library in Go, with the model and the rules that the programs built on it share.
 
 use super::prelude::*;
-use crate::check::document::calls;
+use crate::check::document::{calls, plain_loops};
 use crate::protocol::{Layer, ProtocolConfig};
 
 const KEYS: &[Row] = keys! {
@@ -124,17 +124,33 @@ impl Vendor for Memberlist {
         // One join is not periodic, and a type is no value.
         let is_idle = |it: &Entry| it.form == Form::Call && ["Join", "Label"].contains(&&*it.name);
         document.entries.retain(|entry| !is_idle(entry));
+        document.forget_field("TransmitLimitedQueue", "RetransmitMult");
+
         let code = document.code.clone();
+        let rejoins = plain_loops(&code, "Join");
         let lines: Vec<&str> = code.lines().filter(|_| document.is_code).collect();
         for (at, line) in lines.iter().enumerate() {
-            let mut add = |name, it| document.add(Entry::new("", name, it, at + 1, Form::Code));
+            let entry = |name, it| Entry::new("", name, it, at + 1, Form::Code);
             for constructor in CONSTRUCTORS.into_iter().filter(|it| line.contains(it)) {
-                add("profile", constructor);
+                document.add(entry("profile", constructor));
             }
             if let Some(period) = period_of_joins(&lines[at..lines.len().min(at + LOOP_MAX)]) {
-                add("Join", period);
+                // A node that joins only while it is alone never calls the other half of a split.
+                let is_plain = rejoins
+                    .iter()
+                    .any(|line| (at + 1..=at + LOOP_MAX).contains(line));
+                document.add(Entry {
+                    is_conditional: !is_plain,
+                    ..entry("Join", period)
+                });
             }
         }
+    }
+
+    fn why_conditional(&self, key: &Key) -> Option<&'static str> {
+        let why = "has a ticker, but the call may be skipped or its loop may end, and then a split never heals; \
+            call list.Join on every tick until shutdown, also while the node has peers";
+        (key.names == ["Join"]).then_some(why)
     }
 
     fn read_word(&self, key: &Key, written: &str) -> Option<&'static str> {

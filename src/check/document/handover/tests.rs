@@ -139,6 +139,42 @@ fn values_in_java_and_javascript_belong_to_the_object_that_the_library_gets() {
 }
 
 #[test]
+#[rustfmt::skip]
+fn a_pasted_helper_is_understood_only_if_it_certainly_sets_constants() {
+    let helper = |body: &str, calls: &str| format!("const wait = 9\nfunc tune(p *memberlist.Config) {{ {body} }}\nfunc main() {{\nNEW\n{calls}\n}}");
+    let (sets, calls) = ("p.SuspicionMult = wait; p.ProbeInterval = 2 * time.Second", "tune(c)\nSTART");
+    assert_lines("memberlist", GO, &[(0, &helper(sets, calls))]);
+    assert_lines("foca (LAN)", RUST, &[
+        (0, "fn tune(p: &mut Config) { p.probe_period = Duration::from_secs(2); }\nNEW\ntune(&mut c);\nSTART"),
+    ]);
+
+    for code in [
+        helper(sets, "if slow { tune(c) }\nSTART"), helper(sets, "START\ntune(c)"), helper(sets, "defer tune(c)\nSTART"),
+        helper(sets, "go tune(c)\nSTART"), helper(sets, "tune(c)\ntune(other)\nSTART"), helper(sets, "other.tune(c)\nSTART"),
+        helper("p.Name = name", calls), helper("p.SuspicionMult = 9; more(p)", calls), helper("if slow { p.Name = \"a\" }", calls),
+        helper(sets, calls).replace("p *", "p "),
+    ] {
+        let code = code.replace("NEW", GO[0]).replace("START", GO[1]);
+        assert!(!read(&code, "memberlist").doubts().is_empty(), "{code}");
+    }
+}
+
+#[test]
+#[rustfmt::skip]
+fn a_bare_block_and_the_fields_of_a_queue_change_nothing() {
+    assert_lines("memberlist", GO, &[
+        (0, "NEW\n{\nc.SuspicionMult = 9\n}\nSTART"),
+        (0, "NEW\nSTART\nq := &memberlist.TransmitLimitedQueue{\nRetransmitMult: 2,\n}"),
+        (0, "NEW\nSTART\nq := &memberlist.TransmitLimitedQueue{RetransmitMult: c.RetransmitMult}"),
+        (3, "NEW\nSTART\no := &Options{RetransmitMult: 2}"),
+    ]);
+    assert_lines("foca (LAN)", RUST, &[
+        (0, "NEW\n{\nc.probe_period = Duration::from_secs(2);\n}\nSTART"),
+        (4, "NEW\n{\nlet mut c = c.clone();\nc.probe_period = Duration::from_secs(2);\n}\nSTART"),
+    ]);
+}
+
+#[test]
 fn any_text_can_be_followed() {
     let parts = "(|)|é=|'é|a=a\n|func a(|gossipsub(|\"\\|Config{..|a.|.a(|(return |&|c = new Config().|Foca::new(a,a);a=a.b();";
     let systems = SYSTEMS

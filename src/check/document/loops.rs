@@ -1,0 +1,196 @@
+//! Tells whether a program in Go repeats a call for as long as it runs. Any form that is not listed here may skip the call.
+
+use super::tokens::Tokens;
+
+/// The words that begin a block.
+const KEYWORDS: &str = "for if else switch select func";
+/// The words that leave a loop or end the program.
+const EXITS: &str = "break goto return panic Exit Goexit Fatal Fatalf Fatalln";
+/// The parts of the names of channels that announce a shutdown.
+const OF_SHUTDOWN: [&str; 6] = ["done", "stop", "quit", "shutdown", "clos", "exit"];
+/// The most tokens before a brace that are read as its head, the most blocks around a call, and the most calls.
+const HEAD_MAX: usize = 200;
+const DEPTH_MAX: usize = 16;
+const CALLS_MAX: usize = 20;
+
+/// Returns the lines that call a method in each turn of a loop that only a shutdown ends.
+pub(crate) fn plain_loops(code: &str, method: &str) -> Vec<usize> {
+    let code = Tokens::of(code);
+    let is_call =
+        |at: &usize| code.text(*at) == method && code.is(at - 1, ".") && code.is(at + 1, "(");
+    let calls = code.inside(0).filter(is_call).take(CALLS_MAX);
+    let plain = calls.filter(|call| is_repeated(&code, *call));
+    plain.map(|call| code.get(call).line).collect()
+}
+
+fn is_repeated(code: &Tokens<'_>, call: usize) -> bool {
+    let blocks = blocks_around(code, call);
+    let is = |block: &&usize, word| keyword(code, **block).is_some_and(|at| code.is(at, word));
+    // Between the call and its loop, there may only be the `select` that waits for the tick.
+    let selects = blocks.iter().take_while(|it| is(it, "select")).count();
+    let Some((body, outer)) = blocks[selects..].split_first() else {
+        return false;
+    };
+
+    let is_at_tick = selects == 0
+        || selects == 1
+            && case_of(code, call).is_some_and(|case| case.iter().any(|it| is_ticker(it)));
+    is_at_tick
+        && is_unconditional(code, call)
+        && is_endless(code, *body)
+        && !code.inside(*body).any(|at| interrupts(code, at, call))
+        && outer.iter().all(|it| is(&it, "func"))
+        && !outer
+            .last()
+            .is_some_and(|function| is_cut_short(code, *function, *body))
+}
+
+/// Returns the braces around a place, the innermost first.
+fn blocks_around(code: &Tokens<'_>, at: usize) -> Vec<usize> {
+    let brackets =
+        std::iter::successors(Some(code.get(at).parent), |it| Some(code.get(*it).parent));
+    let brackets = brackets.take_while(|it| *it > 0).take(DEPTH_MAX);
+    brackets.filter(|it| code.is(*it, "{")).collect()
+}
+
+/// Returns the place of the word that begins a block.
+fn keyword(code: &Tokens<'_>, brace: usize) -> Option<usize> {
+    let before = (1..brace).rev().take(HEAD_MAX);
+    let siblings = before.filter(|at| code.get(*at).parent == code.get(brace).parent);
+    siblings
+        .take_while(|at| !code.is(*at, "{"))
+        .find(|at| code.is(*at, KEYWORDS))
+}
+
+/// Returns the words from a block's keyword to its brace.
+fn head<'a>(code: &Tokens<'a>, brace: usize) -> Vec<&'a str> {
+    let start = keyword(code, brace).unwrap_or(brace);
+    (start..brace).map(|at| code.text(at)).collect()
+}
+
+/// Returns the words between `case` and its colon, for a place somewhere in a `select`.
+fn case_of<'a>(code: &Tokens<'a>, at: usize) -> Option<Vec<&'a str>> {
+    let is_select = |block: &usize| head(code, *block) == ["select"];
+    let select = blocks_around(code, at).into_iter().find(is_select)?;
+    let before = (select..at).rev().take(10 * HEAD_MAX);
+    let case = before
+        .filter(|it| code.get(*it).parent == select)
+        .find(|it| code.is(*it, "case default"))?;
+    let words = (case + 1..at).map(|it| code.text(it));
+    Some(words.take_while(|it| *it != ":").collect())
+}
+
+fn is_ticker(word: &str) -> bool {
+    word == "C" || word.to_lowercase().contains("tick")
+}
+
+/// Returns whether a place runs only at a shutdown.
+fn is_at_shutdown(code: &Tokens<'_>, at: usize) -> bool {
+    let names_shutdown = |word: &&str| {
+        OF_SHUTDOWN
+            .iter()
+            .any(|it| word.to_lowercase().contains(it))
+    };
+    case_of(code, at).is_some_and(|case| case.iter().any(names_shutdown))
+}
+
+/// Returns whether the line of a call has no condition before it. `if _, err := list.Join(peers); err != nil` has none.
+fn is_unconditional(code: &Tokens<'_>, call: usize) -> bool {
+    let before = (1..call).rev().take(HEAD_MAX);
+    let mut of_statement =
+        before.take_while(|at| code.get(*at).line == code.get(call).line && !code.is(*at, "{"));
+    !of_statement.any(|at| code.is(at, "& | else defer"))
+}
+
+/// Returns whether a block is the body of a loop without a counter or a condition of its own.
+fn is_endless(code: &Tokens<'_>, body: usize) -> bool {
+    match &head(code, body)[..] {
+        ["for"] | ["for", ";", ";", ..] | ["for", "ctx", ".", "Err", "(", ")", "==", "nil"] => true,
+        ["for", rest @ ..] => rest.contains(&"range") && rest.iter().any(|it| is_ticker(it)),
+        _ => false,
+    }
+}
+
+/// Returns whether a word in a loop can skip the call or end the loop, other than at a shutdown.
+fn interrupts(code: &Tokens<'_>, at: usize, call: usize) -> bool {
+    // With a label, `continue` may leave this loop for an outer one.
+    let has_label = code.get(at + 1).line == code.get(at).line && !code.is(at + 1, "} ;");
+    let skips = code.is(at, "continue") && (at < call || has_label);
+    let stops_ticker = code.is(at, "Stop Reset") && code.is(at - 1, ".");
+    (skips || stops_ticker || code.is(at, EXITS)) && !is_at_shutdown(code, at)
+}
+
+/// Returns whether the rest of a function can keep its loop from starting or going on.
+fn is_cut_short(code: &Tokens<'_>, function: usize, body: usize) -> bool {
+    let around_loop = blocks_around(code, body);
+    let is_on_way = |at: usize| {
+        let is_function = |block: &usize| head(code, *block).first() == Some(&"func");
+        let innermost = blocks_around(code, at).into_iter().find(is_function);
+        innermost.is_some_and(|it| around_loop.contains(&it))
+    };
+
+    code.inside(function).any(|at| match code.text(at) {
+        // A program that could not create its node has nothing to rejoin.
+        "return" if at < body => {
+            is_on_way(at) && !head(code, code.get(at).parent).ends_with(&["err", "!=", "nil"])
+        }
+        // A deferred stop in an outer function comes when that returns, while the loop is still waiting.
+        "defer" if at < body && code.is(at + 3, "Stop") => {
+            is_on_way(at) && Some(&code.get(at).parent) != around_loop.first()
+        }
+        // Such a context is done by itself, without a shutdown.
+        "WithTimeout" | "WithDeadline" => at < body,
+        _ => false,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn is_plain(body: &str) -> bool {
+        let body = body.replace("JOIN", "list.Join(peers)").replace('¶', "\n");
+        !plain_loops(
+            &format!("func (n *Node) run() error {{\n{body}\n}}"),
+            "Join",
+        )
+        .is_empty()
+    }
+
+    #[test]
+    fn a_loop_that_only_a_shutdown_ends_is_plain() {
+        for body in [
+            "go func() { for range time.Tick(d) { JOIN } }()",
+            "defer t.Stop()¶for range t.C {¶if _, err := JOIN; err != nil {¶log.Print(err)¶continue¶}¶}",
+            "for {¶select {¶case <-ctx.Done():¶t.Stop()¶return nil¶case <-t.C:¶n, err := JOIN¶}¶}",
+            "if err != nil { return err }¶q.NumNodes = func() int { return 3 }¶for ; ; <-t.C { JOIN }",
+        ] {
+            assert!(is_plain(body), "{body}");
+        }
+    }
+
+    #[test]
+    fn a_call_that_can_be_skipped_or_stopped_is_not() {
+        for body in [
+            "JOIN",
+            "for range t.C {¶if list.NumMembers() > 1 { continue }¶JOIN¶}",
+            "for range t.C {¶if alone() {¶JOIN¶}¶}",
+            "for range t.C {¶if calm { rest() } else if _, err := JOIN; err != nil { }¶}",
+            "for range t.C {¶switch state {¶case alone:¶JOIN¶}¶}",
+            "for range t.C {¶ok := joined || try(JOIN)¶}",
+            "for range t.C {¶if n, _ := JOIN; n > 0 { return nil }¶}",
+            "for range t.C {¶JOIN¶t.Stop()¶}",
+            "for range t.C {¶for _, peers := range missing() { JOIN }¶}",
+            "for i := 0; i < 5; i++ {¶<-t.C¶JOIN¶}",
+            "for list.NumMembers() < 2 {¶<-t.C¶JOIN¶}",
+            "for {¶select {¶case <-time.After(d):¶return nil¶case <-t.C:¶JOIN¶}¶}",
+            "for {¶select {¶case <-lonely:¶JOIN¶case <-t.C:¶}¶}",
+            "ctx, _ := context.WithTimeout(ctx, d)¶for {¶select {¶case <-ctx.Done():¶return nil¶case <-t.C:¶JOIN¶}¶}",
+            "if first {¶for range t.C { JOIN }¶}",
+            "if joined { return nil }¶for range t.C { JOIN }",
+            "defer t.Stop()¶go func() { for range t.C { JOIN } }()",
+        ] {
+            assert!(!is_plain(body), "{body}");
+        }
+    }
+}
