@@ -192,6 +192,55 @@ fn author<'a>(name: &'a str, receipts: &[&str]) -> &'a str {
     &name[..end.unwrap_or(name.len())]
 }
 
+/// Takes the texts that only quote code for other files, if their folder has a single script: they are that student's reports.
+fn set_reports_aside(files: &mut [(String, Kind)], sources: &[Source]) {
+    let mut scripts = 0;
+    let mut reports = Vec::new();
+    for ((_, kind), source) in files.iter_mut().zip(sources) {
+        match kind {
+            Kind::MisnamedScript if source.text().is_ok_and(|text| only_quotes_code(&text)) => {
+                reports.push(kind);
+            }
+            Kind::Script | Kind::MisnamedScript => scripts += 1,
+            _ => {}
+        }
+    }
+
+    if scripts == 1 {
+        for kind in reports {
+            *kind = Kind::Unknown;
+        }
+    }
+}
+
+/// Returns whether a text has prose, and defines functions only in blocks of code as Markdown, LaTeX and HTML mark them.
+fn only_quotes_code(text: &str) -> bool {
+    const BEGINNINGS: [&str; 6] = [
+        "```",
+        "~~~",
+        "\\begin{verbatim",
+        "\\begin{lstlisting",
+        "\\begin{minted",
+        "<pre",
+    ];
+    const ENDS: [&str; 4] = ["```", "~~~", "\\end{", "</pre>"];
+
+    let mut is_in_block = false;
+    let mut has_prose = false;
+    for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
+        if is_in_block {
+            is_in_block = !ENDS.iter().any(|end| line.contains(end));
+        } else if BEGINNINGS.iter().any(|it| line.starts_with(it)) {
+            is_in_block = true;
+        } else if line.starts_with("fn ") {
+            return false;
+        } else {
+            has_prose = true;
+        }
+    }
+    has_prose
+}
+
 impl Source {
     /// Unpacks an archive.
     fn of_archive(entry: &Entry) -> Self {
@@ -348,6 +397,10 @@ impl Found {
                 files.push((name, kind));
                 sources.push(source);
             }
+        }
+
+        if !is_of_class {
+            set_reports_aside(&mut files, &sources);
         }
 
         let receipts = Vec::from_iter(files.iter().filter_map(|(name, _)| receipt_stem(name)));

@@ -638,3 +638,35 @@ fn a_students_folder_from_a_course_site_is_no_section() {
 
     assert_eq!(points("moodle-one", "moodle-one"), [(script, Some(2))]);
 }
+
+#[test]
+fn a_report_that_quotes_code_is_no_submission_beside_a_single_script() {
+    let (script, report) = (
+        RIGHT.as_bytes(),
+        b"# Report\n\n```rhai\nfn answer() { 4 }\n```\n".as_slice(),
+    );
+    folder(
+        "reports",
+        &[
+            ("ada/mine.rhai", script),
+            ("ada/report.md", report),
+            // Each of these may be a student's only file.
+            ("bob/report.md", report),
+            ("cyd.md", report),
+            ("section/dee.rhai", script),
+            ("section/eve.txt", b"Name: Eve\nfn answer() { 4 }"),
+            ("section/fay.md", report),
+            ("tutor/gus.rhai", script),
+            ("tutor/hal.md", b"```\nfn answer() { 4 }\n```"),
+        ],
+    );
+
+    let (_, output) = graded("grade reports --exercise reports.txt --json");
+    let rows = Vec::from_iter(
+        output
+            .lines()
+            .map(|line| serde_json::from_str::<serde_json::Value>(line).expect(line)),
+    );
+    assert_eq!(rows.len(), 8, "{output}");
+    assert_eq!(rows[0]["ungraded_beside"], json!(["ada/report.md"]));
+}
