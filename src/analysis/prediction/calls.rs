@@ -3,12 +3,13 @@
 use super::{Prediction, TheoryKind, conditions, require};
 use crate::analysis::random_calls::RandomCalls;
 use crate::analysis::spread::Spread;
+use crate::base::ratio::ClockDrift;
 use crate::base::time::{SimTime, Span, elapsed};
 use crate::command::{Command, Scope};
 use crate::network::{Latency, Loss, Ratio};
 use crate::protocol::GossipDirection;
 use crate::settings::Rounds;
-use crate::simulation::Simulation;
+use crate::simulation::{NodeEntry, Simulation};
 
 /// The fewest nodes, and the most loss, with which the curves were compared with runs.
 const NODES_MIN: u32 = 20;
@@ -94,6 +95,12 @@ fn of_room(calls: GossipDirection, run: &Simulation, round: Span) -> Result<Rand
         &format!("it needs at least {NODES_MIN} nodes; among fewer, chance decides"),
     )?;
     require(up as usize == run.members().len(), "a node was dead")?;
+    // Here a node calls once a round, so its clock sets the pace.
+    let is_punctual = |member: &NodeEntry| member.health.now().drift == ClockDrift::default();
+    require(
+        run.members().values().all(is_punctual),
+        "it assumes that all rounds are equally long, and a clock drifts",
+    )?;
 
     let mut commands = run.commands().iter();
     let is_uneven = commands.any(
@@ -276,6 +283,10 @@ mod tests {
                 "one partner",
             ),
             ("anti-entropy over fixed; new 20", "any other"),
+            (
+                "anti-entropy over everyone; new 20; drift 8004 +200%",
+                "a clock drifts",
+            ),
             ("anti-entropy over everyone; new 5", "at least 20"),
             (
                 "anti-entropy over everyone; new 20; latency 1s",
