@@ -52,6 +52,8 @@ impl Vacuity {
     }
 }
 
+const PASSING_ERRORS: &str = "The search does not look for passing errors: an outdated answer is no bug if it becomes right in time.";
+
 /// A kind of bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -427,6 +429,12 @@ impl Tried {
             sentences.insert(0, format!("{failure} {NONDETERMINISM_ADVICE}"));
         }
         sentences.extend(self.unreached_sentence());
+        if matches!(
+            self.criterion,
+            Some(Criterion::Question | Criterion::QuestionWithoutRequests)
+        ) {
+            sentences.push(PASSING_ERRORS.to_owned());
+        }
         if self.reads_clock {
             sentences.push(format!("Wrong clocks were not tried: {CLOCK_CAVEAT}."));
         }

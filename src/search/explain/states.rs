@@ -6,6 +6,7 @@ use super::Explainer;
 use super::facts::{Fact, Facts};
 use crate::base::sort;
 use crate::base::text::printable;
+use crate::message::NodeId;
 use crate::protocol::script::Token;
 use crate::search::excerpt::{excerpt, path_text, shortened};
 use crate::search::source::{fields_of_this, names_field};
@@ -89,23 +90,25 @@ impl Explainer<'_> {
 
     /// Returns the table of the node that holds a value and the one that lacks it, at the end of the run.
     pub(super) fn table_at_end(&self, witness: &Witness<'_>, code: &[Token<'_>]) -> Table {
-        let (nodes, mark) = ([witness.holder, witness.lacking_node], witness.state_mark());
-        let states = nodes.map(|node| self.replay.state_before(node, self.replay.steps.len()));
+        let mut nodes = vec![witness.holder, witness.lacking_node];
+        // A node can lack in its answer what it holds in its state.
+        nodes.dedup();
+        let mark = witness.state_mark();
+        let state_at_end = |node: &NodeId| self.replay.state_before(*node, self.replay.steps.len());
+        let states = Vec::from_iter(nodes.iter().map(state_at_end));
+
         let paths = self
             .shown_paths(&states, code, &mark)
             .into_iter()
             .filter(|_| self.source.is_some());
         let rows = paths.map(|path| {
-            row(
-                &path,
-                &states.each_ref().map(|state| Some(at(state, &path))),
-                &mark,
-            )
+            let values = Vec::from_iter(states.iter().map(|state| Some(at(state, &path))));
+            row(&path, &values, &mark)
         });
-        table(
-            &nodes.map(|node| format!("{} has", self.node_name(node))),
-            rows.collect(),
-        )
+        let headings = nodes
+            .iter()
+            .map(|node| format!("{} has", self.node_name(*node)));
+        table(&Vec::from_iter(headings), rows.collect())
     }
 
     /// Returns the parts of the judged fields that differ, and those of the fields that some code reads: a tie can decide too.
