@@ -4,6 +4,7 @@ use super::part::Part;
 use super::{KeyedLine, Lesson, is_lesson, lines_with_keys};
 use crate::base::comment::Comment;
 use crate::base::text::is_blank;
+use crate::scenario::file::ScenarioFile;
 
 /// The lines of a file from one `# lesson:` or `# part:` to the next.
 #[derive(Default)]
@@ -14,6 +15,8 @@ pub(super) struct Section {
     pub lines_before: usize,
     pub text: String,
     is_titled: bool,
+    /// The words after the `# lesson:` above it, if they have no letter.
+    number: Option<String>,
 }
 
 impl Section {
@@ -24,6 +27,17 @@ impl Section {
             None => Comment::of(line).is_none() && !line.chars().all(is_blank),
         };
         self.is_titled || self.text.lines().any(counts)
+    }
+
+    /// Makes its number its title, if its lesson has no other. Earlier releases only counted lessons with that number.
+    fn take_number_as_title(&mut self) {
+        if let Some(number) = self.number.take()
+            && self.has_lesson()
+            && ScenarioFile::parse(&self.text).is_ok_and(|file| file.title.is_empty())
+        {
+            self.text.insert_str(0, &format!("# {number}\n"));
+            self.lines_before -= 1;
+        }
     }
 }
 
@@ -49,7 +63,7 @@ pub(super) fn has_part_inside_lesson(file: &str) -> bool {
 }
 
 /// Returns whether the words after `# part:` are a list with a known name, unlike "2 of the gossip course".
-fn is_list(words: &str) -> bool {
+pub(super) fn is_list(words: &str) -> bool {
     let is_prose = |item: &str| item.split_whitespace().count() > Part::listed(item).len().max(1);
     words
         .split(',')
@@ -67,9 +81,10 @@ fn split(file: &str, at_parts: bool) -> Vec<Section> {
             ..Section::default()
         };
         match KeyedLine::parse(line).map(|line| (line.key, line.value)) {
-            Some(("lesson", title))
-                if !title.contains(char::is_alphabetic)
-                    || begins_with_title(&lines[index + 1..]) => {}
+            Some(("lesson", title)) if !title.contains(char::is_alphabetic) => {
+                next.number = title.contains(char::is_numeric).then(|| title.to_owned());
+            }
+            Some(("lesson", _)) if begins_with_title(&lines[index + 1..]) => {}
             Some(("lesson", title)) => {
                 (next.lines_before, next.is_titled) = (index, true);
                 next.text = format!("# {title}\n");
@@ -86,6 +101,7 @@ fn split(file: &str, at_parts: bool) -> Vec<Section> {
     }
 
     all.push(section);
+    all.iter_mut().for_each(Section::take_number_as_title);
     all
 }
 
@@ -133,13 +149,14 @@ pub(crate) fn read_parts(file: &str) -> Result<Vec<Part>, String> {
     Ok(parts)
 }
 
-/// Returns the text of the first lesson of a file that is split; `None` if the file is that lesson.
+/// Returns the text of the first lesson of a file that is split; `None` if the file is that lesson. Empty lines stand for those before it,
+/// so that an error names the line of the file.
 #[cfg_attr(target_arch = "wasm32", allow(dead_code))]
 pub(crate) fn first_lesson_if_several(file: &str) -> Option<String> {
     let all = Some(sections(file)).filter(|all| all.len() > 1 && is_lesson(file))?;
     all.into_iter()
         .find(Section::has_lesson)
-        .map(|section| section.text)
+        .map(|section| "\n".repeat(section.lines_before) + &section.text)
 }
 
 #[cfg(test)]

@@ -4,8 +4,8 @@
 use super::built_in::{FAILURE_LESSONS, PUZZLES};
 use super::count::unknown_name_sentence;
 use super::fixes::has_fixes;
-use super::lecture::{Section, has_part_inside_lesson, names_part, sections};
-use super::part::mistakes;
+use super::lecture::{Section, has_part_inside_lesson, is_list, names_part, sections};
+use super::part::{Part, mistakes};
 use super::presentation::PictureOptions;
 use super::puzzle::is_puzzle;
 use super::rehearsal::{Halt, REHEARSALS_WORK_MAX, Rehearsal};
@@ -15,7 +15,7 @@ use super::{
 };
 use crate::base::comment::{Comment, Field};
 use crate::base::sort;
-use crate::base::text::{nearest, printable};
+use crate::base::text::{joined, nearest, printable};
 use crate::simulation::Simulation;
 use crate::teaching::arrow::split_at_arrow;
 
@@ -78,13 +78,51 @@ fn describe_part_problems(text: &str) -> Vec<String> {
             _ if are_left_out => {
                 vec!["this part is left out; put each # part: between whole lessons".to_owned()]
             }
+            list if !is_list(list) && !Part::listed(list).is_empty() => vec![format!(
+                "the plan leaves out {}, because a line with other words is a remark; write only names after # part:",
+                names_of_parts(list)
+            )],
             list => mistakes(list),
         };
         sentences
             .into_iter()
             .map(move |sentence| Problem { line, sentence }.sentence_with_line(0))
     };
-    lines_with_keys(text, &["part"]).flat_map(of_line).collect()
+    let mut sentences = Vec::from_iter(lines_with_keys(text, &["part"]).flat_map(of_line));
+    sentences.extend(describe_wrapped_lists(text));
+    sentences
+}
+
+/// Returns a sentence for each line that goes on with the list of parts above it. Such a line is a remark.
+fn describe_wrapped_lists(text: &str) -> Vec<String> {
+    let mut sentences = Vec::new();
+    // The line above, if it is one of a list.
+    let mut list_above: Option<&str> = None;
+    for (line, text) in (1..).zip(text.lines()) {
+        if let Some(keyed) = KeyedLine::parse(text) {
+            list_above = (keyed.key == "part").then_some(keyed.value);
+            continue;
+        }
+
+        let continues = |comment: &Comment<'_>| {
+            let is_wrapped = list_above.is_some_and(|it| it.ends_with(',') || comment.indent() > 1);
+            is_wrapped && is_list(comment.text())
+        };
+        list_above = Comment::of(text).filter(continues).map(Comment::text);
+        if let Some(list) = list_above {
+            let names = names_of_parts(list);
+            let sentence = format!(
+                "the plan leaves out {names}, because a list has one line; begin this one with # part: too"
+            );
+            sentences.push(Problem { line, sentence }.sentence_with_line(0));
+        }
+    }
+    sentences
+}
+
+fn names_of_parts(list: &str) -> String {
+    let names = Vec::from_iter(Part::listed(list).iter().filter_map(Part::name));
+    joined(&names, "and")
 }
 
 /// Returns a sentence for each remark between two parts that looks like a misspelt key.

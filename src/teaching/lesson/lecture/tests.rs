@@ -24,6 +24,7 @@ fn parts_come_in_the_order_of_the_file() {
             "A swim B",
         ),
         ("# lesson: A|# It matters.|…", "A"),
+        ("# part: ttl|# lesson: 1984||…", "ttl 1984"),
         // As earlier releases read them.
         ("# A|…|# lesson: the second|# B|#|# It matters.|…", "A B"),
         ("# A|# part: two|…", "A"),
@@ -50,6 +51,14 @@ fn no_part_is_dropped_in_silence() {
         ("# A|…|# part: swimm", "line 6: the plan leaves out swimm"),
         ("# part: ttl, swimm", "line 1: the plan leaves out swimm"),
         ("# A|seed 1|# part: swim|…", "line 3: this part is left out"),
+        (
+            "# part: ttl, swim,|#   averaging",
+            "line 2: the plan leaves out averaging,",
+        ),
+        (
+            "# part: ttl|# part: swim (10 minutes)",
+            "line 2: the plan leaves out swim,",
+        ),
         ("# part: ttl|# part:", "line 2: the part needs a name"),
         (
             "# part: ttl|# Part: swim",
@@ -69,6 +78,16 @@ fn no_part_is_dropped_in_silence() {
             "{short}: {problems:?}"
         );
     }
+}
+
+#[test]
+fn the_first_lesson_keeps_the_numbers_of_its_lines() {
+    let first =
+        first_lesson_if_several(&file("# part: ttl||# lesson: A|nwe 2|…")).expect("a lesson");
+    assert_eq!(
+        ScenarioFile::parse(&first).err().map(|error| error.line),
+        Some(4)
+    );
 }
 
 #[test]
