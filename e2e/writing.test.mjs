@@ -445,7 +445,13 @@ test("writing: an exercise's own judge fails, passes, or does not grade", async 
 
   await openFile(page, "membership.txt", exercise);
   await results.getByText("A crash and a restart").waitFor();
-  await tried(right.replace("12000", "999000"), ".fails", /kiran lists 8003, which is dead.*ignore its meter/);
+  await tried(right.replace("12000", "999000"), ".fails", /kiran lists 8003, which is dead/);
+  await results
+    .getByRole("button", { name: /^Show me/ })
+    .first()
+    .click();
+  await page.locator(".caption p", { hasText: /kiran lists 8003, which is dead/i }).waitFor();
+  assert.equal(await page.getByRole("button", { name: "Find a bug" }).count(), 0);
   await shot(page, "writing-judge");
   await tried(right, ".passes", "worked in 2 of 2 rooms");
 

@@ -28,6 +28,9 @@ pub(crate) fn use_question() -> Option<Rc<QuestionView>> {
 
 /// The verdict on an answer in a word, with a tick if it is right.
 fn verdict_label(answer: &AnswerView) -> Html {
+    if answer.verdict.is_empty() {
+        return Html::default();
+    }
     let (class, sign) = if answer.is_right {
         ("verdict-right", "✓ ")
     } else {
@@ -43,18 +46,19 @@ pub(crate) fn QuestionMeterOrChildren(props: &ChildrenProps) -> Html {
         return props.children.clone();
     };
     html! {
-        <span title={view.question.asked()}>
-            <strong class="share">{ &view.meter.strong }</strong>
-            { " " }
-            { &view.meter.rest }
-        </span>
+        <span title={view.asked}><strong class="share">{ &view.meter.strong }</strong>{ " " }{ &view.meter.rest }</span>
     }
 }
 
 /// A node's answer on its card: large, or in one line if it `is_brief`, as beside a table of books.
 pub(crate) fn card_answer(answer: &AnswerView, is_brief: bool) -> Html {
+    let class = classes!(
+        "card-answer",
+        is_brief.then_some("brief"),
+        answer.verdict.is_empty().then_some("without-verdict"),
+    );
     html! {
-        <div class={classes!("card-answer", is_brief.then_some("brief"))} title={answer.detail.clone()}>
+        <div {class} title={answer.detail.clone()}>
             <span class="answer-lead">{ answer.lead }{ " " }</span>
             <span class="answer-value"><strong>{ &answer.value }</strong>{ " " }{ verdict_label(answer) }</span>
             if !answer.items.listed.is_empty() {
@@ -125,12 +129,18 @@ pub(crate) fn RequestButton(
 
 /// All answers beside the truth.
 pub(crate) fn answer_table(view: &QuestionView, answers: &Answers) -> Html {
+    let has_verdicts = answers.listed.iter().any(|it| !it.verdict.is_empty());
+    let columns: &[&str] = if has_verdicts {
+        &["Node", "Answer", "Verdict", "Detail"]
+    } else {
+        &["Node", "Answer", "Detail"]
+    };
     let row = |answer: &AnswerView| {
         html! {
             <tr key={key_of(answer.node)}>
                 <th scope="row">{ &*answer.name }</th>
                 <td><strong>{ &answer.value }</strong></td>
-                <td>{ verdict_label(answer) }</td>
+                if has_verdicts { <td>{ verdict_label(answer) }</td> }
                 <td>{ &answer.detail }</td>
             </tr>
         }
@@ -139,10 +149,10 @@ pub(crate) fn answer_table(view: &QuestionView, answers: &Answers) -> Html {
         <div class="matrix-scroll" tabindex="0" role="region" aria-label="Answers">
             <table class="answers">
                 <caption>
-                    <strong>{ view.question.asked() }</strong>
+                    <strong>{ view.asked }</strong>
                     { format!(" {} {}.", view.caption.strong, view.meter) }
                 </caption>
-                { table_head("", &["Node", "Answer", "Verdict", "Detail"]) }
+                { table_head("", columns) }
                 <tbody>{ for answers.listed.iter().map(row) }</tbody>
             </table>
             if answers.unlisted > 0 { <p class="more">{ format!("and {} more", answers.unlisted) }</p> }

@@ -14,6 +14,7 @@ use crate::simulation::{Simulation, Status};
 
 pub(crate) mod plot;
 pub(crate) mod script;
+mod without_verdict;
 
 /// The most answers that are listed.
 const LISTED_MAX: usize = 60;
@@ -46,6 +47,8 @@ impl std::fmt::Display for Phrase {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct QuestionView {
     pub question: Question,
+    /// The question as a sentence.
+    pub asked: &'static str,
     /// `3 of 4` `suspect Edsger`.
     pub meter: Phrase,
     /// The state in a few sentences.
@@ -192,6 +195,7 @@ impl QuestionView {
         };
         Some(Self {
             question: Question::Alive,
+            asked: Question::Alive.asked(),
             meter: meter(count, all, &verbs),
             caption: Phrase {
                 strong: format!("{name} {state}."),
@@ -241,6 +245,7 @@ impl QuestionView {
         };
         Some(Self {
             question: poll.question,
+            asked: poll.question.asked(),
             meter,
             caption,
             is_settled,
@@ -430,7 +435,7 @@ pub(crate) struct AnswerView {
     pub lead: &'static str,
     pub value: String,
     pub is_right: bool,
-    /// `right` or `agrees`, or how it is wrong: `6% too high`.
+    /// `right` or `agrees`, or how it is wrong: `6% too high`. Empty under an exercise's own judge.
     pub verdict: String,
     /// What is behind the value; may be empty.
     pub detail: String,

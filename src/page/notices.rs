@@ -44,7 +44,7 @@ pub(crate) fn state_with_question(
     let known = percent(summary.coverage);
     let knowledge = match (up, dead) {
         _ if let Some(view) = question.filter(|view| view.answers.is_some()) => {
-            format!("{} {}.", view.question.asked(), view.meter)
+            format!("{} {}.", view.asked, view.meter)
         }
         (0, 1) => "The only node is dead.".to_owned(),
         (0, dead) => format!("All {dead} nodes are dead."),

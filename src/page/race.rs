@@ -39,8 +39,9 @@ pub(crate) struct Runner {
     pub heard_at: Vec<SimTime>,
     /// A node was added or restarted between the start and the last hearing.
     has_latecomer: bool,
-    is_origin_alive: bool,
-    /// The count leaves the origin out, as the numbers of a lesson do.
+    /// The name of the book's owner, unless that node is dead.
+    owner: Option<String>,
+    /// The count also says how many besides the owner have heard, which is the number in a lesson's captions.
     pub counts_others: bool,
 }
 
@@ -74,10 +75,11 @@ impl Runner {
             .filter(|given| start < given.moment.at && Some(&given.moment.at) <= heard_at.last());
         Some(Self {
             has_latecomer: meanwhile.any(|given| given.command.adds_nodes()),
-            is_origin_alive: run
+            owner: run
                 .members()
                 .get(news.origin)
-                .is_some_and(|it| it.status != Status::Dead),
+                .filter(|it| it.status != Status::Dead)
+                .map(|_| capital(&printable(&run.directory().label(news.origin)))),
             counts_others: false,
             start,
             heard_at,
@@ -99,10 +101,14 @@ impl Runner {
     /// Returns the number who have heard: "22 of 30".
     pub(crate) fn count(&self) -> String {
         let audience = &self.followed.audience;
-        let origin = usize::from(self.counts_others && self.is_origin_alive);
-        let [heard, alive] = [audience.heard, audience.alive]
-            .map(|count| grouped(count.saturating_sub(origin) as u64));
-        format!("{heard} of {alive}")
+        let [heard, alive] = [audience.heard, audience.alive].map(|count| grouped(count as u64));
+        match &self.owner {
+            Some(owner) if self.counts_others && audience.heard > 1 && !audience.is_complete() => {
+                let others = grouped(audience.heard as u64 - 1);
+                format!("{heard} of {alive} ({owner} and {others} more)")
+            }
+            _ => format!("{heard} of {alive}"),
+        }
     }
 
     /// Returns the count, and the time once all have heard: "30 of 30 in 4.2 s".

@@ -165,6 +165,8 @@ pub(crate) struct Situation<'a> {
     pub is_about_book: bool,
     /// All books at once are the subject, so the story does not turn to one of them.
     pub is_about_everything: bool,
+    /// An exercise's own judge rules on the answers, so the story does not.
+    pub is_under_judge: bool,
     pub giver: CommandSource<'a>,
     /// What the scenario asks the user to try, until that is done.
     pub task: Option<&'a Offer>,
@@ -193,6 +195,16 @@ fn of_question(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
     let Situation { run, snapshot, .. } = situation;
     if snapshot.nodes.is_empty() {
         return Story::plain("Nobody is here.".to_owned());
+    }
+    if situation.is_under_judge
+        && let Some(view) = QuestionView::without_verdict(run)
+    {
+        return Story {
+            lead: view.caption.strong,
+            progress: view.caption.rest,
+            figures: Figures::Everywhere,
+            ..Story::default()
+        };
     }
     if let Some(QuestionView {
         question,

@@ -283,6 +283,11 @@ impl Writing {
             .filter(|_| self.grading.reason_nothing_runs().is_none())
     }
 
+    /// Returns whether the exercise has its own judge.
+    pub(crate) fn has_judge(&self) -> bool {
+        self.exercise.has_judge()
+    }
+
     /// Returns why the code cannot run in a room of the step, if it compiles but lacks the exercise's question.
     pub(crate) fn why_no_room(&self) -> Option<String> {
         let question = self
@@ -443,7 +448,7 @@ impl Writing {
             chart: self.cost_chart(),
             search: self.search_task().map(str::to_owned),
             has_search_step: self.exercise.bug_search_text.is_some(),
-            has_judge: self.exercise.has_judge(),
+            has_judge: self.has_judge(),
             runs_in_room_of_step: self.exercise.question.is_some(),
             loads: self.loads,
             scroll: self.scroll,

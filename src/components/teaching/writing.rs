@@ -112,7 +112,6 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
     let search_purpose = match &report.search {
         _ if drafts.is_puzzle => bug_hunt::SearchPurpose::Puzzle,
         Some(task) if view.is_done => bug_hunt::SearchPurpose::LastStep(task),
-        _ if report.has_judge => bug_hunt::SearchPurpose::WithoutJudge,
         _ => bug_hunt::SearchPurpose::OnRequest,
     };
     html! {
@@ -147,14 +146,16 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                         >
                             { "Run it here" }
                         </button>
-                        <button
-                            type="button"
-                            class={context.hunt.as_ref().is_some_and(HuntView::is_untried).then_some("primary")}
-                            title="Search small rooms with faults for a case in which your protocol fails"
-                            onclick={click_handler_for(WriteAction::Bugs(BugAction::Search))}
-                        >
-                            { "Find a bug" }
-                        </button>
+                        if !report.has_judge {
+                            <button
+                                type="button"
+                                class={context.hunt.as_ref().is_some_and(HuntView::is_untried).then_some("primary")}
+                                title="Search small rooms with faults for a case in which your protocol fails"
+                                onclick={click_handler_for(WriteAction::Bugs(BugAction::Search))}
+                            >
+                                { "Find a bug" }
+                            </button>
+                        }
                     </Toolbar>
                     { drafts::drafts_notices(dispatch, drafts) }
                     // Each draft gets a new editor, in which Undo cannot bring in the text of another.

@@ -9,7 +9,7 @@ use crate::simulation::question::{Flaw, Judgement, Poll, Reply, WrongAnswer};
 use crate::simulation::{Simulation, Status};
 
 /// The most values or nodes that a card lists.
-const ITEMS_MAX: usize = 24;
+pub(super) const ITEMS_MAX: usize = 24;
 
 /// The values or the nodes of an answer. If there are many, the wrong ones and the last are listed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -69,7 +69,7 @@ impl Items {
     }
 }
 
-fn label(run: &Simulation, node: NodeId) -> String {
+pub(super) fn label(run: &Simulation, node: NodeId) -> String {
     printable(&run.directory().label(node)).into_owned()
 }
 

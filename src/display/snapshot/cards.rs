@@ -11,7 +11,6 @@ use crate::display::question::{AnswerView, QuestionView};
 use crate::message::{Liveness, NodeId};
 use crate::node::Node;
 use crate::protocol::MemberView;
-use crate::simulation::question::Poll;
 use crate::simulation::{Simulation, Status};
 
 pub(crate) use folding::LogFocus;
@@ -205,7 +204,13 @@ impl CardView {
     }
 
     /// Adds what a snapshot does not have: beliefs, the answer, and the roles of peers.
-    fn complete(&mut self, run: &Simulation, node: &Node, room: &[Person], poll: Option<&Poll>) {
+    fn complete(
+        &mut self,
+        run: &Simulation,
+        node: &Node,
+        room: &[Person],
+        answer: Option<AnswerView>,
+    ) {
         let beliefs = node.membership().members();
         for row in Rc::make_mut(&mut self.table) {
             row.seems = Seems::of(run, node, row.person.id);
@@ -213,7 +218,7 @@ impl CardView {
         }
         self.has_books = run.tells_favourites();
         self.keeps_watch = beliefs.is_some();
-        self.answer = poll.and_then(|poll| AnswerView::of(run, poll, poll.reply(self.id)?));
+        self.answer = answer;
         let mut groups = peer_groups(run, node, room);
         // Facts that only count what the card shows are left out.
         let is_shown = self.answer.is_some() || !groups.is_empty();
@@ -239,7 +244,10 @@ impl CardView {
             .collect();
         if let Some(answer) = &self.answer {
             let detail = (!self.has_books).then(|| answer.detail.clone());
-            let said = format!("{}: {}", answer.value, answer.verdict);
+            let said = match &*answer.verdict {
+                "" => answer.value.clone(),
+                verdict => format!("{}: {verdict}", answer.value),
+            };
             self.facts.splice(..0, std::iter::once(said).chain(detail));
         }
         if self.has_books {
@@ -468,8 +476,13 @@ impl Snapshotter {
         viewer: Option<Viewer<'_>>,
     ) {
         let before = std::mem::take(&mut self.cards);
-        self.cards.question =
-            QuestionView::of_subject(run, self.logs.focus.is_about_book).map(Rc::new);
+        let is_under_judge = self.logs.focus.is_under_judge;
+        let question_view = if is_under_judge {
+            QuestionView::without_verdict(run)
+        } else {
+            QuestionView::of_subject(run, self.logs.focus.is_about_book)
+        };
+        self.cards.question = question_view.map(Rc::new);
         self.cards.is_playing = viewer.is_some();
         self.cards.commands_given = snapshot.commands_given;
         let viewer = viewer.filter(|_| before.commands_given == snapshot.commands_given);
@@ -507,7 +520,14 @@ impl Snapshotter {
                 self.detail(run, id)?
             };
             let mut content = CardView::of(&node, &room, run.now() - JUST_LEARNT);
-            content.complete(run, &run.members().get(id)?.node, &room, poll.as_ref());
+            let answer = match poll.as_ref().and_then(|poll| Some((poll, poll.reply(id)?))) {
+                Some((poll, reply)) if is_under_judge => {
+                    Some(AnswerView::without_verdict(run, poll, reply))
+                }
+                Some((poll, reply)) => AnswerView::of(run, poll, reply),
+                None => None,
+            };
+            content.complete(run, &run.members().get(id)?.node, &room, answer);
             for row in Rc::make_mut(&mut content.table) {
                 row.is_followed = self
                     .logs

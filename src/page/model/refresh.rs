@@ -92,9 +92,11 @@ impl Model {
 
     /// Updates what depends on the selected node: the full cards, and the open panel if there is one.
     pub(super) fn refresh_panel(&mut self) {
-        // The panel of the user's protocol takes the inspector's place, and always shows a node.
+        // The panel of the user's protocol takes the inspector's place, and shows a node even if none is selected. Beside a judge's
+        // sentence, that node would look like the culprit.
         let is_writing = self.place() == Place::Write;
-        let first = self.snapshot.nodes.first().filter(|_| is_writing);
+        let shows_any = is_writing && self.ruling().is_none();
+        let first = self.snapshot.nodes.first().filter(|_| shows_any);
         let selected = self.selection.node.or(first.map(|node| node.id));
         let named = self.story.room.named_card.map(|card| card.node);
         self.refresh_open_cards(named.or(selected));
@@ -189,6 +191,7 @@ impl Model {
         LogFocus {
             book: news.map(|news| (news.origin, news.version)),
             is_about_book: self.story.teller.is_about_book(),
+            is_under_judge: self.is_under_judge(),
             exchange: arrows
                 .filter_map(|arrow| {
                     Some((*ids.get(arrow.from)?, *ids.get(arrow.to)?, arrow.sent_at))

@@ -3,10 +3,17 @@
 //! The walk has two halves, before the protocol's task and after it. Each shows a few steps of an exchange, and then the result.
 
 use super::Model;
+use crate::base::english::counted;
+use crate::base::text::joined;
 use crate::base::time::{SimTime, Span};
+use crate::command::{Command, Target};
+use crate::display::news::News;
 use crate::history::session::Progress;
 use crate::page::action::Travel;
-use crate::page::story::Story;
+use crate::page::story::{Figures, Story};
+use crate::protocol::guide::Entry;
+use crate::scenario::showcase::Showcase;
+use crate::simulation::Simulation;
 
 /// The most steps of the exchange before the task, and after it. With both results, the task and the way out, that makes twelve presses.
 const STEPS_MAX: (usize, usize) = (5, 3);
@@ -88,25 +95,51 @@ impl Model {
         true
     }
 
-    /// Lets the walk's stop at the task say what was done: the class has seen no button being pressed.
-    pub(super) fn with_task_named(&self, story: Story) -> Story {
+    /// Tells the story of a protocol in a plan as a lecturer would. The stop at the task says what was done, since the class has seen
+    /// no button being pressed. The task's effect waits for the result, so that the lecturer can ask first.
+    pub(super) fn as_lectured(&self, mut story: Story) -> Story {
+        let Some(showcase) = self.route.showcase() else {
+            return story;
+        };
         let run = self.session.run();
-        let is_at_command = !self.session.playback.is_playing
-            && run
-                .commands()
-                .last()
-                .is_some_and(|given| given.moment.at == run.now());
+        let is_paused = !self.session.playback.is_playing;
+        let exchange = self.story.teller.tracker.exchange();
+        let is_past_exchange = exchange.is_none_or(|it| run.now() >= it.end());
 
-        match self.story.teller.done_task {
-            Some(label) if is_at_command && self.route.showcase().is_some() => Story {
+        if is_past_exchange
+            && story.outcome.is_some()
+            && let Some(cost) = cost_of_compared_book(run, showcase)
+        {
+            story.left_out = format!("{} {cost}", story.left_out).trim_start().to_owned();
+        }
+        let Some(label) = self.story.teller.done_task else {
+            return story;
+        };
+
+        let last_command = run.commands().last();
+        if is_paused && last_command.is_some_and(|given| given.moment.at == run.now()) {
+            return Story {
                 lead: format!("You tried this: {label}."),
-                aside: story.aside,
+                aside: changed_rules(showcase.entry(), self.session.history.beginning(), run),
                 named: story.named,
                 is_attempt: true,
                 ..Story::default()
-            },
-            _ => story,
+            };
         }
+
+        story.aside.clear();
+        // Some tasks have no result that lasts, and the remote stops where their exchange ends.
+        if is_past_exchange && (is_paused || story.outcome.is_some()) {
+            story = Story {
+                lead: showcase.effect_of_task(),
+                outcome: Some(story.text()),
+                left_out: String::new(),
+                figures: Figures::Everywhere,
+                is_attempt: true,
+                ..story
+            };
+        }
+        story
     }
 
     fn show_stop(&mut self, stop: SimTime) {
@@ -171,4 +204,48 @@ impl Model {
         past.chain(run.to_come().iter().map(|(moment, _)| moment.at))
             .max()
     }
+}
+
+/// Returns a sentence about the rules that a task has changed or taken away; empty if there are none.
+fn changed_rules(protocol: Entry, before: &Simulation, after: &Simulation) -> String {
+    let rules_after = protocol.rules(after.choice());
+    let mut numbers = Vec::new();
+    for (index, rule) in protocol.rules(before.choice()).iter().enumerate() {
+        if rules_after.get(index) != Some(rule) {
+            numbers.push((index + 1).to_string());
+        }
+    }
+
+    match &numbers[..] {
+        [] => String::new(),
+        [number] => format!("That changes rule {number}."),
+        _ => format!("That changes rules {}.", joined(&numbers, "and")),
+    }
+}
+
+/// Returns what the newest book of a node has cost, if the task changes the protocol and then gives that node another book. The results
+/// before and after the task then show what the change saves.
+fn cost_of_compared_book(run: &Simulation, showcase: Showcase) -> Option<String> {
+    let [
+        Command::Protocol(_),
+        Command::Book {
+            target: Target::Node(node),
+            ..
+        },
+    ] = &showcase.task()[..]
+    else {
+        return None;
+    };
+
+    let owner = run
+        .members()
+        .ids()
+        .iter()
+        .find(|id| run.means(node, **id))?;
+    let news = News::newest(run, *owner)?;
+    let messages = counted(news.messages(run)?, "message");
+    Some(format!(
+        "{} has cost {messages}.",
+        run.directory().title(news.book)
+    ))
 }

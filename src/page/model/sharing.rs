@@ -13,7 +13,7 @@ use crate::page::action::{Dialog, Figure, FileKind, Format, Place};
 use crate::page::env::Effect;
 use crate::page::lesson_plan::LessonPlan;
 use crate::page::panels::ShareData;
-use crate::page::route::Route;
+use crate::page::route::{Route, with_presenting};
 use crate::scenario::link::{Extent, Link};
 use crate::teaching::lesson::{LINK_PREFIX as LESSON, encode_link_body};
 
@@ -108,6 +108,9 @@ impl Model {
             None if has_code => Route::Place(Place::Write).query(None, ""),
             None => String::new(),
         };
+        // A teacher makes this link for the projector. The code for phones has only the open part, and no *Present*.
+        let is_for_projector = self.mode.is_presenting && self.shared_lecture().is_some();
+        let query = with_presenting(&query, is_for_projector).unwrap_or(query);
         let frame = format!(
             "<iframe src=\"{base}?embed=1{}{hash}\" title=\"{} in Watercooler\" width=\"800\" height=\"500\" \
              loading=\"lazy\"></iframe>",

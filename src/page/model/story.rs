@@ -21,7 +21,7 @@ use crate::page::room::seat_plan::Planner;
 use crate::page::room::suspicions::suspicions;
 use crate::page::room_context::RoomContext;
 use crate::page::story::path::Path;
-use crate::page::story::{Offer, Situation, Story, Storyteller, favourite};
+use crate::page::story::{Figures, Offer, Situation, Story, Storyteller, favourite};
 use crate::scenario::file::SCENARIOS;
 use crate::scenario::showcase::{Showcase, Timing};
 
@@ -255,6 +255,7 @@ impl Model {
             tells_opening_news: false,
             is_about_book: false,
             is_about_everything: false,
+            is_under_judge: self.is_under_judge(),
             prospects: None,
             has_round_bars: watchable_round(self.session.run(), self.session.playback.speed())
                 .is_some(),
@@ -343,8 +344,17 @@ impl Model {
 
     /// Returns the story of the room as it is now.
     pub(super) fn current_story(&mut self) -> Story {
+        if let Some(ruling) = self.ruling() {
+            return Story {
+                lead: ruling.to_owned(),
+                is_attempt: true,
+                figures: Figures::Everywhere,
+                ..Story::default()
+            };
+        }
+
         let story = self.with_teller(|teller, situation, _| teller.story(situation));
-        self.with_plan_offer(self.with_task_named(story))
+        self.with_plan_offer(self.as_lectured(story))
     }
 
     /// Puts a story into the caption at once.

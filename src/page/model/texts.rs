@@ -172,8 +172,12 @@ impl Model {
     pub(super) fn state_in_words(&self) -> String {
         let run = self.session.run();
         let round = run.now().as_micros() / run.round().as_micros().max(1);
-        let state =
-            notices::state_with_question(&run.summary(), round, QuestionView::of(run).as_ref());
+        let question = if self.is_under_judge() {
+            QuestionView::without_verdict(run)
+        } else {
+            QuestionView::of(run)
+        };
+        let state = notices::state_with_question(&run.summary(), round, question.as_ref());
         if self.is_at_recorded_end() {
             format!("{state} {ENDED}")
         } else {

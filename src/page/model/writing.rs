@@ -6,7 +6,7 @@ use crate::command::Command;
 use crate::display::highlight::Pointed;
 use crate::page::action::{Action, Place, View};
 use crate::page::env::Effect;
-use crate::page::screens::write::{Arrival, WriteRequest};
+use crate::page::screens::write::{Arrival, ShownRuling, WriteRequest};
 use crate::page::writing::Writing;
 use crate::page::writing::bug_hunt::{BugHunt, HuntView};
 use crate::scenario::loader::LoadedRun;
@@ -216,6 +216,19 @@ impl Model {
         let mistake = run.latest_error().cloned();
         self.screens.write.mistakes = run.mistakes();
         match (arrival, self.selection.node) {
+            (Arrival::Ruling(sentence), node) => {
+                self.screens.write.ruling = Some(ShownRuling {
+                    run: self.session.history.current().id,
+                    at: run.now(),
+                    command_count: run.commands().len(),
+                    sentence,
+                });
+                if let Some(node) = node {
+                    self.trace(Some(Pointed::Node(node)));
+                }
+                self.tell_choice();
+                self.refresh_panel();
+            }
             (Arrival::Node(missed), Some(node)) => {
                 if let Some(origin) = missed {
                     self.act(Action::Ask(node, origin));
@@ -233,6 +246,30 @@ impl Model {
         if let Some((writing, mistake)) = self.writing_in_room().zip(mistake) {
             writing.note_error(mistake);
         }
+    }
+
+    /// Returns whether an exercise's own judge rules on the answers in the room: beside its editor, or elsewhere while the room runs
+    /// the code that was written for it.
+    pub(super) fn is_under_judge(&self) -> bool {
+        let run = self.session.run();
+        let Some(script) = run.script().filter(|_| run.script_question().is_some()) else {
+            return false;
+        };
+        match (&self.screens.write.open, &self.screens.write.parked) {
+            (Some(open), _) => open.has_judge(),
+            (None, Some(parked)) => parked.has_judge() && parked.has_code(script.source()),
+            (None, None) => false,
+        }
+    }
+
+    /// Returns the sentence of the exercise's judge, while the room is as the judge saw it.
+    pub(super) fn ruling(&self) -> Option<&str> {
+        let ruling = self.screens.write.ruling.as_ref()?;
+        let run = self.session.run();
+        let is_current = ruling.run == self.session.history.current().id
+            && ruling.at == run.now()
+            && ruling.command_count == run.commands().len();
+        is_current.then_some(&ruling.sentence)
     }
 
     /// Opens the case in the room, at its decisive event.

@@ -1,6 +1,7 @@
 //! Write: the user's protocol, its drafts, and the actions of its panel.
 
 use super::{Cx, Request};
+use crate::base::time::SimTime;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
 use crate::page::action::{Action, BugAction, DraftsAction, Place, WriteAction};
@@ -19,6 +20,10 @@ mod bugs;
 
 /// The reason why no editor opens.
 const EMBEDDED: &str = "an embedded page has no editor; remove embed=1 from the address";
+
+/// The reason why an exercise with its own judge has no search.
+const NO_SEARCH: &str =
+    "the search for bugs does not know this exercise's judge; try the rooms instead";
 
 /// What Write asks of the room beside it.
 pub(crate) enum WriteRequest {
@@ -52,6 +57,17 @@ pub(crate) enum Arrival {
     Event,
     /// The lines that ran last at the selected node, and why it lacks the favourite of this origin, if there is one.
     Node(Option<NodeId>),
+    /// This sentence of the exercise's judge, and the lines that ran last at the node that it has named.
+    Ruling(String),
+}
+
+/// What the exercise's judge has said of one instant of the open run.
+pub(crate) struct ShownRuling {
+    pub run: RunId,
+    pub at: SimTime,
+    /// The number of commands up to then. A further command makes it another room.
+    pub command_count: usize,
+    pub sentence: String,
 }
 
 /// The user's protocol.
@@ -72,6 +88,7 @@ pub(crate) struct WriteScreen {
     /// The run and the number of its commands, when it was opened as the case that the search in the code found.
     case_run: Option<(RunId, usize)>,
     pub arrival: Option<Arrival>,
+    pub ruling: Option<ShownRuling>,
     /// The values beside the lines that are marked as having run.
     pub notes: Vec<(usize, String)>,
 }
@@ -88,6 +105,7 @@ impl WriteScreen {
             built_in_hunt: BugHunt::default(),
             case_run: None,
             arrival: None,
+            ruling: None,
             notes: Vec::new(),
         }
     }
@@ -95,6 +113,7 @@ impl WriteScreen {
     /// Forgets what belonged to the run that is being replaced.
     pub(crate) fn forget_run(&mut self) {
         (self.case_run, self.arrival) = (None, None);
+        self.ruling = None;
         for writing in self.open.iter_mut().chain(&mut self.parked) {
             writing.forget_room();
         }
@@ -121,6 +140,9 @@ impl WriteScreen {
             WriteAction::Close => cx.go(Place::Playground),
             WriteAction::Bugs(BugAction::Search) if !bugs::has_search(cx.route) => {
                 self.search_script_of_room(cx);
+            }
+            WriteAction::Bugs(_) if self.open.as_ref().is_some_and(|it| it.has_judge()) => {
+                cx.ask(Request::Refuse(NO_SEARCH.to_owned()));
             }
             WriteAction::Bugs(action) => self.update_search(*action, cx),
             WriteAction::Drafts(action) => self.update_drafts(*action, cx),
@@ -178,11 +200,11 @@ impl WriteScreen {
             && let Some(run) = &fault.run
         {
             let opened = Box::new(LoadedRun::link(&run.link().encode()));
-            cx.ask(WriteRequest::OpenRun(
-                opened,
-                title.to_owned(),
-                Arrival::Node(run.missed_origin),
-            ));
+            let arrival = match &run.ruling {
+                Some(sentence) => Arrival::Ruling(sentence.clone()),
+                None => Arrival::Node(run.missed_origin),
+            };
+            cx.ask(WriteRequest::OpenRun(opened, title.to_owned(), arrival));
         }
     }
 

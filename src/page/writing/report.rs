@@ -16,7 +16,7 @@ pub(crate) struct Report {
     pub(crate) search: Option<String>,
     /// Whether that is a step of the exercise, after its last.
     pub(crate) has_search_step: bool,
-    /// Whether the exercise has its own judge, which the room's meter and the search do not know.
+    /// Whether the exercise has its own judge, which the search does not know.
     pub(crate) has_judge: bool,
     /// Whether the code is run in a room of its step, and not in that of the playground.
     pub(crate) runs_in_room_of_step: bool,
@@ -186,9 +186,7 @@ fn row(item: &GradedItem, items: &[GradedItem], step: usize) -> Row {
             .then(|| item.passes()),
         progress: seeds.map(|seeds| format!("worked in {} of {} rooms", seeds.passed, seeds.total)),
         hint: report.map(|report| report.explanation.clone()),
-        more: report.map_or(Vec::new(), |report| {
-            report.more_with_caveat().map(str::to_owned).collect()
-        }),
+        more: report.map_or(Vec::new(), |report| report.more.clone()),
         room: rooms(items, step)
             .position(|room| std::ptr::eq(room, item))
             .filter(|_| has_run),

@@ -2,6 +2,7 @@
 
 use super::Context;
 use crate::base::rng::{Purpose, Seed, Stream};
+use crate::base::time::SimTime;
 use crate::message::{Message, NodeId};
 use crate::protocol::Dissemination;
 
@@ -50,6 +51,25 @@ pub(in crate::protocol) struct Draws {
 }
 
 impl Draws {
+    /// Returns the draws of an exercise's judge, and the key of its first draw at an instant. No node has the same.
+    pub(in crate::protocol) fn of_judge(seed: Seed, now: SimTime) -> (Self, DrawKey) {
+        let nobody = NodeId(u32::MAX);
+        let draws = Self {
+            seed,
+            protocol: CUSTOM,
+            id: nobody,
+            begun: 0,
+            is_in_pool: false,
+        };
+        let key = DrawKey {
+            what: 0,
+            whose: nobody,
+            nth: now.as_micros(),
+            draw: 0,
+        };
+        (draws, key)
+    }
+
     pub(in crate::protocol) fn draw(self, key: DrawKey, bound: u32) -> u32 {
         self.draw_from(self.stream(self.stream_key(), key), key, bound)
     }

@@ -30,7 +30,8 @@ use trace::{SavedField, TracedCopy};
 use variables::ConstantsAndCaptures;
 
 pub(super) use functions::invalid_receiver_mistake;
-pub(crate) use judge::{JudgeProgram, Ruling};
+pub(crate) use judge::comparisons::{STATUS_WORDS, port_value, status_value};
+pub(crate) use judge::{JudgeProgram, Objection, Ruling};
 pub(crate) use meter::ClosedMap;
 pub(crate) use probes::events::{Binding, ConditionResult, Construct, TraceEvent};
 pub(crate) use probes::reach::StatementStart;
@@ -249,7 +250,14 @@ impl Program {
         source: &str,
         notes_reach: bool,
     ) -> Result<Self, Diagnostic> {
-        let source = &*Self::normalized_source(source);
+        let source = &*Self::checked_source(source)?;
+        Self::compile_without_prechecks(name, source, None, notes_reach.then(Rc::default), &[])
+    }
+
+    /// Returns the [normalized source](Self::normalized_source), unless it is too long or uses a reserved name.
+    fn checked_source(text: &str) -> Result<Cow<'_, str>, Diagnostic> {
+        let normalized = Self::normalized_source(text);
+        let source = &*normalized;
         if source.len() > SOURCE_BYTES_MAX
             || source.len() > CODE_BYTES_MAX && Tokens::new(source).total_bytes() > CODE_BYTES_MAX
         {
@@ -264,7 +272,7 @@ impl Program {
                 format!("the word {PROBE_PREFIX} belongs to the language; choose another name");
             return Err(Diagnostic::new(Place::of(source, offset), &sentence));
         }
-        Self::compile_without_prechecks(name, source, None, notes_reach.then(Rc::default))
+        Ok(normalized)
     }
 
     /// Returns the [source](Self::source) that a text compiles as: without the odd spaces that come with code from a web page or a PDF.
@@ -276,16 +284,18 @@ impl Program {
         }
     }
 
-    /// Compiles a script without checking its length or its names. With a `recorder` it is the traced copy.
+    /// Compiles a script without checking its length or its names. With a `recorder` it is the traced copy, and with `closed_maps` a judge.
     fn compile_without_prechecks(
         name: &str,
         source: &str,
         recorder: Option<Rc<RefCell<Recorder>>>,
         reach: Option<Rc<Reach>>,
+        closed_maps: &'static [ClosedMap],
     ) -> Result<Self, Diagnostic> {
         let tokens = Tokens::new(source);
         let call_state = Rc::new(RefCell::new(CallState::default()));
         let (meter, variables) = (Rc::new(Meter::default()), Rc::default());
+        meter.closed_maps.set(closed_maps);
         let mut engine = new_engine(&call_state, &meter, &variables);
         meter
             .built_in_function_names

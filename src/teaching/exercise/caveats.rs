@@ -2,9 +2,12 @@
 
 use super::{Exercise, TestRoom};
 use crate::base::text::printable;
-use crate::base::time::SimTime;
-use crate::command::{Command, Statement, parse, statements};
+use crate::base::time::{SimTime, Span};
+use crate::command::{Command, Nemesis, Statement, parse, statements};
 use crate::protocol::script::CLOCK_CAVEAT;
+
+const DEADLINE_CAVEAT: &str = "requests come faster than the deadline, and each of them starts it anew, so it counts only from the last; \
+    to time each request, let the judge compare room.time with request.time";
 
 impl Exercise {
     pub(crate) fn caveats(&self) -> Vec<String> {
@@ -45,11 +48,25 @@ impl Exercise {
             caveats.push("the deadline is longer than the room, and has no effect".to_owned());
         }
 
+        let is_put_off = |deadline| {
+            lines
+                .iter()
+                .any(|it| requests_within(&it.statement, deadline))
+        };
+        if room.judge.is_some() && room.deadline.is_some_and(is_put_off) {
+            caveats.push(DEADLINE_CAVEAT.to_owned());
+        }
+
         if room.judge.is_none() && self.has_judge() {
             caveats.push("no judge applies, only the built-in rule; one for all rooms comes before the first step".to_owned());
         }
         caveats
     }
+}
+
+/// Returns whether a statement starts a stream of requests that are no more than a span apart.
+fn requests_within(statement: &Statement, span: Span) -> bool {
+    matches!(statement, Statement::Do(Command::Nemesis(Nemesis::Requests { rate, .. })) if rate.mean() <= span)
 }
 
 #[cfg(test)]
@@ -70,6 +87,9 @@ mod tests {
             ""
         );
         assert!(caveats("-> at 10s heal").contains("the command at 10s comes after the end"));
+        let judged = "\n# room deadline: 2 s\n# room judge: fn judge(room) { right() }";
+        assert!(caveats(&format!("-> requests 1/s{judged}")).contains("faster than the deadline"));
+        assert_eq!(caveats(&format!("-> requests 6/min{judged}")), "");
         assert!(caveats("-> clock 8001 5s").contains("does not move now()"));
         assert!(
             caveats("\n# room: Q, within 1 s\n# room judge: fn judge(room) { right() }")

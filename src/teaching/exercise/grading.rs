@@ -87,8 +87,10 @@ pub(crate) struct FailedRun {
     pub(crate) node: Option<NodeId>,
     /// The node whose favourite it lacks, if that is the failure.
     pub(crate) missed_origin: Option<NodeId>,
-    /// What has to be said wherever the run is offered.
+    /// What has to be said beside a link to the run, which opens without the exercise.
     pub(crate) caveat: Option<&'static str>,
+    /// What the exercise's judge has said, if that is the failure.
+    pub(crate) ruling: Option<String>,
 }
 
 /// The grading of one protocol. Checks run at once, and rooms in time slices.
@@ -490,14 +492,8 @@ impl GradedItem {
 impl FailureReport {
     /// Returns the explanation with all that comes after it.
     pub(crate) fn full_text(&self) -> String {
-        self.more_with_caveat()
-            .fold(self.explanation.clone(), |text, more| text + " " + more)
-    }
-
-    /// Returns what comes after the explanation where the run can be opened.
-    pub(crate) fn more_with_caveat(&self) -> impl Iterator<Item = &str> {
-        let caveat = self.run.as_ref().and_then(|run| run.caveat);
-        self.more.iter().map(String::as_str).chain(caveat)
+        let more = self.more.iter();
+        more.fold(self.explanation.clone(), |text, more| text + " " + more)
     }
 
     /// Returns the report of a bug that the search has found: what is wrong in the end, and then its story.
@@ -599,6 +595,7 @@ impl FailedRun {
             recording: attempt.recording(failure),
             node: failure.node,
             caveat: attempt.own_judge().map(|_| REPLAY_CAVEAT),
+            ruling: matches!(failure.kind, FailureKind::Rejected).then(|| failure.description()),
             missed_origin: match failure.kind {
                 FailureKind::MissingFavourite { origin, .. } => Some(origin),
                 FailureKind::Mistake(_)
@@ -624,6 +621,7 @@ impl FailedRun {
             node: Some(NodeId(bug.port.into())),
             missed_origin: None,
             caveat: None,
+            ruling: None,
         })
     }
 

@@ -5,8 +5,9 @@ use rhai::Dynamic;
 use super::scene::{Scene, SeenNode, compile_judge, room_value};
 use crate::base::english::whole;
 use crate::base::time::{SimTime, tenths};
+use crate::message::NodeId;
 use crate::protocol::script::{Diagnostic, JudgeProgram, Ruling};
-use crate::simulation::Simulation;
+use crate::simulation::{Simulation, Status};
 
 /// The steps of a judge that take as long as a unit of a run's work.
 const STEPS_PER_WORK: u64 = 8;
@@ -22,6 +23,8 @@ pub(super) struct OwnJudge {
     scene: Scene,
     ruling: Ruling,
     poll_count: u64,
+    /// The nodes that were not dead after the latest event.
+    living: Vec<NodeId>,
     /// The first poll after the latest request, or change of a node's status or side.
     pub(super) disturbed_at: SimTime,
 }
@@ -42,6 +45,7 @@ impl OwnJudge {
             scene: Scene::default(),
             ruling: Ruling::Right,
             poll_count: 0,
+            living: Vec::new(),
             disturbed_at: SimTime::ZERO,
         })
     }
@@ -56,15 +60,42 @@ impl OwnJudge {
     /// # Errors
     /// The sentences about an error in it.
     pub(super) fn poll(&mut self, run: &Simulation, is_over: bool) -> Result<Ruling, String> {
-        let scene = Scene::of(run);
         self.poll_count += 1;
+        self.rule_on(run, Scene::of(run), is_over)
+    }
+
+    /// Returns its ruling on the room just before the latest event, if that has crashed a node whose last answer it has not seen.
+    ///
+    /// # Errors
+    /// The sentences about an error in it.
+    pub(super) fn poll_before_crash(&mut self, run: &Simulation) -> Result<Option<Ruling>, String> {
+        // This runs after every event, and hardly any of them is a crash or a start.
+        if run.coverage().up() as usize == self.living.len() {
+            return Ok(None);
+        }
+
+        let is_dead = |id: &NodeId| {
+            let member = run.members().get(*id);
+            member.is_some_and(|it| it.status == Status::Dead)
+        };
+        let crashed = Vec::from_iter(self.living.iter().copied().filter(is_dead));
+        self.living = run.members().ids().to_vec();
+        self.living.retain(|id| !is_dead(id));
+
+        let scene = self.scene.before_crash(run, &crashed);
+        scene
+            .map(|scene| self.rule_on(run, scene, false))
+            .transpose()
+    }
+
+    fn rule_on(&mut self, run: &Simulation, scene: Scene, is_over: bool) -> Result<Ruling, String> {
         if scene.is_disturbed_since(&self.scene) {
             self.disturbed_at = run.now();
         }
 
         if is_over || self.program.reads_time || scene != self.scene {
             let (room, mut state) = (room_value(run, &scene.nodes, is_over), self.state.clone());
-            let result = self.program.call(room, &mut state, run.now());
+            let result = self.program.call(room, &mut state, run.seed(), run.now());
             self.ruling =
                 result.map_err(|error| self.describe(&error, run, &scene.nodes, is_over))?;
             (self.scene, self.state) = (scene, state);
@@ -85,7 +116,7 @@ impl OwnJudge {
             self.program.has_steps_left()
                 && self
                     .program
-                    .call(room, &mut self.state.clone(), run.now())
+                    .call(room, &mut self.state.clone(), run.seed(), run.now())
                     .as_ref()
                     == Err(error)
         };

@@ -306,8 +306,8 @@ impl Reader {
                     .extend((key == Key::Check).then_some(line.number));
                 self.apply_keyed_line(key, value, line.number)
             }
-            None if self.block != CodeBlock::Judge && line.text.starts_with("fn judge(room)") => {
-                Err("a judge needs the line # room judge: above it".to_owned())
+            None if self.is_stray_judge(line) => {
+                Err("a judge needs the line # room judge: above it, with the colon".to_owned())
             }
             None if self.is_code(line) => {
                 // One skipped line between two lines of starter code is an empty line of it.
@@ -352,6 +352,24 @@ impl Reader {
             | Key::MessagesPerRound => false,
         };
         self.steps.is_empty() && !is_meant_as_key
+    }
+
+    /// Returns whether a comment without a key defines a judge that would never run.
+    fn is_stray_judge(&self, line: &CommentLine<'_>) -> bool {
+        let text = single_spaced(line.text).replace(" (", "(");
+        let Some((before, after)) = text.split_once("fn judge(") else {
+            return false;
+        };
+        if before.is_empty() && self.is_code(line) {
+            // A helper of the checks may have that name too.
+            return self.block != CodeBlock::Judge && after.starts_with("room)");
+        }
+
+        // A sentence or a comment in the code may mention the function.
+        let rest = after.split_once(')').unwrap_or_default().1.trim_start();
+        let is_definition = rest.starts_with('{') || before.is_empty() && rest.is_empty();
+        let is_in_code = line.indent >= CODE_INDENT && self.is_code(line);
+        is_definition && !is_in_code && !before.contains('`')
     }
 
     /// Returns whether a comment without a key is a line of the current block of code.

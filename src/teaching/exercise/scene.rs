@@ -5,8 +5,10 @@ use rhai::Dynamic;
 use crate::base::time::SimTime;
 use crate::message::NodeId;
 use crate::protocol::Answer;
-use crate::protocol::script::values::{brief, from_json, integer, port_text, to_json};
-use crate::protocol::script::{ClosedMap, Diagnostic, JudgeProgram};
+use crate::protocol::script::values::{brief, from_json, integer, to_json};
+use crate::protocol::script::{
+    ClosedMap, Diagnostic, JudgeProgram, STATUS_WORDS, port_value, status_value,
+};
 use crate::simulation::{Simulation, Status};
 
 const ROOM: ClosedMap = ClosedMap {
@@ -24,8 +26,7 @@ const NODE: ClosedMap = ClosedMap {
 const ANSWER_CHARS_MAX: usize = 120;
 
 pub(super) fn compile_judge(code: &str) -> Result<JudgeProgram, Diagnostic> {
-    let statuses = [Status::Up, Status::Frozen, Status::Dead].map(status_word);
-    JudgeProgram::compile(code, &[ROOM, REQUEST, NODE], &statuses)
+    JudgeProgram::compile(code, &[ROOM, REQUEST, NODE])
 }
 
 /// All that can give a judge a reason to run again.
@@ -48,16 +49,44 @@ pub(super) struct SeenNode {
 
 impl Scene {
     pub(super) fn of(run: &Simulation) -> Self {
+        Self::with_statuses(run, |_, status| status)
+    }
+
+    /// Returns the room as it was just before some nodes crashed, if one of them had an answer that this earlier scene lacks. A dead node
+    /// keeps its state, so it can still be asked.
+    pub(super) fn before_crash(&self, run: &Simulation, crashed: &[NodeId]) -> Option<Self> {
+        let seen = |id: NodeId| self.nodes.iter().find(|node| node.id == id);
+        let has_unseen_answer = |id: &NodeId| {
+            let earlier = seen(*id).and_then(|node| node.answer.as_ref());
+            run.answer(*id)
+                .is_some_and(|answer| earlier != Some(&answer))
+        };
+        if !crashed.iter().any(has_unseen_answer) {
+            return None;
+        }
+
+        Some(Self::with_statuses(run, |id, status| {
+            if !crashed.contains(&id) {
+                status
+            } else if seen(id).is_some_and(|node| node.status == Status::Frozen) {
+                Status::Frozen
+            } else {
+                Status::Up
+            }
+        }))
+    }
+
+    /// Returns the room with the status that a function gives to each node, in place of its real one.
+    fn with_statuses(run: &Simulation, status_of: impl Fn(NodeId, Status) -> Status) -> Self {
         let mut nodes = Vec::new();
         for (id, member) in run.members().iter() {
-            let answer = (member.status != Status::Dead)
-                .then(|| run.answer(id))
-                .flatten();
+            let status = status_of(id, member.status);
+            let answer = (status != Status::Dead).then(|| run.answer(id)).flatten();
             nodes.push(SeenNode {
                 id,
                 incarnation: member.node.incarnation(),
                 // A node lives once its script has started.
-                status: answer.as_ref().map_or(Status::Dead, |_| member.status),
+                status: answer.as_ref().map_or(Status::Dead, |_| status),
                 answer,
                 side: 0,
                 sent: run.network().port_tally(id).sent,
@@ -105,14 +134,14 @@ pub(super) fn room_value(run: &Simulation, nodes: &[SeenNode], is_over: bool) ->
     let millis = |at: SimTime| integer(at.as_micros() / 1_000);
     let requests = run.requests().taken().iter();
     let requests = requests
-        .map(|it| REQUEST.with([millis(it.at), port_text(it.node), integer(it.value.into())]));
+        .map(|it| REQUEST.with([millis(it.at), port_value(it.node), integer(it.value.into())]));
 
     let nodes = nodes.iter().map(|it| {
         NODE.with([
             run.directory().label(it.id).to_string().into(),
-            port_text(it.id),
+            port_value(it.id),
             it.answer_value(),
-            status_word(it.status).into(),
+            status_value(status_word(it.status)),
             integer(it.side),
             integer(it.sent),
         ])
@@ -126,10 +155,11 @@ pub(super) fn room_value(run: &Simulation, nodes: &[SeenNode], is_over: bool) ->
 }
 
 fn status_word(status: Status) -> &'static str {
+    let [running, frozen, dead] = STATUS_WORDS;
     match status {
-        Status::Up => "running",
-        Status::Frozen => "frozen",
-        Status::Dead => "dead",
+        Status::Up => running,
+        Status::Frozen => frozen,
+        Status::Dead => dead,
     }
 }
 

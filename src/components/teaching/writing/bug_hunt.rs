@@ -25,8 +25,6 @@ fn bug_action(action: BugAction) -> Action {
 pub(super) enum SearchPurpose<'a> {
     /// The user has pressed Find a bug, outside any task.
     OnRequest,
-    /// The same in an exercise that has its own judge.
-    WithoutJudge,
     /// The optional step of the built-in exercise.
     Puzzle,
     /// The last step of a challenge, with its task.
@@ -48,12 +46,6 @@ pub(super) fn script_search_pane(
     };
     let (step_label, title, text, back_action) = match *purpose {
         SearchPurpose::OnRequest => ("", "Find a bug", DESCRIPTION, bug_action(BugAction::Close)),
-        SearchPurpose::WithoutJudge => (
-            "Not graded, and without this exercise's judge",
-            "Find a bug",
-            DESCRIPTION,
-            bug_action(BugAction::Close),
-        ),
         SearchPurpose::Puzzle => (
             "Step 6, optional",
             PUZZLE_TITLE,

@@ -131,7 +131,7 @@ pub(super) fn exercise_step_pane(
                     if is_last_step_done && report.search.is_some() {
                         { paragraph("finished", "All rooms pass. In the last step, a search tries to break it.") }
                     } else if is_last_step_done && report.has_judge {
-                        { paragraph("finished", "All steps pass. The room's meter may disagree: it does not know this exercise's judge.") }
+                        { paragraph("finished", "All steps pass.") }
                     } else if is_last_step_done {
                         { paragraph("finished", "All steps pass. Now break it: press Run it here and split the room, \
                             or press Find a bug.") }

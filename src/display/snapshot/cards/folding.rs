@@ -20,6 +20,8 @@ pub(crate) struct LogFocus {
     pub book: Option<Topic>,
     /// The visitor has made that book the subject, so the room does not ask who is alive.
     pub is_about_book: bool,
+    /// An exercise's own judge rules on the answers, so the cards do not.
+    pub is_under_judge: bool,
     /// Those of the followed exchange.
     pub exchange: Vec<Sending>,
     /// All of them.

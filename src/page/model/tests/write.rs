@@ -1,7 +1,9 @@
 //! Tests of the editor's place.
 
-use super::open;
-use crate::page::action::{Action, BugAction, WriteAction};
+use super::browser::Tab;
+use super::{caption, open};
+use crate::message::NodeId;
+use crate::page::action::{Action, BugAction, Place, WriteAction};
 use crate::page::model::Event;
 
 #[test]
@@ -26,4 +28,63 @@ fn copying_another_link_says_nothing_about_the_exercise() {
     let before = tab.model.bar.echo.text().to_string();
     tab.send(Event::Copied(true));
     assert_eq!(tab.model.bar.echo.text().to_string(), before);
+}
+
+/// Opens an exercise whose judge has this body, with a script by which no two nodes agree.
+fn judged(body: &str) -> Tab {
+    let exercise = format!(
+        "# T\n# script question: same\nnew 3\n# room judge: fn judge(room) {{ {body} }}\n# step: S\n# room: R, within 2 s\n# room seeds: 1"
+    );
+    let code = "const QUESTION = \"same\"; fn on_timer() { } fn answer() { [this.port, 7] }";
+    let mut tab = open("?write");
+    tab.send(Event::Read("judged.txt".to_owned(), Ok(exercise.into())));
+    tab.act(Action::Write(WriteAction::Edit(code.to_owned())));
+    tab
+}
+
+#[test]
+fn under_a_judge_the_room_shows_answers_without_a_verdict_or_a_search() {
+    let mut tab = judged("right()");
+    tab.act(Action::Write(WriteAction::Run));
+    tab.wait(1_000);
+
+    for place in [Place::Write, Place::Playground] {
+        tab.act(Action::Go(place));
+        tab.wait(1_000);
+        let cards = tab.model.snapshotter.cards();
+        assert_eq!(
+            cards.question().expect("a question").meter.to_string(),
+            "3 answers"
+        );
+        assert!(caption(&tab).contains("judge rules"), "{}", caption(&tab));
+        assert!(tab.model.story.room.verdicts.iter().all(Option::is_none));
+
+        let answer = cards
+            .contents()
+            .find_map(|card| card.answer.clone())
+            .expect("an answer");
+        let labels = Vec::from_iter(answer.items.listed.iter().map(|item| &*item.label));
+        assert_eq!((&*answer.verdict, &labels[..]), ("", &["8001", "7"][..]));
+    }
+
+    tab.act(Action::Write(WriteAction::Bugs(BugAction::Search)));
+    assert!(tab.model.screens.write.hunt.is_none() && tab.model.bar.echo.refused().is_some());
+}
+
+#[test]
+fn show_me_opens_at_the_sentence_of_the_judge_and_selects_only_its_node() {
+    for (node, selected) in [("", None), (", room.nodes[1]", Some(NodeId(8002)))] {
+        let mut tab = judged(&format!("not_yet(\"Too few.\"{node})"));
+        for action in [WriteAction::Try, WriteAction::Show(0)] {
+            tab.act(Action::Write(action));
+            tab.wait(5_000);
+        }
+        assert_eq!(caption(&tab), "When the time is over: Too few.");
+        let panel = tab.model.inspector.panel.detail.as_ref();
+        assert_eq!(tab.model.selection.node, selected);
+        assert_eq!(panel.map(|node| node.id), selected);
+
+        tab.give("run 1s");
+        assert!(!caption(&tab).contains("Too few"));
+    }
 }

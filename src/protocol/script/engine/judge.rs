@@ -3,15 +3,20 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use rhai::{Dynamic, EvalAltResult, Map, Position};
+use rhai::{Dynamic, Engine, EvalAltResult, Map, Position};
 
 use super::functions::function_names;
 use super::meter::ClosedMap;
 use super::{CallState, Diagnostic, Program, RhaiResult, STEP_WORK};
-use crate::base::text::{joined, printable, quoted};
+use crate::base::rng::Seed;
+use crate::base::text::printable;
 use crate::base::time::SimTime;
+use crate::protocol::context::Draws;
 use crate::protocol::script::tokens::Tokens;
 use crate::protocol::script::tutor;
+use crate::protocol::script::values::port_of;
+
+pub(super) mod comparisons;
 
 const FUNCTION: &str = "judge";
 /// The most steps of all calls in one room.
@@ -25,8 +30,16 @@ const SENTENCE_CHARS_MAX: usize = 500;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Ruling {
     Right,
-    NotYet(String),
-    Wrong(String),
+    NotYet(Objection),
+    Wrong(Objection),
+}
+
+/// Why a judge does not accept the answers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Objection {
+    pub sentence: String,
+    /// The port of the node at which it shows, if the judge has named one.
+    pub port: Option<u16>,
 }
 
 /// A compiled judge, and the steps that it has taken.
@@ -35,21 +48,19 @@ pub(crate) struct JudgeProgram {
     program: Program,
     /// The first ruling of the current call.
     ruling: Rc<RefCell<Option<Ruling>>>,
+    /// A sentence about the current call's first comparison of values that have no order.
+    undecided: Rc<RefCell<Option<String>>>,
     steps: u64,
     /// Whether its text asks for a time, so that its ruling can change in a quiet room.
     pub(crate) reads_time: bool,
 }
 
 impl JudgeProgram {
-    /// Compiles a judge that gets these kinds of maps, and nodes with these statuses.
-    pub(crate) fn compile(
-        source: &str,
-        maps: &'static [ClosedMap],
-        statuses: &[&str],
-    ) -> Result<Self, Diagnostic> {
-        let mut program = Program::compile_diagnosed(FUNCTION, source)?;
+    /// Compiles a judge that gets these kinds of maps.
+    pub(crate) fn compile(source: &str, maps: &'static [ClosedMap]) -> Result<Self, Diagnostic> {
+        let source = &*Program::checked_source(source)?;
+        let mut program = Program::compile_without_prechecks(FUNCTION, source, None, None, maps)?;
         let tokens = Tokens::new(program.source());
-        check_statuses(&tokens, statuses)?;
         check_text(&tokens, &program)?;
         let reads_time = tokens
             .all
@@ -65,32 +76,19 @@ impl JudgeProgram {
             return Err(Diagnostic::new(place, "write it as fn judge(room) { … }"));
         }
 
-        // A ruling ends the call, so that a forgotten `return` cannot lose it.
-        let ruling: Rc<RefCell<Option<Ruling>>> = Rc::default();
-        let shared = Rc::clone(&ruling);
-        let rule = move |given: Ruling| -> RhaiResult<()> {
-            shared.borrow_mut().get_or_insert(given);
-            Err(EvalAltResult::Exit(Dynamic::UNIT, Position::NONE).into())
-        };
-        for (name, kind) in [
-            ("not_yet", Ruling::NotYet as fn(_) -> _),
-            ("wrong", Ruling::Wrong),
-        ] {
-            let rule = rule.clone();
-            program
-                .engine
-                .register_fn(name, move |text: &str| rule(kind(sentence(text))));
-        }
-        program
-            .engine
-            .register_fn("right", move || rule(Ruling::Right));
+        let ruling = Rc::default();
+        register_rulings(&mut program.engine, &ruling);
+        let undecided = Rc::default();
+        comparisons::watch_ordering(&mut program, &undecided);
 
         // It goes through a whole room, so only the meter limits a call.
         program.engine.set_max_operations(0);
-        program.meter.closed_maps.set(maps);
+        // `let` would otherwise replace a node's status with an equal text, which `comparisons` does not recognise.
+        program.engine.set_max_strings_interned(0);
         Ok(Self {
             program,
             ruling,
+            undecided,
             steps: 0,
             reads_time,
         })
@@ -114,18 +112,28 @@ impl JudgeProgram {
         &mut self,
         room: Dynamic,
         state: &mut Dynamic,
+        seed: Seed,
         now: SimTime,
     ) -> Result<Ruling, Diagnostic> {
         let program = &self.program;
         let error = |sentence: &str| Diagnostic::new(program.function_place(FUNCTION), sentence);
 
         let room_bytes = program.meter.measure(&room).bytes;
+        let (draws, first_key) = Draws::of_judge(seed, now);
         let call_state = CallState {
             now,
+            draws: Some(draws),
+            next_draw_key: Some(first_key),
             ..CallState::default()
         };
         let (effects, result) = program.call_metered(FUNCTION, vec![room], state, call_state);
-        let ruling = self.ruling.take();
+        let ruling = match (self.ruling.take(), self.undecided.take()) {
+            (Some(Ruling::Right), Some(sentence)) => Some(Ruling::NotYet(Objection {
+                sentence,
+                port: None,
+            })),
+            (ruling, _) => ruling,
+        };
 
         let state_bytes = program.bytes_of(state).map_err(|why| error(&why))?;
         self.steps += effects.work / STEP_WORK + (room_bytes + state_bytes) / BYTES_PER_STEP;
@@ -149,6 +157,56 @@ impl JudgeProgram {
                 "it has ended without calling right(), not_yet(\"why\") or wrong(\"why\")",
             )),
         }
+    }
+}
+
+/// Registers `right`, `not_yet` and `wrong`, which put the first ruling of a call into `ruling`.
+fn register_rulings(engine: &mut Engine, ruling: &Rc<RefCell<Option<Ruling>>>) {
+    // A ruling ends the call, so that a forgotten `return` cannot lose it.
+    let ruling = Rc::clone(ruling);
+    let rule = move |given: Ruling| -> RhaiResult<()> {
+        ruling.borrow_mut().get_or_insert(given);
+        Err(EvalAltResult::Exit(Dynamic::UNIT, Position::NONE).into())
+    };
+
+    for (name, kind) in [
+        ("not_yet", Ruling::NotYet as fn(_) -> _),
+        ("wrong", Ruling::Wrong),
+    ] {
+        let rule = rule.clone();
+        let object = move |text: &str, port: Option<u16>| {
+            let sentence = sentence(text);
+            rule(kind(Objection { sentence, port }))
+        };
+        let misuse = move || -> RhaiResult<()> {
+            Err(format!("call {name} with a sentence, like {name}(\"why\"), or with a sentence and one of room.nodes").into())
+        };
+
+        let object_without_node = object.clone();
+        engine.register_fn(name, move |text: &str| object_without_node(text, None));
+        engine.register_fn(name, move |text: &str, node: Dynamic| {
+            match port_of_node(&node) {
+                Some(port) => object(text, Some(port)),
+                None => misuse(),
+            }
+        });
+        // Without these, the error would say that there is no such function.
+        engine.register_fn(name, misuse);
+        engine.register_fn(name, move |_: Dynamic| misuse());
+        engine.register_fn(name, move |_: Dynamic, _: Dynamic| misuse());
+    }
+
+    engine.register_fn("right", move || rule(Ruling::Right));
+    engine.register_fn("right", |_: Dynamic| -> RhaiResult<()> {
+        Err("right takes no argument; write right()".into())
+    });
+}
+
+/// Returns the port of one of `room.nodes`, or the port that a value is.
+fn port_of_node(node: &Dynamic) -> Option<u16> {
+    match node.read_lock::<Map>() {
+        Some(fields) => port_of(fields.get("port")?),
+        None => port_of(node),
     }
 }
 
@@ -184,34 +242,19 @@ fn check_text(tokens: &Tokens<'_>, program: &Program) -> Result<(), Diagnostic> 
         ))
     });
 
-    // What looks like JavaScript, such as `.size`, may be a field of an answer.
+    // What looks like JavaScript, such as `.size`, may be a field of an answer. So may a `port` that is a number; that of a node is
+    // checked when it is compared.
+    let is_at_number = |it: &Diagnostic| {
+        tokens
+            .text(tokens.index_at(it.place))
+            .parse::<u16>()
+            .is_ok()
+    };
     let warnings = tutor::static_warnings(tokens)
         .into_iter()
-        .filter(|it| it.idiom.is_none());
+        .filter(|it| it.idiom.is_none() && !is_at_number(it));
     let mut all = slips
         .chain(warnings)
         .chain(tutor::unknown_functions(tokens, &names));
     all.next().map_or(Ok(()), Err)
-}
-
-/// Refuses a comparison with a status that no node has. A judge that skips all nodes would pass every script.
-fn check_statuses(tokens: &Tokens<'_>, statuses: &[&str]) -> Result<(), Diagnostic> {
-    for index in tokens.find_all(&[".", "status"]) {
-        // An answer may have a field of that name too.
-        let is_of_node = !["answer", "this"].contains(&tokens.text_before(index));
-        if is_of_node
-            && matches!(tokens.text(index + 2), "==" | "!=")
-            && let Some(word) = tokens.all.get(index + 3).filter(|it| it.is_quoted())
-            && !statuses.contains(&word.text.trim_matches('"'))
-        {
-            let known = Vec::from_iter(statuses.iter().map(|it| quoted(it)));
-            let sentence = format!(
-                "the status of a node is {}, never {}",
-                joined(&known, "or"),
-                word.text
-            );
-            return Err(Diagnostic::new(word.place, &sentence));
-        }
-    }
-    Ok(())
 }

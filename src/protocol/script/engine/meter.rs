@@ -217,6 +217,10 @@ impl Meter {
         }
     }
 
+    pub(super) fn is_of_judge(&self) -> bool {
+        !self.closed_maps.get().is_empty()
+    }
+
     /// Adds a warning, unless its place has one.
     pub(super) fn warn(&self, warning: Diagnostic) {
         let mut warnings = self.warnings.borrow_mut();

@@ -25,6 +25,7 @@ use rhai::{
 };
 
 use super::functions::contains_text;
+use super::judge::comparisons::why_never_equal;
 use super::meter::Meter;
 use super::variables::ConstantsAndCaptures;
 use super::{Diagnostic, RhaiResult, to_place};
@@ -74,6 +75,8 @@ enum ProbeAction {
     ChargeResult,
     /// Searches a list or a map for a text or a number, because Rhai would copy the list or the map first.
     Search { container: Path, item: Path },
+    /// Warns if a judge compares a node's status or port with one of these constants, which it can never be.
+    CheckComparison { path: Path, constants: Array },
     /// Runs the body of a function.
     FunctionBody(FunctionBody),
     /// Captures a variable for a closure. `is_receiver` says that the closure is an argument of a method of that variable.
@@ -265,6 +268,18 @@ impl Probe {
             }
             ProbeAction::Search { container, item } => {
                 return search_container(container, item, meter, context);
+            }
+            ProbeAction::CheckComparison { path, constants } => {
+                let sentence = path.follow(context, |path_end| match path_end {
+                    PathEnd::Value(value) => why_never_equal(value, constants),
+                    PathEnd::StoppedAt(_) | PathEnd::ListProperty => None,
+                });
+                if let Some(sentence) = sentence.flatten() {
+                    meter.warn(Diagnostic::new(to_place(self.position), &sentence));
+                }
+                // The judge's budget is for its own work.
+                meter.refund_steps(self.overhead_steps);
+                Ok(())
             }
             ProbeAction::Capture { name, is_receiver } => {
                 return variables.capture(

@@ -141,6 +141,7 @@ impl Program {
                 &self.source,
                 Some(Rc::clone(&recorder)),
                 None,
+                &[],
             )
             .ok()?;
             Some(Box::new(TracedCopy { program, recorder }))

@@ -35,7 +35,7 @@ fn hint(file: &str, code: &str) -> String {
 }
 
 fn rejection(sentence: &str) -> String {
-    format!("{sentence}. The replay runs without the exercise's judge, so ignore its meter.")
+    format!("{sentence}.")
 }
 
 #[test]
@@ -133,6 +133,27 @@ fn an_error_gives_no_grade_and_shows_the_answer() {
         ("if this.count > 3 { wrong(\"no\") } right()", "line 6"),
         ("room.time.size", "which has no field size"),
         ("true", "without calling right()"),
+        ("right(\"Fine.\")", "takes no argument"),
+        ("wrong()", "with a sentence"),
+        ("not_yet(3)", "with a sentence"),
+        ("wrong(\"no\", \"ivo\")", "one of room.nodes"),
+        ("[1] < [2]; right()", "no order: [1] < [2]"),
+        (
+            "if room.nodes[0].status == \"up\" { wrong(\"no\") } right()",
+            "never \"up\"",
+        ),
+        (
+            "let s = room.nodes[0].status; if \"up\" != s { right() } wrong(\"no\")",
+            "never \"up\"",
+        ),
+        (
+            "room.nodes.filter(|it| it.status in [\"running\", \"paused\"]); right()",
+            "never \"paused\"",
+        ),
+        (
+            "for p in room.nodes.map(|it| it.port) { if p == 8001 { wrong(\"no\") } } right()",
+            "are strings",
+        ),
     ] {
         let grading = graded(
             &file(body, "at 1s request 8002 7; at 3s kill 8003"),
@@ -168,21 +189,11 @@ fn a_judge_has_a_budget() {
 fn a_judge_that_cannot_work_is_refused_with_its_line() {
     for (original, replacement, expected) in [
         ("right()", "let = 1;", "line 6: the judge has an error"),
-        (
-            "right()",
-            "room.nodes[0].status == \"up\"",
-            "line 6: the judge has an error: the status",
-        ),
         ("right()", "wrnog(1)", "line 6: the judge has an error"),
         (
             "right()",
             "print(1)",
             "line 6: the judge has an error: a judge cannot print",
-        ),
-        (
-            "right()",
-            "room.nodes[0].port == 8001",
-            "line 6: the judge has an error: ports are strings",
         ),
         (
             "judge(room)",
@@ -196,6 +207,16 @@ fn a_judge_that_cannot_work_is_refused_with_its_line() {
         ),
         ("room judge:", "judge:", "line 4: an exercise has no line"),
         ("room judge:", "referee:", "line 5: a judge needs the line"),
+        (
+            "room seeds: 1",
+            "room judge fn judge(r) { right() }",
+            "line 10: a judge needs the line",
+        ),
+        (
+            "room seeds: 1",
+            "referee: fn judge (r) {",
+            "line 10: a judge needs the line",
+        ),
         (
             "script question: same",
             "",
@@ -308,4 +329,108 @@ fn time_passes_for_it_in_a_quiet_room() {
 #[test]
 fn a_line_inside_its_braces_needs_no_indentation() {
     assert_eq!(hint(&file("\n# right()", "loss 1%"), LOG), "");
+}
+
+fn answering(value: &str) -> String {
+    format!("const QUESTION = \"same\"; fn answer() {{ {value} }}")
+}
+
+#[test]
+fn a_value_without_an_order_is_in_no_range() {
+    let body = r#"for node in room.nodes { if node.answer < 3 || 5 <= node.answer { not_yet("off") } } right()"#;
+    let hint_of = |value: &str| hint(&file(body, "loss 1%"), &answering(value));
+
+    for value in ["3", "4.5", "if now() < 2000 { [] } else { 4 }"] {
+        assert_eq!(hint_of(value), "", "{value}");
+    }
+    for value in ["2", "2.9", "5"] {
+        assert_eq!(hint_of(value), rejection("When the time is over: off"));
+    }
+    for value in ["[]", "#{}", "\"4\"", "true"] {
+        let hint = hint_of(value);
+        assert!(
+            hint.contains(&format!("cannot tell whether {value} < 3")),
+            "{hint}"
+        );
+    }
+}
+
+#[test]
+fn texts_and_booleans_keep_their_order() {
+    let body = r#"let a = room.nodes[0].port; if a < "8002" && a >= "8001" && a > '7' && room.is_over <= true { right() } wrong("no")"#;
+    assert_eq!(hint(&file(body, "loss 1%"), LOG), "");
+}
+
+#[test]
+fn an_answer_may_have_a_status_and_a_port_of_its_own() {
+    let body = r#"for a in room.nodes.map(|it| it.answer) { if a.status == "leader" || a.port != 8080 { wrong("no") } } right()"#;
+    for status in ["follower", "running"] {
+        let code = answering(&format!("#{{ status: \"{status}\", port: 8080 }}"));
+        assert_eq!(hint(&file(body, "loss 1%"), &code), "");
+    }
+}
+
+#[test]
+fn a_sentence_may_mention_the_function() {
+    let file =
+        file("right() // fn judge(room) { }", "loss 1%") + "# The fn judge(room) above decides.";
+    assert_eq!(hint(&file, LOG), "");
+}
+
+#[test]
+fn its_draws_follow_the_seed() {
+    let file = file("wrong(`${random(1000000)}`)", "loss 1%");
+    let exercise = Exercise::read(&file).expect("an exercise");
+    let draw = |seed| {
+        exercise
+            .try_room(&exercise.steps[0].rooms[0], LOG, seed)
+            .err()
+    };
+
+    assert_eq!(draw(1), draw(1));
+    assert_ne!(draw(1), draw(2));
+}
+
+#[test]
+fn it_sees_an_answer_that_changed_just_before_a_crash() {
+    let body = r#"this.calls = (this.calls ?? 0) + 1;
+#         for node in room.nodes { if node.answer == [7] { wrong(`${node.status} in call ${this.calls}`) } } right()"#;
+    for crash in ["kill 8001", "kill all", "kill 8001; at 1050ms restart 8001"] {
+        assert_eq!(
+            hint(
+                &file(
+                    body,
+                    &format!("at 1010ms request 8001 7; at 1050ms {crash}")
+                ),
+                LOG
+            ),
+            rejection("At 1.0 s, just before a crash: running in call 2")
+        );
+    }
+
+    // Without a new answer, the crash brings the one call that it always did.
+    let body = "this.calls = (this.calls ?? 0) + 1; not_yet(`${this.calls}`)";
+    assert_eq!(
+        hint(&file(body, "at 1050ms kill 8001"), LOG),
+        rejection("When the time is over: 3")
+    );
+}
+
+#[test]
+fn it_may_name_the_node_to_select() {
+    for (node, port) in [
+        ("", None),
+        (", room.nodes[1]", Some(8002)),
+        (", \"8003\"", Some(8003)),
+        (", \"9\"", None),
+    ] {
+        let grading = graded(
+            &file(&format!("wrong(\"no\"{node})"), "loss 1%"),
+            LOG,
+            u64::MAX,
+        );
+        let (_, report) = grading.first_failure().expect(node);
+        let run = report.run.as_ref().expect(node);
+        assert_eq!(run.node.and_then(crate::message::NodeId::port), port);
+    }
 }

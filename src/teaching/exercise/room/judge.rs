@@ -6,7 +6,7 @@ use crate::base::english::grouped;
 use crate::base::time::{SimTime, Span, tenths};
 use crate::display::question::script::describe;
 use crate::protocol::Question;
-use crate::protocol::script::Ruling;
+use crate::protocol::script::{Objection, Ruling};
 use crate::scenario::scheduled_run::ScheduledRun;
 use crate::simulation::Simulation;
 use crate::simulation::question::{Flaw, Judgement, WrongAnswer};
@@ -69,6 +69,11 @@ impl Judge {
         traffic: Option<&TrafficWatch>,
     ) -> Result<bool, RoomFailure> {
         let run = &scheduled_run.simulation;
+        if let Some(own) = &mut self.own
+            && !run.is_amid_command()
+        {
+            ask_before_crash(own, run)?;
+        }
         if !is_time_up && (run.now() < self.next_poll_at || run.is_amid_command()) {
             return Ok(false);
         }
@@ -232,30 +237,55 @@ fn ask_own_judge(
     deadline: Option<Span>,
     is_time_up: bool,
 ) -> Result<(), RoomFailure> {
-    let failure = |kind, sentence| RoomFailure {
-        sentence,
-        kind,
-        node: None,
-        at: None,
-    };
-    let ruling = own
-        .poll(run, is_time_up)
-        .map_err(|why| failure(FailureKind::ExerciseError, why))?;
+    let ruling = own.poll(run, is_time_up).map_err(error_of_judge)?;
 
+    let at = tenths(run.now());
     let missed = deadline.filter(|it| run.now().since(own.disturbed_at) > *it);
-    let sentence = match (ruling, missed) {
-        (Ruling::Wrong(why) | Ruling::NotYet(why), _) if is_time_up => {
-            format!("when the time is over: {why}")
+    let (when, objection) = match (ruling, missed) {
+        (Ruling::Wrong(objection) | Ruling::NotYet(objection), _) if is_time_up => {
+            ("when the time is over".to_owned(), objection)
         }
-        (Ruling::Wrong(why), _) => format!("at {}: {why}", tenths(run.now())),
-        (Ruling::NotYet(why), Some(deadline)) => format!(
-            "at {}, past the deadline of {}: {why}",
-            tenths(run.now()),
-            format_seconds(deadline)
-        ),
+        (Ruling::Wrong(objection), _) => (format!("at {at}"), objection),
+        (Ruling::NotYet(objection), Some(deadline)) => {
+            let deadline = format_seconds(deadline);
+            (
+                format!("at {at}, past the deadline of {deadline}"),
+                objection,
+            )
+        }
         (Ruling::NotYet(_), None) | (Ruling::Right, _) => return Ok(()),
     };
-    Err(failure(FailureKind::Rejected, sentence))
+    Err(rejection(run, &when, &objection))
+}
+
+/// Fails if a node has just crashed, and the exercise's judge has an error or says "wrong" when it sees that node's last answer.
+fn ask_before_crash(own: &mut OwnJudge, run: &Simulation) -> Result<(), RoomFailure> {
+    match own.poll_before_crash(run).map_err(error_of_judge)? {
+        Some(Ruling::Wrong(objection)) => {
+            let when = format!("at {}, just before a crash", tenths(run.now()));
+            Err(rejection(run, &when, &objection))
+        }
+        Some(Ruling::Right | Ruling::NotYet(_)) | None => Ok(()),
+    }
+}
+
+fn error_of_judge(sentence: String) -> RoomFailure {
+    RoomFailure {
+        sentence,
+        kind: FailureKind::ExerciseError,
+        node: None,
+        at: None,
+    }
+}
+
+fn rejection(run: &Simulation, when: &str, objection: &Objection) -> RoomFailure {
+    let node = objection.port.map(|port| run.directory().at_port(port));
+    RoomFailure {
+        sentence: format!("{when}: {}", objection.sentence),
+        kind: FailureKind::Rejected,
+        node: node.filter(|node| run.members().get(*node).is_some()),
+        at: None,
+    }
 }
 
 /// Fails if the nodes have only just agreed on their leader, which can be luck.

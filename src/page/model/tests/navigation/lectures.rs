@@ -169,3 +169,78 @@ fn a_reload_keeps_a_lecture_in_present_or_out_of_it() {
         );
     }
 }
+
+#[test]
+fn the_effect_of_a_task_comes_with_its_result_and_leads() {
+    for name in [
+        "averaging",
+        "swim",
+        "anti-entropy",
+        "plumtree",
+        "scuttlebutt",
+        "until-it-is-old",
+    ] {
+        let mut tab = open(&format!("?lesson={name}&present=1"));
+        let effect = tab.model.route.showcase().expect(name).effect_of_task();
+
+        let mut stories = Vec::new();
+        while tab.model.route.plan().is_some() {
+            stories.extend(tab.model.story.teller.shown().cloned());
+            tab.press("PageDown");
+        }
+
+        assert_eq!(stories.pop().expect(name).lead, effect);
+        for story in stories {
+            assert!(
+                !(story.text() + &story.aside).contains(&effect),
+                "{story:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_lecture_that_is_shared_under_present_opens_there() {
+    for (query, is_presenting) in [("?present=1", true), ("?learn", false)] {
+        let mut tab = open(query);
+        drop_file(&mut tab, LECTURE);
+        let dialog = tab.model.share_dialog();
+
+        assert_eq!(
+            guest_of(&mut tab, dialog).model.mode.is_presenting,
+            is_presenting
+        );
+        assert!(!guest_of(&mut tab, Dialog::Code).model.mode.is_presenting);
+    }
+}
+
+#[test]
+fn a_race_has_the_total_of_its_picture() {
+    let mut tab = open("?present=1");
+    drop_file(
+        &mut tab,
+        &include_str!("../../../../../lessons/race.txt").replace("They begin", "{heard} begin"),
+    );
+
+    let mut counts = Vec::new();
+    for _ in 0..8 {
+        tab.press("PageDown");
+        counts.extend(
+            tab.model
+                .story
+                .room
+                .race
+                .as_ref()
+                .map(|race| race.sides[1].count()),
+        );
+    }
+    assert!(
+        counts.iter().all(|count| count.contains(" of 60")),
+        "{counts:?}"
+    );
+    assert!(
+        counts.iter().any(|count| count.ends_with(" more)")),
+        "{counts:?}"
+    );
+    assert!(counts.iter().any(|count| count == "60 of 60"), "{counts:?}");
+}

@@ -18,6 +18,7 @@ use super::{
 };
 use crate::base::sort;
 use crate::protocol::script::engine::INVARIANT_FUNCTION;
+use crate::protocol::script::engine::judge::comparisons::is_ordering;
 use crate::protocol::script::engine::meter::Meter;
 use crate::protocol::script::language::CLOSURE_PREFIX;
 use crate::protocol::script::mistake::{Diagnostic, to_place};
@@ -578,11 +579,37 @@ impl Instrumenter<'_> {
             });
         }
         let search = self.search_action(expr);
+        let comparison = self.comparison_action(expr);
         let probe_id = self.visit_parts(expr).then(|| self.probe_after(expr));
-        if let Some(search) = search {
-            self.probe_before(expr, search);
+        for action in search.into_iter().chain(comparison) {
+            self.probe_before(expr, action);
         }
         probe_id
+    }
+
+    /// Returns the action that checks a judge's `path == constant`, `path != constant` or `path in [constants]`.
+    fn comparison_action(&self, expr: &mut Expr) -> Option<ProbeAction> {
+        let Expr::FnCall(call, _) = expr else {
+            return None;
+        };
+        let FnCallExpr { name, args, .. } = &mut **call;
+        let [left, right] = &mut args[..] else {
+            return None;
+        };
+        if !self.meter.is_of_judge() {
+            return None;
+        }
+
+        let literals = [left.get_literal_value(None), right.get_literal_value(None)];
+        let (operand, constants) = match (name.as_str(), literals) {
+            ("==" | "!=", [None, Some(constant)]) => (left, vec![constant]),
+            ("==" | "!=", [Some(constant), None]) => (right, vec![constant]),
+            // Rhai reads `item in list` as `contains(list, item)`.
+            ("contains", [Some(list), None]) => (right, list.into_array().ok()?),
+            _ => return None,
+        };
+        let path = Path::from_expr(operand)?;
+        Some(ProbeAction::CheckComparison { path, constants })
     }
 
     /// Gives the closures in a literal their numbers, and adds a probe if it is large. Returns the probe that sees its value, if one does.
@@ -734,6 +761,10 @@ impl Instrumenter<'_> {
                 probe_id.filter(|_| COMPARISON_OPERATORS.contains(&operator)),
                 shortcut,
             );
+        }
+        // Without its token an operator is an ordinary function, which Rhai lets us replace.
+        if self.meter.is_of_judge() && is_ordering(&call.name) {
+            call.op_token = None;
         }
     }
 
