@@ -42,7 +42,7 @@ serve: ## build the page and serve it on 127.0.0.1, port PORT (8080); rebuilds o
 
 # The profile dev does not optimise our crate, which then compiles in a third of the time. The dependencies are those of "cargo test".
 test: ## run the quick tests of the core and the page's logic; needs only Rust
-	@echo 'Compiling the tests. On two cores, the first run takes about six minutes, three of them for the last crate, watercooler.'
+	@echo 'Compiling the tests. On two cores, the first run takes five to six minutes, half of it for the last crate, watercooler.'
 	@CASES= $(WITH) -- cargo test --lib --profile dev --features quick-tests -- --quiet
 	@echo 'Left out: the slow tests (shown as "i"), the terminal command, golden runs, other implementations, browsers, linters and packages.'
 	@echo '"make test-all" runs everything.'

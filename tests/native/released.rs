@@ -13,6 +13,7 @@ use watercooler::session::sweep::{Gauge, Grid, GridPoint};
 
 mod files;
 mod output;
+mod values;
 
 const COMMAND: &str = env!("CARGO_BIN_EXE_watercooler");
 
