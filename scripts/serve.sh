@@ -16,7 +16,8 @@ began=$SECONDS
 step 1 "checking Rust and its target for WebAssembly."
 scripts/with.sh wasm32
 
-step 2 "compiling the page, and installing missing tools meanwhile. On two cores, the first run takes 4 to 10 minutes."
+step 2 "compiling the page, and installing missing tools meanwhile."
+echo "On two cores, the first run takes about 4 minutes, or 12 if Trunk and wasm-bindgen have to be compiled too."
 # Trunk then finds the page compiled. wasm-opt is missing here because Trunk runs it for releases only.
 cargo build --locked --target wasm32-unknown-unknown --bin watercooler &
 page=$!

@@ -67,7 +67,7 @@ get_trunk() {
     conda trunk "$trunk" ||
     binstall trunk "$trunk" ||
     # Without default features, and so without TLS: Trunk has no tools to download, since this script installs them.
-    cargo_install trunk "$trunk" "three to five minutes"
+    cargo_install trunk "$trunk" "four to seven minutes"
 }
 
 use_wasm_bindgen() {
