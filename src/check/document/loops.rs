@@ -1,6 +1,6 @@
 //! Tells whether a program in Go repeats a call for as long as it runs. Any form that is not listed here may skip the call.
 
-use super::tokens::Tokens;
+use super::tokens::{Tokens, is_word};
 
 /// The words that begin a block.
 const KEYWORDS: &str = "for if else switch select func";
@@ -37,6 +37,7 @@ fn is_repeated(code: &Tokens<'_>, call: usize) -> bool {
             && case_of(code, call).is_some_and(|case| case.iter().any(|it| is_ticker(it)));
     is_at_tick
         && is_unconditional(code, call)
+        && !may_call_only_members(code, call, *body)
         && is_endless(code, *body)
         && !code.inside(*body).any(|at| interrupts(code, at, call))
         && outer.iter().all(|it| is(&it, "func"))
@@ -102,6 +103,19 @@ fn is_unconditional(code: &Tokens<'_>, call: usize) -> bool {
     !of_statement.any(|at| code.is(at, "& | else defer"))
 }
 
+/// Returns whether the addresses that a call gets may come from `Members()`. That list loses the other half of a split.
+fn may_call_only_members(code: &Tokens<'_>, call: usize, body: usize) -> bool {
+    let lists_members = |at: usize| code.is(at, "Members") && code.is(at + 1, "(");
+    // The seeds of a program are not changed in its loop, and need no call.
+    let is_set_in_loop = |name: &str| {
+        code.inside(body)
+            .any(|at| code.text(at) == name && code.assigned(at).is_some())
+    };
+    let varies =
+        |at: usize| code.is(at, "(") || is_word(code.text(at)) && is_set_in_loop(code.text(at));
+    code.inside(0).any(lists_members) && code.inside(call + 1).take(HEAD_MAX).any(varies)
+}
+
 /// Returns whether a block is the body of a loop without a counter or a condition of its own.
 fn is_endless(code: &Tokens<'_>, body: usize) -> bool {
     match &head(code, body)[..] {
@@ -161,6 +175,8 @@ mod tests {
     fn a_loop_that_only_a_shutdown_ends_is_plain() {
         for body in [
             "go func() { for range time.Tick(d) { JOIN } }()",
+            "for range t.C {¶JOIN¶log.Print(list.Members())¶}",
+            "for range t.C {¶list.Join(resolve(name))¶}",
             "defer t.Stop()¶for range t.C {¶if _, err := JOIN; err != nil {¶log.Print(err)¶continue¶}¶}",
             "for {¶select {¶case <-ctx.Done():¶t.Stop()¶return nil¶case <-t.C:¶n, err := JOIN¶}¶}",
             "if err != nil { return err }¶q.NumNodes = func() int { return 3 }¶for ; ; <-t.C { JOIN }",
@@ -173,6 +189,8 @@ mod tests {
     fn a_call_that_can_be_skipped_or_stopped_is_not() {
         for body in [
             "JOIN",
+            "for range t.C {¶var peers []string¶for _, m := range list.Members() { peers = append(peers, m.Address()) }¶JOIN¶}",
+            "for range t.C {¶list.Join(addresses(list.Members()))¶}",
             "for range t.C {¶if list.NumMembers() > 1 { continue }¶JOIN¶}",
             "for range t.C {¶if alone() {¶JOIN¶}¶}",
             "for range t.C {¶if calm { rest() } else if _, err := JOIN; err != nil { }¶}",

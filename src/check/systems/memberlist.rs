@@ -148,8 +148,8 @@ impl Vendor for Memberlist {
     }
 
     fn why_conditional(&self, key: &Key) -> Option<&'static str> {
-        let why = "has a ticker, but the call may be skipped or its loop may end, and then a split never heals; \
-            call list.Join on every tick until shutdown, also while the node has peers";
+        let why = "has a ticker, but it may skip the call, stop, or call only current members, and then a split never heals; \
+            call list.Join with the seed nodes on every tick until shutdown";
         (key.names == ["Join"]).then_some(why)
     }
 
