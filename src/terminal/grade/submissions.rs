@@ -213,7 +213,7 @@ fn set_reports_aside(files: &mut [(String, Kind)], sources: &[Source]) {
     }
 }
 
-/// Returns whether a text has prose, and defines functions only in blocks of code as Markdown, LaTeX and HTML mark them.
+/// Returns whether a text has prose, and defines functions only in blocks that are indented, or marked as in Markdown, LaTeX or HTML.
 fn only_quotes_code(text: &str) -> bool {
     const BEGINNINGS: [&str; 6] = [
         "```",
@@ -227,15 +227,19 @@ fn only_quotes_code(text: &str) -> bool {
 
     let mut is_in_block = false;
     let mut has_prose = false;
-    for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
+    for whole in text.lines().filter(|line| !line.trim().is_empty()) {
+        let line = whole.trim();
         if is_in_block {
             is_in_block = !ENDS.iter().any(|end| line.contains(end));
         } else if BEGINNINGS.iter().any(|it| line.starts_with(it)) {
             is_in_block = true;
+        } else if whole.starts_with("    ") || whole.starts_with('\t') {
+            continue;
         } else if line.starts_with("fn ") {
             return false;
         } else {
-            has_prose = true;
+            // A script may indent its functions, but its other lines are code or comments.
+            has_prose |= !line.contains([';', '{', '}']) && !line.starts_with(['/', '*']);
         }
     }
     has_prose

@@ -650,12 +650,18 @@ fn a_report_that_quotes_code_is_no_submission_beside_a_single_script() {
         &[
             ("ada/mine.rhai", script),
             ("ada/report.md", report),
+            ("ada/story.txt", b"My function\n\n    fn answer() { 4 }\n"),
             // Each of these may be a student's only file.
             ("bob/report.md", report),
             ("cyd.md", report),
             ("section/dee.rhai", script),
             ("section/eve.txt", b"Name: Eve\nfn answer() { 4 }"),
             ("section/fay.md", report),
+            ("team/ida.rhai", script),
+            (
+                "team/joe.txt",
+                b"// Joe\nconst A = 4;\n    fn answer() { A }",
+            ),
             ("tutor/gus.rhai", script),
             ("tutor/hal.md", b"```\nfn answer() { 4 }\n```"),
         ],
@@ -667,6 +673,9 @@ fn a_report_that_quotes_code_is_no_submission_beside_a_single_script() {
             .lines()
             .map(|line| serde_json::from_str::<serde_json::Value>(line).expect(line)),
     );
-    assert_eq!(rows.len(), 8, "{output}");
-    assert_eq!(rows[0]["ungraded_beside"], json!(["ada/report.md"]));
+    assert_eq!(rows.len(), 10, "{output}");
+    assert_eq!(
+        rows[0]["ungraded_beside"],
+        json!(["ada/report.md", "ada/story.txt"])
+    );
 }
