@@ -366,9 +366,12 @@ impl Session {
     /// Formats an error, with advice if a command has failed since there were `refused` of
     /// them.
     fn with_advice(&self, e: &ScenarioError, refused: usize) -> String {
-        let is_refused = self.failures() > refused;
-        let advice = if is_refused { GO_ON_OR_UNDO } else { "" };
-        format!("{e}{advice}")
+        if self.failures() > refused {
+            // The sentence names the command and its time. Its line may be in a file that the user has never seen.
+            format!("{}{GO_ON_OR_UNDO}", e.sentence)
+        } else {
+            e.to_string()
+        }
     }
 
     /// Starts a seek to a stop condition at full speed; [`advance`](Self::advance) advances it.

@@ -20,8 +20,8 @@ use books::{PendingBookWrites, new_row, read_row};
 use budget::InvariantState;
 pub(crate) use budget::{Budget, ProtocolStatus};
 pub(crate) use engine::{
-    Binding, CallTrace, ClosedMap, ConditionResult, Construct, JudgeProgram, Objection, Ruling,
-    STATUS_WORDS, StatementStart, TraceEvent, Write, port_value, status_value,
+    Binding, CallTrace, ClosedMap, ConditionResult, Construct, Fact, JudgeProgram, Objection,
+    Ruling, STATUS_WORDS, StatementStart, TraceEvent, Write,
 };
 pub use engine::{CODE_BYTES_MAX, Call, CallState, Program, UncheckedMessage, UnmetExpectation};
 use engine::{IdSource, TimerRequest};

@@ -11,7 +11,7 @@ use crate::base::english::grouped;
 use crate::base::time::tenths;
 use crate::components::charts::measure_table::measure_table;
 use crate::components::inspector::history::{RunsMenu, VARIATIONS, variation_buttons};
-use crate::components::room::picture::{Picture, PictureProps};
+use crate::components::room::picture::{PictureFrame, PictureProps};
 use crate::components::widgets::controls::{button, labelled_select, number_row, paragraph};
 use crate::components::widgets::handlers::{field_value, send_on_submit};
 use crate::components::widgets::shapes::{shape_elements, view_box};
@@ -82,7 +82,19 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
                 picture_props,
                 &playground,
             ),
-            None => html! { <Picture ..picture_props /> },
+            None => {
+                // With a verdict for each node, even an empty one, the picture counts no books.
+                let answer_count = if playground.has_books || playground.verdicts.is_empty() {
+                    0
+                } else {
+                    snapshot.nodes.len()
+                };
+                let room_context = RoomContext {
+                    verdicts: Rc::new(vec![None; answer_count]),
+                    ..RoomContext::default()
+                };
+                html! { <PictureFrame {picture_props} {room_context} /> }
+            }
         }
     };
     // The current run has the first curve, and the other run the second.

@@ -30,7 +30,7 @@ use trace::{SavedField, TracedCopy};
 use variables::ConstantsAndCaptures;
 
 pub(super) use functions::invalid_receiver_mistake;
-pub(crate) use judge::comparisons::{STATUS_WORDS, port_value, status_value};
+pub(crate) use judge::comparisons::{Fact, STATUS_WORDS};
 pub(crate) use judge::{JudgeProgram, Objection, Ruling};
 pub(crate) use meter::ClosedMap;
 pub(crate) use probes::events::{Binding, ConditionResult, Construct, TraceEvent};

@@ -17,7 +17,8 @@ impl Exercise {
                 .into_iter()
                 .map(move |it| format!("in the room \"{title}\", {it}"))
         };
-        self.rooms().flat_map(of_room).collect()
+        let of_lines = self.ignored_limits.iter().cloned();
+        of_lines.chain(self.rooms().flat_map(of_room)).collect()
     }
 
     fn caveats_of(&self, room: &TestRoom) -> Vec<String> {
@@ -90,6 +91,15 @@ mod tests {
         let judged = "\n# room deadline: 2 s\n# room judge: fn judge(room) { right() }";
         assert!(caveats(&format!("-> requests 1/s{judged}")).contains("faster than the deadline"));
         assert_eq!(caveats(&format!("-> requests 6/min{judged}")), "");
+        assert!(
+            caveats("\n# deadline: 200 ms")
+                .contains("line 6 is only a remark; did you mean # room deadline:?")
+        );
+        assert!(caveats("\n# room timeout: 2 s").contains("line 6 is only a remark"));
+        assert_eq!(
+            caveats("\n# deadline: next Friday\n# room notes: small\n# points: 3"),
+            ""
+        );
         assert!(caveats("-> clock 8001 5s").contains("does not move now()"));
         assert!(
             caveats("\n# room: Q, within 1 s\n# room judge: fn judge(room) { right() }")

@@ -179,6 +179,24 @@ impl<'a> CommentLine<'a> {
         )
     }
 
+    /// Returns a warning if a remark looks like a limit of a room, such as `deadline: 2 s`. Released files may have such remarks, so it is
+    /// no error.
+    fn warning_of_limit(&self) -> Option<String> {
+        let name = self.name()?;
+        if !self.field?.value.starts_with(|c: char| c.is_ascii_digit()) {
+            return None;
+        }
+
+        let advice = match Key::from_name(&format!("room {name}")) {
+            Some(key) => format!("did you mean {}?", key.line_prefix()),
+            None if name.starts_with("room ") => {
+                format!("an exercise has no line # {}:", printable(&name))
+            }
+            None => return None,
+        };
+        Some(format!("line {} is only a remark; {advice}", self.number))
+    }
+
     fn key(&self) -> Option<Key> {
         self.key_and_value().map(|(key, _)| key)
     }
@@ -286,6 +304,7 @@ struct Reader {
     latest_code_line_number: Option<usize>,
     /// The number of the line of each check.
     check_line_numbers: Vec<usize>,
+    ignored_limits: Vec<String>,
 }
 
 impl Reader {
@@ -611,6 +630,10 @@ impl Reader {
                 key.line_prefix()
             ));
         }
+        if !self.steps.is_empty() {
+            self.ignored_limits.extend(line.warning_of_limit());
+        }
+
         let Some(LatestKeyedLine { key, .. }) = self
             .latest_keyed_line
             .filter(|latest| latest.last_line_number + 1 == line.number)
@@ -755,6 +778,7 @@ impl Reader {
             question: self.question,
             bug_search_text: self.bug_search_text,
             graded_search: self.graded_search,
+            ignored_limits: self.ignored_limits,
             ..Exercise::default()
         })
     }

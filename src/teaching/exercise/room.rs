@@ -320,10 +320,8 @@ impl RoomAttempt {
                     }
                     None => "Is each message passed on only once, and do timers multiply",
                 };
-                let (at, budget) = (seconds(run.now()), grouped(budget));
-                format!(
-                    "at {at}, the room has sent more than {budget} messages in one round. {hint}?"
-                )
+                let (at, budget) = (seconds(run.now()), counted(budget, "message"));
+                format!("at {at}, the room has sent more than {budget} in one round. {hint}?")
             }
             None if sent > TOTAL_MESSAGES_MAX => {
                 "there are messages without end; does everyone pass each one on only once?"

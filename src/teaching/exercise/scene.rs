@@ -6,9 +6,7 @@ use crate::base::time::SimTime;
 use crate::message::NodeId;
 use crate::protocol::Answer;
 use crate::protocol::script::values::{brief, from_json, integer, to_json};
-use crate::protocol::script::{
-    ClosedMap, Diagnostic, JudgeProgram, STATUS_WORDS, port_value, status_value,
-};
+use crate::protocol::script::{ClosedMap, Diagnostic, Fact, JudgeProgram, STATUS_WORDS};
 use crate::simulation::{Simulation, Status};
 
 const ROOM: ClosedMap = ClosedMap {
@@ -138,10 +136,10 @@ pub(super) fn room_value(run: &Simulation, nodes: &[SeenNode], is_over: bool) ->
 
     let nodes = nodes.iter().map(|it| {
         NODE.with([
-            run.directory().label(it.id).to_string().into(),
+            Fact::Name.value(&run.directory().label(it.id)),
             port_value(it.id),
             it.answer_value(),
-            status_value(status_word(it.status)),
+            Fact::Status.value(status_word(it.status)),
             integer(it.side),
             integer(it.sent),
         ])
@@ -152,6 +150,14 @@ pub(super) fn room_value(run: &Simulation, nodes: &[SeenNode], is_over: bool) ->
         requests.collect(),
         nodes.collect(),
     ])
+}
+
+fn port_value(node: NodeId) -> Dynamic {
+    node.port().map_or(Dynamic::UNIT, port_text)
+}
+
+fn port_text(port: u16) -> Dynamic {
+    Fact::Port.value(&port.to_string())
 }
 
 fn status_word(status: Status) -> &'static str {
@@ -166,11 +172,11 @@ fn status_word(status: Status) -> &'static str {
 impl SeenNode {
     fn answer_value(&self) -> Dynamic {
         match &self.answer {
-            Some(Answer::Ports(ports)) => ports.iter().map(u16::to_string).collect(),
+            Some(Answer::Ports(ports)) => ports.iter().copied().map(port_text).collect(),
             Some(Answer::Values(values)) => values.iter().copied().collect(),
             Some(Answer::Sum(number) | Answer::Max(number)) => (*number).into(),
             Some(Answer::Guess(number)) => (*number).into(),
-            Some(Answer::Leader(Some(port))) => port.to_string().into(),
+            Some(Answer::Leader(Some(port))) => port_text(*port),
             Some(Answer::Any(json)) => from_json(json),
             _ => Dynamic::UNIT,
         }

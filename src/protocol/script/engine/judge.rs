@@ -9,7 +9,7 @@ use super::functions::function_names;
 use super::meter::ClosedMap;
 use super::{CallState, Diagnostic, Program, RhaiResult, STEP_WORK};
 use crate::base::rng::Seed;
-use crate::base::text::printable;
+use crate::base::text::{printable, quoted};
 use crate::base::time::SimTime;
 use crate::protocol::context::Draws;
 use crate::protocol::script::tokens::Tokens;
@@ -148,6 +148,12 @@ impl JudgeProgram {
                 "it remembers more than {} MB; keep less in this",
                 STATE_BYTES_MAX / 1_000_000
             )));
+        }
+
+        if let (Some(unmet), Err(mistake)) = (&effects.unmet, &result) {
+            let hint = quoted(&printable(&unmet.hint));
+            let sentence = format!("expect is for checks; a judge objects with wrong({hint})");
+            return Err(Diagnostic::new(mistake.place, &sentence));
         }
 
         match (effects.warnings.into_iter().next(), ruling, result) {

@@ -25,7 +25,6 @@ use rhai::{
 };
 
 use super::functions::contains_text;
-use super::judge::comparisons::why_never_equal;
 use super::meter::Meter;
 use super::variables::ConstantsAndCaptures;
 use super::{Diagnostic, RhaiResult, to_place};
@@ -33,10 +32,12 @@ use crate::base::text::joined;
 use crate::protocol::script::tokens::Tokens;
 use crate::protocol::script::tutor::MissingValue;
 use crate::protocol::script::values::whole_number;
+use comparison::Comparison;
 use events::{Recorder, TraceProbe};
 use path::{Path, PathEnd};
 use reach::Reach;
 
+mod comparison;
 pub(super) mod events;
 mod instrumenter;
 mod path;
@@ -75,8 +76,8 @@ enum ProbeAction {
     ChargeResult,
     /// Searches a list or a map for a text or a number, because Rhai would copy the list or the map first.
     Search { container: Path, item: Path },
-    /// Warns if a judge compares a node's status or port with one of these constants, which it can never be.
-    CheckComparison { path: Path, constants: Array },
+    /// Warns if a judge compares two values that are never equal.
+    CheckComparison(Box<Comparison>),
     /// Runs the body of a function.
     FunctionBody(FunctionBody),
     /// Captures a variable for a closure. `is_receiver` says that the closure is an argument of a method of that variable.
@@ -269,12 +270,9 @@ impl Probe {
             ProbeAction::Search { container, item } => {
                 return search_container(container, item, meter, context);
             }
-            ProbeAction::CheckComparison { path, constants } => {
-                let sentence = path.follow(context, |path_end| match path_end {
-                    PathEnd::Value(value) => why_never_equal(value, constants),
-                    PathEnd::StoppedAt(_) | PathEnd::ListProperty => None,
-                });
-                if let Some(sentence) = sentence.flatten() {
+            ProbeAction::CheckComparison(comparison) => {
+                if let Some(sentence) = comparison.why_never_equal(meter.closed_maps.get(), context)
+                {
                     meter.warn(Diagnostic::new(to_place(self.position), &sentence));
                 }
                 // The judge's budget is for its own work.

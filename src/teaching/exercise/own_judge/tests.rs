@@ -133,6 +133,19 @@ fn an_error_gives_no_grade_and_shows_the_answer() {
         ("if this.count > 3 { wrong(\"no\") } right()", "line 6"),
         ("room.time.size", "which has no field size"),
         ("true", "without calling right()"),
+        ("expect(1, 2, \"Count.\"); right()", "wrong(\"Count.\")"),
+        (
+            "room.nodes.filter(|it| [8001, 8002].contains(it.port)); right()",
+            "are strings",
+        ),
+        (
+            "room.nodes.filter(|it| it.side == \"majority\"); right()",
+            "side is a number",
+        ),
+        (
+            "for r in room.requests { room.nodes.filter(|it| r.port == it.name); } right()",
+            "name is compared with a port",
+        ),
         ("right(\"Fine.\")", "takes no argument"),
         ("wrong()", "with a sentence"),
         ("not_yet(3)", "with a sentence"),
@@ -432,5 +445,33 @@ fn it_may_name_the_node_to_select() {
         let (_, report) = grading.first_failure().expect(node);
         let run = report.run.as_ref().expect(node);
         assert_eq!(run.node.and_then(crate::message::NodeId::port), port);
+    }
+}
+
+#[test]
+fn the_ports_in_an_answer_are_strings_too() {
+    for (question, answer, test, is_error) in [
+        ("members", "[]", "8003 in node.answer", true),
+        ("members", "[]", "node.answer.contains(node.name)", true),
+        ("leader", "8001", "node.answer == 8003", true),
+        (
+            "leader",
+            "8001",
+            "node.answer == 8003 || node.answer == \"8003\"",
+            false,
+        ),
+        // The type of such an answer is the student's choice.
+        ("same", "\"8001\"", "node.answer == 8003", false),
+        ("same", "3", "node.answer == \"three\"", false),
+    ] {
+        let body = format!("for node in room.nodes {{ if {test} {{ wrong(\"no\") }} }} right()");
+        let file = file(&body, "loss 1%").replace("same", question);
+        let grading = graded(
+            &file,
+            &answering(answer).replace("same", question),
+            u64::MAX,
+        );
+        assert_eq!(grading.exercise_error().is_some(), is_error, "{test}");
+        assert_eq!(grading.passes_step(0), !is_error, "{test}");
     }
 }

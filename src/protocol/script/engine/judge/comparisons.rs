@@ -9,7 +9,6 @@ use std::rc::Rc;
 use rhai::{Dynamic, ImmutableString};
 
 use crate::base::text::{joined, quoted};
-use crate::message::NodeId;
 use crate::protocol::script::engine::{Program, RhaiResult};
 use crate::protocol::script::values::{brief, compare_numbers, to_json};
 
@@ -28,52 +27,88 @@ const ORDER_OPERATORS: [OrderOperator; 4] = [
     (">=", Ordering::is_ge),
 ];
 
+/// A kind of text that the simulator gives to a judge.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Fact {
+    /// One of the [`STATUS_WORDS`].
+    Status,
+    Port,
+    Name,
+}
+
 thread_local! {
-    /// The statuses and ports that judges have got. Copies of a text share its memory, so a judge's variable can be recognised as one of
-    /// these under any name, and told from an equal text in an answer.
-    static FACTS: RefCell<BTreeSet<ImmutableString>> = RefCell::default();
+    /// The texts that judges have got. Copies of a text share its memory, so a judge's variable can be recognised as one of these under
+    /// any name, and told from an equal text in a student's answer.
+    static FACTS: RefCell<BTreeSet<(ImmutableString, Fact)>> = RefCell::default();
 }
 
-/// Returns one of the [`STATUS_WORDS`] as a judge gets it.
-pub(crate) fn status_value(word: &str) -> Dynamic {
-    fact(word)
-}
-
-/// Returns a node's port as a judge gets it.
-pub(crate) fn port_value(node: NodeId) -> Dynamic {
-    node.port()
-        .map_or(Dynamic::UNIT, |port| fact(&port.to_string()))
-}
-
-fn fact(text: &str) -> Dynamic {
-    FACTS.with_borrow_mut(|facts| {
-        let known = facts.get(text).cloned().unwrap_or_else(|| text.into());
-        facts.insert(known.clone());
-        known.into()
-    })
-}
-
-/// Returns why a value is never equal to one of the constants, if it is a node's status or port.
-pub(in crate::protocol::script::engine) fn why_never_equal(
-    value: &Dynamic,
-    constants: &[Dynamic],
-) -> Option<String> {
-    let text = value.read_lock::<ImmutableString>()?;
-    let is_fact = FACTS.with_borrow(|facts| facts.get(&*text).is_some_and(|it| it.ptr_eq(&text)));
-    if !is_fact {
-        return None;
+impl Fact {
+    /// Returns a text of this kind as a judge gets it.
+    pub(crate) fn value(self, text: &str) -> Dynamic {
+        let entry = (text.into(), self);
+        FACTS.with_borrow_mut(|facts| {
+            let (known, _) = facts.get(&entry).unwrap_or(&entry).clone();
+            facts.insert(entry);
+            known.into()
+        })
     }
 
-    if STATUS_WORDS.contains(&text.as_str()) {
-        let is_unknown = |it: &&Dynamic| !it.is_unit() && !STATUS_WORDS.contains(&&*it.to_string());
-        let unknown = shown(constants.iter().find(is_unknown)?);
-        let known = joined(&STATUS_WORDS.map(quoted), "or");
-        Some(format!("the status of a node is {known}, never {unknown}"))
-    } else {
-        let number = constants.iter().find(|it| it.is_int())?;
-        Some(format!(
-            "ports are strings: write \"{number}\" instead of {number}"
-        ))
+    fn of(value: &Dynamic) -> Option<Self> {
+        let text = value.read_lock::<ImmutableString>()?;
+        let is_kind = |kind: &Self| {
+            let entry = (text.clone(), *kind);
+            FACTS.with_borrow(|facts| facts.get(&entry).is_some_and(|(it, _)| it.ptr_eq(&text)))
+        };
+        [Self::Status, Self::Port, Self::Name]
+            .into_iter()
+            .find(is_kind)
+    }
+}
+
+/// One side of a comparison.
+pub(in crate::protocol::script::engine) struct Operand {
+    /// Its value; of a list that is searched, the items that count.
+    pub values: Vec<Dynamic>,
+    /// It is written in the judge, and so cannot be a student's.
+    pub is_constant: bool,
+    /// The field of a room, a node or a request that it is, if that is always a number.
+    pub number_field: Option<String>,
+}
+
+/// Returns why a comparison for equality is false whatever the students answer, if it is.
+pub(in crate::protocol::script::engine) fn why_never_equal(
+    left: &Operand,
+    right: &Operand,
+) -> Option<String> {
+    why_never(left, right).or_else(|| why_never(right, left))
+}
+
+fn why_never(operand: &Operand, other: &Operand) -> Option<String> {
+    let mut constants = other
+        .values
+        .iter()
+        .filter(|it| other.is_constant && !it.is_unit());
+    if let Some(field) = &operand.number_field {
+        let text = shown(constants.find(|it| it.is_string())?);
+        return Some(format!("the field {field} is a number, never {text}"));
+    }
+
+    match Fact::of(operand.values.first()?)? {
+        Fact::Status => {
+            let unknown = shown(constants.find(|it| !STATUS_WORDS.contains(&&*it.to_string()))?);
+            let known = joined(&STATUS_WORDS.map(quoted), "or");
+            Some(format!("the status of a node is {known}, never {unknown}"))
+        }
+        Fact::Port => {
+            let number = constants.find(|it| it.is_int())?;
+            Some(format!(
+                "ports are strings: write \"{number}\" instead of {number}"
+            ))
+        }
+        Fact::Name => {
+            let is_port = Fact::of(other.values.first()?) == Some(Fact::Port);
+            is_port.then(|| "a node's name is compared with a port; use its field port".to_owned())
+        }
     }
 }
 

@@ -10,6 +10,7 @@ use rhai::{
     Ident, ImmutableString, Module, OpAssignment, Position, ScriptFuncDef, Stmt, StmtBlock,
 };
 
+use super::comparison::Comparison;
 use super::path::{CHAIN_STACK_LEVELS, ChainLink, Path, field_name, split_chain};
 use super::reach::Reach;
 use super::{
@@ -587,29 +588,19 @@ impl Instrumenter<'_> {
         probe_id
     }
 
-    /// Returns the action that checks a judge's `path == constant`, `path != constant` or `path in [constants]`.
+    /// Returns the action that checks a test for equality, if the script is a judge.
     fn comparison_action(&self, expr: &mut Expr) -> Option<ProbeAction> {
-        let Expr::FnCall(call, _) = expr else {
-            return None;
-        };
-        let FnCallExpr { name, args, .. } = &mut **call;
-        let [left, right] = &mut args[..] else {
-            return None;
-        };
         if !self.meter.is_of_judge() {
             return None;
         }
 
-        let literals = [left.get_literal_value(None), right.get_literal_value(None)];
-        let (operand, constants) = match (name.as_str(), literals) {
-            ("==" | "!=", [None, Some(constant)]) => (left, vec![constant]),
-            ("==" | "!=", [Some(constant), None]) => (right, vec![constant]),
-            // Rhai reads `item in list` as `contains(list, item)`.
-            ("contains", [Some(list), None]) => (right, list.into_array().ok()?),
-            _ => return None,
-        };
-        let path = Path::from_expr(operand)?;
-        Some(ProbeAction::CheckComparison { path, constants })
+        let comparison = Comparison::of(expr)?;
+        let line = self
+            .tokens
+            .source()
+            .lines()
+            .nth(expr.position().line()? - 1)?;
+        (!comparison.is_hedged_in(line)).then(|| ProbeAction::CheckComparison(Box::new(comparison)))
     }
 
     /// Gives the closures in a literal their numbers, and adds a probe if it is large. Returns the probe that sees its value, if one does.

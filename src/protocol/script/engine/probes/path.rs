@@ -231,6 +231,26 @@ impl Path {
         kinds: &'a [ClosedMap],
         context: &EvalContext<'_, '_, '_, '_, '_, '_>,
     ) -> Option<(&str, &'a ClosedMap)> {
+        self.closed_field(kinds, context, |map, name| !map.contains_key(name))
+    }
+
+    /// The same if that kind has the field.
+    pub(super) fn field_of_closed_map<'a>(
+        &self,
+        kinds: &'a [ClosedMap],
+        context: &EvalContext<'_, '_, '_, '_, '_, '_>,
+    ) -> Option<(&str, &'a ClosedMap)> {
+        let found = self.closed_field(kinds, context, |_, _| true);
+        found.filter(|(name, kind)| kind.fields.contains(name))
+    }
+
+    /// Returns its last field and the kind of map that it is read from, if that map and the field's name pass a test.
+    fn closed_field<'a>(
+        &self,
+        kinds: &'a [ClosedMap],
+        context: &EvalContext<'_, '_, '_, '_, '_, '_>,
+        passes: fn(&Map, &str) -> bool,
+    ) -> Option<(&str, &'a ClosedMap)> {
         let (PathKey::Field(name), keys) = self.keys.split_last()? else {
             return None;
         };
@@ -239,9 +259,7 @@ impl Path {
             let PathEnd::Value(value) = path_end else {
                 return None;
             };
-            let map = value
-                .read_lock::<Map>()
-                .filter(|map| !map.contains_key(name.as_str()))?;
+            let map = value.read_lock::<Map>().filter(|map| passes(map, name))?;
             Some((
                 name.as_str(),
                 kinds.iter().find(|kind| kind.describes(&map))?,

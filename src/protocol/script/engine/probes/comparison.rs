@@ -1,0 +1,122 @@
+//! A judge's test for equality, whose two sides a probe looks at before it runs.
+
+use rhai::{Array, Dynamic, EvalContext, Expr, FnCallExpr};
+
+use super::path::{ChainLink, Path, PathEnd, split_chain};
+use crate::protocol::script::engine::judge::comparisons::{Operand, why_never_equal};
+use crate::protocol::script::engine::meter::ClosedMap;
+
+/// `a == b`, `a != b`, `item in list` or `list.contains(item)`, where each side is a constant or a path.
+pub(super) struct Comparison {
+    left: Side,
+    right: Side,
+    /// The left side is a list that is searched for the right one.
+    is_search: bool,
+}
+
+enum Side {
+    Constant(Dynamic),
+    Path(Path),
+}
+
+impl Comparison {
+    pub(super) fn of(expr: &mut Expr) -> Option<Self> {
+        let (root, mut links) = split_chain(expr);
+        let (left, right, is_search) = match (root, &mut links[..]) {
+            // Rhai reads `item in list` as `contains(list, item)`.
+            (Expr::FnCall(call, _), [])
+                if ["==", "!=", "contains"].contains(&call.name.as_str()) =>
+            {
+                let FnCallExpr { name, args, .. } = &mut **call;
+                let [left, right] = &mut args[..] else {
+                    return None;
+                };
+                (Side::of(left)?, Side::of(right)?, *name == "contains")
+            }
+            (root, [keys @ .., ChainLink::Method(call, _)]) if call.name == "contains" => {
+                let [item] = &mut call.args[..] else {
+                    return None;
+                };
+                let list = match keys {
+                    [] => Side::of(root)?,
+                    _ => Side::Path(Path::from_root(root)?.extended_by(keys)?),
+                };
+                (list, Side::of(item)?, true)
+            }
+            _ => return None,
+        };
+        Some(Self {
+            left,
+            right,
+            is_search,
+        })
+    }
+
+    /// Returns whether it tests for a number that its line also has as a string, as a judge does that accepts a port in both forms.
+    pub(super) fn is_hedged_in(&self, line: &str) -> bool {
+        let is_also_quoted = |side: &Side| matches!(side, Side::Constant(it) if it.is_int() && line.contains(&format!("\"{it}\"")));
+        is_also_quoted(&self.left) || is_also_quoted(&self.right)
+    }
+
+    /// Returns why it is false whatever the students answer, if the values of its sides show that.
+    pub(super) fn why_never_equal(
+        &self,
+        closed_maps: &[ClosedMap],
+        context: &EvalContext<'_, '_, '_, '_, '_, '_>,
+    ) -> Option<String> {
+        let left = self.left.operand(self.is_search, closed_maps, context)?;
+        let right = self.right.operand(false, closed_maps, context)?;
+        why_never_equal(&left, &right)
+    }
+}
+
+impl Side {
+    fn of(expr: &mut Expr) -> Option<Self> {
+        match expr.get_literal_value(None) {
+            Some(constant) => Some(Self::Constant(constant)),
+            None => Path::from_expr(expr).map(Self::Path),
+        }
+    }
+
+    fn operand(
+        &self,
+        is_searched: bool,
+        closed_maps: &[ClosedMap],
+        context: &EvalContext<'_, '_, '_, '_, '_, '_>,
+    ) -> Option<Operand> {
+        let path = match self {
+            Self::Constant(constant) => {
+                let values = if is_searched {
+                    constant.read_lock::<Array>()?.clone()
+                } else {
+                    vec![constant.clone()]
+                };
+                return Some(Operand {
+                    values,
+                    is_constant: true,
+                    number_field: None,
+                });
+            }
+            Self::Path(path) => path,
+        };
+
+        // Nobody is charged for this look, so it copies no list: the first item stands for all.
+        let scalar =
+            |value: &Dynamic| (value.is_string() || value.is_int()).then(|| value.flatten_clone());
+        let value = path.follow(context, |path_end| match path_end {
+            PathEnd::Value(list) if is_searched => scalar(list.read_lock::<Array>()?.first()?),
+            PathEnd::Value(value) => scalar(value),
+            PathEnd::StoppedAt(_) | PathEnd::ListProperty => None,
+        })??;
+        let field = path
+            .field_of_closed_map(closed_maps, context)
+            .map(|(field, _)| field);
+        // Only the type of an answer is up to the student.
+        let number_field = field.filter(|field| value.is_int() && *field != "answer");
+        Some(Operand {
+            values: vec![value],
+            is_constant: false,
+            number_field: number_field.map(str::to_owned),
+        })
+    }
+}
