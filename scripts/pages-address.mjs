@@ -29,7 +29,10 @@ async function ask(path) {
   );
   if (response.status === 404) return undefined;
   if (!response.ok) {
-    stop("error", `GitHub's API answered "${path}" with status ${response.status}. Run the workflow again later.`);
+    stop(
+      "error",
+      `GitHub's API answered "${path}" with status ${response.status}. Run the workflow again later, or check its permissions.`,
+    );
   }
   return response.json();
 }

@@ -2,39 +2,54 @@
 # `make serve`: serves the page on 127.0.0.1 and rebuilds it on every change.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-port=$1
+port=${1:-8080}
 
-is_listening() { (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; }
-if is_listening; then
-  echo "make serve: port $port is taken; choose another, as in 'make serve PORT=$((port + 1))'." >&2
-  exit 1
-fi
-
+fail() { echo "make serve: $*" >&2; exit 1; }
 step() { printf '\nmake serve, step %d of 3: %s\n' "$1" "$2"; }
-began=$SECONDS
+is_listening() { (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; }
+check_port() { ! is_listening || fail "port $port is taken; choose another, as in 'make serve PORT=$((port + 1))'."; }
 
-step 1 "checking Rust and its target for WebAssembly."
-scripts/with.sh wasm32
+serves_page() (
+  local status
+  exec 3<>"/dev/tcp/127.0.0.1/$port"
+  printf 'GET / HTTP/1.0\r\nHost: 127.0.0.1\r\n\r\n' >&3
+  read -r _ status _ <&3 && [ "$status" = 200 ]
+)
 
-step 2 "compiling the page, and installing missing tools meanwhile."
-echo "On two cores, the first run takes about 4 minutes, or 12 if Trunk and wasm-bindgen have to be compiled too."
-# Trunk then finds the page compiled. wasm-opt is missing here because Trunk runs it for releases only.
-cargo build --locked --target wasm32-unknown-unknown --bin watercooler &
-page=$!
-# Otherwise the compiler would go on after a failure or Ctrl-C.
-trap 'kill "$page" 2>/dev/null' EXIT
-scripts/with.sh wasm_bindgen trunk
-wait "$page"
-trap - EXIT
-
-step 3 "packing the page with its editor and its manual, which takes less than a minute."
-# Trunk listens once it has built the page. It takes the place of this script, with the same process id.
+# Trunk listens after its first build, even if that has failed. It takes the place of this script, with the same process id.
 announce() {
   until is_listening; do
     kill -0 $$ 2>/dev/null || return 0
     sleep 0.2
   done
-  printf '\n  Watercooler: http://127.0.0.1:%s/   (ready after %d s; Ctrl-C stops it)\n\n' "$port" $((SECONDS - began))
+  if serves_page; then
+    printf '\n  Watercooler: http://127.0.0.1:%s/   (ready after %d s; Ctrl-C stops it)\n\n' "$port" "$SECONDS"
+  else
+    printf '\n  The page could not be built: the error is above. Trunk tries again when you save a file; Ctrl-C stops it.\n\n'
+  fi
 }
+
+check_port
+
+step 1 "checking Rust, its target for WebAssembly, and Node.js."
+scripts/with.sh wasm32
+scripts/check-node.sh
+
+step 2 "compiling the page, and installing missing tools meanwhile."
+echo "On two cores, the first run takes about 4 minutes, or 12 if Trunk and wasm-bindgen have to be compiled too."
+# In a process group of their own, so that their compilers end too after a failure or Ctrl-C. Trunk runs wasm-opt only for releases.
+set -m
+scripts/with.sh wasm_bindgen trunk </dev/null &
+tools=$!
+set +m
+trap 'kill -- "-$tools" 2>/dev/null' EXIT
+# Trunk then finds the page compiled.
+cargo build --locked --target wasm32-unknown-unknown --bin watercooler || fail "the page could not be compiled: the error is above."
+wait "$tools" || fail "a tool could not be installed: the line above that begins with 'set-up:' says why."
+trap - EXIT
+
+# Minutes have passed since the first look.
+check_port
+step 3 "packing the page with its editor and its manual, which takes less than a minute."
 announce &
 exec scripts/with.sh wasm32 wasm_bindgen trunk -- trunk serve --address 127.0.0.1 --port "$port"

@@ -246,6 +246,19 @@ rm -r ${one.home}/apt`,
     assert.match(compiled, /^rustup [^]*cargo build /);
     assert.match(out, /step 1 of 3[^]*step 2 of 3[^]*step 3 of 3[^]*trunk \d/);
   },
+  "make serve stops at once if the page does not compile, and ends the compilers of its tools": async (one) => {
+    bareRust(one);
+    // The compiler of a tool would never end by itself, and keeps the output open.
+    script(
+      join(one.bin, "cargo"),
+      `if [ "$1" = install ]; then mkdir ${one.home}/compiling; sh -c 'while sleep 0.05; do :; done'; fi
+until [ -d ${one.home}/compiling ]; do sleep 0.05; done
+exit 101`,
+    );
+    const { code, said } = await one.start(SERVE, ["0"]);
+    assert.equal(code, 1);
+    assert.match(said, /Node.js is missing[^]*the page could not be compiled/);
+  },
   "without Debian's package of Firefox, the message says what to install on Ubuntu": async (one) => {
     script(join(one.bin, "apt-get"), "exit 100");
     for (const name of ["sudo", "setsid"]) script(join(one.bin, name), '[ "$1" != --wait ] || shift; exec "$@"');

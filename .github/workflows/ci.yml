@@ -83,7 +83,7 @@ jobs:
         run: |
           make serve &
           make=$!
-          until curl --fail --silent --output served.html http://127.0.0.1:8080/; do
+          until curl --silent --output served.html http://127.0.0.1:8080/; do
             kill -0 "$make"
             sleep 5
           done

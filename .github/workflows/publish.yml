@@ -13,11 +13,6 @@ on:
 permissions:
   contents: read
 
-# One run publishes at a time, and none is stopped halfway.
-concurrency:
-  group: publish
-  cancel-in-progress: false
-
 defaults:
   run:
     shell: bash
@@ -50,6 +45,9 @@ jobs:
     if: needs.address.outputs.url != ''
     runs-on: ubuntu-24.04
     timeout-minutes: 45
+    # Runs take turns, so that an older one cannot overtake a newer one. A run that publishes nothing must not queue: GitHub keeps only
+    # the latest of those that wait.
+    concurrency: publish-site
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/set-up
@@ -70,6 +68,7 @@ jobs:
     needs: site
     runs-on: ubuntu-24.04
     timeout-minutes: 15
+    concurrency: publish-deploy
     permissions:
       pages: write
       id-token: write
