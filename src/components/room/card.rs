@@ -192,10 +192,10 @@ pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
                     id={(!props.has_tile).then(|| format!("card-{}", id.0))}
                     class="card-name"
                     {tabindex}
-                    title={accessible_name(node, side)}
+                    title={accessible_name(node, side, props.shade)}
                     onclick={on_select}
                     aria-pressed={card_props.is_selected.to_string()}
-                    aria-label={(density == Density::Cell).then(|| accessible_name(node, side))}
+                    aria-label={(density == Density::Cell).then(|| accessible_name(node, side, props.shade))}
                 >
                     { name_button_content(node, side, density, props.lines) }
                 </button>
@@ -221,7 +221,7 @@ pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
 }
 
 /// Returns the card's accessible name: everything that a sighted user sees at a glance.
-fn accessible_name(node: &NodeView, side: Option<u32>) -> String {
+fn accessible_name(node: &NodeView, side: Option<u32>, shade: Shade) -> String {
     let status = match node.status {
         Status::Up => String::new(),
         Status::Frozen | Status::Dead => format!(" {},", status_word(node.status)),
@@ -232,10 +232,12 @@ fn accessible_name(node: &NodeView, side: Option<u32>) -> String {
         .city
         .map_or(String::new(), |city| format!(" in {city},"));
     let side = side.map_or(String::new(), |side| format!(" on side {},", side + 1));
-    format!(
-        "{} :{},{city}{status}{faults}{side} knows {} of {}",
-        node.name, node.port, node.knows, node.of
-    )
+    let state = format!("{} :{},{city}{status}{faults}{side}", node.name, node.port);
+    match shade {
+        // The room is about answers, and may spread no books at all.
+        Shade::Answer(_) => state.trim_end_matches(',').to_owned(),
+        Shade::Person | Shade::Heard(_) => format!("{state} knows {} of {}", node.knows, node.of),
+    }
 }
 
 /// Returns the CSS class for a side of a partition.

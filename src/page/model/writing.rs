@@ -168,8 +168,11 @@ impl Model {
         let Some((name, code)) = script.next_back() else {
             return;
         };
-        if self.mode.is_embedded || is_own && !self.screens.write.drafts.was_showing(code) {
+        if self.mode.is_embedded {
             return;
+        }
+        if is_own && !self.screens.write.drafts.was_showing(code) {
+            return self.screens.write.recall_judge();
         }
         let writing = self.screens.write.drafts.open_script(name, code);
         self.screens.write.arrival = Some(Arrival::Node(None));

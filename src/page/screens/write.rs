@@ -325,6 +325,14 @@ impl WriteScreen {
         }
     }
 
+    /// Takes up the last draft again after a reload outside Write, if its exercise has a judge. The room that runs it needs to know that.
+    pub(crate) fn recall_judge(&mut self) {
+        if self.open.is_none() && self.parked.is_none() {
+            let writing = self.drafts.open_last();
+            self.parked = writing.has_judge().then(|| Box::new(writing));
+        }
+    }
+
     /// Puts what is written aside. Returns a warning if it could not be saved.
     pub(crate) fn close(&mut self) -> Option<String> {
         self.parked = Some(self.open.take()?);

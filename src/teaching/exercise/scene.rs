@@ -19,7 +19,9 @@ const REQUEST: ClosedMap = ClosedMap {
 };
 const NODE: ClosedMap = ClosedMap {
     noun: "a node",
-    fields: &["name", "port", "answer", "status", "side", "sent"],
+    fields: &[
+        "name", "port", "answer", "status", "side", "sent", "restarts",
+    ],
 };
 const ANSWER_CHARS_MAX: usize = 120;
 
@@ -142,6 +144,7 @@ pub(super) fn room_value(run: &Simulation, nodes: &[SeenNode], is_over: bool) ->
             Fact::Status.value(status_word(it.status)),
             integer(it.side),
             integer(it.sent),
+            integer(it.incarnation.into()),
         ])
     });
     ROOM.with([

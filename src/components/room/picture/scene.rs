@@ -473,6 +473,11 @@ impl Hit {
 
 /// Returns a node's description: name, port, state, faults, and how much it knows.
 pub(super) fn node_description(node: &NodeView) -> String {
+    format!("{}, knows {} of {}", node_state(node), node.knows, node.of)
+}
+
+/// Returns the same without its knowledge of books.
+pub(super) fn node_state(node: &NodeView) -> String {
     let status = match node.status {
         Status::Up => String::new(),
         Status::Frozen | Status::Dead => {
@@ -481,10 +486,7 @@ pub(super) fn node_description(node: &NodeView) -> String {
     };
     let faults = node.health.signs.iter();
     let faults: String = faults.map(|fault| format!(", {}", fault.word)).collect();
-    format!(
-        "{} :{}{status}{faults}, knows {} of {}",
-        node.name, node.port, node.knows, node.of
-    )
+    format!("{} :{}{status}{faults}", node.name, node.port)
 }
 
 /// Returns a link's description: its ends, its role and its faults.

@@ -67,6 +67,10 @@ fn under_a_judge_the_room_shows_answers_without_a_verdict_or_a_search() {
         assert_eq!((&*answer.verdict, &labels[..]), ("", &["8001", "7"][..]));
     }
 
+    tab.reload();
+    tab.wait(1_000);
+    assert!(tab.model.is_under_judge());
+
     tab.act(Action::Write(WriteAction::Bugs(BugAction::Search)));
     assert!(tab.model.screens.write.hunt.is_none() && tab.model.bar.echo.refused().is_some());
 }

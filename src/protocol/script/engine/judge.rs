@@ -42,6 +42,13 @@ pub(crate) struct Objection {
     pub port: Option<u16>,
 }
 
+impl Objection {
+    fn with_note(self, note: &str) -> Self {
+        let sentence = format!("{}; also, {note}", self.sentence.trim_end_matches('.'));
+        Self { sentence, ..self }
+    }
+}
+
 /// A compiled judge, and the steps that it has taken.
 #[derive(Debug)]
 pub(crate) struct JudgeProgram {
@@ -132,6 +139,9 @@ impl JudgeProgram {
                 sentence,
                 port: None,
             })),
+            // The judge's own objection may only be a consequence of that comparison.
+            (Some(Ruling::NotYet(it)), Some(note)) => Some(Ruling::NotYet(it.with_note(&note))),
+            (Some(Ruling::Wrong(it)), Some(note)) => Some(Ruling::Wrong(it.with_note(&note))),
             (ruling, _) => ruling,
         };
 

@@ -454,6 +454,8 @@ fn the_ports_in_an_answer_are_strings_too() {
         ("members", "[]", "8003 in node.answer", true),
         ("members", "[]", "node.answer.contains(node.name)", true),
         ("leader", "8001", "node.answer == 8003", true),
+        ("leader", "8001", "node.answer in room.nodes", true),
+        ("leader", "8001", "node != node", false),
         (
             "leader",
             "8001",
@@ -473,5 +475,29 @@ fn the_ports_in_an_answer_are_strings_too() {
         );
         assert_eq!(grading.exercise_error().is_some(), is_error, "{test}");
         assert_eq!(grading.passes_step(0), !is_error, "{test}");
+    }
+}
+
+#[test]
+fn it_can_count_restarts_that_it_has_not_seen() {
+    let file = file(
+        "not_yet(`${room.nodes.map(|it| it.restarts)}`)",
+        "at 1050ms kill 8002; at 1050ms restart 8002",
+    );
+    assert_eq!(
+        hint(&file, LOG),
+        rejection("When the time is over: [0, 1, 0]")
+    );
+}
+
+#[test]
+fn an_objection_does_not_hide_a_comparison_without_an_order() {
+    for ruling in ["not_yet", "wrong"] {
+        let body = format!("if room.nodes[0].port > 0 {{ right() }} {ruling}(\"No.\")");
+        let hint = hint(&file(&body, "loss 1%"), LOG);
+        assert!(
+            hint.contains("No; also, the judge cannot tell whether \"8001\" > 0"),
+            "{hint}"
+        );
     }
 }

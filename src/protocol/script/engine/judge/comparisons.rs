@@ -73,6 +73,8 @@ pub(in crate::protocol::script::engine) struct Operand {
     pub is_constant: bool,
     /// The field of a room, a node or a request that it is, if that is always a number.
     pub number_field: Option<String>,
+    /// If it is a whole room, node or request, the noun for that. It then has no value here.
+    pub whole_map: Option<&'static str>,
 }
 
 /// Returns why a comparison for equality is false whatever the students answer, if it is.
@@ -88,6 +90,12 @@ fn why_never(operand: &Operand, other: &Operand) -> Option<String> {
         .values
         .iter()
         .filter(|it| other.is_constant && !it.is_unit());
+    if let Some(noun) = operand.whole_map {
+        Fact::of(other.values.first()?)?;
+        return Some(format!(
+            "{noun} is compared with a text; use one of its fields, such as port"
+        ));
+    }
     if let Some(field) = &operand.number_field {
         let text = shown(constants.find(|it| it.is_string())?);
         return Some(format!("the field {field} is a number, never {text}"));

@@ -1,6 +1,6 @@
 //! A judge's test for equality, whose two sides a probe looks at before it runs.
 
-use rhai::{Array, Dynamic, EvalContext, Expr, FnCallExpr};
+use rhai::{Array, Dynamic, EvalContext, Expr, FnCallExpr, Map};
 
 use super::path::{ChainLink, Path, PathEnd, split_chain};
 use crate::protocol::script::engine::judge::comparisons::{Operand, why_never_equal};
@@ -95,28 +95,41 @@ impl Side {
                     values,
                     is_constant: true,
                     number_field: None,
+                    whole_map: None,
                 });
             }
             Self::Path(path) => path,
         };
 
-        // Nobody is charged for this look, so it copies no list: the first item stands for all.
-        let scalar =
-            |value: &Dynamic| (value.is_string() || value.is_int()).then(|| value.flatten_clone());
-        let value = path.follow(context, |path_end| match path_end {
-            PathEnd::Value(list) if is_searched => scalar(list.read_lock::<Array>()?.first()?),
-            PathEnd::Value(value) => scalar(value),
+        // Nobody is charged for this look, so it copies no list or map: the first item stands for all.
+        let mut operand = path.follow(context, |path_end| match path_end {
+            PathEnd::Value(list) if is_searched => {
+                Some(variable(list.read_lock::<Array>()?.first()?, closed_maps))
+            }
+            PathEnd::Value(value) => Some(variable(value, closed_maps)),
             PathEnd::StoppedAt(_) | PathEnd::ListProperty => None,
         })??;
-        let field = path
-            .field_of_closed_map(closed_maps, context)
-            .map(|(field, _)| field);
+
         // Only the type of an answer is up to the student.
-        let number_field = field.filter(|field| value.is_int() && *field != "answer");
-        Some(Operand {
-            values: vec![value],
-            is_constant: false,
-            number_field: number_field.map(str::to_owned),
-        })
+        if operand.values.iter().any(Dynamic::is_int)
+            && let Some((field, _)) = path.field_of_closed_map(closed_maps, context)
+            && field != "answer"
+        {
+            operand.number_field = Some(field.to_owned());
+        }
+        Some(operand)
+    }
+}
+
+/// Returns the operand for a value that is no constant.
+fn variable(value: &Dynamic, closed_maps: &[ClosedMap]) -> Operand {
+    let is_scalar = value.is_string() || value.is_int();
+    let map = value.read_lock::<Map>();
+    let kind = map.and_then(|map| closed_maps.iter().find(|kind| kind.describes(&map)));
+    Operand {
+        values: Vec::from_iter(is_scalar.then(|| value.flatten_clone())),
+        is_constant: false,
+        number_field: None,
+        whole_map: kind.map(|kind| kind.noun),
     }
 }
