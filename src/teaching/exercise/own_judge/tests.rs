@@ -421,11 +421,14 @@ fn it_sees_an_answer_that_changed_just_before_a_crash() {
         );
     }
 
-    // Without a new answer, the crash brings the one call that it always did.
+    // If only another node's answer is new, there is no further call.
     let body = "this.calls = (this.calls ?? 0) + 1; not_yet(`${this.calls}`)";
     assert_eq!(
-        hint(&file(body, "at 1050ms kill 8001"), LOG),
-        rejection("When the time is over: 3")
+        hint(
+            &file(body, "at 1010ms request 8002 7; at 1050ms kill 8001"),
+            LOG
+        ),
+        rejection("When the time is over: 4")
     );
 }
 
