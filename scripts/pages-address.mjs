@@ -1,10 +1,11 @@
-// The first step of .github/workflows/publish.yml: decides whether to publish, and at which address.
+// A step of .github/workflows/publish.yml: decides whether to publish, and at which address.
 // Writes the step's output `url`, or says why there is none. With IS_AFTER_TESTS=true that is no failure: the site is just not published.
 
 import { appendFileSync } from "node:fs";
 
 const { GITHUB_API_URL, GITHUB_REPOSITORY, GITHUB_REF, GITHUB_SHA, GITHUB_OUTPUT, GITHUB_TOKEN } = process.env;
 const isAfterTests = process.env.IS_AFTER_TESTS === "true";
+const isRepeated = process.env.GITHUB_RUN_ATTEMPT !== "1";
 
 /**
  * Prints a message that GitHub shows on the summary of the run, and ends the step.
@@ -45,10 +46,15 @@ if (site?.build_type !== "workflow") {
 }
 
 // The tests take long. Meanwhile a teacher may have published a newer commit by hand, which this one must not replace.
-if (isAfterTests) {
+// Nor must an old run that somebody repeats.
+if (isAfterTests || isRepeated) {
   const branch = await ask(`git/ref/${GITHUB_REF.replace(/^refs\//, "")}`);
   if (branch?.object.sha !== GITHUB_SHA) {
-    stop("notice", "This commit is not published, because the branch has a newer one.");
+    const advice = "To publish that one now, start a new run of the workflow publish.";
+    stop(
+      isAfterTests ? "notice" : "error",
+      `This commit is not published, because the branch has a newer one. ${advice}`,
+    );
   }
 }
 

@@ -17,7 +17,7 @@ const ON = [200, { build_type: "workflow", html_url: ADDRESS }];
 const OFF = [404, { message: "Not Found" }];
 
 /** Runs the step for the commit "tested". `pages` is the API's status and body for the site. */
-async function step({ pages, isAfterTests = false, newest = "tested" }) {
+async function step({ pages, isAfterTests = false, newest = "tested", attempt = 1 }) {
   const answers = {
     "/repos/school/course/pages": pages,
     "/repos/school/course/git/ref/heads/main": [200, { object: { sha: newest } }],
@@ -34,6 +34,7 @@ async function step({ pages, isAfterTests = false, newest = "tested" }) {
     GITHUB_REF: "refs/heads/main",
     GITHUB_SHA: "tested",
     GITHUB_OUTPUT: join(folder, "output"),
+    GITHUB_RUN_ATTEMPT: `${attempt}`,
     GITHUB_TOKEN: "token",
     IS_AFTER_TESTS: isAfterTests ? "true" : "",
   };
@@ -83,4 +84,10 @@ test("after the tests, an outdated commit is not published; by hand it is", asyn
   assert.deepEqual([status, output], [0, ""]);
   assert.match(said, /has a newer one/);
   assert.equal((await step({ pages: ON, newest: "newer" })).output, `url=${ADDRESS}\n`);
+});
+
+test("a repeated run publishes only the newest commit", async () => {
+  assert.equal((await step({ pages: ON, attempt: 2 })).output, `url=${ADDRESS}\n`);
+  const { status, output } = await step({ pages: ON, attempt: 2, newest: "newer" });
+  assert.deepEqual([status, output], [1, ""]);
 });

@@ -13,7 +13,7 @@ serves_page() (
   local status
   exec 3<>"/dev/tcp/127.0.0.1/$port"
   printf 'GET / HTTP/1.0\r\nHost: 127.0.0.1\r\n\r\n' >&3
-  read -r _ status _ <&3 && [ "$status" = 200 ]
+  read -r -t 10 _ status _ <&3 && [ "$status" = 200 ]
 )
 
 # Trunk listens after its first build, even if that has failed. It takes the place of this script, with the same process id.
@@ -30,6 +30,11 @@ announce() {
 }
 
 check_port
+# Another run may be on its way to the same port, and not listen yet.
+cache=${WATERCOOLER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/watercooler}
+mkdir -p "$cache"
+exec 7>"$cache/port-$port.lock"
+scripts/lock.sh <&7 || fail "another 'make serve' is about to use port $port; wait for it, or choose another port."
 
 step 1 "checking Rust, its target for WebAssembly, and Node.js."
 scripts/with.sh wasm32
@@ -51,5 +56,5 @@ trap - EXIT
 # Minutes have passed since the first look.
 check_port
 step 3 "packing the page with its editor and its manual, which takes less than a minute."
-announce &
+announce 7>&- &
 exec scripts/with.sh wasm32 wasm_bindgen trunk -- trunk serve --address 127.0.0.1 --port "$port"

@@ -38,7 +38,7 @@ keep() { rm -rf "${cache:?}/$2" && mv "$1" "$cache/$2"; }
 
 use_rust() { have cargo && have rustc && have cc; }
 get_rust() {
-  fail "Rust and a C compiler are needed: install Rust with rustup, and cc with your system's packages (Debian: build-essential)."
+  fail "Rust and a C compiler are needed: install Rust with rustup, and cc with 'xcode-select --install' or Debian's build-essential."
 }
 
 use_checkers() { cargo fmt --version >/dev/null 2>&1 && cargo clippy --version >/dev/null 2>&1; }

@@ -259,6 +259,15 @@ exit 101`,
     assert.equal(code, 1);
     assert.match(said, /Node.js is missing[^]*the page could not be compiled/);
   },
+  "a second make serve is refused a port that the first is about to use": async (one) => {
+    bareRust(one, `until [ -d ${one.home}/came ]; do sleep 0.05; done`);
+    let second;
+    const startSecond = () => one.start(SERVE, ["0"]).finally(() => mkdirSync(join(one.home, "came")));
+    const first = await one.start(SERVE, ["0"], {}, () => (second ??= startSecond()));
+    const { code, said } = await second;
+    assert.deepEqual([first.code, code], [0, 1]);
+    assert.match(said, /another 'make serve' is about to use port 0/);
+  },
   "without Debian's package of Firefox, the message says what to install on Ubuntu": async (one) => {
     script(join(one.bin, "apt-get"), "exit 100");
     for (const name of ["sudo", "setsid"]) script(join(one.bin, name), '[ "$1" != --wait ] || shift; exec "$@"');

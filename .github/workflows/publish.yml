@@ -70,11 +70,21 @@ jobs:
     timeout-minutes: 15
     concurrency: publish-deploy
     permissions:
+      contents: read
       pages: write
       id-token: write
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
+      # Once more, because this job can be repeated alone, days later.
+      - uses: actions/checkout@v7
+      - name: Check that this commit is still the one to publish
+        id: pages
+        run: node scripts/pages-address.mjs
+        env:
+          GITHUB_TOKEN: ${{ github.token }}
+          IS_AFTER_TESTS: ${{ inputs.after-tests }}
       - id: deployment
+        if: steps.pages.outputs.url != ''
         uses: actions/deploy-pages@v5
