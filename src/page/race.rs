@@ -41,7 +41,7 @@ pub(crate) struct Runner {
     has_latecomer: bool,
     /// The name of the book's owner, unless that node is dead.
     owner: Option<String>,
-    /// The count also says how many besides the owner have heard, which is the number in a lesson's captions.
+    /// The count names the owner apart, because the numbers in a lesson's captions leave the owner out.
     pub counts_others: bool,
 }
 
@@ -98,16 +98,17 @@ impl Runner {
         }
     }
 
-    /// Returns the number who have heard: "22 of 30".
+    /// Returns the number who have heard: "22 of 30", or "Ada + 21 of 30".
     pub(crate) fn count(&self) -> String {
         let audience = &self.followed.audience;
         let [heard, alive] = [audience.heard, audience.alive].map(|count| grouped(count as u64));
-        match &self.owner {
-            Some(owner) if self.counts_others && audience.heard > 1 && !audience.is_complete() => {
-                let others = grouped(audience.heard as u64 - 1);
-                format!("{heard} of {alive} ({owner} and {others} more)")
+        match self.owner.as_ref().filter(|_| self.counts_others) {
+            Some(_) if audience.is_complete() => format!("All {alive}"),
+            Some(owner) => {
+                let others = grouped(audience.heard.saturating_sub(1) as u64);
+                format!("{owner} + {others} of {alive}")
             }
-            _ => format!("{heard} of {alive}"),
+            None => format!("{heard} of {alive}"),
         }
     }
 

@@ -40,7 +40,7 @@ fn played(lines: &str, stops: usize) -> Tab {
 #[test]
 fn a_race_counts_as_the_captions_of_its_lesson_do() {
     for (caption, count) in [
-        ("{heard} have heard.", "3 of 3"),
+        ("{heard} have heard.", "All 4"),
         ("All have heard.", "4 of 4"),
     ] {
         let tab = played(

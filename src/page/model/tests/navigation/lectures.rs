@@ -235,12 +235,12 @@ fn a_race_has_the_total_of_its_picture() {
         );
     }
     assert!(
-        counts.iter().all(|count| count.contains(" of 60")),
+        counts.iter().all(|count| count.ends_with(" 60")),
         "{counts:?}"
     );
     assert!(
-        counts.iter().any(|count| count.ends_with(" more)")),
+        counts.iter().any(|count| count.contains(" + ")),
         "{counts:?}"
     );
-    assert!(counts.iter().any(|count| count == "60 of 60"), "{counts:?}");
+    assert!(counts.iter().any(|count| count == "All 60"), "{counts:?}");
 }
