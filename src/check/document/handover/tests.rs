@@ -141,7 +141,9 @@ fn values_in_java_and_javascript_belong_to_the_object_that_the_library_gets() {
 #[test]
 #[rustfmt::skip]
 fn a_pasted_helper_is_understood_only_if_it_certainly_sets_constants() {
-    let helper = |body: &str, calls: &str| format!("const wait = 9\nfunc tune(p *memberlist.Config) {{ {body} }}\nfunc main() {{\nNEW\n{calls}\n}}");
+    let helper = |body: &str, calls: &str| {
+        format!("const wait = 9\nfunc tune(p *memberlist.Config) {{ {body} }}\nfunc main() {{\nNEW\n{calls}\n}}")
+    };
     let (sets, calls) = ("p.SuspicionMult = wait; p.ProbeInterval = 2 * time.Second", "tune(c)\nSTART");
     assert_lines("memberlist", GO, &[(0, &helper(sets, calls))]);
     assert_lines("foca (LAN)", RUST, &[
