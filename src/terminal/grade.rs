@@ -146,8 +146,12 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
     };
     let mut progress = Progress::new(program);
     let (mut done, mut passed, mut spoiled) = (0, 0, 0);
+    let mut judge_warning = None;
     let take = |grade: Grade| {
         progress.clear();
+        if judge_warning.is_none() {
+            judge_warning.clone_from(&grade.judge_warning);
+        }
         let row = sheet.csv_row(&grade);
         save(&row)?;
         spoiled += u64::from(grade.has_exercise_error);
@@ -168,6 +172,9 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
     graded?;
     if is_table {
         print(&format!("\nFull points: {passed} of {}.\n", all.len()));
+    }
+    if let Some(warning) = judge_warning {
+        say(program, &format!("warning: {warning}"));
     }
     if spoiled > 0 {
         let count = counted(spoiled, "submission");

@@ -1,5 +1,6 @@
 //! The results of an exercise's checks and rooms, as the rows of a list.
 
+use crate::base::english::whole;
 use crate::base::time::Span;
 use crate::teaching::exercise::grading::{GradedItem, Grading, Outcome, RequestCost};
 
@@ -110,6 +111,13 @@ pub(super) fn rows(grading: &Grading, step: usize) -> Vec<Row> {
         if rows[..at].iter().any(|above| above.hint == rows[at].hint) {
             rows[at].hint = None;
         }
+    }
+    if let Some(warning) = grading.judge_warning() {
+        rows.push(Row {
+            title: "A warning for the author of this exercise".to_owned(),
+            hint: Some(whole(warning)),
+            ..Row::default()
+        });
     }
     rows
 }

@@ -8,7 +8,7 @@ pub(super) use mistakes::{
     explain_parse_error, explain_runtime_error, introducer_clause, top_level_variable_mistake,
     unknown_functions,
 };
-pub(super) use warnings::{MissingValue, closest_spelling, static_warnings};
+pub(super) use warnings::{LIKELY_PORT_MIN, MissingValue, closest_spelling, static_warnings};
 
 mod foreign_idioms;
 mod lost_changes;

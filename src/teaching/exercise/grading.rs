@@ -100,6 +100,8 @@ pub(crate) struct Grading {
     code: String,
     items: Vec<GradedItem>,
     warnings: Vec<Diagnostic>,
+    /// The first warning about the exercise's judge.
+    judge_warning: Option<String>,
     /// Why the code does not compile, if it does not.
     compile_error: Option<Diagnostic>,
     /// Why nothing can run: the code does not compile, or declares another question. Every check and room fails with it.
@@ -176,6 +178,7 @@ impl Grading {
             code: code.to_owned(),
             items: Vec::new(),
             warnings: Vec::new(),
+            judge_warning: None,
             compile_error: program.err(),
             waiting_rooms: Vec::new(),
             attempt: None,
@@ -303,7 +306,11 @@ impl Grading {
                     self.attempt = Some(attempt);
                     return false;
                 };
-                (warnings, item.cost) = (attempt.warnings(), attempt.request_cost());
+                warnings = attempt.warnings();
+                item.cost = attempt.request_cost();
+                if self.judge_warning.is_none() {
+                    self.judge_warning = attempt.judge_warning();
+                }
                 if let Err(failure) = &result {
                     let scenario = self.exercise.scenario_text(room, &self.code, seed);
                     let facts = FailureReport::from_description(failure.description(), &warnings);
@@ -442,6 +449,11 @@ impl Grading {
     /// Returns the warnings about the script so far, one for each place. They fail nothing by themselves.
     pub(crate) fn warnings(&self) -> &[Diagnostic] {
         &self.warnings
+    }
+
+    /// Returns the first warning about the exercise's judge. It changes no result.
+    pub(crate) fn judge_warning(&self) -> Option<&str> {
+        self.judge_warning.as_deref()
     }
 
     fn add_warnings(&mut self, warnings: Vec<Diagnostic>) {

@@ -55,6 +55,15 @@ impl OwnJudge {
         self.poll_count + self.program.steps() / STEPS_PER_WORK
     }
 
+    /// Returns the warning about a comparison in it that can never be true, if it has run one.
+    pub(super) fn warning(&self) -> Option<String> {
+        let comparison = self.program.idle_comparison()?;
+        Some(format!(
+            "the judge may pass wrong answers, because a comparison in line {} of the exercise can never be true: {}",
+            comparison.place.line, comparison.sentence
+        ))
+    }
+
     /// Returns its ruling. The function runs only if something that it reads may have changed.
     ///
     /// # Errors

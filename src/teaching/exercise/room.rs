@@ -190,6 +190,11 @@ impl RoomAttempt {
         self.judge.as_ref()?.cost
     }
 
+    /// Returns the warning about the exercise's judge so far.
+    pub(super) fn judge_warning(&self) -> Option<String> {
+        self.judge.as_ref()?.own.as_ref()?.warning()
+    }
+
     /// Returns the warnings about the script so far.
     pub(super) fn warnings(&self) -> Vec<Diagnostic> {
         let findings = self.scheduled_run.simulation.script_warnings().iter();

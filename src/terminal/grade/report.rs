@@ -39,6 +39,7 @@ pub(super) struct Grade {
     parts: Vec<bool>,
     pub(super) passes: bool,
     pub(super) has_exercise_error: bool,
+    pub(super) judge_warning: Option<String>,
     status: Status,
     /// The title of the first check or room that failed; empty if none ran and failed.
     first_failure: String,
@@ -160,7 +161,12 @@ impl<'a> Sheet<'a> {
         let passes = grading.is_ok() && !parts.contains(&false);
         let titles = self.parts.iter().zip(&parts);
         let titles = titles.map(|(title, passes)| json!({ "title": title, "passes": passes }));
-        let warnings = grading.map_or(&[][..], Grading::warnings).iter();
+        let judge_warning = grading.ok().and_then(Grading::judge_warning);
+        let judge_warning = judge_warning.map(str::to_owned);
+        let script_warnings = grading.map_or(&[][..], Grading::warnings).iter();
+        let warnings = script_warnings
+            .map(ToString::to_string)
+            .chain(judge_warning.clone());
         let json = json!({
             "file": name,
             "status": status.name(),
@@ -171,7 +177,7 @@ impl<'a> Sheet<'a> {
             "ungraded_beside": ungraded_beside,
             "parts": titles.collect::<Value>(),
             "checks": items.iter().map(|item| self.json_of(item)).collect::<Value>(),
-            "warnings": warnings.map(ToString::to_string).collect::<Value>(),
+            "warnings": warnings.collect::<Value>(),
         });
         Grade {
             name: name.to_owned(),
@@ -184,6 +190,7 @@ impl<'a> Sheet<'a> {
             hint,
             link: run.map(|run| self.link(run)).unwrap_or_default(),
             has_exercise_error,
+            judge_warning,
             link_caveat: run.and_then(|run| run.caveat),
             json: rows::json(&json) + "\n",
         }
@@ -268,6 +275,9 @@ impl<'a> Sheet<'a> {
         text.push('\n');
         for warning in grading.warnings() {
             let _ = writeln!(text, "Warning: {}.", printable(&warning.to_string()));
+        }
+        if let Some(warning) = grading.judge_warning() {
+            let _ = writeln!(text, "Warning: {}.", printable(warning));
         }
         if grading.exercise_error().is_some() {
             return text + "Not graded.\n";

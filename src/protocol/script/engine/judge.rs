@@ -114,6 +114,11 @@ impl JudgeProgram {
         self.steps <= ROOM_STEPS_MAX
     }
 
+    /// Returns its first comparison so far that can never be true, and has not stopped it.
+    pub(crate) fn idle_comparison(&self) -> Option<&Diagnostic> {
+        self.program.meter.idle_comparison.get()
+    }
+
     /// Calls it. A warning counts as an error, because a comparison with `()` would pass wrong answers.
     pub(crate) fn call(
         &mut self,

@@ -194,6 +194,8 @@ pub(super) struct Meter {
     pub(super) built_in_function_names: OnceCell<Rc<BTreeSet<String>>>,
     /// Only a judge has any.
     pub(super) closed_maps: Cell<&'static [ClosedMap]>,
+    /// A judge's first comparison that can never be true, and is no error. It outlasts the call.
+    pub(super) idle_comparison: OnceCell<Diagnostic>,
 }
 
 impl Meter {

@@ -271,9 +271,14 @@ impl Probe {
                 return search_container(container, item, meter, context);
             }
             ProbeAction::CheckComparison(comparison) => {
-                if let Some(sentence) = comparison.why_never_equal(meter.closed_maps.get(), context)
-                {
-                    meter.warn(Diagnostic::new(to_place(self.position), &sentence));
+                let closed_maps = meter.closed_maps.get();
+                if let Some(sentence) = comparison.why_never_equal(closed_maps, context) {
+                    let diagnostic = Diagnostic::new(to_place(self.position), &sentence);
+                    if comparison.is_error(closed_maps, context) {
+                        meter.warn(diagnostic);
+                    } else {
+                        meter.idle_comparison.get_or_init(|| diagnostic);
+                    }
                 }
                 // The judge's budget is for its own work.
                 meter.refund_steps(self.overhead_steps);

@@ -16,7 +16,7 @@ const WELL_KNOWN_FIELD_NAMES: [&str; 11] = [
 /// The most warnings that are found without running a script.
 pub(super) const STATIC_WARNINGS_MAX: usize = 10;
 /// The lowest number that is taken for a port where it is compared.
-const LIKELY_PORT_MIN: u16 = 80;
+pub(in crate::protocol::script) const LIKELY_PORT_MIN: u16 = 80;
 /// The most tokens between the declaration of a variable and a use that gets a warning.
 const NEARBY_TOKENS_MAX: usize = 200;
 

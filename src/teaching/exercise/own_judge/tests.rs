@@ -135,16 +135,8 @@ fn an_error_gives_no_grade_and_shows_the_answer() {
         ("true", "without calling right()"),
         ("expect(1, 2, \"Count.\"); right()", "wrong(\"Count.\")"),
         (
-            "room.nodes.filter(|it| [8001, 8002].contains(it.port)); right()",
+            "room.nodes.filter(|it| it.port == 8001); right()",
             "are strings",
-        ),
-        (
-            "room.nodes.filter(|it| it.side == \"majority\"); right()",
-            "side is a number",
-        ),
-        (
-            "for r in room.requests { room.nodes.filter(|it| r.port == it.name); } right()",
-            "name is compared with a port",
         ),
         ("right(\"Fine.\")", "takes no argument"),
         ("wrong()", "with a sentence"),
@@ -155,18 +147,6 @@ fn an_error_gives_no_grade_and_shows_the_answer() {
             "if room.nodes[0].status == \"up\" { wrong(\"no\") } right()",
             "never \"up\"",
         ),
-        (
-            "let s = room.nodes[0].status; if \"up\" != s { right() } wrong(\"no\")",
-            "never \"up\"",
-        ),
-        (
-            "room.nodes.filter(|it| it.status in [\"running\", \"paused\"]); right()",
-            "never \"paused\"",
-        ),
-        (
-            "for p in room.nodes.map(|it| it.port) { if p == 8001 { wrong(\"no\") } } right()",
-            "are strings",
-        ),
     ] {
         let grading = graded(
             &file(body, "at 1s request 8002 7; at 3s kill 8003"),
@@ -175,6 +155,37 @@ fn an_error_gives_no_grade_and_shows_the_answer() {
         );
         let error = grading.exercise_error().expect(body);
         assert!(error.contains(words) && !grading.passes_step(0), "{error}");
+    }
+}
+
+/// 1.2.0 ran these judges, and one that has such a comparison may still grade rightly.
+#[test]
+fn a_comparison_that_is_never_true_gets_a_warning_and_changes_no_grade() {
+    for (test, words) in [
+        ("[8001, 8002].contains(node.port)", "are strings"),
+        ("node.side == \"majority\"", "side is a number"),
+        ("request.port == node.name", "name is compared with a port"),
+        ("\"up\" == status", "never \"up\""),
+        ("status == \"crashed\"", "never \"crashed\""),
+        (
+            "node.status in [\"frozen\", \"paused\"]",
+            "never \"paused\"",
+        ),
+        ("port == 8001", "are strings"),
+        ("node.port == 1", "are strings"),
+        ("node.status == 1", "never 1"),
+    ] {
+        let body = format!(
+            "for request in room.requests {{ for node in room.nodes {{ let status = node.status; let port = node.port; \
+             if {test} {{ wrong(\"no\") }} }} }} right()"
+        );
+        let grading = graded(&file(&body, "at 1s request 8002 7"), LOG, u64::MAX);
+        let warning = grading.judge_warning().expect(test);
+        assert!(
+            warning.contains("line 6") && warning.contains(words),
+            "{warning}"
+        );
+        assert!(grading.passes_step(0), "{test}");
     }
 }
 
@@ -453,7 +464,7 @@ fn it_may_name_the_node_to_select() {
 
 #[test]
 fn the_ports_in_an_answer_are_strings_too() {
-    for (question, answer, test, is_error) in [
+    for (question, answer, test, is_warned) in [
         ("members", "[]", "8003 in node.answer", true),
         ("members", "[]", "node.answer.contains(node.name)", true),
         ("leader", "8001", "node.answer == 8003", true),
@@ -476,8 +487,8 @@ fn the_ports_in_an_answer_are_strings_too() {
             &answering(answer).replace("same", question),
             u64::MAX,
         );
-        assert_eq!(grading.exercise_error().is_some(), is_error, "{test}");
-        assert_eq!(grading.passes_step(0), !is_error, "{test}");
+        assert_eq!(grading.judge_warning().is_some(), is_warned, "{test}");
+        assert!(grading.passes_step(0), "{test}");
     }
 }
 

@@ -5,6 +5,7 @@ use rhai::{Array, Dynamic, EvalContext, Expr, FnCallExpr, Map};
 use super::path::{ChainLink, Path, PathEnd, split_chain};
 use crate::protocol::script::engine::judge::comparisons::{Operand, why_never_equal};
 use crate::protocol::script::engine::meter::ClosedMap;
+use crate::protocol::script::tutor::LIKELY_PORT_MIN;
 
 /// `a == b`, `a != b`, `item in list` or `list.contains(item)`, where each side is a constant or a path.
 pub(super) struct Comparison {
@@ -67,6 +68,26 @@ impl Comparison {
         let left = self.left.operand(self.is_search, closed_maps, context)?;
         let right = self.right.operand(false, closed_maps, context)?;
         why_never_equal(&left, &right)
+    }
+
+    /// Returns whether it stops the grading if it can never be true. Only forms like `node.status == "up"` and `node.port == 8001` do,
+    /// which every release has refused. Any other form may stand in a released judge that grades rightly, so it only gets a warning.
+    pub(super) fn is_error(
+        &self,
+        closed_maps: &[ClosedMap],
+        context: &EvalContext<'_, '_, '_, '_, '_, '_>,
+    ) -> bool {
+        let (Side::Path(path), Side::Constant(constant)) = (&self.left, &self.right) else {
+            return false;
+        };
+        match path.field_of_closed_map(closed_maps, context) {
+            _ if self.is_search => false,
+            Some(("status", _)) => constant.is_string(),
+            Some(("port", _)) => constant
+                .as_int()
+                .is_ok_and(|it| it >= LIKELY_PORT_MIN.into()),
+            _ => false,
+        }
     }
 }
 
