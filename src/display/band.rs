@@ -69,7 +69,7 @@ impl CoverageCurve {
             name: name.to_owned(),
             points: run.series().points(),
             end: run.now(),
-            share_ppm: run.coverage().share_ppm(),
+            share_ppm: run.right_ppm(),
         }
     }
 

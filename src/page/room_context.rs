@@ -36,6 +36,8 @@ pub(crate) struct RoomContext {
     pub opened_links: Option<&'static str>,
     /// The protocol spreads favourite books.
     pub has_books: bool,
+    /// An exercise's own judge rules on the answers, so no figure may call them right or wrong.
+    pub is_under_judge: bool,
     /// The user's choice of the news to follow.
     pub follow_choice: Choice,
     /// The news that is followed, and who has heard it.
@@ -183,6 +185,11 @@ impl RoomContext {
             Some(None) => Shade::Person,
             None => Shade::of(self.followed_news.as_deref(), &self.verdicts, index),
         }
+    }
+
+    /// Returns whether the nodes give answers to a question, and tell no books.
+    pub(crate) fn is_about_answers(&self) -> bool {
+        !self.has_books && !self.verdicts.is_empty()
     }
 
     /// Returns whether the picture shows what people know. An exchange has its own labels, and some rooms are about their members.

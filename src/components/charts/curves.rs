@@ -105,7 +105,9 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
     let (dispatch, curves, now) = (&props.dispatch, &props.curves, &props.now);
     let crosshair = use_state_eq(|| None::<SimTime>);
     // A protocol that spreads no books has no charts about news; the stage adds the chart of its answers.
-    let spreads_books = use_context::<RoomContext>().is_none_or(|room| room.has_books);
+    let room = use_context::<RoomContext>();
+    let spreads_books = room.as_ref().is_none_or(|room| room.has_books);
+    let is_about_answers = room.is_some_and(|room| room.is_about_answers());
     let crosshair_time = crosshair
         .unwrap_or(*now)
         .clamp(curves.from, curves.until.max(curves.from));
@@ -157,7 +159,7 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
                     if curves.alarms.is_some() { { time_chart(Chart::Alarms, SHORT_CHART_PX) } }
                     if curves.aftermath.is_some() { { time_chart(Chart::Aftermath, TALL_CHART_PX) } }
                     if spreads_books { { time_chart(Chart::Share, TALL_CHART_PX) } }
-                    { time_chart(Chart::Messages, SHORT_CHART_PX) }
+                    if !is_about_answers { { time_chart(Chart::Messages, SHORT_CHART_PX) } }
                     if !curves.costs.is_empty() { { time_chart(Chart::Costs, SHORT_CHART_PX) } }
                 </div>
                 <div class="charts-side">

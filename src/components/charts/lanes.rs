@@ -32,6 +32,7 @@ use crate::display::snapshot::seconds;
 use crate::display::svg::Shape;
 use crate::message::NodeId;
 use crate::page::action::{Action, Figure, LanesAction, TimeAction};
+use crate::page::room_context::RoomContext;
 
 /// The smallest height of a lane, in CSS pixels: a touch target.
 const LANE_HEIGHT_MIN_PX: f64 = 24.0;
@@ -71,19 +72,20 @@ pub struct LanesViewProps {
 #[component]
 pub fn LanesView(props: &LanesViewProps) -> Html {
     let (dispatch, lanes, highlights) = (&props.dispatch, &props.lanes, &props.lit);
+    let has_books = use_context::<RoomContext>().is_none_or(|room| !room.is_about_answers());
     html! {
         <div class="lanes-room">
             <Toolbar class="matrix-top" label="Messages">
-                { rumor_select(props) }
+                if has_books { { rumor_select(props) } }
                 <Popover class="lane-menu" title="Time, order, events and exports" face={html! { { "Tools" } }}>
                     <div data-stays="">{ time_tools(props) }{ event_tools(props) }{ lane_tools(props) }</div>
                     { export_tools(props) }
                 </Popover>
                 { for props.range.map(|range| range_chip(dispatch, range)) }
-                { legend(lanes) }
+                { legend(lanes, has_books) }
             </Toolbar>
             <div class="lanes-words">
-                <p class="lanes-note" role="note">{ diagram_note(lanes, props.following) }</p>
+                <p class="lanes-note" role="note">{ diagram_note(lanes, props.following, has_books) }</p>
                 <p id="lane-event" title={lanes.event.as_ref().map(|event| seconds(event.at))}>
                     { for lanes.event.iter().map(|event| format!("{}: {}", tenths(event.at), event.sentence)) }
                 </p>
@@ -98,10 +100,13 @@ pub fn LanesView(props: &LanesViewProps) -> Html {
 }
 
 /// Returns the progress of the followed rumor, or else how to read the diagram, and what is not drawn.
-fn diagram_note(lanes: &Lanes, followed_rumor: Option<u64>) -> String {
+fn diagram_note(lanes: &Lanes, followed_rumor: Option<u64>, has_books: bool) -> String {
     let omissions = lanes.left_out();
     match followed_rumor.and_then(|rumor| followed(lanes, rumor)) {
         Some(progress) => format!("{progress} {omissions}").trim_end().to_owned(),
+        None if omissions.is_empty() && !has_books => {
+            "Each line is a message from one node to another.".to_owned()
+        }
         None if omissions.is_empty() => {
             "A line has the colour of the person whose news it carries; a table without news is grey. \
             Click it to follow that rumor."
@@ -112,11 +117,16 @@ fn diagram_note(lanes: &Lanes, followed_rumor: Option<u64>) -> String {
 }
 
 /// The legend of the kinds of lines on the screen. Kinds that come and go are first, where they do not move the others.
-fn legend(lanes: &Lanes) -> Html {
+fn legend(lanes: &Lanes, has_books: bool) -> Html {
+    let other = if has_books {
+        "without a book"
+    } else {
+        "arrived"
+    };
     let entries = [
         (MessageOutcome::InFlight, "in flight"),
         (MessageOutcome::Lost, "lost"),
-        (MessageOutcome::Other, "without a book"),
+        (MessageOutcome::Other, other),
         (MessageOutcome::Repeat, "repeat"),
         (MessageOutcome::News, "news"),
     ];

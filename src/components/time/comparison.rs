@@ -84,10 +84,10 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
             ),
             None => {
                 // With a verdict for each node, even an empty one, the picture counts no books.
-                let answer_count = if playground.has_books || playground.verdicts.is_empty() {
-                    0
-                } else {
+                let answer_count = if playground.is_about_answers() {
                     snapshot.nodes.len()
+                } else {
+                    0
                 };
                 let room_context = RoomContext {
                     verdicts: Rc::new(vec![None; answer_count]),
@@ -145,6 +145,8 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
                 <div class="compare-below">
                     if let Some(race) = race {
                         { race::verdict(race) }
+                    } else if playground.is_under_judge {
+                        <div>{ for messages_table.clone() }</div>
                     } else if has_detector {
                         <div>{ measures_table.clone() }{ for messages_table.clone() }</div>
                     } else {
@@ -155,7 +157,7 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
                         if let Some(time) = comparison.parted_at {
                             { button(dispatch, "small", format!("Go to {}", tenths(time)), Action::Time(TimeAction::Seek(time))) }
                         }
-                        if !has_detector || race.is_some() {
+                        if !playground.is_under_judge && (!has_detector || race.is_some()) {
                             <details class="chart-more">
                                 <summary>{ "All measures" }</summary>
                                 if race.is_some() { { for messages_table } }

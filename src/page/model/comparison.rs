@@ -13,6 +13,7 @@ use crate::command::{Command, Moment, Statement, parse, statements};
 use crate::display::animation::Animation;
 use crate::display::band::CoverageCurve;
 use crate::display::news::News;
+use crate::display::question::QuestionView;
 use crate::display::snapshot::{Snapshot, Snapshotter, keep_if_equal};
 use crate::history::comparison::{
     Comparison, Follower, current_difference, first_difference, runs, what_differs,
@@ -24,6 +25,7 @@ use crate::page::lesson::OpenLesson;
 use crate::page::race::{self, OwnCommands, Race, Runner};
 use crate::page::room::following::Choice;
 use crate::page::room::prospect::Prospects;
+use crate::simulation::Simulation;
 use crate::teaching::lesson::find_node;
 
 /// The time per frame for advancing or comparing the other run while playback is paused, in milliseconds.
@@ -165,7 +167,12 @@ impl Other {
     }
 
     /// Returns the differences, a sentence each.
-    fn sentences(&mut self, current: &Snapshot, history: &History) -> Vec<String> {
+    fn sentences(
+        &mut self,
+        current: &Snapshot,
+        history: &History,
+        is_under_judge: bool,
+    ) -> Vec<String> {
         let (a, b) = (history.current(), self.follower.run());
         let names = [a, b].map(|run| run.name.as_str());
         let lengths = [a, b].map(|run| run.live().commands().len() + run.left());
@@ -174,14 +181,18 @@ impl Other {
             _ => what_differs(names, a, b),
         };
         self.setting = Some((lengths, setting.clone()));
+        let runs = [history.simulation(), self.follower.simulation()];
+        let at = tenths(self.follower.simulation().now());
         let state = if !self.follower.is_there() {
-            let at = tenths(self.follower.simulation().now());
-            format!("{} is catching up: it is at {at}.", names[1])
+            Some(format!("{} is catching up: it is at {at}.", names[1]))
         } else if let Some(why) = self.follower.stuck() {
-            let at = tenths(self.follower.simulation().now());
-            format!("{} stopped at {at}: {why}.", names[1])
+            Some(format!("{} stopped at {at}: {why}.", names[1]))
+        } else if is_under_judge {
+            None
+        } else if runs.iter().all(|run| run.tells_favourites()) {
+            Some(current_difference(names, [current, &self.snapshot]))
         } else {
-            current_difference(names, [current, &self.snapshot])
+            difference_of_answers(names, runs)
         };
         let difference = match &self.difference {
             Some((_, difference @ Difference::At { .. })) => Some(difference),
@@ -190,11 +201,26 @@ impl Other {
             _ => None,
         };
         let difference = difference.map(|difference| first_difference(names, difference));
-        [Some(setting), Some(state), difference]
+        [Some(setting), state, difference]
             .into_iter()
             .flatten()
             .collect()
     }
+}
+
+/// Returns the meters of two runs that are not about books as a sentence; `None` unless both have a question.
+fn difference_of_answers(names: [&str; 2], runs: [&Simulation; 2]) -> Option<String> {
+    let ours = QuestionView::of(runs[0])?.meter;
+    let theirs = QuestionView::of(runs[1])?.meter;
+    let at = tenths(runs[0].now());
+    Some(if ours == theirs {
+        format!("At {at}, in both runs: {ours}.")
+    } else {
+        format!(
+            "At {at}, in {}: {ours}. In {}: {theirs}.",
+            names[0], names[1]
+        )
+    })
 }
 
 impl ComparedRuns {
@@ -269,6 +295,7 @@ impl Model {
         let is_moving = self.session.is_moving();
         self.advance_other_run(if is_moving { 0.0 } else { PAUSED_BUDGET_MS });
         let news = self.raced_news();
+        let is_under_judge = self.is_under_judge();
         let history = &self.session.history;
         let current = history.current();
         let runs = runs(history);
@@ -297,7 +324,7 @@ impl Model {
             if !is_moving && follower.is_there() {
                 other.start_search(history);
             }
-            comparison.sentences = other.sentences(&self.snapshot, history);
+            comparison.sentences = other.sentences(&self.snapshot, history, is_under_judge);
             // The number that the lesson was about comes first.
             let lesson = self.screens.lesson.left.as_ref().map(OpenLesson::lesson);
             if let Some(lesson) = lesson.filter(|lesson| lesson.title == self.session.title) {

@@ -290,6 +290,7 @@ impl Model {
                 self.say(news);
             }
         }
+        let is_under_judge = self.is_under_judge();
         let (teller, room) = (&self.story.teller, &mut self.story.room);
         // The two pictures of a comparison have to look alike.
         room.is_interactive = self.stage.view != View::Compare;
@@ -301,6 +302,7 @@ impl Model {
         room.followed_messages =
             audience.and_then(|audience| audience.news.messages(self.session.run()));
         room.has_books = self.session.run().tells_favourites();
+        room.is_under_judge = is_under_judge;
         room.follow_choice = teller.choice();
         let shows_doubts = room.is_interactive && !teller.is_about_book();
         room.asks_who_is_alive = shows_doubts && self.session.run().doubt().is_some();

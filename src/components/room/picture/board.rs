@@ -352,7 +352,7 @@ impl Component for InteractivePicture {
                     if has_nodes_on_canvas {
                         <canvas class="layer links-layer" ref={self.links_canvas.clone()} aria-hidden="true" />
                         <canvas class="layer nodes-layer" ref={self.nodes_canvas.clone()} aria-hidden="true" />
-                        { self.large_room_svg(picture_props, size) }
+                        { self.large_room_svg(picture_props, room, size) }
                     } else {
                         <SvgRoom
                             dispatch={&picture_props.dispatch}

@@ -241,9 +241,7 @@ impl Legend<'_> {
                     (!audience.is_complete()).then_some("has not"),
                 ),
             ]);
-        } else if self.draws_static_arrows
-            || !self.room_context.verdicts.is_empty() && !self.room_context.has_books
-        {
+        } else if self.draws_static_arrows || self.room_context.is_about_answers() {
             // One entry, "message", stands for all kinds: without motion all are arrows, and a protocol that computes answers and
             // spreads no books sends dots that are no rumors.
             let class = if self.draws_static_arrows {

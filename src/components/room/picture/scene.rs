@@ -17,6 +17,8 @@ use crate::display::snapshot::{Dot, LinkMark, NodeView, Snapshot, Status};
 use crate::message::NodeId;
 use crate::page::room::following::Followed;
 use crate::page::room::seat_plan::SeatPlan;
+use crate::page::room::shade::Shade;
+use crate::page::room_context::RoomContext;
 
 /// The most nodes that are SVG elements; larger rooms are drawn on canvases.
 pub(super) const SVG_NODES_MAX: usize = 100;
@@ -449,12 +451,11 @@ pub(super) enum Hit {
 
 impl Hit {
     /// Returns its tooltip.
-    pub(super) fn tooltip(self, snapshot: &Snapshot) -> String {
+    pub(super) fn tooltip(self, snapshot: &Snapshot, room: &RoomContext) -> String {
         match self {
-            Self::Node(index) => snapshot
-                .nodes
-                .get(index)
-                .map_or(String::new(), |node| node_description(node)),
+            Self::Node(index) => snapshot.nodes.get(index).map_or(String::new(), |node| {
+                node_description(node, room.shade(index))
+            }),
             Self::Message(dot) => {
                 let name_at =
                     |index: usize| snapshot.nodes.get(index).map_or("", |node| &*node.name);
@@ -471,13 +472,17 @@ impl Hit {
     }
 }
 
-/// Returns a node's description: name, port, state, faults, and how much it knows.
-pub(super) fn node_description(node: &NodeView) -> String {
-    format!("{}, knows {} of {}", node_state(node), node.knows, node.of)
+/// Returns a node's state in words, and how many books it knows, unless the room is about its answer.
+pub(super) fn node_description(node: &NodeView, shade: Shade) -> String {
+    let state = node_state(node);
+    match shade {
+        Shade::Answer(_) => state,
+        Shade::Person | Shade::Heard(_) => format!("{state}, knows {} of {}", node.knows, node.of),
+    }
 }
 
-/// Returns the same without its knowledge of books.
-pub(super) fn node_state(node: &NodeView) -> String {
+/// Returns a node's name, port, status and faults.
+fn node_state(node: &NodeView) -> String {
     let status = match node.status {
         Status::Up => String::new(),
         Status::Frozen | Status::Dead => {

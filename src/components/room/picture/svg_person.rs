@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::names::{NamePlacement, short_name};
-use super::scene::{node_description, node_state};
+use super::scene::node_description;
 use crate::components::widgets::handlers::select_node_on_key;
 use crate::components::widgets::icons::status_word;
 use crate::components::widgets::person::{body, outline};
@@ -117,10 +117,7 @@ pub(super) fn SvgPerson(props: &SvgPersonProps) -> Html {
 
 /// Returns all that the picture shows of a node, in words.
 fn accessible_name(props: &SvgPersonProps) -> String {
-    let mut clauses = vec![match props.shade {
-        Shade::Answer(_) => node_state(&props.node),
-        Shade::Person | Shade::Heard(_) => node_description(&props.node),
-    }];
+    let mut clauses = vec![node_description(&props.node, props.shade)];
     if let Shade::Answer(Some(Verdict {
         figure: Some(figure),
         ..

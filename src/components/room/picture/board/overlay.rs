@@ -14,6 +14,7 @@ use crate::components::widgets::shapes::view_box;
 use crate::display::geometry::{HALO, NAME_BELOW, RIM, Size, px};
 use crate::display::highlight::Pointed;
 use crate::page::drawing::Tool;
+use crate::page::room_context::RoomContext;
 use crate::page::things::Thing;
 use crate::page::things::reach::Outline;
 
@@ -26,6 +27,7 @@ impl InteractivePicture {
     pub(super) fn large_room_svg(
         &self,
         props: &PictureProps,
+        room: &RoomContext,
         size @ (width, height): Size,
     ) -> Html {
         let nodes = &props.snapshot.nodes;
@@ -39,7 +41,7 @@ impl InteractivePicture {
         let id = node.id;
         let label = format!(
             "{}; one of {} nodes. Arrow keys go to its neighbours; the cards list all",
-            node_description(node),
+            node_description(node, room.shade(selected_index.unwrap_or(0))),
             nodes.len()
         );
         html! {
@@ -169,7 +171,7 @@ impl InteractivePicture {
                     .position(|&(a, b, _)| things.link_at(a, b) == Some(thing))
                     .map(Hit::Link),
             };
-            hit.map(|hit| hit.tooltip(things.snapshot))
+            hit.map(|hit| hit.tooltip(things.snapshot, &ctx.props().room_context))
                 .or_else(|| things.title(thing))
         })?;
 
