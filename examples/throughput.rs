@@ -98,7 +98,8 @@ mod rumors {
             apply(&mut simulation, line);
         }
         while simulation.step() {}
-        let (memory, start) = (memory(), cpu_nanos());
+        let memory = memory();
+        let start = cpu_nanos();
         let ids = simulation.members().ids().to_vec();
         let mut tellers = ids.iter().cycle();
         while simulation.network().tally().delivered < deliveries {
@@ -156,7 +157,8 @@ mod scripts {
         room.tell(&lines).expect("good commands and a good script");
         let mut run = (*room).clone();
         let end = SimTime::from_micros(seconds * 1_000_000);
-        let (start, mut longest) = (cpu_nanos(), 0);
+        let start = cpu_nanos();
+        let mut longest = 0;
         loop {
             let look = cpu_nanos();
             let ran = run.run_until(end, WORK_PER_LOOK);
@@ -165,7 +167,8 @@ mod scripts {
                 break;
             }
         }
-        let (nanos, delivered) = (cpu_nanos() - start, run.network().tally().delivered);
+        let nanos = cpu_nanos() - start;
+        let delivered = run.network().tally().delivered;
         println!(
             "{} messages and {:.1} ms per simulated second, {:.1} µs per message, at most {:.1} ms at once, fingerprint {}",
             delivered / seconds,

@@ -267,7 +267,8 @@ pub fn read(form: GraphForm, text: &str) -> Result<Graph, ImportError> {
 
 /// Decodes the entities of a text.
 fn unescaped(text: &str) -> String {
-    let (mut out, mut rest) = (String::new(), text);
+    let mut out = String::new();
+    let mut rest = text;
     while let Some(at) = rest.find('&') {
         out.push_str(&rest[..at]);
         rest = &rest[at..];

@@ -250,7 +250,8 @@ impl Journal {
     pub fn latest_before(&self, end: u64) -> impl Iterator<Item = (u64, &Entry)> {
         let end = self.length.min(end);
         let kept = end.saturating_sub(self.first) as usize;
-        let (whole, rest) = (kept / CHUNK, kept % CHUNK);
+        let whole = kept / CHUNK;
+        let rest = kept % CHUNK;
         let last = self
             .chunks
             .get(whole)
@@ -266,7 +267,8 @@ impl Journal {
     #[must_use]
     pub fn first_after(&self, at: SimTime) -> u64 {
         // Entries are in order of time: a binary search.
-        let (mut low, mut high) = (self.first, self.length);
+        let mut low = self.first;
+        let mut high = self.length;
         while low < high {
             let middle = low + (high - low) / 2;
             match self.get(middle) {

@@ -161,7 +161,8 @@ impl Coverage {
     /// Sets, for every node, the number of up nodes that know its newest favourite, itself included; `None` if the node
     /// is not up.
     pub fn counted(&mut self, all: impl Iterator<Item = (NodeId, Option<u32>)>) {
-        (self.up, self.pairs) = (0, 0);
+        self.up = 0;
+        self.pairs = 0;
         for (id, holders) in all {
             if self.origins.get(id).is_none() {
                 self.origins.add(id, Origin::default());

@@ -165,7 +165,8 @@ impl<W: Clone> Network<W> {
 
     /// Puts a message in flight. Returns side effects that the caller must log, such as a duplicate; usually there are none.
     pub fn send(&mut self, message: OutgoingMessage) -> Vec<SendOutcome> {
-        let (receiver, message) = (message.to, message.without_receiver());
+        let receiver = message.to;
+        let message = message.without_receiver();
 
         let mut outcomes = Vec::new();
         if !self.try_fast_send(&message, &[receiver]) {

@@ -205,7 +205,8 @@ mod tests {
     #[test]
     fn nodes_are_found_in_every_order_of_insertion() {
         for order in 0..5_040 {
-            let (mut left, mut order) = (Vec::from_iter(1..=7), order);
+            let mut left = Vec::from_iter(1..=7);
+            let mut order = order;
             let mut map = NodeMap::default();
             for count in (1..=7).rev() {
                 map.add(NodeId(left.remove(order % count)), ());

@@ -267,7 +267,8 @@ impl Search {
             ..Parameters::new(text, Faults::default(), 1, Seed(0))?
         };
         let parse = |text| ScenarioFile::parse(text).map_err(|e| e.to_string());
-        let (mut setting_steps, mut file) = (parse(settings)?.steps, parse(text)?);
+        let mut setting_steps = parse(settings)?.steps;
+        let mut file = parse(text)?;
         setting_steps.retain(|step| file.steps.iter().all(|given| given.action != step.action));
         file.steps.splice(..0, setting_steps);
         Self::from_scenario_file(parameters, subject, &file)
@@ -353,10 +354,8 @@ impl Search {
     /// Returns the search in which it is a bug if a node is wrong so long after the last fault or request.
     #[must_use]
     pub(crate) fn with_time_limit(mut self, time_limit: Span) -> Self {
-        (
-            self.subject.agreement_time_limit,
-            self.parameters.time_limit_us,
-        ) = (Some(time_limit), Some(time_limit.as_micros()));
+        self.subject.agreement_time_limit = Some(time_limit);
+        self.parameters.time_limit_us = Some(time_limit.as_micros());
         self
     }
 

@@ -345,7 +345,8 @@ impl SettingId {
 
 /// Returns whether two names are equal, because `==` for texts is not `const`.
 const fn is_same(a: &str, b: &str) -> bool {
-    let (a, b) = (a.as_bytes(), b.as_bytes());
+    let a = a.as_bytes();
+    let b = b.as_bytes();
     let mut at = 0;
     while at < a.len() && at < b.len() && a[at] == b[at] {
         at += 1;

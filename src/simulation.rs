@@ -484,7 +484,8 @@ impl Simulation {
     /// Returns the current values as a point of the time series.
     #[must_use]
     pub fn point(&self) -> Point {
-        let (tally, rumors) = (self.network.tally(), self.usefulness);
+        let tally = self.network.tally();
+        let rumors = self.usefulness;
         Point {
             at: self.now(),
             coverage_ppm: self
@@ -572,7 +573,8 @@ impl Simulation {
 
 /// Returns the traffic since the beginning.
 fn traffic_of(network: &Network<Timer>) -> Traffic {
-    let (messages, bytes) = (network.tally(), network.tally_of_bytes());
+    let messages = network.tally();
+    let bytes = network.tally_of_bytes();
     Traffic {
         sent: messages.sent + messages.duplicated,
         delivered: messages.delivered,

@@ -122,7 +122,8 @@ impl BugSearch {
 
     /// Adds a rule that has to hold after every event. [`Room::states`] gives it the nodes' states.
     pub fn invariant(mut self, name: &str, holds: impl Fn(&Room) -> bool + 'static) -> Self {
-        let (name, holds) = (name.to_owned(), Rc::new(holds));
+        let name = name.to_owned();
+        let holds = Rc::new(holds);
         self.subject.rules.push(Rule { name, holds });
         self
     }

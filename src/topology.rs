@@ -135,7 +135,8 @@ impl Topology {
     /// random draw.
     pub fn check_beforehand(self, n: u32, peers_max: usize) -> Result<(), String> {
         let pairs = |n: u64| n * n.saturating_sub(1) / 2;
-        let (all, half) = (u64::from(n), u64::from(n.div_ceil(2)));
+        let all = u64::from(n);
+        let half = u64::from(n.div_ceil(2));
         let others = all.saturating_sub(1);
         let (peers, links) = match self {
             Self::Complete => (others, pairs(all)),
@@ -312,7 +313,8 @@ fn regular(n: u32, degree: u32, stream: Stream) -> Vec<(u32, u32)> {
                 break;
             };
             let (c, d) = if draw.bits() & 1 == 0 { (c, d) } else { (d, c) };
-            let (first, second) = (pair(a, c), pair(b, d));
+            let first = pair(a, c);
+            let second = pair(b, d);
             let fits = a != c && b != d && first != second;
             if fits && !taken.contains(&first) && !taken.contains(&second) {
                 taken.remove(&pair(c, d));
@@ -518,7 +520,8 @@ mod tests {
         for _ in 0..n {
             for &(a, b) in links {
                 let either = known[a as usize] || known[b as usize];
-                (known[a as usize], known[b as usize]) = (either, either);
+                known[a as usize] = either;
+                known[b as usize] = either;
             }
         }
         known.into_iter().filter(|known| *known).count()

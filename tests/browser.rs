@@ -801,7 +801,8 @@ async fn the_tree_has_arrow_keys_and_a_table() {
         lit: Rc::default(),
     };
     bench.show::<TreeView>(props).await;
-    let (first, second) = (tree.nodes[0].clone(), tree.nodes[1].clone());
+    let first = tree.nodes[0].clone();
+    let second = tree.nodes[1].clone();
     assert_eq!(bench.count("[role=tree] [role=treeitem]"), 2);
     let [root, leaf] = [&first, &second].map(|node| format!("#tree-{}", node.id.0));
     let tenths = second.at.as_micros() / 100_000;
@@ -968,7 +969,8 @@ async fn command_of(tab: Tab, fields: &[(&str, &str)], button: &str) -> String {
 async fn every_field_about_links_is_a_command() {
     let [way, both, from, to] =
         ["one way", "both ways", "all from", "all to"].map(|it| ("#fault-scope", it));
-    let (sender, narrow) = (("#way-from", "8002"), ("#bandwidth", "1kB/s queue 3"));
+    let sender = ("#way-from", "8002");
+    let narrow = ("#bandwidth", "1kB/s queue 3");
     for (fields, line) in [
         (&[way, ("#share-loss", "50")][..], "loss 50% 8001 -> 8002"),
         (&[("#share-duplicate", "40")], "duplicate 40%"),
@@ -1161,7 +1163,8 @@ async fn inspector(tab: Tab) -> Bench {
 async fn sending(selected: Option<NodeId>, draft: MessageDraft) -> Bench {
     let bench = Bench::new();
     let mut props = inspector_props(&bench, Tab::Send);
-    (props.selected, props.draft) = (selected, draft);
+    props.selected = selected;
+    props.draft = draft;
     bench.show::<Inspector>(props).await;
     bench
 }
@@ -1290,7 +1293,8 @@ async fn a_handwritten_message_shows_before_after_and_reason() {
         ..draft
     };
     let bench = sending(Some(NodeId(8001)), draft).await;
-    let (reason, caption) = (bench.text(".reason"), bench.text(".compare caption"));
+    let reason = bench.text(".reason");
+    let caption = bench.text(".compare caption");
     let told = " you told ada about 196.18.1.0:80's favourite, gatsby (version 0): it was news;";
     assert!(reason.contains(told), "{reason}");
     let delivered = "ada before and after; delivered at ";

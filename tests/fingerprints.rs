@@ -326,7 +326,8 @@ fn every_run_has_its_recorded_fingerprint() {
 fn bless(table: &str) {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fingerprints.rs");
     let text = std::fs::read_to_string(file).expect("this file");
-    let (from, to) = ("    // pinned: from here\n", "    // pinned: to here\n");
+    let from = "    // pinned: from here\n";
+    let to = "    // pinned: to here\n";
     let begin = text.find(from).expect("the first mark") + from.len();
     let end = text.find(to).expect("the last mark");
     let text = format!("{}{table}{}", &text[..begin], &text[end..]);
@@ -361,7 +362,8 @@ fn the_stress_run_has_every_outcome_of_messages() {
 fn the_memory_grows_by_megabytes() {
     let bytes = || core::arch::wasm32::memory_size(0) << 16;
     // Uses up what other tests have freed.
-    let (mut taken, before) = (Vec::new(), bytes());
+    let mut taken = Vec::new();
+    let before = bytes();
     while bytes() == before {
         taken.push(vec![0_u8; 1_000]);
     }

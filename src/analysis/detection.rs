@@ -95,7 +95,8 @@ impl SuspicionCurve {
         let Self {
             by, about, doubt, ..
         } = self;
-        let (name, threshold) = (doubt.name, doubt.threshold);
+        let name = doubt.name;
+        let threshold = doubt.threshold;
         let level = doubt.levels.last().map_or(0.0, |(_, level)| *level);
         let now = if level >= threshold {
             format!("{by} thinks {about} is dead: {name} is above {threshold}.")

@@ -154,7 +154,8 @@ fn conditions(
     };
     let are_well = before.members().values().all(is_well);
     require(are_well, "a node had a fault")?;
-    let (network, schedules) = (before.network(), before.schedules().all());
+    let network = before.network();
+    let schedules = before.schedules().all();
     require(schedules.is_empty(), "a schedule caused faults")?;
     require(network.links.is_whole(), "links were cut")?;
     require(network.holds().is_empty(), "messages were held")?;

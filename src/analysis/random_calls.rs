@@ -25,7 +25,8 @@ impl RandomCalls {
     ///
     /// The laws hold for large numbers. How long the first few nodes take is chance, so the curve needs one point of the run.
     pub(crate) fn curve_through(self, (time, share): (f64, f64), end: f64) -> Vec<(f64, f64)> {
-        let (mut low, mut high) = (1e-14_f64, 1.0);
+        let mut low = 1e-14_f64;
+        let mut high = 1.0;
         for _ in 0..16 {
             let middle = (low * high).sqrt();
             if self
@@ -51,7 +52,8 @@ impl RandomCalls {
 
     /// Returns the chances that a call pushes and that it pulls. Pulling takes two messages.
     fn chances(self) -> (f64, f64) {
-        let (push, pull) = (self.arriving, self.arriving * self.arriving);
+        let push = self.arriving;
+        let pull = self.arriving * self.arriving;
         match self.calls {
             GossipDirection::Push => (push, 0.0),
             GossipDirection::Pull => (0.0, pull),
@@ -61,7 +63,8 @@ impl RandomCalls {
 
     fn in_step(self, first: f64, end: f64) -> Vec<(f64, f64)> {
         let (push, pull) = self.chances();
-        let (mut curve, mut heard) = (vec![(0.0, first)], first);
+        let mut curve = vec![(0.0, first)];
+        let mut heard = first;
         for round in 0..=end as u32 {
             // Pushes arrive after one trip, and answers after two.
             for (trips, missed) in [(1.0, libm::exp(-push * heard)), (2.0, 1.0 - pull * heard)] {
@@ -78,13 +81,15 @@ impl RandomCalls {
     }
 
     fn out_of_step(self, first: f64, end: f64) -> Vec<(f64, f64)> {
-        let ((push, pull), parts) = (self.chances(), PARTS as f64);
+        let (push, pull) = self.chances();
+        let parts = PARTS as f64;
         let trip = ((self.latency * parts).round() as usize).max(1);
 
         // The share that has not heard, among the nodes that call in each part of a round.
         let mut unheard = [1.0 - first; PARTS];
         // The share that has heard at each step: among all, and among its callers.
-        let (mut all, mut callers) = (Vec::<f64>::new(), Vec::<f64>::new());
+        let mut all = Vec::<f64>::new();
+        let mut callers = Vec::<f64>::new();
         for step in 0..=(end * parts).round() as usize {
             if let Some(sent) = step.checked_sub(trip) {
                 let told = if self.rounds == Rounds::Poisson {

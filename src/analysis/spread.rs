@@ -479,7 +479,8 @@ impl Spread {
     /// Returns its copies by outcome: first deliveries are news, all later ones are duplicates.
     #[must_use]
     pub fn usefulness(&self) -> (Usefulness, u64) {
-        let (mut usefulness, mut lost) = (Usefulness::default(), 0);
+        let mut usefulness = Usefulness::default();
+        let mut lost = 0;
         for (.., happening) in &self.happened {
             match happening {
                 SpreadEvent::First(_) => usefulness.new += 1,
@@ -592,7 +593,8 @@ pub(crate) mod tests {
             let line = TRIANGLE[9].replace("\"x\"", &format!("\"{n}\""));
             line.replace("\"version\":1", &format!("\"version\":{n}"))
         };
-        let (second, third) = (newer("2"), newer("3"));
+        let second = newer("2");
+        let third = newer("3");
         let mut crowded = TRIANGLE.to_vec();
         crowded.insert(9, "bandwidth 1B/s queue 1 ada -> grace");
         crowded.extend([&*second, &*third]);
@@ -644,7 +646,8 @@ pub(crate) mod tests {
     fn reading_step_by_step_gives_the_same() {
         let whole = run(&TRIANGLE, 2_000);
         let early = run(&TRIANGLE, 1_150);
-        let (mut rumors, mut spread) = (rumors(&early), spread(&early));
+        let mut rumors = rumors(&early);
+        let mut spread = spread(&early);
         assert_eq!(
             (spread.reached(), in_flight(&early, &spread.message)),
             (3, 2)

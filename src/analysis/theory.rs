@@ -292,7 +292,8 @@ mod tests {
         close(birth.finish().0, 1.0);
         for (at, (mean, _)) in birth.informed(0.25, 9).into_iter().enumerate() {
             let x = 2.0 * 0.25 * at as f64;
-            let (none, one) = (libm::exp(-x), x * libm::exp(-x));
+            let none = libm::exp(-x);
+            let one = x * libm::exp(-x);
             close(mean, none + 2.0 * one + 3.0 * (1.0 - none - one));
         }
     }

@@ -238,11 +238,9 @@ fn chain_in_words(chain: &[Hop], name: &dyn Fn(NodeId) -> String) -> String {
     let steps: Vec<String> = chain
         .iter()
         .map(|hop| {
-            let (from, to, at) = (
-                hop.from.map_or("you".to_owned(), name),
-                name(hop.to),
-                seconds(hop.at),
-            );
+            let from = hop.from.map_or("you".to_owned(), name);
+            let to = name(hop.to);
+            let at = seconds(hop.at);
             if hop.was_asked {
                 format!("{to} asked {from}, who told it at {at}")
             } else {
@@ -353,7 +351,8 @@ fn chances(run: &Simulation, narrator: Narrator<'_>, node: NodeId, origin: NodeI
             EventKind::Touched(transit, said, Intervention::Redirected(before))
                 if *before == node && is_said(said) =>
             {
-                let (whose, other) = (whose(transit), name(entry.node));
+                let whose = whose(transit);
+                let other = name(entry.node);
                 (format!("you sent {whose} to {other} instead"), None)
             }
             // Only the script knows its reasons.
@@ -488,7 +487,9 @@ fn nobody_told(run: &Simulation, node: NodeId, origin: NodeId) -> String {
     let tellers = could_tell(&knowing);
     let has_left = run.directory().has_left(origin);
     if !tellers.is_empty() {
-        let (tellers, node, origin) = (listed(&tellers), name(node), name(origin));
+        let tellers = listed(&tellers);
+        let node = name(node);
+        let origin = name(origin);
         let not_yet = run.choice().about().not_yet[usize::from(has_left)].replace("{}", &origin);
         return format!("{tellers} could tell {node}, but {not_yet}.");
     }

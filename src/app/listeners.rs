@@ -13,10 +13,8 @@ use crate::page::model::Model;
 use crate::page::wins::is_of_win;
 
 pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener> {
-    let (link, options) = (
-        ctx.link().clone(),
-        EventListenerOptions::enable_prevent_default(),
-    );
+    let link = ctx.link().clone();
+    let options = EventListenerOptions::enable_prevent_default();
     let keys = EventListener::new_with_options(&window(), "keydown", options, move |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else {
             return;
@@ -68,7 +66,8 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
     on(&window(), "hashchange", |event| {
         // The address may have been overwritten since.
         let event = event.unchecked_ref::<HashChangeEvent>();
-        let (old, new) = (event.old_url(), event.new_url());
+        let old = event.old_url();
+        let new = event.new_url();
         let (page, hash) = new.split_at(new.find('#').unwrap_or(new.len()));
         // A step to another place keeps the run.
         let is_link = old.split('#').next() == Some(page);

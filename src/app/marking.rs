@@ -44,10 +44,8 @@ impl Component for MarkingDesk {
     type Properties = MarkingDeskProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let (link, window) = (
-            ctx.link().clone(),
-            web_sys::window().expect("a component is on a page"),
-        );
+        let link = ctx.link().clone();
+        let window = web_sys::window().expect("a component is on a page");
         // Before the app, which would open the first file.
         let options = EventListenerOptions {
             phase: EventListenerPhase::Capture,
@@ -95,7 +93,8 @@ impl Component for MarkingDesk {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let give =
             |files: Vec<File>| MarkingMsg::Given(files.into_iter().map(Source::File).collect());
-        let (props, on_files) = (ctx.props(), ctx.link().callback(give));
+        let props = ctx.props();
+        let on_files = ctx.link().callback(give);
 
         if props.is_open {
             marks_page(

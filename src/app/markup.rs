@@ -41,7 +41,8 @@ mod writing;
 
 impl App {
     pub(super) fn view_root(&self, ctx: &Context<Self>) -> Html {
-        let (model, dispatch) = (&self.model, &self.dispatch);
+        let model = &self.model;
+        let dispatch = &self.dispatch;
         let snapshot = &model.snapshot;
         let playback = model.session.playback;
         let completions = model.bar.completions.iter();

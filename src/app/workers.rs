@@ -112,7 +112,8 @@ impl WorkerHandle {
     fn start(order: &str) -> Option<Self> {
         let worker: Worker = browser::call("startWorker")?;
         let answers = Rc::<RefCell<Vec<_>>>::default();
-        let (received, failed) = (Rc::clone(&answers), Rc::clone(&answers));
+        let received = Rc::clone(&answers);
+        let failed = Rc::clone(&answers);
         let listeners = [
             EventListener::new(&worker, "message", move |event| {
                 let data = event.dyn_ref().map(MessageEvent::data);

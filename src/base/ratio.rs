@@ -139,7 +139,8 @@ struct Percent(u32);
 
 impl fmt::Display for Percent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (whole, rest) = (self.0 / 10_000, self.0 % 10_000);
+        let whole = self.0 / 10_000;
+        let rest = self.0 % 10_000;
         if rest == 0 {
             return write!(f, "{whole}%");
         }

@@ -175,7 +175,8 @@ impl Draw {
             return ((self.0 as u128 * bound as u128) >> 64) as u32;
         }
         // The same in halves: WebAssembly has no wider multiplication.
-        let (high, low) = (self.0 >> 32, self.0 as u32 as u64);
+        let high = self.0 >> 32;
+        let low = self.0 as u32 as u64;
         ((high * bound as u64 + ((low * bound as u64) >> 32)) >> 32) as u32
     }
 

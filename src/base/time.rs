@@ -228,7 +228,8 @@ fn write_micros(micros: u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         m if m >= 1_000 => ("ms", 1_000, 3),
         _ => ("us", 1, 0),
     };
-    let (whole, rest) = (micros / per_unit, micros % per_unit);
+    let whole = micros / per_unit;
+    let rest = micros % per_unit;
     if rest == 0 {
         return write!(f, "{whole}{unit}");
     }

@@ -258,13 +258,15 @@ fn in_one_section(one: &str, other: &str) -> Option<String> {
             let (settings, closer) = rest.rsplit_once(" }")?;
             Some([opener, settings, closer].map(str::to_owned))
         };
-        let ([opener, first, closer], [other_opener, second, _]) = (parts(one)?, parts(other)?);
+        let [opener, first, closer] = parts(one)?;
+        let [other_opener, second, _] = parts(other)?;
         let both = format!("{opener}: {{ {first}, {second} }}{closer}");
         return (opener == other_opener).then_some(both);
     }
     let [one, other] = [one, other].map(|text| text.lines().collect::<Vec<_>>());
     let openers = one.iter().zip(&other).take_while(|(a, b)| a == b).count();
-    let (first, second) = (&one[openers..], &other[openers..]);
+    let first = &one[openers..];
+    let second = &other[openers..];
     // The closers of the shared sections come from the second text.
     let indent = |line: &str| line.len() - line.trim_start().len();
     let head = first.first().filter(|_| openers > 0)?;

@@ -179,7 +179,8 @@ impl Configuration {
 
     /// Finds what is not understood in a program, and sorts the calls that are no known settings into unknown settings and others.
     fn follow_program(&mut self) {
-        let (system, document) = (self.system, Arc::clone(&self.document));
+        let system = self.system;
+        let document = Arc::clone(&self.document);
         let counts = |it: &&Found| it.is_understood() && self.role(it.key) != keys::Role::Harmless;
         let values = self
             .readings
@@ -201,7 +202,8 @@ impl Configuration {
             if system.names().any(|it| it.leaf == name) || !seen.insert(name) {
                 continue;
             }
-            let (is_harmless, name) = (system.is_harmless(name), printable(name).into_owned());
+            let is_harmless = system.is_harmless(name);
+            let name = printable(name).into_owned();
             if is_harmless {
                 self.others.push(name);
             } else {
@@ -270,13 +272,15 @@ impl Configuration {
         if let Ok(value) = value {
             (found.plain, found.value) = value;
         }
-        (found.written, found.entry) = (printable(&entry.value).into_owned(), Some(at));
+        found.written = printable(&entry.value).into_owned();
+        found.entry = Some(at);
         self.readings.push(found);
     }
 
     /// Adds a setting that the system's table does not have; `near` is one with a similar name.
     fn add_other(&mut self, entry: &Entry, near: Option<Name>) {
-        let (name, line) = (printable(&entry.name).into_owned(), entry.line);
+        let name = printable(&entry.name).into_owned();
+        let line = entry.line;
         // The mention of a fixed setting is a doubt of its own.
         let is_fixed = self.system.ending(&name).is_some_and(|it| it.key.is_fixed);
         let is_open = !is_fixed && !entry.is_empty();
@@ -452,8 +456,11 @@ impl fmt::Display for Configuration {
         writeln!(f, "{}", self.system.vendor.title(self))?;
         for pool in self.pools() {
             for found in pool.mentions() {
-                let (line, name, value) = (found.line, found.name, pool.shown_value(found));
-                let (is, usual) = (found.key.is(), pool.shown_default(found.key));
+                let line = found.line;
+                let name = found.name;
+                let value = pool.shown_value(found);
+                let is = found.key.is();
+                let usual = pool.shown_default(found.key);
                 match (found.is_understood(), is_brief) {
                     (true, true) => writeln!(f, "  line {line}: {name} {value}")?,
                     (true, false) => {

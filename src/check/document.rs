@@ -283,7 +283,8 @@ impl Document {
             let is_pair = is_pair && name.parent() == value.parent();
             if is_pair {
                 *name = Entry::new("", &name.value, &value.value, name.line, Form::Environment);
-                (name.value_line, name.is_conditional) = (value.value_line, value.is_conditional);
+                name.value_line = value.value_line;
+                name.is_conditional = value.is_conditional;
             }
             is_pair
         });

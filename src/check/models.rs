@@ -54,8 +54,10 @@ impl Conditions {
 
     /// Refuses circumstances that cannot be simulated, in one sentence.
     pub(crate) fn check(&self) -> Result<(), String> {
-        let (nodes, (least, most)) = (self.nodes, Self::NODES.into_inner());
-        let (latency, pause) = (Span::from_secs(10), Span::from_secs(3_600));
+        let nodes = self.nodes;
+        let (least, most) = Self::NODES.into_inner();
+        let latency = Span::from_secs(10);
+        let pause = Span::from_secs(3_600);
         Err(if !Self::NODES.contains(&nodes) {
             format!("the number of nodes is {nodes}; it can be {least} to {most}")
         } else if self.latency > latency || self.pause > pause {
@@ -320,7 +322,10 @@ impl Model {
 
 /// Returns the time that a request and its answer need over TCP, in 99 of 100 cases: a lost packet is a delay.
 fn tcp_delay(given: Conditions) -> f64 {
-    let (loss, mut chance, mut wait, mut delay) = (loss(given), loss(given), RETRANSMISSION, 0.0);
+    let loss = loss(given);
+    let mut chance = loss;
+    let mut wait = RETRANSMISSION;
+    let mut delay = 0.0;
     while chance >= 0.01 && delay < 900.0 {
         delay += wait;
         wait *= 2.0;

@@ -110,7 +110,8 @@ impl SafetyCheck {
         let is_false = |one: &SafetyOutcome| one.harmed + one.false_deaths > 0;
         let is_false = |nth: &usize| self.outcomes_of(point).get(*nth).is_some_and(is_false);
         let nth = of_kind.clone().find(is_false).or(of_kind.next());
-        let (room, mut given) = (setup.model.stand_in(setup.given), setup.given);
+        let room = setup.model.stand_in(setup.given);
+        let mut given = setup.given;
         given.nodes = given.nodes.min(SHOWN_MAX);
         let scene = room.scene(given, trouble, nth.unwrap_or(0) as u64);
         let what = match trouble {
@@ -135,7 +136,8 @@ impl SafetyCheck {
         if given != setup.given {
             about += " The room is smaller than the cluster.";
         }
-        let (text, start) = (scene.text, at - room.round as f64);
+        let text = scene.text;
+        let start = at - room.round as f64;
         format!("# One run of a check\n#\n# {about}\n\n{text}run {start}ms\n")
     }
 
@@ -167,7 +169,8 @@ impl SafetyCheck {
         }
         let pools = self.pools.iter();
         let firsts = pools.flat_map(|pool| [pool.yours, pool.resized, pool.default]);
-        let (firsts, next) = (firsts.flatten().count(), self.results.len());
+        let firsts = firsts.flatten().count();
+        let next = self.results.len();
         let has_more = |pool: &&PoolPlan| pool.candidates.last() >= Some(&next);
         let mut open = self.pools.iter().filter(has_more);
         let needs_more = open.any(|it| self.needs_advice(it) && self.surely_good(it).is_none());

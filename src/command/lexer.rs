@@ -290,11 +290,14 @@ pub struct Piece<'a> {
 /// Splits a text into its commands, in order, including empty ones. Commands are separated by line ends, `;` or `&&`. A message in
 /// braces may span several lines.
 pub fn statements(text: &str) -> impl Iterator<Item = Piece<'_>> {
-    let (mut at, mut line, mut column) = (0, 1, 0);
+    let mut at = 0;
+    let mut line = 1;
+    let mut column = 0;
     std::iter::from_fn(move || {
         let (piece, next) = first_statement(&text[at..], line, column)?;
         at += next.0;
-        (line, column) = (next.1, next.2);
+        line = next.1;
+        column = next.2;
         Some(piece)
     })
 }
@@ -360,7 +363,8 @@ fn says(line: &str) -> bool {
 
 /// Returns the length of the first command of a text, and the offset of the next.
 pub(super) fn statement(text: &str) -> (usize, usize) {
-    let (mut at, mut is_fresh) = (0, true);
+    let mut at = 0;
+    let mut is_fresh = true;
     let line_end = |from: usize| text[from..].find('\n').map_or(text.len(), |i| from + i);
     let end = line_end(0);
     if let Some(end) = script_end(text, end) {

@@ -90,17 +90,17 @@ pub(super) fn range(
             text.to_owned()
         }
     };
-    let (first, last, by) = (full(from), full(to), step.map(full));
+    let first = full(from);
+    let last = full(to);
+    let by = step.map(full);
     let read = |(read, ..): &&Kind| read(&first).is_some() && read(&last).is_some();
     let Some((read, write, is_whole)) = KINDS.iter().find(read) else {
         return Err(format!(
             "{from}..{to} should go from one number, share or time to another"
         ));
     };
-    let (first, last) = (
-        read(&first).unwrap_or_default(),
-        read(&last).unwrap_or_default(),
-    );
+    let first = read(&first).unwrap_or_default();
+    let last = read(&last).unwrap_or_default();
     let step = match &by {
         None if *is_whole => 1,
         None => {
@@ -138,7 +138,8 @@ pub fn between(one: &str, other: &str) -> Option<String> {
     const PARTS: u64 = 10;
     let both = |(read, write, _): &Kind| Some((read(one)?, read(other)?, *write));
     let (one, other, write) = KINDS.iter().find_map(both)?;
-    let (from, to) = (one.min(other), one.max(other));
+    let from = one.min(other);
+    let to = one.max(other);
     let step = (to - from).div_ceil(PARTS);
     (to - from > 1).then(|| format!("{}..{} by {}", write(from), write(to), write(step)))
 }

@@ -101,7 +101,8 @@ fn is_command(text: &str) -> bool {
 
 /// Returns the part of a line before its title, if the line ends with a title without quotes.
 fn before_bare_title(line: &str) -> Option<&str> {
-    let (line, title) = (line.trim_end(), title_in(line)?);
+    let title = title_in(line)?;
+    let line = line.trim_end();
     line.strip_suffix(&title)
         .filter(|before| before.ends_with(char::is_whitespace))
 }
@@ -131,10 +132,8 @@ fn why_stranger(line: &str, names: &[&str]) -> Option<String> {
         .iter()
         .nth_back(1)
         .filter(|(_, word)| word.eq_ignore_ascii_case("join"))?;
-    let (before, node) = (
-        before_bare_title(&line[..at])?,
-        line[at + "join".len()..].trim(),
-    );
+    let before = before_bare_title(&line[..at])?;
+    let node = line[at + "join".len()..].trim();
     let whole = format!("{before}{}", quote(line[before.len()..].trim_end()));
     known_nodes(node, names)
         .is_none()
@@ -167,7 +166,8 @@ pub(crate) fn cut_titles(text: &str, is_prompt_word: impl Fn(&str) -> bool) -> V
             .iter()
             .map(|piece| piece.text.trim())
             .take_while(|text| !ends_title(text));
-        let (typed, rest) = (pieces[start - 1].text.trim(), Vec::from_iter(rest));
+        let typed = pieces[start - 1].text.trim();
+        let rest = Vec::from_iter(rest);
 
         let quoted = with_quoted_title(&format!("{typed} …"), &[]).ok()??;
         let title = title_in(&quoted)?.replace(" …", "");
@@ -214,7 +214,8 @@ fn with_usual_verb(line: &str, names: &[&str]) -> Option<String> {
     index += usize::from(is_word(index, "watercooler"));
     index += 2 * usize::from(is_word(index, "at"));
     let (start, verb) = *words.get(index)?;
-    let (before, rest) = (&line[..start], line[start + verb.len()..].trim());
+    let before = &line[..start];
+    let rest = line[start + verb.len()..].trim();
 
     let usual = match (&*verb.to_lowercase(), rest) {
         (verb, "--help" | "-h") if GRAMMAR.iter().any(|form| form.verb == verb) => {
@@ -275,7 +276,8 @@ fn with_quoted_title(line: &str, names: &[&str]) -> Result<Option<String>, Strin
         .take(CLAUSE_WORDS_MAX)
         .filter(|(at, _)| *at > start);
     for &(end, word) in last_words {
-        let (clause, after) = (&line[end..], line[end + word.len()..].trim());
+        let clause = &line[end..];
+        let after = line[end + word.len()..].trim();
         let short = with_whole_title(&line[..start], line[start..end].trim_end());
         let other = match &*word.to_lowercase() {
             "at" if is_readable(&format!("{clause} {short}")) => format!("at {after} {short}"),

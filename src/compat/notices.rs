@@ -63,7 +63,8 @@ fn with(snapshot: &Snapshot, fits: impl Fn(&NodeView) -> bool) -> Vec<&NodeView>
 fn islands(snapshot: &Snapshot) -> Option<Words> {
     let groups = snapshot.islands.unlinked()?;
     let first_of = |group: &[usize]| &*snapshot.nodes[group[0]];
-    let (first, second) = (first_of(&groups[0]), first_of(&groups[1]));
+    let first = first_of(&groups[0]);
+    let second = first_of(&groups[1]);
     let are_all_alone = groups[0].len() == 1;
     let text = match (groups.as_slice(), are_all_alone) {
         ([_, _], true) => format!(

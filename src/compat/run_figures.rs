@@ -46,7 +46,8 @@ impl RumorMetrics {
         let up = run.members().iter();
         let up = up.filter(|(_, member)| member.status != Status::Dead);
         let up: Vec<_> = up.map(|(id, member)| (id, &*member.node)).collect();
-        let (mut lags, mut hops) = (Vec::new(), 0);
+        let mut lags = Vec::new();
+        let mut hops = 0;
         for &(origin, node) in up.iter().take(ROWS_MAX / up.len().max(1)) {
             let others = up.iter().filter(|(id, _)| *id != origin);
             let rows = others.filter_map(|(_, other)| other.books().get(origin));
@@ -58,7 +59,9 @@ impl RumorMetrics {
         sort::sort(&mut lags);
         let by = |percent| stats::percentile(&lags, lags.len(), percent).unwrap_or(Span::ZERO);
         let ratio = |part: u64, whole: u64| part as f64 / whole.max(1) as f64;
-        let (network, usefulness, coverage) = (run.network(), run.usefulness(), run.coverage());
+        let network = run.network();
+        let usefulness = run.usefulness();
+        let coverage = run.coverage();
         let sent = || up.iter().map(|(id, _)| network.port_tally(*id).sent);
         let (known, pairs) = coverage.pairs();
         let control = network.control();

@@ -93,7 +93,8 @@ impl DrawingArea<'_> {
     /// Returns the command that links two nodes, or unlinks them if both know each other.
     #[must_use]
     pub fn link(&self, a: usize, b: usize) -> Option<String> {
-        let (from, to) = (self.ports.get(a)?, self.ports.get(b)?);
+        let from = self.ports.get(a)?;
+        let to = self.ports.get(b)?;
         if a == b {
             return None;
         }

@@ -48,10 +48,8 @@ fn visible_tab_for(panel: Tab) -> Tab {
 pub fn Inspector(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
     let selected_tab = visible_tab_for(props.tab);
-    let (selected_index, tab_count) = (
-        index_or_zero(VISIBLE_TABS, selected_tab),
-        VISIBLE_TABS.len(),
-    );
+    let selected_index = index_or_zero(VISIBLE_TABS, selected_tab);
+    let tab_count = VISIBLE_TABS.len();
     let onkeydown = send_on_key(dispatch, move |event| {
         let target_index = match event.key().as_str() {
             "ArrowRight" => selected_index + 1,

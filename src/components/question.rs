@@ -191,7 +191,8 @@ pub(crate) fn WithAnswerChart(props: &ChartProps) -> Html {
 /// The answers over time, beside the truth. It fills its parent.
 #[component]
 pub(crate) fn AnswerChart(props: &ChartProps) -> Html {
-    let (container, view) = (use_node_ref(), use_question());
+    let container = use_node_ref();
+    let view = use_question();
     let (width, height) = use_size(&container);
     let size = (width / props.text, height / props.text);
     let colours = use_context::<Colours>().unwrap_or_default();

@@ -110,7 +110,8 @@ pub struct Charts<'a> {
 
 /// The stage.
 pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
-    let (snapshot, view) = (scene.snapshot, scene.view);
+    let snapshot = scene.snapshot;
+    let view = scene.view;
     if snapshot.nodes.is_empty() {
         return empty_stage(dispatch);
     }

@@ -137,7 +137,8 @@ impl Bodies {
 
     /// Returns the step that `b` takes away from `a`; `None` if they have their gap.
     fn push(&self, a: usize, b: usize, gap: Size) -> Option<Spot> {
-        let (here, there) = (self.seats[a].place, self.seats[b].place);
+        let here = self.seats[a].place;
+        let there = self.seats[b].place;
         let (x, y) = (there.x - here.x, there.y - here.y);
         let across = self.size(a).0.midpoint(self.size(b).0) + gap.0 - x.abs();
         let down = self.size(a).1 + gap.1 - y.abs();
@@ -204,7 +205,8 @@ impl Bodies {
 
     /// Returns the line between the centres of a person's round ends, and their radius.
     pub(crate) fn axis(&self, person: usize) -> Option<((Spot, Spot), f64)> {
-        let (Spot { x, y }, (width, height)) = (self.seats.get(person)?.place, self.size(person));
+        let Spot { x, y } = self.seats.get(person)?.place;
+        let (width, height) = self.size(person);
         let half = (width - height) / 2.0;
         Some(((Spot::at(x - half, y), Spot::at(x + half, y)), height / 2.0))
     }
@@ -231,7 +233,8 @@ impl Bodies {
 
     /// Returns the part of the line from one person to another that is outside both; the whole line if they touch.
     pub(crate) fn between(&self, a: usize, b: usize) -> Option<(Spot, Spot)> {
-        let (from, to) = (self.seats.get(a)?.place, self.seats.get(b)?.place);
+        let from = self.seats.get(a)?.place;
+        let to = self.seats.get(b)?.place;
         let length = distance(from, to);
         let (x, y) = (
             (to.x - from.x).abs() / length,
@@ -243,7 +246,8 @@ impl Bodies {
                 return self.disc() * RIM;
             }
             let (width, height) = self.size(person);
-            let (half, radius) = ((width - height) / 2.0, height / 2.0 + OUTLINE_PX);
+            let half = (width - height) / 2.0;
+            let radius = height / 2.0 + OUTLINE_PX;
             if radius * x <= half * y {
                 radius / y
             } else {

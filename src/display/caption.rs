@@ -125,7 +125,8 @@ fn latest_mistake(run: &Simulation) -> Option<Entry> {
     let latest = run.journal().latest_first().map(|(_, entry)| entry);
     let mut of_now = latest.take_while(|entry| entry.at == run.now());
     let is_mistake = |entry: &&Entry| matches!(entry.what, EventKind::Noted { place: Some(_), .. });
-    let (mut entry, error) = (of_now.find(is_mistake)?.clone(), run.latest_error()?);
+    let mut entry = of_now.find(is_mistake)?.clone();
+    let error = run.latest_error()?;
     entry.what = EventKind::Noted {
         text: error.sentence.as_str().into(),
         place: Some(error.place),
@@ -151,7 +152,8 @@ fn agreement(snapshot: &Snapshot) -> Option<String> {
         n => format!(", but {} frozen", plural(n, "node is", "nodes are")),
     };
     let account = MessageOutcomes::from(summary);
-    let (all, told) = (account.all(), account.told());
+    let all = account.all();
+    let told = account.told();
     Some(format!(
         "{who} has known everything since {since}{but}; so far {all}{told}."
     ))

@@ -185,7 +185,8 @@ impl Plot {
 
     /// Returns the path of a step function: each value holds from its instant on, the last one up to `end`.
     fn steps(&self, values: &[(SimTime, f64)], end: SimTime) -> String {
-        let (mut d, mut last) = (String::new(), None);
+        let mut d = String::new();
+        let mut last = None;
         let first = values
             .partition_point(|(at, _)| *at <= self.from)
             .saturating_sub(1);
@@ -230,7 +231,8 @@ pub fn share(curves: &Curves, plot: &Plot) -> Vec<Shape> {
             let points = band.points.iter();
             points.map(move |(instant, shares)| (*instant, f64::from(shares[at]) / 1e6))
         };
-        let (high, low) = (plot.line(of(2)), plot.line(of(0).rev()));
+        let high = plot.line(of(2));
+        let low = plot.line(of(0).rev());
         if !high.is_empty() {
             path("seeds", format!("{high}L{}Z", low.trim_start_matches('M')));
         }
@@ -341,7 +343,8 @@ fn stacked<const N: usize>(bars: &[Stack<N>], plot: &Plot) -> Vec<Shape> {
     let most = bars.iter().map(|(.., parts)| all(parts)).max().unwrap_or(0);
     let (mut shapes, top) = plot.count_grid(most);
     for (from, until, parts) in bars {
-        let (left, right) = (plot.x(*from), plot.x(*until));
+        let left = plot.x(*from);
+        let right = plot.x(*until);
         let gap = ((right - left) / 8.0).min(1.5);
         let mut under = 0;
         for &(class, count) in parts {
@@ -361,7 +364,10 @@ fn stacked<const N: usize>(bars: &[Stack<N>], plot: &Plot) -> Vec<Shape> {
 /// Draws a bar in the pattern of its class: repeats and received messages are striped, losses are hatched, the rest is solid.
 fn patterned(class: &'static str, at: (f64, f64), size: (f64, f64), shapes: &mut Vec<Shape>) {
     shapes.push(Shape::rect(class, at, size));
-    let (x, y, right, bottom) = (at.0, at.1, at.0 + size.0, at.1 + size.1);
+    let x = at.0;
+    let y = at.1;
+    let right = at.0 + size.0;
+    let bottom = at.1 + size.1;
     let d = match class {
         "repeats" | "received" => {
             let stripes = (size.1 / STRIPE_PX) as u32;
@@ -374,7 +380,8 @@ fn patterned(class: &'static str, at: (f64, f64), size: (f64, f64), shapes: &mut
             // Each stroke rises from the left or lower edge to the upper or right one.
             let strokes = 1..=((size.0 + size.1) / STRIPE_PX) as u32;
             let stroke = |along: f64| {
-                let (down, across) = (along.min(size.1), along.min(size.0));
+                let down = along.min(size.1);
+                let across = along.min(size.0);
                 segment(
                     (x + along - down, y + down),
                     (x + across, y + along - across),
@@ -428,7 +435,8 @@ pub fn ranking(ranking: &Ranking, width: f64, top: f64) -> Rows {
         }
         if is_named {
             let name: String = node.name.chars().take(12).collect();
-            let (before, after) = (left - 6.0, left + first + second + 5.0);
+            let before = left - 6.0;
+            let after = left + first + second + 5.0;
             rows.shapes.extend([
                 Shape::text("tick-label end", (before, y + 11.0), name),
                 Shape::text("tick-label", (after, y + 11.0), node.all().to_string()),

@@ -63,10 +63,12 @@ impl Crowd<'_> {
                 let parts = palette.heard.len() - 1;
                 let along = heard(round.into()) * parts * 256 / all;
                 let part = (along / 256).min(parts - 1);
-                let (from, to) = (palette.heard[part], palette.heard[part + 1]);
+                let from = palette.heard[part];
+                let to = palette.heard[part + 1];
                 let share = (along - part * 256) as i32;
                 let mixed = |at: usize| {
-                    let (from, to) = (i32::from(from[at]), i32::from(to[at]));
+                    let from = i32::from(from[at]);
+                    let to = i32::from(to[at]);
                     (from + (to - from) * share / 256) as u8
                 };
                 [mixed(0), mixed(1), mixed(2)]

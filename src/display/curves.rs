@@ -320,7 +320,8 @@ impl Curves {
     #[must_use]
     pub fn messages_csv(&self) -> String {
         let rows = self.bars.iter().map(|bar| {
-            let (from, until) = (bar.from.as_micros(), bar.until.as_micros());
+            let from = bar.from.as_micros();
+            let until = bar.until.as_micros();
             [from, until, bar.news, bar.repeats, bar.lost].map(|number| number.to_string())
         });
         csv::table(&["from_us", "until_us", "news", "repeats", "lost"], rows)
@@ -412,7 +413,9 @@ pub fn bars(points: &[Point], (from, until): (SimTime, SimTime), per: Span) -> V
 
 /// Returns the periods of a length that begin at its multiples, cut off at both ends.
 fn periods(from: SimTime, until: SimTime, per: Span) -> impl Iterator<Item = (SimTime, SimTime)> {
-    let (first, last, per) = (from.as_micros(), until.as_micros(), per.as_micros().max(1));
+    let first = from.as_micros();
+    let last = until.as_micros();
+    let per = per.as_micros().max(1);
     let count = if last > first {
         last.div_ceil(per) - first / per
     } else {

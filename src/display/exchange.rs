@@ -102,12 +102,14 @@ impl Exchange {
     /// Returns the exchange that a replay has for a target.
     pub(crate) fn find(replay: &Simulation, target: &Target) -> Option<Self> {
         let trail = replay.trail()?;
-        let (all, key) = (&trail.acts, target.act(replay)?);
+        let all = &trail.acts;
+        let key = target.act(replay)?;
         let path: Vec<usize> = std::iter::successors(Some(key), |act| all[*act].cause).collect();
         let members = trail.exchange(key);
         let root = members[0];
 
-        let (mut acts, mut places) = (Vec::<Act>::new(), BTreeMap::new());
+        let mut acts = Vec::<Act>::new();
+        let mut places = BTreeMap::new();
         for &index in &members {
             let act = &all[index];
             let cause = act.cause.and_then(|cause| places.get(&cause).copied());
@@ -396,7 +398,10 @@ fn cut_off(acts: &mut [Act], end: SimTime) {
         let stays = act.at <= end || act.cause.is_some_and(is_receipt);
         kept.push(stays);
         if !stays {
-            (act.by, act.does, act.awaits, act.tables) = (By::Nothing, "", None, None);
+            act.by = By::Nothing;
+            act.does = "";
+            act.awaits = None;
+            act.tables = None;
             (act.sent, act.learned, act.links) = Default::default();
         }
     }

@@ -126,7 +126,8 @@ impl Area {
     /// Returns its two parts, split across its longer side; `share` is the size of the first.
     #[must_use]
     pub fn split(self, share: f64) -> (Self, Self) {
-        let (mut one, mut other) = (self, self);
+        let mut one = self;
+        let mut other = self;
         if self.width >= self.height {
             one.width = self.width * share;
             other.width = self.width - one.width;
@@ -419,10 +420,8 @@ mod tests {
                 let ring = ring(n, size, (60.0, 60.0));
                 let pairs = ring.seats.iter().zip(ring.seats.iter().cycle().skip(1));
                 let gaps: Vec<f64> = pairs.map(|(a, b)| distance(a.place, b.place)).collect();
-                let (least, most) = (
-                    gaps.iter().copied().fold(f64::MAX, f64::min),
-                    gaps.iter().copied().fold(0.0, f64::max),
-                );
+                let least = gaps.iter().copied().fold(f64::MAX, f64::min);
+                let most = gaps.iter().copied().fold(0.0, f64::max);
                 assert!(least > 2.0 * ring.disc(), "{n} nodes touch in {size:?}");
                 assert!(
                     n < 12 || most < least * 1.25,
@@ -669,7 +668,8 @@ mod tests {
 
     #[test]
     fn messages_move_from_edge_to_edge() {
-        let (a, b) = (Spot { x: 0.0, y: 0.0 }, Spot { x: 1.0, y: 0.0 });
+        let a = Spot { x: 0.0, y: 0.0 };
+        let b = Spot { x: 1.0, y: 0.0 };
         let (from, to) = between_discs(a, b, 0.1);
         assert_eq!(
             (from, to),
@@ -680,7 +680,8 @@ mod tests {
 
     #[test]
     fn a_fraction_of_the_way_is_limited_to_its_ends() {
-        let (a, b) = (Spot { x: 0.0, y: 1.0 }, Spot { x: 1.0, y: 0.0 });
+        let a = Spot { x: 0.0, y: 1.0 };
+        let b = Spot { x: 1.0, y: 0.0 };
         assert_eq!(a.towards(b, 0.25), Spot { x: 0.25, y: 0.75 });
         assert_eq!(a.towards(b, 2.0), b);
     }

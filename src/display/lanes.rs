@@ -386,10 +386,8 @@ pub fn lanes(run: &Simulation, live: &Simulation, log: &LaneLog, look: &LaneOpti
     // Repeats are left out first, the traced rumor last.
     let weak = landed.iter().filter(|(.., is_strong)| !is_strong).count();
     let every = |lines: usize, most: usize| lines.div_ceil(most).max(1) as u64;
-    let (of_strong, of_weak) = (
-        every(flying.len() + landed.len() - weak, LINES_MAX),
-        every(weak, REPEATS_MAX),
-    );
+    let of_strong = every(flying.len() + landed.len() - weak, LINES_MAX);
+    let of_weak = every(weak, REPEATS_MAX);
     lanes.messages = (flying.len() + landed.len()) as u64;
     lanes.every = (of_strong, of_weak);
     flying.retain(|line| is_one_of(line.number, of_strong));
@@ -543,13 +541,15 @@ impl<'a> LaneUse<'a> {
 fn idle(changes: &[StatusChange], ends_at: SimTime, (from, end): Range, now: SimTime) -> Vec<Idle> {
     let mut idle = Vec::new();
     let before = changes.first().map_or(Status::Up, |change| change.was);
-    let (mut since, mut status) = (SimTime::ZERO, before);
+    let mut since = SimTime::ZERO;
+    let mut status = before;
     let ends = (ends_at, Status::Up);
     let changes = changes.iter().map(|change| (change.at, change.became));
     for (at, became) in changes.chain([ends]) {
         let parts = [(since, at.min(now), false), (since.max(now), at, true)];
         for (since, until, is_to_come) in parts {
-            let (since, until) = (since.max(from), until.min(end));
+            let since = since.max(from);
+            let until = until.min(end);
             if status != Status::Up && since < until {
                 idle.push(Idle {
                     from: since,
@@ -559,7 +559,8 @@ fn idle(changes: &[StatusChange], ends_at: SimTime, (from, end): Range, now: Sim
                 });
             }
         }
-        (since, status) = (at, became);
+        since = at;
+        status = became;
     }
     idle
 }

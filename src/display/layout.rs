@@ -203,7 +203,8 @@ pub(crate) fn whole_ring(n: usize, size: Size, text: f64) -> Seating {
         };
     }
     // Its names go by these directions, and not by the rules for rings.
-    (ring.is_ring, ring.has_level_names) = (false, true);
+    ring.is_ring = false;
+    ring.has_level_names = true;
     ring.set_disc((ring.spacing * 0.24).min(12.0));
     ring
 }
@@ -259,7 +260,8 @@ fn rows(members: &[usize], area: Area, columns: Option<usize>, seats: &mut [Seat
     let left = area.left + (area.width - wide * columns as f64) / 2.0;
     let top = area.top + (area.height - high * lines as f64) / 2.0;
     for (at, &member) in members.iter().enumerate() {
-        let (column, line) = (at % columns, at / columns);
+        let column = at % columns;
+        let line = at / columns;
         seats[member] = Seat {
             place: Spot::at(
                 left + (column as f64 + 0.5) * wide,
@@ -359,7 +361,8 @@ pub fn components(n: usize, links: impl Iterator<Item = (usize, usize)>) -> Vec<
         node
     }
     for (a, b) in links {
-        let (a, b) = (top(&mut above, a), top(&mut above, b));
+        let a = top(&mut above, a);
+        let b = top(&mut above, b);
         // The smaller number becomes the root, so that components are in the order of their first nodes.
         above[a.max(b)] = a.min(b);
     }
@@ -389,7 +392,8 @@ pub fn settled(places: &[Spot], (width, height): Size) -> Seating {
         let most = places.iter().map(of).fold(f64::MIN, f64::max);
         ((least + most) / 2.0, (most - least).max(1.0))
     };
-    let ((middle, wide), (centre, high)) = (bound(|p| p.x), bound(|p| p.y));
+    let (middle, wide) = bound(|p| p.x);
+    let (centre, high) = bound(|p| p.y);
     // Small rooms have large discs, with names below them.
     let margin = if places.len() <= NAMED_MAX {
         58.0

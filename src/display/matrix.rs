@@ -376,7 +376,8 @@ fn opinions(run: &Simulation) -> Matrix {
 #[must_use]
 pub fn matrix(run: &Simulation, order: RowOrder, topic: Topic) -> Matrix {
     let about = run.choice().about_membership();
-    let (keeps_watch, has_views) = (about.keeps_watch, about.writes_to_strangers);
+    let keeps_watch = about.keeps_watch;
+    let has_views = about.writes_to_strangers;
     let other_topic = match topic {
         Topic::Alive if keeps_watch => Some(opinions(run)),
         Topic::Views if has_views => Some(views(run)),

@@ -72,7 +72,8 @@ impl NoteSides {
         let Some(pills) = &bodies.pills else {
             return Self::default();
         };
-        let (spots, font) = (bodies.spots(), pills.note_font);
+        let spots = bodies.spots();
+        let font = pills.note_font;
 
         let cost = |person: usize, side: (f64, f64)| {
             let area = area_beside(bodies, person, side, (4.5 * font, LINE_EM * font), size);
@@ -194,11 +195,9 @@ fn area_beside(
     (width, height): Size,
     size: Size,
 ) -> Area {
-    let (place, own, side) = (
-        bodies.seats[person].place,
-        bodies.size(person),
-        bodies.side_of(person, size),
-    );
+    let place = bodies.seats[person].place;
+    let own = bodies.size(person);
+    let side = bodies.side_of(person, size);
     let across = if down == 0.0 {
         own.0.midpoint(width) + OUTLINE_PX
     } else {

@@ -210,7 +210,8 @@ impl QuestionView {
     }
 
     fn of_poll(run: &Simulation, poll: &Poll) -> Option<Self> {
-        let (right, all) = (poll.right(), poll.replies.len());
+        let right = poll.right();
+        let all = poll.replies.len();
         let (caption, is_settled) = match &poll.truth {
             _ if run.script_question().is_some() => (
                 script::caption(run, poll)?,
@@ -288,7 +289,8 @@ fn about(run: &Simulation, nodes: &[NodeId], [one, many]: [&str; 2]) -> Option<S
 
 /// Returns who thinks what of a node that is down or suspected.
 fn opinions(run: &Simulation, doubt: &Doubt) -> String {
-    let (name, all) = (name(run, doubt.about), doubt.witnesses.len());
+    let name = name(run, doubt.about);
+    let all = doubt.witnesses.len();
     if doubt.count(Liveness::Alive) == all {
         return "Nobody is told: the others have to find out.".to_owned();
     }
@@ -346,7 +348,8 @@ fn opinions(run: &Simulation, doubt: &Doubt) -> String {
 /// Returns the state of the guesses, and whether they agree.
 fn guesses(run: &Simulation, poll: &Poll, truth: f64) -> Option<(Phrase, bool)> {
     let [low, high] = poll.range()?;
-    let (right, all) = (poll.right(), poll.replies.len());
+    let right = poll.right();
+    let all = poll.replies.len();
     let agree = right == all || right == 0 && Answer::Guess(low).is_right(&Answer::Guess(high));
     let (strong, rest) = if right == all {
         let remark = match run.network().tally().lost {
@@ -449,12 +452,11 @@ impl AnswerView {
         if run.script_question().is_some() {
             return Some(script::answer_view(run, poll, reply));
         }
-        let (node, is_right) = (reply.node, reply.is_right);
-        let (member, answer, truth) = (
-            run.members().get(node)?,
-            reply.answer.as_ref()?,
-            poll.truth.as_ref()?,
-        );
+        let node = reply.node;
+        let is_right = reply.is_right;
+        let member = run.members().get(node)?;
+        let answer = reply.answer.as_ref()?;
+        let truth = poll.truth.as_ref()?;
         let (lead, detail) = match answer {
             Answer::Guess(_) => {
                 // Its own number is the average of a room in which it is alone.

@@ -68,10 +68,8 @@ impl Raster {
     pub fn print(&mut self, (x, y): (f64, f64), look: &MarkStyle) {
         let scale = self.scale as f32;
         let (x, y) = (x as f32 * scale, y as f32 * scale);
-        let (size, half) = (
-            look.size as f32 * scale,
-            look.thickness as f32 * scale / 2.0,
-        );
+        let size = look.size as f32 * scale;
+        let half = look.thickness as f32 * scale / 2.0;
         // A diamond's corners extend further than a square's sides, and its outline is pointed.
         let corner = size * 1.3;
         let reach = match look.mark {
@@ -80,7 +78,8 @@ impl Raster {
         } + 0.5;
         let from = |middle: f32| (middle - reach).floor().max(0.0) as usize;
         let to = |middle: f32, end: usize| ((middle + reach).ceil().max(0.0) as usize).min(end);
-        let (rows, columns) = (from(y)..to(y, self.height), from(x)..to(x, self.width));
+        let rows = from(y)..to(y, self.height);
+        let columns = from(x)..to(x, self.width);
         if rows.is_empty() || columns.is_empty() {
             return;
         }
@@ -92,7 +91,8 @@ impl Raster {
         let [inside, outline] = [look.inside, look.outline].map(|colour| colour.map(f32::from));
         for row in rows {
             for column in columns.clone() {
-                let (right, down) = (column as f32 + 0.5 - x, row as f32 + 0.5 - y);
+                let right = column as f32 + 0.5 - x;
+                let down = row as f32 + 0.5 - y;
                 // The distance of the pixel from the shape.
                 let outside = match look.mark {
                     // Not `hypot`: WebAssembly has no instruction for it, and these numbers are too small to overflow.

@@ -74,7 +74,9 @@ impl Shape {
 
     /// Returns a circle around a centre, as a path.
     pub(crate) fn circle(class: &'static str, (x, y): (f64, f64), r: f64) -> Self {
-        let (left, y, wide) = (px(x - r), px(y), 2.0 * r);
+        let left = px(x - r);
+        let y = px(y);
+        let wide = 2.0 * r;
         let d = format!("M{left} {y}a{r} {r} 0 1 0 {wide} 0a{r} {r} 0 1 0 -{wide} 0");
         Self::Path { class, d }
     }

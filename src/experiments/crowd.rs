@@ -172,7 +172,9 @@ impl CrowdSpread {
         let mut ids = run.members().ids().to_vec();
         sort::sort_by_key(&mut ids, |id| (id.port(), *id));
         let place = |id: NodeId| ids.binary_search_by_key(&(id.port(), id), |id| (id.port(), *id));
-        let (mut rounds, mut from, mut people) = (Vec::new(), Vec::new(), Vec::new());
+        let mut rounds = Vec::new();
+        let mut from = Vec::new();
+        let mut people = Vec::new();
         for (at, id) in ids.iter().enumerate() {
             let member = run.members().get(*id);
             let row = member.and_then(|member| member.node.books().get(teller));
@@ -198,7 +200,8 @@ impl CrowdSpread {
                 id.port().unwrap_or(0)
             ));
         }
-        let (messages, bytes) = (run.network().tally(), run.network().tally_of_bytes());
+        let messages = run.network().tally();
+        let bytes = run.network().tally_of_bytes();
         Self {
             rounds,
             from,

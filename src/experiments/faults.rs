@@ -62,7 +62,8 @@ impl Faults {
         let mut run = Simulation::new(seed);
         run.measure_only();
 
-        let (mut is_split, mut lossy) = (false, Vec::new());
+        let mut is_split = false;
+        let mut lossy = Vec::new();
         for command in commands.filter(|command| run.apply(command).is_ok()) {
             match command {
                 Command::Partition(_) | Command::Isolate(_) => is_split = true,

@@ -104,7 +104,8 @@ struct Meter {
 
 impl Meter {
     fn start(run: &Simulation) -> Self {
-        let (since, none) = (run.now(), Cost::default());
+        let since = run.now();
+        let none = Cost::default();
         let mut meter = Self {
             since,
             before: none,
@@ -191,9 +192,11 @@ impl ProtocolComparison {
 
     /// Names the fastest, the cheapest and the dearest protocol, and counts those that leave someone out; `None` until all have run.
     pub(crate) fn conclusion(&self) -> Option<String> {
-        let (mut finishers, mut incomplete) = (Vec::new(), 0);
+        let mut finishers = Vec::new();
+        let mut incomplete = 0;
         for (index, entrant) in self.entrants.iter().enumerate() {
-            let (name, figures) = (entrant.choice.about().name, entrant.figures?);
+            let name = entrant.choice.about().name;
+            let figures = entrant.figures?;
             match figures.all_after {
                 Some(after) if figures.up > 1 => finishers.push(Finisher {
                     name,
@@ -515,7 +518,8 @@ mod tests {
             let found = all.iter().find(|(known, _)| *known == name);
             found.and_then(|(_, figures)| *figures).expect(name)
         };
-        let (flooding, compared) = (of("flooding"), of("anti-entropy"));
+        let flooding = of("flooding");
+        let compared = of("anti-entropy");
         assert!(flooding.all_after < compared.all_after && flooding.all_after.is_some());
         assert!(flooding.redundancy > compared.redundancy);
     }
@@ -544,7 +548,8 @@ mod tests {
             let index = entrants.position(|it| it.choice.about().name == name);
             contest.cost(index.expect(name)).expect(name)
         };
-        let (tables, tree) = (cost("anti-entropy"), cost("plumtree"));
+        let tables = cost("anti-entropy");
+        let tree = cost("plumtree");
         assert_eq!([tables.over, tree.over], [Span::from_secs(10); 2]);
         assert!(
             (790..=810).contains(&tables.messages) && tables.bytes > 4_000_000,
@@ -587,10 +592,8 @@ mod tests {
                     continue;
                 };
 
-                let (what, end) = (
-                    format!("{}\n{}", entrant.choice, room.lines),
-                    meter.since + cost.over,
-                );
+                let what = format!("{}\n{}", entrant.choice, room.lines);
+                let end = meter.since + cost.over;
                 // The count may begin and end amid an instant.
                 let [least, most] = [1, 0]
                     .map(Span::from_micros)

@@ -49,7 +49,8 @@ struct Subject {
 impl Subject {
     /// Returns the times of a curve's points since its beginning.
     fn offsets(&self) -> impl Iterator<Item = Span> {
-        let (window, last) = (self.window.as_micros(), INSTANTS as u64 - 1);
+        let window = self.window.as_micros();
+        let last = INSTANTS as u64 - 1;
         (0..=last).map(move |nth| Span::from_micros(window * nth / last))
     }
 }
@@ -270,7 +271,8 @@ impl JobSpec for BandJob {
             },
         };
         let run = &mut background.run;
-        let (imitation, commands) = (&mut background.imitation, &self.recording.commands);
+        let imitation = &mut background.imitation;
+        let commands = &self.recording.commands;
         let has_come = imitation.advance(run, commands, |_| true, until, EVENTS_PER_LOOK)
             && run.run_until(until, EVENTS_PER_LOOK) == Ran::ToTheEnd;
         if let Some(spread) = &mut background.spread {

@@ -258,10 +258,13 @@ impl GraphBuilder {
         is_joined: impl Fn(usize, usize) -> bool,
     ) -> Read<bool> {
         // Whether there are links only below the diagonal, only above it, and on both sides.
-        let (mut below, mut above, mut both) = (false, false, false);
+        let mut below = false;
+        let mut above = false;
+        let mut both = false;
         for i in 0..size {
             for j in 0..=i {
-                let (one, other) = (is_joined(i, j), is_joined(j, i));
+                let one = is_joined(i, j);
+                let other = is_joined(j, i);
                 if one || other {
                     below |= one && !other;
                     above |= other && !one;

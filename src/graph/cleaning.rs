@@ -26,7 +26,8 @@ fn replaced<'a>(text: Cow<'a, str>, pieces: &[Piece]) -> Cow<'a, str> {
     if pieces.is_empty() {
         return text;
     }
-    let (mut replaced, mut at) = (String::with_capacity(text.len()), 0);
+    let mut replaced = String::with_capacity(text.len());
+    let mut at = 0;
     for &(start, end, sign) in pieces {
         replaced.push_str(&text[at..start]);
         replaced.push_str(sign);
@@ -40,7 +41,8 @@ fn replaced<'a>(text: Cow<'a, str>, pieces: &[Piece]) -> Cow<'a, str> {
 fn table(text: &str) -> Option<Vec<Piece>> {
     let is_of_rule = |c| matches!(c, '|' | '-' | ':' | ' ' | '+');
     let is_rule = |line: &str| line.contains("--") && line.chars().all(is_of_rule);
-    let (mut pieces, mut has_rule) = (Vec::new(), false);
+    let mut pieces = Vec::new();
+    let mut has_rule = false;
     for line in lines(text) {
         let end = line.start + line.text.len();
         if is_rule(line.text) {
@@ -90,7 +92,8 @@ fn quotes(text: &str) -> Option<Vec<Piece>> {
     let is_edge =
         |c: Option<char>| c.is_none_or(|c| c.is_whitespace() || matches!(c, ',' | ';' | '|' | ':'));
     for line in lines(text) {
-        let (mut is_open, mut before) = (false, None);
+        let mut is_open = false;
+        let mut before = None;
         let mut chars = line.text.char_indices().peekable();
         while let Some((at, c)) = chars.next() {
             let after = chars.peek().map(|(_, c)| *c);
@@ -115,10 +118,12 @@ fn quotes(text: &str) -> Option<Vec<Piece>> {
 
 /// Returns the arrow before every list, to be replaced by a colon; `None` if there are single names behind all arrows.
 fn arrows(text: &str) -> Option<Vec<Piece>> {
-    let (mut pieces, mut has_list) = (Vec::new(), false);
+    let mut pieces = Vec::new();
+    let mut has_list = false;
     for line in lines(text) {
         let (at, width) = arrow(line.text)?;
-        let (before, after) = (&line.text[..at], &line.text[at + width..]);
+        let before = &line.text[..at];
+        let after = &line.text[at + width..];
         if before.contains([',', ';', '\t', '"']) || arrow(after).is_some() {
             return None;
         }
@@ -150,9 +155,12 @@ fn gaps(text: &str) -> Option<Vec<Piece>> {
     if text.contains(SIGNS) {
         return None;
     }
-    let (mut pieces, mut width, mut has_blanks) = (Vec::new(), None, false);
+    let mut pieces = Vec::new();
+    let mut width = None;
+    let mut has_blanks = false;
     for line in lines(text) {
-        let (mut count, mut next) = (0, line.start);
+        let mut count = 0;
+        let mut next = line.start;
         for field in line.text.split("  ") {
             let at = next;
             next += field.len() + 2;

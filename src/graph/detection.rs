@@ -75,7 +75,8 @@ pub(super) fn is_trivial(text: &str) -> bool {
     let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
     let lines: Vec<&str> = lines.collect();
     let at = lines.iter().take_while(|line| **line != "#").count();
-    let (nodes, edges) = (words_at(&lines[..at], 0), &lines[at + 1..]);
+    let nodes = words_at(&lines[..at], 0);
+    let edges = &lines[at + 1..];
     let is_edge = |line: &&str| {
         let mut words = line.split_whitespace();
         let mut is_node = || words.next().is_some_and(|word| nodes.contains(word));

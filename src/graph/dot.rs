@@ -62,9 +62,11 @@ fn is_word(c: char) -> bool {
 }
 
 fn lex(text: &str) -> Read<Vec<DotToken<'_>>> {
-    let (mut tokens, mut at) = (Vec::new(), 0);
+    let mut tokens = Vec::new();
+    let mut at = 0;
     while let Some(c) = text[at..].chars().next() {
-        let (rest, place) = (&text[at..], Location::Byte(at));
+        let rest = &text[at..];
+        let place = Location::Byte(at);
         let is_first = at == 0 || text[..at].ends_with('\n');
         let skipped = match c {
             _ if c.is_whitespace() => c.len_utf8(),
@@ -123,7 +125,8 @@ fn lex(text: &str) -> Read<Vec<DotToken<'_>>> {
 
 /// Reads a text in quotes; returns its content, and its length with the quotes.
 fn unquoted(rest: &str) -> Option<(String, usize)> {
-    let (mut text, mut chars) = (String::new(), rest.char_indices().skip(1));
+    let mut text = String::new();
+    let mut chars = rest.char_indices().skip(1);
     loop {
         match chars.next()? {
             (end, '"') => return Some((text, end + 1)),
@@ -307,7 +310,8 @@ impl DotReader<'_> {
 
     /// Skips attribute lists; for a node, returns the label among them, or else the name, as igraph writes it.
     fn attributes(&mut self, is_of_node: bool) -> Read<Option<String>> {
-        let (mut label, mut name) = (None, None);
+        let mut label = None;
+        let mut name = None;
         while self.skip("[") {
             while !self.skip("]") {
                 if self.skip(";") || self.skip(",") {
@@ -333,7 +337,8 @@ impl DotReader<'_> {
 /// Returns a label as plain text, without line breaks, tags and ports; empty if it is a placeholder such
 /// as `\N`.
 fn plain(label: &str) -> String {
-    let (mut text, mut rest) = (String::new(), label);
+    let mut text = String::new();
+    let mut rest = label;
     while let Some(c) = rest.chars().next() {
         rest = &rest[c.len_utf8()..];
         match c {

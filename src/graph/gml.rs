@@ -84,7 +84,8 @@ pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
     let mut lexer = GmlLexer { text, at: 0 };
     let mut open: Vec<&str> = Vec::new();
     let mut piece: Option<GmlPiece<'_>> = None;
-    let (mut edges, mut graphs) = (Vec::new(), 0);
+    let mut edges = Vec::new();
+    let mut graphs = 0;
     while let Some((token, place)) = lexer.next()? {
         let key = match token {
             GmlToken::Close => {

@@ -55,7 +55,8 @@ impl ListHeading {
         }
         let guess = || {
             let [a, b] = left[..] else { return None };
-            let (ids, names) = ((a, b), None);
+            let ids = (a, b);
+            let names = None;
             could_be_ends(table, (a + shift, b + shift)).then_some(Ends { ids, names })
         };
         let Some(ends) = known.or_else(guess) else {
@@ -82,9 +83,12 @@ impl ListHeading {
 
     /// Reads the rows below the heading.
     pub(super) fn read(&self, table: &Table<'_>, builder: &mut GraphBuilder) -> Read {
-        let (a, b) = (self.ends.ids.0 + self.shift, self.ends.ids.1 + self.shift);
+        let a = self.ends.ids.0 + self.shift;
+        let b = self.ends.ids.1 + self.shift;
         let from = usize::from(self.is_row);
-        let (mut empty, mut again, mut half) = (0, 0, Vec::new());
+        let mut empty = 0;
+        let mut again = 0;
+        let mut half = Vec::new();
         let parted = match self.ends.names {
             None => adjacency::parted(table, from, (a, b)),
             Some(_) => None,
@@ -129,7 +133,8 @@ impl ListHeading {
         builder.note_if(self.is_row, &heading_of(table));
         if self.is_guess {
             let (a, b) = self.ends.ids;
-            let (a, b) = (&self.headings[a], &self.headings[b]);
+            let a = &self.headings[a];
+            let b = &self.headings[b];
             let note = format!("the columns {a} and {b} read as the two ends of each link");
             builder.note(note);
         }

@@ -186,7 +186,8 @@ fn read_object(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
         return members::read_named(items.iter().filter_map(member), builder);
     }
     builder.is_directed |= map.get("directed") == Some(&Value::Bool(true));
-    let (nodes, links) = (get(map, NODES), get(map, LINKS));
+    let nodes = get(map, NODES);
+    let links = get(map, LINKS);
     let listed: Vec<&Value> = match nodes {
         Some(Value::Array(items)) => {
             for (at, item) in items.iter().enumerate() {

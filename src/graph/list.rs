@@ -154,7 +154,8 @@ fn coordinates(table: &Table<'_>, builder: &mut GraphBuilder) -> Read {
         let number = size.raw(at).parse::<usize>();
         number.map_err(|_| refusal(size.line(), what))
     };
-    let (nodes, columns) = (count(0)?, count(1)?);
+    let nodes = count(0)?;
+    let columns = count(1)?;
     if nodes != columns {
         let what = format!("this matrix has {nodes} rows and {columns} columns");
         let why = format!("{what}; a graph has as many rows as columns");
@@ -200,7 +201,8 @@ fn read_interactions(table: &Table<'_>, at: usize, builder: &mut GraphBuilder) -
     for row in table.below() {
         if let Some((a, b)) = interaction(&row.field(at)) {
             let place = row.place(at);
-            let (a, b) = (builder.node(a, place)?, builder.node(b, place)?);
+            let a = builder.node(a, place)?;
+            let b = builder.node(b, place)?;
             builder.edge(a, b, place)?;
         }
     }
@@ -357,7 +359,8 @@ fn pairs(
     (a, b): (usize, usize),
     builder: &mut GraphBuilder,
 ) -> Read {
-    let (mut more, mut half) = (0, Vec::new());
+    let mut more = 0;
+    let mut half = Vec::new();
     for row in table.rows().skip(from) {
         if row.raw(a).is_empty() && row.len() > b {
             half.push((row.number, row.node(b, builder)?));

@@ -50,7 +50,8 @@ fn cell(text: &str) -> Option<bool> {
 /// The table is a matrix but no graph: it is not square, has different names across and down, or
 /// contains something other than numbers.
 pub(super) fn find(table: &Table<'_>) -> Read<Option<SquareTable>> {
-    let (rows, width) = (table.len(), table.width());
+    let rows = table.len();
+    let width = table.width();
     if rows < 3 || width < 3 {
         return Ok(None);
     }

@@ -142,7 +142,8 @@ fn link_all<'a>(
     members: impl Iterator<Item = (&'a str, State)>,
     builder: &mut GraphBuilder,
 ) -> Read {
-    let (mut down, mut gone) = (Vec::new(), Vec::new());
+    let mut down = Vec::new();
+    let mut gone = Vec::new();
     for (name, state) in members {
         match state {
             State::Gone => gone.push(name),

@@ -23,7 +23,8 @@ pub(super) fn names(labels: &[String]) -> (Vec<String>, Vec<usize>) {
     let kept: BTreeSet<&str> = keeping.map(|at| wanted[at].as_str()).collect();
     let mut taken: BTreeSet<String> = BTreeSet::new();
     let mut numbers: BTreeMap<String, usize> = BTreeMap::new();
-    let (mut names, mut changed) = (Vec::new(), Vec::new());
+    let mut names = Vec::new();
+    let mut changed = Vec::new();
     for (at, label) in labels.iter().enumerate() {
         let mut found = wanted[at].clone();
         if taken.contains(&found) || !is_own(at) && kept.contains(found.as_str()) {

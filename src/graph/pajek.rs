@@ -14,12 +14,17 @@ enum Section {
 
 /// Reads a graph.
 pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
-    let (mut section, mut nodes, mut row) = (Section::None, 0_usize, 0);
-    let (mut has_relations, mut has_other, mut listed) = (false, false, 0);
+    let mut section = Section::None;
+    let mut nodes = 0_usize;
+    let mut row = 0;
+    let mut has_relations = false;
+    let mut has_other = false;
+    let mut listed = 0;
     // Whether the vertices that follow belong to another object, such as a partition or a vector.
     let mut is_of_other = false;
     for (number, line) in (1..).zip(text.lines()) {
-        let (line, place) = (line.trim(), Location::Line(number));
+        let line = line.trim();
+        let place = Location::Line(number);
         if line.is_empty() || line.starts_with(['%', '#']) || line.starts_with("/*") {
             continue;
         }
@@ -89,7 +94,8 @@ pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
                 builder.call(node, label);
             }
             Section::Pairs => {
-                let (a, b) = (vertex(words.next())?, vertex(words.next())?);
+                let a = vertex(words.next())?;
+                let b = vertex(words.next())?;
                 builder.has_weights |= words.next().is_some();
                 builder.edge(a, b, place)?;
             }

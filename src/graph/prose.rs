@@ -156,7 +156,8 @@ fn around<'a>(lines: &[TextLine<'a>], sign: Delimiter) -> Around<'a> {
 fn around_words<'a>(lines: &[TextLine<'a>]) -> Around<'a> {
     let is_drawn = |line: &&TextLine<'_>| is_drawn(line.text);
     let above = 1 + lines[1..].iter().take_while(is_drawn).count();
-    let (last, others) = (lines[lines.len() - 1], &lines[..lines.len() - 1]);
+    let last = lines[lines.len() - 1];
+    let others = &lines[..lines.len() - 1];
     if above < lines.len() && is_title(lines[0].text, &lines[above..]) {
         (lines[..above].to_vec(), Vec::new())
     } else if is_title(last.text, others) {

@@ -77,9 +77,13 @@ pub(super) fn is_comment(line: &str) -> bool {
 
 /// Finds the separator from all lines of a text.
 pub(super) fn found(text: &str) -> Read<Separator> {
-    let (mut with, mut with_arrow, mut with_blanks, mut lines) = ([0_usize; 4], 0, 0, 0_usize);
+    let mut with = [0_usize; 4];
+    let mut with_arrow = 0;
+    let mut with_blanks = 0;
+    let mut lines = 0_usize;
     // If every line has a colon, spaces after it separate names only if nothing else does.
-    let (mut with_colon, mut behind_colon) = (0, 0);
+    let mut with_colon = 0;
+    let mut behind_colon = 0;
     // The first line with each separator.
     let mut first = [usize::MAX; 4];
     for (number, whole) in (1..).zip(text.split('\n')) {
@@ -128,7 +132,8 @@ pub(super) fn found(text: &str) -> Read<Separator> {
 }
 
 pub(super) fn mixed(line: usize, here: Separator, elsewhere: Separator) -> Refusal {
-    let (here, elsewhere) = (here.name(), elsewhere.name());
+    let here = here.name();
+    let elsewhere = elsewhere.name();
     let what = format!("there are {here} here, and {elsewhere} between the names elsewhere");
     let why = format!("{what}; use the same separator in all lines");
     refusal(Location::Line(line), why)
@@ -140,7 +145,9 @@ pub(super) fn bare(line: &str) -> Cow<'_, str> {
     if !line.contains(['"', '{']) {
         return line.into();
     }
-    let (mut bare, mut before, mut until) = (String::new(), ' ', None);
+    let mut bare = String::new();
+    let mut before = ' ';
+    let mut until = None;
     let mut chars = line.chars().peekable();
     while let Some(c) = chars.next() {
         match until {
@@ -163,7 +170,8 @@ pub(super) fn bare(line: &str) -> Cow<'_, str> {
 
 /// Returns the beginning of a trailing comment: a `#` with spaces on both sides, outside quotes.
 pub(super) fn remark(line: &str) -> Option<usize> {
-    let (bytes, mut is_quoted) = (line.as_bytes(), false);
+    let bytes = line.as_bytes();
+    let mut is_quoted = false;
     let is_blank = |at: usize| bytes.get(at).is_none_or(u8::is_ascii_whitespace);
     for (at, byte) in bytes.iter().enumerate() {
         match byte {

@@ -220,7 +220,8 @@ impl<'a> Table<'a> {
                 rows.push((row.number as u32, begin as u32));
             }
         }
-        (self.fields, self.rows) = (fields, rows);
+        self.fields = fields;
+        self.rows = rows;
     }
 }
 
@@ -262,7 +263,8 @@ impl<'a> Cutter<'a> {
             self.line += 1;
             return Ok(());
         }
-        let (line_number, begin) = (self.line, self.table.fields.len());
+        let line_number = self.line;
+        let begin = self.table.fields.len();
         if self.table.rows.len() >= ROWS_MAX {
             let place = Location::Line(line_number as usize);
             return Err(too_many(place, EDGES_MAX, "lines"));

@@ -146,7 +146,8 @@ fn graphml_is_read_with_its_namespaces_and_nested_graphs() {
 #[test]
 fn any_depth_is_refused_without_a_crash() {
     refused(GraphForm::Xml, &"<a>".repeat(200_000));
-    let (open, close) = ("<graph>".repeat(50_000), "</graph>".repeat(50_000));
+    let open = "<graph>".repeat(50_000);
+    let close = "</graph>".repeat(50_000);
     refused(GraphForm::Xml, &format!("<graphml>{open}{close}</graphml>"));
 }
 

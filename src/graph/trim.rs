@@ -63,7 +63,8 @@ fn is_date(field: &str) -> bool {
     };
     let signs: String = field.chars().filter(|c| !c.is_ascii_digit()).collect();
     let mut signs = signs.chars();
-    let (first, second) = (signs.next(), signs.next());
+    let first = signs.next();
+    let second = signs.next();
     let is_year = |part: &str| part.len() == 4;
     first == second
         && first.is_some_and(|sign| matches!(sign, '-' | '/' | '.'))

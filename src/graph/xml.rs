@@ -63,7 +63,10 @@ fn check(text: &str) -> Read {
         let why = format!("{what}; the limit is {most}, so save a simpler file");
         refuse(Location::Byte(at), why)
     };
-    let (mut at, mut depth, mut namespaces, mut elements) = (0, 0_usize, 0, 0);
+    let mut at = 0;
+    let mut depth = 0_usize;
+    let mut namespaces = 0;
+    let mut elements = 0;
     while let Some(next) = text[at..].find('<') {
         at += next;
         let rest = &text[at..];
@@ -117,7 +120,8 @@ fn check(text: &str) -> Read {
 
 /// Returns the tag at the start of a text, without its closing bracket, and the number of its attributes.
 fn tag_of(text: &str) -> (&str, usize) {
-    let (mut quote, mut attributes) = (None, 0);
+    let mut quote = None;
+    let mut attributes = 0;
     for (at, byte) in text.bytes().enumerate() {
         match (quote, byte) {
             (Some(open), _) if byte == open => quote = None,
@@ -153,7 +157,8 @@ fn graph(root: Node<'_, '_>, is_gexf: bool, builder: &mut GraphBuilder) -> Read 
     } else {
         ("edgedefault", ("directed", "true"))
     };
-    let (mut graphs, mut has_hyperedges) = (0, false);
+    let mut graphs = 0;
+    let mut has_hyperedges = false;
     // An edge may come before its nodes.
     let mut edges = Vec::new();
     for element in elements() {

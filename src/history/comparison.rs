@@ -181,7 +181,8 @@ pub(crate) fn own_commands(
         sort::sort_by(&mut all, Ord::cmp);
         all
     };
-    let (a, b) = (timetable(a), timetable(b));
+    let a = timetable(a);
+    let b = timetable(b);
     let mut only_in = [Vec::new(), Vec::new()];
     let (mut x, mut y) = (a.iter().peekable(), b.iter().peekable());
     loop {
@@ -306,7 +307,8 @@ pub fn current_difference([a, b]: [&str; 2], [one, other]: [&Snapshot; 2]) -> St
         let knowing = up.clone().filter(|node| node.knows == node.of).count();
         (knowing, up.count())
     };
-    let (in_a, in_b) = (knowing(one), knowing(other));
+    let in_a = knowing(one);
+    let in_b = knowing(other);
     let everything = |(knowing, up)| match (knowing, up) {
         (_, 0) => "nobody is up".to_owned(),
         (1, up) => format!("1 of {up} knows everything"),

@@ -452,7 +452,8 @@ impl Session {
                 && let Some(given) = seek.given.take()
                 && self.history.begin_seek_before_command(given)
             {
-                (seek.goal, passing) = (SeekGoal::Position, Progress::GoesOn);
+                seek.goal = SeekGoal::Position;
+                passing = Progress::GoesOn;
             }
             (passing != Progress::GoesOn || self.run().work() >= enough).then_some(passing)
         };
@@ -643,7 +644,8 @@ impl Session {
         if extent != Extent::Moment {
             return link.encode();
         }
-        let (here, port) = (self.run(), selected.and_then(NodeId::port));
+        let here = self.run();
+        let port = selected.and_then(NodeId::port);
         link.stopped_at(here.moment(), here.commands().len(), port)
             .encode()
     }

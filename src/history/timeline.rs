@@ -96,7 +96,8 @@ fn to_come(history: &History) -> (Vec<(SimTime, String)>, usize) {
 fn refused(history: &History) -> (Vec<(SimTime, String, String)>, usize) {
     let all = history.current().refused();
     let rows = all.iter().take(TO_COME_MAX).map(|refused| {
-        let (at, command) = (refused.given.moment.at, &refused.given.command);
+        let at = refused.given.moment.at;
+        let command = &refused.given.command;
         (at, command.to_string(), refused.why.clone())
     });
     (rows.collect(), all.len())
@@ -115,7 +116,8 @@ pub fn neighbour(marks: &[Mark], now: SimTime, is_later: bool) -> Option<SimTime
 /// Returns the start and the width of a section of the run, as shares of the strip; `None` if it is the whole run.
 #[must_use]
 pub fn stretch((from, until): (SimTime, SimTime), live_at: SimTime) -> Option<(f64, f64)> {
-    let (from, until) = (from.min(live_at), until.min(live_at));
+    let from = from.min(live_at);
+    let until = until.min(live_at);
     if from == SimTime::ZERO && until == live_at {
         return None;
     }
@@ -127,7 +129,8 @@ pub fn stretch((from, until): (SimTime, SimTime), live_at: SimTime) -> Option<(f
 #[must_use]
 pub fn stops(marks: &[Mark], live_at: SimTime, places: usize) -> Vec<MarkGroup> {
     let apart = (live_at.as_micros() / places.max(1) as u64).max(1);
-    let (mut stops, mut rest) = (Vec::new(), marks);
+    let mut stops = Vec::new();
+    let mut rest = marks;
     while let Some(first) = rest.first() {
         let is_near = |mark: &&Mark| mark.at.since(first.at).as_micros() < apart;
         let (near, later) = rest.split_at(rest.iter().take_while(is_near).count());

@@ -121,7 +121,8 @@ fn wrapped(fields: &[WrittenField]) -> Option<(&str, Vec<WrittenField>)> {
         let known = fields.iter().filter(|field| role(&field.name).is_some());
         known.count()
     };
-    let (known_fields, is_alone) = (known(fields), fields.len() == 1);
+    let known_fields = known(fields);
+    let is_alone = fields.len() == 1;
     fields.iter().find_map(|field| match &field.node.value {
         Value::Object(inner)
             if known_fields == 0 && is_alone
@@ -282,7 +283,8 @@ fn fields_from_arguments(text: &str, begin: usize) -> Option<Vec<WrittenField>> 
         return None;
     }
     let mut fields = Vec::new();
-    let (mut at, mut quote) = (begin, None);
+    let mut at = begin;
+    let mut quote = None;
     let is_next = |i: usize| {
         let next = rest[i + 1..].split(['&', ' ']).next();
         next.is_some_and(|next| next.contains('='))
@@ -321,7 +323,8 @@ fn fields_from_arguments(text: &str, begin: usize) -> Option<Vec<WrittenField>> 
 
 /// Decodes a form value: `%20` and `+` are spaces.
 fn decoded(text: &str) -> String {
-    let (mut bytes, mut rest) = (Vec::new(), text.as_bytes());
+    let mut bytes = Vec::new();
+    let mut rest = text.as_bytes();
     while let [first, after @ ..] = rest {
         let hex = after.get(..2).and_then(|two| std::str::from_utf8(two).ok());
         let byte = hex.and_then(|two| u8::from_str_radix(two, 16).ok());

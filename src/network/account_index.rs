@@ -141,7 +141,8 @@ impl AccountIndex {
                 .iter()
                 .filter(|account| **account != 0)
                 .count();
-            (first.receivers[free], first.accounts[free]) = (link.1, number + 1);
+            first.receivers[free] = link.1;
+            first.accounts[free] = number + 1;
             return;
         }
         let entries = unshare(&mut self.entries);
@@ -176,7 +177,8 @@ impl AccountIndex {
 }
 
 fn insert(entries: &mut [u32], link: Link, number: AccountId) {
-    let (hash, mask) = (hash(link), entries.len() - 1);
+    let hash = hash(link);
+    let mask = entries.len() - 1;
     let mut at = hash as usize & mask;
     while entries[at] != 0 {
         at = (at + 1) & mask;

@@ -44,7 +44,8 @@ impl Tally {
     /// Returns whether every message is accounted for, given the number in flight.
     #[must_use]
     pub fn is_balanced(self, in_flight: u64) -> bool {
-        let (made, ended) = (self.sent + self.duplicated, self.ended());
+        let made = self.sent + self.duplicated;
+        let ended = self.ended();
         made == ended + in_flight
     }
 

@@ -49,7 +49,9 @@ impl<W: Clone> Network<W> {
         if after > SimTime::MAX.since(self.now) {
             return 0;
         }
-        let (pending, ports, has_closed) = (self.pending.as_slice(), &self.ports, self.has_closed);
+        let pending = self.pending.as_slice();
+        let ports = &self.ports;
+        let has_closed = self.has_closed;
         let fits = |due: &QueueEntry| match &pending[due.slot as usize] {
             Some(Pending::Timer {
                 node,
@@ -83,7 +85,8 @@ impl<W: Clone> Network<W> {
         let slot = &mut self.pending[number as usize];
         let plain = match slot.as_ref()? {
             Pending::Flight(flight) if flight.fate == DeliveryOutcome::Arrives => {
-                let (from, port) = (flight.from?, self.ports.get_mut(flight.to)?);
+                let from = flight.from?;
+                let port = self.ports.get_mut(flight.to)?;
                 let is_plain = flight.stage == FlightStage::Moving
                     && port.is_open_to(flight.incarnation)
                     && !port.is_slow()

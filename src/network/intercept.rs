@@ -286,7 +286,9 @@ impl<W: Clone> Network<W> {
         self.withdraw(message.slot);
         let now = self.now;
         let flight = self.flight_mut(message.slot);
-        (flight.arrives_at, flight.ends_early, flight.fate) = (now, 0, DeliveryOutcome::Arrives);
+        flight.arrives_at = now;
+        flight.ends_early = 0;
+        flight.fate = DeliveryOutcome::Arrives;
         // A message that already waited at a slow port is delivered without further processing time.
         flight.stage = match flight.stage {
             FlightStage::Crossed | FlightStage::Served => FlightStage::Served,
@@ -440,7 +442,8 @@ impl<W: Clone> Network<W> {
             flight.save_progress(now);
             flight.arrives_at = arrives_at;
             // A message that will be lost is lost as long before its arrival as planned.
-            let (at, slot) = (flight.ends_at().max(now), due.slot);
+            let at = flight.ends_at().max(now);
+            let slot = due.slot;
             flight.ends_early = ends_early(arrives_at, at);
             flight.is_touched = true;
             self.queue.push(QueueEntry {

@@ -112,7 +112,8 @@ impl Quantiles {
         let scaled_share = |entry: &(Ratio, Span)| u64::from(entry.0.ppm()) << 32;
         let above = self.0.partition_point(|entry| scaled_share(entry) <= share);
         // The first share is 0%, and no draw reaches the last, 100%.
-        let (low, high) = (self.0[above - 1], self.0[above]);
+        let low = self.0[above - 1];
+        let high = self.0[above];
         let offset = u128::from(share - scaled_share(&low));
         let width = u128::from(scaled_share(&high) - scaled_share(&low));
         let more = u128::from(high.1.as_micros() - low.1.as_micros()) * offset / width;

@@ -521,7 +521,8 @@ impl Links {
         } else if conditions.loss.loses(draws, link, nth) {
             DeliveryOutcome::Lost
         } else {
-            let (ends, fate) = (whole, DeliveryOutcome::Arrives);
+            let ends = whole;
+            let fate = DeliveryOutcome::Arrives;
             return Transmission { whole, ends, fate };
         };
         // In the middle half of the way, so that the page can show where.
@@ -556,7 +557,8 @@ mod tests {
             let is_lost = |nth: &u64| links.passage(SEED, A, B, *nth).fate == DeliveryOutcome::Lost;
             (0..1_000).filter(is_lost).collect::<Vec<u64>>()
         };
-        let (few, many) = (lost_at(10), lost_at(30));
+        let few = lost_at(10);
+        let many = lost_at(30);
         assert!((70..130).contains(&few.len()), "{}", few.len());
         assert!((250..350).contains(&many.len()), "{}", many.len());
         assert!(few.iter().all(|nth| many.contains(nth)), "not a subset");
@@ -573,7 +575,8 @@ mod tests {
                 .collect::<Vec<u64>>()
         };
         let mut links = Links::default();
-        let (few, many) = (twice_at(10, &mut links), twice_at(30, &mut links));
+        let few = twice_at(10, &mut links);
+        let many = twice_at(30, &mut links);
         assert!((70..130).contains(&few.len()), "{}", few.len());
         assert!((250..350).contains(&many.len()), "{}", many.len());
         assert!(few.iter().all(|nth| many.contains(nth)), "not a subset");

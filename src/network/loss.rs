@@ -146,7 +146,8 @@ mod tests {
     fn bursts_have_the_given_share_and_mean_length() {
         for (percent, length) in [(10, 5), (30, 20), (50, 2), (1, 100)] {
             let loss = Loss::burst(Ratio::from_ppm(percent * 10_000), length).expect("a burst");
-            let (mut lost, mut bursts) = (0_u64, 0_u64);
+            let mut lost = 0_u64;
+            let mut bursts = 0_u64;
             for link in 0..20 {
                 let all = lost_of(loss, 20_000, link);
                 lost += all.iter().filter(|is_lost| **is_lost).count() as u64;
@@ -172,7 +173,8 @@ mod tests {
             let share = Ratio::from_ppm(percent * 10_000);
             lost_of(Loss::burst(share, 8).expect("a burst"), 5_000, 3)
         };
-        let (few, many) = (of(5), of(25));
+        let few = of(5);
+        let many = of(25);
         assert!(
             few.iter().zip(&many).all(|(few, many)| !few || *many),
             "not a subset"

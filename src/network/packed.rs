@@ -222,8 +222,10 @@ impl<W: Clone> Flights<W> {
             }
         }
         let mut bytes = Vec::with_capacity(self.pending.len() * 16);
-        let (mut timers, mut others) = (Vec::new(), Vec::new());
-        let (mut siblings, mut rumors) = (vec![None; REFERENCES], vec![None; REFERENCES]);
+        let mut timers = Vec::new();
+        let mut others = Vec::new();
+        let mut siblings = vec![None; REFERENCES];
+        let mut rumors = vec![None; REFERENCES];
         for (slot, pending) in self.pending.iter().enumerate() {
             match pending {
                 Some(Pending::Flight(flight)) => {
@@ -355,7 +357,9 @@ impl<W: Clone> Network<W> {
 
     /// Puts everything in flight back.
     pub fn put_flights(&mut self, flights: Flights<W>) {
-        (self.pending, self.free, self.queue) = (flights.pending, flights.free, flights.queue);
+        self.pending = flights.pending;
+        self.free = flights.free;
+        self.queue = flights.queue;
     }
 }
 

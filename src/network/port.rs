@@ -173,7 +173,8 @@ impl<W: Clone> Network<W> {
     #[cold]
     fn remove_stale_timers(&mut self) {
         self.closed_since_sweep = 0;
-        let (pending, ports) = (&self.pending, &self.ports);
+        let pending = &self.pending;
+        let ports = &self.ports;
         let gone = self.queue.remove(|slot| match &pending[slot as usize] {
             Some(Pending::Timer {
                 node, incarnation, ..

@@ -267,7 +267,8 @@ impl Queue {
             let moved = sorted[self.done..][..count].iter();
             self.later_window(at)
                 .extend(moved.map(|due| QueueEntry { at, ..*due }));
-            (self.sorted, self.done) = (sorted, self.done + count);
+            self.sorted = sorted;
+            self.done = self.done + count;
         }
         count
     }
@@ -332,7 +333,8 @@ const RADIX_BITS: u32 = WINDOW_BITS.div_ceil(2);
 /// Orders events by a digit of their time; those with equal digits keep their order.
 fn sort_by_digit(from: &[QueueEntry], to: &mut [QueueEntry], shift: u32) {
     let digit = |due: &QueueEntry| (due.at.as_micros() >> shift) as usize % (1 << RADIX_BITS);
-    let (mut offsets, mut before) = ([0_u32; 1 << RADIX_BITS], 0);
+    let mut offsets = [0_u32; 1 << RADIX_BITS];
+    let mut before = 0;
     for due in from {
         offsets[digit(due)] += 1;
     }
@@ -353,8 +355,9 @@ mod tests {
 
     #[test]
     fn near_and_far_events_in_any_sequence_leave_as_from_a_sorted_set() {
-        let (mut queue, mut set, mut now) =
-            (Queue::default(), std::collections::BTreeSet::new(), 0);
+        let mut queue = Queue::default();
+        let mut set = std::collections::BTreeSet::new();
+        let mut now = 0;
         for slot in 0..30_000_u32 {
             let draw = |n, bound| {
                 u64::from(

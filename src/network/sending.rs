@@ -24,10 +24,8 @@ impl<W: Clone> Network<W> {
 
     #[inline(never)]
     fn send_copies(&mut self, message: &Multicast<'_>, receivers: &[NodeId]) {
-        let (from, sender) = (
-            message.from,
-            self.count_sent(message, receivers.len() as u64),
-        );
+        let from = message.from;
+        let sender = self.count_sent(message, receivers.len() as u64);
         let conditions = self.links.conditions(from, from);
         for &to in receivers {
             let (account, nth) = self.count_on_link(sender, (from, to), message.bytes);
@@ -35,10 +33,8 @@ impl<W: Clone> Network<W> {
                 .links
                 .draw_transmission(&self.draws, conditions, (from, to), nth);
             self.last_number += 1;
-            let (sent, receiver) = (
-                (self.last_number, self.now),
-                (to, self.incarnation(to), account),
-            );
+            let sent = (self.last_number, self.now);
+            let receiver = (to, self.incarnation(to), account);
             let slot = self.put(
                 #[inline(always)]
                 || {
@@ -99,7 +95,8 @@ impl<W: Clone> Network<W> {
                 self.count_end(flight.accounting_info(), End::Dropped);
                 return outcomes.push(SendOutcome::Crowded(flight));
             }
-            (flight.arrives_at, flight.ends_early) = (times.0, ends_early(times.0, times.1));
+            flight.arrives_at = times.0;
+            flight.ends_early = ends_early(times.0, times.1);
             if flight.is_copy {
                 self.count_duplicate(flight.accounting_info());
                 // The original was the last message numbered.
@@ -120,7 +117,8 @@ impl<W: Clone> Network<W> {
 
     /// Schedules the end of a message, unless its link is held.
     fn launch(&mut self, flight: Flight, from: NodeId) {
-        let (to, ends_at) = (flight.to, flight.ends_at());
+        let to = flight.to;
+        let ends_at = flight.ends_at();
         let slot = self.put(|| Pending::Flight(flight));
         let due = self.due(ends_at, slot);
         if self.is_holding(from, to) {

@@ -153,7 +153,8 @@ impl<W: Clone> Network<W> {
             .map(|slot| (self.flight_mut(slot).number, slot))
             .collect();
         order.sort_unstable();
-        let (now, mut last) = (self.now, SimTime::ZERO);
+        let now = self.now;
+        let mut last = SimTime::ZERO;
         for (_, slot) in order {
             let flight = self.flight_mut(slot);
             let behind = last.since(flight.arrives_at);
@@ -390,7 +391,8 @@ mod tests {
             }
             (firsts, order)
         };
-        let ((plain, _), (firsts, order)) = (run(false), run(true));
+        let (plain, _) = run(false);
+        let (firsts, order) = run(true);
         assert_eq!(
             plain, firsts,
             "the firsts travel as if there were no copies"

@@ -44,7 +44,8 @@ fn send(network: &mut Wire, from: NodeId, to: NodeId) {
 /// Returns a network with a latency of 20 to 200 ms and a loss of 30%.
 fn unreliable() -> Wire {
     let mut network = network();
-    let (min, max) = (Span::from_millis(20), Span::from_millis(200));
+    let min = Span::from_millis(20);
+    let max = Span::from_millis(200);
     let latency = LinkSetting::Latency(Some(Latency::Uniform { min, max }));
     network.links.set(LinkSelector::Everywhere, latency, at(0));
     network.links.loss = Ratio::from_ppm(300_000).into();
@@ -410,7 +411,8 @@ fn is_reported(links: u32) {
     let mut is_closed = [false; 4];
     for step in 0..3_000 {
         let draw = |n: u64, bound| draws.draw(step * 8 + n).below(bound) as usize;
-        let (a, b) = (draw(0, 4), draw(1, 4));
+        let a = draw(0, 4);
+        let b = draw(1, 4);
         match draw(2, 12) {
             0 if !is_closed[a] => {
                 network.pause(ports[a]);
@@ -422,7 +424,8 @@ fn is_reported(links: u32) {
             }
             2 if !is_closed[a] && draw(3, 3) == 0 => {
                 network.close(ports[a]);
-                (is_closed[a], is_paused[a]) = (true, false);
+                is_closed[a] = true;
+                is_paused[a] = false;
             }
             3 if is_closed[a] => {
                 network.open(ports[a]);

@@ -18,7 +18,8 @@ impl<W: Clone> Network<W> {
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn set_aligned_timer(&mut self, node: NodeId, after: Span, payload: W) {
         if let Some(slot) = self.put_timer(node, after, payload) {
-            let (at, sequence) = (self.now.after(after), node.0.into());
+            let at = self.now.after(after);
+            let sequence = node.0.into();
             self.queue.push(QueueEntry { at, sequence, slot });
         }
     }

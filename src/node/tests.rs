@@ -383,7 +383,8 @@ fn a_message_dropped_from_a_small_cache_is_forwarded_again_but_is_no_news() {
         .with_peers(&[ADA, BOB])
         .with(|s| s.set(CACHE, 1))
         .wanting(0);
-    let (first, second) = (rumor(CY, 1), rumor(BOB, 1));
+    let first = rumor(CY, 1);
+    let second = rumor(BOB, 1);
     me.hear(ADA, first);
     me.hear(ADA, second);
     let expected = forwarded(first, Verdict::Stale { known: 1 }, false, &[BOB]);

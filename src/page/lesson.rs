@@ -388,7 +388,8 @@ impl OpenLesson {
         self.presentation = LessonPresentation::of(&self.lesson);
         self.tries = self.lesson.tries_as_written();
         self.fix_order = FixOrder::of(&self.lesson);
-        (self.guess, self.before) = (None, None);
+        self.guess = None;
+        self.before = None;
         self.put(self.first());
         vec![Cue::Begin]
     }
@@ -441,7 +442,8 @@ impl OpenLesson {
     }
 
     fn put(&mut self, place: Stop) {
-        (self.place, self.towards) = (place, None);
+        self.place = place;
+        self.towards = None;
     }
 
     /// Plays on to a place, after these cues.
@@ -489,7 +491,8 @@ impl OpenLesson {
 
         self.put(to);
         if to == Stop::Choice {
-            (self.guess, self.fix_order) = (None, FixOrder::of(&self.lesson));
+            self.guess = None;
+            self.fix_order = FixOrder::of(&self.lesson);
         }
 
         match moment {
@@ -612,7 +615,8 @@ impl OpenLesson {
 
     /// Returns what the page shows besides the [view](Self::view).
     pub(crate) fn step_context(&self) -> StepContext {
-        let (lesson, places) = (self.lesson(), self.places());
+        let lesson = self.lesson();
+        let places = self.places();
         let place = self.towards.unwrap_or(self.place);
         let at = places.iter().position(|other| *other == place);
         let is_paused = self.towards.is_none();

@@ -139,7 +139,8 @@ impl MessageView {
     /// Returns a message that nobody has read.
     fn unread(run: &Simulation, transit: Transit, packet: &Packet, fate: String) -> Self {
         let sender = transit.from.map_or("You".to_owned(), |id| name(run, id));
-        let (number, sent_at) = (transit.number, transit.sent_at);
+        let number = transit.number;
+        let sent_at = transit.sent_at;
 
         Self {
             number,
@@ -209,7 +210,9 @@ impl MessageView {
     }
 
     fn arrived(arrival: &Arrival<'_>) -> Self {
-        let (run, transit, packet) = (arrival.after, arrival.transit, &arrival.packet);
+        let run = arrival.after;
+        let transit = arrival.transit;
+        let packet = &arrival.packet;
         let fate = format!("arrived at {}", tenths(run.now()));
 
         Self {

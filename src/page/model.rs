@@ -205,7 +205,8 @@ impl Model {
 
     /// Opens what the address names at the start, and plays the room if it is to play.
     fn open_first_address(&mut self, mut address: Address, hash: &str) {
-        let (mode, is_clean) = (self.mode, self.env.visit() == Visit::Clean);
+        let mode = self.mode;
+        let is_clean = self.env.visit() == Visit::Clean;
         // The address of a lesson has no link to the playground's run, and neither has that of a very long run.
         let is_of_file = is_link_to_lessons(hash.trim_start_matches('#'));
         if (hash.is_empty() || is_of_file) && !is_clean {

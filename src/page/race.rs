@@ -196,7 +196,8 @@ impl Race {
         else {
             return String::new();
         };
-        let (least, most) = (of_a.min(of_b), of_a.max(of_b));
+        let least = of_a.min(of_b);
+        let most = of_a.max(of_b);
         if most == 0 {
             return String::new();
         }
@@ -253,7 +254,8 @@ pub(crate) fn titles(
     commands: &OwnCommands,
 ) -> [String; 2] {
     let mut differences = [0, 1].map(|side| {
-        let (ours, theirs) = (snapshots[side], snapshots[1 - side]);
+        let ours = snapshots[side];
+        let theirs = snapshots[1 - side];
         let settings = ours
             .settings
             .iter()

@@ -153,7 +153,8 @@ mod tests {
 
     #[test]
     fn wins_come_back_with_the_name_and_under_their_released_keys() {
-        let (storage, room) = (Memory::default(), PuzzleRoom::named("zombie").unwrap());
+        let storage = Memory::default();
+        let room = PuzzleRoom::named("zombie").unwrap();
         let homework = Homework::new("Week 3", vec![room]).unwrap();
         let student = |name| Student::named(name).unwrap();
 
@@ -189,7 +190,8 @@ mod tests {
 
     #[test]
     fn the_names_with_wins_in_a_homework_are_listed_as_they_were_typed() {
-        let (storage, room) = (Memory::default(), PuzzleRoom::named("zombie").unwrap());
+        let storage = Memory::default();
+        let room = PuzzleRoom::named("zombie").unwrap();
         let [third, fourth] =
             ["Week 3", "Week 4"].map(|title| Homework::new(title, vec![room]).unwrap());
         let mut wins = Wins::default();

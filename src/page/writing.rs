@@ -173,7 +173,8 @@ impl Writing {
 
     /// Removes the marks that came from the room on the page.
     pub(crate) fn forget_room(&mut self) {
-        (self.room_mistake, self.trace) = (None, None);
+        self.room_mistake = None;
+        self.trace = None;
         self.room_warnings.clear();
     }
 

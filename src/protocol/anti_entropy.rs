@@ -145,7 +145,8 @@ impl Protocol for State {
         self.forget(cx);
         let Some(partner) = cx.partner() else { return };
         cx.sending_rule(rule::START_EXCHANGE, "starts to compare tables with {to}");
-        let (direction, comparison) = (cx.word(DIRECTION), cx.word(COMPARISON));
+        let direction = cx.word(DIRECTION);
+        let comparison = cx.word(COMPARISON);
         match (comparison, direction) {
             (FULL, PUSH_PULL) => self.send_updates(partner, EXCHANGE, all(cx), cx),
             (FULL, PUSH) => self.send_updates(partner, TABLE, all(cx), cx),

@@ -184,7 +184,8 @@ impl Books {
     /// Returns the heap size in bytes, without the parts that it shares with `other`.
     #[must_use]
     pub fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
-        let (Some(table), other) = (self.table(), other.and_then(Self::table)) else {
+        let other = other.and_then(Self::table);
+        let Some(table) = self.table() else {
             return 0;
         };
         let pairs = table
@@ -248,7 +249,8 @@ mod tests {
             |n| if n == 100 { 1 << 20 } else { mix(n) % 40 },
         ];
         for pattern in patterns {
-            let (mut books, mut map) = (Books::default(), BTreeMap::new());
+            let mut books = Books::default();
+            let mut map = BTreeMap::new();
             for n in 0..200 {
                 let origin = NodeId(pattern(n) as u32);
                 // Some versions fit into the index, and some do not.

@@ -259,7 +259,8 @@ impl ProtocolConfig {
                 }
             }
         }
-        let (name, members) = (self.about().name, self.about_membership().name);
+        let name = self.about().name;
+        let members = self.about_membership().name;
         Err(format!("{name} over {members} has no {word}"))
     }
 

@@ -384,7 +384,8 @@ impl Context<'_> {
     /// Marks a message as seen, and returns whether it was new.
     #[inline]
     pub fn see(&mut self, uuid: Uuid) -> bool {
-        let (rules, seen) = (self.env.rules, &mut self.me.seen);
+        let rules = self.env.rules;
+        let seen = &mut self.me.seen;
         match rules.forget() {
             None => seen.insert(uuid, rules.cache()),
             Some(forget) => seen.insert_for(uuid, rules.cache(), self.now, forget),

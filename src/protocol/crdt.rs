@@ -559,7 +559,8 @@ impl State {
         let other = &mut self.others[at];
         if other.epoch < epoch {
             // It has lost its state.
-            (other.epoch, other.acked) = (epoch, [0; 2]);
+            other.epoch = epoch;
+            other.acked = [0; 2];
         }
         other
     }

@@ -529,7 +529,8 @@ impl State {
             return self.news(cx);
         }
         let ttl = message.ttl.saturating_sub(1);
-        let (onward, hops) = (Message { ttl, ..*message }, cx.hops() + 1);
+        let onward = Message { ttl, ..*message };
+        let hops = cx.hops() + 1;
         if message.origin == cx.me.id() || !self.cache_message(onward, cx) {
             return;
         }

@@ -132,8 +132,10 @@ impl Protocol for State {
             self.start(cx);
         }
         self.beat += 1;
-        let ([fail, cleanup], now) = ([FAIL, CLEANUP].map(|which| cx.number(which)), cx.now);
-        let (fail, cleanup) = (cx.rounds(fail), cx.rounds(cleanup));
+        let [fail, cleanup] = [FAIL, CLEANUP].map(|which| cx.number(which));
+        let now = cx.now;
+        let fail = cx.rounds(fail);
+        let cleanup = cx.rounds(cleanup);
         let all: Vec<_> = self.members.iter().copied().collect();
         for known in all {
             let Opinion { about, number, .. } = known.said;

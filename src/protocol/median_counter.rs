@@ -295,9 +295,12 @@ impl State {
         let [counter_max, cooling, rounds_max] =
             [COUNTER, STATE_C_ROUNDS, ROUNDS].map(|option| cx.number(option));
         self.spreading.retain_mut(|rumor| {
-            let (ahead, behind) = (rumor.ahead, rumor.behind);
+            let ahead = rumor.ahead;
+            let behind = rumor.behind;
             let met_c = rumor.met_c;
-            (rumor.ahead, rumor.behind, rumor.met_c) = (0, 0, false);
+            rumor.ahead = 0;
+            rumor.behind = 0;
+            rumor.met_c = false;
             if met_c && rumor.counter < counter_max {
                 cx.rule(rule::JUMP_TO_STATE_C, "jumps to the limit")
                     .continues(rumor.message.origin);

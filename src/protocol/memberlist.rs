@@ -429,10 +429,8 @@ impl Reach for State {
 }
 
 fn rule_for_options(number: u8, options: Options<'_>) -> Option<&'static str> {
-    let (has_tcp, has_helpers) = (
-        options.word(TCP) != UDP_ONLY,
-        options.number(INDIRECT_CHECKS) > 0,
-    );
+    let has_tcp = options.word(TCP) != UDP_ONLY;
+    let has_helpers = options.number(INDIRECT_CHECKS) > 0;
     let gossips = options.number(GOSSIP_INTERVAL) > 0 && options.number(FANOUT) > 0;
     let swaps = options.number(PUSH_PULL_INTERVAL) > 0;
     Some(match number {
@@ -536,7 +534,8 @@ impl State {
             .members
             .thinks(target, Liveness::Suspect)
             .then_some(target);
-        let (timeout, probe_interval) = (millis(TIMEOUT, cx), cx.rounds(self.health + 1));
+        let timeout = millis(TIMEOUT, cx);
+        let probe_interval = cx.rounds(self.health + 1);
         cx.sending_rule(rule::PROBE, "pings {to}")
             .awaits(target, probe_interval);
         self.send_with_updates(PING, number, target, suspect, cx);
@@ -627,7 +626,8 @@ impl State {
         match said.is {
             Liveness::Alive => self.apply_update(from, said, cx),
             Liveness::Suspect | Liveness::Dead => {
-                let (is, by) = (Liveness::Suspect, cx.me.id());
+                let is = Liveness::Suspect;
+                let by = cx.me.id();
                 self.apply_update(from, Opinion { is, by, ..said }, cx);
             }
         }
@@ -771,7 +771,8 @@ impl State {
     /// Returns the news for a message that already has `used` pieces: as much as fits.
     fn take_broadcasts(&mut self, used: usize, cx: &Context<'_>) -> Vec<Opinion> {
         let all: Vec<Opinion> = self.news.iter().collect();
-        let (count, budget) = (all.len(), cx.number(UDP_BUFFER_SIZE) as usize);
+        let count = all.len();
+        let budget = cx.number(UDP_BUFFER_SIZE) as usize;
         let bytes = cx.wire_bytes(&Packet::Opinions(GOSSIP, 0, all.into())) as usize;
         let fits = if bytes > budget {
             count * budget / bytes
@@ -847,7 +848,8 @@ impl State {
         }
         self.next_reconnect = cx.now + every;
         let patience = millis(RECONNECT_TIMEOUT, cx);
-        let (now, members) = (cx.now, &mut self.members);
+        let now = cx.now;
+        let members = &mut self.members;
         self.dead.retain(|dead| {
             let is_kept = now.since(dead.since) <= patience;
             if !is_kept {

@@ -87,7 +87,8 @@ impl Origins {
     /// Makes room for an origin that is not there, and returns its place. In a direct index the caller writes the entry.
     #[inline(never)]
     fn add(&mut self, origin: NodeId) -> u32 {
-        let (row_index, length) = (self.length, self.len());
+        let row_index = self.length;
+        let length = self.len();
         match &mut self.index {
             Index::Direct(first, entries)
                 if (origin.0.wrapping_sub(*first) as usize) < entries.len() => {}
@@ -116,7 +117,8 @@ impl Origins {
                 return;
             }
         }
-        let (mut all, mut next) = (Vec::with_capacity(self.len() * 2), 0);
+        let mut all = Vec::with_capacity(self.len() * 2);
+        let mut next = 0;
         all.extend(std::iter::from_fn(|| self.next(&mut next)));
         let (Ok(at) | Err(at)) = search(&all, origin);
         all.insert(at, (origin, self.length));
@@ -140,10 +142,8 @@ impl Origins {
         let span =
             Some(highest - lowest).filter(|span| *span <= (2 * self.length + 128).min(SPAN_MAX))?;
         // New nodes have higher numbers.
-        let (first, last) = (
-            lowest.saturating_sub(span / 8),
-            highest.saturating_add(span / 2 + 8),
-        );
+        let first = lowest.saturating_sub(span / 8);
+        let last = highest.saturating_add(span / 2 + 8);
         Some((first, vec![Entry::default(); (last - first) as usize + 1]))
     }
 

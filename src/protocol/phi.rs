@@ -378,8 +378,10 @@ impl ArrivalHistory {
         };
         // From the latest heartbeat backwards: each silence with the distribution that was known before it.
         let mut silences = Vec::new();
-        let (mut began, mut silence) = (self.last, now.since(self.last));
-        let (mut known, mut recent) = (self.window.sums(), self.recent.iter().rev());
+        let mut began = self.last;
+        let mut silence = now.since(self.last);
+        let mut known = self.window.sums();
+        let mut recent = self.recent.iter().rev();
         for beat in (self.count.saturating_sub(HISTORY_BEATS)..=self.count).rev() {
             silences.push((began, silence, known.distribution(chosen)));
             let death = self.deaths.iter().find(|(ended_by, _)| *ended_by == beat);
@@ -544,7 +546,8 @@ impl Distribution {
     fn phi(&self, silence: Span) -> f64 {
         /// The maximum phi. Smaller probabilities are 0 in floating point.
         const PHI_MAX: f64 = 300.0;
-        let (silence, mean) = (silence.as_micros() as f64, self.mean as f64);
+        let silence = silence.as_micros() as f64;
+        let mean = self.mean as f64;
         let Some(deviation) = self.deviation else {
             return silence * 1e6 / (mean.max(1.0) * LN_10 as f64);
         };

@@ -123,7 +123,8 @@ impl Protocol for State {
             cx.sending_rule(rule::PIGGYBACK, does)
                 .continues(message.origin);
             if *sent == 0 && message.origin == cx.me.id() {
-                let (message, to) = (*message, [to].into());
+                let message = *message;
+                let to = [to].into();
                 cx.report(Report::Gossiped { message, to });
             }
             let hops = cx.me.row(message.origin).map_or(0, |row| row.hops);

@@ -243,7 +243,8 @@ pub(super) fn suspicion_time(
     if expected == 0 {
         return Span::from_micros(min_timeout);
     }
-    let (confirmed, all) = (log(confirmed + 1), log(expected + 1));
+    let confirmed = log(confirmed + 1);
+    let all = log(expected + 1);
     let reduction = u128::from(min_timeout * factor.saturating_sub(1)) * u128::from(confirmed)
         / u128::from(all);
     let reduction = u64::try_from(reduction).unwrap_or(u64::MAX);

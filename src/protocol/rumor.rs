@@ -163,7 +163,8 @@ impl Protocol for State {
     fn round(&mut self, cx: &mut Context<'_>) {
         self.apply_feedback(cx);
         start_anti_entropy(cx);
-        let (direction, fanout) = (cx.word(DIRECTION), cx.number(FANOUT));
+        let direction = cx.word(DIRECTION);
+        let fanout = cx.number(FANOUT);
         // A node that only pushes and has nothing hot needs no partner.
         if direction == PUSH && self.hot.is_empty() {
             return;
@@ -200,7 +201,8 @@ impl Protocol for State {
             }
             (Packet::Request(PULL_REQUEST, _), Some(from)) => self.tell(from, cx),
             (Packet::Versions(COMPARE, theirs), Some(from)) => {
-                let (newer, lacking) = (cx.newer_than(theirs), cx.lacking(theirs));
+                let newer = cx.newer_than(theirs);
+                let lacking = cx.lacking(theirs);
                 if !newer.is_empty() {
                     cx.send(from, Packet::Rumors(TABLE, newer.into()));
                 }
@@ -425,7 +427,8 @@ impl State {
             if began.is_some_and(|began| hot.since >= began) {
                 return true;
             }
-            let (message, me) = (hot.message, cx.me.id());
+            let message = hot.message;
+            let me = cx.me.id();
             cx.sending_rule(rule::SPREAD, "tells {to} about {book}")
                 .continues(message.origin);
             if hot.sent == 0 && message.origin == me {
@@ -447,8 +450,10 @@ impl State {
             if counts_hearing {
                 return stays_hot(hot, hot.sent, cx);
             }
-            let (was_news, was_known) = (hot.was_news, hot.was_known);
-            (hot.was_news, hot.was_known) = (false, false);
+            let was_news = hot.was_news;
+            let was_known = hot.was_known;
+            hot.was_news = false;
+            hot.was_known = false;
             if was_news {
                 if cx.word(RESET) == RESETS {
                     hot.unnecessary_contacts = 0;
@@ -464,7 +469,9 @@ impl State {
 /// Starts a comparison of everything the node knows with another node, if its turn has come. Nodes take turns, so that they do
 /// not all compare in the same round.
 fn start_anti_entropy(cx: &mut Context<'_>) {
-    let (me, nth, every) = (cx.me.id(), cx.me.rounds(), cx.number(ANTI_ENTROPY_INTERVAL));
+    let me = cx.me.id();
+    let nth = cx.me.rounds();
+    let every = cx.number(ANTI_ENTROPY_INTERVAL);
     if every == 0 || !(nth + u64::from(me.0)).is_multiple_of(every.into()) {
         return;
     }

@@ -433,7 +433,8 @@ impl Script {
             .check(&self.state, &self.timers, &self.program, cx)
         {
             // Nothing else should have to go through a state that is too large.
-            (self.state, self.timers) = (Map::new().into(), TimerValues::default());
+            self.state = Map::new().into();
+            self.timers = TimerValues::default();
             return Err(LimitExceeded {
                 reason,
                 place: None,
@@ -455,7 +456,8 @@ impl Script {
         mistakes: &mut Vec<Diagnostic>,
         cx: &mut Context<'_>,
     ) -> Result<PreparedMessages, LimitExceeded> {
-        let (mut prepared, mut latest_rumor) = (Vec::with_capacity(outgoing_messages.len()), None);
+        let mut prepared = Vec::with_capacity(outgoing_messages.len());
+        let mut latest_rumor = None;
         for outgoing in outgoing_messages {
             let exceeded_here = LimitExceeded::at(Some(outgoing.place));
             let message = prepare_message(outgoing, &mut latest_rumor, &self.program, cx);

@@ -214,7 +214,8 @@ impl State {
 
     /// Stores a favourite in its slot, replacing the older one.
     fn store(&mut self, message: Message) {
-        let (origin, version) = (message.origin, message.version);
+        let origin = message.origin;
+        let version = message.version;
         if version + SLOTS > self.slots.latest(origin) {
             self.slots.add(message);
             let slot = version % SLOTS;

@@ -81,7 +81,8 @@ impl SeenCache {
     /// copies do not have.
     #[must_use]
     pub fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
-        let (Some(cache), other) = (&self.0, other.and_then(|other| other.0.as_ref())) else {
+        let other = other.and_then(|other| other.0.as_ref());
+        let Some(cache) = &self.0 else {
             return 0;
         };
         let weight = |ring: &Ring, other: Option<&Ring>| {
@@ -239,7 +240,8 @@ impl Cache {
             }
             straight
         };
-        (self.ring, self.times) = (straight(&self.ring), straight(&self.times));
+        self.ring = straight(&self.ring);
+        self.times = straight(&self.times);
         self.oldest = 0;
         self.forgotten += excess as u64;
         self.rebuild_table();
@@ -393,7 +395,8 @@ mod tests {
 
     #[test]
     fn expired_messages_are_new_again() {
-        let (mut seen, forget) = (SeenCache::default(), Span::from_secs(10));
+        let mut seen = SeenCache::default();
+        let forget = Span::from_secs(10);
         let at = |seconds| SimTime::ZERO + Span::from_secs(seconds);
         let [one, two, three] = [1, 2, 3].map(Uuid::from_u128);
         assert!(seen.insert(one, 2), "before anything was forgotten by age");

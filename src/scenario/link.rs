@@ -265,7 +265,8 @@ impl Link {
             NOTHING => (None, Vec::new()),
             text => {
                 let mut words = text.split(' ');
-                let (slug, of) = (words.next().unwrap_or_default(), words.next());
+                let slug = words.next().unwrap_or_default();
+                let of = words.next();
                 let scenario = edition(editions, version, slug, of.unwrap_or_default())?;
                 (Some(scenario), words.map(str::to_owned).collect())
             }
@@ -489,7 +490,8 @@ pub(crate) fn percent_encoded(text: &str) -> String {
 
 /// Decodes `%20` and the like. Browsers leave a percent sign as it is, so one without two hexadecimal digits behind it stays.
 fn percent_decoded(text: &str) -> String {
-    let (mut bytes, mut rest) = (Vec::with_capacity(text.len()), text.as_bytes());
+    let mut bytes = Vec::with_capacity(text.len());
+    let mut rest = text.as_bytes();
     while let [first, after @ ..] = rest {
         let digits = after.first_chunk().filter(|_| *first == b'%');
         let digits = digits.and_then(|digits: &[u8; 2]| std::str::from_utf8(digits).ok());
@@ -511,7 +513,9 @@ fn unsealed(link: &str) -> Result<(u32, String), LinkError> {
         ));
     }
     let mut parts = link.split('.');
-    let (version, payload, sum) = (parts.next(), parts.next(), parts.next());
+    let version = parts.next();
+    let payload = parts.next();
+    let sum = parts.next();
     let number = version.and_then(version_number);
     let (Some(number), Some(payload)) = (number, payload) else {
         return wrong(format!(

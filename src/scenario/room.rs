@@ -79,10 +79,8 @@ impl Room {
         else {
             return done;
         };
-        let (node, most) = (
-            self.directory().label(node),
-            grouped(Budget::TIMER_FIRINGS_PER_INSTANT_MAX.into()),
-        );
+        let node = self.directory().label(node);
+        let most = grouped(Budget::TIMER_FIRINGS_PER_INSTANT_MAX.into());
         let sentence = format!(
             "at {at}, {most} timers of {node} fired while no time passed, and the next was dropped; set longer timers"
         );

@@ -379,7 +379,8 @@ impl ScheduledRun {
         );
         for refused in self.refused.iter().rev() {
             let index = steps.partition_point(|step| *step < refused.steps);
-            let (moment, command) = (refused.given.moment, refused.meant.clone());
+            let moment = refused.given.moment;
+            let command = refused.meant.clone();
             recording
                 .commands
                 .insert(index, TimedCommand { moment, command });

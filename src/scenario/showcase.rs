@@ -213,7 +213,8 @@ impl Timing {
     }
 
     fn complaint(self, entry: &Entry, config: &ProtocolConfig) -> Option<String> {
-        let (guide, round) = (entry.guide, self.settings.gossip());
+        let guide = entry.guide;
+        let round = self.settings.gossip();
         let title = guide.title;
         if guide.needs_rounds && round.is_none() {
             return Some(format!("{title} works in rounds, and your room has none."));

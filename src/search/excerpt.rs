@@ -122,7 +122,8 @@ mod tests {
 
     #[test]
     fn long_data_is_cut_to_the_mark_and_to_what_differs() {
-        let (long, shorter) = (Value::from_iter(100..130), Value::from_iter(100..129));
+        let long = Value::from_iter(100..130);
+        let shorter = Value::from_iter(100..129);
         assert_eq!(excerpt(&long, &[&shorter], "104"), "[104, …]");
         assert_eq!(excerpt(&long, &[&shorter], ""), "[129, …]");
         assert_eq!(

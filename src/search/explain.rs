@@ -175,10 +175,8 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
         last.at = until;
         last.detail.notes.clear();
     }
-    let (step, at) = (
-        replay.steps.get(explainer.decisive_step),
-        explainer.time_of(explainer.decisive_step),
-    );
+    let step = replay.steps.get(explainer.decisive_step);
+    let at = explainer.time_of(explainer.decisive_step);
     let node = step
         .and_then(|step| step.node)
         .or(living_nodes(&replay.room).first().copied());
@@ -302,7 +300,8 @@ impl<'a> Explainer<'a> {
 
     /// Returns the sentence about the cause of a lack, after a space. It is empty if the diagnosis finds nothing in the way.
     fn cause_sentence(&self, lack: Lack<'_>, node: NodeId) -> String {
-        let (run, diagnosis) = (&self.replay.room, diagnose(&self.replay.room, lack));
+        let run = &self.replay.room;
+        let diagnosis = diagnose(&self.replay.room, lack);
         // The log does not show what a script has stored, or what its messages mean.
         let is_guess = |cause: &Cause| match cause {
             Cause::Refused { .. }
@@ -356,10 +355,8 @@ impl<'a> Explainer<'a> {
             ..Detail::default()
         };
         for (step_index, text, detail) in narrated.chain([(self.decisive_step, conclusion, last)]) {
-            let (previous_at, at) = (
-                sentences.last().map_or(SimTime::ZERO, |last| last.at),
-                self.time_of(step_index),
-            );
+            let previous_at = sentences.last().map_or(SimTime::ZERO, |last| last.at);
+            let at = self.time_of(step_index);
             if at >= previous_at + pause_min {
                 let text = format!("{} pass.", rough_duration(at.since(previous_at)));
                 sentences.push(Sentence {
@@ -428,7 +425,8 @@ impl<'a> Explainer<'a> {
                 return;
             };
             self.narrate_message(message.flight.number, 0);
-            (node, before_step) = (message.from, step_index);
+            node = message.from;
+            before_step = step_index;
         }
     }
 

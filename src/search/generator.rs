@@ -164,7 +164,8 @@ pub(super) fn random_case(
         && subject.kept_topology.is_none()
         && draws.one_in(2);
     if is_longer_than_ttl {
-        (case.node_count, case.topology_index) = (HOPS_MAX + 2, LINE_TOPOLOGY_INDEX);
+        case.node_count = HOPS_MAX + 2;
+        case.topology_index = LINE_TOPOLOGY_INDEX;
     }
     let mut builder = CaseBuilder::new(subject, case, draws);
     if is_longer_than_ttl {
@@ -257,7 +258,8 @@ impl<'a> CaseBuilder<'a> {
             ]);
             return self.pick_span_ms(max);
         }
-        let (anchor, divisor) = (self.draws.pick(&times), self.draws.pick(&[8, 1]));
+        let anchor = self.draws.pick(&times);
+        let divisor = self.draws.pick(&[8, 1]);
         let offset = self.pick_span_ms(self.round_ms / divisor);
         if self.draws.one_in(3) {
             anchor.saturating_sub(offset)
@@ -268,7 +270,8 @@ impl<'a> CaseBuilder<'a> {
 
     /// Returns the beginning and the end of an outage, or of a time with repicks.
     fn pick_interval_ms(&mut self) -> (u64, u64) {
-        let (start_ms, end_ms) = (self.pick_instant_ms(), self.case.earliest_end_ms);
+        let start_ms = self.pick_instant_ms();
+        let end_ms = self.case.earliest_end_ms;
         // Nodes give up on each other only after long, and that shows only if news is still on its way.
         if end_ms >= LONG_RUN_ROUNDS_MIN * self.round_ms && self.draws.one_in(3) {
             return (
@@ -303,7 +306,8 @@ impl<'a> CaseBuilder<'a> {
     }
 
     fn add_request(&mut self, question: Question) {
-        let (at_ms, node) = (self.pick_instant_ms(), self.pick_node());
+        let at_ms = self.pick_instant_ms();
+        let node = self.pick_node();
         let value = match question {
             // Equal values show a counter that takes them for duplicates.
             Question::Sum => self.draws.between(1, 5),
@@ -314,7 +318,8 @@ impl<'a> CaseBuilder<'a> {
     }
 
     fn add_favourite(&mut self) {
-        let (at_ms, node) = (self.pick_instant_ms(), self.pick_node());
+        let at_ms = self.pick_instant_ms();
+        let node = self.pick_node();
         let title_index = self.draws.between(1, TITLES.len() as u64) as usize - 1;
         self.add(at_ms, CaseAction::NewFavourite(node, title_index));
     }
@@ -336,13 +341,12 @@ impl<'a> CaseBuilder<'a> {
 
     /// Adds one fault.
     pub(super) fn add_one_fault(&mut self, fault: FaultKind) {
-        let (node, (start_ms, until_ms)) = (self.pick_node(), self.pick_interval_ms());
+        let node = self.pick_node();
+        let (start_ms, until_ms) = self.pick_interval_ms();
         let (first_action, last_action) = match fault {
             FaultKind::Loss | FaultKind::Duplicate | FaultKind::Reorder => {
-                let (link, messages_on_link) = (
-                    self.draws.pick(&self.likely_links),
-                    self.guess_messages_on_link(),
-                );
+                let link = self.draws.pick(&self.likely_links);
+                let messages_on_link = self.guess_messages_on_link();
                 let first_ordinal = self.draws.mostly_small(messages_on_link);
                 let count = self.draws.pick(&[1, 1, 1, 1, 2, 3, 5, 8, messages_on_link]);
                 let count = if self.must_be_brief(fault) { 1 } else { count };
@@ -405,10 +409,8 @@ impl<'a> CaseBuilder<'a> {
         if unreached.len() < survivors_min {
             return;
         }
-        let (links, mut frontier) = (
-            self.case.initial_links(self.subject),
-            vec![unreached.remove(0)],
-        );
+        let links = self.case.initial_links(self.subject);
+        let mut frontier = vec![unreached.remove(0)];
         while let Some(reached) = frontier.pop() {
             frontier.extend(unreached.extract_if(.., |other| links.contains(&(reached, *other))));
         }
@@ -492,10 +494,8 @@ impl<'a> CaseBuilder<'a> {
             }
             return;
         }
-        let (percent, last_ordinal) = (
-            self.draws.pick(&[10, 25, 50, 75]),
-            self.guess_messages_on_link(),
-        );
+        let percent = self.draws.pick(&[10, 25, 50, 75]);
+        let last_ordinal = self.guess_messages_on_link();
         let first_ordinal = if self.draws.one_in(2) {
             1
         } else {

@@ -236,7 +236,8 @@ impl Replay {
 
     /// Gives the remaining commands and runs up to an instant, without recording. Returns false after so much work, and after a panic.
     pub(super) fn run_unrecorded_to(&mut self, end: SimTime, work_max: u64) -> bool {
-        let (simulation, commands) = (&mut self.room.simulation, &mut self.pending_commands);
+        let simulation = &mut self.room.simulation;
+        let commands = &mut self.pending_commands;
         let work_limit = simulation.work().saturating_add(work_max);
         let work_left = |simulation: &Simulation| work_limit.saturating_sub(simulation.work());
         let run_to_end = || {
@@ -251,11 +252,10 @@ impl Replay {
     /// Takes a step and notes what happens in it. Returns false after a panic.
     fn record_step(&mut self, command: Option<&Command>, action: &dyn Fn(&mut Simulation)) -> bool {
         let simulation = &mut self.room.simulation;
-        let (first_entry_number, first_message_number) = (
-            simulation.journal().length(),
-            simulation.network().last_number() + 1,
-        );
-        let (script, mut has_panicked) = (simulation.script().cloned(), false);
+        let first_entry_number = simulation.journal().length();
+        let first_message_number = simulation.network().last_number() + 1;
+        let script = simulation.script().cloned();
+        let mut has_panicked = false;
         let mut act_and_catch_panic =
             || has_panicked = catch_unwind(AssertUnwindSafe(|| action(simulation))).is_err();
         let mut calls = Vec::new();
@@ -514,7 +514,8 @@ impl Replay {
         match &message.flight.packet {
             Packet::Custom(_, packet) => serde_json::from_slice(&packet.data).unwrap_or_default(),
             packet => packet.rumor().map_or(Value::Null, |rumor| {
-                let (port, title) = (rumor.origin.to_string(), self.room.directory().title(rumor.book));
+                let port = rumor.origin.to_string();
+                let title = self.room.directory().title(rumor.book);
                 json!({ "port": port, "payload": title.to_string(), "version": rumor.version, "ttl": rumor.ttl })
             }),
         }

@@ -380,7 +380,8 @@ impl Tried {
             counted(self.messages, "message"),
         ];
         amounts.extend(input_amount);
-        let (runs, nodes) = (counted(self.runs, "run"), counted(self.nodes, "node"));
+        let runs = counted(self.runs, "run");
+        let nodes = counted(self.nodes, "node");
         let mut sentences = vec![format!(
             "{runs} in rooms of up to {nodes}: {}.",
             joined(&amounts, "and")

@@ -90,7 +90,8 @@ impl<'a> ScriptSource<'a> {
 
     /// Returns the tokens of a line, and the rest of an expression that begins in it and has blocks on further lines.
     fn whole_statements(&self, line: usize) -> Range<usize> {
-        let (tokens, Range { mut start, mut end }) = (&self.tokens, self.range_of_line(line));
+        let tokens = &self.tokens;
+        let Range { mut start, mut end } = self.range_of_line(line);
         while start < end && tokens.text(start) == "}" {
             start += 1;
         }
@@ -159,7 +160,8 @@ impl<'a> ScriptSource<'a> {
     }
 
     pub(super) fn cite_condition(&self, condition: ConditionResult) -> Citation {
-        let (tokens, ConditionResult { start, end, .. }) = (&self.tokens, condition);
+        let tokens = &self.tokens;
+        let ConditionResult { start, end, .. } = condition;
         let own = self.cite(start..end, EXPRESSION_CHARS_MAX);
         let Construct::Case(keyword) = condition.construct else {
             return own;
@@ -180,10 +182,8 @@ impl<'a> ScriptSource<'a> {
 
     /// Cites the line of an `if`, if that is short, and has all of this condition and no other.
     pub(super) fn cite_line_of_condition(&self, condition: ConditionResult) -> Option<Citation> {
-        let (citation, line) = (
-            self.cite_line(condition.line),
-            self.range_of_line(condition.line),
-        );
+        let citation = self.cite_line(condition.line);
+        let line = self.range_of_line(condition.line);
         let decides = |index: &usize| {
             matches!(
                 self.tokens.text(*index),
@@ -272,7 +272,8 @@ impl<'a> ScriptSource<'a> {
             return tokens.all[self.head(keyword)].to_vec();
         }
 
-        let (mut code, mut index) = (Vec::new(), self.range_of_line(condition.line).start);
+        let mut code = Vec::new();
+        let mut index = self.range_of_line(condition.line).start;
         while condition.construct == Construct::Closure && index < condition.start {
             code.push(tokens.all[index]);
             index = tokens
@@ -295,10 +296,12 @@ impl<'a> ScriptSource<'a> {
 
     /// Returns the code that a condition leads to if it is true and if it is false, and the index after their statement.
     fn branches(&self, condition: ConditionResult) -> ([Range<usize>; 2], usize) {
-        let (tokens, start) = (&self.tokens, condition.start);
+        let tokens = &self.tokens;
+        let start = condition.start;
         match condition.construct {
             Construct::If | Construct::While => {
-                let (block, end) = (tokens.block_of(start), tokens.statement_end(start));
+                let block = tokens.block_of(start);
+                let end = tokens.statement_end(start);
                 ([block.clone(), block.end..end], end)
             }
             Construct::Do(keyword) if tokens.text(start) == "until" => {
@@ -349,7 +352,8 @@ impl<'a> ScriptSource<'a> {
 
     /// Returns the code that a result keeps from running: the other branch, and what follows a `return`, `continue` or `break`.
     pub(super) fn skipped_code(&self, condition: ConditionResult) -> Vec<Token<'a>> {
-        let (tokens, ([then, otherwise], end)) = (&self.tokens, self.branches(condition));
+        let tokens = &self.tokens;
+        let ([then, otherwise], end) = self.branches(condition);
         let (taken, skipped) = if condition.is_true {
             (then, otherwise)
         } else {

@@ -137,7 +137,8 @@ impl Subject {
     /// Nodes add no peers, unless the scenario says how many they have.
     pub(super) fn adopt_scenario(&mut self, file: &ScenarioFile) -> Result<(), String> {
         let simulation = self.adopt_settings(file)?;
-        let (choice, protocol) = (simulation.choice(), simulation.choice().about());
+        let choice = simulation.choice();
+        let protocol = simulation.choice().about();
         if self.new_rust_simulation.is_some()
             && (!protocol.is_custom || simulation.script().is_some())
         {
@@ -197,10 +198,12 @@ impl Subject {
 
     /// Keeps the commands of a scenario that all rooms get, and returns an empty run with them.
     fn adopt_settings(&mut self, file: &ScenarioFile) -> Result<Simulation, String> {
-        let (mut simulation, mut has_time_passed) = (self.empty_room(Seed(0)).simulation, false);
+        let mut simulation = self.empty_room(Seed(0)).simulation;
+        let mut has_time_passed = false;
         for step in &file.steps {
             let ScenarioAction::Do(command) = &step.action else {
-                (has_time_passed, self.has_unused_commands) = (true, true);
+                has_time_passed = true;
+                self.has_unused_commands = true;
                 continue;
             };
             let is_at_start =
@@ -235,7 +238,8 @@ impl Subject {
     }
 
     fn adopt_script(&mut self, script: &Program) {
-        (self.question, self.takes_requests) = (script.question(), script.takes_requests());
+        self.question = script.question();
+        self.takes_requests = script.takes_requests();
         self.reads_clock = script.reads_clock();
         let criterion = if self.takes_requests || self.has_question_about_nodes() {
             Criterion::Question
@@ -287,7 +291,8 @@ impl Subject {
                 join: None,
             })
             .ok()?;
-        let (mut last_sending_round, mut messages_sent) = (0, 0);
+        let mut last_sending_round = 0;
+        let mut messages_sent = 0;
         let stretched_round_length = Span::from_millis(self.round_ms * self.round_stretch_factor());
         for stretched_rounds in 1..=FAULTLESS_ROOM_STRETCHED_ROUNDS {
             let work_left = FAULTLESS_ROOM_WORK_MAX.saturating_sub(simulation.work());
@@ -299,7 +304,8 @@ impl Subject {
                 return None;
             }
             if stretched_rounds == 1 {
-                let (target, title) = (Target::All, "Emma".to_owned());
+                let target = Target::All;
+                let title = "Emma".to_owned();
                 let input = if self.takes_requests {
                     Command::Request {
                         target,
@@ -311,8 +317,8 @@ impl Subject {
                 simulation.apply(&input).ok()?;
             }
             if simulation.network().last_number() > messages_sent {
-                (messages_sent, last_sending_round) =
-                    (simulation.network().last_number(), stretched_rounds);
+                messages_sent = simulation.network().last_number();
+                last_sending_round = stretched_rounds;
             }
         }
         (last_sending_round <= STRETCHED_ROUNDS_TO_SILENCE_MAX)

@@ -58,7 +58,8 @@ impl RowChange {
 impl TableSnapshots {
     /// Takes new snapshots, and returns what has changed since the last ones. What a node has when it starts or restarts is no change.
     pub(super) fn update(&mut self, simulation: &Simulation) -> TableDiff {
-        let (mut changes, mut forgotten_rows) = (Vec::new(), Vec::new());
+        let mut changes = Vec::new();
+        let mut forgotten_rows = Vec::new();
         self.0
             .resize_with(simulation.members().len(), TableSnapshot::default);
         for ((node, member), snapshot) in simulation.members().iter().zip(&mut self.0) {

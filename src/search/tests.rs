@@ -496,10 +496,8 @@ fn workers_find_the_same_bug_in_any_order() {
         job.work
     };
     let shrink_job = run_on_worker(search.clone()).shrink_job();
-    let (from_workers, from_this_thread) = (
-        run_on_worker(shrink_job.expect("a failed run")),
-        search.run_to_end(),
-    );
+    let from_workers = run_on_worker(shrink_job.expect("a failed run"));
+    let from_this_thread = search.run_to_end();
     assert_eq!(
         (&from_workers.bug, &from_workers.tried),
         (&from_this_thread.bug, &from_this_thread.tried)

@@ -91,10 +91,8 @@ impl<'a> WhatIf<'a> {
         is_goal_reached: &dyn Fn(&Room) -> bool,
     ) -> Vec<usize> {
         let step_if_harmful = |(step_index, mut fork): (usize, Replay)| {
-            let (number, action) = (
-                self.replay.steps[step_index].arrived_message_number?,
-                MessageAction::Drop,
-            );
+            let number = self.replay.steps[step_index].arrived_message_number?;
+            let action = MessageAction::Drop;
             fork.room
                 .simulation
                 .apply(&Command::Message { number, action })
@@ -139,7 +137,8 @@ impl<'a> WhatIf<'a> {
         let horizon = Span::from_millis(
             FORK_ROUNDS * self.subject.round_ms * self.subject.round_stretch_factor(),
         );
-        let (work_before, work_left) = (fork.room.work(), self.work_left.get());
+        let work_before = fork.room.work();
+        let work_left = self.work_left.get();
         let has_finished = fork.run_unrecorded_to(
             goal_at.unwrap_or(fork.room.now().max(last_command_at) + horizon),
             work_left.min(FORK_WORK_MAX),

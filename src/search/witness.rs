@@ -202,7 +202,8 @@ impl<'a> Witness<'a> {
         let pairs = poll.replies.iter().flat_map(|lacking| {
             let flaw = room.wrong_answer(&poll, lacking).map(|wrong| wrong.flaw);
             poll.replies.iter().filter_map(move |holder| {
-                let (own, held) = (lacking.answer.as_ref()?, holder.answer.as_ref()?);
+                let own = lacking.answer.as_ref()?;
+                let held = holder.answer.as_ref()?;
                 let wanted = Wanted::between(own, held, flaw.as_ref())?;
                 Some((wanted, lacking.node, holder.node))
             })

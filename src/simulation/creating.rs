@@ -90,10 +90,8 @@ impl Simulation {
             let short: String = name.chars().take(NAME_CHARS_MAX - 4).collect();
             let mut free = (2..).map(|n| format!("{short}{n}"));
             let free = free.find(|n| self.directory.named(n).is_none());
-            let (what, owner) = (
-                format!("the name {name}"),
-                format!("{name}:{}", self.port(id)),
-            );
+            let what = format!("the name {name}");
+            let owner = format!("{name}:{}", self.port(id));
             return Err(self.taken(&what, id, &owner, &free.unwrap_or_default()));
         }
         let introducer = join.map(|node| self.find(node)).transpose()?;

@@ -205,7 +205,8 @@ impl Simulation {
             now,
             move || format!("node {id} acted although it is not running"),
         );
-        let (version_before, favourite_before) = (member.node.version(), member.node.favourite());
+        let version_before = member.node.version();
+        let favourite_before = member.node.favourite();
 
         let around = NodeEnv {
             seed: self.seed,
@@ -292,7 +293,8 @@ impl Simulation {
         }
 
         outputs.expand_multicast();
-        let (mut numbers, mut is_counted) = (Vec::new(), false);
+        let mut numbers = Vec::new();
+        let mut is_counted = false;
         for (index, output) in outputs.iter().enumerate() {
             numbers.extend(
                 matches!(output, Output::Send { .. }).then(|| self.network.last_number() + 1),

@@ -34,7 +34,8 @@ impl Simulation {
     /// Describes the link or links, of several the first: in words, like `between ada and tod`, and as in a command, like `ada <-> tod`.
     fn describe_links(&self, ways: &[(NodeId, NodeId)]) -> (String, String) {
         let (from, to) = ways[0];
-        let (a, b) = (self.name(from), self.name(to));
+        let a = self.name(from);
+        let b = self.name(to);
         if ways == [(from, to), (to, from)] {
             (format!("between {a} and {b}"), format!("{a} <-> {b}"))
         } else {
@@ -88,14 +89,16 @@ impl Simulation {
                 )),
             };
         };
-        let (ways, cuts) = (self.find_links(link)?, &links.cuts);
+        let ways = self.find_links(link)?;
+        let cuts = &links.cuts;
         if ways.iter().any(|&(from, to)| cuts.is_way_cut(from, to)) {
             return effect(move |run| {
                 let cuts = &mut run.network.links.cuts;
                 ways.iter().for_each(|&(from, to)| cuts.mend(from, to));
             });
         }
-        let ((way, _), (from, to)) = (self.describe_links(&ways), ways[0]);
+        let (way, _) = self.describe_links(&ways);
+        let (from, to) = ways[0];
         Err(if ways.iter().any(|&(from, to)| cuts.is_cut(from, to)) {
             let is_isolated = cuts.is_isolated(from) || cuts.is_isolated(to);
             let cause = if is_isolated {
@@ -327,11 +330,13 @@ impl Simulation {
                 "at most {TRAPS_MAX} faults can wait for their messages; use a range like 1..5, or loss"
             ));
         }
-        let (mut at_once, mut traps) = (Vec::new(), Vec::new());
+        let mut at_once = Vec::new();
+        let mut traps = Vec::new();
         for (from, to) in ways {
             let sent = self.network.sent_on((from, to));
             if last > sent {
-                let (link, messages) = ((from, to), (first, last));
+                let link = (from, to);
+                let messages = (first, last);
                 traps.push(Trap {
                     link,
                     messages,

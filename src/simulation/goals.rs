@@ -146,7 +146,8 @@ impl Simulation {
                 format!("{} knows its own favourite; name another node", name(node))
             }
             Goal::Favourite { node, origin } => {
-                let (node, origin) = (name(node), name(origin));
+                let node = name(node);
+                let origin = name(origin);
                 format!("{node} knows {origin}'s newest favourite already")
             }
             Goal::Title { node, book } => {

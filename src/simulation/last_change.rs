@@ -74,7 +74,8 @@ impl Simulation {
 
     /// Notes a command, a favourite or a request, before it causes any message.
     pub(super) fn note_possible_change(&mut self, starts_afresh: bool) {
-        let (at, sent) = (self.now(), self.network.tally().sent);
+        let at = self.now();
+        let sent = self.network.tally().sent;
         let last = &mut self.last_change;
         if last.candidate.at != at {
             last.candidate = Reading { at, sent };
@@ -132,7 +133,8 @@ mod tests {
             ("kill 8002; run 5s; restart 8002 blank", 15_000),
         ] {
             let run = played(&format!("{RING}\n{lines}\nrun 20s"));
-            let (changed_at, agreed_at) = (at(changed_ms), run.agreed_at().expect(lines));
+            let changed_at = at(changed_ms);
+            let agreed_at = run.agreed_at().expect(lines);
             let effort = run.effort().expect(lines);
 
             assert_eq!(
@@ -142,10 +144,8 @@ mod tests {
             );
 
             // Agreement may come amid an instant.
-            let (all, last) = (
-                logged(&run, changed_at..=agreed_at),
-                logged(&run, agreed_at..=agreed_at),
-            );
+            let all = logged(&run, changed_at..=agreed_at);
+            let last = logged(&run, agreed_at..=agreed_at);
             assert!(
                 (all - last..=all).contains(&effort.messages),
                 "{lines}: {effort:?}, {all}"

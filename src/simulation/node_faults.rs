@@ -258,7 +258,8 @@ impl Simulation {
             }
             Lie::Origin if is_own(message) => {
                 if let Some((victim, version)) = claimed {
-                    (message.origin, message.version) = (victim, version);
+                    message.origin = victim;
+                    message.version = version;
                 }
             }
             Lie::Version | Lie::Origin | Lie::Ttl => {}

@@ -87,7 +87,8 @@ impl Simulation {
 
     /// Returns a node and others, none of which is dead.
     fn find_peers(&self, a: &NodeRef, b: &NodeRef) -> Result<(NodeId, Vec<NodeId>), Refusal> {
-        let (a, mut others) = (self.find(a)?, self.find_some(b)?);
+        let a = self.find(a)?;
+        let mut others = self.find_some(b)?;
         others.retain(|b| *b != a);
         if others.is_empty() {
             return Err(format!("{} cannot be its own peer", self.name(a)));

@@ -206,7 +206,8 @@ impl Simulation {
         introducers: &[NodeId],
         nth: usize,
     ) {
-        let (as_linked, as_up) = (created.len(), created.len() + links.len());
+        let as_linked = created.len();
+        let as_up = created.len() + links.len();
         if nth < as_linked {
             self.work += NODE_COST;
             let id = created[nth];
@@ -216,7 +217,8 @@ impl Simulation {
         }
         if nth < as_up {
             let (a, b) = links[nth - as_linked];
-            let (a, b) = (created[a as usize], created[b as usize]);
+            let a = created[a as usize];
+            let b = created[b as usize];
             self.input(a, Input::Link(b), Cause::Other);
             return self.input(b, Input::Link(a), Cause::Other);
         }

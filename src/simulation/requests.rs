@@ -240,7 +240,8 @@ impl Simulation {
         };
         let requests = Rc::make_mut(&mut self.requests);
         requests.waiting.retain(|(node, _)| lives(*node));
-        (requests.owed_values, requests.owed_sum) = (Vec::new(), 0);
+        requests.owed_values = Vec::new();
+        requests.owed_sum = 0;
         for request in &mut requests.taken {
             request.is_orphan |= !lives(request.node);
             if !request.is_orphan {
@@ -248,8 +249,8 @@ impl Simulation {
                 requests.owed_sum += i64::from(request.value);
             }
         }
-        (requests.owed_values, requests.owed_sum) =
-            (requests.true_values(&answers), requests.true_sum(&answers));
+        requests.owed_values = requests.true_values(&answers);
+        requests.owed_sum = requests.true_sum(&answers);
     }
 }
 

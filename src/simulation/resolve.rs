@@ -68,7 +68,9 @@ impl Simulation {
         let Some((id, gone)) = last.and_then(|id| Some((id, self.gone.get(id)?))) else {
             return format!("there is no node {which}; {advice}");
         };
-        let (name, port, at) = (self.name(id), self.port(id), gone.at);
+        let name = self.name(id);
+        let port = self.port(id);
+        let at = gone.at;
         format!("{name} left at {at}; new {name}:{port} creates another")
     }
 
@@ -164,7 +166,8 @@ impl Simulation {
 
     /// Returns the link or the two links that a command names.
     pub fn find_links(&self, link: &LinkRef) -> Result<Vec<(NodeId, NodeId)>, Refusal> {
-        let (from, to) = (self.find_some(&link.from)?, self.find_some(&link.to)?);
+        let from = self.find_some(&link.from)?;
+        let to = self.find_some(&link.to)?;
         let count = from.len() * to.len();
         if count > LINKS_NAMED_MAX {
             return Err(format!(

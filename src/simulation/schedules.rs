@@ -266,7 +266,8 @@ impl Simulation {
         let nemesis = nemesis.clone();
         effect(move |run| {
             run.schedules.numbered += 1;
-            let (number, since) = (run.schedules.numbered, run.now());
+            let number = run.schedules.numbered;
+            let since = run.now();
             let first = match timing(&nemesis) {
                 Some((_, _, first, _)) => first,
                 None => run.wait_for_strike(&nemesis, number, 0),

@@ -412,7 +412,8 @@ fn freezing_and_thawing_between_events_of_an_instant_changes_nothing() {
 #[test]
 fn after_a_thaw_a_periodic_timer_fires_once_and_then_every_period() {
     let mut run = room("set gossip 1s\nset repick 1s\nnew ada\nrun 5s");
-    let (before, version) = (gossips(&run, "ada").len(), node(&run, "ada").version());
+    let before = gossips(&run, "ada").len();
+    let version = node(&run, "ada").version();
     run.play("freeze ada\nrun 20s");
     assert_eq!(gossips(&run, "ada").len(), before);
     run.play("thaw ada\nrun 2s");
@@ -808,7 +809,8 @@ fn gossip_periods_scale_exactly_and_the_first_gossip_up_to_rounding() {
     let one = times(1);
     for c in [2, 7] {
         for (base, scaled) in one.iter().zip(times(c)) {
-            let (first, first_scaled) = (base[0].as_micros(), scaled[0].as_micros());
+            let first = base[0].as_micros();
+            let first_scaled = scaled[0].as_micros();
             assert!(
                 (first * c..first * c + c).contains(&first_scaled),
                 "{first} became {first_scaled}"
@@ -1288,7 +1290,8 @@ fn a_message_that_circulates_forever_is_detected() {
         "{found:?}"
     );
     // No node was configured to forget messages, so a protocol that does so has a bug.
-    let (one, other) = (run.members().ids()[0], run.members().ids()[1]);
+    let one = run.members().ids()[0];
+    let other = run.members().ids()[1];
     let message = Message {
         uuid: uuid::Uuid::nil(),
         origin: other,

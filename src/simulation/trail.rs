@@ -178,7 +178,8 @@ impl Trail {
         citations: &[(usize, Citation)],
         numbers: &[u64],
     ) {
-        let (mut citations, mut numbers) = (citations.iter().peekable(), numbers.iter());
+        let mut citations = citations.iter().peekable();
+        let mut numbers = numbers.iter();
         // The next act is caused by the one before it, if the input has a cause at all.
         let mut next = blank;
         self.acts.push(next.clone());
@@ -197,8 +198,9 @@ impl Trail {
                     if kind != Kind::RUMOR && layer != self.last().layer {
                         self.open((layer, By::Nothing, ""), &mut next);
                     }
-                    let (number, to, packet) =
-                        (numbers.next().copied().unwrap_or(0), *to, packet.clone());
+                    let number = numbers.next().copied().unwrap_or(0);
+                    let to = *to;
+                    let packet = packet.clone();
                     self.senders.insert(number, self.acts.len() - 1);
                     self.last().sent.push(Sent { number, to, packet });
                 }
@@ -228,7 +230,8 @@ impl Trail {
 
     /// Goes on with an act of that kind: the current one if it is the same or still blank, or else a new one.
     fn open(&mut self, (layer, by, does): (Layer, By, &'static str), next: &mut Act) {
-        let (index, act) = (self.acts.len() - 1, self.last());
+        let index = self.acts.len() - 1;
+        let act = self.last();
         let is_same = (act.layer, act.by, act.does) == (layer, by, does);
         let is_continuation = act.cause != next.cause;
         if !act.is_blank() && (!is_same || is_continuation) {
@@ -238,7 +241,9 @@ impl Trail {
             self.acts.push(next.clone());
         }
         let act = self.last();
-        (act.layer, act.by, act.does) = (layer, by, does);
+        act.layer = layer;
+        act.by = by;
+        act.does = does;
     }
 
     fn cite(&mut self, citation: Citation, next: &mut Act) {
@@ -271,14 +276,17 @@ impl Trail {
                         ..next.clone()
                     });
                 }
-                let (index, is_membership) = (self.acts.len() - 1, self.last().is_membership());
+                let index = self.acts.len() - 1;
+                let is_membership = self.last().is_membership();
                 let earlier = self
                     .concerns
                     .get(&(next.node, is_membership, about))
                     .copied();
                 if earlier != Some(index) {
                     let act = self.last();
-                    (act.cause, act.arrival, act.is_reaction) = (earlier, None, true);
+                    act.cause = earlier;
+                    act.arrival = None;
+                    act.is_reaction = true;
                 }
                 self.concern(about);
             }
@@ -290,7 +298,8 @@ impl Trail {
     }
 
     fn concern(&mut self, about: NodeId) {
-        let (index, act) = (self.acts.len() - 1, self.last());
+        let index = self.acts.len() - 1;
+        let act = self.last();
         act.about.get_or_insert(about);
         let key = (act.node, act.is_membership(), about);
         self.concerns.insert(key, index);
@@ -468,7 +477,8 @@ impl Simulation {
         citations: &[(usize, Citation)],
         numbers: &[u64],
     ) {
-        let (at, is_marked) = (self.now(), self.is_marked());
+        let at = self.now();
+        let is_marked = self.is_marked();
         let Some(trail) = &mut self.trail else { return };
         let (cause, arrival) = match trigger {
             Trigger::Arrival(number) => {

@@ -13,7 +13,8 @@ pub(super) fn split_at_arrow(text: &str) -> Option<(&str, &str)> {
         let arrow = ARROWS
             .into_iter()
             .find(|arrow| text[offset..].starts_with(arrow))?;
-        let (prose, after_arrow) = (&text[..offset], &text[offset + arrow.len()..]);
+        let prose = &text[..offset];
+        let after_arrow = &text[offset + arrow.len()..];
         (arrow.ends_with("->") || begins_with_command(after_arrow)).then_some((prose, after_arrow))
     })
 }

@@ -266,7 +266,9 @@ impl Exercise {
         };
         let commands = statements(&room.commands).map(|piece| piece.text.trim());
         let commands = commands.collect::<Vec<_>>().join("\n");
-        let (title, setup, within) = (&room.title, &self.setup, room.within);
+        let title = &room.title;
+        let setup = &self.setup;
+        let within = room.within;
         format!("# {title}\nseed {seed}\n{setup}\n{script}\n{commands}\nrun {within}\n")
     }
 

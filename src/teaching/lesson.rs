@@ -275,7 +275,8 @@ impl Lesson {
             speed: REAL_TIME,
             ..Self::default()
         };
-        let (mut problems, mut has_latest_try_failed) = (Vec::new(), false);
+        let mut problems = Vec::new();
+        let mut has_latest_try_failed = false;
         let has_fixes = lesson.has_fixes();
         for (number, line) in (1..).zip(text.lines()) {
             let Some(line) = KeyedLine::parse(line).filter(|line| has_fixes || line.key != "fix")
@@ -465,7 +466,8 @@ fn check_size(scenario: &ScenarioFile) -> Result<(), String> {
         ScenarioAction::Do(Command::New { .. }) => 1,
         _ => 0,
     });
-    let (nodes, commands) = (node_counts.sum::<u64>(), scenario.steps.len());
+    let nodes = node_counts.sum::<u64>();
+    let commands = scenario.steps.len();
 
     if nodes > NODES_MAX {
         return Err(format!(
@@ -518,7 +520,8 @@ fn split_off_button(value: &str) -> Result<(String, Option<CommandButton>), Stri
     let Some((text, commands)) = split_at_arrow(value) else {
         return Ok((value.to_owned(), None));
     };
-    let (text, commands) = (text.trim(), commands.trim());
+    let text = text.trim();
+    let commands = commands.trim();
     for piece in statements(commands) {
         match parse(piece.text) {
             Ok(Some(parsed)) if matches!(parsed.line.statement, Statement::Do(_)) => {}

@@ -163,7 +163,8 @@ pub(super) fn table(summary: &Summary) -> String {
         .filter_map(|line| line.trim().trim_end_matches(',').split_once(": "));
     let mut text = String::new();
     for (name, value) in fields {
-        let (name, value) = (name.trim_matches('"'), value.trim_matches('"'));
+        let name = name.trim_matches('"');
+        let value = value.trim_matches('"');
         text.push_str(&format!("{name:>17}  {value}\n"));
     }
     text

@@ -63,7 +63,8 @@ pub(super) fn find_bug(
     if arguments.json {
         print(&(super::rows::json(&report(&search, arguments)) + "\n"));
     } else if let Some(bug) = &search.bug {
-        let (runs, nodes) = (counted(search.tried.runs(), "run"), bug.nodes());
+        let runs = counted(search.tried.runs(), "run");
+        let nodes = bug.nodes();
         print(&format!(
             "Found a bug after {runs}, and shrank it to {nodes} nodes.\n\n{bug}\n\n\
              This scenario shows it; save it, and watercooler run FILE tells whether it still fails:\n\n{}\n\
@@ -119,11 +120,9 @@ fn why_cannot_tell(tried: &Tried) -> String {
 }
 
 fn search_of(source: &Source, arguments: &FindBugArguments) -> Result<Search, String> {
-    let (faults, runs, seed) = (
-        arguments.faults.unwrap_or_default(),
-        arguments.runs,
-        arguments.seed,
-    );
+    let faults = arguments.faults.unwrap_or_default();
+    let runs = arguments.runs;
+    let seed = arguments.seed;
     let of_source = |why: String| format!("{}: {why}", source.name());
     let scenario = match source {
         Source::Link(link) => LoadedRun::link(link)?.beginning.recording().to_script(),
@@ -149,7 +148,8 @@ fn search_of(source: &Source, arguments: &FindBugArguments) -> Result<Search, St
 
 /// Computes the runs of a search up to the first that fails, and shrinks that.
 fn on_all_cores(program: &'static str, mut search: Search) -> Result<Search, String> {
-    let (order, runs) = (search.order(), search.run_count());
+    let order = search.order();
+    let runs = search.run_count();
     let is_over = &AtomicBool::new(false);
     let worker = || {
         let search_copy = Search::ordered(&order).expect("BUG: a search reads its own order");
@@ -176,7 +176,8 @@ fn on_all_cores(program: &'static str, mut search: Search) -> Result<Search, Str
 }
 
 fn report(search: &Search, arguments: &FindBugArguments) -> serde_json::Value {
-    let (bug, tried) = (search.bug.as_ref(), &search.tried);
+    let bug = search.bug.as_ref();
+    let tried = &search.tried;
     let faults = Faults::NAMES.iter().zip(tried.faults.iter().copied());
     let faults: serde_json::Map<_, _> = faults
         .map(|(name, count)| ((*name).to_owned(), count.into()))

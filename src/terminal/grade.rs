@@ -145,7 +145,9 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
         )
     };
     let mut progress = Progress::new(program);
-    let (mut done, mut passed, mut spoiled) = (0, 0, 0);
+    let mut done = 0;
+    let mut passed = 0;
+    let mut spoiled = 0;
     let mut judge_warning = None;
     let take = |grade: Grade| {
         progress.clear();
@@ -155,7 +157,8 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
         let row = sheet.csv_row(&grade);
         save(&row)?;
         spoiled += u64::from(grade.has_exercise_error);
-        (done, passed) = (done + 1, passed + usize::from(grade.passes));
+        done = done + 1;
+        passed = passed + usize::from(grade.passes);
         let is_read = print(&if arguments.csv {
             row
         } else if arguments.json {
@@ -187,10 +190,8 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
 
 /// Returns the challenge that a script with a question is written for, also if it does not compile, or why that is not known.
 fn intended_challenge(code: &str) -> Option<Result<Challenge, String>> {
-    let (program, source) = (
-        Program::compile(PROTOCOL_NAME, code),
-        Program::normalized_source(code),
-    );
+    let program = Program::compile(PROTOCOL_NAME, code);
+    let source = Program::normalized_source(code);
     let tokens = Tokens::new(&source);
     let value_index = tokens.find_all(&["const", "QUESTION", "="]).next();
     let named = value_index.map(|index| tokens.text(index + 3).trim_matches('"'));
@@ -207,7 +208,8 @@ fn intended_challenge(code: &str) -> Option<Result<Challenge, String>> {
         .question_slip()
         .filter(|slip| program.warnings().contains(slip));
     if let Some(slip) = slip {
-        let (line, sentence) = (slip.place.line, &slip.sentence);
+        let line = slip.place.line;
+        let sentence = &slip.sentence;
         return Some(Err(format!(
             "add --exercise {option}, and correct line {line}: {sentence}"
         )));

@@ -51,7 +51,9 @@ impl GraphFigures {
         let mut by_degree: Vec<usize> = (0..nodes).collect();
         by_degree.sort_by_key(|&node| std::cmp::Reverse(degrees[node]));
         let (parts, largest_part) = parts(&peers, None);
-        let (mut longest, mut sum, mut pairs) = (0, 0, 0);
+        let mut longest = 0;
+        let mut sum = 0;
+        let mut pairs = 0;
         for start in 0..nodes {
             for distance in distances(&peers, start).into_iter().flatten() {
                 longest = longest.max(distance);
@@ -156,12 +158,14 @@ fn parts(peers: &[Vec<usize>], without: Option<usize>) -> (usize, usize) {
     if let Some(node) = without {
         is_found[node] = true;
     }
-    let (mut parts, mut largest) = (0, 0);
+    let mut parts = 0;
+    let mut largest = 0;
     for start in 0..peers.len() {
         if std::mem::replace(&mut is_found[start], true) {
             continue;
         }
-        let (mut size, mut next) = (0, vec![start]);
+        let mut size = 0;
+        let mut next = vec![start];
         while let Some(node) = next.pop() {
             size += 1;
             for &peer in &peers[node] {

@@ -153,7 +153,8 @@ impl File {
         {
             return Ok(());
         }
-        let (mut whole, mut written) = (String::new(), 0);
+        let mut whole = String::new();
+        let mut written = 0;
         let mut notes = read.notes;
         for piece in statements(&text) {
             let Some(path) = opened(&piece) else {
@@ -203,7 +204,8 @@ pub(super) fn read_alone(path: &str) -> Result<File, String> {
 
 /// Reads up to just above the size limit: the length of a pipe or a device is unknown.
 fn read_bounded(from: impl Read) -> std::io::Result<Vec<u8>> {
-    let (mut bytes, most) = (Vec::new(), FILE_BYTES_MAX as u64 + 1);
+    let mut bytes = Vec::new();
+    let most = FILE_BYTES_MAX as u64 + 1;
     from.take(most).read_to_end(&mut bytes)?;
     Ok(bytes)
 }

@@ -297,7 +297,8 @@ impl InteractiveRun {
         let count = count.ok().filter(|count| (1..=STEPS_MAX).contains(count));
         let form =
             || format!("write step, step 10 (up to {STEPS_MAX}) or step round; undo goes back");
-        let (mut text, mistakes) = (String::new(), self.simulation().mistakes());
+        let mut text = String::new();
+        let mistakes = self.simulation().mistakes();
         for _ in 0..count.ok_or_else(form)? {
             let length = self.simulation().journal().length();
             let script = self.simulation().script().cloned();

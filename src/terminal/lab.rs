@@ -38,7 +38,9 @@ pub(super) fn main(arguments: &[String]) -> ExitCode {
 
 /// Makes the runs of a file's sweep, or one shard of them, and prints one row per run, in order.
 fn sweep(arguments: &[String]) -> Result<(), String> {
-    let (mut file, mut shard, mut form) = (None, Shard::WHOLE, Form::Csv);
+    let mut file = None;
+    let mut shard = Shard::WHOLE;
+    let mut form = Form::Csv;
     let mut arguments = arguments.iter();
     while let Some(argument) = arguments.next() {
         let (name, inline) = match argument.split_once('=') {
@@ -96,7 +98,8 @@ fn answer(arguments: &[String]) -> Result<String, String> {
     let experiment = experiment(name)
         .ok_or_else(|| format!("there is no experiment {name}; lab list shows them all"))?;
     let mut settings = Parameters::of(experiment);
-    let (mut repeats, mut form) = (RUNS_USUAL, Form::Words);
+    let mut repeats = RUNS_USUAL;
+    let mut form = Form::Words;
     let mut rest = rest.iter();
     while let Some(argument) = rest.next() {
         let Some(option) = argument.strip_prefix("--") else {

@@ -28,7 +28,8 @@ pub(super) fn in_order<T: Send, W: Fn(u64) -> T>(
     };
     rayon::in_place_scope(|scope| {
         for _ in 0..rayon::current_num_threads() {
-            let (work, sender) = (&work, sender.clone());
+            let work = &work;
+            let sender = sender.clone();
             scope.spawn(move |_| work(sender));
         }
         drop(sender);

@@ -157,10 +157,8 @@ pub(super) fn run_to_mistake(request: &Request) -> Result<FinishedRun, String> {
 
 /// Returns the sentence for the latest mistake of a run's script.
 pub(super) fn about_mistake(run: &Simulation) -> Option<String> {
-    let (mistake, at) = (
-        run.latest_error()?.text_with_script_place(),
-        seconds(run.now()),
-    );
+    let mistake = run.latest_error()?.text_with_script_place();
+    let at = seconds(run.now());
     Some(format!("the script has an error at {at}: {mistake}"))
 }
 
@@ -218,10 +216,12 @@ pub(super) fn late_topology_note(script: &ScenarioFile) -> Option<String> {
         ScenarioAction::Run(_) => None,
     });
 
-    let (mut has_nodes, mut is_late) = (false, false);
+    let mut has_nodes = false;
+    let mut is_late = false;
     for command in commands {
         if matches!(command, Command::NewMany { join: None, .. }) {
-            (has_nodes, is_late) = (true, false);
+            has_nodes = true;
+            is_late = false;
         } else if command.is_for_newcomers() {
             is_late = has_nodes;
         }

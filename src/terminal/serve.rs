@@ -73,10 +73,8 @@ fn answer(mut connection: TcpStream, files: &Files) -> std::io::Result<()> {
 /// Returns the head and the body of the response to the first line of a request.
 fn response(request: &str, files: &Files) -> (String, &'static [u8]) {
     let mut words = request.split_whitespace();
-    let (method, target) = (
-        words.next().unwrap_or_default(),
-        words.next().unwrap_or_default(),
-    );
+    let method = words.next().unwrap_or_default();
+    let target = words.next().unwrap_or_default();
     let path = target.split(['?', '#']).next().unwrap_or_default();
     let name = match path.trim_start_matches('/') {
         "" => "index.html",
@@ -128,7 +126,8 @@ fn files(mut tar: &'static [u8]) -> Files {
             std::str::from_utf8(field).unwrap_or_default().trim()
         };
         let size = usize::from_str_radix(text(124, 12), 8).unwrap_or_default();
-        let (name, is_file) = (text(0, 100), matches!(tar[156], b'0' | 0));
+        let name = text(0, 100);
+        let is_file = matches!(tar[156], b'0' | 0);
         let Some(body) = tar.get(BLOCK..BLOCK + size) else {
             break;
         };

@@ -159,7 +159,8 @@ fn left_out_of_link(text: &str) -> Option<&'static str> {
 }
 
 fn run_source(arguments: RunArguments) -> Result<bool, String> {
-    let (path, exercise) = (&arguments.source.source, &arguments.exercise);
+    let path = &arguments.source.source;
+    let exercise = &arguments.exercise;
     if grade::is_submission(path) {
         return grade::one(PROGRAM, path, exercise, arguments.json);
     }

@@ -80,7 +80,9 @@ pub(super) fn text(ended: &FinishedRun) -> String {
             Some(_) => "all heard them",
             None => "some have not reached everyone; the others did",
         };
-        let (rumors, median, most) = (grouped(summary.rumors), at(median), at(most));
+        let rumors = grouped(summary.rumors);
+        let median = at(median);
+        let most = at(most);
         lines.push((
             "rumors",
             format!(

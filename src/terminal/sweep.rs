@@ -39,7 +39,8 @@ impl FromStr for Shard {
     fn from_str(text: &str) -> Result<Self, String> {
         let parts = text.split_once('/');
         let parts = parts.and_then(|(part, parts)| {
-            let (part, parts) = (part.parse().ok()?, parts.parse().ok()?);
+            let part = part.parse().ok()?;
+            let parts = parts.parse().ok()?;
             Some(Self { part, parts })
         });
         let is_valid = |shard: &Self| (1..=shard.parts).contains(&shard.part);

@@ -10,7 +10,8 @@ use crate::simulation::Simulation;
 pub(super) fn timeline(run: &Simulation, format: Format) {
     const COLUMNS: [&str; 6] = ["time_s", "coverage", "sent", "new", "repeats", "lost"];
     print(&format.heading(&COLUMNS));
-    let (points, last) = (run.series().points(), run.point());
+    let points = run.series().points();
+    let last = run.point();
     let earlier = points.iter().filter(|point| point.at < last.at);
     for point in earlier.chain([&last]) {
         let counts = [point.sent, point.new, point.repeats, point.lost];

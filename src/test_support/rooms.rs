@@ -186,7 +186,8 @@ impl Dice {
 
     /// Returns the ports of two nodes, often neighbours.
     fn pair(&mut self, nodes: usize) -> (usize, usize) {
-        let (first, any) = (self.below(nodes), 1 + self.below(nodes - 1));
+        let first = self.below(nodes);
+        let any = 1 + self.below(nodes - 1);
         (
             8001 + first,
             8001 + (first + self.pick(&[1, nodes - 1, any])) % nodes,
@@ -202,7 +203,8 @@ impl Dice {
                 self.pick(&["", "", "blank", "amnesia"])
             ),
             4 => {
-                let (news, members) = (self.pick(Dissemination::ALL), self.pick(Membership::ALL));
+                let news = self.pick(Dissemination::ALL);
+                let members = self.pick(Membership::ALL);
                 format!("protocol {}", self.protocols(news, members))
             }
             _ => format!("book {a} \"Volume {b}\""),

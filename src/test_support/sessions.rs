@@ -119,7 +119,8 @@ pub(crate) fn slice<W: JobSpec>(job: &mut Job<W>) {
 
 /// Computes a job slice by slice; returns it with the number of slices.
 pub(crate) fn done_in_slices<W: JobSpec>(work: W) -> (W, usize) {
-    let (mut job, mut slices) = (Job::of(work), 0);
+    let mut job = Job::of(work);
+    let mut slices = 0;
     while job.is_running {
         slice(&mut job);
         slices += 1;

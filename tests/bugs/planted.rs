@@ -106,7 +106,9 @@ impl Planted {
 
 /// Returns the text that chooses the protocol of a bug's scenario, and its other lines without comments.
 pub(crate) fn commands(bug: &Bug) -> (String, Vec<&str>) {
-    let (mut protocol, mut others, mut is_code) = (String::new(), Vec::new(), false);
+    let mut protocol = String::new();
+    let mut others = Vec::new();
+    let mut is_code = false;
     for line in bug.scenario().lines() {
         let is_fence = line == "```";
         if is_code || is_fence || line.starts_with("script ") || line.starts_with("protocol ") {
@@ -205,7 +207,8 @@ impl CustomProtocol for Token {
         learn(packet, node);
         match (packet.name.as_str(), from) {
             ("token", Some(from)) => {
-                (self.has_it, self.unconfirmed_rounds) = (true, None);
+                self.has_it = true;
+                self.unconfirmed_rounds = None;
                 node.send(from, CustomPacket::new("thanks"));
             }
             ("thanks", _) => self.unconfirmed_rounds = None,

@@ -130,7 +130,8 @@ fn module_of(path: &str) -> String {
 
 /// Returns the first words of the members of a group, up to its closing brace.
 fn members(group: &str) -> Vec<String> {
-    let (mut depth, mut begins) = (1, vec![0]);
+    let mut depth = 1;
+    let mut begins = vec![0];
     for (i, c) in group.char_indices() {
         match c {
             '{' => depth += 1,
@@ -335,7 +336,8 @@ fn the_files_of_a_folder_have_no_cycle() {
             let Some(parting) = own.iter().zip(&path).position(|(own, other)| own != other) else {
                 continue;
             };
-            let (user, used) = (own[..=parting].join("/"), path[..=parting].join("/"));
+            let user = own[..=parting].join("/");
+            let used = path[..=parting].join("/");
             if (&*user, &*used) != ALLOWED {
                 uses.entry(user).or_default().insert(used);
             }

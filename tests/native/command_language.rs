@@ -134,7 +134,8 @@ fn lines_with_other_quotes_units_and_names_are_read() {
     let caption = paused_caption(&run, &Snapshotter::default().snapshot(&run, 0), 0, &|_| YOU)
         .expect("a paused run");
     let summary = run.summary();
-    let (lost, way) = (summary.lost, summary.in_flight);
+    let lost = summary.lost;
+    let way = summary.in_flight;
     let ends = format!("{lost} were lost and {way} were still in flight.");
     assert!(lost > 1 && caption.ends_with(&ends), "{caption}");
 }
@@ -722,10 +723,8 @@ fn odd_title() -> impl Strategy<Value = String> {
 
 /// Generates a line of [`WITH_TEXTS`] with its title, its address, and whether A and B are swapped.
 fn odd_command() -> impl Strategy<Value = (&'static str, String, &'static str, bool)> {
-    let (line, address) = (
-        prop::sample::select(&WITH_TEXTS[..]),
-        prop::sample::select(&ODD_ADDRESSES[..]),
-    );
+    let line = prop::sample::select(&WITH_TEXTS[..]);
+    let address = prop::sample::select(&ODD_ADDRESSES[..]);
     (line, odd_title(), address, any::<bool>())
 }
 

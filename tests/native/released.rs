@@ -89,7 +89,8 @@ fn the_released_lab_gives_the_same_means() {
 fn the_results_of_a_sweep_keep_their_fields_and_units() {
     let file = "sweep ttl 7..8, seeds 1\nnew 5\nrun until converged";
     let grid = Grid::of(&Script::parse(file).expect(file)).expect(file);
-    let (row, mut point) = (grid.made(0).expect(file), GridPoint::default());
+    let row = grid.made(0).expect(file);
+    let mut point = GridPoint::default();
     point.add(&row);
     let seconds = row.agreed_at.expect("they agree").as_micros() as f64 / 1e6;
     let middles = Gauge::ALL.map(|(gauge, _)| gauge.of(&point).map(|[_, middle, _]| middle));

@@ -167,7 +167,8 @@ fn a_file_that_works_gives_the_same_run_through_a_pipe() {
     const NAMES: [&str; 4] = ["ada", "Ada", "grace", "GRACE"];
     let dice = |seed, line| Stream::new(Seed(seed), Purpose::Choice, line);
 
-    let (mut compared, mut has_twins) = (0, false);
+    let mut compared = 0;
+    let mut has_twins = false;
     for seed in 0..150 {
         let mut lines = String::from("new ada\nnew grace\n");
         for line in 0..3 {

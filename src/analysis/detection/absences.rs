@@ -100,7 +100,8 @@ impl Absences {
         if !entry.what.is_about_failures() {
             return;
         }
-        let (at, node) = (entry.at, entry.node);
+        let at = entry.at;
+        let node = entry.node;
         if let Some(turn) = entry.turn() {
             self.apply_turn(turn, at, run);
         }

@@ -33,10 +33,8 @@ fn only_nodes_that_ran_all_the_time_have_detection_times() {
     };
     assert_eq!((failure.node, failure.way), (NodeId(8003), Way::Killed));
     // Zoe came later and is not counted.
-    let (doubted, dead) = (
-        detection.times(Stage::Doubted),
-        detection.times(Stage::Dead),
-    );
+    let doubted = detection.times(Stage::Doubted);
+    let dead = detection.times(Stage::Dead);
     assert_eq!((doubted.0.len(), doubted.1, dead.0.len()), (7, 7, 7));
     assert_eq!(
         detection.in_words(),
@@ -49,7 +47,8 @@ fn only_nodes_that_ran_all_the_time_have_detection_times() {
         let known = failure.known.iter().find(|known| known.by == by);
         assert_eq!(known.and_then(|known| known.dead), Some(after));
     }
-    let (csv, line) = (detection.csv(), "alba,killed,3000000,8001,3663164,5290940");
+    let csv = detection.csv();
+    let line = "alba,killed,3000000,8001,3663164,5290940";
     assert!(csv.lines().any(|other| other == line), "{csv}");
 }
 
@@ -95,7 +94,8 @@ fn the_first_detection_time_agrees_with_theory() {
     /// The number of runs of each kind.
     const RUNS: u32 = 150;
     for order in ["in-turn", "random"] {
-        let (mut firsts, mut law) = (Vec::new(), None);
+        let mut firsts = Vec::new();
+        let mut law = None;
         for seed in 0..RUNS {
             let run = played(&format!(
                 "seed {seed}\n{WATCH}protocol mail over swim {order}\nnew 12\nrun 5500ms\nkill 8003\nrun 8s"

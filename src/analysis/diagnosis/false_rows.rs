@@ -7,7 +7,8 @@ use crate::simulation::Simulation;
 
 /// Returns the cause for a node whose row outranks the origin's favourite, if the row came through a liar.
 pub(super) fn forged(run: &Simulation, node: NodeId, origin: NodeId) -> Option<Cause> {
-    let (owner, held) = (&run.members().get(origin)?.node, row(run, node, origin)?);
+    let owner = &run.members().get(origin)?.node;
+    let held = row(run, node, origin)?;
     // A restart without memory and a handwritten message make such versions too.
     let is_by_hand = |id| row(run, id, origin).is_some_and(|row| row.source == Source::Hand);
     if held.version < owner.version()

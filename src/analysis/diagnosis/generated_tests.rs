@@ -65,7 +65,8 @@ fn hopeless(run: &Simulation) -> Vec<(NodeId, NodeId)> {
 fn a_room_that_is_called_stuck_for_certain_does_not_agree() {
     for_rooms("called stuck, and stayed so", |room| {
         let since = room.run.now();
-        let (mut called_at, mut pairs) = (None, Vec::new());
+        let mut called_at = None;
+        let mut pairs = Vec::new();
         for rounds in [0, 1, 1, 2, 4, 8, 16, 32, 64] {
             let is_in_budget = room.wait(rounds);
             let run = &room.run;

@@ -198,7 +198,8 @@ fn least_known(run: &Simulation) -> Vec<NodeId> {
 /// Explains why no news at all gets from one node to another.
 fn blocked(run: &Simulation, goal: Goal, from: NodeId, to: NodeId) -> Option<Explanation> {
     let members = run.members();
-    let (teller, at) = (members.place(from)?, members.place(to)?);
+    let teller = members.place(from)?;
+    let at = members.place(to)?;
     let cause = match members.get(to)?.status {
         Status::Frozen => Cause::Frozen,
         Status::Dead => Cause::Dead,

@@ -73,7 +73,8 @@ fn silent_script(run: &Simulation, poll: &Poll, wrong: &[NodeId]) -> Option<Bloc
         return None;
     }
 
-    let (cause, mut diagnosis) = (scripts::silence(run)?, Diagnosis::default());
+    let cause = scripts::silence(run)?;
+    let mut diagnosis = Diagnosis::default();
     for node in wrong {
         diagnosis.add(*node, cause.clone(), Outlook::Open);
     }

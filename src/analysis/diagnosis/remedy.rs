@@ -60,7 +60,8 @@ impl Finding {
                     .map(Remedy::RaiseTtl)
             }
             Cause::Lost(copies) if self.outlook == Outlook::Open => {
-                let (from, to) = (copies.first()?.from?, copies.first()?.to);
+                let from = copies.first()?.from?;
+                let to = copies.first()?.to;
                 let is_lossy = run.network().links.ways(from, to).0 != Loss::NONE;
                 is_lossy.then(|| Remedy::Remove(Barrier::Loss(run.lossy_links(from, to))))
             }

@@ -143,7 +143,8 @@ impl<'a> Rumor<'a> {
 
     /// Finds what keeps it from some running nodes.
     fn find_blocks(&mut self, ways: &Ways<'_>, mut nodes: Vec<usize>) {
-        let (run, origin) = (self.run, self.origin);
+        let run = self.run;
+        let origin = self.origin;
         let active = Tellers::active(run, origin);
         let mut blocks = ways.blocks(&active, &nodes);
         self.blocks = scripts::unanswered(run, &active, &nodes);
@@ -225,7 +226,8 @@ impl<'a> Rumor<'a> {
     }
 
     fn flood(&self, ways: &Ways<'_>) -> Option<Flood> {
-        let (run, members) = (self.run, self.run.members());
+        let run = self.run;
+        let members = self.run.members();
         run.settings()
             .gossip()
             .filter(|_| run.choice().about().floods)?;
@@ -281,7 +283,8 @@ impl<'a> Rumor<'a> {
 
     /// Returns the cause for a running node to which a way leads.
     fn by_log(&self, at: usize, log: &Log) -> (Cause, Outlook) {
-        let (run, id) = (self.run, self.run.members().ids()[at]);
+        let run = self.run;
+        let id = self.run.members().ids()[at];
         let is_custom = run.choice().about().is_custom;
         let outlook = self.outlook(at);
         let is_told = outlook == Outlook::Open;
@@ -399,7 +402,8 @@ struct Log {
 
 impl Log {
     fn of(rumor: &Rumor<'_>) -> Self {
-        let (run, members) = (rumor.run, rumor.run.members());
+        let run = rumor.run;
+        let members = rumor.run.members();
         let mut log = Self {
             arrivals: vec![None; members.len()],
             has_restarted: vec![false; members.len()],

@@ -65,7 +65,8 @@ pub(super) fn unanswered(
     tellers: &Tellers,
     nodes: &[usize],
 ) -> Vec<Option<Cause>> {
-    let (members, dead_ends) = (run.members(), dead_ends(run));
+    let members = run.members();
+    let dead_ends = dead_ends(run);
     let mut causes = vec![None; members.len()];
     if dead_ends.is_empty() {
         return causes;

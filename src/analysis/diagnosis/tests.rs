@@ -455,10 +455,8 @@ fn a_pull_is_stuck_behind_the_link_on_which_its_questions_end() {
             "all messages from alba to ivo are lost; loss 0% alba -> ivo lets them through",
         ),
     ] {
-        let (script, lines) = (
-            format!("{SET}{PULL}"),
-            format!("new 4\n{fault}\nrequest 8001 7\nrun 20s"),
-        );
+        let script = format!("{SET}{PULL}");
+        let lines = format!("new 4\n{fault}\nrequest 8001 7\nrun 20s");
         let run = line_with(&script, &lines);
         let found = goals::of_answers(&run, Outlook::Open).expect(fault);
         assert_eq!(

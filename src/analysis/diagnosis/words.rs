@@ -80,7 +80,8 @@ impl<'a> Wording<'a> {
 
     /// Returns a cause for these nodes as a sentence, without its capital and its full stop. It contains the cause's [name](Cause::name).
     pub(crate) fn sentence(self, finding: &Finding, nodes: &[NodeId]) -> String {
-        let (who, cause) = (self.names(nodes), finding.cause.name());
+        let who = self.names(nodes);
+        let cause = finding.cause.name();
         let are = |nodes: &[NodeId]| if nodes.len() == 1 { "is" } else { "are" };
         let who_are = format!("{who} {}", are(nodes));
         let who_were = format!("{who} {}", if nodes.len() == 1 { "was" } else { "were" });

@@ -80,10 +80,8 @@ fn a_log_that_dropped_unread_entries_gives_no_values_about_failures() {
     };
     let whole = measured(&run, &mut Absences::default());
     assert!(whole.get("false_suspicions_per_node_hour") > Some(0));
-    let (mut copy, mut absences) = (
-        CompactRun::new(&mut run, 50, 50).restored(),
-        Absences::default(),
-    );
+    let mut copy = CompactRun::new(&mut run, 50, 50).restored();
+    let mut absences = Absences::default();
     for ((measure, late), (_, whole)) in measured(&copy, &mut absences).iter().zip(whole.iter()) {
         let is_from_log = measure.is_about_failures || measure.name == "healed_s";
         assert_eq!(late, whole.filter(|_| !is_from_log), "{}", measure.name);
@@ -99,7 +97,8 @@ fn with_every_protocol_each_total_of_messages_and_bytes_is_that_of_the_network()
 
     for seed in 0..cases(26, 234) {
         let Room { run, lines, .. } = Room::of(seed);
-        let (values, summary) = (Values::of(&run, &Absences::default(), None), run.summary());
+        let values = Values::of(&run, &Absences::default(), None);
+        let summary = run.summary();
         let links = run.network().accounts().map(|(.., account)| account.sent);
         let (messages, bytes) = links.fold((0, 0), |(messages, bytes), sent| {
             (messages + sent.messages, bytes + sent.bytes)

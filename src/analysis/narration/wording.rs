@@ -309,7 +309,8 @@ impl Writer<'_> {
     }
 
     fn scheduled(self, action: &ScheduleAction) -> Wording {
-        let (by, line) = (format!("schedule {}", action.schedule), &*action.line.text);
+        let by = format!("schedule {}", action.schedule);
+        let line = &*action.line.text;
         let (effect, predicate) = match &action.how {
             ScheduleResult::Done => ("done", past_tense(line)),
             ScheduleResult::Undone => ("undone", format!("undid: {line}")),
@@ -319,7 +320,8 @@ impl Writer<'_> {
     }
 
     fn noted(self, text: &str, place: Option<Place>) -> Wording {
-        let (node, text) = (self.node, printable(text));
+        let node = self.node;
+        let text = printable(text);
         let Some(place) = place else {
             return self
                 .alone("printed", Sentence::Named(format!("{node} says: {text}")))

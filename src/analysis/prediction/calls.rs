@@ -85,7 +85,8 @@ pub(super) fn predict(
 
 /// Returns a room as the theory sees it, or the assumption that it does not meet.
 fn of_room(calls: GossipDirection, run: &Simulation, round: Span) -> Result<RandomCalls, String> {
-    let (links, up) = (&run.network().links, run.coverage().up());
+    let links = &run.network().links;
+    let up = run.coverage().up();
     require(
         run.choice().knows_everybody(),
         "it assumes that any node can call any other",
@@ -224,7 +225,8 @@ mod tests {
     #[test]
     #[ignore = "slow"]
     fn each_curve_of_random_calls_follows_the_mean_of_100_seeds() {
-        let (tables, rumor) = ("anti-entropy", "rumor counter 20");
+        let tables = "anti-entropy";
+        let rumor = "rumor counter 20";
         let rooms = [
             (tables, 20, ""),
             (rumor, 50, "loss 30%"),

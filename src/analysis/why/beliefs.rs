@@ -19,7 +19,8 @@ pub fn why_alive(run: &Simulation, node: NodeId, about: NodeId) -> Option<Answer
     let name = |id: NodeId| run.directory().label(id).to_string();
     let asked = run.members().get(node)?;
     run.members().get(about)?;
-    let (who, other) = (name(node), name(about));
+    let who = name(node);
+    let other = name(about);
     let answer = |question: String, sentence: String| {
         Some(Answer {
             node,
@@ -72,7 +73,8 @@ pub fn why_doubted(run: &Simulation, about: NodeId) -> Option<String> {
             0 => String::new(),
             others => format!(" and {}", counted(others, "other")),
         };
-        let (name, reason) = (run.directory().label(*first), reason(run, *first, known));
+        let name = run.directory().label(*first);
+        let reason = reason(run, *first, known);
         Some(format!(
             "{} by {name}{others}, because {reason}",
             capital(how)
@@ -91,7 +93,8 @@ fn reason(run: &Simulation, node: NodeId, known: &Belief) -> String {
     let about = known.said.about;
     let other = name(about);
     let mut told = Vec::new();
-    let (mut at, mut last) = (node, known);
+    let mut at = node;
+    let mut last = known;
     while let Reason::Told(by) = last.because {
         told.push(format!("{} heard it from {}", name(at), name(by)));
         let same = belief(run, by, about)
@@ -101,7 +104,8 @@ fn reason(run: &Simulation, node: NodeId, known: &Belief) -> String {
             at = by;
             break;
         };
-        (at, last) = (by, tellers_belief);
+        at = by;
+        last = tellers_belief;
     }
     let source = name(at);
     told.push(match last.because {

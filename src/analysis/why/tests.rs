@@ -7,7 +7,9 @@ fn ask(text: &str, node: u32, origin: u32) -> Answer {
 
 /// Returns an answer without the diagnosis and its remedy, which have their own tests.
 fn evidence(text: &str, node: u32, origin: u32) -> String {
-    let (run, node, origin) = (played(text), NodeId(node), NodeId(origin));
+    let run = played(text);
+    let node = NodeId(node);
+    let origin = NodeId(origin);
     let said = why(&run, node, origin).expect("both are there").sentence;
     let diagnosis = diagnose(&run, Lack::RumorAt { node, origin });
     let cause = Wording::of(&run).sentence(&diagnosis.findings[0], &[node]);
@@ -255,7 +257,8 @@ fn every_answer_about_a_long_run_agrees_with_the_tables() {
     for (node, member) in run.members().iter() {
         for (origin, other) in run.members().iter() {
             let answer = why(&run, node, origin).expect("both are there");
-            let (chain, question) = (&answer.chain, &answer.question);
+            let chain = &answer.chain;
+            let question = &answer.question;
             let row = member.node.books().get(origin);
             let Some(row) = row.filter(|_| node != origin) else {
                 assert_eq!(*chain, [], "{question}");

@@ -23,8 +23,10 @@ use crate::page::story::path::Step;
 impl App {
     /// The page of a place without the room.
     pub(super) fn view_place(&self, place: Place) -> Html {
-        let (model, dispatch) = (&self.model, &self.dispatch);
-        let (check, copied) = (&model.screens.check, model.overlays.shared.copied);
+        let model = &self.model;
+        let dispatch = &self.dispatch;
+        let check = &model.screens.check;
+        let copied = model.overlays.shared.copied;
         if let Some(page) = model.route.experiment() {
             return self.view_page(page);
         }
@@ -46,8 +48,10 @@ impl App {
 
     /// The page of an experiment.
     fn view_page(&self, page: &ExperimentPage) -> Html {
-        let (model, dispatch) = (&self.model, &self.dispatch);
-        let (all, look) = (&model.screens.experiments, &model.appearance);
+        let model = &self.model;
+        let dispatch = &self.dispatch;
+        let all = &model.screens.experiments;
+        let look = &model.appearance;
         let content = match page.dialog {
             Dialog::Papers => all.papers.as_ref().map(|job| papers_page(dispatch, job)),
             Dialog::Contest => all

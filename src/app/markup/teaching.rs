@@ -42,7 +42,8 @@ impl App {
             return self.view_puzzle(scene);
         }
 
-        let (dispatch, lesson) = (&self.dispatch, &model.screens.lesson);
+        let dispatch = &self.dispatch;
+        let lesson = &model.screens.lesson;
         html! {
             <LessonPage
                 {dispatch}
@@ -82,7 +83,8 @@ impl App {
 
     pub(super) fn view_homework(&self, homework: &Homework) -> Html {
         let model = &self.model;
-        let (screen, storage) = (&model.screens.homework, model.env.shared_storage());
+        let screen = &model.screens.homework;
+        let storage = model.env.shared_storage();
         let is_open = matches!(model.route, Route::Marking(_));
         renewed_with(
             &homework.options(),

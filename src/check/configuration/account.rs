@@ -285,7 +285,9 @@ impl Configuration {
                 );
             }
             ([.., found], Some(range)) if !self.is_tolerated(found.name, range) => {
-                let (name, value, usual) = (found.name, found.understood(), self.default_of(key));
+                let name = found.name;
+                let value = found.understood();
+                let usual = self.default_of(key);
                 let covered = match range {
                     "" => format!("only its default {usual} is modelled"),
                     _ => format!("the model covers only {}", accepted(range)),
@@ -303,17 +305,22 @@ impl Configuration {
     /// Returns whether a setting has its default, or is switched or within a range.
     fn is_tolerated(&self, name: &str, range: &str) -> bool {
         let amount = self.amount(name);
-        let (number, usual) = (amount.number(), self.default_amount(name));
+        let number = amount.number();
+        let usual = self.default_amount(name);
         let is_within = |[low, high]: [f64; 2]| number.is_none_or(|it| (low..=high).contains(&it));
         amount == usual || ends(range).is_some_and(is_within)
     }
 
     /// Returns why a reading has no value, and what to add.
     fn explain(&self, found: &Found, value: Option<&Found>) -> String {
-        let (name, leaf, line, key) = (found.name, found.leaf, found.line, found.key);
+        let name = found.name;
+        let leaf = found.leaf;
+        let line = found.line;
+        let key = found.key;
         let sections = name[..name.len() - leaf.len()].trim_end_matches('.');
         let example = self.written(key, &self.default_amount(name));
-        let (needed, value) = (self.needed(key), value.map(Found::understood));
+        let needed = self.needed(key);
+        let value = value.map(Found::understood);
         let why = match found.gap().unwrap_or(Gap::Unread) {
             Gap::Variable if let Some(value) = value => {
                 format!(

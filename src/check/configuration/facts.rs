@@ -147,7 +147,8 @@ impl Text<'_> {
 
     /// Returns the entries of the settings that the model reads, each with what was found in it.
     pub(crate) fn modelled(&self) -> impl Iterator<Item = (&Found, &Entry)> {
-        let (config, all) = (self.config, self.config.readings.iter());
+        let config = self.config;
+        let all = self.config.readings.iter();
         let modelled = all.filter(move |it| config.role(it.key) == Role::Modelled);
         modelled.filter_map(move |it| Some((it, config.entry_of(it)?)))
     }
@@ -259,7 +260,8 @@ fn has_defaults(text: &Text<'_>) -> bool {
 }
 
 fn uses_another_file(text: &Text<'_>) -> bool {
-    let (system, entries) = (text.config.system, || text.entries());
+    let system = text.config.system;
+    let entries = || text.entries();
     // What follows an include overrides it.
     let timeout = text.found("failure-timeout").map(|found| found.line);
     let is_reference = |entry: &Entry| match (&*entry.name, entry.form) {

@@ -146,7 +146,8 @@ impl Configuration {
     /// Returns settings in effect; `None` if the system lacks one, or if one is in doubt.
     pub(crate) fn effective<const N: usize>(&self, names: [&str; N]) -> Option<[Effective; N]> {
         let effective = |name| {
-            let (key, amount) = (self.setting(name)?, self.amount(name));
+            let key = self.setting(name)?;
+            let amount = self.amount(name);
             Some(Effective {
                 name: self.value_of(key).map_or(key.names[0], |found| found.name),
                 number: amount.number().filter(|_| self.is_certain(name))?,
@@ -181,7 +182,8 @@ impl Configuration {
 
     /// Returns what is wrong with a value, and the value that was probably meant.
     fn fault_of(&self, found: &Found) -> Option<(String, Option<Amount>)> {
-        let (name, plain) = (found.name, &found.plain);
+        let name = found.name;
+        let plain = &found.plain;
         if found.gap() == Some(Gap::WrongUnit) {
             // Days have a meaning, but a number alone has none.
             let meant = Some(Amount::read(&found.written));

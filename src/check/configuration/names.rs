@@ -94,7 +94,8 @@ pub(crate) fn has_word(text: &str, mark: &str) -> bool {
     let is_word = mark.ends_with(char::is_alphanumeric);
     let is_inside = |c: char| c.is_alphanumeric() || c == '_';
     text.match_indices(mark).any(|(at, _)| {
-        let (before, after) = (&text[..at], &text[at + mark.len()..]);
+        let before = &text[..at];
+        let after = &text[at + mark.len()..];
         !(before.ends_with(is_inside) && mark.starts_with(is_inside)
             || is_word && after.starts_with(is_inside))
     })
@@ -161,7 +162,8 @@ impl System {
 
     /// Returns the setting that an entry sets.
     pub(crate) fn matching(&'static self, entry: &Entry) -> Option<(Name, Fit)> {
-        let (is_loose, is_code) = (entry.is_loose(), entry.form.is_code());
+        let is_loose = entry.is_loose();
+        let is_code = entry.form.is_code();
         let alone = (is_loose || is_code).then_some(&entry.name);
         let path = alone.unwrap_or(&entry.path);
         let is_setting = !entry.is_section && entry.form != Form::Constant;

@@ -211,7 +211,8 @@ impl Configuration {
             Amount::Number(it) if is_float && it.fract() == 0.0 => return format!("{it}.0"),
             _ => return amount.to_string(),
         };
-        let (seconds, is_whole) = (millis / 1e3, millis % 1e3 == 0.0);
+        let seconds = millis / 1e3;
+        let is_whole = millis % 1e3 == 0.0;
         match notation {
             Notation::Bare => (millis / key.unit()).to_string(),
             Notation::Go if is_whole => format!("{seconds} * time.Second"),

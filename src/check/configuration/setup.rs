@@ -63,9 +63,8 @@ impl<'a> Values<'a> {
     fn extreme_timer(&self) -> Option<String> {
         self.config.modelled().find_map(|key| {
             let name = key.names[0];
-            let (Amount::Time(millis), usual) =
-                (self.amount(name), self.config.default_amount(name))
-            else {
+            let usual = self.config.default_amount(name);
+            let Amount::Time(millis) = self.amount(name) else {
                 return None;
             };
             let is_long_by_design = usual.number() >= Some(REMEMBERED * 1e3);
@@ -88,7 +87,8 @@ impl<'a> Values<'a> {
     /// Returns the value that a change gives a setting.
     pub(crate) fn changed(&self, name: &str) -> Option<&Amount> {
         let system = self.config.system;
-        let (key, mut changes) = (system.setting(name)?, self.changes.iter());
+        let key = system.setting(name)?;
+        let mut changes = self.changes.iter();
         let (_, amount) = changes.rfind(|(name, _)| system.setting(name) == Some(key))?;
         Some(amount)
     }
@@ -127,7 +127,8 @@ impl<'a> Values<'a> {
 
     /// Returns a number that has to be above 0.
     pub(crate) fn positive(&self, name: &str) -> Result<f64, String> {
-        let (number, name) = (self.number(name), self.name(name));
+        let number = self.number(name);
+        let name = self.name(name);
         let why = || format!("{name} is 0, which has no model here; check its value and its unit");
         (number > 0.0).then_some(number).ok_or_else(why)
     }
@@ -143,7 +144,8 @@ impl<'a> Values<'a> {
 
     /// Returns the length of a round in milliseconds, from the setting with that name.
     pub(crate) fn round(&self, name: &str) -> Result<f64, String> {
-        let (round, name) = (self.number(name) * 1e3, self.name(name));
+        let round = self.number(name) * 1e3;
+        let name = self.name(name);
         ROUNDS.contains(&round).then_some(round).ok_or_else(|| {
             let [round, least, most] = [round, *ROUNDS.start(), *ROUNDS.end()].map(write_time);
             format!("{name} gives rounds of {round}, and the simulation can have {least} to {most}; check its value and its unit")
@@ -155,7 +157,8 @@ impl<'a> Values<'a> {
         room.protocol = format!("{} {option}", room.protocol);
         let words: Vec<&str> = room.protocol.split(' ').collect();
         ProtocolConfig::read(&words).map(drop).map_err(|why| {
-            let (name, why) = (self.name(name), why.sentence);
+            let name = self.name(name);
+            let why = why.sentence;
             format!("the simulation cannot have this value of {name}: {why}")
         })
     }
@@ -165,12 +168,15 @@ impl<'a> Values<'a> {
         use Amount::{Flag, Number, Time};
         for key in &self.config.system.keys {
             let concept = key.concept.filter(|it| !skipped.contains(&it.name));
-            let (name, option) = (key.names[0], concept.map_or("", |it| it.option));
+            let name = key.names[0];
+            let option = concept.map_or("", |it| it.option);
             if option.is_empty() {
                 continue;
             }
-            let (rounds, either) = (option.strip_suffix(" in rounds"), option.split_once(" or "));
-            let (round, is_plain) = (room.round as f64, rounds.is_none() && either.is_none());
+            let rounds = option.strip_suffix(" in rounds");
+            let either = option.split_once(" or ");
+            let round = room.round as f64;
+            let is_plain = rounds.is_none() && either.is_none();
             let option = match (self.amount(name), either, rounds) {
                 (Flag(is_on), Some((on, off)), _) => if is_on { on } else { off }.to_owned(),
                 (Time(millis), _, Some(option)) => format!("{option} {}", (millis / round).ceil()),
@@ -201,7 +207,8 @@ impl<'a> Values<'a> {
             return Ok(());
         };
 
-        let (amount, range) = (self.amount(name), f64::from(least)..=f64::from(most));
+        let amount = self.amount(name);
+        let range = f64::from(least)..=f64::from(most);
         if amount
             .number()
             .is_none_or(|number| range.contains(&number.round()))

@@ -22,10 +22,14 @@ impl Document {
     pub(super) fn without_comments(&mut self, text: &str, from: Origin, kind: Comments) -> String {
         use Comments::{Code, Hash, Mixed, Xml};
         // A comment that is never closed is none.
-        let (last_closer, last_arrow) = (text.rfind("*/"), text.rfind("-->"));
+        let last_closer = text.rfind("*/");
+        let last_arrow = text.rfind("-->");
         let mut kept = String::with_capacity(text.len());
-        let (mut at, mut line, mut quote) = (0, 1, None);
-        let (mut before, mut is_first) = ('\n', true);
+        let mut at = 0;
+        let mut line = 1;
+        let mut quote = None;
+        let mut before = '\n';
+        let mut is_first = true;
         while let Some(c) = text[at..].chars().next() {
             let rest = &text[at..];
             let is_free = before.is_whitespace();
@@ -53,7 +57,8 @@ impl Document {
                 });
                 let breaks = self.keep_comment(&rest[..end], from, line);
                 kept.extend(std::iter::repeat_n('\n', breaks));
-                (at, line) = (at + end, line + breaks);
+                at = at + end;
+                line = line + breaks;
                 continue;
             }
             match c {
@@ -66,7 +71,8 @@ impl Document {
             }
             is_first &= c.is_whitespace();
             kept.push(c);
-            (at, before) = (at + c.len_utf8(), c);
+            at = at + c.len_utf8();
+            before = c;
         }
         kept
     }

@@ -190,7 +190,8 @@ impl Search<'_> {
 
     /// Begins with the arguments of the calls that start the library. All must have the same.
     fn begin_at_starts(&mut self) {
-        let (code, mut first) = (Rc::clone(&self.code), None);
+        let code = Rc::clone(&self.code);
+        let mut first = None;
         for (name, positions) in self.handover.starts {
             for at in self.calls(name) {
                 let arguments = code.items(code.path(at).1).take(positions.end);
@@ -284,14 +285,16 @@ impl Search<'_> {
 
     /// Reads the fields and methods after settings. Returns the place after them, if their result is still settings.
     fn chain(&mut self, mut at: usize, applies: bool) -> Option<usize> {
-        let (code, handover) = (Rc::clone(&self.code), self.handover);
+        let code = Rc::clone(&self.code);
+        let handover = self.handover;
         loop {
             at += usize::from(code.is(at, "?"));
             if !code.is(at, ".") {
                 return Some(at);
             }
 
-            let (name, is_call) = (code.text(at + 1), code.is(at + 2, "("));
+            let name = code.text(at + 1);
+            let is_call = code.is(at + 2, "(");
             self.applied.extend(applies.then_some(at + 1));
             if is_named(name, handover.parts) {
                 let has_value = code.is(at + 2, "( =") && !code.is(at + 3, ")");
@@ -325,7 +328,8 @@ impl Search<'_> {
 
     /// Follows a variable from the assignment that gave it the value which is `used`.
     fn variable(&mut self, used: usize, applies: bool) -> Option<()> {
-        let (code, name) = (Rc::clone(&self.code), self.code.text(used));
+        let code = Rc::clone(&self.code);
+        let name = self.code.text(used);
         let is_list = |at| code.is(at - 1, "var") && code.is(at + 1, "[]");
         let is_new = |value| !self.extends(value, name);
         let earlier = (1..used).filter(|&at| self.is_variable(at, name) && code.leads_to(at, used));
@@ -377,7 +381,8 @@ impl Search<'_> {
 
     /// Notes a mention of the whole object, unless it only reads it or sets its values. A fragment may also name or return it.
     fn mention(&mut self, at: usize, end: Option<usize>) {
-        let (code, Some(end)) = (Rc::clone(&self.code), end) else {
+        let code = Rc::clone(&self.code);
+        let Some(end) = end else {
             return;
         };
         let callee = code.callee(at);

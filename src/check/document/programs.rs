@@ -55,7 +55,8 @@ pub(super) fn constant(text: &str, is_among_constants: bool) -> Option<(&str, &s
 
 /// Returns the calls with an argument in a line of code: `.mesh_n(3)`, and `set("name", "5")` under the name in it.
 pub(crate) fn calls(text: &str) -> Vec<(&str, &str)> {
-    let (mut found, mut open) = (Vec::new(), Vec::new());
+    let mut found = Vec::new();
+    let mut open = Vec::new();
     for (at, mark) in text.match_indices(['(', ')']) {
         if mark == "(" {
             open.push(at);
@@ -65,7 +66,8 @@ pub(crate) fn calls(text: &str) -> Vec<(&str, &str)> {
             continue;
         };
         let before = text[..start].trim_end_matches(|c: char| c.is_alphanumeric() || c == '_');
-        let (name, inside) = (&text[before.len()..start], text[start + 1..at].trim());
+        let name = &text[before.len()..start];
+        let inside = text[start + 1..at].trim();
         match inside.split_once(',') {
             Some((key, it)) if key.starts_with('"') => found.push((key.trim_matches('"'), it)),
             _ if name.is_empty() || inside.is_empty() => {}
@@ -91,7 +93,8 @@ pub(crate) fn options<'a>(code: &'a str, prefix: &str) -> Vec<Call<'a>> {
 pub(crate) fn written_names(line: &str) -> String {
     let code: String = line.trim().split('"').step_by(2).collect();
     let declared = code.split_once('=').filter(|_| is_declaration(&code));
-    let (mut rest, mut names) = (declared.map_or(&*code, |(_, value)| value), String::new());
+    let mut rest = declared.map_or(&*code, |(_, value)| value);
+    let mut names = String::new();
     let is_lent = code.contains('&') || code.contains("mut()") || code.contains("take()");
     for word in rest.split(|c| !is_of_name(c)).filter(|it| !it.is_empty()) {
         rest = rest.split_once(word).unwrap_or_default().1;

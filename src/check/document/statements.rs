@@ -225,8 +225,12 @@ fn begins_assignment(text: &str) -> bool {
 
 /// Returns the places of braces, and of the commas and semicolons between settings on one line.
 fn marks(text: &str) -> Vec<(usize, char)> {
-    let (mut closer, mut depth, mut found) = (None, 0_i32, Vec::new());
-    let (mut has_sign, mut has_names, mut before) = (false, false, ' ');
+    let mut closer = None;
+    let mut depth = 0_i32;
+    let mut found = Vec::new();
+    let mut has_sign = false;
+    let mut has_names = false;
+    let mut before = ' ';
     for (at, c) in text.char_indices() {
         let has_value = before == '"' || before.is_ascii_digit();
         match c {
@@ -243,7 +247,9 @@ fn marks(text: &str) -> Vec<(usize, char)> {
             ' ' if !(has_sign && has_value && begins_assignment(&text[at + 1..])) => {}
             '{' | '}' | ',' | ';' | ' ' => {
                 found.push((at, c));
-                (depth, has_sign, has_names) = (0, false, false);
+                depth = 0;
+                has_sign = false;
+                has_names = false;
             }
             _ => {}
         }

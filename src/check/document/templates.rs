@@ -20,9 +20,13 @@ impl Document {
         const TAGS: [(&str, &str); 3] = [("{{", "}}"), ("{%", "%}"), ("{#", "#}")];
 
         let last_closers = TAGS.map(|(_, closer)| text.rfind(closer));
-        let (mut kept, mut conditional) = (String::new(), BTreeSet::new());
-        let (mut at, mut line, mut depth) = (0, 1, 0_usize);
-        let (mut has_content, mut is_line_empty) = (false, true);
+        let mut kept = String::new();
+        let mut conditional = BTreeSet::new();
+        let mut at = 0;
+        let mut line = 1;
+        let mut depth = 0_usize;
+        let mut has_content = false;
+        let mut is_line_empty = true;
         while let Some(c) = text[at..].chars().next() {
             let rest = &text[at..];
             let mut tags = TAGS.iter().zip(last_closers);
@@ -57,7 +61,8 @@ impl Document {
             }
             let breaks = rest[..end].matches('\n').count();
             kept.extend(std::iter::repeat_n('\n', breaks));
-            (at, line) = (at + end, line + breaks);
+            at = at + end;
+            line = line + breaks;
         }
         Filled {
             text: kept,

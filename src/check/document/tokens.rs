@@ -86,9 +86,11 @@ impl<'a> Tokens<'a> {
             text: "{",
             ..Token::default()
         }];
-        let (mut open, mut aliases) = (vec![0], BTreeMap::new());
+        let mut open = vec![0];
+        let mut aliases = BTreeMap::new();
         for (text, line) in pieces {
-            let (at, parent) = (all.len(), open[open.len() - 1]);
+            let at = all.len();
+            let parent = open[open.len() - 1];
             let next = at + 1;
             all.push(Token {
                 text,
@@ -147,7 +149,8 @@ impl<'a> Tokens<'a> {
 
     /// Returns the name like `a.b::c` that begins in a place, and the place after it.
     pub(super) fn path(&self, at: usize) -> (String, usize) {
-        let (first, mut end) = (self.text(at), at + 1);
+        let first = self.text(at);
+        let mut end = at + 1;
         let mut path = (*self.aliases.get(first).unwrap_or(&first)).to_owned();
         while self.is(end, ". ::") && is_word(self.text(end + 1)) && end < at + SPAN_MAX {
             path.extend([self.text(end), self.text(end + 1)]);
@@ -181,7 +184,8 @@ impl<'a> Tokens<'a> {
     }
 
     pub(super) fn begins_statement(&self, at: usize) -> bool {
-        let (token, before) = (self.get(at), self.get(at - 1));
+        let token = self.get(at);
+        let before = self.get(at - 1);
         let is_condition = |it| self.is(it, "if for while");
         let is_branch = self.callee(at - 1).is_some_and(is_condition);
         let is_continued = is_branch || self.is(at - 1, "= := , : . | & ? -> => else");

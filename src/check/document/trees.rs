@@ -61,7 +61,8 @@ impl Document {
     }
 
     fn xml_element(&mut self, source: &Source<'_>, outer: &str, node: roxmltree::Node<'_, '_>) {
-        let (tag, line) = (node.tag_name().name(), source.line(node.range().start));
+        let tag = node.tag_name().name();
+        let line = source.line(node.range().start);
         let is_property = ["property", "prop"].contains(&tag);
         let attribute = node.attribute("name").or(node.attribute("key"));
         let name = attribute.filter(|_| is_property).unwrap_or(tag);
@@ -98,10 +99,12 @@ impl Document {
     fn table(&mut self, from: &Source, outer: &str, table: &DeTable, depth: usize) -> Option<()> {
         (depth < DEPTH_MAX).then_some(())?;
         for (key, value) in table {
-            let (name, content) = (key.get_ref(), value.get_ref());
+            let name = key.get_ref();
+            let content = value.get_ref();
             let mut entry = from.entry(outer, name, &value.span(), content.as_str());
             entry.is_section = content.is_table();
-            let (path, mut words) = (entry.path.clone(), Words::default());
+            let path = entry.path.clone();
+            let mut words = Words::default();
             self.add(entry);
             let elements = content.as_array().map(|all| &all[..]);
             for element in elements.unwrap_or(std::slice::from_ref(value)) {
@@ -143,7 +146,8 @@ impl Document {
     fn hcl_value(&mut self, from: &Source, path: &str, name: &str, value: &Hcl) -> Option<()> {
         let mut entry = from.entry(path, name, &value.span()?, value.as_str());
         entry.is_section = value.is_object();
-        let (path, mut words) = (entry.path.clone(), Words::default());
+        let path = entry.path.clone();
+        let mut words = Words::default();
         self.add(entry);
         let elements = value.as_array().map(|all| all.iter().collect());
         for element in elements.unwrap_or(vec![value]) {
@@ -170,7 +174,8 @@ fn after(text: &str, closer: &str) -> Option<usize> {
 
 /// Returns whether XML has short tags, few namespaces and little depth.
 fn is_flat_xml(text: &str) -> bool {
-    let (mut rest, mut depth) = (text, 0_usize);
+    let mut rest = text;
+    let mut depth = 0_usize;
     while let Some(start) = rest.find('<') {
         rest = &rest[start..];
         let others = [("<!--", "-->"), ("<![CDATA[", "]]>"), ("<?", "?>")];
@@ -205,7 +210,8 @@ fn is_flat_xml(text: &str) -> bool {
 
 /// Returns whether HCL has little depth, and no operator, call or template, each of which makes its parser recurse.
 fn is_plain_hcl(text: &str) -> bool {
-    let (mut rest, mut depth) = (text, 0_usize);
+    let mut rest = text;
+    let mut depth = 0_usize;
     while let Some(c) = rest.chars().next() {
         let end = match c {
             '#' => after(rest, "\n").or(Some(rest.len())),

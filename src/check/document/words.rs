@@ -35,7 +35,8 @@ fn split(text: &str) -> impl Iterator<Item = &str> {
     let is_gap = |(at, c): &(usize, char)| {
         c.is_whitespace() || "\"'[]();\\".contains(*c) || *c == ',' && !is_in_number(text, *at)
     };
-    let (gaps, mut start) = (text.char_indices().filter(is_gap), 0);
+    let gaps = text.char_indices().filter(is_gap);
+    let mut start = 0;
     let word = move |(at, c): (usize, char)| &text[replace(&mut start, at + c.len_utf8())..at];
     let words = gaps.chain([(text.len(), ' ')]).map(word);
     words.filter(|word| !["", "-"].contains(word))
@@ -71,7 +72,8 @@ impl Words {
             let is_announced = take(&mut self.expects_name);
             let whole = flag(word).unwrap_or(word);
             let mut parts = whole.splitn(2, '=');
-            let (name, value) = (parts.next().unwrap_or_default(), parts.next());
+            let name = parts.next().unwrap_or_default();
+            let value = parts.next();
             let form = match value {
                 _ if flag(word).is_some() => Form::Flag,
                 _ if is_code => continue,

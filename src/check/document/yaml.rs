@@ -35,7 +35,8 @@ impl Document {
         let is_json = serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok();
         let form = if is_json { Form::Json } else { Form::Yaml };
         let lines: Vec<&str> = text.lines().collect();
-        let (mut open, mut anchors) = (Vec::<Collection>::new(), BTreeMap::new());
+        let mut open = Vec::<Collection>::new();
+        let mut anchors = BTreeMap::new();
         let mut has_keys = false;
         // Embedded texts are read once the whole is known to be YAML.
         let mut events = Parser::new_from_str(text);
@@ -55,7 +56,8 @@ impl Document {
                     if let Some((name, line)) = key.filter(|(name, _)| name != "<<") {
                         let mut entry = Entry::section(&path, &name, line, form);
                         if is_list {
-                            (entry.is_section, entry.value) = (false, "[…]".to_owned());
+                            entry.is_section = false;
+                            entry.value = "[…]".to_owned();
                         }
                         path.clone_from(&entry.path);
                         self.add(entry);
@@ -149,7 +151,9 @@ impl Document {
 
 /// Returns the lines of a value that the parser has joined, so that its settings keep their lines.
 fn unfolded(lines: &[&str], span: Span, style: ScalarStyle) -> Option<String> {
-    let (header, last, last_end) = (span.start.line(), span.end.line(), span.end.col());
+    let header = span.start.line();
+    let last = span.end.line();
+    let last_end = span.end.col();
     let first = header + usize::from(style == ScalarStyle::Folded);
     let is_folded = first < last && style != ScalarStyle::Literal;
     let spanned = lines.get(first.checked_sub(1)?..last.min(lines.len()));

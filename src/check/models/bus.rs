@@ -75,7 +75,8 @@ pub(super) struct AtRest {
 impl AtRest {
     /// Advances it a little. Once it is done, the outcome has its traffic, unless that was too much work.
     pub(super) fn advance(&mut self, outcome: &mut SafetyOutcome) -> Option<()> {
-        let (count, seconds) = (self.cluster.nodes.len(), (2.0 * self.ping).max(4.0).ceil());
+        let count = self.cluster.nodes.len();
+        let seconds = (2.0 * self.ping).max(4.0).ceil();
         let settled = seconds as usize * TICKS as usize * count;
 
         for _ in 0..CRONS_PER_LOOK {
@@ -84,8 +85,8 @@ impl AtRest {
             } else if self.crons == 2 * settled {
                 let rate = (self.cluster.messages - self.before) as f64 / seconds / count as f64;
                 let bytes = (BYTES.0 + BYTES.1 * self.cluster.gossiped()) as f64;
-                (outcome.messages, outcome.bytes) =
-                    (Some(rounded(rate)), Some((rate * bytes).round()));
+                outcome.messages = Some(rounded(rate));
+                outcome.bytes = Some((rate * bytes).round());
                 return Some(());
             }
             let tick = (self.crons / count) as u32;
@@ -106,7 +107,8 @@ impl AtRest {
 impl Bus {
     /// Returns the cluster whose traffic is counted; `None` if it is too large.
     pub(super) fn at_rest(&self, given: Conditions) -> Option<AtRest> {
-        let (ping, mut draws) = (self.ping.min(PING_MAX), Draws::of(given, 0));
+        let ping = self.ping.min(PING_MAX);
+        let mut draws = Draws::of(given, 0);
         (given.nodes <= AT_REST_MAX).then(|| AtRest {
             cluster: Cluster::new(given.nodes as usize, ping, &mut draws),
             draws,
@@ -132,7 +134,8 @@ impl Bus {
         let skipped = self.timeout - timeout;
         let mut cluster = Cluster::new(count, ping, draws);
         let silent_at = (2.0 + draws.unit()) * ping.max(1.0);
-        (cluster.victim, cluster.is_killed) = (draws.below(count), is_killed);
+        cluster.victim = draws.below(count);
+        cluster.is_killed = is_killed;
         let mut flagged = None;
         for tick in 0.. {
             cluster.now = f64::from(tick) / f64::from(TICKS);
@@ -145,7 +148,8 @@ impl Bus {
                 flagged = flagged.or(Some(silent_for + skipped));
             }
             if cluster.has_failed {
-                let (after, latency) = (silent_for + skipped, given.latency.as_secs_f64());
+                let after = silent_for + skipped;
+                let latency = given.latency.as_secs_f64();
                 return Some(Silence {
                     limit: after - tcp_delay(given),
                     suspected: flagged,
@@ -198,7 +202,8 @@ impl Cluster {
         if self.is_silent && at == self.victim {
             return;
         }
-        let (count, now) = (self.nodes.len(), self.now);
+        let count = self.nodes.len();
+        let now = self.now;
         if tick % TICKS == self.nodes[at].phase {
             let five = [(); 5].map(|()| draws.below(count));
             let pongs = &self.nodes[at].pongs;

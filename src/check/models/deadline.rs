@@ -48,7 +48,9 @@ impl Deadline {
     /// Returns how often in an hour the repetitions of a lost heartbeat take so long that its node is declared dead.
     pub(crate) fn false_deaths(&self, given: Conditions) -> f64 {
         let patience = self.grace + self.wait.unwrap_or(0.0) - self.recovery;
-        let (mut chance, mut wait, mut delay) = (1.0, RETRANSMISSION, 0.0);
+        let mut chance = 1.0;
+        let mut wait = RETRANSMISSION;
+        let mut delay = 0.0;
         while delay < patience {
             delay += wait;
             wait *= 2.0;
@@ -59,13 +61,15 @@ impl Deadline {
 
     pub(super) fn draw(&self, draws: &mut Draws) -> Silence {
         draws.seen.messages = self.messages.map(rounded);
-        let (mut soonest, mut latest) = (f64::MAX, 0.0_f64);
+        let mut soonest = f64::MAX;
+        let mut latest = 0.0_f64;
         for _ in 0..self.watchers {
             // A silence begins more often in a long period than in a short one.
             let stretch = self.is_staggered.then(|| (1.0 + 3.0 * draws.unit()).sqrt());
             let stretch = stretch.unwrap_or(1.0);
             let late = self.period * stretch * draws.unit() + self.check * draws.unit();
-            (soonest, latest) = (soonest.min(late), latest.max(late));
+            soonest = soonest.min(late);
+            latest = latest.max(late);
         }
         let suspected = (soonest + self.grace + self.overtime).max(0.0);
         let first = suspected + self.wait.unwrap_or(0.0);

@@ -58,7 +58,8 @@ struct Node {
 
 impl Gossiped {
     pub(super) fn draw(&self, draws: &mut Draws) -> Silence {
-        let (given, count) = (draws.given, draws.given.nodes as usize);
+        let given = draws.given;
+        let count = draws.given.nodes as usize;
         let mut phases: Vec<f64> = (0..count).map(|_| draws.unit()).collect();
         sort::sort_by(&mut phases, f64::total_cmp);
         let node = |phase| Node {
@@ -83,7 +84,8 @@ impl Gossiped {
         let patience = self.gaps * self.mean(&cluster.gaps);
         // On average, a node looks half a round after the deadline.
         let too_long = cluster.gaps.iter().filter(|gap| **gap > patience + 0.5);
-        let (calls, seen) = (cluster.calls() as f64, &mut cluster.draws.seen);
+        let calls = cluster.calls() as f64;
+        let seen = &mut cluster.draws.seen;
         seen.false_deaths += too_long.count() as u32;
         seen.expected = rounded(seen.expected + longer_than(patience + 0.5, &mut cluster.gaps));
         seen.exposure = rounded(seen.exposure + (learnt - SPREAD) as f64 * self.round);
@@ -138,7 +140,8 @@ impl Gossiped {
 fn longer_than(limit: f64, gaps: &mut [f64]) -> f64 {
     sort::sort_by(gaps, f64::total_cmp);
     let tail = &gaps[gaps.len() * 49 / 50..];
-    let (start, count) = (tail.first().unwrap_or(&limit), tail.len() as f64);
+    let start = tail.first().unwrap_or(&limit);
+    let count = tail.len() as f64;
     let excess = tail.iter().map(|gap| gap - start).sum::<f64>() / count;
     count * libm::exp((start - limit) / excess.max(1e-9)).min(1.0)
 }
@@ -159,7 +162,8 @@ impl Cluster<'_> {
                 self.nodes[at].beat = self.nodes[at].beat.saturating_add(1);
             }
             // All calls are sent before the first answer comes.
-            let (beat, mut called) = (self.nodes[at].beat, [at; 4]);
+            let beat = self.nodes[at].beat;
+            let mut called = [at; 4];
             for nth in 0..self.calls() {
                 while called[..=nth].contains(&called[nth + 1]) {
                     called[nth + 1] = self.draws.below(self.nodes.len());
@@ -194,7 +198,8 @@ impl Cluster<'_> {
             node.beat = node.beat.saturating_add(self.is_eager.into());
         } else if beat > node.beat {
             self.gaps.push(now - node.updated);
-            (node.beat, node.updated) = (beat, now);
+            node.beat = beat;
+            node.updated = now;
         }
     }
 

@@ -170,7 +170,9 @@ impl Room {
     }
 
     pub(super) fn extrapolated(&self, nodes: u32) -> Option<String> {
-        let (most, small, news) = (grouped(ROOM_MAX.into()), SPLIT_ROOM_MAX, NEWS_ROOM_MAX);
+        let most = grouped(ROOM_MAX.into());
+        let small = SPLIT_ROOM_MAX;
+        let news = NEWS_ROOM_MAX;
         Some(match self.probes {
             None if nodes > news => format!("All figures are extrapolated from {news} nodes."),
             Some(_) if nodes > ROOM_MAX => format!(
@@ -185,12 +187,14 @@ impl Room {
 
     pub(crate) fn scene(&self, given: Conditions, fault: Fault, nth: u64) -> Scene {
         let (room, hit) = self.size(given.nodes, fault);
-        let (last_hit, last) = (FIRST_PORT + hit - 1, FIRST_PORT + room - 1);
+        let last_hit = FIRST_PORT + hit - 1;
+        let last = FIRST_PORT + room - 1;
         let range = |first: u32, last: u32| match last - first {
             0 => first.to_string(),
             _ => format!("{first}..{last}"),
         };
-        let (victims, others) = (range(FIRST_PORT, last_hit), range(last_hit + 1, last));
+        let victims = range(FIRST_PORT, last_hit);
+        let others = range(last_hit + 1, last);
         let millis = |time: f64| (time * 1e3).round();
         // The moment within a round differs from run to run.
         let at = millis(self.rounds(CALM + (nth * 37 % 100) as f64 / 100.0));
@@ -213,9 +217,13 @@ impl Room {
             Fault::Outage => format!("{kill}at {at}ms book {others} \"News\"\n"),
             Fault::Calm => String::new(),
         };
-        let (latency, loss) = (given.latency.as_micros(), f64::from(given.loss) / 1e4);
-        let (least, most, seed) = (latency / 2, latency + latency / 2, Seed(1).nth(nth).0);
-        let (round, protocol) = (self.round, &self.protocol);
+        let latency = given.latency.as_micros();
+        let loss = f64::from(given.loss) / 1e4;
+        let least = latency / 2;
+        let most = latency + latency / 2;
+        let seed = Seed(1).nth(nth).0;
+        let round = self.round;
+        let protocol = &self.protocol;
         let topology = match self.peers {
             Some(peers) if peers < room - 1 => format!("regular {peers}"),
             _ => "complete".to_owned(),
@@ -426,7 +434,8 @@ impl RoomRun {
 
     fn finish(&self, now: f64) -> SafetyOutcome {
         let mut outcome = self.outcome;
-        let (room, nodes) = (self.nodes as u32, self.given.nodes);
+        let room = self.nodes as u32;
+        let nodes = self.given.nodes;
         let longer = self.room.suspicion(nodes) - self.room.suspicion(room);
         let probes = self.room.probes.as_ref();
         let exposure = rounded((now - self.at).max(0.0) * f64::from(room));

@@ -135,7 +135,8 @@ impl Updates {
             for (sent, copies) in self.sendings(times[from], draws) {
                 for nth in 0..copies {
                     others.swap(nth, nth + draws.below(count - 1 - nth));
-                    let (to, arrives) = ((from + others[nth]) % count, sent + self.delay(draws));
+                    let to = (from + others[nth]) % count;
+                    let arrives = sent + self.delay(draws);
                     if arrives < times[to] {
                         times[to] = arrives;
                         arrivals.push(Reverse((arrives.to_bits(), to)));
@@ -162,10 +163,12 @@ impl Updates {
         } else {
             f64::INFINITY
         };
-        let (mut ping, mut ack) = (heard + self.probe * draws.unit(), heard + until_ping(draws));
+        let mut ping = heard + self.probe * draws.unit();
+        let mut ack = heard + until_ping(draws);
         let mut all = Vec::new();
         while left > 0 {
-            let (now, mut copies) = (gossip.min(ping).min(ack), 1);
+            let now = gossip.min(ping).min(ack);
+            let mut copies = 1;
             if now == gossip {
                 gossip += self.interval;
                 copies = fanout.min(left);
@@ -182,10 +185,8 @@ impl Updates {
 
     /// Draws the time that a packet takes; infinity if it is lost.
     fn delay(&self, draws: &mut Draws) -> f64 {
-        let (latency, loss) = (
-            draws.given.latency.as_secs_f64() * (0.5 + draws.unit()),
-            loss(draws.given),
-        );
+        let latency = draws.given.latency.as_secs_f64() * (0.5 + draws.unit());
+        let loss = loss(draws.given);
         if !self.is_over_tcp {
             return if draws.unit() < loss {
                 f64::INFINITY
@@ -195,7 +196,8 @@ impl Updates {
         }
 
         // The handshake comes first.
-        let (mut delay, mut wait) = (3.0 * latency, RETRANSMISSION);
+        let mut delay = 3.0 * latency;
+        let mut wait = RETRANSMISSION;
         while draws.unit() < loss {
             if wait > TCP_WAIT_MAX {
                 return f64::INFINITY;
@@ -213,7 +215,8 @@ fn latest(times: &[f64]) -> f64 {
 
 /// Lets each node exchange its state with a random one in every period, until all have the update. They do not gossip what they get so.
 fn exchange(period: f64, times: &mut [f64], draws: &mut Draws) {
-    let (count, lasts) = (times.len(), 3.0 * draws.given.latency.as_secs_f64());
+    let count = times.len();
+    let lasts = 3.0 * draws.given.latency.as_secs_f64();
     // A node begins an exchange only when its last one is over.
     let period = period.max(lasts);
     let mut turns: Vec<(f64, usize)> = (0..count)
@@ -224,7 +227,8 @@ fn exchange(period: f64, times: &mut [f64], draws: &mut Draws) {
     let mut start = 0.0;
     while start < latest(times) {
         for &(phase, node) in &turns {
-            let (now, partner) = (start + phase, (node + 1 + draws.below(count - 1)) % count);
+            let now = start + phase;
+            let partner = (node + 1 + draws.below(count - 1)) % count;
             let arrives = now + lasts;
             if times[node].min(times[partner]) <= now {
                 times[node] = times[node].min(arrives);
@@ -277,7 +281,8 @@ mod tests {
     #[test]
     fn a_lost_packet_is_gone_unless_tcp_repeats_it() {
         let lost_of_1000 = |is_over_tcp| {
-            let (updates, mut draws) = (Updates { is_over_tcp, ..LAN }, draws(2, 200_000));
+            let updates = Updates { is_over_tcp, ..LAN };
+            let mut draws = draws(2, 200_000);
             (0..1_000)
                 .filter(|_| updates.delay(&mut draws).is_infinite())
                 .count()

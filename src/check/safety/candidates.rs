@@ -62,10 +62,8 @@ fn timers(values: Values<'_>, base: &Changes, within: Option<f64>) -> Vec<Change
     let Some(Guess { survives, notices }) = guess(&Vec::new()) else {
         return Vec::new();
     };
-    let (pause, vendor) = (
-        values.given.pause.as_secs_f64(),
-        values.config.system.vendor,
-    );
+    let pause = values.given.pause.as_secs_f64();
+    let vendor = values.config.system.vendor;
     let is_too_slow = within.is_some_and(|within| notices > 0.85 * within && survives >= pause);
     // If the guess says that the pause is survived, the failure has another cause, which more patience may cure.
     let wanted = (MARGIN * pause).max(1.2 * survives);

@@ -104,7 +104,9 @@ fn false_death_rate(setup: &Setup, outcomes: &[SafetyOutcome]) -> Interval {
 impl Figures {
     /// Returns the figures of a set of values from the outcomes of its first runs. Crashes should be noticed `within` that many seconds.
     pub(super) fn of(variant: &Variant, within: Option<f64>, outcomes: &[SafetyOutcome]) -> Self {
-        let (setup, faults, given) = (&variant.setup, &variant.runs, variant.setup.given);
+        let setup = &variant.setup;
+        let faults = &variant.runs;
+        let given = variant.setup.given;
         let of = |fault| {
             let all = faults.iter().zip(outcomes);
             all.filter_map(move |(it, outcome)| (*it == fault).then_some(outcome))
@@ -141,7 +143,8 @@ impl Figures {
         figures.weigh_pauses(&setup.model, given, &limits);
         let rate = false_death_rate(setup, outcomes);
         // Without loss there is no reason for a single false death.
-        let (is_lossy, has_any) = (given.loss > 0, sum(|one| one.false_deaths) > 0);
+        let is_lossy = given.loss > 0;
+        let has_any = sum(|one| one.false_deaths) > 0;
         let is_frequent = rate.low > FALSE_DEATHS_MAX || !is_lossy && has_any;
         figures.is_rate_open = is_lossy && !is_frequent && rate.high > FALSE_DEATHS_MAX;
         let has_unnoticed = sum(|one| one.unnoticed) > 0;
@@ -199,7 +202,8 @@ impl Figures {
         match model {
             // Objections spread too slowly, so only a pause that raises no suspicion is safe, unless this one is close to the limit anyway.
             Model::Room(room) if self.harmed.0 > 0 && longest >= pause => {
-                let (is_close, round) = (pause > 0.85 * longest, room.round as f64 / 1e3);
+                let is_close = pause > 0.85 * longest;
+                let round = room.round as f64 / 1e3;
                 longest = (0.9 * pause).min(if is_close { pause } else { round });
             }
             Model::Room(_) => {}
@@ -223,7 +227,8 @@ impl Figures {
     /// The curve comes from crashes, and only estimates how an objection spreads. The pauses were tried, and the verdict counts them.
     fn fit_curve(&mut self, pause: f64) {
         let estimated = chance(&self.curve, pause);
-        let (harmed, tried) = (self.harmed.0 as f64, self.harmed.1 as f64);
+        let harmed = self.harmed.0 as f64;
+        let tried = self.harmed.1 as f64;
         // Harm that is possible but was not seen counts as half a case.
         let seen = f64::max(harmed / tried, estimated.min(0.5 / tried));
         if seen == estimated {

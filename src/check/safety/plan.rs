@@ -123,7 +123,9 @@ fn is_settled(config: &Configuration, name: &str) -> bool {
 
 impl<'a> Planner<'a> {
     fn new(config: &'a Configuration, given: Conditions, within: Option<f64>) -> Self {
-        let (values, mut base, mut fixes) = (Values::of(config, given), Changes::new(), Vec::new());
+        let values = Values::of(config, given);
+        let mut base = Changes::new();
+        let mut fixes = Vec::new();
         for (name, amount) in config.failures().filter_map(|it| it.fix) {
             let paste = config.paste(name, amount);
             base.push((name, paste.amount.clone()));
@@ -165,7 +167,8 @@ impl<'a> Planner<'a> {
 
     /// Returns whether the times of the runs may not be those of the user's cluster.
     fn are_times_in_doubt(&self, doubts: &[Doubt]) -> bool {
-        let (config, mut keys) = (self.config, self.config.keys());
+        let config = self.config;
+        let mut keys = self.config.keys();
         let is_doubted = |key: &Key| doubts.iter().any(|it| it.is_about(key));
         let is_certain = |key: &Key| config.is_certain(key.names[0]);
         // A default that another file may replace is accepted, unless everything depends on it.
@@ -183,7 +186,8 @@ impl<'a> Planner<'a> {
     }
 
     fn findings(&self) -> Findings {
-        let (config, doubts) = (self.config, self.config.doubts());
+        let config = self.config;
+        let doubts = self.config.doubts();
         let mistakes = config.mistakes().into_iter();
         let cautions = mistakes.filter(|it| it.severity == Severity::Caution);
         Findings {
@@ -224,9 +228,11 @@ impl<'a> Planner<'a> {
     }
 
     fn defaults(&self) -> Option<Variant> {
-        let (config, setup) = (self.config, self.other(self.values.defaults())?);
+        let config = self.config;
+        let setup = self.other(self.values.defaults())?;
         let change = |key: &Key| {
-            let (name, usual) = (key.names[0], config.default_amount(key.names[0]));
+            let name = key.names[0];
+            let usual = config.default_amount(key.names[0]);
             // Advice never takes a cure back.
             let mut cures = setup.cures.iter();
             let is_cure = cures.any(|cure| config.setting(cure.name) == Some(key));
@@ -240,7 +246,8 @@ impl<'a> Planner<'a> {
 
     /// Returns the user's values with the fixes and these changes, rounded to what the vendor accepts.
     fn with(&self, changes: &Changes) -> Option<Variant> {
-        let (mut all, mut advice) = (self.base.clone(), Vec::new());
+        let mut all = self.base.clone();
+        let mut advice = Vec::new();
         for (name, amount) in changes {
             let paste = self.config.paste(name, amount.clone());
             all.push((name, paste.amount.clone()));
@@ -264,7 +271,8 @@ impl SafetyCheck {
         given: Conditions,
         detect_within: Option<Span>,
     ) -> Result<Self, String> {
-        let (is_size_assumed, given) = (given.nodes == Conditions::ANY_SIZE, given.sized());
+        let is_size_assumed = given.nodes == Conditions::ANY_SIZE;
+        let given = given.sized();
         given.check()?;
         let within = detect_within.map(Span::as_secs_f64);
         let pool = |system: &System| config.pools().find(|it| std::ptr::eq(it.system, system));

@@ -161,7 +161,8 @@ impl Tried<'_> {
 
     /// Returns a figure in words, if it is known.
     fn phrase(&self, topic: Topic) -> Option<Phrase> {
-        let (figures, (harmed, all)) = (self.figures, self.figures.harmed);
+        let figures = self.figures;
+        let (harmed, all) = self.figures.harmed;
         let time_of = |figure| figures.middle(figure).map(time);
         let value = match (topic, &self.setup.split) {
             _ if figures.is_unfinished => return None,
@@ -197,7 +198,8 @@ impl Tried<'_> {
     }
 
     fn update_detail(&self) -> Option<String> {
-        let (most, (patchy, all)) = (self.figures.most_updated?, self.figures.patchy);
+        let most = self.figures.most_updated?;
+        let (patchy, all) = self.figures.patchy;
         Some(if most.is_finite() {
             format!("9 of 10 within {}", time(most))
         } else {
@@ -262,7 +264,8 @@ impl Tried<'_> {
     }
 
     fn notes(&self) -> Vec<String> {
-        let (figures, given) = (self.figures, self.setup.given);
+        let figures = self.figures;
+        let given = self.setup.given;
         let mut notes = self.setup.notes.clone();
         let thin = 1.2 * given.pause.as_secs_f64();
         if figures.failing.is_none() && figures.longest_pause.is_some_and(|it| it < thin) {
@@ -311,7 +314,8 @@ impl Tried<'_> {
 
     /// Returns the notes on how the figures were made, and the lesser figures.
     fn method(&self) -> Vec<String> {
-        let (figures, mut notes) = (self.figures, self.setup.method.clone());
+        let figures = self.figures;
+        let mut notes = self.setup.method.clone();
         if let Some(after) = figures.middle(Figure::CutOffGivesUp).map(time) {
             let note = format!("A node that is cut off gives up on the others after {after}.");
             notes.push(note);
@@ -383,7 +387,8 @@ impl SafetyCheck {
 
     /// Returns the text after the heading of the verdict, which is that of the `worst` pool.
     fn reason(&self, worst: &PoolPlan, verdict: Verdict, why: &str) -> String {
-        let (assumed, is_alone) = (self.assumptions(worst, verdict), self.pools.len() == 1);
+        let assumed = self.assumptions(worst, verdict);
+        let is_alone = self.pools.len() == 1;
         let assumed = (!assumed.is_empty()).then(|| joined(&assumed, "and"));
         if verdict == Verdict::Safe {
             let pools = self.pools.iter().map(|plan| self.judge(plan).why);
@@ -447,7 +452,8 @@ impl SafetyCheck {
 
     /// Returns what the doubts about the text mean for the figures, a sentence each.
     fn caveats(&self, plan: &PoolPlan) -> Vec<String> {
-        let (Some(yours), findings) = (self.tried(plan.yours), &plan.findings) else {
+        let findings = &plan.findings;
+        let Some(yours) = self.tried(plan.yours) else {
             return Vec::new();
         };
         let mut all = Vec::new();
@@ -469,7 +475,8 @@ impl SafetyCheck {
     /// Returns one of the figures of a pool.
     fn headline(&self, plan: &PoolPlan, topic: Topic) -> Headline {
         const UNKNOWN: &str = "not known";
-        let (yours, is_split) = (self.tried(plan.yours), topic == Topic::Split);
+        let yours = self.tried(plan.yours);
+        let is_split = topic == Topic::Split;
         let split_stays = yours.is_some_and(|it| it.figures.split_stays);
         let is_open = is_split && split_stays && plan.findings.split_in_doubt;
         let phrase = yours.filter(|_| !is_open).and_then(|it| it.phrase(topic));
@@ -555,7 +562,9 @@ impl SafetyCheck {
         let mut said = vec![answer.conclusion()];
         for pool in answer.pools {
             for figure in &pool.figures {
-                let (name, label, detail) = (&pool.name, figure.label, &figure.detail);
+                let name = &pool.name;
+                let label = figure.label;
+                let detail = &figure.detail;
                 let value = figure.value.as_deref().unwrap_or_default();
                 let words = format!("{name} {label} {value} {detail}");
                 said.push(match figure.basis {
@@ -605,7 +614,8 @@ impl SafetyCheck {
         let figures = self.figures(point);
         let cell =
             |figure, write: fn(f64) -> String| figures.middle(figure).map_or("-".into(), write);
-        let (first, (harmed, all)) = (cell(self.time_figure(), time), figures.harmed);
+        let first = cell(self.time_figure(), time);
+        let (harmed, all) = figures.harmed;
         let share = format!("{harmed} of {all}");
         if self.is_about_news {
             return [first, cell(Figure::RepeatsPerNews, number), share];

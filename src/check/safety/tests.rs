@@ -18,7 +18,8 @@ const RESOLVER: &str =
 
 fn among(nodes: u32, pause: f64) -> Conditions {
     let mut given = Conditions::default();
-    (given.nodes, given.pause) = (nodes, Span::from_millis((pause * 1e3) as u64));
+    given.nodes = nodes;
+    given.pause = Span::from_millis((pause * 1e3) as u64);
     given
 }
 
@@ -79,8 +80,10 @@ fn the_defaults_of_every_system_are_safe_unless_a_split_stays() {
 #[cfg_attr(feature = "quick-tests", ignore)]
 #[rustfmt::skip]
 fn figures_follow_from_the_rules_of_each_system() {
-    let (phi, foca) = ("hazelcast.heartbeat.failuredetector.type = phi-accrual", "suspect_to_down_after = 4s");
-    let (about, any) = (|seconds: f64| seconds - 0.02..seconds + 0.02, || 0.0..f64::MAX);
+    let phi = "hazelcast.heartbeat.failuredetector.type = phi-accrual";
+    let foca = "suspect_to_down_after = 4s";
+    let about = |seconds: f64| seconds - 0.02..seconds + 0.02;
+    let any = || 0.0..f64::MAX;
     // The longest pause, and the times until the first node and all nodes notice a crash.
     for (system, text, given, ranges) in [
         ("Nomad", "", among(20, 2.0), [about(10.0), 16.0..19.0, any()]),
@@ -169,7 +172,8 @@ fn the_curve_passes_through_the_share_that_the_verdict_names() {
     let consul = "gossip_lan {\n probe_interval = \"500ms\"\n probe_timeout = \"200ms\"\n suspicion_mult = 2\n}";
     for (text, nodes, pause) in [(consul, 20, 2.0), ("cluster-node-timeout 5000", 6, 7.0)] {
         let safety = checked(text, "", among(nodes, pause));
-        let (answer, (harmed, all)) = (safety.report(), safety.figures(0).harmed);
+        let answer = safety.report();
+        let (harmed, all) = safety.figures(0).harmed;
         let cases = format!("in {harmed} of {all} cases");
         assert!(answer.sentence.contains(&cases), "{}", answer.sentence);
         let curve = &answer.pools[0].curve;
@@ -253,10 +257,8 @@ fn a_setting_that_is_listed_as_modelled_changes_the_model() {
     for (system, name) in modelled_settings() {
         let matters = |text: &str| {
             let config = read(text, system);
-            let (values, usual) = (
-                Values::of(&config, among(3, 2.0)),
-                config.default_amount(name),
-            );
+            let values = Values::of(&config, among(3, 2.0));
+            let usual = config.default_amount(name);
             let changes = [0.01, 5e3].map(|it| vec![(name, usual.with_number(it))]);
             let differs = |changes| values.with(changes).setup() != values.setup();
             changes.iter().any(differs)

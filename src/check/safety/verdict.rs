@@ -22,7 +22,8 @@ pub(super) struct Judgement {
 
 impl Verdict {
     fn because(self, why: impl Into<String>) -> Judgement {
-        let (verdict, why) = (self, why.into());
+        let verdict = self;
+        let why = why.into();
         Judgement { verdict, why }
     }
 }
@@ -66,7 +67,8 @@ impl SafetyCheck {
 
     /// Returns what a verdict from runs assumes, in words; nothing if the question and the text say it all.
     pub(super) fn assumptions(&self, plan: &PoolPlan, verdict: Verdict) -> Vec<String> {
-        let (nodes, other) = (self.given.nodes, self.other_size(plan));
+        let nodes = self.given.nodes;
+        let other = self.other_size(plan);
         let is_sized = plan.resized.is_none();
         let all = match verdict {
             Unsafe if plan.findings.failures.is_empty() => {
@@ -112,7 +114,8 @@ impl SafetyCheck {
 
 impl Tried<'_> {
     fn judge(&self, findings: &Findings) -> Judgement {
-        let (figures, (stayed, splits)) = (self.figures, self.figures.splits);
+        let figures = self.figures;
+        let (stayed, splits) = self.figures.splits;
         let in_runs = figures.failing.filter(|_| !figures.is_unfinished);
         let flaw = self.setup.flaw.clone();
         let in_time = in_runs.map(|it| self.failure(it)).or(flaw);
@@ -140,7 +143,8 @@ impl Tried<'_> {
 
     /// Returns why runs in which nothing failed are no evidence.
     fn why_open(&self) -> Option<String> {
-        let (figures, dead) = (self.figures, &self.setup.dead);
+        let figures = self.figures;
+        let dead = &self.setup.dead;
         Some(if figures.is_unfinished {
             "these settings are too much work to simulate; check the units of very short intervals, or try a shorter pause".into()
         } else if figures.is_rate_open {
@@ -167,10 +171,8 @@ impl Tried<'_> {
                 time_of(Figure::HeardByAll)?
             ));
         }
-        let (pause, longest) = (
-            self.setup.given.pause.as_secs_f64(),
-            self.figures.longest_pause?,
-        );
+        let pause = self.setup.given.pause.as_secs_f64();
+        let longest = self.figures.longest_pause?;
         let survived = if rounded_down(longest) < pause {
             format!("{pause} s")
         } else {
@@ -210,7 +212,9 @@ impl Tried<'_> {
 
     /// Returns what the runs show to be wrong.
     fn failure(&self, failing: Failing) -> String {
-        let (dead, figures, (harmed, all)) = (&self.setup.dead, self.figures, self.figures.harmed);
+        let dead = &self.setup.dead;
+        let figures = self.figures;
+        let (harmed, all) = self.figures.harmed;
         let pause = self.setup.given.pause.as_secs_f64();
         let node = format!("a node that pauses for {pause} s");
         let every = time(3_600.0 / figures.middle(Figure::FalseAlarms).unwrap_or(1.0));

@@ -117,8 +117,10 @@ impl Vendor for Akka {
     }
 
     fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
-        let (period, given) = (values.positive("heartbeat-interval")?, values.given);
-        let (threshold, deviation) = (values.positive("phi-threshold")?, values.number("min-std"));
+        let period = values.positive("heartbeat-interval")?;
+        let given = values.given;
+        let threshold = values.positive("phi-threshold")?;
+        let deviation = values.number("min-std");
         let margin = Deadline::phi_margin(threshold, deviation, given);
         let watchers = values.positive("monitored-by-nr-of-members")? as u32;
         let watchers = watchers.clamp(1, given.nodes - 1);
@@ -139,7 +141,8 @@ impl Vendor for Akka {
         };
         // In a split, the resolver's wait begins anew with each node that becomes unreachable. The last has just sent a heartbeat.
         let last_detection = deadline.grace.max(0.0) + deadline.check;
-        let (unreachable, model) = (time(deadline.grace.max(0.0)), Model::Deadline(deadline));
+        let unreachable = time(deadline.grace.max(0.0));
+        let model = Model::Deadline(deadline);
         let Some(wait) = wait else {
             return Ok(Setup::new(values, model, "marked unreachable").counting(TRAFFIC));
         };
@@ -235,7 +238,8 @@ fn weigh_patience(stable: f64, setup: &mut Setup) {
     let row = STABLE_AFTER.iter().find(|(most, _)| nodes <= *most);
     let (size, least) = *row.unwrap_or(&(100, 20.0));
     if stable < least {
-        let (stable, least) = (write_time(stable * 1e3), time(least));
+        let stable = write_time(stable * 1e3);
+        let least = time(least);
         setup.flaw = Some(format!(
             "stable-after {stable} is too short: for {size} nodes the manual recommends at least {least}, or both sides of a split may \
              be downed"

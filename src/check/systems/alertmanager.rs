@@ -112,7 +112,8 @@ fn weigh_peer_timeout(values: &Values<'_>, setup: &mut Setup) {
     let needed = by_gossip.min(by_probes) + values.given.latency.as_secs_f64();
 
     let wait = values.number("peer-timeout");
-    let (waits, needs) = (write_time(wait * 1e3), time(needed));
+    let waits = write_time(wait * 1e3);
+    let needs = time(needed);
     if wait < needed {
         setup.flaw = Some(format!(
             "cluster.peer-timeout {waits} is below the {needs} that an update can take, so several peers send the same notification"
@@ -179,14 +180,16 @@ fn late_peers(config: &Configuration) -> Option<Mistake> {
     const SOURCE: &str = "prometheus/alertmanager#3283";
     let [wait] = config.effective(["peer-timeout"])?;
     let usual = config.default_amount(wait.name);
-    let (third, factor) = (2.0 * wait.number, wait.number / usual.number()?);
+    let third = 2.0 * wait.number;
+    let factor = wait.number / usual.number()?;
     let waits = write_time(third);
     let effect = format!("with {wait}, the third peer waits {waits} before it notifies");
     let Some(group) = config.number_of(&GROUP_INTERVAL) else {
         let sentence = effect + "; notifications flap unless every group_interval is longer";
         return (factor >= 4.0).then(|| caution(sentence, SOURCE));
     };
-    let (is_late, group) = (third >= group, write_time(group));
+    let is_late = third >= group;
+    let group = write_time(group);
     let sentence = format!("{effect}, no less than group_interval {group}: notifications flap");
     if factor > 1.0 {
         return is_late.then(|| failure(sentence, SOURCE).fixed_by(wait.name, usual));

@@ -70,7 +70,8 @@ impl Vendor for Foca {
     }
 
     fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
-        let (config, nodes) = (values.config, values.given.nodes);
+        let config = values.config;
+        let nodes = values.given.nodes;
         // A constructor multiplies the suspicion by log10 of its argument (`config.rs`).
         let assumed = config.has(&SIZED).then_some(nodes.into());
         let size = config.number_of(&SIZE).or(assumed);
@@ -124,7 +125,9 @@ impl Vendor for Foca {
             if entry.is_section {
                 task = entry.name.contains("periodic_").then(|| entry.clone());
             } else if let Some(task) = task.take_if(|_| is_frequency) {
-                (entry.path, entry.name, entry.line) = (task.path, task.name, task.line);
+                entry.path = task.path;
+                entry.name = task.name;
+                entry.line = task.line;
             }
         }
     }

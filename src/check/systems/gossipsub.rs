@@ -296,7 +296,8 @@ impl Vendor for Gossipsub {
 
     fn statement(&self, program: &Program<'_>) -> Option<Change> {
         const CONSTRUCTOR: &[&str] = &["DefaultGossipSubParams()"];
-        let (leaf, value) = (program.name.leaf, &program.value);
+        let leaf = program.name.leaf;
+        let value = &program.value;
         let inside =
             |openers, it: String| program.inside(openers, &it).unwrap_or(Change::at_end(it));
         Some(match self {

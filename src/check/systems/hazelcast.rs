@@ -66,8 +66,10 @@ impl Vendor for Hazelcast {
     }
 
     fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
-        let (period, given) = (values.positive("heartbeat-interval")?, values.given);
-        let (threshold, deviation) = (values.positive("threshold"), values.positive("min-std"));
+        let period = values.positive("heartbeat-interval")?;
+        let given = values.given;
+        let threshold = values.positive("threshold");
+        let deviation = values.positive("min-std");
         let mut margin = -period;
         if values.is("failuredetector.type", "phi-accrual") {
             margin = Deadline::phi_margin(threshold?, deviation?, given);
@@ -110,7 +112,8 @@ impl Vendor for Hazelcast {
     }
 
     fn statement(&self, program: &Program<'_>) -> Option<Change> {
-        let (name, value) = (program.name.whole, &program.value);
+        let name = program.name.whole;
+        let value = &program.value;
         let owner = program.variable(&["= new Config("]);
         let is_started = program.has("HazelcastInstance(");
         let owner = owner.unwrap_or(if is_started { "System" } else { "config" });

@@ -73,7 +73,8 @@ impl Vendor for Iroh {
 
 fn small_messages(config: &Configuration) -> Option<Mistake> {
     let [size] = config.effective(["max_message_size"])?;
-    let (most, name) = ((size.number - HEADER).max(0.0), size.name);
+    let most = (size.number - HEADER).max(0.0);
+    let name = size.name;
     let sentence = format!(
         "messages of more than {most} bytes vanish without an error; split them, or raise {name} at all nodes"
     );

@@ -155,7 +155,8 @@ impl Vendor for Loki {
         {
             values.positive(name)?;
         }
-        let (updates, model) = (ring.updates(values), ring.model(values));
+        let updates = ring.updates(values);
+        let model = ring.model(values);
         if updates.often_misses(values.given.nodes) {
             values.positive("push-pull")?;
         }
@@ -288,7 +289,8 @@ fn late_handshake(values: &Values<'_>) -> Option<String> {
     let name = ["packet_dial_timeout", "stream_timeout"]
         .into_iter()
         .find(is_short)?;
-    let (timeout, handshake) = (values.amount(name), write_time(handshake * 1e3));
+    let timeout = values.amount(name);
+    let handshake = write_time(handshake * 1e3);
     Some(format!(
         "memberlist.{name} {timeout} is too short for a TCP handshake of {handshake}, and failed connections are not modelled; \
         raise it well above that"

@@ -165,7 +165,8 @@ impl Vendor for Memberlist {
     }
 
     fn statement(&self, program: &Program<'_>) -> Option<Change> {
-        let (value, list) = (&program.value, program.variable(&["memberlist.Create("]));
+        let value = &program.value;
+        let list = program.variable(&["memberlist.Create("]);
         let list = list.unwrap_or("list");
         let join = format!("for range time.Tick({value}) {{ {list}.Join(peers) }}");
         let sibling = program.beside_sibling(|it| !["profile", "Join"].contains(&&*it.name));
@@ -219,7 +220,8 @@ pub(super) fn probing(values: &Values<'_>) -> Result<Setup, String> {
     let option = format!("reconnect {calls}");
     values.add(&mut room, &option, "reconnect-interval")?;
 
-    let (updates, nodes) = (updates_of(&room), values.given.nodes);
+    let updates = updates_of(&room);
+    let nodes = values.given.nodes;
     let list = LIST_BYTES.0 + LIST_BYTES.1 * f64::from(nodes);
     let exchanges = updates.exchange_among(nodes).map_or(0.0, f64::recip);
     room.probes = Some(Probes {

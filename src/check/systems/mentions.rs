@@ -13,7 +13,8 @@ const LAUNCHERS: &str = "- $ exec sudo nohup command: args: ExecStart CMD ENTRYP
 
 /// Returns whether a document has a key of a system, starts it, or calls it.
 pub(super) fn configures(document: &Document, system: &System) -> bool {
-    let (entries, code) = (|| document.entries.iter(), &document.code);
+    let entries = || document.entries.iter();
+    let code = &document.code;
     let is_image = |entry: &&Entry| ["image", "repository"].contains(&&*entry.name);
     // Clients have the same variables, so an image says better what runs.
     let has_image = entries().any(|it| is_image(&it));

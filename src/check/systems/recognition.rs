@@ -130,7 +130,8 @@ fn named(name: &str) -> Result<&'static System, String> {
     let is_it = |it: &&System| plain(it.name) == plain(name) || it.info.is_called(&plain(name));
     SYSTEMS.iter().find(is_it).ok_or_else(|| {
         let all: Vec<&str> = SYSTEMS.iter().map(|system| system.name).collect();
-        let (name, all) = (quoted(name), all.join("; "));
+        let name = quoted(name);
+        let all = all.join("; ");
         format!("there is no system {name}; there are {all}")
     })
 }

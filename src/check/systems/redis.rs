@@ -191,7 +191,8 @@ fn long_scripts(config: &Configuration) -> Option<Mistake> {
     let limit = limits.iter().find(|it| config.has(it))?;
     let [timeout] = config.effective(["failure-timeout"])?;
     let longest = config.number_of(limit)?;
-    let (time, name) = (write_time(longest), limit.name);
+    let time = write_time(longest);
+    let name = limit.name;
     let cause = format!("scripts may block a node for {time} ({name})");
     let sentence = format!("{cause}, longer than {timeout}: that leads to failover");
     (longest > timeout.number).then(|| caution(sentence, "valkey-io/valkey#2773"))

@@ -61,8 +61,9 @@ fn configurations_are_read_and_their_mistakes_named() {
     // A configuration, the text below it, its report, and the text up to the next one.
     while let Some(fence) = parts.next() {
         let (_, code) = fence.split_once('\n').expect("a fence has a language");
-        let (_, _, after) = (parts.next(), parts.next(), parts.next());
-        let (report, after) = (report(code), after.unwrap_or_default());
+        let after = parts.nth(2);
+        let report = report(code);
+        let after = after.unwrap_or_default();
         let report = report.trim_end();
         actual += &format!("\n```{fence}\n```\n\n```text\n{report}\n```{after}");
     }

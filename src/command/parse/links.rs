@@ -117,7 +117,8 @@ impl Reader<'_> {
         if entries.is_empty() {
             return self.missing("a table of quantiles, like 0%:5ms 50%:20ms 100%:400ms");
         }
-        let (start, end) = (self.tokens[first].start, self.tokens[self.next - 1].end);
+        let start = self.tokens[first].start;
+        let end = self.tokens[self.next - 1].end;
         Quantiles::new(&entries).map_err(|sentence| SyntaxError::new(start, end, sentence))
     }
 

@@ -131,7 +131,8 @@ impl Reader<'_> {
 
     /// Reads the values of one axis, up to the comma before the next axis.
     fn axis(&mut self, name: &'static str) -> Read<Axis> {
-        let (mut values, mut said) = (Vec::new(), Vec::new());
+        let mut values = Vec::new();
+        let mut said = Vec::new();
         loop {
             let first = self.next;
             while !matches!(self.peek(), None | Some(Token::Mark(","))) {

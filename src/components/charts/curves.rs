@@ -102,7 +102,9 @@ pub fn rumor_select(
 /// The Spread view.
 #[component]
 pub fn CurvesView(props: &CurvesViewProps) -> Html {
-    let (dispatch, curves, now) = (&props.dispatch, &props.curves, &props.now);
+    let dispatch = &props.dispatch;
+    let curves = &props.curves;
+    let now = &props.now;
     let crosshair = use_state_eq(|| None::<SimTime>);
     // A protocol that spreads no books has no charts about news; the stage adds the chart of its answers.
     let room = use_context::<RoomContext>();
@@ -233,14 +235,14 @@ fn crosshair_slider(
 ) -> Html {
     let reading_text = curves.reading(time);
     let onkeydown = {
-        let (dispatch, on_crosshair) = (dispatch.clone(), on_crosshair.clone());
-        let (from, until) = (curves.from, curves.until);
+        let dispatch = dispatch.clone();
+        let on_crosshair = on_crosshair.clone();
+        let from = curves.from;
+        let until = curves.until;
         Callback::from(move |event: KeyboardEvent| {
             let duration_us = until.since(from).as_micros();
-            let (arrow_step_us, page_step_us) = (
-                (duration_us / ARROW_KEY_STEPS).max(1),
-                (duration_us / PAGE_KEY_STEPS).max(1),
-            );
+            let arrow_step_us = (duration_us / ARROW_KEY_STEPS).max(1);
+            let page_step_us = (duration_us / PAGE_KEY_STEPS).max(1);
             let target = match event.key().as_str() {
                 "ArrowRight" | "ArrowUp" => time + Span::from_micros(arrow_step_us),
                 "ArrowLeft" | "ArrowDown" => time - Span::from_micros(arrow_step_us),
@@ -297,8 +299,11 @@ struct TimeChartProps {
 /// A chart whose horizontal axis is time.
 #[component]
 fn TimeChart(props: &TimeChartProps) -> Html {
-    let (dispatch, curves, on_crosshair) = (&props.dispatch, &props.curves, &props.on_crosshair);
-    let (chart, height) = (props.chart, props.height);
+    let dispatch = &props.dispatch;
+    let curves = &props.curves;
+    let on_crosshair = &props.on_crosshair;
+    let chart = props.chart;
+    let height = props.height;
     let container = use_node_ref();
     let ((width, _), scale) = use_chart_size(&container);
     let size = (width, height);
@@ -381,7 +386,9 @@ struct NodeChartProps {
 /// A bar chart with a bar for each node.
 #[component]
 fn NodeChart(props: &NodeChartProps) -> Html {
-    let (dispatch, curves, chart) = (&props.dispatch, &props.curves, props.chart);
+    let dispatch = &props.dispatch;
+    let curves = &props.curves;
+    let chart = props.chart;
     let container = use_node_ref();
     let ((width, _), scale) = use_chart_size(&container);
     let Some((ranking, labels)) = chart::counted(curves, chart) else {

@@ -61,7 +61,9 @@ pub struct TreeViewProps {
 /// The Tree view.
 #[component]
 pub fn TreeView(props: &TreeViewProps) -> Html {
-    let (dispatch, tree, rumors) = (&props.dispatch, &props.tree, &props.rumors);
+    let dispatch = &props.dispatch;
+    let tree = &props.tree;
+    let rumors = &props.rumors;
     // The rumor, and the node whose subtree is shown alone.
     let subtree_choice = use_state_eq(|| None::<(u64, NodeId)>);
     let subtree_root_index = subtree_choice
@@ -258,12 +260,10 @@ fn layout_index_after_key(
 /// The tree as an SVG, whose nodes can be clicked and reached by keyboard.
 #[component]
 fn TreeDrawing(props: &TreeDrawingProps) -> Html {
-    let (dispatch, tree, layout, highlights) = (
-        &props.dispatch,
-        &props.tree,
-        &props.layout,
-        &props.highlights,
-    );
+    let dispatch = &props.dispatch;
+    let tree = &props.tree;
+    let layout = &props.layout;
+    let highlights = &props.highlights;
     let container = use_node_ref();
     let (size @ (container_width, _), scale) = use_chart_size(&container);
     let colours = use_context::<Colours>().unwrap_or_default();
@@ -295,13 +295,11 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
         let id = node.id;
         let is_selected = props.selected == Some(id);
         let onkeydown = {
-            let (dispatch, tree, layout, focused_node, container) = (
-                dispatch.clone(),
-                Rc::clone(tree),
-                Rc::clone(layout),
-                focused_node.clone(),
-                container.clone(),
-            );
+            let dispatch = dispatch.clone();
+            let tree = Rc::clone(tree);
+            let layout = Rc::clone(layout);
+            let focused_node = focused_node.clone();
+            let container = container.clone();
             Callback::from(move |event: KeyboardEvent| {
                 let key = event.key();
                 if matches!(key.as_str(), "Enter" | " ") {
@@ -319,7 +317,8 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
             })
         };
         let onclick = {
-            let (dispatch, focused_node) = (dispatch.clone(), focused_node.clone());
+            let dispatch = dispatch.clone();
+            let focused_node = focused_node.clone();
             Callback::from(move |_: MouseEvent| {
                 focused_node.set(Some(id));
                 dispatch.emit(Action::Select(Some(id)));

@@ -71,7 +71,9 @@ pub struct LanesViewProps {
 /// The Messages view.
 #[component]
 pub fn LanesView(props: &LanesViewProps) -> Html {
-    let (dispatch, lanes, highlights) = (&props.dispatch, &props.lanes, &props.lit);
+    let dispatch = &props.dispatch;
+    let lanes = &props.lanes;
+    let highlights = &props.lit;
     let has_books = use_context::<RoomContext>().is_none_or(|room| !room.is_about_answers());
     html! {
         <div class="lanes-room">
@@ -190,7 +192,8 @@ fn time_tools(props: &LanesViewProps) -> Html {
 
 /// The tools that step through the events of the selected node, or of all nodes.
 fn event_tools(props: &LanesViewProps) -> Html {
-    let (dispatch, is_synced) = (&props.dispatch, props.aspect.leads);
+    let dispatch = &props.dispatch;
+    let is_synced = props.aspect.leads;
     let steps = [
         ("|‹", "First event (Home)", EventStep::First),
         ("‹", "Previous event (←)", EventStep::Previous),
@@ -211,7 +214,8 @@ fn event_tools(props: &LanesViewProps) -> Html {
 
 /// The tools that order the lanes, and move that of the selected node.
 fn lane_tools(props: &LanesViewProps) -> Html {
-    let (dispatch, arrangement) = (&props.dispatch, &props.aspect.arrangement);
+    let dispatch = &props.dispatch;
+    let arrangement = &props.aspect.arrangement;
     let order_labels = LaneOrder::ALL.map(|order| order.label().into()).to_vec();
     let order_index = index_or_zero(LaneOrder::ALL, arrangement.order);
     let on_order =
@@ -234,7 +238,8 @@ fn lane_tools(props: &LanesViewProps) -> Html {
             )
         })
     });
-    let (hidden_count, merged_count) = (props.lanes.hidden, arrangement.count(LaneSeat::Merged));
+    let hidden_count = props.lanes.hidden;
+    let merged_count = arrangement.count(LaneSeat::Merged);
     let restore_button = |label: String, placement| {
         button(
             dispatch,
@@ -259,7 +264,8 @@ fn lane_tools(props: &LanesViewProps) -> Html {
 
 /// The buttons that show the diagram as a table, and save it as a file.
 fn export_tools(props: &LanesViewProps) -> Html {
-    let (dispatch, is_table) = (&props.dispatch, props.aspect.is_table);
+    let dispatch = &props.dispatch;
+    let is_table = props.aspect.is_table;
     html! {
         <div class="lane-exports">
             { toggle_button(dispatch, "small", "As a table", is_table, Some(Action::Lanes(LanesAction::Table(!is_table)))) }
@@ -342,9 +348,13 @@ struct DiagramProps {
 /// The lanes and the lines. Each kind of line is a single path, so thousands of lines need a handful of elements.
 #[component]
 fn Diagram(props: &DiagramProps) -> Html {
-    let (dispatch, lanes, highlights) = (&props.dispatch, &props.lanes, &props.highlights);
-    let (followed_rumor, selected) = (props.followed_rumor, props.selected);
-    let (drawing_area, scroll_area) = (use_node_ref(), use_node_ref());
+    let dispatch = &props.dispatch;
+    let lanes = &props.lanes;
+    let highlights = &props.highlights;
+    let followed_rumor = props.followed_rumor;
+    let selected = props.selected;
+    let drawing_area = use_node_ref();
+    let scroll_area = use_node_ref();
     let (width, _) = use_size(&drawing_area);
     let (_, height) = use_size(&scroll_area);
     let lane_count = lanes.lanes.len().max(1) as f64;
@@ -393,7 +403,8 @@ fn Diagram(props: &DiagramProps) -> Html {
         }
     };
     let onclick = {
-        let (dispatch, line_at_pointer) = (dispatch.clone(), line_at_pointer.clone());
+        let dispatch = dispatch.clone();
+        let line_at_pointer = line_at_pointer.clone();
         Callback::from(move |event: MouseEvent| {
             let nearest_line = line_at_pointer(&event);
             dispatch.emit(Action::Follow(nearest_line.and_then(|line| line.rumor)));
@@ -490,7 +501,8 @@ fn on_zoom_wheel(
     drawing_area: &NodeRef,
     geometry: Plan,
 ) -> Callback<WheelEvent> {
-    let (lanes, drawing_area) = (Rc::clone(lanes), drawing_area.clone());
+    let lanes = Rc::clone(lanes);
+    let drawing_area = drawing_area.clone();
     dispatch.reform(move |event: WheelEvent| {
         let left = drawing_area
             .cast::<Element>()
@@ -576,7 +588,9 @@ struct TimeAxisProps {
 /// The time axis. A click goes to that instant, a drag selects a range.
 #[component]
 fn TimeAxis(props: &TimeAxisProps) -> Html {
-    let (dispatch, lanes, width) = (&props.dispatch, &props.lanes, props.width);
+    let dispatch = &props.dispatch;
+    let lanes = &props.lanes;
+    let width = props.width;
     // The start and the end of the drag.
     let drag = use_state_eq(|| None::<(f64, f64)>);
     let geometry = Plan {
@@ -606,7 +620,9 @@ fn TimeAxis(props: &TimeAxisProps) -> Html {
         })
     };
     let onpointerup = {
-        let (drag, dispatch, lanes) = (drag.clone(), dispatch.clone(), Rc::clone(lanes));
+        let drag = drag.clone();
+        let dispatch = dispatch.clone();
+        let lanes = Rc::clone(lanes);
         Callback::from(move |event: PointerEvent| {
             let Some((from, _)) = *drag else { return };
             drag.set(None);

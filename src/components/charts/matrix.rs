@@ -98,7 +98,8 @@ impl TopicTexts {
 /// matrix. If it detects failures, the matrix opens on who is alive.
 #[component]
 pub fn MatrixView(props: &MatrixViewProps) -> Html {
-    let (question_view, shows_matrix) = (use_question(), use_state_eq(|| false));
+    let question_view = use_question();
+    let shows_matrix = use_state_eq(|| false);
     let question = question_view
         .as_ref()
         .map(|question_view| question_view.question);
@@ -144,7 +145,8 @@ pub fn MatrixView(props: &MatrixViewProps) -> Html {
 /// The matrix with its tools.
 #[component]
 fn MatrixWithTools(props: &MatrixViewProps) -> Html {
-    let (dispatch, matrix) = (&props.dispatch, &props.matrix);
+    let dispatch = &props.dispatch;
+    let matrix = &props.matrix;
     let topic = matrix.topic;
     let ranking_label = format!("{} first", TopicTexts::of(topic).ranking_title);
     let orders = [
@@ -272,7 +274,8 @@ fn on_matrix_key(
     cursor: CellIndex,
     on_move: Callback<CellIndex>,
 ) -> Callback<KeyboardEvent> {
-    let (dispatch, matrix) = (dispatch.clone(), Rc::clone(matrix));
+    let dispatch = dispatch.clone();
+    let matrix = Rc::clone(matrix);
     Callback::from(move |event: KeyboardEvent| {
         if has_shortcut_modifier(&event) {
             return;
@@ -303,7 +306,9 @@ fn cell_nodes(matrix: &Matrix, CellIndex { row, column }: CellIndex) -> Option<(
 /// The matrix as a table of numbers, with a cursor that the arrow keys move.
 #[component]
 fn MatrixTable(props: &MatrixViewProps) -> Html {
-    let (dispatch, matrix, highlights) = (&props.dispatch, &props.matrix, &props.lit);
+    let dispatch = &props.dispatch;
+    let matrix = &props.matrix;
+    let highlights = &props.lit;
     // The keyboard's cell: the whole grid is one Tab stop.
     let cursor = use_state_eq(CellIndex::default);
     let node_count = matrix.rows.len();
@@ -401,7 +406,9 @@ struct TableRowProps {
 /// A row of the table. It is a component, so that pointing at a cell redraws one or two rows, not all.
 #[component]
 fn TableRow(props: &TableRowProps) -> Html {
-    let (dispatch, row, columns) = (&props.dispatch, &props.row, &props.columns);
+    let dispatch = &props.dispatch;
+    let row = &props.row;
+    let columns = &props.columns;
     let colours = use_context::<Colours>().unwrap_or_default();
     let cells = columns.iter().enumerate().map(|(index, column)| {
         let cell = row.cell(index, column.version);

@@ -220,7 +220,8 @@ fn advice_card(
     let groups = groups.map(
         |group| html! { <>{ for group.iter().map(change_item) }<p>{ &group[0].reason }</p></> },
     );
-    let (current_question, changes) = (current_question.clone(), changes.to_vec());
+    let current_question = current_question.clone();
+    let changes = changes.to_vec();
     let onclick = dispatch.reform(move |_| {
         Action::Safety(SafetyAction::Ask(
             with_advice_applied(&current_question, &changes),

@@ -263,15 +263,19 @@ fn ConditionField(props: &ConditionFieldProps) -> Html {
     let draft = use_state_eq(|| props.value.clone());
     let error = use_state_eq(|| None);
     use_effect_with(props.value.clone(), {
-        let (draft, error) = (draft.clone(), error.clone());
+        let draft = draft.clone();
+        let error = error.clone();
         move |value| {
             draft.set(value.clone());
             error.set(None);
         }
     });
     let onchange = {
-        let (draft, error) = (draft.clone(), error.clone());
-        let (on_commit, unit, value) = (props.on_commit.clone(), props.unit, props.value.clone());
+        let draft = draft.clone();
+        let error = error.clone();
+        let on_commit = props.on_commit.clone();
+        let unit = props.unit;
+        let value = props.value.clone();
         Callback::from(move |event: Event| {
             let mut text = target_value(&event).replace(' ', "");
             if text.ends_with(|last: char| last.is_ascii_digit()) {

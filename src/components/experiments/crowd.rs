@@ -215,7 +215,8 @@ fn skip_on_page_down(round: UseStateSetter<usize>) -> Option<EventListener> {
 /// The picture of a room with its playback, and beside it the question or the answer.
 #[component]
 fn CrowdExperiment(props: &CrowdExperimentProps) -> Html {
-    let (dispatch, is_dark) = (&props.dispatch, props.is_dark);
+    let dispatch = &props.dispatch;
+    let is_dark = props.is_dark;
     let guess_index = use_state_eq(|| None);
     // The last results stay on the screen while the next ones are computed.
     let rooms = use_state_eq(RoomResult::all_before_start);
@@ -225,8 +226,9 @@ fn CrowdExperiment(props: &CrowdExperimentProps) -> Html {
     let last_round = rooms.iter().map(RoomResult::last_round).max().unwrap_or(0);
     let playback = use_playback(last_round);
     {
-        let (rooms, selected_node, playback) =
-            (rooms.clone(), selected_node.clone(), playback.clone());
+        let rooms = rooms.clone();
+        let selected_node = selected_node.clone();
+        let playback = playback.clone();
         let skips_animation = props.skips_animation;
         use_effect_with(props.spreads.clone(), move |spreads| {
             if !spreads.is_empty() {
@@ -241,15 +243,14 @@ fn CrowdExperiment(props: &CrowdExperimentProps) -> Html {
         });
     }
     let room = &rooms[*room_index];
-    let (conditions, has_started) = (
-        props.conditions.unwrap_or_default(),
-        props.conditions.is_some(),
-    );
+    let conditions = props.conditions.unwrap_or_default();
+    let has_started = props.conditions.is_some();
     let is_simulating = has_started && props.spreads.is_empty();
     let round = (*playback.round).min(last_round);
     let progress_text = room.progress_text(round);
     let size_buttons = SIZES.iter().enumerate().map(|(index, size)| {
-        let (room_index, selected_node) = (room_index.clone(), selected_node.clone());
+        let room_index = room_index.clone();
+        let selected_node = selected_node.clone();
         let is_pressed = index == *room_index;
         let onclick = move |_: MouseEvent| {
             room_index.set(index);
@@ -428,10 +429,8 @@ fn visitors_rumor(
 ) -> Html {
     let title = html! { <cite translate="no">{ printable(title).into_owned() }</cite> };
     let largest = &rooms[LARGEST_ROOM_INDEX];
-    let (reached, told) = (
-        grouped(largest.reached_count().into()),
-        counted(conditions.fanout.into(), "other"),
-    );
+    let reached = grouped(largest.reached_count().into());
+    let told = counted(conditions.fanout.into(), "other");
     let rounds = format!(
         " That took {} of telling. Ten people need {}.",
         counted(largest.last_round() as u64, "round"),
@@ -468,7 +467,8 @@ fn visitors_rumor(
 /// The answer to the question, with the names of the ideas behind it; under other conditions, what the rumor did then.
 fn answer(guess_index: Option<usize>, conditions: CrowdConditions, rooms: &[RoomResult]) -> Html {
     let largest = &rooms[LARGEST_ROOM_INDEX];
-    let (rounds_in_smallest, rounds_in_largest) = (rooms[0].last_round(), largest.last_round());
+    let rounds_in_smallest = rooms[0].last_round();
+    let rounds_in_largest = largest.last_round();
     let reached_count = grouped(largest.reached_count().into());
     if conditions != CrowdConditions::default() {
         let rounds = counted(rounds_in_largest as u64, "round");
@@ -511,8 +511,9 @@ fn answer(guess_index: Option<usize>, conditions: CrowdConditions, rooms: &[Room
 /// The numbers of the three rooms.
 fn results_table(rooms: &[RoomResult]) -> Html {
     let rows = rooms.iter().map(|room| {
-        let (spread, population, reached_count) =
-            (&room.spread, room.population(), room.reached_count());
+        let spread = &room.spread;
+        let population = room.population();
+        let reached_count = room.reached_count();
         let per_person = |number: u64| format!("{:.1}", number as f64 / population as f64);
         // Rounded down, so that 100% means everyone.
         let reached_permille = u64::from(reached_count) * 1_000 / population as u64;
@@ -564,10 +565,8 @@ fn condition_controls(dispatch: &Callback<Action>, conditions: CrowdConditions) 
     let on_loss = rerun_with(|conditions, index| conditions.loss = LOSS_PERCENTS[index]);
     let on_split = rerun_with(|conditions, index| conditions.split = SPLIT_ROUNDS[index]);
     let on_crash = rerun_with(|conditions, index| conditions.has_crash = index == 1);
-    let (fanout_index, loss_index) = (
-        index_or_zero(FANOUTS, conditions.fanout),
-        index_or_zero(LOSS_PERCENTS, conditions.loss),
-    );
+    let fanout_index = index_or_zero(FANOUTS, conditions.fanout);
+    let loss_index = index_or_zero(LOSS_PERCENTS, conditions.loss);
     let split_index = index_or_zero(SPLIT_ROUNDS, conditions.split);
     html! {
         <div class="crowd-choices">
@@ -618,7 +617,8 @@ fn person_card(
         let onclick = on_select.reform(move |_: MouseEvent| node);
         html! { <button type="button" class="small" {onclick}>{ spread.person(node) }</button> }
     };
-    let (route, recipients) = (spread.way(node), spread.told_by(node));
+    let route = spread.way(node);
+    let recipients = spread.told_by(node);
     let status_phrase = match spread.rounds[node] {
         0 => "had the news first".to_owned(),
         DEAD => "had crashed".to_owned(),

@@ -225,7 +225,9 @@ struct ResultsPlotProps {
 /// The plot of the results against the varied setting.
 #[component]
 fn ResultsPlot(props: &ResultsPlotProps) -> Html {
-    let (setting_name, gauge, figure) = (props.setting_name, props.gauge, use_node_ref());
+    let setting_name = props.setting_name;
+    let gauge = props.gauge;
+    let figure = use_node_ref();
     let width = match use_size(&figure) {
         (0.0, _) => PLOT_WIDTH_MAX,
         (width, _) => width.min(PLOT_WIDTH_MAX),
@@ -236,7 +238,8 @@ fn ResultsPlot(props: &ResultsPlotProps) -> Html {
         .iter()
         .map(|(value, numbers)| (&**value, *numbers));
     let results_by_value: Vec<SweepPoint<'_>> = results_by_value.collect();
-    let (gauge_label, format_result) = (gauge_name(gauge), |number| gauge.write(number));
+    let gauge_label = gauge_name(gauge);
+    let format_result = |number| gauge.write(number);
     let (drawing, line_label, band_label) = match gauge {
         Gauge::Share => (
             up_to(1.0, &results_by_value, &format_result, size),

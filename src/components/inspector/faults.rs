@@ -40,7 +40,8 @@ pub fn faults_panel(props: &InspectorProps) -> Html {
 
 /// The forms for new faults, folded, and below them the current faults, so that the forms do not move.
 fn fault_controls(dispatch: &Callback<Action>, snapshot: &Rc<Snapshot>) -> Html {
-    let (nodes, settings) = (&snapshot.nodes, &snapshot.settings);
+    let nodes = &snapshot.nodes;
+    let settings = &snapshot.settings;
     html! {
         <>
             { folded_section("Links", html! { <LinksPanel {dispatch} nodes={nodes.clone()} {settings} /> }) }
@@ -126,7 +127,8 @@ fn PartitionForm(props: &PartitionFormProps) -> Html {
     let chips = nodes.iter().take(PARTITION_CHIPS_MAX).map(|node| {
         let is_selected = first_side_ids.contains(&node.id);
         let onclick = {
-            let (first_side_ids, id) = (first_side_ids.clone(), node.id);
+            let first_side_ids = first_side_ids.clone();
+            let id = node.id;
             Callback::from(move |_: MouseEvent| {
                 let mut ids = (*first_side_ids).clone();
                 if is_selected {

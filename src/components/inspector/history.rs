@@ -97,7 +97,8 @@ fn session_run_item(dispatch: &Callback<Action>, run: &RunRow, can_delete: bool)
     let progress = if run.live_at == SimTime::ZERO && run.sent == 0 {
         "not started".to_owned()
     } else {
-        let (time, coverage) = (tenths(run.live_at), percent(run.coverage));
+        let time = tenths(run.live_at);
+        let coverage = percent(run.coverage);
         format!("up to {time}, {coverage} known, {} sent", run.sent)
     };
     let name = format!("Run {}", run.name);

@@ -37,7 +37,8 @@ pub(super) fn in_flight_toggle(dispatch: &Callback<Action>, current_tab: Tab) ->
 /// The messages in flight.
 pub fn in_flight_panel(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
-    let (rows, total) = (&props.panel.flights, props.panel.flights_total);
+    let rows = &props.panel.flights;
+    let total = props.panel.flights_total;
     let now = props.snapshot.now;
     let list = if rows.is_empty() {
         match total {

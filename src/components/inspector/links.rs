@@ -128,7 +128,8 @@ pub struct LinksPanelProps {
 #[component]
 pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     let chosen_scope = use_state_eq(|| LinkScope::Everywhere);
-    let (chosen_sender, chosen_recipient) = (use_state_eq(|| None), use_state_eq(|| None));
+    let chosen_sender = use_state_eq(|| None);
+    let chosen_recipient = use_state_eq(|| None);
     let nodes = &props.nodes;
     // Before a choice, and after the chosen node has left, the first two nodes stand in.
     let port_of = |chosen: Option<NodeId>, default_index: usize| {
@@ -136,7 +137,8 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
         node.or(nodes.get(default_index))
             .map_or(0, |node| node.port)
     };
-    let (sender_port, recipient_port) = (port_of(*chosen_sender, 0), port_of(*chosen_recipient, 1));
+    let sender_port = port_of(*chosen_sender, 0);
+    let recipient_port = port_of(*chosen_recipient, 1);
     let sender_select = use_select_synced_to(sender_port.to_string(), true);
     let recipient_select = use_select_synced_to(recipient_port.to_string(), true);
 
@@ -331,13 +333,12 @@ fn percent_slider(
 /// The fields for the share of lost messages, and whether they are lost in bursts. The share for all links is among the menu's sliders.
 #[component]
 fn LossFields(props: &LinkFieldProps) -> Html {
-    let (percent_input, burst_select) = (use_node_ref(), use_node_ref());
+    let percent_input = use_node_ref();
+    let burst_select = use_node_ref();
     let onchange = {
-        let (percent_input, burst_select, scope_suffix) = (
-            percent_input.clone(),
-            burst_select.clone(),
-            props.scope_suffix.clone(),
-        );
+        let percent_input = percent_input.clone();
+        let burst_select = burst_select.clone();
+        let scope_suffix = props.scope_suffix.clone();
         let current_percent = percent_in(&props.value).trim_end_matches('%').to_owned();
         props.dispatch.reform(move |_: Event| {
             let percent = if scope_suffix.is_empty() {
@@ -448,7 +449,8 @@ fn SettingSelect(props: &SettingSelectProps) -> Html {
 #[component]
 fn LatencyField(props: &LinkFieldProps) -> Html {
     let input = use_node_ref();
-    let (field, scope_suffix) = (input.clone(), props.scope_suffix.clone());
+    let field = input.clone();
+    let scope_suffix = props.scope_suffix.clone();
     let onsubmit = send_if_some(&props.dispatch, move |event: SubmitEvent| {
         event.prevent_default();
         let text = field_value(&field);

@@ -26,8 +26,10 @@ const COLUMNS: [(&str, &str); 5] = [
 
 /// The log. Above it stand the answer to "Why?", and the facts about the selected node if the log is limited to that.
 pub fn log_panel(props: &InspectorProps) -> Html {
-    let (dispatch, panel) = (&props.dispatch, &props.panel);
-    let (is_paused, is_log_of_selected) = (props.is_held, props.is_log_of_selected);
+    let dispatch = &props.dispatch;
+    let panel = &props.panel;
+    let is_paused = props.is_held;
+    let is_log_of_selected = props.is_log_of_selected;
     let selected_node = props.selected_node();
     let scope_label = selected_node.map_or(String::new(), |node| format!("Only {}", node.name));
     let pause_label = match panel.log_held_back {

@@ -55,8 +55,8 @@ fn warnings(node: &NodeView) -> Vec<String> {
         .map(|number| format!(" by schedule {number}"));
     let mut warnings = Vec::new();
     if node.waiting > 0 {
-        let (waiting_clause, frozen_word) =
-            (messages_wait(node.waiting), status_word(Status::Frozen));
+        let waiting_clause = messages_wait(node.waiting);
+        let frozen_word = status_word(Status::Frozen);
         warnings.push(format!(
             "{waiting_clause} for {name}: it is {frozen_word}{}.",
             by_schedule_clause.unwrap_or_default()

@@ -87,7 +87,9 @@ pub fn node_fault_selects(
 /// The selects for the faults of a node.
 #[component]
 pub fn NodeFaultSelects(props: &NodeFaultSelectsProps) -> Html {
-    let (dispatch, id_prefix, name) = (&props.dispatch, props.id, &props.name);
+    let dispatch = &props.dispatch;
+    let id_prefix = props.id;
+    let name = &props.name;
     let fault_select = |verb, label, options: &'static [(&str, &str)], value: &AttrValue| {
         html! {
             <FaultSelect
@@ -129,7 +131,8 @@ struct FaultSelectProps {
 fn FaultSelect(props: &FaultSelectProps) -> Html {
     // The value always has an option: one is added below if it is not in the list.
     let select = use_select_synced_to(props.value.to_string(), true);
-    let (verb, node_name) = (props.verb, props.node_name.clone());
+    let verb = props.verb;
+    let node_name = props.node_name.clone();
     let onchange = props.dispatch.reform(move |event: Event| {
         Action::Command(match (verb, target_value(&event).as_str()) {
             ("lie", "") => format!("honest {node_name}"),

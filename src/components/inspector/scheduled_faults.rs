@@ -100,7 +100,9 @@ pub fn ScheduledFaultsPanel(props: &ScheduledFaultsPanelProps) -> Html {
 
 /// A schedule with its state, and the button that ends it.
 fn schedule_item(dispatch: &Callback<Action>, schedule: &ScheduleView) -> Html {
-    let (number, command, next_at) = (schedule.number, &schedule.line, schedule.next_at);
+    let number = schedule.number;
+    let command = &schedule.line;
+    let next_at = schedule.next_at;
     let state = match schedule.in_force_since {
         Some(since) => format!("active since {}", tenths(since)),
         // It has no time, because a book's title triggers it.
@@ -151,14 +153,16 @@ fn node_options(nodes: &[Rc<NodeView>]) -> impl Iterator<Item = Html> {
 #[component]
 fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
     let fault_index = use_state_eq(|| 0_usize);
-    let (period_s, duration_s) = (use_state(|| "5".to_owned()), use_state(|| "2".to_owned()));
+    let period_s = use_state(|| "5".to_owned());
+    let duration_s = use_state(|| "2".to_owned());
     let node_select = use_node_ref();
     let (command, _, target) = REPEATABLE_FAULTS[*fault_index];
     let ports: Vec<u16> = props.nodes.iter().map(|node| node.port).collect();
     let partition_command = halves(&ports).unwrap_or_default();
     let onsubmit = {
-        let (node_select, period_s, duration_s) =
-            (node_select.clone(), period_s.clone(), duration_s.clone());
+        let node_select = node_select.clone();
+        let period_s = period_s.clone();
+        let duration_s = duration_s.clone();
         send_on_submit(&props.dispatch, move || {
             let fault = match target {
                 FaultTarget::Node { arguments } => {
@@ -240,10 +244,11 @@ struct ChurnFormProps {
 /// The form for random crashes.
 #[component]
 fn ChurnForm(props: &ChurnFormProps) -> Html {
-    let (crashes_per_minute, downtime_s) =
-        (use_state(|| "12".to_owned()), use_state(|| "5".to_owned()));
+    let crashes_per_minute = use_state(|| "12".to_owned());
+    let downtime_s = use_state(|| "5".to_owned());
     let onsubmit = {
-        let (crashes_per_minute, downtime_s) = (crashes_per_minute.clone(), downtime_s.clone());
+        let crashes_per_minute = crashes_per_minute.clone();
+        let downtime_s = downtime_s.clone();
         send_on_submit(&props.dispatch, move || {
             Action::Command(format!(
                 "churn {}/min down {}s",

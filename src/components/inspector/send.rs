@@ -21,7 +21,9 @@ const UNCHANGED_ROWS_MAX: usize = 5;
 
 /// The Send tab.
 pub fn send_panel(props: &InspectorProps) -> Html {
-    let (dispatch, nodes, draft) = (&props.dispatch, &props.snapshot.nodes, &props.draft);
+    let dispatch = &props.dispatch;
+    let nodes = &props.snapshot.nodes;
+    let draft = &props.draft;
     let oninput = dispatch
         .reform(|event: InputEvent| Action::Draft(DraftAction::Write(target_value(&event))));
     // In both selects, the first option is no node.

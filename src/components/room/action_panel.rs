@@ -65,7 +65,8 @@ pub(crate) struct ActionPanelProps {
 #[component]
 pub(crate) fn ActionPanel(props: &ActionPanelProps) -> Html {
     let root = use_state(|| props.root.clone());
-    let (root, menu) = (&*root, &props.menu);
+    let root = &*root;
+    let menu = &props.menu;
     let room = use_context::<SentenceContext>();
     let node = |id| room.as_ref()?.0.node(id);
 
@@ -127,10 +128,8 @@ pub(crate) fn ActionPanel(props: &ActionPanelProps) -> Html {
             let on_title = props.on_choice.reform(move |title| {
                 Choice::Send(Action::Room(RoomAction::SetFavourite(id, title)))
             });
-            let (title, on_cancel) = (
-                node(id).map(|node| node.favourite.to_string()),
-                props.on_choice.reform(|()| Choice::Leave),
-            );
+            let title = node(id).map(|node| node.favourite.to_string());
+            let on_cancel = props.on_choice.reform(|()| Choice::Leave);
             html! {
                 <FavouriteField holder={menu.title.clone()} title={title.unwrap_or_default()} {on_title} {on_cancel} />
             }
@@ -174,7 +173,8 @@ pub(crate) fn ActionPanel(props: &ActionPanelProps) -> Html {
         }
     };
     let onfocusout = {
-        let (root, on_choice) = (root.clone(), props.on_choice.clone());
+        let root = root.clone();
+        let on_choice = props.on_choice.clone();
         move |event: FocusEvent| {
             if let (Some(root), Some(next)) = (root.get(), event.related_target())
                 && !root.contains(next.dyn_ref::<Node>())

@@ -101,12 +101,10 @@ pub(super) struct RoomCardProps {
 #[component]
 pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
     let card_props = &props.card_props;
-    let (dispatch, node, side, density) = (
-        &card_props.dispatch,
-        &card_props.node,
-        card_props.side,
-        card_props.density,
-    );
+    let dispatch = &card_props.dispatch;
+    let node = &card_props.node;
+    let side = card_props.side;
+    let density = card_props.density;
     let id = node.id;
     let is_small = matches!(density, Density::Cell | Density::Tile);
     // Only the scrolling parts of one or two cards are Tab stops, so that the Tab key need not go through those of all cards.
@@ -119,7 +117,8 @@ pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
         };
         (density == Density::Full).then(|| Callback::from(update))
     };
-    let (onpointerenter, onpointerleave) = (track_hover(true), track_hover(false));
+    let onpointerenter = track_hover(true);
+    let onpointerleave = track_hover(false);
     let class = classes!(
         "card",
         density.name(),

@@ -291,8 +291,8 @@ impl CardBuilder<'_> {
     /// of the cards that are out of view.
     fn list(&self, density: Density, columns: usize, onscroll: Option<Callback<Event>>) -> Html {
         let count = self.props.snapshot.nodes.len();
-        let (skipped_above, skipped_below) =
-            (self.rendered_range.start, count - self.rendered_range.end);
+        let skipped_above = self.rendered_range.start;
+        let skipped_below = count - self.rendered_range.end;
         let is_virtualised = onscroll.is_some();
         let spacer = |card_count: usize| {
             html! {

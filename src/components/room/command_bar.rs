@@ -141,7 +141,8 @@ pub fn CommandBar(props: &CommandBarProps) -> Html {
         })
     });
     let onsubmit = send_on_submit(dispatch, || Action::Bar(BarAction::Submit));
-    let (has_completions, is_open) = (!props.completions.is_empty(), props.is_open);
+    let has_completions = !props.completions.is_empty();
+    let is_open = props.is_open;
     let onkeydown = send_if_some(dispatch, move |event: KeyboardEvent| {
         let action = match event.key().as_str() {
             "ArrowUp" => BarAction::Recall(true),

@@ -30,7 +30,8 @@ pub(crate) struct FavouriteFieldProps {
 /// The field. The browser keeps its text, so no update of the room changes it. It stays open without the focus if the text was changed.
 #[component]
 pub(crate) fn FavouriteField(props: &FavouriteFieldProps) -> Html {
-    let (form, input) = (use_node_ref(), use_node_ref());
+    let form = use_node_ref();
+    let input = use_node_ref();
     let first_title = use_state(|| props.title.clone());
     let earlier = props.typed.clone();
     use_effect_with(
@@ -56,12 +57,11 @@ pub(crate) fn FavouriteField(props: &FavouriteFieldProps) -> Html {
         }
     };
     let onsubmit = {
-        let (typed, on_title, on_cancel) = (
-            typed.clone(),
-            props.on_title.clone(),
-            props.on_cancel.clone(),
-        );
-        let (input, status) = (input.clone(), props.status);
+        let typed = typed.clone();
+        let on_title = props.on_title.clone();
+        let on_cancel = props.on_cancel.clone();
+        let input = input.clone();
+        let status = props.status;
         move |event: SubmitEvent| {
             event.prevent_default();
             let Some(title) = typed() else {
@@ -82,7 +82,8 @@ pub(crate) fn FavouriteField(props: &FavouriteFieldProps) -> Html {
         move |()| typed()
     });
     let onfocusout = {
-        let (form, on_cancel) = (form.clone(), props.on_cancel.clone());
+        let form = form.clone();
+        let on_cancel = props.on_cancel.clone();
         move |event: FocusEvent| {
             let next = event
                 .related_target()

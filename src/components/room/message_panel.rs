@@ -40,7 +40,9 @@ pub(crate) struct MessagePanelProps {
 /// The panel. It takes the focus; Escape or a press elsewhere closes it.
 #[component]
 pub(crate) fn MessagePanel(props: &MessagePanelProps) -> Html {
-    let (root, dispatch, view) = (use_node_ref(), &props.dispatch, &*props.view);
+    let root = use_node_ref();
+    let dispatch = &props.dispatch;
+    let view = &*props.view;
     use_placement(&root, &NodeRef::default(), props.anchor, Vec::new());
     use_dismiss(&root, true, dispatch.reform(|()| Action::Catch(None)));
     use_focus_return(&root);

@@ -24,7 +24,8 @@ pub(crate) struct NodeFormProps {
 /// The form. The app keeps what is typed, so nothing is lost when the cell moves or the menu closes.
 #[component]
 pub(crate) fn NodeForm(props: &NodeFormProps) -> Html {
-    let (root, view) = (use_node_ref(), use_context::<NodeFormContext>().flatten());
+    let root = use_node_ref();
+    let view = use_context::<NodeFormContext>().flatten();
     let introducer = view.as_ref().and_then(|view| view.introducer.clone());
     let select = use_select_synced_to(introducer.as_deref().unwrap_or_default().to_owned(), true);
     use_effect_with((root.clone(), props.takes_focus), |(root, takes_focus)| {

@@ -23,7 +23,8 @@ pub(crate) struct NodeMenuProps {
 /// The menu. Escape or a press elsewhere closes it.
 #[component]
 pub(crate) fn NodeMenu(props: &NodeMenuProps) -> Html {
-    let (root, at) = (use_node_ref(), props.at);
+    let root = use_node_ref();
+    let at = props.at;
     let features = use_context::<RoomContext>().unwrap_or_default().features();
     use_dismiss(&root, true, props.dispatch.reform(|()| Action::Menu(None)));
     use_focus_return(&root);

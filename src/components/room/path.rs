@@ -69,8 +69,10 @@ pub(crate) struct PathCaptionProps {
 /// The caption on the path.
 #[component]
 pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
-    let (dispatch, offer) = (&props.dispatch, props.story.offer.as_ref());
-    let (input, title) = (use_node_ref(), props.typed_title.clone());
+    let dispatch = &props.dispatch;
+    let offer = props.story.offer.as_ref();
+    let input = use_node_ref();
+    let title = props.typed_title.clone();
     // From then on the browser keeps the text, so that no late update overtakes a key.
     use_effect_with(input.clone(), move |input| {
         if let Some(input) = input.cast::<HtmlInputElement>() {

@@ -136,7 +136,8 @@ pub(crate) fn PictureFrame(
     };
     // An inset stands beside the picture, or below it where that leaves the picture more space.
     let inset = exchange.and_then(|exchange| exchange.inset.as_ref());
-    let (inset_width, inset_height) = (INSET_PX.0 * props.text, INSET_PX.1 * props.text);
+    let inset_width = INSET_PX.0 * props.text;
+    let inset_height = INSET_PX.1 * props.text;
     // Two tables have a row for each node, a heading and a caption.
     let needed_height = match inset {
         Some(Inset::Tables(..)) => {

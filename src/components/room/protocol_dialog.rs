@@ -51,7 +51,8 @@ impl Selection {
 /// The dialog. Choosing a protocol or an option changes nothing until a button uses it.
 #[component]
 pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
-    let (dispatch, running_config) = (&props.dispatch, props.now);
+    let dispatch = &props.dispatch;
+    let running_config = props.now;
     let room_timing = use_context::<RoomContext>().and_then(|room| room.timing);
     let selection = use_state_eq(|| {
         let running_entry = entries().find(|entry| entry.is_in(&running_config));
@@ -107,7 +108,8 @@ fn protocol_details(
     selection: &UseStateHandle<Selection>,
 ) -> Html {
     let Selection { entry, config } = **selection;
-    let (showcase, conflict) = (Showcase::of(&entry), config.conflict());
+    let showcase = Showcase::of(&entry);
+    let conflict = config.conflict();
     let options = (0..entry.about.options.len()).map(|index| option_fields(selection, index));
     let on_use_in_room = send_all_on_click(
         dispatch,
@@ -172,7 +174,8 @@ fn timing_warning(
 /// The fields of an option: a select if it has several variants, and an input if it has a number. The tooltip explains it.
 fn option_fields(selection: &UseStateHandle<Selection>, index: usize) -> Html {
     let Selection { entry, config } = **selection;
-    let (option, label) = (&entry.about.options[index], entry.guide.labels[index]);
+    let option = &entry.about.options[index];
+    let label = entry.guide.labels[index];
     let (word_index, number) = config.option(entry.layer, index);
     let selection_with = move |word_index, number| Selection {
         entry,

@@ -26,7 +26,9 @@ pub(crate) fn Sliders(props: &SlidersProps) -> Html {
 
 /// A slider with its label and its value. Each of its positions gives a command.
 fn slider_field(dispatch: &Callback<Action>, slider: Slider) -> Html {
-    let (name, value, commands) = (slider.name, slider.value, slider.commands);
+    let name = slider.name;
+    let value = slider.value;
+    let commands = slider.commands;
     let last_position = commands.len() - 1;
     let onchange = dispatch.reform(move |event: Event| {
         let position = target_value(&event)

@@ -39,7 +39,8 @@ pub(crate) struct ToolbarSummary {
 impl ToolbarSummary {
     pub(crate) fn of(snapshot: &Snapshot) -> Self {
         let has_status = |status| snapshot.nodes.iter().any(|node| node.status == status);
-        let (config, is_partitioned) = (snapshot.choice, !snapshot.sides.is_empty());
+        let config = snapshot.choice;
+        let is_partitioned = !snapshot.sides.is_empty();
         let protocol_name = config.about().display_name();
         let global_fault = match &snapshot.faults[..] {
             [only] if snapshot.schedules.is_empty() => global_setting_of(only, snapshot),
@@ -201,7 +202,8 @@ impl RoomButton {
 /// The toolbar.
 #[component]
 pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
-    let (dispatch, summary) = (&props.dispatch, &props.summary);
+    let dispatch = &props.dispatch;
+    let summary = &props.summary;
     html! {
         <section class="room-tools" aria-label="The room">
             <Toolbar class="run-tools" label="Run">
@@ -327,7 +329,8 @@ fn available_view_kinds(props: &RoomToolbarProps) -> impl Iterator<Item = View> 
 
 /// The menu of rare actions and of views. On a phone it also has what the toolbar has no room for.
 fn overflow_menu(props: &RoomToolbarProps) -> Html {
-    let (dispatch, summary) = (&props.dispatch, &props.summary);
+    let dispatch = &props.dispatch;
+    let summary = &props.summary;
     let split_or_heal = RoomButton::split_or_heal(summary);
     let view_item = |class, view: View| {
         toggle_button(

@@ -33,7 +33,8 @@ pub(super) struct LessonPictureProps {
 /// The picture, as large as the space allows, with its legend.
 #[component]
 pub(super) fn LessonPicture(props: &LessonPictureProps) -> Html {
-    let (container, figure) = (use_node_ref(), &props.figure);
+    let container = use_node_ref();
+    let figure = &props.figure;
     let size @ (width, height) = use_size(&container);
     html! {
         <div class="figure" style={colour_style(figure)}>
@@ -88,7 +89,8 @@ pub(super) struct FigureDrawingProps {
 /// The picture at a given size.
 #[component]
 pub(super) fn FigureDrawing(props: &FigureDrawingProps) -> Html {
-    let (figure, size) = (&props.figure, props.size);
+    let figure = &props.figure;
+    let size = props.size;
     let inputs = (figure.plan.clone(), figure.widths(), size, props.text_scale);
     let placing = use_memo(inputs, |(plan, widths, size, text_scale)| {
         place(plan, widths, *size, *text_scale)
@@ -153,7 +155,8 @@ fn delivery_bubble(
     placing: &Placing,
     picture_size @ (picture_width, picture_height): Size,
 ) -> (Html, (Spot, Size)) {
-    let (spot, font_size) = (placing.spot(index), placing.font);
+    let spot = placing.spot(index);
+    let font_size = placing.font;
     let half_height = person_half_height(placing, index);
     // Towards the middle, where there is room: -1 is up, 1 is down.
     let direction = if spot.y > picture_height / 2.0 {
@@ -161,10 +164,8 @@ fn delivery_bubble(
     } else {
         1.0
     };
-    let (tip_y, base_y) = (
-        spot.y + direction * half_height,
-        spot.y + direction * (half_height + 0.9 * font_size),
-    );
+    let tip_y = spot.y + direction * half_height;
+    let base_y = spot.y + direction * (half_height + 0.9 * font_size);
     // The tail reaches one pixel into the box, so that no gap shows.
     let tail_path = format!(
         "M{} {}l{} {}h{}z",
@@ -251,7 +252,8 @@ fn book_offset(placing: &Placing, index: usize) -> f64 {
 
 /// A person with their name, their state and their book.
 fn person_shape(person: &Person, index: usize, placing: &Placing) -> Html {
-    let (spot, font_size) = (placing.spot(index), placing.font);
+    let spot = placing.spot(index);
+    let font_size = placing.font;
     let size @ (width, height) = placing.sizes[index];
     // Squarer corners set this tone apart without the help of colour.
     let corner_ratio = if person.tone == Tone::Other {
@@ -300,7 +302,9 @@ fn fault_tag(
     placing: &Placing,
     picture_size @ (_, picture_height): Size,
 ) -> Option<Html> {
-    let (text, spot, font_size) = (person.fault.as_ref()?, placing.spot(index), placing.font);
+    let text = person.fault.as_ref()?;
+    let spot = placing.spot(index);
+    let font_size = placing.font;
     let offset = person_half_height(placing, index) + (0.45 + TAG_HEIGHT_EM / 2.0) * font_size;
     let has_book = placing.has_notes && person.book.is_some();
     // Close to somebody else, it would seem to be theirs.

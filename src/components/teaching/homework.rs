@@ -33,7 +33,8 @@ pub(crate) struct HomeworkPageProps {
 /// The page.
 #[component]
 pub(crate) fn HomeworkPage(props: &HomeworkPageProps) -> Html {
-    let (dispatch, homework) = (&props.dispatch, &props.homework);
+    let dispatch = &props.dispatch;
+    let homework = &props.homework;
     let hand_in = props.hand_in.as_ref().ok();
     let solved_count = hand_in.map_or(0, |hand_in| hand_in.moves.len());
 

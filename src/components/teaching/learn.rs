@@ -47,7 +47,8 @@ pub(crate) struct LearnProps {
 /// The galleries, in the order in which to take them.
 #[component]
 pub(crate) fn Learn(props: &LearnProps) -> Html {
-    let (dispatch, finished_slugs) = (&props.dispatch, &props.finished_slugs);
+    let dispatch = &props.dispatch;
+    let finished_slugs = &props.finished_slugs;
     let next_index = next_lesson(finished_slugs);
     let open_lesson_action = |index| Action::Lesson(LessonAction::Open(index));
     let lessons = LESSONS.iter().enumerate().map(|(index, lesson)| {

@@ -112,7 +112,9 @@ pub(crate) struct LessonPageProps {
 /// The lesson: its text, its picture or its report or recap, and its buttons.
 #[component]
 pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
-    let (dispatch, view, step_context) = (&props.dispatch, &props.view, &props.step_context);
+    let dispatch = &props.dispatch;
+    let view = &props.view;
+    let step_context = &props.step_context;
     let figure = props.figure.as_deref();
     use_top_for_new(&view.text);
     // Once a teacher counts hands, every question asks for them. They are kept by question.
@@ -198,7 +200,8 @@ pub(super) fn use_top_for_new(text: &str) {
 
 /// The step's text, and beside it the number to watch.
 fn text_panel(props: &LessonPageProps) -> Html {
-    let (view, step_context) = (&props.view, &props.step_context);
+    let view = &props.view;
+    let step_context = &props.step_context;
     let count_note = match &view.before {
         None => view.clock.clone(),
         Some(before) if step_context.fixes.is_empty() => format!("{before} before"),
@@ -241,7 +244,9 @@ fn text_panel(props: &LessonPageProps) -> Html {
 
 /// The guesses and things to try, and the buttons that go back and on.
 fn button_bar(props: &LessonPageProps, hands_button: Option<Html>) -> Html {
-    let (dispatch, view, step_context) = (&props.dispatch, &props.view, &props.step_context);
+    let dispatch = &props.dispatch;
+    let view = &props.view;
+    let step_context = &props.step_context;
     let lesson_button = |class, label: &str, action| {
         button(dispatch, class, label.to_owned(), Action::Lesson(action))
     };
@@ -346,7 +351,8 @@ pub(super) fn idea_list(ideas: &[(String, String)]) -> Html {
 
 /// The line that says where the idea is used, with a button that opens it in the playground: a protocol in its own scenario.
 fn usage_line(dispatch: &Callback<Action>, used_in: &UsedIn) -> Html {
-    let (dispatch, commands) = (dispatch.clone(), used_in.commands.clone());
+    let dispatch = dispatch.clone();
+    let commands = used_in.commands.clone();
     let onclick = Callback::from(move |_: MouseEvent| match &commands {
         // The commands choose a protocol that has a scenario of its own.
         Some(commands) if let Some(showcase) = Showcase::for_commands(commands) => {

@@ -18,7 +18,8 @@ pub(crate) struct PlanMenuProps {
 /// The menu of parts, and the button that prints their handout.
 #[component]
 pub(crate) fn PlanMenu(props: &PlanMenuProps) -> Html {
-    let (dispatch, plan) = (&props.dispatch, &props.plan);
+    let dispatch = &props.dispatch;
+    let plan = &props.plan;
     let printed = use_memo(plan.parts.clone(), |_| {
         Series::File(plan.printed_lessons().into())
     });

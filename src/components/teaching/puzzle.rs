@@ -48,12 +48,14 @@ enum Pane {
 /// The puzzle.
 #[component]
 pub(crate) fn PuzzlePage(props: &PuzzlePageProps) -> Html {
-    let (dispatch, view) = (&props.dispatch, &*props.view);
+    let dispatch = &props.dispatch;
+    let view = &*props.view;
     use_top_for_new(&view.question);
 
     // Whatever happens next happens in the picture.
     let pane = use_state_eq(|| Pane::Picture);
-    let (set_pane, moment) = (pane.setter(), (view.question.clone(), view.lead.clone()));
+    let set_pane = pane.setter();
+    let moment = (view.question.clone(), view.lead.clone());
     use_effect_with(moment.clone(), move |_| set_pane.set(Pane::Picture));
     let earlier_hints = *use_memo(moment, |_| view.hints.len());
 
@@ -111,7 +113,8 @@ pub(crate) fn PuzzlePage(props: &PuzzlePageProps) -> Html {
 
 /// What to do or what has happened, the hints so far, and after a win the real failure. A phone shows only the newest words.
 fn caption(props: &PuzzlePageProps, is_hint_newest: bool) -> Html {
-    let (dispatch, view) = (&props.dispatch, &*props.view);
+    let dispatch = &props.dispatch;
+    let view = &*props.view;
     let moves_left = format!("{} left", counted(view.moves_left as u64, "move"));
     let mut status = vec![&*view.turn, &moves_left, &view.clock];
     status.retain(|part| !part.is_empty());

@@ -22,7 +22,8 @@ pub(super) fn rich_text(text: &str, figure: Option<&Figure>) -> Html {
 fn with_coloured_names(text: &str, figure: Option<&Figure>) -> Html {
     let people = figure.map_or(&[][..], |figure| &figure.people);
     let names: Vec<&str> = people.iter().map(|person| &*person.name).collect();
-    let (mut parts, mut written_up_to) = (Vec::new(), 0);
+    let mut parts = Vec::new();
+    let mut written_up_to = 0;
     for (range, person_index) in mentions(text, &names) {
         let class = classes!("named", colour_class(people[person_index].colour));
         parts.push(html! {

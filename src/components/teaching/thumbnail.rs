@@ -45,7 +45,8 @@ fn thumbnail_svg(figure: &Figure) -> Html {
     let placing = place(&figure.plan, &zero_text_widths, (WIDTH, HEIGHT), 1.0);
     let lines = figure.links.iter().map(|link| {
         let (from, to) = link.ends;
-        let (from, to) = (placing.spot(from), placing.spot(to));
+        let from = placing.spot(from);
+        let to = placing.spot(to);
         html! { <path class={link.stroke.class()} d={segment((from.x, from.y), (to.x, to.y))} /> }
     });
     let walls = placing
@@ -218,7 +219,8 @@ fn line(from: Spot, to: Spot) -> String {
 /// Returns the path of an arrow between two people of this radius.
 fn arrow_path(from: Spot, to: Spot, radius: f64) -> String {
     let share = radius / distance(from, to).max(1.0);
-    let (tip, base) = (to.towards(from, 1.3 * share), to.towards(from, 2.3 * share));
+    let tip = to.towards(from, 1.3 * share);
+    let base = to.towards(from, 2.3 * share);
     let barb = |side: f64| {
         line(
             tip,

@@ -69,7 +69,8 @@ pub(crate) struct WritingContext {
 /// The task beside the code editor, with the reference and a node's panel if they are open.
 #[component]
 pub fn WritingPanel(props: &WritingPanelProps) -> Html {
-    let (dispatch, view) = (&props.dispatch, &props.view);
+    let dispatch = &props.dispatch;
+    let view = &props.view;
     let context = use_context::<WritingContext>().unwrap_or_else(|| WritingContext {
         report: task::report_from_view(view),
         drafts: DraftsView {
@@ -78,7 +79,8 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
         },
         ..WritingContext::default()
     });
-    let (report, drafts) = (&context.report, &context.drafts);
+    let report = &context.report;
+    let drafts = &context.drafts;
     let editor_ref = use_node_ref();
     let shows_reference = use_state_eq(|| false);
     let click_handler_for = |action| send_on_click(dispatch, Action::Write(action));

@@ -59,7 +59,9 @@ pub struct CompareViewProps {
 /// The Compare view.
 #[component]
 pub fn CompareView(props: &CompareViewProps) -> Html {
-    let (dispatch, comparison, error) = (&props.dispatch, &props.comparison, &props.refused);
+    let dispatch = &props.dispatch;
+    let comparison = &props.comparison;
+    let error = &props.refused;
     let (current_index, other_index) = comparison.places;
     let playground = use_context::<RoomContext>().unwrap_or_default();
     let race = playground.race.as_ref().filter(|_| props.other.is_some());
@@ -103,7 +105,8 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
         html! { <p title={sentence.clone()}>{ sentence }</p> }
     });
 
-    let (lines, measures) = (&comparison.lines, &comparison.measures);
+    let lines = &comparison.lines;
+    let measures = &comparison.measures;
     // The chart of agreement says nothing about failure detection, so the table takes its place then.
     let has_detector = measures.iter().any(Values::has_failure_detection);
     let names: Vec<String> = lines
@@ -310,7 +313,8 @@ struct AgreementChartProps {
 /// The agreement in both runs over time.
 #[component]
 fn AgreementChart(props: &AgreementChartProps) -> Html {
-    let (dispatch, comparison) = (&props.dispatch, &props.comparison);
+    let dispatch = &props.dispatch;
+    let comparison = &props.comparison;
     let container = use_node_ref();
     let ((width, height), scale) = use_chart_size(&container);
     let (plot, chart_shapes) = pair(&comparison.lines, (width, height), 1.0, comparison.until);

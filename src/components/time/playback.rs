@@ -101,9 +101,12 @@ impl StepUnit {
 /// The playback controls, named after the transport bar of a media player.
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
-    let (dispatch, snapshot, strip) = (&props.dispatch, &props.snapshot, &props.strip);
+    let dispatch = &props.dispatch;
+    let snapshot = &props.snapshot;
+    let strip = &props.strip;
     let now = props.now;
-    let (is_playing, is_fast_forwarding) = (props.is_playing, props.is_running);
+    let is_playing = props.is_playing;
+    let is_fast_forwarding = props.is_running;
     let step_unit = use_state_eq(|| StepUnit::Event);
     let play_label = match (is_playing, is_fast_forwarding) {
         (_, true) => "Stop",
@@ -111,7 +114,8 @@ pub fn Transport(props: &TransportProps) -> Html {
         (false, false) if now == SimTime::ZERO => "Start",
         (false, false) => "Play",
     };
-    let (back, forward) = (step_unit.back_button(), step_unit.forward_button());
+    let back = step_unit.back_button();
+    let forward = step_unit.forward_button();
     // While the strip is empty, these buttons have no use.
     let is_strip_empty = strip.goes_to == SimTime::ZERO;
     let is_paused = !is_playing && !is_fast_forwarding;
@@ -237,7 +241,8 @@ fn speed_menu(
 
 /// The current time, and beside it the actual speed, the round, the name of the run, and whether this is its past.
 fn clock(props: &TransportProps, step_unit: StepUnit) -> Html {
-    let (strip, now) = (&props.strip, props.now);
+    let strip = &props.strip;
+    let now = props.now;
     let (badge, title) = if strip.is_live {
         ("LIVE", "This is the latest instant of the run")
     } else {

@@ -20,7 +20,8 @@ pub(super) fn room(
     mut picture_props: PictureProps,
     playground: &RoomContext,
 ) -> Html {
-    let (snapshot, messages) = (&picture_props.snapshot, runner.messages());
+    let snapshot = &picture_props.snapshot;
+    let messages = runner.messages();
     let count = snapshot.nodes.len();
     // Rows leave the discs larger than a ring.
     if count > PLANNED_MAX || count > UNFOLLOWED_MAX && snapshot.choice.knows_everybody() {

@@ -38,7 +38,9 @@ pub struct TimelineProps {
 /// The strip and the scrubber.
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
-    let (dispatch, strip, now) = (&props.dispatch, &props.strip, props.now);
+    let dispatch = &props.dispatch;
+    let strip = &props.strip;
+    let now = props.now;
     let live_at = strip.live_at.max(now);
     // Planned commands are to the right of the live edge.
     let end = strip.goes_to.max(live_at);
@@ -108,7 +110,9 @@ struct MarkerStripProps {
 /// The strip: markers for the run's commands, forks, bookmarks and violations.
 #[component]
 fn MarkerStrip(props: &MarkerStripProps) -> Html {
-    let (dispatch, strip, now) = (&props.dispatch, &props.strip, props.now);
+    let dispatch = &props.dispatch;
+    let strip = &props.strip;
+    let now = props.now;
     let container = use_node_ref();
     let (width, height) = use_size(&container);
     let marker_count_max =

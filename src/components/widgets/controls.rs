@@ -26,7 +26,8 @@ pub(crate) fn send_all_on_click(
     dispatch: &Callback<Action>,
     actions: impl Into<Vec<Action>>,
 ) -> Callback<MouseEvent> {
-    let (dispatch, actions) = (dispatch.clone(), actions.into());
+    let dispatch = dispatch.clone();
+    let actions = actions.into();
     Callback::from(move |_| {
         for action in &actions {
             dispatch.emit(action.clone());

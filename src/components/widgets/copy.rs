@@ -22,7 +22,8 @@ pub(crate) fn CopyButton(props: &CopyButtonProps) -> Html {
     // The text that this button copied last, until it loses the focus.
     let copied_text = use_state_eq(|| None);
     let onclick = props.dispatch.reform({
-        let (copied_text, text) = (copied_text.clone(), props.text.clone());
+        let copied_text = copied_text.clone();
+        let text = props.text.clone();
         move |_| {
             copied_text.set(Some(text.clone()));
             Action::Copy(text.to_string())

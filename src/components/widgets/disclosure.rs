@@ -19,7 +19,8 @@ pub(crate) struct Disclosure {
 #[hook]
 pub(crate) fn use_disclosure(details: &NodeRef) -> Disclosure {
     let open_state = use_state_eq(|| false);
-    let (is_open, details) = (*open_state, details.clone());
+    let is_open = *open_state;
+    let details = details.clone();
     let details_to_close = details.clone();
     // Copies the element's state, or the opposite if a click is about to toggle it.
     let sync_state = Callback::from(move |will_toggle: bool| {

@@ -20,7 +20,8 @@ pub(crate) struct FittedProps {
 /// A box whose text first drops its child of the class `optional`, then takes smaller type by `--fit`, and at last scrolls.
 #[component]
 pub(crate) fn Fitted(props: &FittedProps) -> Html {
-    let (frame, content) = (use_node_ref(), use_node_ref());
+    let frame = use_node_ref();
+    let content = use_node_ref();
     // The content also changes its size when the font arrives, or the browser translates it.
     let sizes = (use_size(&frame), use_size(&content));
     let last_fitted = use_mut_ref(|| None);

@@ -46,7 +46,8 @@ pub(crate) fn use_dismiss(root: &NodeRef, is_open: bool, on_dismiss: Callback<()
 /// the window.
 #[hook]
 pub(crate) fn use_placement(panel: &NodeRef, origin: &NodeRef, anchor: Anchor, people: Vec<Area>) {
-    let (panel, origin) = (panel.clone(), origin.clone());
+    let panel = panel.clone();
+    let origin = origin.clone();
     let first_size = use_memo(anchor, |_| OnceCell::new());
     // A new neighbour must not move the panel under the pointer.
     let people = use_memo(anchor, |_| people);
@@ -54,16 +55,12 @@ pub(crate) fn use_placement(panel: &NodeRef, origin: &NodeRef, anchor: Anchor, p
         place(&panel, &origin, anchor, &people, &first_size);
 
         let listeners = ["scroll", "resize"].map(|name| {
-            let (panel, origin, options) = (
-                panel.clone(),
-                origin.clone(),
-                EventListenerOptions::run_in_capture_phase(),
-            );
-            let (window, people, first_size) = (
-                web_sys::window()?,
-                Rc::clone(&people),
-                Rc::clone(&first_size),
-            );
+            let panel = panel.clone();
+            let origin = origin.clone();
+            let options = EventListenerOptions::run_in_capture_phase();
+            let window = web_sys::window()?;
+            let people = Rc::clone(&people);
+            let first_size = Rc::clone(&first_size);
             Some(EventListener::new_with_options(
                 &window,
                 name,
@@ -120,7 +117,8 @@ fn place(
 #[hook]
 pub(crate) fn use_focus_return(panel: &NodeRef) {
     let focused = || web_sys::window()?.document()?.active_element();
-    let (opener, panel) = (use_state(focused), panel.clone());
+    let opener = use_state(focused);
+    let panel = panel.clone();
 
     use_effect_with((), move |()| {
         let panel = panel.get();

@@ -38,7 +38,8 @@ pub fn Popover(props: &PopoverProps) -> Html {
     let on_close = disclosure.close.clone();
     let close = move || on_close.emit(());
     let close_and_refocus = {
-        let (root, close) = (root.clone(), close.clone());
+        let root = root.clone();
+        let close = close.clone();
         move || {
             close();
             let root = root.cast::<Element>();
@@ -50,7 +51,8 @@ pub fn Popover(props: &PopoverProps) -> Html {
     };
     use_dismiss(&root, is_open, disclosure.close.clone());
     let onkeydown = {
-        let (root, close_and_refocus) = (root.clone(), close_and_refocus.clone());
+        let root = root.clone();
+        let close_and_refocus = close_and_refocus.clone();
         Callback::from(move |event: KeyboardEvent| {
             if is_open && try_move_focus(&root, &event).is_some() {
                 consume_event(&event);
@@ -63,7 +65,8 @@ pub fn Popover(props: &PopoverProps) -> Html {
         })
     };
     let onfocusout = {
-        let (root, close) = (root.clone(), close.clone());
+        let root = root.clone();
+        let close = close.clone();
         Callback::from(move |event: FocusEvent| {
             let new_focus = event.related_target();
             let new_focus = new_focus.and_then(|new_focus| new_focus.dyn_into::<Node>().ok());

@@ -41,7 +41,8 @@ fn Sentence(props: &SentenceProps) -> Html {
             .map(|node| &*node.favourite)
             .chain(SHELF.iter().copied());
 
-        let (mut parts, mut end) = (Vec::new(), 0);
+        let mut parts = Vec::new();
+        let mut end = 0;
         for range in proper_names(text, &names, titles) {
             parts.push(html! { <>{ &text[end..range.start] }<span translate="no">{ &text[range.clone()] }</span></> });
             end = range.end;

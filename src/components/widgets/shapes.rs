@@ -71,7 +71,8 @@ pub(crate) fn arc_path(radius: f64, from_turn: f64, to_turn: f64) -> String {
         );
     }
     let point_at = |turn: f64| on_circle(turn, radius);
-    let ((x1, y1), (x2, y2)) = (point_at(from_turn), point_at(to_turn));
+    let (x1, y1) = point_at(from_turn);
+    let (x2, y2) = point_at(to_turn);
     let large_arc_flag = u8::from(to_turn - from_turn > 0.5);
     format!(
         "M{} {}A{r} {r} 0 {large_arc_flag} 1 {} {}",

@@ -26,7 +26,8 @@ pub struct ToolbarProps {
 pub fn Toolbar(props: &ToolbarProps) -> Html {
     let bar = use_node_ref();
     {
-        let (bar, previous_size_and_buttons) = (bar.clone(), use_mut_ref(|| None));
+        let bar = bar.clone();
+        let previous_size_and_buttons = use_mut_ref(|| None);
         let size = use_size(&bar);
         // Any rendering may have brought other buttons, and a new size may have hidden some. Asking about visibility after each rendering
         // would force the browser to compute the page's layout twice, so the size and the list of buttons are compared first.

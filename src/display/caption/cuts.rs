@@ -96,7 +96,8 @@ impl Captioner<'_> {
             way.is_some_and(|way| ways.contains(&way))
         };
         let stuck = self.cut_off("there", &is_there);
-        let (sender, receiver) = (self.name(from), self.name(to));
+        let sender = self.name(from);
+        let receiver = self.name(to);
         if link.both_ways {
             return format!("they cannot hear each other directly{stuck}");
         }

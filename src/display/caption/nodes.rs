@@ -62,10 +62,8 @@ impl Captioner<'_> {
                 _ => None,
             }
         });
-        let (one, many) = (
-            "message that waited for it is",
-            "messages that waited for it are",
-        );
+        let one = "message that waited for it is";
+        let many = "messages that waited for it are";
         let waited = match waited.unwrap_or_default() {
             0 => String::new(),
             n => format!(". {} lost", plural(n.into(), one, many)),
@@ -236,10 +234,8 @@ impl Captioner<'_> {
             {
                 0 => "none of its earlier messages are in flight".to_owned(),
                 n => {
-                    let (one, many) = (
-                        "of its earlier messages is still in flight",
-                        "of its earlier messages are still in flight",
-                    );
+                    let one = "of its earlier messages is still in flight";
+                    let many = "of its earlier messages are still in flight";
                     plural(n, one, many)
                 }
             },

@@ -31,7 +31,8 @@ impl Captioner<'_> {
             return (did, String::new());
         };
         let meaning = Command::Links(after.clone(), scope.clone()).meaning();
-        let (name, after) = (in_prose(after.verb()), after.value().to_string());
+        let name = in_prose(after.verb());
+        let after = after.value().to_string();
         let did = match before.map(|before| before.value().to_string()) {
             Some(before) if before == after => format!("set {name} to {after}, as before"),
             Some(before) => format!("changed {name} from {before} to {after}"),
@@ -60,7 +61,8 @@ impl Captioner<'_> {
                 _ => setting.at_first(),
             },
         };
-        let (name, after) = (in_prose(setting.name()), setting.value());
+        let name = in_prose(setting.name());
+        let after = setting.value();
         let did = if before == setting {
             format!("set {name} to {after}, as before")
         } else {

@@ -69,7 +69,9 @@ pub(super) fn about_doubt(curves: &Curves) -> Caption {
     let Some(doubted) = &curves.doubt else {
         return Caption::default();
     };
-    let (by, about, doubt) = (&doubted.by, &doubted.about, &doubted.doubt);
+    let by = &doubted.by;
+    let about = &doubted.about;
+    let doubt = &doubted.doubt;
     let mut keys = vec![
         ("share", format!("{} of {by} for {about}", doubt.name)),
         ("theory", format!("threshold {}", doubt.threshold)),
@@ -102,7 +104,8 @@ pub(super) fn doubt(curves: &Curves, plot: &Plot) -> Vec<Shape> {
     let mut shapes = plot.grid(step, top);
     for (from, until) in &doubted.gone {
         let until = until.unwrap_or(SimTime::MAX);
-        let (left, right) = (plot.x(*from), plot.x(until));
+        let left = plot.x(*from);
+        let right = plot.x(until);
         if right > left {
             let size = (right - left, plot.height);
             patterned("lost", (left, plot.top), size, &mut shapes);
@@ -179,9 +182,11 @@ pub type Table = (&'static [&'static str], Vec<Vec<String>>);
 pub fn detection_table(curves: &Curves) -> Table {
     let failures = curves.detection.iter().flat_map(|it| &it.failures);
     let rows = failures.map(|failure| {
-        let (doubted, dead) = (failure.times(Stage::Doubted), failure.times(Stage::Dead));
+        let doubted = failure.times(Stage::Doubted);
+        let dead = failure.times(Stage::Dead);
         let cell = |after: Option<Span>| after.map_or("-".to_owned(), span);
-        let (way, at) = (failure.way.label(), seconds(failure.at));
+        let way = failure.way.label();
+        let at = seconds(failure.at);
         vec![
             format!("{}, {way} at {at}", failure.name),
             doubted.1.to_string(),
@@ -209,7 +214,8 @@ pub fn detection_table(curves: &Curves) -> Table {
 pub fn doubt_table(curves: &Curves) -> Table {
     let crossed = curves.doubt.iter().flat_map(|doubted| {
         let passed = doubted.doubt.crossed.iter();
-        let (by, about) = (&doubted.by, &doubted.about);
+        let by = &doubted.by;
+        let about = &doubted.about;
         passed.map(move |at| vec![seconds(*at), by.to_string(), about.to_string()])
     });
     (&["Declared dead at", "by", "node"], crossed.collect())

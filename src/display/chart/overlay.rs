@@ -78,7 +78,8 @@ pub fn costs_table(curves: &Curves) -> Table {
 /// Returns the data of the chart of RMR and LDH as comma-separated values.
 pub(super) fn costs_csv(curves: &Curves) -> String {
     let rows = curves.costs.iter().map(|cost| {
-        let (at, redundancy) = (cost.at.as_micros(), cost.redundancy);
+        let at = cost.at.as_micros();
+        let redundancy = cost.redundancy;
         [
             at.to_string(),
             format!("{redundancy:.4}"),

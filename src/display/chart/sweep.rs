@@ -35,7 +35,8 @@ pub fn up_to(
     let rows = (most / step).ceil().max(1.0);
     // Long numbers push the axis to the right.
     let more = (label_width(&write(rows * step)) + 6.0 - plot.left).max(0.0);
-    (plot.left, plot.width) = (plot.left + more, (plot.width - more).max(1.0));
+    plot.left = plot.left + more;
+    plot.width = (plot.width - more).max(1.0);
     let mut shapes = Vec::new();
     for row in 0..=rows as u32 {
         let share = f64::from(row) / rows;
@@ -52,7 +53,8 @@ pub fn up_to(
             Some((place(at), numbers.as_ref()?[which] / (rows * step)))
         })
     };
-    let (high, low) = (plot.line(line(2)), plot.line(line(0).rev()));
+    let high = plot.line(line(2));
+    let low = plot.line(line(0).rev());
     if !high.is_empty() {
         let band = format!("{high}L{}Z", low.trim_start_matches('M'));
         shapes.push(Shape::path("seeds", band));

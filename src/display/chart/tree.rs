@@ -121,7 +121,8 @@ impl Drawn {
     fn backdrop(&self, tree: &Tree, layout: &TreeLayout, wide: f64, top: f64) -> Vec<Shape> {
         let mut shapes = Vec::new();
         let mut mark = |x: f64, text: String| {
-            let (high, low) = (top + HEAD_PX - 4.0, top + self.size.1);
+            let high = top + HEAD_PX - 4.0;
+            let low = top + self.size.1;
             shapes.push(Shape::line("grid", (x, high), (x, low)));
             let at = (x.max(24.0), top + 13.0);
             shapes.push(Shape::text("tick-label middle", at, text));
@@ -180,7 +181,8 @@ impl Drawn {
         let above = layout.seats[..seat]
             .iter()
             .rposition(|other| other.place == parent)?;
-        let ((x1, y1), (x2, y2)) = (self.places[above], self.places[seat]);
+        let (x1, y1) = self.places[above];
+        let (x2, y2) = self.places[seat];
         let middle = px(f64::midpoint(x1, x2));
         let [x1, y1, x2, y2] = [x1, y1, x2, y2].map(px);
         Some(format!("M{x1} {y1}C{middle} {y1} {middle} {y2} {x2} {y2}"))

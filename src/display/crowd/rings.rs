@@ -63,9 +63,12 @@ impl Rings {
             .collect();
         let turns = turns(rounds, from, last);
         let dot = |node: usize| {
-            let (ring, turn) = (ring_of(node), turns[node]);
-            let ((inner, outer), count) = (bands[ring], counts[ring] as f64);
-            let (middle, width) = (f64::midpoint(inner, outer), (outer - inner) * FILLED);
+            let ring = ring_of(node);
+            let turn = turns[node];
+            let (inner, outer) = bands[ring];
+            let count = counts[ring] as f64;
+            let middle = f64::midpoint(inner, outer);
+            let width = (outer - inner) * FILLED;
             let room = (TAU * middle * width / count).sqrt();
             let radius = (0.36 * room).min(width / 2.0).clamp(DOT.0, DOT.1);
             // Nodes stand in single file while the ring has room for that.

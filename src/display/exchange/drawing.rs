@@ -135,13 +135,12 @@ impl Placer {
                 1.0
             }
         };
-        let (right, down) = (away(node.x, self.size.0), away(node.y, self.size.1));
+        let right = away(node.x, self.size.0);
+        let down = away(node.y, self.size.1);
         let on_arrows = self.on_arrows.clone();
         self.place(label, &|(width, height)| {
-            let (aside, below) = (
-                body.width.midpoint(width) + 8.0,
-                body.height.midpoint(height) + 7.0,
-            );
+            let aside = body.width.midpoint(width) + 8.0;
+            let below = body.height.midpoint(height) + 7.0;
             let offsets = [
                 (0.0, down * below),
                 (right * aside, 0.0),
@@ -359,7 +358,8 @@ impl Drawing {
             }
         };
         // Each of the latest steps has its words once, in the most important place that is free. The others have only their number.
-        let (mut steps, mut wordless) = (steps(view), Vec::new());
+        let mut steps = steps(view);
+        let mut wordless = Vec::new();
         for (age, remarks) in steps.iter_mut().enumerate() {
             sort::sort_by_key(remarks, |remark| remark.emphasis);
             let mut needs_words = age < WORDED_STEPS;

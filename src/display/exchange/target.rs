@@ -26,7 +26,8 @@ pub(crate) struct Promise {
 
 impl Promise {
     pub(crate) fn parse(text: &'static str) -> Self {
-        let (mut promise, mut words) = (Self::default(), text.split_whitespace());
+        let mut promise = Self::default();
+        let mut words = text.split_whitespace();
         while let Some(word) = words.next() {
             match (word, word.parse()) {
                 (_, Ok(rule)) => promise.rules.push(rule),
@@ -48,7 +49,8 @@ impl Promise {
     /// easier to read and hardly later.
     fn act(&self, replay: &Simulation, layer: Layer, since: SimTime) -> Option<usize> {
         let trail = replay.trail()?;
-        let (acts, since) = (&trail.acts, since + self.after);
+        let acts = &trail.acts;
+        let since = since + self.after;
         let is_lost = |number| {
             trail
                 .journeys
@@ -109,7 +111,8 @@ impl Promise {
 
 /// Returns whether the messages of an act have space for their words: they go to several nodes, or not to a neighbour on the ring.
 fn is_legible(run: &Simulation, act: &Act) -> bool {
-    let (members, [sent]) = (run.members(), &*act.sent) else {
+    let members = run.members();
+    let [sent] = &*act.sent else {
         return true;
     };
     let apart = members

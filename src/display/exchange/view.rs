@@ -103,8 +103,10 @@ pub(crate) struct ExchangeView {
 
 impl ExchangeView {
     pub(crate) fn of(exchange: &Exchange, run: &Simulation) -> Self {
-        let (now, members) = (run.now(), run.members());
-        let (steps, is_over) = (exchange.steps_by(now), now >= exchange.end());
+        let now = run.now();
+        let members = run.members();
+        let steps = exchange.steps_by(now);
+        let is_over = now >= exchange.end();
         let recent = &steps[steps.len().saturating_sub(RECENT_STEPS)..];
         let latest = if is_over {
             Vec::new()
@@ -285,7 +287,8 @@ impl ExchangeView {
 
     /// Adds the links that have been gained, and those lost since an instant.
     fn add_links(&mut self, exchange: &Exchange, run: &Simulation, since: SimTime) {
-        let (members, first) = (run.members(), &exchange.acts[0]);
+        let members = run.members();
+        let first = &exchange.acts[0];
         // Flooding gains peers on the side, which is not what its exchange is about.
         let is_about_links = first.layer == Layer::Membership || first.config.about().chooses_links;
         for act in exchange

@@ -82,7 +82,8 @@ pub(super) fn arrow(run: &Simulation, act: &Act, sent: &Sent) -> String {
 }
 
 fn says(run: &Simulation, act: &Act, packet: &Packet) -> String {
-    let (kind, units) = (packet.kind(), |units: i64| units as f64 / Mass::ONE as f64);
+    let kind = packet.kind();
+    let units = |units: i64| units as f64 / Mass::ONE as f64;
     let plain = running(&act.config, act.layer)
         .and_then(|entry| entry.guide.arrows.get(usize::from(kind.index)));
     let mut words = plain
@@ -184,10 +185,8 @@ pub(super) fn step(run: &Simulation, exchange: &Exchange, index: usize) -> Optio
 /// Returns the step in which a message is lost, if it is.
 pub(super) fn loss(run: &Simulation, exchange: &Exchange, arrow: &Arrow) -> Option<Step> {
     let (at, loss) = arrow.loss?;
-    let (from, to) = (
-        name(run, exchange.acts[arrow.act].node),
-        name(run, arrow.to),
-    );
+    let from = name(run, exchange.acts[arrow.act].node);
+    let to = name(run, arrow.to);
     let sentence = match loss {
         Loss::Lost => format!("{from}'s message to {to} is lost."),
         Loss::Cut => format!("{from}'s message does not reach {to}: the link is cut."),
@@ -224,7 +223,9 @@ pub(crate) fn chosen_message(run: &Simulation, exchange: &Exchange) -> Option<St
         .arrows
         .iter()
         .find(|arrow| Some(arrow.number) == exchange.chosen)?;
-    let (sending, to, now) = (&exchange.acts[arrow.act], name(run, arrow.to), run.now());
+    let sending = &exchange.acts[arrow.act];
+    let to = name(run, arrow.to);
+    let now = run.now();
     let is_frozen = run
         .members()
         .get(arrow.to)
@@ -245,7 +246,8 @@ pub(crate) fn chosen_message(run: &Simulation, exchange: &Exchange) -> Option<St
     } else {
         "It is on its way.".to_owned()
     };
-    let (at, from) = (tenths(sending.at), name(run, sending.node));
+    let at = tenths(sending.at);
+    let from = name(run, sending.node);
     Some(format!(
         "At {at} {from} sends “{}” to {to}. {fate}",
         arrow.words

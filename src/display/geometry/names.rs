@@ -37,7 +37,8 @@ impl Seating {
                 (self.is_near_other(at, *area, 10.0), lines_through(*area))
             });
             if let Some((side, area)) = best {
-                (self.seats[at].outward, names[at]) = (side, Some(area));
+                self.seats[at].outward = side;
+                names[at] = Some(area);
             }
         }
     }
@@ -84,7 +85,8 @@ impl Seating {
     /// Returns the area of a name on one side of a disc.
     fn name_area(&self, at: usize, side: f64, (wide, high): Size) -> Area {
         let (x, y) = on_circle((side + 90.0) / 360.0, 1.0);
-        let (place, rim) = (self.seats[at].place, self.disc() * RIM + 3.0);
+        let place = self.seats[at].place;
+        let rim = self.disc() * RIM + 3.0;
         let middle = Spot::at(
             place.x + x * rim + x.round() * wide / 2.0,
             place.y + y * rim + y.round() * high / 2.0,

@@ -65,10 +65,8 @@ impl Seating {
     /// Returns the seats stretched by so many CSS pixels, with the same margins above and below.
     pub(crate) fn heightened(&self, by: f64) -> Self {
         let heights = || self.seats.iter().map(|seat| seat.place.y);
-        let (top, bottom) = (
-            heights().fold(f64::MAX, f64::min),
-            heights().fold(f64::MIN, f64::max),
-        );
+        let top = heights().fold(f64::MAX, f64::min);
+        let bottom = heights().fold(f64::MIN, f64::max);
         let mut seating = self.clone();
         for seat in &mut seating.seats {
             seat.place.y += by * (seat.place.y - top) / (bottom - top).max(1.0);
@@ -192,7 +190,8 @@ impl Seating {
         }
         let mut places = vec![None; self.seats.len()];
         let whole = Area::of((width, height));
-        let (discs, mut names) = (self.taken_by_discs(whole), TakenAreas::default());
+        let discs = self.taken_by_discs(whole);
+        let mut names = TakenAreas::default();
         let beyond = self.disc() * HALO;
         // Names at the sides can move aside, those in the middle cannot.
         let mut order: Vec<usize> = self.order(first).collect();
@@ -206,13 +205,15 @@ impl Seating {
             // A name stays on its side of a wall.
             let mut sides = self.clusters.iter().map(|cluster| cluster.area);
             let side = sides.find(|side| side.has(seat.place)).unwrap_or(whole);
-            let (left, right) = (side.left + wide / 2.0, side.left + side.width - wide / 2.0);
+            let left = side.left + wide / 2.0;
+            let right = side.left + side.width - wide / 2.0;
             let inside = |x: f64| x.clamp(left, right.max(left));
             let way = match x - (side.left + side.width / 2.0) {
                 away if away.abs() < 1.0 => 0.0,
                 away => away.signum(),
             };
-            let (above, below) = (-beyond - 6.0, beyond + 16.0);
+            let above = -beyond - 6.0;
+            let below = beyond + 16.0;
             let (outer, inner) = if seat.outward < 0.0 {
                 (above, below)
             } else {

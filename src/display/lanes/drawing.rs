@@ -226,8 +226,10 @@ impl Plan {
             };
             shapes.push(Shape::path(class, d));
             for idle in &lane.idle {
-                let (left, right) = (x(idle.from), x(idle.until));
-                let (top, high) = (y - self.lane * 0.32, self.lane * 0.64);
+                let left = x(idle.from);
+                let right = x(idle.until);
+                let top = y - self.lane * 0.32;
+                let high = self.lane * 0.64;
                 let class = match (idle.status, idle.is_to_come) {
                     (Status::Frozen, false) => "idle frozen",
                     (Status::Frozen, true) => "idle frozen to-come",
@@ -258,10 +260,8 @@ impl Plan {
     /// Appends the path of a message: its slope, then along the lane while it waited there, and a mark for its end.
     fn slope(self, lanes: &Lanes, line: &MessageLine, d: &mut String) {
         let ((x1, y1), (x2, y2)) = lanes.ends(line);
-        let (a, b) = (
-            (x1 * self.px_per_thousandth(), self.y(y1)),
-            (x2 * self.px_per_thousandth(), self.y(y2)),
-        );
+        let a = (x1 * self.px_per_thousandth(), self.y(y1));
+        let b = (x2 * self.px_per_thousandth(), self.y(y2));
         let until = lanes.x(line.until) * self.px_per_thousandth();
         let put = |d: &mut String, a, b| {
             put_place(d, 'M', a);
@@ -280,7 +280,10 @@ impl Plan {
         }
         let (x, y) = (until, b.1);
         if line.fate == MessageOutcome::Lost {
-            let (l, r, t, b) = (x - 4.0, x + 4.0, y - 4.0, y + 4.0);
+            let l = x - 4.0;
+            let r = x + 4.0;
+            let t = y - 4.0;
+            let b = y + 4.0;
             put(d, (l, t), (r, b));
             put(d, (l, b), (r, t));
         } else if line.fate == MessageOutcome::News {
@@ -388,11 +391,13 @@ pub(crate) fn sheet_with_story(lanes: &Lanes, title: &str, story: &[(SimTime, &s
     /// The characters and the height of a line of text.
     const LINE: (usize, f64) = (160, 18.0);
     let mut svg = sheet(lanes, title, None);
-    let (axis, mut y) = (svg.size.1 - 10.0, svg.size.1 + 20.0);
+    let axis = svg.size.1 - 10.0;
+    let mut y = svg.size.1 + 20.0;
     let x = |at| (lanes.x(at) * SHEET.px_per_thousandth()).clamp(0.0, SHEET.width);
     let places = space_out(story.iter().map(|(at, _)| x(*at)).collect(), SHEET.width);
     for (number, (&(at, sentence), place)) in (1..).zip(story.iter().zip(places)) {
-        let (from, to) = (LEFT + x(at), LEFT + place);
+        let from = LEFT + x(at);
+        let to = LEFT + place;
         let lead = format!(
             "M{} {}V{}L{} {}",
             px(from),

@@ -41,7 +41,8 @@ pub(super) fn claims(
                     heard[place] = number;
                 }
             }
-            (rank, need) = (heard.clone(), heard);
+            rank = heard.clone();
+            need = heard;
         }
         LaneOrder::Peers => {
             let peers = members.values().map(|member| member.node.peers().len());

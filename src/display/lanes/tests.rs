@@ -60,8 +60,11 @@ const HANDWRITTEN: &str = "send ada \
 fn drawn(lanes: &Lanes) -> Vec<String> {
     let name = |lane: usize| &*lanes.lanes[lane].name;
     let written = |line: &MessageLine| {
-        let (from, to) = (line.from.map_or("you", name), name(line.to));
-        let (fate, sent_at, until) = (line.fate.name(), line.sent_at, line.until);
+        let from = line.from.map_or("you", name);
+        let to = name(line.to);
+        let fate = line.fate.name();
+        let sent_at = line.sent_at;
+        let until = line.until;
         format!("{fate} {from} {sent_at} -> {to} {until} {}", line.come)
     };
     lanes.lines.iter().map(written).collect()
@@ -424,7 +427,8 @@ fn the_table_has_the_events_of_the_visible_range() {
 
 #[test]
 fn the_diagram_shows_a_range_a_span_or_the_whole_run() {
-    let (now, live) = (second(5.0), second(20.0));
+    let now = second(5.0);
+    let live = second(20.0);
     let span = Some(Span::from_secs(3));
     let range = (second(1.0), second(2.0));
     assert_eq!(window(Some(range), span, now, live), range);
@@ -443,7 +447,8 @@ fn zooming_keeps_the_current_instant_or_the_pointer_in_place() {
         let seen = zoomed((second(from), second(until)), zoom, second(now), live);
         seen.map(|(from, until)| (from.as_secs_f64(), until.as_secs_f64()))
     };
-    let (whole, part) = ((0.0, 20.0), (8.0, 12.0));
+    let whole = (0.0, 20.0);
+    let part = (8.0, 12.0);
     for (window, how, now, shown) in [
         // 5 s stays at a quarter.
         (whole, Zoom::In(None), 5.0, Some((2.5, 12.5))),

@@ -99,7 +99,8 @@ pub(crate) fn place(plan: &Plan, widths: &Widths, size: Size, text: f64) -> Plac
             placing.sizes = names
                 .map(|name| (width_for(name.0) * font, high * font))
                 .collect();
-            (placing.has_names, placing.has_notes) = (true, note > 0.0);
+            placing.has_names = true;
+            placing.has_notes = note > 0.0;
             return placing;
         }
     }
@@ -145,7 +146,8 @@ fn has_room(seats: &[Seat], cell: Size) -> bool {
 fn arrange(plan: &Plan, count: usize, size: Size, cell: Size, font: f64) -> Placing {
     let whole = Area::of(size).shrunk(EDGE, EDGE);
     let mut spots = vec![Spot::default(); count];
-    let (mut headings, mut clusters) = (Vec::new(), Vec::new());
+    let mut headings = Vec::new();
+    let mut clusters = Vec::new();
     let everyone = || (0..count).collect::<Vec<usize>>();
     match plan {
         Plan::Ring => ring(&everyone(), whole, cell, &mut spots),
@@ -167,7 +169,8 @@ fn arrange(plan: &Plan, count: usize, size: Size, cell: Size, font: f64) -> Plac
             spots[*centre] = middle(whole);
         }
         Plan::Columns(columns) => {
-            let (top, height) = (whole.top + 1.8 * font, whole.height - 1.8 * font);
+            let top = whole.top + 1.8 * font;
+            let height = whole.height - 1.8 * font;
             let wide = (whole.width / columns.len() as f64).min(22.0 * font);
             for (column, (heading, members)) in columns.iter().enumerate() {
                 let x = spread(middle(whole).x, wide, column, columns.len());
@@ -195,7 +198,8 @@ fn arrange(plan: &Plan, count: usize, size: Size, cell: Size, font: f64) -> Plac
             for (members, area) in groups.iter().zip(divide(&weights, Area::of(size))) {
                 let wall = (area.width.min(area.height) * 0.06).max(EDGE + 0.5 * font);
                 ring(members, area.shrunk(wall, wall), cell, &mut spots);
-                let (label, count) = (String::new(), members.len());
+                let label = String::new();
+                let count = members.len();
                 clusters.push(Cluster { label, count, area });
             }
         }
@@ -248,10 +252,8 @@ fn ring(members: &[usize], area: Area, cell: Size, spots: &mut [Spot]) {
     let stretch = (members.len() as f64 / 7.0).clamp(1.3, 2.4);
     let across = (area.width - cell.0).max(1.0);
     let down = (area.height - cell.1).max(1.0);
-    let (across, down) = (
-        across.min(area.height * stretch),
-        down.min(area.width * stretch),
-    );
+    let across = across.min(area.height * stretch);
+    let down = down.min(area.width * stretch);
     let scale = (cell.0 / UNIT, cell.1 / UNIT);
     let size = (across / scale.0, down / scale.1);
     let seats = oval(members.len(), size, (0.0, 0.0), UNIT).seats;
@@ -294,7 +296,8 @@ impl Placing {
 
     /// Returns whether a box of this size around a position touches a person.
     pub(crate) fn touches(&self, person: usize, spot: Spot, size: Size) -> bool {
-        let (centre, person_size) = (self.spot(person), self.sizes[person]);
+        let centre = self.spot(person);
+        let person_size = self.sizes[person];
         // The distance between the straight parts of two boxes with round ends.
         let straight = (person_size.0 - person_size.1 + size.0 - size.1) / 2.0;
         let x = ((centre.x - spot.x).abs() - straight).max(0.0);

@@ -303,10 +303,12 @@ fn widest(matrix: &[Vec<f64>], besides: Option<&[f64]>) -> Vec<f64> {
 
 /// Scales the positions so that the mean link has length one, or more if the nodes need more room.
 fn scale(places: &mut [Spot], peers: &[Vec<u32>]) {
-    let (mut sum, mut count) = (0.0, 0.0);
+    let mut sum = 0.0;
+    let mut count = 0.0;
     for (node, peers) in peers.iter().enumerate() {
         for &peer in peers {
-            let (a, b) = (places[node], places[peer as usize]);
+            let a = places[node];
+            let b = places[peer as usize];
             sum += distance(a, b);
             count += 1.0;
         }
@@ -402,7 +404,8 @@ impl Cells {
         for line in line.saturating_sub(1)..=(line + 1).min(self.lines - 1) {
             let first = line * self.columns + column.saturating_sub(1);
             let last = line * self.columns + (column + 1).min(self.columns - 1);
-            let (from, to) = (self.starts[first] as usize, self.starts[last + 1] as usize);
+            let from = self.starts[first] as usize;
+            let to = self.starts[last + 1] as usize;
             self.nodes[from..to]
                 .iter()
                 .for_each(|node| each(*node as usize));

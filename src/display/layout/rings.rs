@@ -65,12 +65,14 @@ impl Rings {
         // A breadth-first search. Its order is clockwise within each ring.
         let mut parents = vec![None; count];
         parents[origin] = Some(origin);
-        let (mut order, mut depths) = (vec![origin], vec![0; count]);
+        let mut order = vec![origin];
+        let mut depths = vec![0; count];
         let mut next = 0;
         while let Some(&node) = order.get(next) {
             for &other in &neighbours[node] {
                 if parents[other].is_none() {
-                    (parents[other], depths[other]) = (Some(node), depths[node] + 1);
+                    parents[other] = Some(node);
+                    depths[other] = depths[node] + 1;
                     order.push(other);
                 }
             }
@@ -95,7 +97,8 @@ impl Rings {
 
     /// Returns whether the rings are few, or so well filled that no other layout would be clearer.
     pub(crate) fn are_readable(&self) -> bool {
-        let (steps, nodes) = (self.rings.len() - 1, self.rings.iter().map(Vec::len).sum());
+        let steps = self.rings.len() - 1;
+        let nodes = self.rings.iter().map(Vec::len).sum();
         steps <= RINGS_MAX || steps * steps <= nodes
     }
 

@@ -145,7 +145,8 @@ impl Graph {
         }
 
         // Other lines would run along the rows. On a circle below the root they are clear, and branch after branch does not cross.
-        let (mut order, mut waiting) = (Vec::new(), vec![root]);
+        let mut order = Vec::new();
+        let mut waiting = vec![root];
         while let Some(person) = waiting.pop() {
             order.push(person);
             let own = self
@@ -303,7 +304,8 @@ impl<'a> Search<'a> {
     fn new(graph: &'a Graph, (width, height): Size, text: f64) -> Self {
         let spacing = (width * height / graph.count() as f64).sqrt();
         let disc = (spacing * 0.135).clamp(DISC.0, DISC.1);
-        let (rim, name) = (disc * RIM + 2.0, NAME_HEIGHT * text);
+        let rim = disc * RIM + 2.0;
+        let name = NAME_HEIGHT * text;
         let widths: Vec<f64> = graph
             .name_widths
             .iter()
@@ -455,7 +457,8 @@ impl<'a> Search<'a> {
 
     /// Returns the cost of a person's seat. It may stop counting at `limit`.
     fn cost(&self, person: usize, limit: f64) -> f64 {
-        let (spots, links) = (&self.spots[..], &self.graph.links[..]);
+        let spots = &self.spots[..];
+        let links = &self.graph.links[..];
         let here = spots[person];
         let square = |there: Spot| {
             let (x, y) = (here.x - there.x, here.y - there.y);
@@ -491,7 +494,8 @@ impl<'a> Search<'a> {
 
     /// Returns the cost of the overlaps between a person and the others, with their names.
     fn covering(&self, person: usize) -> f64 {
-        let (here, mut cost) = (self.spots[person], 0.0);
+        let here = self.spots[person];
+        let mut cost = 0.0;
         for (other, there) in self.spots.iter().enumerate() {
             let down = self.height - (here.y - there.y).abs();
             if down > 0.0 && other != person {
@@ -507,12 +511,15 @@ impl<'a> Search<'a> {
 
     /// Returns the cost of lines within `margin` of a person, and of that person's lines near others. It may stop counting at `limit`.
     fn obstruction(&self, person: usize, margin: f64, limit: f64) -> f64 {
-        let (spots, mut cost) = (&self.spots[..], 0.0);
+        let spots = &self.spots[..];
+        let mut cost = 0.0;
         for &((a, b), weight) in &self.lines {
             if cost >= limit {
                 break;
             }
-            let (from, x, y) = (spots[a], spots[b].x - spots[a].x, spots[b].y - spots[a].y);
+            let from = spots[a];
+            let x = spots[b].x - spots[a].x;
+            let y = spots[b].y - spots[a].y;
             let square = x * x + y * y;
             let length = square.sqrt();
             let third_people = if a == person || b == person {
@@ -529,10 +536,8 @@ impl<'a> Search<'a> {
                     continue;
                 }
 
-                let (away, reach) = (
-                    aside.abs() / length,
-                    self.disc + 2.0 + margin * weight * weight,
-                );
+                let away = aside.abs() / length;
+                let reach = self.disc + 2.0 + margin * weight * weight;
                 if away < reach {
                     let depth = 1.0 - away / reach;
                     cost += weight

@@ -76,7 +76,8 @@ fn place_in_turn(
     for index in (0..labels.len()).cycle().skip(first).take(2 * labels.len()) {
         let label = &labels[index];
         let bounds = Area::of(picture).shrunk(label.size.0 / 2.0, label.size.1 / 2.0);
-        (areas[index], costs[index]) = (None, f64::MAX);
+        areas[index] = None;
+        costs[index] = f64::MAX;
 
         for (place, mut cost) in label.choices() {
             if cost >= costs[index] || !bounds.has(place) {
@@ -90,7 +91,8 @@ fn place_in_turn(
                 .map(|other| covering(area, *other))
                 .sum::<f64>();
             if cost < costs[index] {
-                (places[index], costs[index]) = (place, cost);
+                places[index] = place;
+                costs[index] = cost;
             }
         }
         areas[index] = Some(label.area(places[index]));

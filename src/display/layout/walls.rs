@@ -76,7 +76,8 @@ fn divided(
         }
         whole.spacing = whole.spacing.min(ring.spacing);
         if members.len() == largest {
-            (whole.has_rays, whole.has_level_names) = (ring.has_rays, ring.has_level_names);
+            whole.has_rays = ring.has_rays;
+            whole.has_level_names = ring.has_level_names;
         }
         whole.clusters.push(Cluster {
             label: format!("Side {}", side + 1),
@@ -174,7 +175,8 @@ mod tests {
 
     #[test]
     fn names_in_a_narrow_picture_stay_on_their_side_and_nearest_to_their_discs() {
-        let (sides, size) = ([0, 0, 1, 2, 2, 2, 2, 2, 2, 2, 2, 2], (290.0, 310.0));
+        let sides = [0, 0, 1, 2, 2, 2, 2, 2, 2, 2, 2, 2];
+        let size = (290.0, 310.0);
         let seating = apart(&sides, size, 1.0);
         let names = seating.names_level(&[44.0; 12], 17.0, size, &[]);
         assert!(names.iter().flatten().count() >= 8, "{names:?}");

@@ -59,7 +59,8 @@ pub fn sheet(matrix: &Matrix, title: &str, at: SimTime) -> Result<Svg, String> {
             // Neighbouring cells of the same kind are one rectangle.
             for same in row.codes.chunk_by(|a, b| name(*a) == name(*b)) {
                 if name(same[0]) == kind {
-                    let (at, wide) = (left + x as f64 * side, same.len() as f64 * side);
+                    let at = left + x as f64 * side;
+                    let wide = same.len() as f64 * side;
                     let [at, y, wide, high] = [at, top + y as f64 * side, wide, side].map(px);
                     d.push_str(&format!("M{at} {y}h{wide}v{high}h-{wide}z"));
                 }

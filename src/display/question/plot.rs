@@ -45,18 +45,18 @@ pub(crate) struct Plot {
 impl Plot {
     /// Returns the chart of some samples; `None` if they have no numbers.
     pub(crate) fn of(samples: &[Rc<Sample>], (width, height): At) -> Option<Self> {
-        let (from, until) = (samples.first()?.at, samples.last()?.at);
+        let from = samples.first()?.at;
+        let until = samples.last()?.at;
         let numbers = samples
             .iter()
             .flat_map(|sample| sample.range.into_iter().flatten().chain(sample.truth));
-        let (low, high) = (numbers.clone().reduce(f64::min)?, numbers.reduce(f64::max)?);
+        let low = numbers.clone().reduce(f64::min)?;
+        let high = numbers.reduce(f64::max)?;
         let mut steps = (0..u64::MAX.ilog10())
             .flat_map(|zeros| [1, 2, 5].map(|digit| digit * 10_u64.pow(zeros)));
         let step = steps.find(|step| *step as f64 * GRID_MAX >= high - low)?;
-        let (lowest, highest) = (
-            low.max(0.0) as u64 / step * step,
-            (high.ceil() as u64).div_ceil(step) * step,
-        );
+        let lowest = low.max(0.0) as u64 / step * step;
+        let highest = (high.ceil() as u64).div_ceil(step) * step;
         let highest = highest.max(lowest + step);
         let [left, top, right, bottom] = MARGINS;
         let x = |at: SimTime| {

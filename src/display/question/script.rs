@@ -47,8 +47,8 @@ impl Items {
             .iter()
             .filter(|item| state(item) != ItemState::Right)
             .count();
-        let (count, mut right_to_skip) =
-            (all.len(), all.len().saturating_sub(ITEMS_MAX.max(wrong)));
+        let count = all.len();
+        let mut right_to_skip = all.len().saturating_sub(ITEMS_MAX.max(wrong));
         all.retain(|item| {
             let is_skipped = right_to_skip > 0 && state(item) == ItemState::Right;
             right_to_skip -= usize::from(is_skipped);

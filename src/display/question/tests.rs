@@ -135,7 +135,8 @@ fn the_picture_has_a_verdict_for_each_node_that_is_asked() {
         let verdicts = view.answers.expect("answers").verdicts.into_iter();
         Vec::from_iter(verdicts.map(|verdict| verdict.map(|it| (it.figure, it.is_right))))
     };
-    let (alone, right) = (Some((Some(1.0), false)), Some((Some(5.0), true)));
+    let alone = Some((Some(1.0), false));
+    let right = Some((Some(5.0), true));
     assert_eq!(verdicts(""), [alone; 5]);
     assert_eq!(
         verdicts("run 30s\nkill grace"),

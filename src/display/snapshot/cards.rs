@@ -385,7 +385,8 @@ fn table(node: &NodeView, room: &[Person], fresh_since: SimTime) -> Vec<TableRow
 
 /// Returns a node's peers by their roles, the most telling group first; empty if its protocol does not tell peers apart.
 fn peer_groups(run: &Simulation, node: &Node, room: &[Person]) -> Vec<PeerGroup> {
-    let (mut roles, mut others): (Vec<(&str, Vec<NodeId>)>, _) = (Vec::new(), Vec::new());
+    let mut roles: Vec<(&str, Vec<NodeId>)> = Vec::new();
+    let mut others = Vec::new();
     for &peer in node.peers() {
         let Some(role) = node.dissemination().role(peer) else {
             others.push(peer);

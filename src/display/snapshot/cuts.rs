@@ -18,7 +18,8 @@ pub(crate) struct CutLinks {
 
 impl CutLinks {
     pub(crate) fn of(run: &Simulation) -> Self {
-        let (links, members) = (&run.network().links, run.members());
+        let links = &run.network().links;
+        let members = run.members();
         let has_no_link =
             |a, b| run.choice().knows_everybody() || !run.can_tell(a, b) && !run.can_tell(b, a);
         let pairs = links

@@ -84,7 +84,8 @@ pub(crate) fn links(simulation: &Simulation) -> Vec<(usize, usize, bool)> {
     // avoids nearly all searching, even with a million links.
     let mut asked = vec![0; peers.len()];
     let mut knows = |place: usize, id: NodeId| {
-        let (theirs, next) = (peers[place], &mut asked[place]);
+        let theirs = peers[place];
+        let next = &mut asked[place];
         let at = match theirs.get(*next) {
             Some(peer) if *peer == id => Ok(*next),
             _ => theirs.binary_search(&id),

@@ -95,7 +95,8 @@ pub(super) fn row_of(simulation: &Simulation, number: u64, entry: &Entry) -> Log
     } = &entry.what
         && *known == message.version
     {
-        (wording.effect, wording.detail) = (super::cards::NO_NEWS.to_owned(), String::new());
+        wording.effect = super::cards::NO_NEWS.to_owned();
+        wording.detail = String::new();
     }
     wording.row(number, entry)
 }

@@ -95,7 +95,8 @@ pub(super) fn health(
     member: &NodeEntry,
     flapping: &[(NodeId, u32)],
 ) -> HealthView {
-    let (now, by_hand) = (member.health.now(), member.health.by_hand());
+    let now = member.health.now();
+    let by_hand = member.health.by_hand();
     let mut signs = Vec::new();
     let mut sign = |word, words| signs.push(FaultBadge { word, words });
     if now.slow > Span::ZERO {

@@ -100,7 +100,8 @@ fn a_command_is_in_the_log_and_in_the_logs_of_the_nodes_it_names() {
             .map(|row| [&*row.from, &*row.to, &row.said, &row.effect].join("|"))
             .collect::<Vec<_>>()
     };
-    let (cut, slow) = ("you||cut ada -> bob|done", "you|bob|slow bob 1s|done");
+    let cut = "you||cut ada -> bob|done";
+    let slow = "you|bob|slow bob 1s|done";
     assert_eq!(rows(None), [slow, cut]);
     assert_eq!(rows(Some(NodeId(2))), [slow, cut]);
     assert_eq!(
@@ -169,7 +170,8 @@ fn faults_and_schedules_are_described_in_words() {
     );
     let states = snapshot.schedules.iter();
     let states = states.map(|it| (it.number, &*it.line, it.in_force_since, it.next_at));
-    let (since, next) = (Some(at(1_000)), at(2_000));
+    let since = Some(at(1_000));
+    let next = at(2_000);
     assert_eq!(
         states.collect::<Vec<_>>(),
         [
@@ -246,7 +248,8 @@ fn links_are_marked_with_the_faults_of_both_directions() {
     assert_eq!(*snapshot.links, [(0, 1, true), (0, 2, true), (1, 2, true)]);
     let told = snapshot.marks.iter().flat_map(|mark| {
         mark.ways.iter().map(|way| {
-            let (cut, held) = (u8::from(way.is_cut), u8::from(way.is_held));
+            let cut = u8::from(way.is_cut);
+            let held = u8::from(way.is_held);
             let latency = way.latency.as_deref().unwrap_or("usual");
             format!("{} {cut} {held} {latency}", mark.link)
         })

@@ -55,7 +55,8 @@ pub(crate) fn titled(run: &Simulation, about: Option<NodeId>, has_ttl: bool) -> 
 
 /// Returns whether the TTL may end a rumor before it has reached everyone.
 pub(crate) fn ttl_matters(run: &Simulation) -> bool {
-    let (count, reach) = (run.members().len(), usize::from(run.settings().ttl()) + 1);
+    let count = run.members().len();
+    let reach = usize::from(run.settings().ttl()) + 1;
     // If everyone has d peers, a shortest way has at most 3n / (d + 1) nodes.
     let is_thin = |peers: usize| reach < 3 * count / (peers + 1);
     let may_matter = run.choice().about().floods

@@ -80,7 +80,8 @@ pub fn traffic(run: &Simulation) -> TrafficView {
             into: Account::default(),
         })
         .collect();
-    let (mut all, mut by_hand) = (Account::default(), Account::default());
+    let mut all = Account::default();
+    let mut by_hand = Account::default();
     let mut links = Vec::new();
     for (from, to, account) in run.network().accounts() {
         all += account;
@@ -105,7 +106,8 @@ pub fn traffic(run: &Simulation) -> TrafficView {
             nodes[place].into += into;
         }
     }
-    let (nodes_total, links_total) = (nodes.len(), links.len());
+    let nodes_total = nodes.len();
+    let links_total = links.len();
     // The sort is stable: equal nodes stay in order of creation.
     sort::sort_by_key(&mut nodes, |node| {
         std::cmp::Reverse(node.out.sent.bytes + node.into.sent.bytes)
@@ -247,7 +249,8 @@ mod tests {
         );
         let bytes = run.network().tally_of_bytes();
         assert_eq!(budget.all.delivered.bytes, bytes.delivered);
-        let (mut out, mut into) = (budget.by_hand, Account::default());
+        let mut out = budget.by_hand;
+        let mut into = Account::default();
         for node in &budget.nodes {
             out += node.out;
             into += node.into;

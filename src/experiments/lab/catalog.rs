@@ -230,7 +230,8 @@ pub const EXPERIMENTS: &[Experiment] = &[
         usual: &[("n", "2"), ("phi", "8"), ("law", "exponential")],
         measures: &["threshold"],
         plan: |set| {
-            let (phi, law) = (set.get("phi"), set.get("law"));
+            let phi = set.get("phi");
+            let law = set.get("law");
             let members = format!("phi threshold {phi} {law} pause 0");
             Plan::monitor(Observation::Silence, &members)
         },

@@ -64,7 +64,8 @@ impl SweepJob {
                 counted(messages, "message")
             )
         };
-        let (fastest, slowest) = (times.lowest, times.highest);
+        let fastest = times.lowest;
+        let slowest = times.highest;
         let best = format!(
             "Counted from {}, agreement typically takes {} with {}",
             self.last_change(),
@@ -138,7 +139,8 @@ impl SweepJob {
         Some(if best.agreed() == 0 {
             "No run reached agreement, with any of these settings.".to_owned()
         } else {
-            let (share, called) = (percent(best.share().0), self.grid.called(at));
+            let share = percent(best.share().0);
+            let called = self.grid.called(at);
             format!(
                 "None of these settings reaches agreement reliably: at best {share} of the runs do, with {called}."
             )
@@ -148,20 +150,20 @@ impl SweepJob {
     /// Says where a measure is lowest and highest.
     fn on_measure(&self, measure: Gauge) -> Option<String> {
         let extremes = self.extremes(measure, |_| true)?;
-        let (name, Extremes { lowest, highest }) = (measure.about().0, &extremes);
+        let name = measure.about().0;
+        let Extremes { lowest, highest } = &extremes;
         let name = if measure == Gauge::MESSAGES && self.points().iter().any(is_reliable) {
             format!("Messages from {} to agreement", self.last_change())
         } else {
             name.to_owned()
         };
-        let (low, high) = (measure.write(lowest.value), measure.write(highest.value));
+        let low = measure.write(lowest.value);
+        let high = measure.write(highest.value);
         Some(if low == high {
             format!("{name}: typically {low}, with all of these settings that have a value.")
         } else {
-            let (low_at, high_at) = (
-                self.grid.called(lowest.point),
-                self.grid.called(highest.point),
-            );
+            let low_at = self.grid.called(lowest.point);
+            let high_at = self.grid.called(highest.point);
             format!("{name}: typically from {low} with {low_at}, to {high} with {high_at}.")
         })
     }

@@ -247,7 +247,8 @@ fn settings_for_new_nodes_are_varied_before_the_nodes_are_created() {
             "0s loss 20%"
         ]
     );
-    let (a, b) = (&history.runs()[0], history.run(plain).expect("it is there"));
+    let a = &history.runs()[0];
+    let b = history.run(plain).expect("it is there");
     assert_eq!(
         own_commands(a, b, |command| Some(command.to_string())),
         [vec![], vec!["loss 20%".to_owned()]]
@@ -286,7 +287,8 @@ fn the_differences_of_two_runs_are_described() {
     let (history, ten) = two();
     let mut follower = Follower::new(&history, ten).expect("it is there");
     follows(&mut follower, &history, u64::MAX);
-    let (a, b) = (history.current(), follower.run());
+    let a = history.current();
+    let b = follower.run();
     let names = ["A", "B"];
     assert_eq!(
         what_differs(names, a, b),
@@ -315,7 +317,8 @@ fn the_differences_of_two_runs_are_described() {
     );
     let [x, y] = [a.live(), b.live()].map(|run| Snapshotter::default().snapshot(run, 0));
     let said = current_difference(names, [&x, &y]);
-    let (sent, lost) = (y.summary.sent, y.summary.lost);
+    let sent = y.summary.sent;
+    let lost = y.summary.lost;
     assert!(lost > 0 && sent != x.summary.sent, "{said}");
     assert!(said.starts_with("At 9.0 s: "), "{said}");
     let charted = b.live().point();

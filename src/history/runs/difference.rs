@@ -177,7 +177,8 @@ impl Walk {
 
 /// Names what differs between two entries that read the same, and says what it is in each.
 fn what_differs(a: &Entry, b: &Entry) -> [String; 2] {
-    let (ours, theirs) = (details(a), details(b));
+    let ours = details(a);
+    let theirs = details(b);
     let mut pairs = ours.into_iter().zip(theirs);
     let differ = pairs.find(|((_, one), (_, other))| one != other);
     match differ {

@@ -96,7 +96,8 @@ impl History {
     /// One sentence if one of the commands fails; there is no new run then.
     pub fn begin_variation(&mut self, under: &RestartCommands) -> Result<String, String> {
         let now = self.simulation().now();
-        let (left, past) = (self.current, self.past.clone());
+        let left = self.current;
+        let past = self.past.clone();
         self.add_varied(under)?;
         self.seek_plan = SeekPlan {
             pending: [SeekStep::Until(now), SeekStep::ClearRedo].into(),
@@ -123,7 +124,8 @@ impl History {
     /// # Errors
     /// As [`begin_variation`](Self::begin_variation).
     pub fn vary_aside(&mut self, under: &RestartCommands) -> Result<RunId, String> {
-        let (here, past) = (self.current, self.past.clone());
+        let here = self.current;
+        let past = self.past.clone();
         self.add_varied(under)?;
         let made = std::mem::replace(&mut self.current, here);
         self.past = past;
@@ -228,7 +230,8 @@ impl History {
         let run = self.current_mut();
         run.varied = varied;
         if let Some((checkpoints, given)) = begun {
-            (run.checkpoints, run.given_before) = (checkpoints, given);
+            run.checkpoints = checkpoints;
+            run.given_before = given;
         }
         Ok(())
     }

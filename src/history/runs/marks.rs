@@ -67,7 +67,9 @@ impl History {
         let to_come = to_come.into_iter();
         let to_come = to_come.map(|(moment, command)| (moment, command, true));
         for (moment, command, is_to_come) in given.chain(to_come) {
-            let (at, kind, what) = (moment.at, kind_of(command), command.to_string());
+            let at = moment.at;
+            let kind = kind_of(command);
+            let what = command.to_string();
             match marks.last_mut() {
                 Some(last) if (last.at, last.kind, last.is_to_come) == (at, kind, is_to_come) => {
                     last.what.push_str(", ");

@@ -22,7 +22,8 @@ impl Scout<'_> {
     /// Returns the run at the end of a later instant; `None` if the work is used up, or a command fails.
     pub(crate) fn advance(&mut self, to: SimTime) -> Option<&Simulation> {
         if self.is_in_past && to >= self.live.simulation.now() {
-            (self.copy, self.is_in_past) = (self.live.clone(), false);
+            self.copy = self.live.clone();
+            self.is_in_past = false;
         }
 
         let work_before = self.copy.simulation.work();
@@ -46,7 +47,8 @@ impl Scout<'_> {
 impl History {
     /// Returns a scout that can go to `from` and beyond, with so much [work](Simulation::work).
     pub(crate) fn scout(&self, from: SimTime, work_max: u64) -> Scout<'_> {
-        let (live, is_in_past) = (&self.current().live, from < self.live_at());
+        let live = &self.current().live;
+        let is_in_past = from < self.live_at();
         let copy = if is_in_past {
             ScheduledRun::of(
                 self.current()
@@ -99,7 +101,8 @@ impl History {
         slices: u64,
         is_enough: &dyn Fn(&Simulation) -> bool,
     ) -> Simulation {
-        let (live, (from, until)) = (&self.current().live, period.into_inner());
+        let live = &self.current().live;
+        let (from, until) = period.into_inner();
         // The commands that set a room up have sent messages already.
         let mut run = if from == SimTime::ZERO {
             live.simulation.unbegun_with_trail()

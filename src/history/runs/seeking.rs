@@ -119,7 +119,8 @@ impl History {
                 self.seek_plan.left = Some(self.current);
                 self.undone.push(self.current);
                 let here = self.simulation().clone();
-                let (given, place) = (here.commands().len(), (here.now(), here.steps()));
+                let given = here.commands().len();
+                let place = (here.now(), here.steps());
                 let mut live = self.current().live.resumed_with(here, given, *count);
                 live.loosen(place.0);
                 self.add(live, format!("without {command}"), place);
@@ -161,7 +162,8 @@ impl History {
             let made = self.current;
             self.runs.retain(|run| run.id != made);
             self.undone.retain(|id| *id != left);
-            (self.current, self.past) = (left, past);
+            self.current = left;
+            self.past = past;
         }
     }
 

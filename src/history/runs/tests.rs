@@ -774,7 +774,8 @@ fn every_seek_in_slices_ends_where_the_direct_one_does() {
         ),
     ];
     for (n, (begin_seek, go)) in ways.into_iter().enumerate() {
-        let (mut there, mut in_pieces) = (with_a_past(), with_a_past());
+        let mut there = with_a_past();
+        let mut in_pieces = with_a_past();
         go(&mut there);
         begin_seek(&mut in_pieces);
         let pieces = goes_in_pieces(&mut in_pieces);
@@ -788,7 +789,8 @@ fn every_seek_in_slices_ends_where_the_direct_one_does() {
 #[test]
 fn a_seek_can_be_stopped_and_nothing_is_lost() {
     let mut history = with_a_past();
-    let (edge, runs) = (history.current().live().fingerprint(), history.runs().len());
+    let edge = history.current().live().fingerprint();
+    let runs = history.runs().len();
     history.begin_undo(1).expect("something was done");
     assert_eq!(history.advance(50), Ok(false));
     assert!(history.is_seeking());

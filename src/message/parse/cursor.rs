@@ -147,7 +147,9 @@ fn escape(rest: &str) -> Option<(char, usize)> {
 
 /// Returns the length of the message that begins with the brace at the start; `None` if it has no end.
 pub(crate) fn extent(text: &str) -> Option<usize> {
-    let (mut depth, mut at, mut before) = (0_u32, 0, ' ');
+    let mut depth = 0_u32;
+    let mut at = 0;
+    let mut before = ' ';
     while let Some(c) = text[at..].chars().next() {
         if at > JSON_BYTES_MAX {
             return None;
@@ -438,7 +440,8 @@ impl<'a> Cursor<'a> {
     /// Parses a function call like `UUID('a1')`, whose name has `length` bytes. Returns `None` if it is a text with
     /// parentheses in it.
     fn call(&mut self, length: usize) -> ParseResult<Option<String>> {
-        let (start, rest) = (self.at, self.rest());
+        let start = self.at;
+        let rest = self.rest();
         let inside = &rest[length + 1..];
         if inside.starts_with(is_quote)
             && let Ok((content, width)) = quoted_text(inside)

@@ -67,7 +67,8 @@ impl TakenFields {
                 .iter()
                 .map(|(name, field)| (quoted(name), *field))
                 .unzip();
-            let (written, meant) = (joined(&written, "and"), joined(&meant, "and"));
+            let written = joined(&written, "and");
+            let meant = joined(&meant, "and");
             let note = format!("{written} {were} taken for {meant}");
             taken.notes.insert(0, note);
         }
@@ -192,7 +193,8 @@ impl TakenFields {
             _ => false,
         };
         if !is_plain {
-            let (name, value_text) = (role.name(), value_text(&node.value));
+            let name = role.name();
+            let value_text = value_text(&node.value);
             let note = format!("the {name} {value_text} was taken for {number}");
             self.notes.push(note);
         }
@@ -250,7 +252,8 @@ impl TakenFields {
             && let [address, port, ..] = &both[..]
             && parse_integer(&port.value).is_some()
         {
-            let (address, port) = (address.clone(), port.clone());
+            let address = address.clone();
+            let port = port.clone();
             self.notes
                 .push("the address was taken for address and port".to_owned());
             self.put(Role::Address, address);
@@ -277,7 +280,8 @@ impl TakenFields {
                 1 => "",
                 _ => ", and the rest of it left out",
             };
-            let (name, node) = (quoted(&field.name), field.node.clone());
+            let name = quoted(&field.name);
+            let node = field.node.clone();
             let note = format!("the {name} in the payload was taken for the payload{left_out}");
             self.notes.push(note);
             self.put(Role::Payload, node);
@@ -288,7 +292,8 @@ impl TakenFields {
 impl WrittenValue {
     /// Returns an error about a value of the wrong type.
     fn wrong<T>(&self, role: Role, wanted: &str) -> ParseResult<T> {
-        let (name, value_text) = (role.name(), value_text(&self.value));
+        let name = role.name();
+        let value_text = value_text(&self.value);
         let why = format!("the {name} is {value_text}, but must be {wanted}");
         fail(self.start, self.end, why)
     }

@@ -94,7 +94,8 @@ impl Figure {
     /// Returns the picture. Groups stay as they were `before` when their wall is gone.
     pub(crate) fn of(subject: &Subject<'_>, before: &Plan) -> Self {
         let Subject { lesson, run, .. } = *subject;
-        let (nodes, show) = (&subject.snapshot.nodes, subject.show);
+        let nodes = &subject.snapshot.nodes;
+        let show = subject.show;
         let place =
             |name: Option<&str>| find_node(run, name).and_then(|id| run.members().place(id));
         let about = place(lesson.about.as_deref());

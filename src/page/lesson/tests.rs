@@ -321,7 +321,8 @@ fn the_chosen_fix_runs_first_and_the_answer_shows_the_one_that_works() {
         class.press(&LessonAction::Next);
     }
 
-    let (works, fails) = (Some(true), Some(false));
+    let works = Some(true);
+    let fails = Some(false);
     for (action, lead, heard, outcomes) in [
         (
             LessonAction::Guess(2),

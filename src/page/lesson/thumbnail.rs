@@ -141,7 +141,8 @@ impl PuzzleStill {
     pub(crate) fn of(lesson: &Lesson) -> Option<Self> {
         let game = Game::begin(lesson).ok()?;
         let run = game.run();
-        let (ids, snapshot) = (run.members().ids(), Snapshotter::default().snapshot(run, 0));
+        let ids = run.members().ids();
+        let snapshot = Snapshotter::default().snapshot(run, 0);
 
         let links = snapshot
             .links

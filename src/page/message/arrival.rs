@@ -134,7 +134,8 @@ impl<'a> Arrival<'a> {
     fn judgement(&self) -> Option<String> {
         let rumor = self.packet.rumor()?;
         let (verdict, _) = self.verdict(rumor.origin)?;
-        let (node, version) = (name(self.after, self.transit.to), rumor.version);
+        let node = name(self.after, self.transit.to);
+        let version = rumor.version;
 
         Some(match verdict {
             Verdict::New { .. } => format!("{node} stored the news."),
@@ -156,7 +157,8 @@ impl<'a> Arrival<'a> {
 
     /// Tells what the receiver sent at once, with a sentence for each content.
     fn told(&self) -> Vec<String> {
-        let (narrator, node) = (Narrator::of(self.after), name(self.after, self.transit.to));
+        let narrator = Narrator::of(self.after);
+        let node = name(self.after, self.transit.to);
         let uuid = |packet: &Packet| packet.rumor().map(|rumor| rumor.uuid);
 
         let mut groups: Vec<(String, Vec<String>)> = Vec::new();
@@ -233,10 +235,8 @@ impl<'a> Arrival<'a> {
 
     /// Returns the receiver's state before and after, where it differs. The row of a single rumor is always there.
     pub(super) fn changes(&self) -> Vec<Change> {
-        let (directory, origin) = (
-            self.after.directory(),
-            self.packet.rumor().map(|rumor| rumor.origin),
-        );
+        let directory = self.after.directory();
+        let origin = self.packet.rumor().map(|rumor| rumor.origin);
         let row = |origin: NodeId| {
             self.change(format!("{}'s row", name(self.after, origin)), |node| {
                 let row = node.row(origin)?;
@@ -335,7 +335,8 @@ impl<'a> Arrival<'a> {
 
         let mut changes = Vec::new();
         for field in keys(&before, &after) {
-            let (before, after) = (&before[&field], &after[&field]);
+            let before = &before[&field];
+            let after = &after[&field];
             if before == after
                 || field == "peers"
                 || field == "books" && self.after.tells_favourites()

@@ -103,10 +103,8 @@ impl Reader<'_> {
 
     /// Returns the six fields of the exercise. A protocol without a TTL has five.
     fn rumor(&self, rumor: &Message) -> Vec<Field> {
-        let (wire, origin) = (
-            self.run.directory().write_out(rumor),
-            name(self.run, rumor.origin),
-        );
+        let wire = self.run.directory().write_out(rumor);
+        let origin = name(self.run, rumor.origin);
         let machine = if wire.address == HOME {
             "in this room"
         } else {
@@ -237,7 +235,8 @@ impl Reader<'_> {
     }
 
     fn opinion(&self, opinion: &Opinion) -> Field {
-        let (unit, about) = (self.unit(), opinion.about);
+        let unit = self.unit();
+        let about = opinion.about;
         let detail = if unit.is_empty() {
             String::new()
         } else {

@@ -41,7 +41,8 @@ impl Model {
                 }
                 self.mode.is_presenting = !self.mode.is_presenting;
                 if self.mode.is_presenting {
-                    (self.inspector.is_open, self.bar.is_open) = (false, false);
+                    self.inspector.is_open = false;
+                    self.bar.is_open = false;
                     // Space pauses there, and would press any button.
                     self.effects.push(Effect::Focus("stage".to_owned()));
                 }
@@ -91,7 +92,8 @@ impl Model {
                 self.refresh_lit();
             }
             Action::Catch(Some(number)) => {
-                let (numbers, at) = (vec![number], (0, 0));
+                let numbers = vec![number];
+                let at = (0, 0);
                 self.act_on_message(MessageAction::Open {
                     numbers,
                     at,

@@ -61,7 +61,8 @@ impl Model {
     }
 
     pub(super) fn apply_display(&mut self) {
-        let (appearance, device) = (&mut self.appearance, self.env.device());
+        let appearance = &mut self.appearance;
+        let device = self.env.device();
         appearance.is_still = appearance.display.still || device.prefers_stillness;
         appearance.is_dark = match appearance.display.theme {
             // Dark colours look washed out on projectors.

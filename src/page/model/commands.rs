@@ -405,7 +405,8 @@ impl Model {
 
 /// Returns an error that concerns the whole line.
 fn trouble(sentence: String) -> Echo {
-    let (marked, sentence) = (Rc::default(), sentence.into());
+    let marked = Rc::default();
+    let sentence = sentence.into();
     Echo::Trouble { marked, sentence }
 }
 
@@ -430,7 +431,8 @@ fn planned(moment: Moment, command: &Command) -> String {
 fn effect(command: &Command) -> String {
     match command {
         Command::Protocol(config) if !config.about().is_custom => {
-            let (news, members) = (config.about().name, config.about_membership().name);
+            let news = config.about().name;
+            let members = config.about_membership().name;
             let round = config
                 .round()
                 .map(|round| format!(", in rounds of {round} unless the room has its own"));

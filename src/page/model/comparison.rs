@@ -94,7 +94,8 @@ impl Other {
 
     /// Starts to search for the first difference, unless it is known up to the end of both runs.
     fn start_search(&mut self, history: &History) {
-        let (current, other) = (history.current(), self.follower.run());
+        let current = history.current();
+        let other = self.follower.run();
         let lengths = [current, other].map(|run| run.live().steps());
         let is_known = match &self.difference {
             Some((_, Difference::At { .. })) => true,
@@ -140,7 +141,8 @@ impl Other {
         news: News,
         prospects: &Prospects,
     ) -> Option<Result<Race, String>> {
-        let (a, b) = (history.current(), self.follower.run());
+        let a = history.current();
+        let b = self.follower.run();
         let lengths = [a, b].map(|run| run.live().commands().len() + run.left());
         self.own_commands.take_if(|(then, _)| *then != lengths);
         let (_, commands) = self
@@ -173,7 +175,8 @@ impl Other {
         history: &History,
         is_under_judge: bool,
     ) -> Vec<String> {
-        let (a, b) = (history.current(), self.follower.run());
+        let a = history.current();
+        let b = self.follower.run();
         let names = [a, b].map(|run| run.name.as_str());
         let lengths = [a, b].map(|run| run.live().commands().len() + run.left());
         let setting = match self.setting.take() {
@@ -368,10 +371,8 @@ impl Model {
             return News::newest(run, find_node(run, open.lesson().about.as_deref())?);
         }
 
-        let (teller, has_detector) = (
-            &self.story.teller,
-            run.choice().about_membership().keeps_watch,
-        );
+        let teller = &self.story.teller;
+        let has_detector = run.choice().about_membership().keeps_watch;
         let news = teller.pictured()?.audience.news;
         (!has_detector || news.version > 1 || teller.choice() != Choice::Automatic).then_some(news)
     }

@@ -71,8 +71,10 @@ impl Model {
 
     /// Updates what picture, rules and meter show of the exchange and its protocol.
     pub(super) fn refresh_exchange(&mut self) {
-        let (run, showcase) = (self.session.run(), self.showcase());
-        let (exchange, room) = (self.story.teller.tracker.exchange(), &mut self.story.room);
+        let run = self.session.run();
+        let showcase = self.showcase();
+        let exchange = self.story.teller.tracker.exchange();
+        let room = &mut self.story.room;
         // In a plan the result comes next, and old arrows would bury it.
         let view = exchange
             .filter(|exchange| self.route.showcase().is_none() || run.now() < exchange.end())

@@ -95,7 +95,8 @@ impl Model {
             return false;
         };
         let is_late = || stopwatch.is_over(work.budget_ms());
-        let (history, charts) = (&self.session.history, &mut self.charts);
+        let history = &self.session.history;
+        let charts = &mut self.charts;
         let is_done = match work {
             Work::Experiment => {
                 let before_ms = self.pace.job_frame_ms.replace(now_ms);

@@ -125,8 +125,10 @@ impl Model {
                     let Some(lesson) = &self.screens.lesson.open else {
                         return;
                     };
-                    let (text, speed) = (&lesson.lesson().text, lesson.lesson().speed);
-                    let (has_puzzle, rival) = (is_puzzle(text), lesson.rival().map(str::to_owned));
+                    let text = &lesson.lesson().text;
+                    let speed = lesson.lesson().speed;
+                    let has_puzzle = is_puzzle(text);
+                    let rival = lesson.rival().map(str::to_owned);
                     match Session::of_text(text) {
                         Ok(session) => {
                             self.bar.queue.clear();
@@ -247,7 +249,8 @@ impl Model {
     }
 
     fn figure(&self) -> Option<Rc<Figure>> {
-        let (open, run) = (self.screens.lesson.open.as_ref()?, self.session.run());
+        let open = self.screens.lesson.open.as_ref()?;
+        let run = self.session.run();
         if run.members().len() > PEOPLE_MAX || self.stage.view == View::Compare {
             return None;
         }
@@ -284,7 +287,8 @@ impl Model {
         let mut shown = if self.screens.lesson.puzzle.is_some() {
             self.puzzle_texts()
         } else {
-            let (view, step) = (&self.screens.lesson.view, &self.screens.lesson.step_context);
+            let view = &self.screens.lesson.view;
+            let step = &self.screens.lesson.step_context;
             let count = view.count.as_ref().filter(|_| !self.session.is_moving());
             let count = count.map_or(String::new(), |(number, label)| format!("{number} {label}"));
             let mut texts = vec![

@@ -99,10 +99,8 @@ impl Navigation {
         route: &Route,
         is_embedded: bool,
     ) -> Vec<NavigationRequest> {
-        let (address, link) = (
-            Address::read(&entry.query),
-            entry.hash.trim_start_matches('#').to_owned(),
-        );
+        let address = Address::read(&entry.query);
+        let link = entry.hash.trim_start_matches('#').to_owned();
         let is_elsewhere = entry.query != self.query;
         let other_room = entry.room.filter(|room| *room != self.room);
         let is_of_run = !link.starts_with(CHECK) && !link.starts_with(LESSON);

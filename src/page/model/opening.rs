@@ -265,7 +265,8 @@ impl Model {
     pub(super) fn stop_opening(&mut self) {
         if let Some(being_opened) = self.opening.take() {
             self.address_link = being_opened.written;
-            let (what, title) = (being_opened.opening.title(), &self.session.title);
+            let what = being_opened.opening.title();
+            let title = &self.session.title;
             let sentence = format!("stopped opening {what}; this is still {title}");
             self.bar.echo = Echo::Done(short(&sentence).into());
             self.refresh();

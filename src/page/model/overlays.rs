@@ -58,7 +58,8 @@ impl Overlays {
 
     /// Closes the dialog and the menu, and returns whether playback has waited for that.
     pub(super) fn close(&mut self) -> bool {
-        (self.dialog, self.menu) = (None, None);
+        self.dialog = None;
+        self.menu = None;
         take(&mut self.plays_on)
     }
 }

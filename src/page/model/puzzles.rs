@@ -86,7 +86,8 @@ impl Model {
         let Some(puzzle) = &mut self.screens.lesson.puzzle else {
             return;
         };
-        let (run, room) = (self.session.run(), &mut self.story.room);
+        let run = self.session.run();
+        let room = &mut self.story.room;
         let has_arrived = puzzle.look(run.now());
         keep_if_equal(
             &mut self.screens.lesson.puzzle_view,
@@ -181,7 +182,8 @@ impl Model {
             return Vec::new();
         }
 
-        let (frame, nodes) = (self.animation.frame(), &self.snapshot.nodes);
+        let frame = self.animation.frame();
+        let nodes = &self.snapshot.nodes;
         let message = |(number, label): &(u64, String)| {
             let dot = frame.dots.iter().find(|dot| dot.number == *number)?;
             Some(format!(

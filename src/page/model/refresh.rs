@@ -117,7 +117,8 @@ impl Model {
         } else {
             self.inspector.tab
         };
-        let (panel, log) = (&mut self.inspector.panel, &mut self.inspector.log);
+        let panel = &mut self.inspector.panel;
+        let log = &mut self.inspector.log;
         match tab {
             Tab::Faults | Tab::History => {}
             Tab::Node => {
@@ -144,7 +145,8 @@ impl Model {
             }
             Tab::Flights => {
                 let (rows, total) = snapshot::flights(simulation, &log.filter.text);
-                (panel.flights, panel.flights_total) = (Rc::new(rows), total);
+                panel.flights = Rc::new(rows);
+                panel.flights_total = total;
             }
             Tab::Send => self.refresh_draft(),
         }
@@ -181,7 +183,8 @@ impl Model {
 
     /// Returns what the logs keep in sight. In a puzzle, and beside a script, every message matters.
     fn log_focus(&self) -> LogFocus {
-        let (room, ids) = (&self.story.room, self.session.run().members().ids());
+        let room = &self.story.room;
+        let ids = self.session.run().members().ids();
         let news = room
             .followed_news
             .as_ref()
@@ -211,10 +214,12 @@ impl Model {
 
     /// Updates what the handwritten message would do, and what it has done.
     fn refresh_draft(&mut self) {
-        let (simulation, command) = (self.session.run(), self.send_command());
+        let simulation = self.session.run();
+        let command = self.send_command();
         let draft = &mut self.send_panel.draft;
         // The effect of a delivery stays visible until the user goes back before it or to another run.
-        let (run, now) = (self.session.history.current().id, simulation.now());
+        let run = self.session.history.current().id;
+        let now = simulation.now();
         let delivered = self
             .send_panel
             .delivered

@@ -151,7 +151,8 @@ impl Model {
 
     /// Returns the stops of the present half of the walk, in order.
     fn protocol_stops(&mut self) -> Vec<SimTime> {
-        let (now, commands) = (self.session.run().now(), self.user_command_times());
+        let now = self.session.run().now();
+        let commands = self.user_command_times();
         let (earlier, later) = commands.split_at(commands.partition_point(|at| *at <= now));
         let mut stops = Vec::from_iter(earlier.last().copied());
 
@@ -184,10 +185,8 @@ impl Model {
     }
 
     fn user_command_times(&self) -> Vec<SimTime> {
-        let (run, set_up) = (
-            self.session.history.current(),
-            self.session.history.beginning().commands().len(),
-        );
+        let run = self.session.history.current();
+        let set_up = self.session.history.beginning().commands().len();
         let given = run.live().commands().iter().enumerate().skip(set_up);
         given
             .filter(|(index, _)| !run.is_by_scenario(*index))

@@ -180,7 +180,8 @@ mod tests {
             .model
             .run_note(false)
             .expect("a note");
-        let (mut notes, storage) = (RunNotes::default(), Memory::default());
+        let mut notes = RunNotes::default();
+        let storage = Memory::default();
         notes.add(note.clone(), &storage);
         assert_eq!(RunNotes::read(&storage).0.len(), 1);
 

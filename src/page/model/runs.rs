@@ -105,7 +105,8 @@ impl Model {
 
     /// Shows a new session at its beginning and announces it.
     pub(super) fn arrive(&mut self) {
-        let (title, seed) = (&self.session.title, self.session.seed());
+        let title = &self.session.title;
+        let seed = self.session.seed();
         self.bar.echo = Echo::Done(format!("{title}, with seed {seed}").into());
         let said = format!("{title}, from the start.");
         self.jumped();

@@ -97,7 +97,8 @@ impl Model {
 
     /// Returns the contents of the share window.
     pub(super) fn share(&self, extent: Extent) -> ShareData {
-        let (base, option) = (self.env.location().base, self.shared_option());
+        let base = self.env.location().base;
+        let option = self.shared_option();
         let hash = match self.shared_link(extent) {
             link if link.is_empty() => link,
             link => format!("#{link}"),
@@ -193,7 +194,8 @@ impl Model {
 
     /// Draws a view of the run as a sheet.
     fn sheet(&self, figure: Figure) -> Result<Svg, String> {
-        let (title, charts) = (&self.session.title, &self.charts);
+        let title = &self.session.title;
+        let charts = &self.charts;
         match figure {
             Figure::Chart(chart) => Ok(chart::sheet(&charts.curves, chart, title)),
             Figure::Tree => Ok(chart::tree::sheet(&charts.tree, charts.across, title)),

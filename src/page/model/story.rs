@@ -102,7 +102,8 @@ impl Model {
                 return favourites.extend(title.map(|title| (node, title)));
             }
             RoomAction::ShowMore(is_shown) => {
-                (self.stage.shows_more, self.bar.is_open) = (is_shown, is_shown);
+                self.stage.shows_more = is_shown;
+                self.bar.is_open = is_shown;
                 return;
             }
             // A lesson has its own story.
@@ -241,7 +242,8 @@ impl Model {
         &mut self,
         read: impl FnOnce(&mut Storyteller, Situation<'_>, &History) -> T,
     ) -> T {
-        let (history, task) = (&self.session.history, self.task_offer());
+        let history = &self.session.history;
+        let task = self.task_offer();
         let has_path = self.path_in_sight().is_some();
         let situation = Situation {
             run: self.session.run(),
@@ -291,7 +293,8 @@ impl Model {
             }
         }
         let is_under_judge = self.is_under_judge();
-        let (teller, room) = (&self.story.teller, &mut self.story.room);
+        let teller = &self.story.teller;
+        let room = &mut self.story.room;
         // The two pictures of a comparison have to look alike.
         room.is_interactive = self.stage.view != View::Compare;
         room.followed_news = teller.pictured().cloned();
@@ -385,7 +388,8 @@ impl Model {
 
     /// Decides whose cards are open in a large room, whose rows all cards show, and whose names the picture shows.
     pub(super) fn refresh_open_cards(&mut self, selected: Option<NodeId>) {
-        let (nodes, state) = (&self.snapshot.nodes, &mut self.story);
+        let nodes = &self.snapshot.nodes;
+        let state = &mut self.story;
         if let Some(node) = selected {
             state.pick(node);
         }

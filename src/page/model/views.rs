@@ -55,7 +55,8 @@ impl Model {
     /// Returns the part of the run that the diagram shows.
     fn window(&self) -> Range {
         let goes_to = self.session.history.current().goes_to();
-        let ((span, _), now) = (SPANS[self.lanes.span], self.session.run().now());
+        let (span, _) = SPANS[self.lanes.span];
+        let now = self.session.run().now();
         window(self.selection.range, span, now, goes_to)
     }
 

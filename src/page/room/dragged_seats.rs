@@ -45,7 +45,8 @@ impl DraggedSeats {
             let Some(share) = self.0.get(person) else {
                 continue;
             };
-            let (side, own) = (bodies.side_of(index, size), bodies.size(index));
+            let side = bodies.side_of(index, size);
+            let own = bodies.size(index);
 
             let dropped = Spot::at(share.x * size.0, share.y * size.1);
             let mut places = around(dropped, own.1).map(|place| bodies.within(index, place, side));

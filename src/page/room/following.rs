@@ -246,7 +246,8 @@ impl Follower {
         stop: Option<&Rc<Stop>>,
     ) -> Option<Rc<Rings>> {
         let spent = stop.filter(|stop| stop.ttl().is_some());
-        let (count, links) = (snapshot.nodes.len(), &snapshot.links);
+        let count = snapshot.nodes.len();
+        let links = &snapshot.links;
         let is_same = |it: &&Rc<Followed>| {
             let before = &it.audience;
             (before.news, before.origin, before.hearings.len())
@@ -290,7 +291,8 @@ impl Follower {
 
 /// Returns the titles in the playground, which may follow the news of one origin. Rumors show their TTL where it matters.
 pub(crate) fn playground_titles(run: &Simulation, followed: Option<NodeId>) -> Titles {
-    let (count, has_ttl) = (run.members().len(), ttl_matters(run));
+    let count = run.members().len();
+    let has_ttl = ttl_matters(run);
     match followed {
         // The menu above the picture names the book.
         Some(origin) if has_ttl && count <= PLANNED_MAX => ttl_titles(run, origin),

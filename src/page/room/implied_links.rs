@@ -6,7 +6,8 @@ use crate::simulation::Simulation;
 
 /// Returns the pairs of nodes, by index, between which nothing is cut; none in other rooms.
 pub(crate) fn implied_links(run: &Simulation) -> Vec<(usize, usize)> {
-    let (ids, links) = (run.members().ids(), &run.network().links);
+    let ids = run.members().ids();
+    let links = &run.network().links;
     if !run.choice().knows_everybody() || ids.len() > UNFOLLOWED_MAX {
         return Vec::new();
     }

@@ -19,7 +19,8 @@ impl Standing {
     pub(crate) fn of(run: &Simulation) -> Self {
         if run.detects_failures() {
             let poll = run.poll(Question::Alive);
-            let (right, all) = (poll.right(), poll.replies.len());
+            let right = poll.right();
+            let all = poll.replies.len();
             let headline = match all - right {
                 0 => "Everyone knows who is alive.".to_owned(),
                 wrong => format!(
@@ -48,7 +49,8 @@ impl Standing {
             .flat_map(|member| member.node.peers())
             .filter(|peer| is_dead(**peer))
             .count();
-        let (connected, all) = (run.greatest_part(), living().count());
+        let connected = run.greatest_part();
+        let all = living().count();
         let state = if connected == all {
             format!("All {all} are connected.")
         } else {

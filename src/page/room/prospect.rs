@@ -69,7 +69,8 @@ fn refreshed<T: Clone>(
     run: &Simulation,
     find: fn(&Simulation) -> T,
 ) -> T {
-    let (commands, half_rounds) = (run.commands().len(), half_rounds(run));
+    let commands = run.commands().len();
+    let half_rounds = half_rounds(run);
     let mut latest = latest.borrow_mut();
     latest.take_if(|it| (it.commands, it.half_rounds) != (commands, half_rounds));
     latest
@@ -186,7 +187,8 @@ fn examine(run: &Simulation, audience: &Audience, before: Option<Rc<Stop>>) -> O
     if let Some(same) = before.filter(|before| before.diagnosis == diagnosis) {
         return Some(same);
     }
-    let (first, members) = (&diagnosis.findings[0], run.members());
+    let first = &diagnosis.findings[0];
+    let members = run.members();
     let into = |nodes: &[NodeId]| {
         let tellers = members
             .iter()

@@ -56,7 +56,8 @@ enum Shape {
 impl SeatPlan {
     /// Seats a room by its links. It keeps the ring if that shows them well, or if they are too many for any other shape.
     pub(crate) fn of(run: &Simulation) -> Self {
-        let (mut plan, count) = (Self::ring(run), run.members().len());
+        let mut plan = Self::ring(run);
+        let count = run.members().len();
         if let Some(columns) = layout::grid_columns(&run.topology().to_string(), count)
             .filter(|_| count > LEVEL_NAMES_MAX)
         {
@@ -421,7 +422,9 @@ fn pairs(count: usize) -> impl Iterator<Item = Pair> {
 
 /// Returns the links on the shortest ways from the first person. They stand for all where there are too many to untangle.
 fn spanning_tree(links: &[Pair]) -> Vec<Pair> {
-    let (mut reached, mut tree, mut next) = (vec![0], Vec::new(), 0);
+    let mut reached = vec![0];
+    let mut tree = Vec::new();
+    let mut next = 0;
     while let Some(&person) = reached.get(next) {
         for &(a, b) in links {
             let other = if a == person { b } else { a };
@@ -437,7 +440,8 @@ fn spanning_tree(links: &[Pair]) -> Vec<Pair> {
 
 /// Returns the room as it is. Where a protocol has a tree or a mesh, those are the links that matter.
 fn present(run: &Simulation) -> Graph {
-    let (ids, all) = (run.members().ids(), links(run));
+    let ids = run.members().ids();
+    let all = links(run);
     let marks = marks(run, &all);
     let has_roles = marks.iter().any(LinkMark::is_of_use);
     let is_implied = is_implied(ids.len(), all.len(), &marks);
@@ -564,7 +568,8 @@ impl Planner {
 
 /// Returns new seats if they are so much clearer that moving everyone is worth it.
 fn clearer(plan: &SeatPlan, run: &Simulation) -> Option<SeatPlan> {
-    let (ids, links) = (run.members().ids(), foreseen(run).links);
+    let ids = run.members().ids();
+    let links = foreseen(run).links;
     let tangles = plan.tangles(ids, &links);
     if links == plan.graph.links
         || tangles < TANGLES_MIN

@@ -112,7 +112,8 @@ impl WriteScreen {
 
     /// Forgets what belonged to the run that is being replaced.
     pub(crate) fn forget_run(&mut self) {
-        (self.case_run, self.arrival) = (None, None);
+        self.case_run = None;
+        self.arrival = None;
         self.ruling = None;
         for writing in self.open.iter_mut().chain(&mut self.parked) {
             writing.forget_room();
@@ -224,7 +225,8 @@ impl WriteScreen {
             DraftsAction::Download => {
                 let (name, code) = drafts.file();
                 // With text/plain some browsers add .txt to the name.
-                let (media_type, text) = ("application/octet-stream", code.to_owned());
+                let media_type = "application/octet-stream";
+                let text = code.to_owned();
                 return cx.effects.push(Effect::Download {
                     name,
                     media_type,

@@ -68,7 +68,8 @@ fn latest_change(situation: Situation<'_>) -> Option<Audience> {
 
 /// Tells how the favourites of all nodes spread.
 fn of_everything(situation: Situation<'_>) -> Story {
-    let (run, summary) = (situation.run, &situation.snapshot.summary);
+    let run = situation.run;
+    let summary = &situation.snapshot.summary;
     let deed = situation.deed();
     let cuts = activity::scheduled_cuts(run).filter(|_| deed.is_none());
     let is_fleeting = cuts.is_some() && run.coverage().converged_at().is_none();
@@ -159,7 +160,8 @@ fn of_everything(situation: Situation<'_>) -> Story {
 
 /// Returns the audience of the favourite that the fewest have heard; if possible, that of a running node.
 fn least_known(situation: Situation<'_>) -> Option<Audience> {
-    let (run, coverage) = (situation.run, situation.run.coverage());
+    let run = situation.run;
+    let coverage = situation.run.coverage();
     let unheard = run.members().iter().filter(|(id, member)| {
         member.status != Status::Dead && coverage.holders(*id) < coverage.up()
     });
@@ -170,7 +172,8 @@ fn least_known(situation: Situation<'_>) -> Option<Audience> {
 
 /// Tells how a node's current favourite spreads.
 pub(super) fn of_news(situation: Situation<'_>, audience: &Audience) -> Story {
-    let (run, news) = (situation.run, audience.news);
+    let run = situation.run;
+    let news = audience.news;
     let fact = fact(situation, news);
     let deed = situation
         .deed()
@@ -230,7 +233,8 @@ fn tell_stop(
     stop: &Stop,
     that: &str,
 ) {
-    let (news, ids) = (audience.news, situation.run.members().ids());
+    let news = audience.news;
+    let ids = situation.run.members().ids();
     story.left_out = left_out::told(situation, stop, news.origin);
     story.named.extend(
         stop.diagnosis
@@ -262,12 +266,11 @@ fn tell_stop(
     } else {
         audience.title.to_string()
     };
-    let (heard, alive) = (
-        grouped(audience.heard as u64),
-        grouped(audience.alive as u64),
-    );
+    let heard = grouped(audience.heard as u64);
+    let alive = grouped(audience.alive as u64);
     story.lead = format!("{what} has stopped at {heard} of {alive}.");
-    (story.outcome, story.figures) = (Some(String::new()), Figures::InLead);
+    story.outcome = Some(String::new());
+    story.figures = Figures::InLead;
 }
 
 /// Tells who still has a favourite that its origin does not have.
@@ -299,10 +302,8 @@ fn of_old_news(situation: Situation<'_>, audience: &Audience) -> Story {
 
 /// Returns news as a clause: "Ada now likes Solaris".
 fn fact(situation: Situation<'_>, news: News) -> String {
-    let (name, title) = (
-        situation.name(news.origin),
-        situation.run.directory().title(news.book),
-    );
+    let name = situation.name(news.origin);
+    let title = situation.run.directory().title(news.book);
     match news.version {
         _ if news.book == BookId::GONE => format!("{name} has no favourite any more"),
         1 => format!("{name} likes {title}"),

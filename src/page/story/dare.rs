@@ -57,9 +57,11 @@ impl Dare {
         story.is_attempt = true;
         story.outsider = Some(self.outsider).filter(|_| !audience.has(outsider));
 
-        let (name, title) = (situation.name(self.outsider), &audience.title);
+        let name = situation.name(self.outsider);
+        let title = &audience.title;
         if let Some(hearing) = audience.hearings[outsider] {
-            (story.left_out, story.figures) = (String::new(), Figures::InProgress);
+            story.left_out = String::new();
+            story.figures = Figures::InProgress;
             story.outcome = story.outcome.map(|_| story.progress.clone());
             let teller = hearing
                 .teller

@@ -69,12 +69,15 @@ impl Tracker {
     }
 
     pub(crate) fn stop(&mut self) {
-        (self.wish, self.exchange, self.target) = (Wish::Nothing, None, None);
+        self.wish = Wish::Nothing;
+        self.exchange = None;
+        self.target = None;
     }
 
     /// Looks for the exchange again if the run or what is wanted has changed.
     pub(super) fn update(&mut self, history: &History, situation: Situation<'_>) {
-        let (run, progress) = (history.current(), Progress::of(situation));
+        let run = history.current();
+        let progress = Progress::of(situation);
         let revision = (run.id, run.live().commands().len());
         let before = self.revision.replace(revision);
         let has_changed = before != Some(revision);
@@ -116,7 +119,8 @@ impl Tracker {
 
     /// Returns the story of the latest step. A scenario's own exchange leaves the story to the room before and after it.
     pub(super) fn story(&self, situation: Situation<'_>) -> Option<Story> {
-        let (exchange, now) = (self.exchange.as_ref()?, situation.run.now());
+        let exchange = self.exchange.as_ref()?;
+        let now = situation.run.now();
         let step = exchange.step_at(now)?;
         let story = Story {
             figures: Figures::Everywhere,

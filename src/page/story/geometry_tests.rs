@@ -34,7 +34,8 @@ struct Picture {
 
 impl Picture {
     fn of(run: &Simulation, plan: &SeatPlan, size: Size) -> Self {
-        let (ids, snapshot) = (run.members().ids(), Snapshotter::default().snapshot(run, 0));
+        let ids = run.members().ids();
+        let snapshot = Snapshotter::default().snapshot(run, 0);
         let seating = if snapshot.sides.is_empty() {
             plan.seated(ids, size, 1.0, size == BESIDE_RULES)
         } else {
@@ -87,10 +88,8 @@ impl Picture {
     }
 
     fn fault(&self, view: &ExchangeView) -> Option<&'static str> {
-        let (spots, disc) = (
-            self.seating.spots(),
-            self.seating.disc().min(self.seating.size(0).1 / 2.0),
-        );
+        let spots = self.seating.spots();
+        let disc = self.seating.disc().min(self.seating.size(0).1 / 2.0);
         let drawing = Drawing::of(view, &self.seating, Vec::new(), self.size, 1.0);
         let changed: Vec<Pair> = view.changed_links.iter().map(|&(a, b, _)| (a, b)).collect();
         if clearance(&spots, &[&self.links[..], &view.spares, &changed].concat()) < disc {
@@ -149,10 +148,8 @@ fn promised(session: &mut Session, showcase: Showcase, is_broken: bool) -> Excha
     for command in showcase.task().iter().filter(|_| is_broken) {
         session.apply(command).expect("its task");
     }
-    let (promise, since) = (
-        showcase.promise(is_broken).expect("a promise"),
-        session.run().now(),
-    );
+    let promise = showcase.promise(is_broken).expect("a promise");
+    let since = session.run().now();
     find(
         &session.history,
         &Target::Promise {
@@ -169,7 +166,8 @@ fn promised(session: &mut Session, showcase: Showcase, is_broken: bool) -> Excha
 fn every_step_of_every_protocol_can_be_read() {
     let mut faults = Vec::new();
     for name in entries().map(|entry| entry.about.name) {
-        let ((showcase, mut session), mut planner) = (opened(name), Planner::default());
+        let (showcase, mut session) = opened(name);
+        let mut planner = Planner::default();
         for is_broken in [false, true] {
             let exchange = promised(&mut session, showcase, is_broken);
             loop {

@@ -20,7 +20,8 @@ pub(super) fn dare(situation: Situation<'_>, audience: &Audience) -> Option<Offe
     }
     let others = running().filter(|(at, _)| *at != audience.origin);
     let (last, _) = others.max_by_key(|(_, hearing)| (hearing.hops, hearing.at))?;
-    let (origin, outsider) = (audience.news.origin, nodes[last].id);
+    let origin = audience.news.origin;
+    let outsider = nodes[last].id;
     Some(Offer {
         label: format!(
             "Can you keep the next one from {}?",

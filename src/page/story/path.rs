@@ -165,7 +165,8 @@ impl Path {
                 self.tell(rehearsal, None);
             }
             Some(Step::Crowd) if self.step == Step::Grow => {
-                (self.step, self.since) = (Step::Crowd, rehearsal.run.commands().len());
+                self.step = Step::Crowd;
+                self.since = rehearsal.run.commands().len();
             }
             Some(Step::Crowd) | None => {}
         }
@@ -183,7 +184,8 @@ impl Path {
             return self.begin(Some(Step::Block), rehearsal);
         }
 
-        (self.dare, self.since) = (again, run.commands().len());
+        self.dare = again;
+        self.since = run.commands().len();
         self.preparation.clear();
     }
 
@@ -220,7 +222,8 @@ impl Path {
             rehearsal.give(&format!("set ttl {ttl}"));
         }
 
-        (self.preparation, self.since) = (String::new(), rehearsal.run.commands().len());
+        self.preparation = String::new();
+        self.since = rehearsal.run.commands().len();
         // The grown room is a new one to the visitor, and has a lesson of its own.
         if is_growing {
             return;
@@ -467,7 +470,8 @@ fn tell_growth(story: &mut Story, audience: &Audience, (few, hops_of_few): (usiz
         .map(|(_, hearing)| hearing.hops)
         .max()
         .unwrap_or(0);
-    let (times, more) = (audience.alive / few, hops.saturating_sub(hops_of_few));
+    let times = audience.alive / few;
+    let more = hops.saturating_sub(hops_of_few);
     if times < 2 || more == 0 {
         return;
     }
@@ -517,7 +521,8 @@ fn grow(rehearsal: &mut Rehearsal, people: usize) {
 
 /// Returns the dare to keep the first node's news from the node that is farthest away.
 fn farthest_dare(rehearsal: &Rehearsal) -> Option<Dare> {
-    let (run, origin) = (&rehearsal.run, first_running(&rehearsal.run)?);
+    let run = &rehearsal.run;
+    let origin = first_running(&rehearsal.run)?;
     let others = run.members().ids().iter().zip(rehearsal.hops_from(origin));
     let (outsider, _) = others.max_by_key(|(_, hops)| *hops)?;
 

@@ -253,7 +253,8 @@ fn after_any_commands_there_is_a_next_step_and_it_helps() {
             assert_eq!(path(&visit).step, current);
 
             // With all cases, every command meets every step, alone and among others.
-            let (case, count) = (case as usize, MISCHIEF.len());
+            let case = case as usize;
+            let count = MISCHIEF.len();
             for other in 0..=case / count {
                 let pick = (case * (1 + 4 * other) + 11 * index + 7 * other) % count;
                 context.push((current, MISCHIEF[pick]));

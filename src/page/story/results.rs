@@ -47,7 +47,9 @@ pub(super) fn within<'a>(
 ) -> impl Iterator<Item = Sighting> + 'a {
     let (from, until) = period.into_inner();
     let mut scout = history.scout(from, WORK_MAX);
-    let (mut next, mut nodes_left, mut before) = (from, NODES_MAX, None);
+    let mut next = from;
+    let mut nodes_left = NODES_MAX;
+    let mut before = None;
 
     let looks = std::iter::from_fn(move || {
         let at = Some(next).filter(|at| *at <= until)?;

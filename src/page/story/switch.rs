@@ -13,7 +13,8 @@ const RECENT: Span = Span::from_secs(6);
 
 /// Begins a story with the last switch, if that is recent, or if the story is about the first news since.
 pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
-    let (run, commands) = (situation.run, situation.run.commands());
+    let run = situation.run;
+    let commands = situation.run.commands();
     let switch = commands
         .iter()
         .rposition(|given| matches!(given.command, Command::Protocol(_) | Command::Script { .. }));

@@ -60,7 +60,8 @@ impl Visit {
     /// Waits so long, and returns the times at which the sentences of the caption changed.
     fn watch(&mut self, seconds: u64) -> Vec<f64> {
         let sentences = |visit: &Self| visit.teller().shown().map(Story::headlines);
-        let (until_ms, mut changes) = (self.tab.now_ms + seconds as f64 * 1_000.0, Vec::new());
+        let until_ms = self.tab.now_ms + seconds as f64 * 1_000.0;
+        let mut changes = Vec::new();
         while self.tab.now_ms < until_ms {
             let before = sentences(self);
             self.tab.frame();

@@ -251,9 +251,11 @@ impl Things<'_> {
             .links
             .iter()
             .any(|&(from, to, _)| (from, to) == (a, b) || (from, to) == (b, a));
-        let (a, b) = (&self.snapshot.nodes[a], &self.snapshot.nodes[b]);
+        let a = &self.snapshot.nodes[a];
+        let b = &self.snapshot.nodes[b];
         let both_ways = format!("{} <-> {}", a.name, b.name);
-        let (thing, cuts) = (Thing::link(a.id, b.id), &self.cuts.by_hand);
+        let thing = Thing::link(a.id, b.id);
+        let cuts = &self.cuts.by_hand;
 
         let mut actions = Vec::new();
         let mut add =
@@ -286,7 +288,8 @@ impl Things<'_> {
 
         for (from, to) in [(a, b), (b, a)] {
             if !cuts.is_cut(from.id, to.id) {
-                let (from, to) = (&from.name, &to.name);
+                let from = &from.name;
+                let to = &to.name;
                 add(
                     Icon::Cut,
                     &format!("Cut {from} → {to}"),

@@ -60,7 +60,9 @@ pub(super) fn actions(
     features: Features,
 ) -> [Vec<ThingAction>; 2] {
     let node = &*snapshot.nodes[index];
-    let (id, name, thing) = (node.id, &node.name, Thing::Person(node.id));
+    let id = node.id;
+    let name = &node.name;
+    let thing = Thing::Person(node.id);
     let command = |icon, label, verb: &str, end: &str| {
         ThingAction::command(thing, icon, label, format!("{verb} {name}{end}"))
     };
@@ -76,7 +78,8 @@ pub(super) fn actions(
         effect,
     };
 
-    let (mut frequent, mut rest) = (status_actions(node), Vec::new());
+    let mut frequent = status_actions(node);
+    let mut rest = Vec::new();
     rest.extend(in_inspector(Icon::Inspect, "Inspect", Tab::Node));
     let remove = command(Icon::Drop, "Remove for good", "remove", "");
     if node.status == Status::Dead {
@@ -157,7 +160,8 @@ fn strangers_to(snapshot: &Snapshot, index: usize) -> impl Iterator<Item = &Node
     is_known[index] = true;
     for &(a, b, is_mutual) in snapshot.links.iter() {
         if is_mutual && (a == index || b == index) {
-            (is_known[a], is_known[b]) = (true, true);
+            is_known[a] = true;
+            is_known[b] = true;
         }
     }
 

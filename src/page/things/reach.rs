@@ -66,12 +66,11 @@ pub(crate) struct Anchor {
 impl Anchor {
     /// Returns the anchor for a thing, near the click on it. The panel opens towards the middle of the picture, where there is room.
     pub(crate) fn beside(outline: Outline, click: Option<Spot>, (_, height): Size) -> Self {
-        let ((a, b), click) = (outline.axis, click.unwrap_or(outline.centre()));
+        let (a, b) = outline.axis;
+        let click = click.unwrap_or(outline.centre());
         let on_axis = |y: f64| y.max(a.y.min(b.y)).min(a.y.max(b.y));
-        let (top, bottom) = (
-            on_axis(click.y - CLEAR_OF_CLICK),
-            on_axis(click.y + CLEAR_OF_CLICK),
-        );
+        let top = on_axis(click.y - CLEAR_OF_CLICK);
+        let bottom = on_axis(click.y + CLEAR_OF_CLICK);
         let at = Spot::at(
             click.x.max(a.x.min(b.x)).min(a.x.max(b.x)),
             (top + bottom) / 2.0,
@@ -121,7 +120,8 @@ impl Anchor {
         }
 
         let thing = Area::around(self.at, (2.0 * self.gap - GAP, 2.0 * self.gap - GAP));
-        let (mut lefts, mut tops) = (vec![usual.x], vec![self.at.y - height / 2.0]);
+        let mut lefts = vec![usual.x];
+        let mut tops = vec![self.at.y - height / 2.0];
         for area in people.iter().chain([&thing]) {
             lefts.extend([area.left - width - 1.0, area.left + area.width + 1.0]);
             tops.extend([area.top - height - 1.0, area.top + area.height + 1.0]);
@@ -148,7 +148,8 @@ impl Anchor {
     /// Returns the upper left corner of a panel near the anchor, and wholly within the window.
     pub(crate) fn place(self, (width, height): Size, window: Size) -> Spot {
         let last = Spot::at(window.0 - MARGIN - width, window.1 - MARGIN - height);
-        let (above, below) = (self.at.y - self.gap - height, self.at.y + self.gap);
+        let above = self.at.y - self.gap - height;
+        let below = self.at.y + self.gap;
         let is_below = if self.prefers_below {
             below <= last.y
         } else {

@@ -200,7 +200,8 @@ fn a_host_replaces_all_actions() {
 
 #[test]
 fn a_finger_hits_the_nearest_thing_within_22_pixels() {
-    let (message, origin) = (Thing::Message(1), Spot::at(0.0, 0.0));
+    let message = Thing::Message(1);
+    let origin = Spot::at(0.0, 0.0);
     let things = [
         (ADA, Outline::circle(origin, 20.0)),
         (message, Outline::circle(Spot::at(100.0, 0.0), 8.0)),

@@ -156,7 +156,8 @@ impl HuntView {
 
     /// Returns the code and the data behind the current sentence, while the room is at its moment and the code is the same.
     pub(crate) fn detail(&self) -> Option<&Detail> {
-        let (case, index) = (self.case.as_ref()?, self.current?);
+        let case = self.case.as_ref()?;
+        let index = self.current?;
         let (_, at) = case.sentences().nth(index)?;
         case.bug
             .details
@@ -203,7 +204,8 @@ impl BugHunt {
             Subject::Scenario(text) => Search::of_scenario(text, self.faults, DEFAULT_RUNS, seed),
         };
         if let Ok(search) = &search {
-            (self.question, self.case) = (search.question(), None);
+            self.question = search.question();
+            self.case = None;
         }
         self.begin(search, subject, None);
     }
@@ -224,8 +226,10 @@ impl BugHunt {
     }
 
     fn begin(&mut self, search: Result<Search, String>, subject: Subject, replay: Option<String>) {
-        (self.replayed, self.sentence) = (replay, None);
-        (self.job, self.answer) = (None, None);
+        self.replayed = replay;
+        self.sentence = None;
+        self.job = None;
+        self.answer = None;
         match search {
             Ok(search) => (self.job, self.subject) = (Some(Job::of(search)), Some(subject)),
             Err(why) => self.refuse(&why),
@@ -286,7 +290,9 @@ impl BugHunt {
 
     /// Forgets the search and its result, because they are about another protocol.
     pub(crate) fn clear(&mut self) {
-        (self.job, self.case, self.answer) = (None, None, None);
+        self.job = None;
+        self.case = None;
+        self.answer = None;
     }
 
     pub(crate) fn is_running(&self) -> bool {
@@ -338,8 +344,10 @@ impl BugHunt {
 
     fn progress(&self) -> Option<Progress> {
         let search = &self.job.as_ref()?.work;
-        let (done, planned) = (search.tried.runs, search.run_count());
-        let (count, runs) = (counted(done, "run"), Some(Runs { done, planned }));
+        let done = search.tried.runs;
+        let planned = search.run_count();
+        let count = counted(done, "run");
+        let runs = Some(Runs { done, planned });
         let (activity, runs) = match &self.replayed {
             Some(_) => ("Running the case again…".to_owned(), None),
             None if search.is_shrinking() => {

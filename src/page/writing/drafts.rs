@@ -70,7 +70,8 @@ impl Draft {
 
     /// Returns a draft for a script from elsewhere: beside this one, or else at the last step of what the script is written for.
     fn for_script(&self, name: &str, code: &str) -> Self {
-        let (beside, exercise) = (self.beside(name, code), self.exercise.for_script(code));
+        let beside = self.beside(name, code);
+        let exercise = self.exercise.for_script(code);
         if exercise == self.exercise {
             return beside;
         }
@@ -318,7 +319,8 @@ impl Drafts {
         let is_same = |draft: &&Draft| {
             Program::normalized_source(&draft.code).trim_end() == source.trim_end()
         };
-        let (open, written) = (self.open.draft.clone(), self.written());
+        let open = self.open.draft.clone();
+        let written = self.written();
         if let Some(same) = std::iter::once(&open).chain(&written).find(is_same) {
             return self.open(same.clone());
         }
@@ -358,7 +360,8 @@ impl Drafts {
 
     /// Opens the latest version of a draft; the given one if there is none.
     fn open(&mut self, draft: Draft) -> Writing {
-        let (key, left) = (draft.key(), std::mem::take(&mut self.open));
+        let key = draft.key();
+        let left = std::mem::take(&mut self.open);
         if left.is_unsaved {
             self.unsaved.push(left);
         }
@@ -379,7 +382,8 @@ impl Drafts {
             }
         };
         self.open_count += 1;
-        (self.notice, self.deleted) = (None, None);
+        self.notice = None;
+        self.deleted = None;
         self.update_list();
         let writing = Writing::at(exercise, self.open.draft.step, &self.open.draft.code);
         self.open.draft.step = writing.step;
@@ -392,7 +396,8 @@ impl Drafts {
     pub(crate) fn save(&mut self, writing: &Writing) {
         let draft = &mut self.open.draft;
         if (draft.step, &draft.code) != (writing.step, &writing.code) {
-            (draft.step, draft.code) = (writing.step, writing.code.clone());
+            draft.step = writing.step;
+            draft.code = writing.code.clone();
             self.open.is_unsaved = true;
             self.tab.remove(GUEST_KEY);
             if !self.is_stored && self.deleted.is_none() {
@@ -503,7 +508,8 @@ impl Drafts {
             Some(code) => held.draft.beside(name, code),
             None => Draft::main(held.draft.exercise.clone()),
         });
-        (self.notice, self.deleted) = (Some(notice), Some(held.draft));
+        self.notice = Some(notice);
+        self.deleted = Some(held.draft);
         writing
     }
 
@@ -538,7 +544,8 @@ impl Drafts {
     /// Updates the list of drafts, and remembers the open one for a reload.
     fn update_list(&mut self) {
         let open = &self.open.draft;
-        let (key, mut all) = (open.key(), self.written());
+        let key = open.key();
+        let mut all = self.written();
         self.is_stored = all.iter().any(|draft| draft.key() == key);
         if self.is_stored || open.name == MAIN {
             // If this fails, a reload opens the exercise's first draft.

@@ -44,7 +44,8 @@ impl Memory {
             .members()
             .get(node)
             .map(|member| member.node.dissemination().variables());
-        let (mut memory, mut rows_left) = (Self::default(), ROWS_MAX);
+        let mut memory = Self::default();
+        let mut rows_left = ROWS_MAX;
         for (name, value) in state.iter().filter_map(Value::as_object).flatten() {
             // The books have a table of their own.
             let map = value

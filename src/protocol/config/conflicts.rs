@@ -13,7 +13,8 @@ impl ProtocolConfig {
             let Some(which) = [0, 1].into_iter().find(is_free) else {
                 break;
             };
-            let (layer, option) = (clash.layer, clash.options[which]);
+            let layer = clash.layer;
+            let option = clash.options[which];
             self = self.with(layer, option, 0, clash.numbers[1 - which]);
             written.push((layer, option));
         }
@@ -96,7 +97,8 @@ impl Conflict {
 
 impl fmt::Display for Conflict {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let ([less, more], [low, high]) = (self.words, self.numbers);
+        let [less, more] = self.words;
+        let [low, high] = self.numbers;
         write!(f, "{less} {low} is more than {more} {high}")
     }
 }

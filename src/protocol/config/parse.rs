@@ -257,7 +257,8 @@ fn is_deeper(one: &ParsedOption, other: &ParsedOption) -> bool {
 impl ProtocolInfo {
     /// Parses the version with which a run was made.
     pub(super) fn read_version(&self, version: &str) -> Result<u8, String> {
-        let (name, current_version) = (self.name, self.version);
+        let name = self.name;
+        let current_version = self.version;
         match version.parse::<u32>() {
             Ok(newer) if newer > current_version.into() => Err(format!(
                 "this run was made with version {newer} of {name}, and this Watercooler has version {current_version}; \

@@ -212,7 +212,8 @@ fn default_numbers_do_not_conflict_and_any_conflict_can_be_settled() {
             .filter(is_in_order)
             .collect();
         for which in 0..3_usize.pow(u32::try_from(options.len()).expect("a few")) {
-            let (mut choice, mut rest) = (usual, which);
+            let mut choice = usual;
+            let mut rest = which;
             for (place, option) in &options {
                 let (least, most, usual) = option.number.expect("it has one");
                 choice = choice.with(layer, *place, 0, [usual, least, most][rest % 3]);

@@ -120,7 +120,8 @@ impl Draws {
         let others = self.others(pool);
         let count = count.min(others);
         // The indices drawn so far, in order. Usual fanouts need no allocation for them.
-        let (mut few, mut many) = ([0; 8], Vec::new());
+        let mut few = [0; 8];
+        let mut many = Vec::new();
         let drawn = few.get_mut(..count as usize).unwrap_or_else(|| {
             many.resize(count as usize, 0);
             &mut many
@@ -189,7 +190,8 @@ impl Context<'_> {
     /// Returns the partner of this round, picked uniformly from the nodes that this node can contact.
     #[must_use]
     pub fn partner(&self) -> Option<NodeId> {
-        let (draws, key) = (self.draws(self.protocol), self.round_key(PARTNERS));
+        let draws = self.draws(self.protocol);
+        let key = self.round_key(PARTNERS);
         let others = Some(draws.others(self.pool())).filter(|others| *others > 0)?;
         draws.other(self.pool(), draws.draw(key, others))
     }

@@ -196,7 +196,8 @@ fn to_believed_rows(
     latest_arrival: Option<Arrival>,
     cx: &Context<'_>,
 ) -> (Vec<(NodeId, KnownBook)>, Option<String>) {
-    let (mut rows, mut warning) = (Vec::with_capacity(books.len()), None);
+    let mut rows = Vec::with_capacity(books.len());
+    let mut warning = None;
     for (key, row) in books {
         match to_believed_row(key, row, script_books, latest_arrival, cx) {
             Ok(row) => rows.extend(row),

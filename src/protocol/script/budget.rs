@@ -109,12 +109,11 @@ impl Budget {
             .since(self.covered_until)
             .as_micros()
             .saturating_mul(work_per_micro);
-        (self.covered_work, self.covered_until) = (
-            self.covered_work
-                .saturating_add(allowance)
-                .min(self.work_done),
-            now,
-        );
+        self.covered_work = self
+            .covered_work
+            .saturating_add(allowance)
+            .min(self.work_done);
+        self.covered_until = now;
         if self.covered_work == self.work_done {
             self.uncovered_work_by_hook.fill(0);
         }

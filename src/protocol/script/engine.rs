@@ -261,7 +261,8 @@ impl Program {
         if source.len() > SOURCE_BYTES_MAX
             || source.len() > CODE_BYTES_MAX && Tokens::new(source).total_bytes() > CODE_BYTES_MAX
         {
-            let (code_kb, source_kb) = (CODE_BYTES_MAX / 1_000, SOURCE_BYTES_MAX / 1_000);
+            let code_kb = CODE_BYTES_MAX / 1_000;
+            let source_kb = SOURCE_BYTES_MAX / 1_000;
             let sentence = format!(
                 "a script has at most {code_kb} kB, and {source_kb} kB with comments and spaces"
             );
@@ -294,7 +295,8 @@ impl Program {
     ) -> Result<Self, Diagnostic> {
         let tokens = Tokens::new(source);
         let call_state = Rc::new(RefCell::new(CallState::default()));
-        let (meter, variables) = (Rc::new(Meter::default()), Rc::default());
+        let meter = Rc::new(Meter::default());
+        let variables = Rc::default();
         meter.closed_maps.set(closed_maps);
         let mut engine = new_engine(&call_state, &meter, &variables);
         meter
@@ -477,11 +479,9 @@ impl Program {
         let stored_closure_mistake = self.variables.remove_capturing_closures(state, "this");
         self.variables.end_call();
         let mut call_state = self.call_state.take();
-        (
-            call_state.warnings,
-            call_state.pending_book_writes,
-            call_state.growth_bytes,
-        ) = (warnings, pending_book_writes, growth_bytes);
+        call_state.warnings = warnings;
+        call_state.pending_book_writes = pending_book_writes;
+        call_state.growth_bytes = growth_bytes;
         let failure_work = match &result {
             Err(error) if error.unwrap_inner().is_system_exception() => LIMIT_ERROR_WORK,
             Err(_) => OTHER_ERROR_WORK,
@@ -532,7 +532,8 @@ impl Program {
         }
         let mut global = self.engine.new_global_runtime_state();
         global.lib.push(Rc::clone(self.ast.shared_lib()));
-        (global.level, global.num_operations) = (1, ENTRY_STEPS);
+        global.level = 1;
+        global.num_operations = ENTRY_STEPS;
         let caches = &mut *self.caches.borrow_mut();
         let mut context =
             EvalContext::new(&self.engine, &mut global, caches, &mut scope, Some(state));
@@ -640,7 +641,8 @@ impl Program {
 
     /// Returns the place that seems to add to a field of `this`, or else the first that names it.
     pub(super) fn place_that_grows_field(&self, field: &str) -> Place {
-        let (tokens, path) = (Tokens::new(&self.source), ["this", ".", field]);
+        let tokens = Tokens::new(&self.source);
+        let path = ["this", ".", field];
         let adds_to_field = |index: &usize| match tokens.text(index + path.len()) {
             "." => matches!(
                 tokens.text(index + path.len() + 1),

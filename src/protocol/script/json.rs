@@ -72,7 +72,8 @@ impl<'a> AsJson<'a> {
 
 impl Serialize for AsJson<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let (value, Some(levels_left)) = (self.value, self.levels_left.checked_sub(1)) else {
+        let value = self.value;
+        let Some(levels_left) = self.levels_left.checked_sub(1) else {
             return serializer.serialize_unit();
         };
         let purpose = self.purpose;

@@ -108,10 +108,8 @@ fn built_in_protocols_as_scripts_give_the_same_runs() {
             learned.sort_unstable();
             (learned, run.network().tally())
         };
-        let (scripted, built_in) = (
-            outcome_of(scripted_room(5, "another-name", text, setup_commands)),
-            outcome_of(built_in_room),
-        );
+        let scripted = outcome_of(scripted_room(5, "another-name", text, setup_commands));
+        let built_in = outcome_of(built_in_room);
         let (learned, _) = &scripted;
         assert!(learned.len() > 100, "{name}: {}", learned.len());
         assert_eq!(scripted, built_in, "{name}");
@@ -129,10 +127,8 @@ fn the_name_selects_the_reference_protocol_only_without_same_as() {
         let events = run.journal().entries().map(|entry| (entry.at, entry.node));
         events.collect::<Vec<_>>()
     };
-    let (events_with_reference, events_without_reference) = (
-        events_after_checking_warnings("a", text_with_same_as, 0),
-        events_after_checking_warnings("a", &text_without_same_as, 0),
-    );
+    let events_with_reference = events_after_checking_warnings("a", text_with_same_as, 0);
+    let events_without_reference = events_after_checking_warnings("a", &text_without_same_as, 0);
     assert_ne!(events_with_reference, events_without_reference);
     assert_eq!(
         events_after_checking_warnings("flooding", text_with_same_as, 0),
@@ -404,7 +400,8 @@ fn hostile_scripts_end_in_a_sentence() {
 fn a_room_stops_a_script_at_its_limits() {
     let send_to_all = |message: &str| format!("for p in this.peers {{ send(p, {message}); }}");
     let echo_storm_script = |first_message: &str, on_message_code: &str| {
-        let (first_send_code, resend_code) = (send_to_all(first_message), send_to_all("m"));
+        let first_send_code = send_to_all(first_message);
+        let resend_code = send_to_all("m");
         format!(
             "fn text(n) {{ let s = \"x\"; while s.len < n {{ s += s; }} s }} fn on_timer() {{ {first_send_code} }} fn \
              on_message(m, f) {{ {on_message_code} {resend_code} }}"

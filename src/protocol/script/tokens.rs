@@ -93,7 +93,9 @@ impl<'a> Tokens<'a> {
     /// Splits a text into its tokens.
     pub(crate) fn new(source: &'a str) -> Self {
         let mut all = Vec::new();
-        let (mut offset, mut depth, mut place) = (0, 0_usize, Place { line: 1, column: 1 });
+        let mut offset = 0;
+        let mut depth = 0_usize;
+        let mut place = Place { line: 1, column: 1 };
         for (text, part) in pieces(source) {
             let mut token = Token {
                 text,
@@ -129,7 +131,8 @@ impl<'a> Tokens<'a> {
     /// Unless one of these is inside `${ }`, a text in backquotes is one token: its code must not change the words that a run logs.
     pub(super) fn around(source: &'a str, places: &[Place]) -> Self {
         let tokens = Self::new(source);
-        let (mut all, mut index) = (Vec::new(), 0);
+        let mut all = Vec::new();
+        let mut index = 0;
         while let Some(&token) = tokens.all.get(index) {
             let end = tokens
                 .index_after_group(index)
@@ -184,7 +187,8 @@ impl<'a> Tokens<'a> {
 
     /// Returns whether a token is a fraction, like `0.5`, `1e3` or `2.`, or calls a built-in function that can make one of other values.
     pub(super) fn may_make_fraction(&self, index: usize) -> bool {
-        let (text, next) = (self.text(index), self.text(index + 1));
+        let text = self.text(index);
+        let next = self.text(index + 1);
         if self.all[index].is_number() {
             let is_whole = text.replace('_', "").parse::<u64>().is_ok()
                 || matches!(text.get(..2), Some("0x" | "0o" | "0b"));
@@ -308,7 +312,9 @@ pub(super) fn normalize_invisible_chars(code: &str) -> String {
 fn pieces(source: &str) -> impl Iterator<Item = (&str, Option<TextPart>)> {
     // For each open brace, whether it is that of a `${`.
     let mut braces: Vec<bool> = Vec::new();
-    let (mut offset, mut previous_part, mut resumes_text) = (0, None, false);
+    let mut offset = 0;
+    let mut previous_part = None;
+    let mut resumes_text = false;
     std::iter::from_fn(move || {
         let rest = Some(&source[offset..]).filter(|rest| !rest.is_empty())?;
         let (length, part) = if resumes_text {
@@ -340,7 +346,8 @@ fn pieces(source: &str) -> impl Iterator<Item = (&str, Option<TextPart>)> {
             ));
         }
         resumes_text = part.is_none() && piece == "}" && braces.pop() == Some(true);
-        (offset, previous_part) = (offset + length, part);
+        offset = offset + length;
+        previous_part = part;
         Some((piece, part))
     })
 }
@@ -417,7 +424,8 @@ fn token_length(rest: &str) -> usize {
 
 /// Returns the length of a comment in `/* */`, which may contain others.
 fn comment_length(rest: &str) -> usize {
-    let (mut length, mut depth) = (2, 1);
+    let mut length = 2;
+    let mut depth = 1;
     while depth > 0 && length < rest.len() {
         (length, depth) = match rest.as_bytes()[length..] {
             [b'/', b'*', ..] => (length + 2, depth + 1),

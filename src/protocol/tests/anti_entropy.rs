@@ -72,7 +72,8 @@ fn with_checksums_older_favourites_are_compared_only_if_the_checksums_differ() {
     let sum = |said: &String| said.ends_with("[a checksum]");
     for (way, recent, old) in [("push-pull", 3, 7), ("push", 3, 5), ("pull", 3, 6)] {
         let variant = format!("anti-entropy {way} checksum recent 3");
-        let (mut one, mut other) = (TestNode::new(A, B, &variant), TestNode::new(B, A, &variant));
+        let mut one = TestNode::new(A, B, &variant);
+        let mut other = TestNode::new(B, A, &variant);
         talk(&mut one, &mut other);
         talk(&mut other, &mut one);
         one.hear(C, X, 1);
@@ -87,7 +88,8 @@ fn with_checksums_older_favourites_are_compared_only_if_the_checksums_differ() {
         one.hear(C, Y, 1);
         other.hear(C, NodeId(92), 1);
         let later = one.now + Span::from_secs(10);
-        (one.now, other.now) = (later, later);
+        one.now = later;
+        other.now = later;
         let said = talk(&mut one, &mut other);
         assert_eq!(said.len(), old, "{way}: {said:?}");
         assert_eq!(one.knows().contains("92@1"), way != "push", "{way}");
@@ -99,7 +101,8 @@ fn with_checksums_older_favourites_are_compared_only_if_the_checksums_differ() {
 fn a_deleted_book_returns_if_its_certificate_is_forgotten_but_not_if_it_is_dormant() {
     for (dormant, comes_back) in [(0, true), (1_000, false)] {
         let variant = format!("anti-entropy forget 10 dormant {dormant}");
-        let (mut one, mut late) = (TestNode::new(A, B, &variant), TestNode::new(B, A, &variant));
+        let mut one = TestNode::new(A, B, &variant);
+        let mut late = TestNode::new(B, A, &variant);
         late.hear(C, X, 1);
         one.hear(C, X, 1);
         let gone = Message {

@@ -193,7 +193,8 @@ fn in_a_matching_each_node_has_one_partner_and_at_most_one_has_none() {
 #[test]
 fn a_node_sends_half_of_its_sum_and_keeps_the_remainder() {
     let mut node = TestNode::new(A, B, "push-sum");
-    let (mut sent, mut kept) = (0, 0);
+    let mut sent = 0;
+    let mut kept = 0;
     for odd in 0..12 {
         let before = holds(&node);
         let comes = Mass {
@@ -201,7 +202,8 @@ fn a_node_sends_half_of_its_sum_and_keeps_the_remainder() {
             weight: odd,
         };
         node.receive(C, &Packet::Mass(node.news(0), 0, comes));
-        let (sum, weight) = (before.sum + comes.sum, before.weight + comes.weight);
+        let sum = before.sum + comes.sum;
+        let weight = before.weight + comes.weight;
         assert_eq!(holds(&node), Mass { sum, weight });
         node.sent.clear();
         node.round();

@@ -7,7 +7,8 @@ fn the_greater_heartbeat_counts_and_dead_members_are_not_listed() {
     use Liveness::{Alive, Dead};
     // The rounds since the fifth heartbeat of 90, and the belief about it after its fourth, fifth or sixth
     // heartbeat arrives from 83, or its sixth from itself. Sections 2 and 3 of the paper.
-    let (fifth, sixth) = (Some((Alive, 5)), Some((Alive, 6)));
+    let fifth = Some((Alive, 5));
+    let sixth = Some((Alive, 6));
     let dead = Some((Dead, 5));
     let cells = [
         ("heard", 3, [fifth, fifth, sixth, sixth]),

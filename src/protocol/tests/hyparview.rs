@@ -20,7 +20,8 @@ fn messages_change_the_views_as_in_algorithm_1() {
     const DISCONNECT: u8 = 5;
     // The active view besides 82, the message of 82 or 90, the new active view, the size of the passive view,
     // and the answer. Algorithm 1 of the paper, with an active view of two.
-    let (none, one): (&[u32], &[u32]) = (&[], &[83]);
+    let none: &[u32] = &[];
+    let one: &[u32] = &[83];
     let cells = [
         (none, X, (JOIN, 0), "[82, 90] 0 [forward join] 6 to 82"),
         (none, B, (FORWARD_JOIN, 6), "[82, 91] 0 [neighbor] 1 to 91"),
@@ -83,7 +84,8 @@ fn messages_change_the_views_as_in_algorithm_1() {
         node.receive_members(from, message, &[(Y, 0)]);
         let what = format!("{} says {message:?}: {}", from.0, said(&node));
         assert!(said(&node).starts_with("[disconnect] 0 to 8"), "{what}");
-        let (peers, reserve) = (node.peers(), reserve(&node));
+        let peers = node.peers();
+        let reserve = reserve(&node);
         assert!(
             peers.len() == 2 && peers[1] == comes && reserve == 1,
             "{what}"

@@ -50,7 +50,8 @@ fn spreads(options: &str) -> (Vec<u64>, Vec<u64>) {
         );
         let mut run = run_script(&room);
         let copies = |run: &Simulation| run.summary().sent - run.summary().control;
-        let (start, before) = (run.now(), copies(&run));
+        let start = run.now();
+        let before = copies(&run);
         crate::test_support::give(&mut run, "book 8001 \"X\"");
         run.run_until(start + Span::from_secs(30), u64::MAX);
 

@@ -72,7 +72,8 @@ fn a_rumor_heard_often_enough_is_dropped() {
 #[test]
 fn rumors_are_backed_by_regular_comparisons() {
     let variant = "rumor push feedback counter 1 backed 3";
-    let (mut one, mut other) = (TestNode::new(A, B, variant), TestNode::new(B, A, variant));
+    let mut one = TestNode::new(A, B, variant);
+    let mut other = TestNode::new(B, A, variant);
     one.hear(C, X, 1);
     one.answer(B, 2, (X, 1));
     let said: Vec<String> = (0..3).flat_map(|_| talk(&mut one, &mut other)).collect();

@@ -22,7 +22,8 @@ fn the_oldest_changes_of_each_origin_go_first_if_not_all_fit() {
         (1..=5).for_each(|version| drop(node.hear(C, X, version)));
         (1..=2).for_each(|version| drop(node.hear(C, Y, version)));
         let digest = |index| Packet::Versions(node.news(index), [(X, knows), (A, 1)].into());
-        let (question, answer) = (digest(0), digest(1));
+        let question = digest(0);
+        let answer = digest(1);
         let what = format!("{variant}, who knows {knows}");
         let deltas = format!("[{expected}] to 83");
         assert_eq!(node.receive(C, &answer), deltas, "{what}");
@@ -47,7 +48,8 @@ fn breadth_sends_the_oldest_change_of_each_origin_before_the_next_of_any() {
 
 #[test]
 fn a_small_change_does_not_overtake_an_older_one_that_does_not_fit() {
-    let (short, long) = (BookId(0), BookId(1));
+    let short = BookId(0);
+    let long = BookId(1);
     let change = |version, book| {
         let message = rumor(X, version);
         Packet::Rumor(Kind::RUMOR, Message { book, ..message })

@@ -74,7 +74,8 @@ impl ScenarioParser {
             self.is_exact = self.is_exact || piece.text.trim_end() == EXACT;
             self.script.read_line(&piece, self.is_exact)?;
             self.read += length;
-            (self.line, self.column) = (line, column);
+            self.line = line;
+            self.column = column;
             let is_found = self.script.steps.len() > steps;
             self.work += u64::from(is_found) * WORK_PER_LINE + (1 + length / BYTES_PER_WORK) as u64;
         }

@@ -425,10 +425,8 @@ const ASKS: &str =
 
 #[test]
 fn a_goal_reached_at_the_instant_of_a_line_comes_before_the_line() {
-    let (goal_first, line_first) = (
-        ["1s set ttl 3", "1s loss 10%"],
-        ["1s loss 10%", "1s set ttl 3"],
-    );
+    let goal_first = ["1s set ttl 3", "1s loss 10%"];
+    let line_first = ["1s loss 10%", "1s set ttl 3"];
     for (wait, last) in [
         ("run until ada knows bob", goal_first),
         ("run until ada knows \"Emma\"", goal_first),

@@ -65,7 +65,8 @@ impl ScheduledRun {
             .iter()
             .rposition(|(moment, command)| self.has_typed_name(moment.at, command));
 
-        let (mut room, mut all) = (Cow::Borrowed(&self.simulation), Vec::new());
+        let mut room = Cow::Borrowed(&self.simulation);
+        let mut all = Vec::new();
         for (index, (moment, command)) in to_come.into_iter().enumerate() {
             let command = self.meant(moment.at, command, &room);
             if Some(index) < last_typed

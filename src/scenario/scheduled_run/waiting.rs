@@ -59,7 +59,8 @@ impl Checks {
             StopCondition::When(goal) => goal,
             StopCondition::At(_) => Goal::Nothing,
         };
-        let (since, latest) = (run.now(), run.now());
+        let since = run.now();
+        let latest = run.now();
         Self {
             goal,
             since,
@@ -116,7 +117,8 @@ impl Checks {
             return None;
         }
 
-        let (now, wrong) = (run.now(), who_is_wrong(run));
+        let now = run.now();
+        let wrong = who_is_wrong(run);
         Some(match causes(run, self.goal) {
             Some(causes) => format!(
                 "gave up at {now}: {wrong}, and no answer has changed since {before}; {causes}"
@@ -192,7 +194,8 @@ pub(super) fn who_lacks_what(run: &Simulation) -> String {
     let directory = run.directory();
     let named = missing(run).take(NAMED_MAX).filter_map(|(node, origin)| {
         let (book, version) = run.favourite_of(origin)?;
-        let (node, origin) = (directory.label(node), directory.label(origin));
+        let node = directory.label(node);
+        let origin = directory.label(origin);
         let title = printable(directory.title(book));
         Some(format!(
             "{node} lacks {origin}'s {title} (version {version})"

@@ -293,7 +293,8 @@ fn claims(protocol: &str) -> [fn(&Play) -> bool; 2] {
 fn every_scenario_shows_what_it_says_and_breaks_as_it_says() {
     let mut untrue = Vec::new();
     for entry in entries() {
-        let (name, showcase) = (entry.about.name, Showcase::of(&entry));
+        let name = entry.about.name;
+        let showcase = Showcase::of(&entry);
         let [shows, breaks] = claims(name);
         let (_, task) = showcase.scenario().task().expect(name);
         let play = Play::of(showcase);
@@ -355,7 +356,8 @@ fn an_objection_gives_the_reason_and_commands_that_meet_it() {
         "latency 90ms\nset gossip 100ms",
     ] {
         for entry in entries() {
-            let (mut run, config) = (played(timing), entry.applied_to(ProtocolConfig::default()));
+            let mut run = played(timing);
+            let config = entry.applied_to(ProtocolConfig::default());
             let Some(Objection { sentence, commands }) = Timing::of(&run).objection(&config) else {
                 continue;
             };

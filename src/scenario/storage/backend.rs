@@ -92,7 +92,8 @@ pub(crate) mod tests {
             let mut room = opened.beginning;
             let moment = opened.moment.expect("where it was left");
             room.run_to(moment).expect("it gets there");
-            let (story, run) = (kept.story.concat(), room.simulation);
+            let story = kept.story.concat();
+            let run = room.simulation;
             format!("{}|{story}|{}", kept.label(), run.fingerprint())
         });
         assert_eq!(

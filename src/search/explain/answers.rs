@@ -135,7 +135,9 @@ impl Explainer<'_> {
             return self.narrate_inexact_average(&wrong);
         }
 
-        let (replay, room, fields) = (self.replay, &self.replay.room, self.judged_fields());
+        let replay = self.replay;
+        let room = &self.replay.room;
+        let fields = self.judged_fields();
         let witness = Witness::of_answers(replay, &wrong, &|it| fields.contains(&it));
         let wrong = room
             .script_question()
@@ -163,12 +165,15 @@ impl Explainer<'_> {
 
     /// Says, after a space, that the holder of a value has sent nothing at all to the peer that lacks it.
     fn unused_link_sentence(&self, witness: &Witness<'_>) -> Option<String> {
-        let (room, from, to) = (&self.replay.room, witness.holder, witness.lacking_node);
+        let room = &self.replay.room;
+        let from = witness.holder;
+        let to = witness.lacking_node;
         let is_unused = room.can_tell(from, to)
             && !room.network().has_written(from, to)
             && witness.carriers().next().is_none();
 
-        let (from, to) = (self.node_name(from), self.node_name(to));
+        let from = self.node_name(from);
+        let to = self.node_name(to);
         is_unused.then(|| format!(" {from} never sends to {to}, who is one of {from}'s peers."))
     }
 
@@ -205,8 +210,8 @@ impl Explainer<'_> {
 
     /// Says that a node keeps dropping a living member and taking it back, if it does so after the last fault.
     fn try_narrate_flapping(&mut self, wrong: &WrongAnswer) -> bool {
-        let (replay, Some(Wanted::Member(member))) = (self.replay, Wanted::from_flaw(&wrong.flaw))
-        else {
+        let replay = self.replay;
+        let Some(Wanted::Member(member)) = Wanted::from_flaw(&wrong.flaw) else {
             return false;
         };
         // The log has what the polls have seen, also between the node's steps.
@@ -226,7 +231,8 @@ impl Explainer<'_> {
         let [first_step, _, ..] = taken_for_dead_steps[..] else {
             return false;
         };
-        let (name, member_name) = (self.node_name(wrong.node), self.node_name(member));
+        let name = self.node_name(wrong.node);
+        let member_name = self.node_name(member);
         let sentence = format!(
             "{name} takes {member_name} for dead again and again, and for alive in between."
         );

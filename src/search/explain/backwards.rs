@@ -132,7 +132,8 @@ impl Explainer<'_> {
 
     /// Returns what a node has written or not stored when it lost a value, and when the value came to it.
     fn facts_at_witness(&self, facts: &Facts<'_>, witness: &Witness<'_>) -> Vec<Fact> {
-        let (fields, mark) = (self.judged_fields(), witness.state_mark());
+        let fields = self.judged_fields();
+        let mark = witness.state_mark();
         let arrivals = Vec::from_iter(witness.carriers().filter_map(SentMessage::arrival_step));
         let calm = self.replay.last_intervention_step();
         let arrivals = match witness.wanted {
@@ -181,7 +182,8 @@ impl Explainer<'_> {
         witness: &Witness<'_>,
         steps: &[usize],
     ) -> Vec<Fact> {
-        let (replay, fields) = (self.replay, self.judged_fields());
+        let replay = self.replay;
+        let fields = self.judged_fields();
         // Without an earlier write a node may just fail to notice an outage, which is no cure.
         let last_arrival = witness
             .carriers()
@@ -193,7 +195,8 @@ impl Explainer<'_> {
         let is_bookkeeping =
             |field: &str| !fields.contains(&field) && !BUILT_IN_FIELDS.contains(&field);
 
-        let (mut found, mut counts) = (Vec::new(), BTreeMap::new());
+        let mut found = Vec::new();
+        let mut counts = BTreeMap::new();
         for &step_index in steps {
             let step = &replay.steps[step_index];
             let message = replay
@@ -271,8 +274,9 @@ impl Explainer<'_> {
         let forks = self
             .what_if
             .forks_before(candidates.clone().map(|it| it.step_index));
-        let (mut causes, mut always_reversed, mut reversed) =
-            (Vec::<Fact>::new(), Vec::new(), BTreeSet::new());
+        let mut causes = Vec::<Fact>::new();
+        let mut always_reversed = Vec::new();
+        let mut reversed = BTreeSet::new();
         for fact in candidates.clone() {
             // Beside a cause at the witness others help by chance, and so does taking a message for one of another kind.
             let step = &self.replay.steps[fact.step_index];
@@ -335,7 +339,9 @@ impl Explainer<'_> {
     /// Returns the facts to name: those nearest to the beginnings of a trail. It passes over lines that only hand a value on.
     pub(super) fn follow(&self, facts: &Facts<'_>, trail: &Trail, mark: &str) -> Vec<Fact> {
         let fields = self.judged_fields();
-        let (mut open, mut visited, mut named) = (Vec::new(), Vec::new(), Vec::new());
+        let mut open = Vec::new();
+        let mut visited = Vec::new();
+        let mut named = Vec::new();
         let mut lines = BTreeSet::from_iter(self.named_lines.iter().copied());
         let is_telling = |fact: &Fact| match fact.kind {
             FactKind::Condition(_)

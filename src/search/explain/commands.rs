@@ -61,7 +61,8 @@ impl Explainer<'_> {
         news: News,
         earlier: Option<FavouritesSentence>,
     ) -> FavouritesSentence {
-        let (position, node) = (Slot::Trigger.in_step(step_index), news.origin);
+        let position = Slot::Trigger.in_step(step_index);
+        let node = news.origin;
         let previous_position = self
             .sentences
             .range(..position)
@@ -74,7 +75,8 @@ impl Explainer<'_> {
             self.sentences.remove(&earlier.position);
             count += earlier.count;
         }
-        let (name, title) = (self.node_name(node), self.versioned_title(news));
+        let name = self.node_name(node);
+        let title = self.versioned_title(news);
         let sentence = match count {
             1 => format!("{name} gets a new favourite, {title}."),
             _ => format!("{name} gets {count} new favourites, of which the last is {title}."),
@@ -103,7 +105,8 @@ impl Explainer<'_> {
 
     /// Returns the sentence for the command of a step, unless it only sets the room up or intercepts messages.
     fn command_sentence(&self, command: &Command, step_index: usize) -> Option<String> {
-        let (replay, step) = (self.replay, &self.replay.steps[step_index]);
+        let replay = self.replay;
+        let step = &self.replay.steps[step_index];
         let nodes = replay.nodes_of(command);
         let names = self.node_names(&nodes);
         let previous_command = step_index

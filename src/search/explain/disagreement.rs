@@ -99,7 +99,8 @@ impl MissingNews {
 
 /// Returns the missing favourite with the highest version; `None` if none is missing, or no peer has it.
 fn find_missing_news(simulation: &Simulation) -> Option<MissingNews> {
-    let (nodes, mut gap_groups) = (living_nodes(simulation), Vec::new());
+    let nodes = living_nodes(simulation);
+    let mut gap_groups = Vec::new();
     let mut missing_favourite_count = 0_u64;
     for &origin in &nodes {
         let Some((book, version)) = simulation.favourite_of(origin) else {
@@ -145,7 +146,8 @@ impl<'a> Explainer<'a> {
             return "Some nodes never learn all favourites.".to_owned();
         };
         let gap = missing.first_gap();
-        (self.relevant_news, self.decisive_step) = (vec![gap.news], replay.last_fault_step());
+        self.relevant_news = vec![gap.news];
+        self.decisive_step = replay.last_fault_step();
         let learning_step = replay
             .steps
             .iter()
@@ -179,7 +181,8 @@ impl<'a> Explainer<'a> {
 
     /// Narrates how far the news comes, and looks for the reason from a step on.
     fn narrate_where_news_stops(&mut self, missing: &MissingNews, first_step: usize) {
-        let (replay, steps) = (self.replay, &self.replay.steps);
+        let replay = self.replay;
+        let steps = &self.replay.steps;
         let Gap {
             news, lacking_node, ..
         } = missing.first_gap();
@@ -269,11 +272,13 @@ impl<'a> Explainer<'a> {
         waited: Span,
         other_favourite_count: u64,
     ) -> String {
-        let (name, likes) = (self.node_name(lacking_node), self.likes_clause(news));
+        let name = self.node_name(lacking_node);
+        let likes = self.likes_clause(news);
         let member = self.replay.room.members().get(lacking_node);
         let belief = match member.and_then(|member| member.node.books().get(news.origin)) {
             Some(row) => {
-                let (book, version) = (row.book, row.version);
+                let book = row.book;
+                let version = row.version;
                 let stale_belief = self.likes_clause(News {
                     book,
                     version,
@@ -332,7 +337,8 @@ impl<'a> Explainer<'a> {
         };
         let lead_up_clause = self.narrate_lead_up(step_index, lacking_node, 1);
         let citation = self.blame_line(self.line_that_changes_books(step_index), ", at");
-        let (name, title) = (self.node_name(lacking_node), self.title_with_origin(news));
+        let name = self.node_name(lacking_node);
+        let title = self.title_with_origin(news);
         self.sentences.insert(
             Slot::Effect.in_step(step_index),
             format!("{lead_up_clause}, {name} forgets {title}{citation}."),
@@ -375,7 +381,8 @@ impl<'a> Explainer<'a> {
 
     /// Says that a script has replaced the news in the row of its own node, which no card shows. Returns whether it has.
     fn try_narrate_own_row_overwritten(&mut self, news: News) -> bool {
-        let (steps, row_key) = (&self.replay.steps, news.origin.to_string());
+        let steps = &self.replay.steps;
+        let row_key = news.origin.to_string();
         let own_version_in = |(index, step): (usize, &Step)| {
             let call = step
                 .call
@@ -405,7 +412,8 @@ impl<'a> Explainer<'a> {
         }
         let lead_up_clause = self.narrate_lead_up(step_index, news.origin, 1);
         let citation = self.blame_line(self.line_that_changes_books(step_index), ", at");
-        let (name, title) = (self.node_name(news.origin), self.versioned_title(news));
+        let name = self.node_name(news.origin);
+        let title = self.versioned_title(news);
         let sentence = format!(
             "{lead_up_clause}, {name}'s own row goes back from {title} to version {next_version}{citation}."
         );
@@ -431,7 +439,8 @@ impl<'a> Explainer<'a> {
         if let [_, .., last] = retries[..]
             && retries.iter().all(|message| message.is_blocked())
         {
-            let (from, retry_count) = (self.node_name(undelivered.from), retries.len());
+            let from = self.node_name(undelivered.from);
+            let retry_count = retries.len();
             let sentence =
                 format!("{from} sends it {retry_count} more times, but it never arrives.");
             self.sentences
@@ -475,8 +484,8 @@ impl<'a> Explainer<'a> {
             return;
         };
         self.narrate_message(message.flight.parent, 0);
-        let (holder_name, lacking_node_name) =
-            (self.node_name(gap.holder), self.node_name(gap.lacking_node));
+        let holder_name = self.node_name(gap.holder);
+        let lacking_node_name = self.node_name(gap.lacking_node);
         let message_name = self.message_name(&message.flight.packet);
         let mut sentence = format!(
             "Only now {holder_name} gets {message_name} from {lacking_node_name}, the answer to the earlier message."

@@ -102,10 +102,8 @@ impl<'a> Explainer<'a> {
             self.decisive_step = last.sending_step;
         }
         let line = example.and_then(|(last, _)| self.sending_line_of(last));
-        let (citation, counted_messages) = (
-            self.blame_line(line, ", by"),
-            counted(message_count, "message"),
-        );
+        let citation = self.blame_line(line, ", by");
+        let counted_messages = counted(message_count, "message");
         if let Some((last, _)) = example {
             self.narrate_why_sent(last);
         }
@@ -132,7 +130,8 @@ impl<'a> Explainer<'a> {
         let first = repeats
             .find(|message| message.sending_step > last_fault_step)
             .unwrap_or(last);
-        let (from, to) = (self.node_name(first.from), self.node_name(first.flight.to));
+        let from = self.node_name(first.from);
+        let to = self.node_name(first.flight.to);
         self.narrate_message(first.flight.number, 0);
         self.decisive_step = first.sending_step;
         let citation = self.blame_line(self.sending_line_of(first), ", by");
@@ -142,7 +141,8 @@ impl<'a> Explainer<'a> {
                 self.sentences
                     .insert(Slot::Effect.in_step(step), format!("{to} does not answer."));
                 // The line that does not answer is likelier than the one that asks.
-                (self.decisive_step, self.blamed_line) = (step, None);
+                self.decisive_step = step;
+                self.blamed_line = None;
             }
             (None, _) => {}
         }
@@ -162,11 +162,10 @@ impl<'a> Explainer<'a> {
             .steps
             .last()
             .and_then(|step| self.trace(step)?.last_timer_line);
-        let (citation, name) = (self.blame_line(line, ", by"), self.node_name(node));
-        let (firing_count, pause) = (
-            grouped(Budget::TIMER_FIRINGS_UNTIL_BUSY.into()),
-            Budget::TIMER_PAUSE_MIN,
-        );
+        let citation = self.blame_line(line, ", by");
+        let name = self.node_name(node);
+        let firing_count = grouped(Budget::TIMER_FIRINGS_UNTIL_BUSY.into());
+        let pause = Budget::TIMER_PAUSE_MIN;
         format!(
             "{name} keeps setting timers{citation}: {firing_count} fire in a row, less than {pause} apart."
         )

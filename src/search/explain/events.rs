@@ -71,7 +71,8 @@ impl Explainer<'_> {
         let Some(Finding { mistake, .. }) = finding else {
             return format!("{lead_up_clause}, the rule is broken.");
         };
-        let (line, reason) = (mistake.place.line, mistake.sentence.trim_end_matches('.'));
+        let line = mistake.place.line;
+        let reason = mistake.sentence.trim_end_matches('.');
         self.blamed_line = Some(line);
         format!("{lead_up_clause}, the rule at line {line} is broken: {reason}.")
     }
@@ -108,7 +109,8 @@ impl Explainer<'_> {
 
     /// Narrates how a script breaks a rule of flooding that it claims to follow, and returns the last sentence.
     pub(super) fn explain_broken_flooding_rule(&mut self, rule: Invariant) -> String {
-        let (replay, last_step) = (self.replay, self.replay.steps.last());
+        let replay = self.replay;
+        let last_step = self.replay.steps.last();
         let forwarding = last_step.and_then(|step| {
             Some((
                 step.node?,
@@ -140,10 +142,8 @@ impl Explainer<'_> {
             }
             None => "with far too many others".to_owned(),
         };
-        let (lead_up_clause, name) = (
-            self.narrate_lead_up(self.decisive_step, node, 2),
-            self.node_name(node),
-        );
+        let lead_up_clause = self.narrate_lead_up(self.decisive_step, node, 2);
+        let name = self.node_name(node);
         let citation = self.blame_line(self.sending_line_of(forwarded), ", at");
         self.narrate_why_sent(forwarded);
         format!(
@@ -160,7 +160,8 @@ impl Explainer<'_> {
             old,
         }: RowChange,
     ) -> String {
-        let (last_step, newer_news) = (self.replay.steps.last(), old.unwrap_or(older_news));
+        let last_step = self.replay.steps.last();
+        let newer_news = old.unwrap_or(older_news);
         self.relevant_news = vec![older_news, newer_news];
         self.narrate_path_of_news(node, newer_news, self.decisive_step);
         // A timer may store what has arrived before.
@@ -179,10 +180,8 @@ impl Explainer<'_> {
         let line = self.line_that_changes_books(self.decisive_step);
         let citation = self.blame_line(line, " at");
         self.narrate_wrong_value(node, &older_news.origin.to_string());
-        let (newer_title, older_title) = (
-            self.title_with_origin(newer_news),
-            self.versioned_title(older_news),
-        );
+        let newer_title = self.title_with_origin(newer_news);
+        let older_title = self.versioned_title(older_news);
         let lead_up_clause = self.narrate_lead_up(self.decisive_step, node, 2);
         format!("{lead_up_clause}, {newer_title} is replaced by the older {older_title}{citation}.")
     }
@@ -194,7 +193,8 @@ impl Explainer<'_> {
         node: NodeId,
         messages_max: usize,
     ) -> String {
-        let (name, Some(step)) = (self.node_name(node), self.replay.steps.get(step_index)) else {
+        let name = self.node_name(node);
+        let Some(step) = self.replay.steps.get(step_index) else {
             return "At the start".to_owned();
         };
         match (self.replay.arrived_in(step), &step.call) {

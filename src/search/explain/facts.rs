@@ -140,7 +140,8 @@ impl<'a> Facts<'a> {
         .concat();
         let mut events = self.trace(step_index).events.iter().enumerate().rev();
         events.find_map(|(event_index, event)| {
-            let (line, code) = (event.line(), self.source.tokens_of_line(event.line()));
+            let line = event.line();
+            let code = self.source.tokens_of_line(event.line());
             let field = fields_of_this(code)
                 .find(|it| fields.contains(it) && change_of(code, it).is_some())?;
             let kind = FactKind::IdleWrite(field.to_owned());
@@ -155,7 +156,8 @@ impl<'a> Facts<'a> {
 
     /// Returns the conditions and the empty loops of a step, each result once and the latest first.
     pub(super) fn branches(&self, step_index: usize) -> Vec<Fact> {
-        let (trace, mut facts) = (self.trace(step_index), Vec::<Fact>::new());
+        let trace = self.trace(step_index);
+        let mut facts = Vec::<Fact>::new();
         for (event_index, event) in trace.events.iter().enumerate().rev() {
             let kind = match *event {
                 TraceEvent::Condition(condition) => FactKind::Condition(condition),
@@ -200,7 +202,8 @@ impl<'a> Facts<'a> {
 
     /// Returns the conditions that have led to a fact, the nearest first.
     pub(super) fn guards(&self, fact: &Fact) -> Vec<Fact> {
-        let (mut seen, mut guards) = (Vec::new(), Vec::new());
+        let mut seen = Vec::new();
+        let mut guards = Vec::new();
         for (event_index, condition) in self.trace(fact.step_index).conditions().rev() {
             if event_index > fact.event_index || seen.contains(&condition.start) {
                 continue;
@@ -225,7 +228,8 @@ impl<'a> Facts<'a> {
 
     pub(super) fn sending(&self, message: &SentMessage) -> Option<Fact> {
         let message = self.replay.original_message(message.flight.number)?;
-        let (step_index, to) = (message.sending_step, message.flight.to);
+        let step_index = message.sending_step;
+        let to = message.flight.to;
         let mut sent = self
             .replay
             .sent_in(&self.replay.steps[step_index])
@@ -278,7 +282,8 @@ impl<'a> Facts<'a> {
             .filter(|it| *it <= before)
             .filter(is_end)
             .map(|it| it + 1);
-        let (end, start) = (ends.next().unwrap_or(0), ends.next().unwrap_or(0));
+        let end = ends.next().unwrap_or(0);
+        let start = ends.next().unwrap_or(0);
 
         let mut facts = Vec::<Fact>::new();
         for index in (start..end).rev() {
@@ -335,7 +340,8 @@ impl<'a> Facts<'a> {
 
     /// Returns the code of a fact, and that of the variables and results that it has read, directly or not.
     pub(super) fn code_read_by(&self, fact: &Fact) -> Vec<Token<'a>> {
-        let (mut read, mut code) = (vec![fact.clone()], Vec::new());
+        let mut read = vec![fact.clone()];
+        let mut code = Vec::new();
         for index in 0..READ_FACTS_MAX {
             let Some(reader) = read.get(index) else { break };
             code.extend(self.code_of(reader));
@@ -365,7 +371,8 @@ impl<'a> Facts<'a> {
 
     /// Returns the facts that have made the constants, variables and results of functions that a fact reads.
     fn local_inputs(&self, fact: &Fact) -> Vec<Fact> {
-        let (code, mut inputs) = (&self.code_of(fact), Vec::new());
+        let code = &self.code_of(fact);
+        let mut inputs = Vec::new();
         for (index, name) in code
             .iter()
             .enumerate()
@@ -395,7 +402,8 @@ impl<'a> Facts<'a> {
             return Vec::new();
         }
 
-        let (code, mut inputs) = (&self.code_of(fact), self.local_inputs(fact));
+        let code = &self.code_of(fact);
+        let mut inputs = self.local_inputs(fact);
         for field in fields_of_this(code).filter(|it| !matches!(*it, "port" | "peers")) {
             inputs.extend(self.last_writes(fact, field, mark));
         }

@@ -100,12 +100,13 @@ impl Explainer<'_> {
             return;
         };
         if self.blamed_line.is_none() || !trail.causes.is_empty() {
-            (self.blamed_line, self.decisive_step) =
-                (Some(citation(facts, &best).lines[0]), best.step_index);
+            self.blamed_line = Some(citation(facts, &best).lines[0]);
+            self.decisive_step = best.step_index;
         }
 
         sort::sort_by_key(&mut named, |it| (it.step_index, it.event_index));
-        let (mut narrated_step, mut previous) = (None, None);
+        let mut narrated_step = None;
+        let mut previous = None;
         for (index, fact) in named.iter().enumerate() {
             let is_definition = matches!(fact.kind, FactKind::Defines(..));
             let node = self.replay.steps[fact.step_index]
@@ -135,10 +136,8 @@ impl Explainer<'_> {
                 }
                 _ => format!(" Without that change, {cure}."),
             };
-            let (sentence, lines) = (
-                self.fact_sentence(facts, fact, &lead_up, &ending),
-                citation(facts, fact).lines,
-            );
+            let sentence = self.fact_sentence(facts, fact, &lead_up, &ending);
+            let lines = citation(facts, fact).lines;
 
             // The value of a constant belongs to the sentence about the line that reads it.
             if is_definition

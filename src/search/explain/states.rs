@@ -35,9 +35,11 @@ impl Explainer<'_> {
             (to, fact.step_index + 1),
         ];
         let states = states.map(|(node, index)| replay.state_before(node, index));
-        let (data, code) = (replay.data_of(message), facts.code_read_by(fact));
+        let data = replay.data_of(message);
+        let code = facts.code_read_by(fact);
 
-        let (mut rows, mut shown) = (Table::new(), Vec::new());
+        let mut rows = Table::new();
+        let mut shown = Vec::new();
         for path in self.shown_paths(&states, &code, mark) {
             // A message has the field under its name or another, or is that field, or is one row of it.
             let fields = data.as_object().into_iter().flatten();
@@ -76,7 +78,8 @@ impl Explainer<'_> {
             }
         }
 
-        let (from, to) = (self.node_name(from), self.node_name(to));
+        let from = self.node_name(from);
+        let to = self.node_name(to);
         table(
             &[
                 format!("{from} has"),
@@ -119,10 +122,8 @@ impl Explainer<'_> {
             .into_iter()
             .filter(|it| !matches!(*it, "port" | "peers" | "seen"));
         let fields = judged.chain(read.iter().copied());
-        let (mut open, mut paths) = (
-            Vec::from_iter(fields.map(|it| vec![it.to_owned()])),
-            Vec::new(),
-        );
+        let mut open = Vec::from_iter(fields.map(|it| vec![it.to_owned()]));
+        let mut paths = Vec::new();
         while let Some(path) = open.pop() {
             let maps = states
                 .iter()

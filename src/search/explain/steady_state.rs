@@ -30,10 +30,8 @@ impl<'a> Explainer<'a> {
                 .find(|message| message.arrival_step() >= Some(first_calm_step))
                 .or(arrivals().next())
         };
-        let (example_to_lacking, example_to_holder) = (
-            example_arrival_at(gap.lacking_node),
-            example_arrival_at(gap.holder),
-        );
+        let example_to_lacking = example_arrival_at(gap.lacking_node);
+        let example_to_holder = example_arrival_at(gap.holder);
         let had_no_effect = |message: &&SentMessage| {
             self.replay
                 .learned_from(message)
@@ -76,7 +74,8 @@ impl<'a> Explainer<'a> {
 
     /// Returns the kinds of exchanges by which nodes have learned news; or if none has, those by which they might.
     fn exchange_kinds(&self) -> Vec<ExchangeKind<'a>> {
-        let (replay, mut kinds) = (self.replay, Vec::new());
+        let replay = self.replay;
+        let mut kinds = Vec::new();
         let messages = || replay.messages.values();
         let has_brought_news =
             |message: &&SentMessage| replay.learned_from(message).next().is_some();
@@ -123,7 +122,8 @@ impl<'a> Explainer<'a> {
         kind: ExchangeKind<'a>,
         after_step: usize,
     ) -> bool {
-        let (replay, (from, to)) = (self.replay, opener_and_partner(gap, kind));
+        let replay = self.replay;
+        let (from, to) = opener_and_partner(gap, kind);
         let repeats: Vec<&SentMessage> = self
             .opening_messages(from, kind)
             .filter(|message| message.sending_step > after_step && message.flight.to == to)
@@ -145,10 +145,8 @@ impl<'a> Explainer<'a> {
         let exchange: Vec<&SentMessage> = exchange.map(|(_, message)| message).collect();
         let last = exchange[exchange.len() - 1];
         let clause = |message: &&SentMessage| {
-            let (from, description) = (
-                self.node_name(message.from),
-                self.message_name(&message.flight.packet),
-            );
+            let from = self.node_name(message.from);
+            let description = self.message_name(&message.flight.packet);
             if message.flight.number != first.flight.number {
                 format!("{from} answers with {description}")
             } else if message.flight.packet.rumor().is_some() {
@@ -186,7 +184,8 @@ impl<'a> Explainer<'a> {
         kind: ExchangeKind<'a>,
         after_step: usize,
     ) -> bool {
-        let (replay, (from, to)) = (self.replay, opener_and_partner(gap, kind));
+        let replay = self.replay;
+        let (from, to) = opener_and_partner(gap, kind);
         let is_relevant = |message: &&SentMessage| {
             if kind.is_pull {
                 message.sending_step > after_step
@@ -211,11 +210,9 @@ impl<'a> Explainer<'a> {
             self.title_as_sent_by(gap.news, from)
         };
         let citation = self.blame_line(self.sending_line_of(first), ", at");
-        let (from, receivers, to) = (
-            self.node_name(from),
-            self.node_names(&receivers),
-            self.node_name(to),
-        );
+        let from = self.node_name(from);
+        let receivers = self.node_names(&receivers);
+        let to = self.node_name(to);
         let sentence =
             format!("{from} sends {description} to {receivers}{citation}, but never to {to}.");
         self.sentences
@@ -226,10 +223,8 @@ impl<'a> Explainer<'a> {
 
     /// Says that no exchange begins across the gap any more. Without a kind of exchange, it is the holder that would have to begin.
     fn narrate_silence(&mut self, gap: Gap, kind: Option<ExchangeKind<'a>>, after_step: usize) {
-        let (replay, (from, to)) = (
-            self.replay,
-            opener_and_partner(gap, kind.unwrap_or_default()),
-        );
+        let replay = self.replay;
+        let (from, to) = opener_and_partner(gap, kind.unwrap_or_default());
         let messages_on_link = || {
             replay
                 .messages
@@ -241,7 +236,8 @@ impl<'a> Explainer<'a> {
                 .filter(|message| message.flight.to == to)
                 .last()
         });
-        let (opener, partner) = (self.node_name(from), self.node_name(to));
+        let opener = self.node_name(from);
+        let partner = self.node_name(to);
         let after_step = after_step.max(last_opening.map_or(0, |message| message.sending_step));
         let silence = match last_opening {
             _ if messages_on_link().next().is_none() => {
@@ -310,10 +306,8 @@ impl<'a> Explainer<'a> {
         };
         let step = &self.replay.steps[arrival_step];
         self.narrate_path_of_news(message.from, news, message.sending_step);
-        let (lead_up_clause, name) = (
-            self.narrate_lead_up(arrival_step, lacking_node, 1),
-            self.node_name(lacking_node),
-        );
+        let lead_up_clause = self.narrate_lead_up(arrival_step, lacking_node, 1);
+        let name = self.node_name(lacking_node);
         let wrong_row = step.learned_news().find(|row| {
             row.version == news.version && (row.origin == news.origin || row.book == news.book)
         });
@@ -345,7 +339,8 @@ impl<'a> Explainer<'a> {
 
     /// Says that a node hears the news and does not pass it on as it is. Returns false if nodes never pass on such messages anyway.
     fn try_narrate_faulty_forwarding(&mut self, message: &SentMessage, gap: Gap) -> bool {
-        let (replay, Some(arrival_step)) = (self.replay, message.arrival_step()) else {
+        let replay = self.replay;
+        let Some(arrival_step) = message.arrival_step() else {
             return false;
         };
         let is_forwarded_message = |other: &SentMessage| {
@@ -376,7 +371,8 @@ impl<'a> Explainer<'a> {
         } else {
             " again"
         };
-        let (holder, lacking) = (self.node_name(gap.holder), self.node_name(gap.lacking_node));
+        let holder = self.node_name(gap.holder);
+        let lacking = self.node_name(gap.lacking_node);
         let forwarded = replay
             .sent_in(&replay.steps[arrival_step])
             .filter(|other| other.kind() == message.kind());

@@ -346,10 +346,8 @@ fn a_node_that_ignores_the_news_is_blamed_before_one_that_could_send_it() {
 #[ignore = "slow"]
 fn a_flood_that_goes_wrong_without_any_condition_is_explained() {
     let script = include_str!("../../../tests/scripts/solution.rhai");
-    let (star_of_four, line_of_three) = (
-        "set peers 0; set topology star; new 4",
-        "set peers 0; set topology line; new 3",
-    );
+    let star_of_four = "set peers 0; set topology star; new 4";
+    let line_of_three = "set peers 0; set topology line; new 3";
     let only_first_peer = [(
         "{ send(peer, m); }\n    }",
         "{ send(peer, m); break; }\n    }",

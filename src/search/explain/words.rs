@@ -151,7 +151,8 @@ impl Explainer<'_> {
 
     /// Returns a sentence about nodes that the topology has joined by so many links.
     fn topology_sentence(&self, nodes: &[NodeId], link_count: usize) -> String {
-        let (room, names) = (&self.replay.room, self.names_or_count(nodes));
+        let room = &self.replay.room;
+        let names = self.names_or_count(nodes);
         let is_complete = link_count * 2 == nodes.len() * nodes.len().saturating_sub(1);
         match room.topology() {
             _ if nodes.len() == 2 => format!("{names} are peers."),
@@ -187,10 +188,8 @@ impl Explainer<'_> {
 
     /// Returns `Ada sends Ivo "ack"`, without what becomes of the message.
     pub(super) fn sending_clause(&self, message: &SentMessage) -> String {
-        let (from, to) = (
-            self.node_name(message.from),
-            self.node_name(message.flight.to),
-        );
+        let from = self.node_name(message.from);
+        let to = self.node_name(message.flight.to);
         let packet = &message.flight.packet;
         let only_news = match packet.rumors() {
             [rumor] => Some(News::from_rumor(rumor)),

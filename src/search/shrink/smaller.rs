@@ -27,7 +27,8 @@ fn edited(case: &Case, change: impl FnOnce(&mut Case)) -> Case {
 /// Returns cases without all its actions, without each half, each quarter and so on. Of a long case the finer ones are left for later.
 pub(super) fn fewer_actions(case: &Case) -> Vec<Case> {
     const CASES_MAX: usize = 300;
-    let (mut cases, action_count) = (Vec::new(), case.actions.len());
+    let mut cases = Vec::new();
+    let action_count = case.actions.len();
     let mut chunk_length = action_count;
     while chunk_length > 0 && cases.len() < CASES_MAX {
         for from in (0..action_count).step_by(chunk_length).rev() {
@@ -155,7 +156,8 @@ fn rooms_of_faulty_link(case: &Case) -> Vec<Case> {
     let with_widened_faults = edited(&pair, |case| {
         for timed in &mut case.actions {
             if let CaseAction::Intercept(fault) = &mut timed.action {
-                (fault.first_ordinal, fault.count) = (1, fault.first_ordinal + fault.count - 1);
+                fault.count = fault.first_ordinal + fault.count - 1;
+                fault.first_ordinal = 1;
             }
         }
     });
@@ -301,10 +303,8 @@ pub(super) fn with_repick_as_favourites(
 
 /// Returns the action that gives a node a new favourite at about that time.
 pub(super) fn favourite_action(&(at, node): &(SimTime, NodeId)) -> Option<TimedAction> {
-    let (at_ms, node) = (
-        at.as_micros() / 1_000,
-        NodeIndex::try_from(node.0.checked_sub(node_id(0).0)?).ok()?,
-    );
+    let at_ms = at.as_micros() / 1_000;
+    let node = NodeIndex::try_from(node.0.checked_sub(node_id(0).0)?).ok()?;
     let action = CaseAction::NewFavourite(node, at_ms as usize % TITLES.len());
     Some(TimedAction { at_ms, action })
 }

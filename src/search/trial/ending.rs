@@ -193,8 +193,8 @@ impl Trial {
             .is_some_and(|suspicion| suspicion.do_nodes_agree != do_nodes_agree);
         if progress > self.wait_state.best_progress || has_suspicion_changed {
             self.wait_state.best_progress = progress.max(self.wait_state.best_progress);
-            (self.wait_state.last_progress, self.wait_state.suspicion) =
-                (self.sample_traffic(), None);
+            self.wait_state.last_progress = self.sample_traffic();
+            self.wait_state.suspicion = None;
         }
         if self.wait_state.began_at
             > self.plan.last_command_at() + self.span_of_rounds(FAULT_ROUNDS_MAX)
@@ -238,10 +238,8 @@ impl Trial {
         {
             return true;
         }
-        let (last_progress, stretch_factor) = (
-            self.wait_state.last_progress,
-            self.subject.round_stretch_factor(),
-        );
+        let last_progress = self.wait_state.last_progress;
+        let stretch_factor = self.subject.round_stretch_factor();
         let (_, pair_count) = self.room.coverage().pairs();
         let is_costly = self.messages_sent() - last_progress.messages_sent
             > CHEAP_WAIT_MESSAGES_MAX

@@ -27,7 +27,8 @@ impl Trial {
     pub(super) fn verdict_after_overtime(&mut self, verdict: Verdict) -> Option<Verdict> {
         match (&self.overtime, verdict) {
             (Overtime::Allowed, Verdict::Failed(late)) if late.kind() == BugKind::Late => {
-                (self.overtime, self.subject.agreement_time_limit) = (Overtime::Begun(late), None);
+                self.overtime = Overtime::Begun(late);
+                self.subject.agreement_time_limit = None;
                 None
             }
             (_, Verdict::Failed(it)) if it.kind().is_standstill() => Some(Verdict::Failed(it)),

@@ -90,7 +90,8 @@ impl Trial {
 
     /// Finds messages that multiply by way of timers.
     fn in_flight_limit_failure(&self) -> Option<Failure> {
-        let (network, in_flight_max) = (self.room.network(), 20 * self.cascade_max());
+        let network = self.room.network();
+        let in_flight_max = 20 * self.cascade_max();
         if network.in_flight() as u64 <= in_flight_max {
             return None;
         }
@@ -108,7 +109,8 @@ impl Trial {
 
     /// Reads the new entries of the log, notes their faults and favourites, and returns a mistake or a cascade among them.
     fn process_new_entries(&mut self) -> Option<Failure> {
-        let (cascade_max, mut has_fault) = (self.cascade_max(), false);
+        let cascade_max = self.cascade_max();
+        let mut has_fault = false;
         let journal = self.room.simulation.journal();
         for entry_number in
             std::mem::replace(&mut self.journal_entries_read, journal.length())..journal.length()

@@ -12,10 +12,8 @@ use crate::search::verdict::Verdict;
 impl Trial {
     /// Returns what the run has tried.
     pub(in crate::search) fn count_tried(&self, verdict: &Verdict) -> Tried {
-        let (node_count, traffic) = (
-            self.room.members().len() as u64,
-            self.room.network().tally(),
-        );
+        let node_count = self.room.members().len() as u64;
+        let traffic = self.room.network().tally();
         let reached_limit = match verdict {
             Verdict::ReachedScriptLimit(mistake) => Some(ReachedLimit {
                 nodes: node_count,

@@ -22,7 +22,8 @@ impl Simulation {
         let network = &self.network;
         let holds = network.is_balanced(flight);
         self.invariants.check_many(events, Invariant::Conservation, holds, network.now(), move || {
-            let (messages, bytes) = (network.tally(), network.tally_of_bytes());
+            let messages = network.tally();
+            let bytes = network.tally_of_bytes();
             format!(
                 "the counters do not add up: messages {messages:?}, bytes {bytes:?}, in flight {:?}",
                 network.amount_in_flight()
@@ -34,7 +35,9 @@ impl Simulation {
     #[inline(always)]
     pub(super) fn check_arrival(&mut self, flight: &Flight) {
         self.check_conservation(1, Some(flight));
-        let (now, links, Some(from)) = (self.now(), &self.network.links, flight.from) else {
+        let now = self.now();
+        let links = &self.network.links;
+        let Some(from) = flight.from else {
             return;
         };
         // The bound only applies if the latency has not changed since the message was sent.
@@ -75,7 +78,8 @@ impl Simulation {
         packet: &Packet,
         cause: Cause<'_>,
     ) {
-        let (now, count) = (self.now(), receivers.len() as u64);
+        let now = self.now();
+        let count = receivers.len() as u64;
         // Mostly they are its peers in order, except one.
         let are_peers = self.everybody.is_none() && {
             let peers = self.member(from).node.peers();
@@ -137,7 +141,8 @@ impl Simulation {
     /// Checks that a node passes a message on only once. A node whose memory of seen messages is full may do so again.
     #[inline(never)]
     pub(in crate::simulation) fn check_passed_on(&mut self, id: NodeId, message: &Message) {
-        let (now, Some(member)) = (self.now(), self.members.get(id)) else {
+        let now = self.now();
+        let Some(member) = self.members.get(id) else {
             return;
         };
         let (high, low) = message.uuid.as_u64_pair();

@@ -31,8 +31,10 @@ impl Simulation {
         let ignores_seen = !self.mode.is_checked()
             && self.choice.about().floods
             && self.settings.forget().is_none();
-        let (is_large, is_whole) = (self.is_large(), self.network.links.is_whole());
-        let (mut lost, mut duplicates) = (0, 0);
+        let is_large = self.is_large();
+        let is_whole = self.network.links.is_whole();
+        let mut lost = 0;
+        let mut duplicates = 0;
         let mut is_reached = self.is_reached(goals[0]) || self.is_reached(goals[1]);
         while self.work < enough && !is_reached {
             if is_large {
@@ -40,7 +42,8 @@ impl Simulation {
             } else if CAN_PREFETCH {
                 self.look_ahead(ignores_seen);
             }
-            let (before, members) = (self.now(), &self.members);
+            let before = self.now();
+            let members = &self.members;
             let Some(plain) = self.network.try_fast_delivery(
                 limit,
                 (ignores_lost, is_whole),
@@ -87,7 +90,8 @@ impl Simulation {
         if !self.now().as_micros().is_multiple_of(period.as_micros()) {
             return;
         }
-        let (members, choice) = (&mut self.members, &self.choice);
+        let members = &mut self.members;
+        let choice = &self.choice;
         let pass = |id, timer: &_| match members.get_mut(id) {
             Some(member) if member.status == Status::Up && member.node.is_idle(*timer, choice) => {
                 unshare(&mut member.node).pass_idle_round();

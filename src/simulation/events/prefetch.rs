@@ -36,7 +36,8 @@ impl Simulation {
         prefetch(&*self.members.get(self.network.upcoming(5)?.to)?.node);
         for nth in [3, 2] {
             let flight = self.network.upcoming(nth)?;
-            let (node, rumor) = (&self.members.get(flight.to)?.node, flight.packet.rumor());
+            let node = &self.members.get(flight.to)?.node;
+            let rumor = flight.packet.rumor();
             let is_second = nth == 2;
             node.books()
                 .prefetch(rumor.map_or(id, |rumor| rumor.origin), is_second);

@@ -122,7 +122,8 @@ fn the_goal_loss_means_the_next_loss() {
 fn a_favourite_is_known_from_the_message_that_brings_it() {
     let mut run = room(THREE);
     let knows = goal(&run, "run until ada knows bob");
-    let (ada, bob) = (NodeId(81), NodeId(82));
+    let ada = NodeId(81);
+    let bob = NodeId(82);
     assert_eq!(
         knows,
         Goal::Favourite {

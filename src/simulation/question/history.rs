@@ -106,7 +106,8 @@ impl Simulation {
         }
         let is_too_large = question == Question::Value && self.members.len() > REPLICAS_MAX;
         if question.has_one_answer() && !is_too_large && self.now() >= self.answers.next_at {
-            let (sample, round) = (Sample::of(self.now(), &self.poll(question)), self.round());
+            let sample = Sample::of(self.now(), &self.poll(question));
+            let round = self.round();
             Rc::make_mut(&mut self.answers).add(sample, round);
         }
     }

@@ -121,10 +121,8 @@ fn the_true_value_is_the_one_that_replicas_reach_after_a_partition() {
         book 8001 Kim\nrun 1s\ndelete 8001\nrun 10s";
     for kind in ["g-set", "pn-counter", "lww", "or-set"] {
         let protocol = format!("crdt {kind} over fixed");
-        let (split, healed) = (
-            room(&protocol, apart),
-            room(&protocol, &format!("{apart}\nheal\nrun 20s")),
-        );
+        let split = room(&protocol, apart);
+        let healed = room(&protocol, &format!("{apart}\nheal\nrun 20s"));
         assert!(polled(&split).1 < 5, "{kind}");
         assert_eq!(polled(&healed), (Question::Value, 5, 5), "{kind}");
         assert_eq!(split.truth(), healed.answer(NodeId(8005)), "{kind}");
@@ -135,7 +133,8 @@ fn the_true_value_is_the_one_that_replicas_reach_after_a_partition() {
 fn the_history_of_answers_is_bounded_and_only_kept_with_a_log() {
     let mut run = room("push-sum over fixed", "run 10min");
     let history = run.answer_history();
-    let (first, last) = (&history[0], &history[history.len() - 1]);
+    let first = &history[0];
+    let last = &history[history.len() - 1];
     assert!(
         (64..=128).contains(&history.len()),
         "{} samples",

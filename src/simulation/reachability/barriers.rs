@@ -90,7 +90,8 @@ impl Simulation {
 
     /// Returns for each node, by index, an earlier node whose links are open and closed like its own, or else itself.
     pub(super) fn alike_in_barriers(&self) -> Vec<usize> {
-        let (network, links) = (&self.network, &self.network.links);
+        let network = &self.network;
+        let links = &self.network.links;
         let cuts =
             || std::iter::once(&links.cuts).chain(links.layers().iter().map(|(_, layer)| layer));
 

@@ -204,7 +204,8 @@ impl UnionFind {
         if !(self.is_present[a] && self.is_present[b]) {
             return;
         }
-        let (a, b) = (self.root(a), self.root(b));
+        let a = self.root(a);
+        let b = self.root(b);
         if a != b {
             self.parent[a.max(b)] = a.min(b);
             self.count -= 1;

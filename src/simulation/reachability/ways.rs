@@ -249,7 +249,8 @@ impl<'a> Ways<'a> {
             return Some(way);
         }
 
-        let (from, to) = (self.id(from), self.id(link.other));
+        let from = self.id(from);
+        let to = self.id(link.other);
         let hurdle = match self.run.barrier(from, to) {
             Some(barrier) => Some(Hurdle::Closed(barrier)),
             None if is_pushed => None,
@@ -441,7 +442,8 @@ impl<'a> Ways<'a> {
     /// Returns the teller that a new link to a node should start from, if possible a running one, and what would block that link.
     pub(crate) fn new_link(&self, tellers: &Tellers, to: usize) -> Option<(NodeId, Option<Block>)> {
         let from = *tellers.nodes.iter().min_by_key(|at| !self.is_up[**at])?;
-        let (teller, node) = (self.id(from), self.id(to));
+        let teller = self.id(from);
+        let node = self.id(to);
         // A membership protocol drops a peer that never replies.
         let needs_replies = !tellers.routes[from].pushes || self.run.peering() != Peering::Fixed;
 

@@ -50,7 +50,9 @@ impl Simulation {
             return;
         };
         schedule.strikes += 1;
-        let (plan, strikes, since) = (schedule.plan.clone(), schedule.strikes, schedule.since);
+        let plan = schedule.plan.clone();
+        let strikes = schedule.strikes;
+        let since = schedule.since;
         match timing(&plan) {
             Some((command, lasts, _, again)) => {
                 self.schedule_strike(number, now + again);

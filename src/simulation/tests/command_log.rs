@@ -141,7 +141,8 @@ fn an_entry_names_the_nodes_of_its_command_up_to_a_limit() {
         let line = entry.what.line().expect("a command").clone();
         (line.nodes, line.ways)
     };
-    let (ada, tod) = (NodeId(1), NodeId(2));
+    let ada = NodeId(1);
+    let tod = NodeId(2);
     run.play("cut tod <-> ada");
     assert_eq!(line(&run), (vec![ada, tod], vec![(tod, ada), (ada, tod)]));
     run.play("every 10s for 5s hold ada -> tod");

@@ -129,7 +129,8 @@ fn duplicated_messages_are_applied_once() {
         let rumor = format!("send 8001 {rumor}\nrun 5s");
         let once = room(&format!("{begin}\n{rumor}"));
         let twice = room(&format!("{begin}\nduplicate {share}\n{rumor}"));
-        let (a, b) = (once.summary(), twice.summary());
+        let a = once.summary();
+        let b = twice.summary();
         assert_eq!(applied(&once), applied(&twice));
         assert_eq!((a.duplicated, a.new), (0, b.new));
         assert!(b.duplicated > 0 && b.duplicates > a.duplicates, "{b:?}");

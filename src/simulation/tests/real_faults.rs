@@ -82,7 +82,8 @@ fn a_clock_jump_makes_all_peers_seem_silent() {
         };
         assert_eq!(dead(&run, 8003), 0, "{protocol}");
         run.play(&format!("clock 8003 1m\n{until_judged}"));
-        let (shifted, others) = (dead(&run, 8003), dead(&run, 8004));
+        let shifted = dead(&run, 8003);
+        let others = dead(&run, 8004);
         assert!(
             shifted >= least && others == 0,
             "{protocol}: {shifted}, {others}"

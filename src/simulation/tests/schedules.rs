@@ -210,7 +210,9 @@ fn scheduled_link_settings_override_manual_ones_until_they_end() {
 fn a_schedule_restores_a_node_unless_its_state_was_changed_since() {
     // The command of a schedule from 1 s to 1.5 s, the command of a person at 1.2 s, and ada's states then and after
     // 1.5 s.
-    let (up, frozen, dead) = (Status::Up, Status::Frozen, Status::Dead);
+    let up = Status::Up;
+    let frozen = Status::Frozen;
+    let dead = Status::Dead;
     for (schedule, person, then, after) in [
         ("freeze ada", "", frozen, up),
         ("freeze ada", "freeze ada", frozen, frozen),

@@ -160,7 +160,8 @@ impl AnswerWatch {
         run: &Simulation,
         mut wrong: WrongAnswer,
     ) -> OverdueAnswer {
-        let (now, requests) = (run.now(), run.requests().taken());
+        let now = run.now();
+        let requests = run.requests().taken();
         let since = match (&mut wrong.flaw, &wrong.answer) {
             (Flaw::Members { missing, extra }, _) => {
                 let mut wrong_since =
@@ -286,8 +287,10 @@ pub(super) enum LateDetection {
 /// Lets a copy of the room run on, to see what becomes of a dead member in an answer. `None` if that takes too long.
 pub(super) fn late_detection(run: &Simulation, overdue: &OverdueAnswer) -> Option<LateDetection> {
     let member = *dead_members(&overdue.wrong_answer).first()?;
-    let (port, mut dropped_at) = (member.port()?, overdue.dropped_at);
-    let (mut run, work_max) = (run.clone(), run.work() + SLOW_DETECTOR_WORK_MAX);
+    let port = member.port()?;
+    let mut dropped_at = overdue.dropped_at;
+    let work_max = run.work() + SLOW_DETECTOR_WORK_MAX;
+    let mut run = run.clone();
     loop {
         let now = run.now();
         let is_listed = matches!(run.answer(overdue.wrong_answer.node)?, Answer::Ports(ports) if ports.contains(&port));

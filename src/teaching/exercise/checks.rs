@@ -46,7 +46,8 @@ pub(super) fn run_all<'a>(
     let shared_program = (checks.len() > 1)
         .then(|| compile(&all_functions).ok())
         .flatten();
-    let (mut operations_used, mut printed_count) = (0, 0);
+    let mut operations_used = 0;
+    let mut printed_count = 0;
     checks.iter().enumerate().map(move |(index, check)| {
         if operations_used >= ALL_CHECKS_OPERATIONS_MAX {
             return failed_result(failure_with_hint(format!(

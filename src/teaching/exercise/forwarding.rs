@@ -156,7 +156,8 @@ impl ForwardingChecker {
         self.received_ids.entry(key).or_default();
         let name_of = |id| run.directory().label(id);
         let violation = |verb: &str, receiver: NodeId, rule: &str| {
-            let (origin, receiver) = (name_of(message.origin), name_of(receiver));
+            let origin = name_of(message.origin);
+            let receiver = name_of(receiver);
             let description = format!("{verb} a message about {origin} to {receiver}{rule}");
             Err(RuleViolation { node, description })
         };

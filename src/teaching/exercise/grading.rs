@@ -299,7 +299,8 @@ impl Grading {
             Some(attempt) => Ok(attempt),
             None => self.exercise.attempt(room, &self.code, seed),
         };
-        let (mut warnings, mut inquiry) = (Vec::new(), None);
+        let mut warnings = Vec::new();
+        let mut inquiry = None;
         let result = match attempt {
             Ok(mut attempt) => {
                 let Some(result) = attempt.advance_with_details(work_max) else {

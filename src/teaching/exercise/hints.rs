@@ -171,10 +171,8 @@ mod tests {
         let flood =
             include_str!("../../../protocols/flooding.rhai").replace("const SAME_AS", "// ");
         let counter = include_str!("../../../tests/scripts/counter/counts.rhai");
-        let (line, sum) = (
-            "set peers 0; set topology line; new 3",
-            "new 2; at 3s request 8001 5",
-        );
+        let line = "set peers 0; set topology line; new 3";
+        let sum = "new 2; at 3s request 8001 5";
         for (code, commands, cause) in [
             (
                 flood.replace("ttl: 8", "ttl: 1"),

@@ -103,11 +103,13 @@ impl OwnJudge {
         }
 
         if is_over || self.program.reads_time || scene != self.scene {
-            let (room, mut state) = (room_value(run, &scene.nodes, is_over), self.state.clone());
+            let room = room_value(run, &scene.nodes, is_over);
+            let mut state = self.state.clone();
             let result = self.program.call(room, &mut state, run.seed(), run.now());
             self.ruling =
                 result.map_err(|error| self.describe(&error, run, &scene.nodes, is_over))?;
-            (self.scene, self.state) = (scene, state);
+            self.scene = scene;
+            self.state = state;
         }
         Ok(self.ruling.clone())
     }
@@ -138,7 +140,8 @@ impl OwnJudge {
             clauses.push("the room was empty".to_owned());
         }
 
-        let (line, at) = (error.place.line, tenths(run.now()));
+        let line = error.place.line;
+        let at = tenths(run.now());
         format!(
             "the judge has an error in line {line} of the exercise. {} At {at}, {}",
             whole(&error.sentence),

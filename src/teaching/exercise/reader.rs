@@ -154,7 +154,8 @@ impl<'a> CommentLine<'a> {
     /// Reads a line of the file; `None` if it is no comment, or an empty one.
     fn parse(number: usize, line: &'a str) -> Option<Self> {
         let comment = Comment::of(line)?;
-        let (indent, text) = (comment.indent(), comment.text());
+        let indent = comment.indent();
+        let text = comment.text();
         let field = comment.field().filter(|_| indent < CODE_INDENT);
 
         (!text.is_empty()).then_some(Self {
@@ -685,7 +686,8 @@ impl Reader {
     }
 
     fn begin_block(&mut self, block: CodeBlock) {
-        (self.block, self.block_indent) = (block, None);
+        self.block = block;
+        self.block_indent = None;
     }
 
     /// Adds a line to the current block. It keeps its indentation beyond that of the block.

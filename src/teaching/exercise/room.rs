@@ -296,7 +296,8 @@ impl RoomAttempt {
         forwarding_violation.or(peer_violation).map_or(
             Ok(()),
             |RuleViolation { node, description }| {
-                let (at, name) = (seconds(run.now()), run.directory().label(node));
+                let at = seconds(run.now());
+                let name = run.directory().label(node);
                 Err(RoomFailure::broken_rule(
                     format!("at {at}, {name} {description}"),
                     Some(node),
@@ -311,7 +312,8 @@ impl RoomAttempt {
         let sent = run.network().tally().sent;
         let round_index = run.now().as_micros() / run.round().as_micros().max(1);
         if round_index != self.round_index {
-            (self.round_index, self.sent_before_round) = (round_index, sent);
+            self.round_index = round_index;
+            self.sent_before_round = sent;
         }
         let sentence = match self.messages_per_round_max {
             Some(budget) if sent - self.sent_before_round > budget => {
@@ -325,7 +327,8 @@ impl RoomAttempt {
                     }
                     None => "Is each message passed on only once, and do timers multiply",
                 };
-                let (at, budget) = (seconds(run.now()), counted(budget, "message"));
+                let at = seconds(run.now());
+                let budget = counted(budget, "message");
                 format!("at {at}, the room has sent more than {budget} in one round. {hint}?")
             }
             None if sent > TOTAL_MESSAGES_MAX => {

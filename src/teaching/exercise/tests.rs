@@ -636,11 +636,10 @@ fn time_slices_change_no_result_and_the_link_of_a_failure_stops_at_its_moment() 
     let mut run = link.begin().expect("a run");
     run.run_to(link.moment.expect("a moment"))
         .expect("it replays");
-    let (run, node) = (&run.simulation, failed_run.node.expect("a node"));
-    let (at, name) = (
-        crate::base::time::seconds(run.now()),
-        run.directory().label(node),
-    );
+    let run = &run.simulation;
+    let node = failed_run.node.expect("a node");
+    let at = crate::base::time::seconds(run.now());
+    let name = run.directory().label(node);
     assert!(
         report
             .explanation

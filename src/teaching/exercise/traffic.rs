@@ -29,7 +29,8 @@ impl TrafficWatch {
         if std::mem::replace(&mut self.sent_count, sent) == sent {
             return None;
         }
-        let (last_counted_number, mut violation) = (self.last_counted_flight_number, None);
+        let last_counted_number = self.last_counted_flight_number;
+        let mut violation = None;
         for flight in run
             .network()
             .flights_unsorted()

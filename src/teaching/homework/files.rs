@@ -245,7 +245,8 @@ impl Unpacker {
         depth: usize,
     ) -> Result<Vec<Listed<'a>>, String> {
         let count_max = self.entries_left / if depth == 0 { 1 } else { 2 };
-        let (mut entries, mut folders) = (Vec::new(), BTreeSet::new());
+        let mut entries = Vec::new();
+        let mut folders = BTreeSet::new();
         for header in archive.entries() {
             let entry = Listed::new(entries.len(), header.map_err(|_| DAMAGED_ARCHIVE)?);
             if !entry.is_folder() || folders.insert(entry.path.clone()) {

@@ -228,7 +228,8 @@ fn a_file_that_cannot_be_marked_is_named_and_stops_nothing() {
 
 #[test]
 fn the_wins_of_two_files_of_a_student_count_in_any_order() {
-    let (first, second) = (file("=Ada L", 1), file("=ada l", 3));
+    let first = file("=Ada L", 1);
+    let second = file("=ada l", 3);
     let second = second.replace(first.lines().nth(3).unwrap(), "");
     let marks = marked(&[("a", &first), ("b", &second), ("a", &first)]);
 
@@ -265,7 +266,8 @@ fn what_a_course_site_adds_has_no_row_unless_it_is_all_that_a_student_gave() {
     let name = |student: &str, rest: &str| {
         format!("Week 3_{student}_attempt_2026-12-20-10-15-00{rest}.txt")
     };
-    let (own, earlier_marks) = (file("s1", 1), marked(&[("a", &file("s9", 1))]).csv_file());
+    let own = file("s1", 1);
+    let earlier_marks = marked(&[("a", &file("s9", 1))]).csv_file();
 
     let marks = marked(&[
         (&name("s1", ""), RECEIPT),

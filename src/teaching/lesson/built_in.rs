@@ -134,7 +134,8 @@ pub fn restore_failure_story(loaded_run: &mut LoadedRun) {
     if let Some(failure) =
         failures.find(|failure| begins_like(&loaded_run.beginning.simulation, failure))
     {
-        (loaded_run.title, loaded_run.story) = (failure.title, failure.story);
+        loaded_run.title = failure.title;
+        loaded_run.story = failure.story;
     }
 }
 

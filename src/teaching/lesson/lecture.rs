@@ -73,7 +73,8 @@ pub(super) fn is_list(words: &str) -> bool {
 /// Splits a file at each `# lesson:`, and at each `# part:` if asked to.
 fn split(file: &str, at_parts: bool) -> Vec<Section> {
     let lines = Vec::from_iter(file.lines());
-    let (mut all, mut section) = (Vec::new(), Section::default());
+    let mut all = Vec::new();
+    let mut section = Section::default();
 
     for (index, line) in lines.iter().enumerate() {
         let mut next = Section {
@@ -86,7 +87,8 @@ fn split(file: &str, at_parts: bool) -> Vec<Section> {
             }
             Some(("lesson", _)) if begins_with_title(&lines[index + 1..]) => {}
             Some(("lesson", title)) => {
-                (next.lines_before, next.is_titled) = (index, true);
+                next.lines_before = index;
+                next.is_titled = true;
                 next.text = format!("# {title}\n");
             }
             Some(("part", list)) if at_parts && is_list(list) => {

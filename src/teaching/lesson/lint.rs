@@ -209,12 +209,15 @@ fn check_lines(text: &str) -> LineProblems {
         |line: &str| Comment::of(line).is_some_and(|comment| !comment.text().is_empty());
     let title_line_number = text.lines().position(has_words).map(|index| index + 1);
     let has_about = lines_with_keys(text, &["about"]).next().is_some();
-    let (is_puzzle, has_fixes) = (is_puzzle(text), has_fixes(text));
+    let is_puzzle = is_puzzle(text);
+    let has_fixes = has_fixes(text);
     let last_caption_line_number = lines_with_keys(text, &["at"])
         .last()
         .map(|(number, _)| number);
-    let (mut problems, mut keys_so_far) = (Vec::new(), Vec::new());
-    let (mut has_misspelt_key, mut is_sentence_open) = (false, false);
+    let mut problems = Vec::new();
+    let mut keys_so_far = Vec::new();
+    let mut has_misspelt_key = false;
+    let mut is_sentence_open = false;
     for (number, line) in (1..).zip(text.lines()) {
         let mut report = |sentence: String| {
             problems.push(Problem {
@@ -327,7 +330,8 @@ fn misspelt_key_sentence(
             .split_inclusive([':', '：'])
             .next()
             .unwrap_or_default();
-        let (head, example) = (printable(head), example_of(key));
+        let head = printable(head);
+        let example = example_of(key);
         return Some(format!(
             "a lesson has no line {head}; did you mean {example}?"
         ));
@@ -406,7 +410,8 @@ fn rehearsal_problems(
         // An error without a line is put at the title.
         Err(halt) => return vec![halt_problem(1, halt)],
     };
-    let (mut problems, mut main_run) = (Vec::new(), run_at_start.clone());
+    let mut problems = Vec::new();
+    let mut main_run = run_at_start.clone();
     let has_reached_answer = play_captions(lesson, &mut main_run, work_left, &mut problems);
     for (line, commands) in lines_with_keys(&lesson.text, &["race"]) {
         let halt = run_at_start.clone().apply_commands(commands).err();
@@ -504,7 +509,8 @@ fn early_result_problem(
     line: usize,
     run_at_answer: &Simulation,
 ) -> Option<Problem> {
-    let (result, now) = (&thing_to_try.result, run_at_answer.now());
+    let result = &thing_to_try.result;
+    let now = run_at_answer.now();
     let is_early = !thing_to_try.begins_again && !result.text.is_empty() && result.at < now;
     is_early.then(|| Problem {
         line,

@@ -48,7 +48,8 @@ pub(super) const SHOW_WORDS: [&str; 11] = [
 impl PictureOptions {
     /// Reads a list of options, up to the first unknown word. Also returns a sentence for each mistake.
     pub(super) fn parse(text: &str) -> (Self, Vec<String>) {
-        let (mut options, mut problems) = (Self::default(), Vec::new());
+        let mut options = Self::default();
+        let mut problems = Vec::new();
         let mut words = text.split([',', ' ']).filter(|word| !word.is_empty());
         while let Some(word) = words.next() {
             match word {
@@ -116,7 +117,8 @@ pub(crate) struct LessonPresentation {
 impl LessonPresentation {
     /// Reads it from the text of a lesson. A `# show:` line holds for all lines below it, up to the next, which resets every option.
     pub(crate) fn of(lesson: &Lesson) -> Self {
-        let (mut presentation, mut options) = (Self::default(), PictureOptions::default());
+        let mut presentation = Self::default();
+        let mut options = PictureOptions::default();
         for KeyedLine { key, value, .. } in lesson.text.lines().filter_map(KeyedLine::parse) {
             match key {
                 "show" => (options, _) = PictureOptions::parse(value),

@@ -107,7 +107,8 @@ fn advice(advice: &Advice) -> Value {
         Destination::Below(line) => ("below", Some(line)),
         Destination::End => ("end", None),
     };
-    let (also, replaced) = (advice.also.iter(), advice.paste.replaced());
+    let also = advice.also.iter();
+    let replaced = advice.paste.replaced();
     json!({
         "name": advice.paste.name,
         "value": advice.paste.value,

@@ -39,7 +39,9 @@ pub(super) fn report(answer: &Answer, given: Conditions, has_details: bool) -> S
             (name, _) => format!("{name}, with"),
         };
         if !pool.figures.is_empty() {
-            let (nodes, latency, loss) = (given.nodes, given.latency, f64::from(given.loss) / 1e4);
+            let nodes = given.nodes;
+            let latency = given.latency;
+            let loss = f64::from(given.loss) / 1e4;
             text += &format!("\n{name} {nodes} nodes, {latency} latency and {loss}% loss{hint}:\n");
             text += &figures(pool, has_details);
             let notes = if has_details {
@@ -98,7 +100,8 @@ fn change(advice: &Advice) -> String {
     let old = advice.paste.replaced().map(|it| printable(&it.old));
     let old = old.map_or(String::new(), |old| format!("    {old}\nwith\n"));
     let lines = advice.line.lines().map(|line| format!("    {line}\n"));
-    let (instruction, new) = (advice.paste.instruction(), lines.collect::<String>());
+    let instruction = advice.paste.instruction();
+    let new = lines.collect::<String>();
     format!("Advice: {instruction}\n{old}{new}")
 }
 

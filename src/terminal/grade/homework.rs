@@ -22,7 +22,8 @@ pub(super) fn mark(link: &str, arguments: &GradeArguments) -> Result<bool, Strin
     let homework = Homework::of_address(link)?
         .ok_or("the link has no &homework=; copy it whole, and put it in quotes")?;
 
-    let (mut files, mut visited) = (Vec::new(), BTreeSet::new());
+    let mut files = Vec::new();
+    let mut visited = BTreeSet::new();
     for path in &arguments.folders {
         let name = path.to_string_lossy().trim_end_matches('/').to_owned();
         fs::metadata(path).map_err(|e| format!("{name} cannot be read: {e}; check its name"))?;

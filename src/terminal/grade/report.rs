@@ -94,7 +94,8 @@ pub(super) struct Table<'a> {
 impl<'a> Sheet<'a> {
     /// Returns the sheet of an exercise. Links begin with the address of the `page`, if there is one.
     pub(super) fn new(exercise: &'a Exercise, scope: Scope, page: Option<&str>) -> Self {
-        let (steps, is_by_rooms) = (exercise.steps.iter(), scope == Scope::Rooms);
+        let steps = exercise.steps.iter();
+        let is_by_rooms = scope == Scope::Rooms;
         let parts = if is_by_rooms {
             let rooms = steps
                 .flat_map(|step| &step.rooms)
@@ -235,7 +236,8 @@ impl<'a> Sheet<'a> {
             );
         }
         let mut text = String::new();
-        let (mut step, mut above): (_, Option<&FailureReport>) = (None, None);
+        let mut step = None;
+        let mut above: Option<&FailureReport> = None;
         for item in grading.items() {
             if !self.is_by_rooms && step.replace(item.step_index) != Some(item.step_index) {
                 let gap = if text.is_empty() { "" } else { "\n" };
@@ -340,7 +342,8 @@ impl Grade {
 impl Table<'_> {
     /// Returns the list of the parts, and the heading of the columns.
     pub(super) fn heading(&self) -> String {
-        let (word, mut text) = (capital(self.sheet.part()), String::new());
+        let word = capital(self.sheet.part());
+        let mut text = String::new();
         for (number, title) in (1..).zip(&self.sheet.parts) {
             let _ = writeln!(text, "{word} {number}: {}", printable(title));
         }
@@ -376,7 +379,8 @@ impl Table<'_> {
             let _ = write!(line, " {:>2}", part(number));
         }
         let _ = write!(line, "  {sum:>6}  ");
-        let (indent, hint) = (line.width(), printable(hint));
+        let indent = line.width();
+        let hint = printable(hint);
         line += &match self.width.map(|width| width.saturating_sub(indent)) {
             Some(width) if width >= HINT_WIDTH_MIN => {
                 wrapped(&hint, width).replace('\n', &format!("\n{:indent$}", ""))

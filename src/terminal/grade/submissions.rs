@@ -265,7 +265,8 @@ impl Source {
 
     /// Puts a file, or else a folder, at the path of some names below this folder. Of two with one path, the later gets a number.
     fn insert<'a>(&mut self, names: impl Iterator<Item = &'a str>, file: Option<Self>) {
-        let (mut place, mut names) = (self, names.peekable());
+        let mut place = self;
+        let mut names = names.peekable();
         while let Some(name) = names.next() {
             let Self::Unpacked(folder) = place else {
                 return;
@@ -363,10 +364,8 @@ impl Found {
         let cannot = |e| format!("this folder cannot be read: {e}");
         match folder {
             Source::Disk(path) => {
-                let (entries, real) = (
-                    entries(&path).map_err(cannot)?,
-                    fs::canonicalize(&path).map_err(cannot)?,
-                );
+                let entries = entries(&path).map_err(cannot)?;
+                let real = fs::canonicalize(&path).map_err(cannot)?;
                 self.above.insert(real.clone());
                 let items = entries
                     .into_iter()
@@ -389,7 +388,8 @@ impl Found {
     }
 
     fn add_all(&mut self, items: Vec<(String, Source)>, prefix: &str, is_of_class: bool) {
-        let (mut files, mut sources) = (Vec::new(), Vec::new());
+        let mut files = Vec::new();
+        let mut sources = Vec::new();
         for (name, source) in items {
             let kind = source.kind(&name);
             let is_of_system = if kind == Kind::Folder {
@@ -412,10 +412,8 @@ impl Found {
             let wanted = files.iter().filter(|(_, kind)| is_wanted(*kind));
             BTreeSet::from_iter(wanted.map(|(name, _)| author(name, &receipts)))
         };
-        let (authors, with_files) = (
-            authors_of(|kind| kind == Kind::Script),
-            authors_of(|kind| kind != Kind::Receipt),
-        );
+        let authors = authors_of(|kind| kind == Kind::Script);
+        let with_files = authors_of(|kind| kind != Kind::Receipt);
         let is_only_one = files
             .iter()
             .filter(|(_, kind)| *kind != Kind::Teachers)
@@ -425,9 +423,11 @@ impl Found {
         // Moodle and Blackboard name a student's folder like this, so it is no section.
         let is_of_student = prefix.contains("_assignsubmission_") || prefix.contains("_attempt_20");
 
-        let (mut blanks, mut submitters) = (Vec::new(), BTreeSet::new());
+        let mut blanks = Vec::new();
+        let mut submitters = BTreeSet::new();
         for ((file, kind), source) in files.iter().zip(sources) {
-            let (name, author) = (format!("{prefix}{file}"), author(file, &receipts));
+            let name = format!("{prefix}{file}");
+            let author = author(file, &receipts);
             let is_beside_script = authors.contains(author) || is_of_student && !authors.is_empty();
             let position = self.submissions.len();
             match kind {

@@ -218,7 +218,8 @@ pub(super) fn step(run: &Simulation, length: u64, calls: Option<(&Program, Vec<C
             .iter()
             .map(usize::to_string)
             .collect();
-        let (name, function) = (name.unwrap_or_default(), &call.function);
+        let name = name.unwrap_or_default();
+        let function = &call.function;
         let word = if lines.len() == 1 { "line" } else { "lines" };
         text += &format!(
             "At {at} {name} ran {function}: {word} {}.\n",

@@ -154,7 +154,8 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
             let heard = room
                 .names()
                 .filter(|other| room.knows(other, first) == title);
-            let (heard, sent) = (heard.count(), room.network().tally().sent - before);
+            let heard = heard.count();
+            let sent = room.network().tally().sent - before;
             println!("  news {round}: {heard} nodes know it after 1 s and {sent} messages");
         }
     }

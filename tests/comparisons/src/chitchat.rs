@@ -40,7 +40,8 @@ fn ours(loss: u32, run: u64) -> Vec<f64> {
 
     let spread = |update| {
         room.run_until(room.now() + Span::from_millis(pause(run, update)), u64::MAX);
-        let (began, origin) = (room.now(), 8001 + u32::from(update % NODES));
+        let began = room.now();
+        let origin = 8001 + u32::from(update % NODES);
         give(&mut room, &format!("book {origin} \"Update {update}\""));
         while room.coverage().holders(NodeId(origin)) < NODES.into() {
             room.run_until(room.now() + Span::from_millis(LOOK_MS), u64::MAX);
@@ -87,8 +88,10 @@ async fn theirs(loss: u32, run: u64) -> Vec<f64> {
     let mut times = Vec::new();
     for update in 0..UPDATES {
         sleep(Duration::from_millis(pause(run, update))).await;
-        let (began, origin) = (Instant::now(), &nodes[usize::from(update % NODES)]);
-        let (id, value) = (origin.chitchat_id(), update.to_string());
+        let began = Instant::now();
+        let origin = &nodes[usize::from(update % NODES)];
+        let id = origin.chitchat_id();
+        let value = update.to_string();
         origin
             .with_chitchat(|node| node.self_node_state().set("book", &value))
             .await;

@@ -393,10 +393,8 @@ impl Room for Theirs {
                 }
             }
             Fault::Loss(percent) => {
-                let (loss, now) = (
-                    LinkSetting::Loss(Some(Ratio::from_ppm(percent * 10_000).into())),
-                    self.network.now(),
-                );
+                let loss = LinkSetting::Loss(Some(Ratio::from_ppm(percent * 10_000).into()));
+                let now = self.network.now();
                 self.network.links.set(LinkSelector::Everywhere, loss, now);
             }
         }

@@ -531,7 +531,8 @@ fn our_figures_match_those_of_iroh_gossip() {
 /// for each that was needed.
 fn redundancy_when_all_talk(room: &mut dyn Room, seed: u64) -> f64 {
     join_all(room, Stream::new(Seed(seed), Purpose::Choice, u64::MAX));
-    let (mut payloads, mut needed) = (0, 0);
+    let mut payloads = 0;
+    let mut needed = 0;
     for nth in 0..NODES * 10 {
         room.news(nth % NODES);
         room.pass(ROUND / NODES);

@@ -350,12 +350,14 @@ fn network(seed: u64, shape: &str, nodes: u32, protocol: &str) -> Simulation {
 /// the last one does.
 fn heard_in(mut run: Simulation, nodes: u32) -> (u32, u32) {
     give(&mut run, "book 8001 Dune");
-    let (mut heard, mut last) = (1, 0);
+    let mut heard = 1;
+    let mut last = 0;
     for round in 1..=1_000 {
         pass(&mut run);
         let holders = run.coverage().holders(NodeId(8001));
         if holders > heard {
-            (heard, last) = (holders, round);
+            heard = holders;
+            last = round;
         }
         if heard == nodes {
             break;
@@ -372,14 +374,17 @@ fn averaged_in(mut run: Simulation) -> (u32, u32) {
         let held = members.filter_map(|member| member.node.dissemination().mass());
         held.map(|held| (held.sum, held.weight)).collect()
     };
-    let (mut before, mut round, mut last) = (Vec::new(), 0, 0);
+    let mut before = Vec::new();
+    let mut round = 0;
+    let mut last = 0;
     // A node may pick itself several times in a row and send nothing, although it has not stopped.
     while round < last + 20 {
         pass(&mut run);
         round += 1;
         let now = all(&run);
         if now != before {
-            (before, last) = (now, round);
+            before = now;
+            last = round;
         }
     }
     let total = before

@@ -96,10 +96,8 @@ fn assert_close(what: &str, simulated: f64, group: &Value, who: &str) {
 #[test]
 fn crashes_are_noticed_as_fast_as_by_real_agents() {
     for (program, text, group) in of_all("crash") {
-        let (figures, what) = (
-            simulated(&group, program, &text),
-            format!("{program} {text}"),
-        );
+        let figures = simulated(&group, program, &text);
+        let what = format!("{program} {text}");
         assert_close(
             &what,
             figures.get("first_detection_s").middle,

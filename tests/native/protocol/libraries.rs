@@ -46,7 +46,8 @@ fn crash(run: &mut Simulation, count: u64) {
 /// Gives the first node news; returns, after some seconds, its copies, the nodes that have it, and the milliseconds until the last had.
 fn publish(run: &mut Simulation, seconds: u64) -> [f64; 3] {
     let copies = |run: &Simulation| run.summary().sent - run.summary().control;
-    let (began, before) = (run.now(), copies(run));
+    let began = run.now();
+    let before = copies(run);
     give(run, "book 8001 \"News\"");
     pass(run, seconds);
 
@@ -68,11 +69,10 @@ fn publish(run: &mut Simulation, seconds: u64) -> [f64; 3] {
 #[test]
 fn gossipsub_spreads_a_message_as_js_libp2p_does() {
     for group in measured("gossipsub", "publish") {
-        let (nodes, links) = (group["nodes"].as_u64().expect("nodes"), &group["links"]);
-        let (crashed, loss) = (
-            group["crashed"].as_u64().unwrap_or(0),
-            100.0 * group["loss"].as_f64().unwrap_or(0.0),
-        );
+        let nodes = group["nodes"].as_u64().expect("nodes");
+        let links = &group["links"];
+        let crashed = group["crashed"].as_u64().unwrap_or(0);
+        let loss = 100.0 * group["loss"].as_f64().unwrap_or(0.0);
         let spread = |seed| {
             // Without rounds at their start, nodes do not publish their first favourites.
             let room = format!(
@@ -89,10 +89,8 @@ fn gossipsub_spreads_a_message_as_js_libp2p_does() {
         let runs = Vec::from_iter((1..=300).map(spread));
         let [copies, reached, last] = [0, 1, 2].map(|at| mean(runs.iter().map(|run| run[at])));
 
-        let (what, living) = (
-            format!("gossipsub, {links} links, {crashed} crashed, {loss}% loss"),
-            (nodes - crashed) as f64,
-        );
+        let what = format!("gossipsub, {links} links, {crashed} crashed, {loss}% loss");
+        let living = (nodes - crashed) as f64;
         let [their_copies, their_reached, their_last] =
             ["copies", "reached", "last_ms"].map(|field| recorded(&group, field));
         assert_within(

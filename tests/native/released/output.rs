@@ -81,7 +81,8 @@ fn missing(released: &Shape, today: &Shape) -> Vec<String> {
 fn pin(release: &str, command: &Path) {
     let path = folder(release).join("output.txt");
     let file = fs::read_to_string(&path).expect(release);
-    let (mut lines, mut pinned) = (file.lines().peekable(), String::new());
+    let mut lines = file.lines().peekable();
+    let mut pinned = String::new();
     while let Some(line) = lines.next() {
         pinned += &format!("{line}\n");
         let has_shape = lines.peek().is_some_and(|next| next.starts_with(INDENT));
@@ -99,7 +100,8 @@ fn check(release: &str) {
         pin(release, &fs::canonicalize(command).expect("PIN is a file"));
     }
     let file = fs::read_to_string(folder(release).join("output.txt")).expect(release);
-    let (mut lines, mut broken) = (file.lines().peekable(), String::new());
+    let mut lines = file.lines().peekable();
+    let mut broken = String::new();
     while let Some(arguments) = lines.find(|line| line.starts_with(char::is_alphabetic)) {
         let mut released = Shape::new();
         while let Some(line) = lines.next_if(|line| line.starts_with(INDENT)) {

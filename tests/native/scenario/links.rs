@@ -282,10 +282,8 @@ fn links_of_every_version_open_the_same_runs_as_before() {
         let mut count = 0;
         for pinned in text.lines() {
             let mut words = pinned.split(' ');
-            let (link, until) = (
-                words.next().expect("a link"),
-                words.nth(1).expect("an instant"),
-            );
+            let link = words.next().expect("a link");
+            let until = words.nth(1).expect("an instant");
             let until = Moment::parse(until).expect("an instant").at;
             let now = line(link, Some(until));
             assert!(

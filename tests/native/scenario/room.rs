@@ -97,7 +97,8 @@ fn a_partition_holds_until_it_is_healed() {
 fn going_back_and_forking_include_the_state_of_the_protocol() {
     let mut room = room();
     room.run("10s").expect("ten seconds");
-    let (mut fork, before) = (room.clone(), room.fingerprint());
+    let mut fork = room.clone();
+    let before = room.fingerprint();
     room.run("10s").expect("ten more");
     assert_ne!(room.fingerprint(), before);
     let mut earlier = room.at("10s").expect("it has passed");

@@ -85,7 +85,8 @@ fn check(run: &Simulation, script: &str) {
             assert_eq!(counted, of(outcome), "{outcome} {link}");
             *all.entry(outcome).or_default() += counted;
         }
-        let (sent, dead) = (account.sent.messages, account.dead.messages);
+        let sent = account.sent.messages;
+        let dead = account.dead.messages;
         assert!(dead >= of("dead"), "dead {link}");
         dead_beyond += dead - of("dead");
         *all.entry("dead").or_default() += dead;
@@ -221,7 +222,8 @@ fn a_probability_of_a_few_in_a_million_is_exact() {
     const MESSAGES: u64 = 4_000_000;
     const MOST: u32 = 15;
     let mut run = set_up(11, "new 2");
-    let (from, to) = (run.members().ids()[0], run.members().ids()[1]);
+    let from = run.members().ids()[0];
+    let to = run.members().ids()[1];
     for (what, line) in [("loss", "loss"), ("second copies", "duplicate")] {
         let hits = |run: &Simulation, nth: u64| {
             let links = &run.network().links;

@@ -297,7 +297,8 @@ fn read(run: &Simulation, seen: &mut Sometimes) {
     let excused = |invariant| run.invariants().standing(invariant).excuse.is_some();
     seen.note("forged versions heard", excused(Invariant::ThinAir));
     seen.note("ttls not counted", excused(Invariant::Ttl));
-    let (mut copies, mut edited) = (BTreeSet::new(), BTreeSet::new());
+    let mut copies = BTreeSet::new();
+    let mut edited = BTreeSet::new();
     let mut last: BTreeMap<_, (u64, SimTime)> = BTreeMap::new();
     for number in run.journal().dropped()..run.journal().length() {
         match run.journal().get(number).map(|entry| &entry.what) {
@@ -430,7 +431,8 @@ fn duplicates_do_not_change_the_final_knowledge() {
 #[test]
 fn ordered_links_do_not_change_the_final_knowledge() {
     for (seed, shape) in (0..10).zip(SHAPES.iter().cycle()) {
-        let (free, kept) = (flooded(seed, shape, ""), flooded(seed, shape, "order kept"));
+        let free = flooded(seed, shape, "");
+        let kept = flooded(seed, shape, "order kept");
         assert_eq!(reached(&free), reached(&kept), "seed {seed}, {shape}");
         let sent = |run: &Simulation| run.network().tally().sent;
         assert_eq!(

@@ -177,9 +177,11 @@ fn a_block_gets_the_results_of_its_commands_and_prose_stays() {
 
 /// Describes the first difference between two texts.
 fn difference(file: &Path, written: &str, played: &str) -> String {
-    let (mut old, mut new) = (written.lines(), played.lines());
+    let mut old = written.lines();
+    let mut new = played.lines();
     for number in 1.. {
-        let (old, new) = (old.next(), new.next());
+        let old = old.next();
+        let new = new.next();
         if old != new {
             let end = "(the end)";
             return format!(
@@ -310,7 +312,8 @@ fn table(run: &Simulation, name: &str) -> String {
             Source::Hand => "hand".to_owned(),
         };
         let book = format!("{}@{}", title(row.book), row.version);
-        let (hops, at) = (row.hops, row.heard_at);
+        let hops = row.hops;
+        let at = row.heard_at;
         let origin = label(origin);
         text += &format!("  {origin:<14}  {book:<16}  by {source}, hop {hops}, at {at}\n");
     }

@@ -187,7 +187,8 @@ fn damaged(text: &[u8], damage: &[Damage]) -> Vec<u8> {
                 text.splice(at..at, again);
             }
             Damage::InsertWord(at, word) => {
-                let (at, word) = (place(at), word.get(&WORDS));
+                let at = place(at);
+                let word = word.get(&WORDS);
                 text.splice(at..at, word.bytes());
             }
         }

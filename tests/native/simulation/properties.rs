@@ -344,7 +344,8 @@ fn check(
     if holds {
         return Ok(());
     }
-    let (what, script) = (what(), run.recording().to_script());
+    let what = what();
+    let script = run.recording().to_script();
     let why = format!("{what}\n\nat {} of this run:\n{script}", run.moment());
     Err(TestCaseError::fail(why))
 }
@@ -561,7 +562,8 @@ fn written(run: &Simulation, timings: &[Timing]) -> String {
         Statement::Run(until).to_string()
     };
     for (given, timing) in run.commands().iter().zip(timings.iter().cycle()) {
-        let (moment, command) = (given.moment, &given.command);
+        let moment = given.moment;
+        let command = &given.command;
         match timing {
             Timing::At => lines.push(format!("at {moment} {command}")),
             Timing::RunTo => lines.extend([reach(moment, false), command.to_string()]),
@@ -764,7 +766,8 @@ fn check_file(
     match performed {
         Ok(performed) if is_same(&performed, run) => Ok(()),
         Ok(performed) => {
-            let (actual, expected) = (shown(&performed), shown(run));
+            let actual = shown(&performed);
+            let expected = shown(run);
             let why = format!("{text}\n\ngives\n{actual}\n\ninstead of\n{expected}");
             Err(TestCaseError::fail(why))
         }
@@ -1038,7 +1041,8 @@ fn check_place(
 ) -> Result<(), TestCaseError> {
     let here = history.simulation();
     check(history.current().live(), is_same(here, expected), || {
-        let (here_at, expected_at) = (here.moment(), expected.moment());
+        let here_at = here.moment();
+        let expected_at = expected.moment();
         format!(
             "{}: at {here_at}, {:#?}\ninstead of at {expected_at}, {:#?}",
             what(),
@@ -1344,7 +1348,8 @@ impl Auditor {
     fn read(&mut self, entry: &Entry) -> Audit {
         ensure(entry.at >= self.now, "time went back")?;
         self.now = entry.at;
-        let (at, id) = (entry.at, entry.node);
+        let at = entry.at;
+        let id = entry.node;
         if let EventKind::Created = entry.what {
             let node = Audited {
                 status: Status::Up,
@@ -1483,7 +1488,8 @@ impl Auditor {
 
     /// Checks an entry about a node.
     fn act(&mut self, entry: &Entry) -> Audit {
-        let (at, id) = (entry.at, entry.node);
+        let at = entry.at;
+        let id = entry.node;
         let node = self.nodes.get_mut(&id).ok_or("an unknown node")?;
         ensure(!node.has_left, "an event of a removed node")?;
         // Peers are changed, and nodes are killed, removed, restarted and thawed, in other states too.

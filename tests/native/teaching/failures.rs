@@ -8,7 +8,8 @@ use crate::manual::APP;
 
 /// Returns the number that a failure counts and the words after it, if these commands are given before time passes.
 fn number_with(failure: &BuiltInLesson, commands: &str) -> (String, &'static str) {
-    let (lesson, text) = (failure.lesson(), failure.text);
+    let lesson = failure.lesson();
+    let text = failure.text;
     let begins = text.find("\nat ").into_iter().chain(text.find("\nrun "));
     let (before, after) = text.split_at(begins.min().expect("time passes") + 1);
 

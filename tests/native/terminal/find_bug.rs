@@ -125,7 +125,8 @@ fn a_script_that_outgrows_large_rooms_does_not_pass_unless_they_are_left_out() {
         "find-bug", "-", "--faults", "none", "--runs", "300", "--shard", "3/6",
     ];
     let all = fed(&search, &code);
-    let (said, advice) = (text(&all.stdout), text(&all.stderr));
+    let said = text(&all.stdout);
+    let advice = text(&all.stderr);
     assert!(
         said.starts_with("Cannot tell.\nNo bug was found in rooms of up to 10 nodes. But in "),
         "{said}"

@@ -141,7 +141,8 @@ Full points: 3 of 9.
     let points = objects(&lines)
         .into_iter()
         .map(|one| one["points"].as_u64());
-    let (zero, one) = (Some(0), Some(1));
+    let zero = Some(0);
+    let one = Some(1);
     assert!(points.eq([zero, one, None, zero, None, zero, one, None, one]));
 }
 
@@ -246,11 +247,10 @@ fn a_generated_class_has_the_same_rows_packed_and_unpacked_and_loses_no_student(
     use proptest::prelude::*;
 
     let right = RIGHT.as_bytes();
-    let (own, notes) = (
-        zipped(&[("src/a.rhai", right), (".git/a.rhai", b"")]),
-        zipped(&[("a.pdf", b"%PDF")]),
-    );
-    let (long, huge) = (RIGHT.repeat(600), RIGHT.repeat(6_000));
+    let own = zipped(&[("src/a.rhai", right), (".git/a.rhai", b"")]);
+    let notes = zipped(&[("a.pdf", b"%PDF")]);
+    let long = RIGHT.repeat(600);
+    let huge = RIGHT.repeat(6_000);
     // What follows a student's name. The first five have a script.
     let forms: [(&str, &[u8]); 13] = [
         (".rhai", right),
@@ -587,7 +587,8 @@ fn the_grades_name_the_rest_of_a_section_with_one_script() {
 
 #[test]
 fn an_entry_beyond_a_limit_of_archives_gets_a_row_that_says_which() {
-    let (deep, long) = ("a/".repeat(70) + "a.rhai", "a".repeat(1_001) + ".rhai");
+    let deep = "a/".repeat(70) + "a.rhai";
+    let long = "a".repeat(1_001) + ".rhai";
     for (name, claimed_bytes, why) in [
         (&*deep, 1_u32, "too long or too deep"),
         (&long, 1, "too long or too deep"),
@@ -641,10 +642,8 @@ fn a_students_folder_from_a_course_site_is_no_section() {
 
 #[test]
 fn a_report_that_quotes_code_is_no_submission_beside_a_single_script() {
-    let (script, report) = (
-        RIGHT.as_bytes(),
-        b"# Report\n\n```rhai\nfn answer() { 4 }\n```\n".as_slice(),
-    );
+    let script = RIGHT.as_bytes();
+    let report = b"# Report\n\n```rhai\nfn answer() { 4 }\n```\n".as_slice();
     folder(
         "reports",
         &[

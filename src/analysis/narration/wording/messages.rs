@@ -70,7 +70,8 @@ impl Writer<'_> {
         onward: &Forwarding,
         learned: bool,
     ) -> Wording {
-        let (node, fate) = (self.node, self.verdict(verdict, transit, message));
+        let node = self.node;
+        let fate = self.verdict(verdict, transit, message);
         let mut text = format!(
             "{} told {node} about {}{}",
             self.sender(transit),
@@ -172,7 +173,8 @@ impl Writer<'_> {
     }
 
     pub(super) fn answered(self, transit: &Transit, peers: u32, books: u32) -> Wording {
-        let (peers, books) = (counted(peers.into(), "peer"), counted(books.into(), "book"));
+        let peers = counted(peers.into(), "peer");
+        let books = counted(books.into(), "book");
         let wording = self.did(
             "answered",
             &format!("told {} of {peers} and {books}", self.sender(transit)),
@@ -220,7 +222,8 @@ impl Writer<'_> {
     }
 
     fn fate(self, what: &EventKind, transit: &Transit) -> Fate {
-        let (node, from) = (self.node, format!("from {}", self.sender(transit)));
+        let node = self.node;
+        let from = format!("from {}", self.sender(transit));
         let way = format!("on its way {from} to {node}");
         let lost = |loss: Loss, clause| Fate::new(loss.word(), "", Tone::Lost, clause);
         match what {
@@ -275,10 +278,8 @@ impl Writer<'_> {
         packet: &Packet,
         touch: &Intervention,
     ) -> Wording {
-        let (message, said) = (
-            format!("message {}", transit.number),
-            self.narrator.said(packet),
-        );
+        let message = format!("message {}", transit.number);
+        let said = self.narrator.said(packet);
         let way = format!("from {} to {}", self.sender(transit), self.node);
         let (effect, predicate) = match touch {
             Intervention::Dropped => (

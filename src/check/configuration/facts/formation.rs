@@ -34,7 +34,8 @@ fn is_compose(text: &Text<'_>) -> bool {
 /// Returns whether a Compose file or a command names no peer, and no file that could. One with settings about gossip is
 /// taken for an excerpt.
 fn names_no_peer(text: &Text<'_>) -> bool {
-    let (info, code) = (&text.config.system.info, text.code().to_lowercase());
+    let info = &text.config.system.info;
+    let code = text.code().to_lowercase();
     let mut marks = info.peers.split(' ').chain(info.files.split_whitespace());
     let has_peer = marks.any(|mark| code.contains(mark)) || text.has("env_file");
     let is_command = text.entries().any(|it| it.form == Form::Flag);
@@ -87,7 +88,8 @@ fn publishes(word: &str, port: u32, transport: &str) -> bool {
 
 /// Returns whether a container has a network of its own. Services share one, unless they or their peers are known by the address of a host.
 fn has_closed_port(text: &Text<'_>) -> bool {
-    let (system, address) = (text.config.system, address(text).unwrap_or_default());
+    let system = text.config.system;
+    let address = address(text).unwrap_or_default();
     let mut addresses = peer_texts(text)
         .into_iter()
         .chain([address])

@@ -23,7 +23,8 @@ pub(super) const FACTS: [Fact; 4] = [
 ];
 
 fn has_broken_syntax(text: &Text<'_>) -> bool {
-    let (info, document) = (&text.config.system.info, &text.config.document);
+    let info = &text.config.system.info;
+    let document = &text.config.document;
     let has_keys = text.entries().count() > 0 && text.entries().all(|it| it.form == Form::Yaml);
     let is_broken_yaml = has_keys && info.form == Form::Yaml && !document.is_parsed;
     let inside = text.code().trim_start().strip_prefix('{');
@@ -100,7 +101,8 @@ fn starts_of_nodes(text: &Text<'_>) -> BTreeSet<usize> {
 
 /// Returns whether more nodes have a flag about their cluster than have a setting that the model reads.
 fn tunes_some_nodes(text: &Text<'_>) -> bool {
-    let (config, starts) = (text.config, starts_of_nodes(text));
+    let config = text.config;
+    let starts = starts_of_nodes(text);
     let node_of = |entry: &Entry| starts.range(..=entry.line).next_back();
     let is_of_cluster = |it: &Entry| {
         config.system.in_section(it).is_some() || PEERS.iter().any(|word| it.name.contains(word))

@@ -9,7 +9,8 @@ use crate::check::document::{Entry, Form};
 impl Configuration {
     pub(super) fn addition(&self, lines: &[&str], name: Name, value: &str) -> Change {
         let vendor = self.system.vendor;
-        let (path, form) = (vendor.path(self, name), vendor.form(self));
+        let path = vendor.path(self, name);
+        let form = vendor.form(self);
         let is_file = form != Form::Code;
         let filled = self.in_empty_section(lines, &path, value);
         let placed = filled.or_else(|| self.beside_anchor(lines, name, value));
@@ -41,7 +42,8 @@ impl Configuration {
         let (depth, anchor) =
             within.or_else(|| Some((0, self.anchor(&path[..path.len() - 1])?)))?;
         let line = lines.get(anchor.line - 1)?;
-        let (start, at) = (indentation(line), name_in(line, anchor)?);
+        let start = indentation(line);
+        let at = name_in(line, anchor)?;
         let lead = line[..at].trim_end_matches(['"', '\'']);
         let nested = |form, start| self.nested(form, &path[depth..], value, start);
         Some(match anchor.form {
@@ -66,7 +68,8 @@ impl Configuration {
     /// Returns the change that fills a section of YAML that is written as `{}`. A second one of that name would be refused or lost.
     fn in_empty_section(&self, lines: &[&str], path: &[&str], value: &str) -> Option<Change> {
         (0..path.len() - 1).rev().find_map(|depth| {
-            let (outer, empty) = (path[..=depth].join("."), format!("{}: {{}}", path[depth]));
+            let outer = path[..=depth].join(".");
+            let empty = format!("{}: {{}}", path[depth]);
             let section = self.document.entries.iter().find(|it| it.path == outer)?;
             let old = lines.get(section.line - 1)?;
             let new = self.nested(Form::Yaml, &path[depth..], value, indentation(old));
@@ -103,7 +106,8 @@ impl Configuration {
     /// Returns a setting inside its new sections, each line after `start`.
     fn nested(&self, form: Form, path: &[&str], bare: &str, start: &str) -> String {
         let (leaf, sections) = path.split_last().expect("BUG: a path has a name");
-        let (value, path) = (self.quoted(form, bare), path.join("."));
+        let value = self.quoted(form, bare);
+        let path = path.join(".");
         let is_hocon = self.system.info.notation == Notation::Hocon;
         let mut lines = vec![match form {
             // Such a name is a property of Java, which has no sections.
@@ -160,9 +164,11 @@ impl Configuration {
         let is_listed = outer.trim_end().ends_with(['[', ',']) || outer.trim().is_empty();
         let comma = format!("{quote}, {quote}");
         let gap = if is_listed { &comma } else { " " };
-        let (part, new) = (lead.len()..at + anchor.name.len(), words.join(gap) + gap);
+        let part = lead.len()..at + anchor.name.len();
+        let new = words.join(gap) + gap;
         let mut change = Change::around(anchor.line, line, part, [&new, ""]);
-        (change.shown, change.place) = (words.join(" "), super::Destination::End);
+        change.shown = words.join(" ");
+        change.place = super::Destination::End;
         change
     }
 }

@@ -132,7 +132,8 @@ impl<'a> Program<'a> {
         } else {
             format!("settings := {call}")
         };
-        let (start, assignment) = (indentation(line), self.assigned("settings."));
+        let start = indentation(line);
+        let assignment = self.assigned("settings.");
         if is_continued {
             let declaration = format!("{declaration} // use this in place of the call below");
             return Some(self.above_statement(at, &[&declaration, &assignment]));

@@ -144,7 +144,8 @@ fn a_pasted_helper_is_understood_only_if_it_certainly_sets_constants() {
     let helper = |body: &str, calls: &str| {
         format!("const wait = 9\nfunc tune(p *memberlist.Config) {{ {body} }}\nfunc main() {{\nNEW\n{calls}\n}}")
     };
-    let (sets, calls) = ("p.SuspicionMult = wait; p.ProbeInterval = 2 * time.Second", "tune(c)\nSTART");
+    let sets = "p.SuspicionMult = wait; p.ProbeInterval = 2 * time.Second";
+    let calls = "tune(c)\nSTART";
     assert_lines("memberlist", GO, &[(0, &helper(sets, calls))]);
     assert_lines("foca (LAN)", RUST, &[
         (0, "fn tune(p: &mut Config) { p.probe_period = Duration::from_secs(2); }\nNEW\ntune(&mut c);\nSTART"),

@@ -75,7 +75,8 @@ impl Choices {
 
     /// Puts a secret into a text: as a value, as a name, or between any two characters.
     fn plant(&mut self, text: &mut String, system: &System) {
-        let (secret, name) = (self.secret(), self.name(system));
+        let secret = self.secret();
+        let name = self.name(system);
         let anywhere = self.one(text.char_indices().map(|(at, _)| at).chain([text.len()]));
         let line = text[..anywhere].rfind('\n').unwrap_or_default();
         match self.below(4) {
@@ -126,7 +127,8 @@ fn answer(question: &Question) -> Option<String> {
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_link_has_no_secret_and_gets_the_same_answer() {
     let examples = examples();
-    let (mut simulated, mut mistaken) = (0, 0);
+    let mut simulated = 0;
+    let mut mistaken = 0;
     let count = crate::test_support::cases(40, 400);
     for seed in 0..count {
         let mut choices = Choices(Seed(1).nth(seed));
@@ -140,7 +142,8 @@ fn a_link_has_no_secret_and_gets_the_same_answer() {
             system
         };
         for _ in 0..choices.below(4) {
-            let (name, value) = (choices.name(system), choices.one(VALUES.split('|')));
+            let name = choices.name(system);
+            let value = choices.one(VALUES.split('|'));
             question.text += &choices.setting(name, value);
         }
         for _ in 0..=choices.below(3) {
@@ -219,7 +222,8 @@ fn the_receiver_reads_the_settings() {
 fn a_link_that_is_cut_or_changed_is_refused() {
     let link = asking("gossip_lan { probe_interval = \"2s\" }").link();
     for at in 0..link.len() {
-        let (before, after) = (&link[..at], &link[at + 1..]);
+        let before = &link[..at];
+        let after = &link[at + 1..];
         for wrong in [before.to_owned(), format!("{before}{after}")] {
             assert_eq!(Question::of_link(&wrong), Err(DAMAGED.into()), "{wrong}");
         }

@@ -4,7 +4,9 @@ use super::*;
 
 /// Returns the verdict of a case, and everything that is said about it.
 fn said(text: &str, options: &str) -> (Verdict, String) {
-    let (mut given, mut system, mut within) = (among(6, 2.0), "", None);
+    let mut given = among(6, 2.0);
+    let mut system = "";
+    let mut within = None;
     for (name, value) in options.split(' ').filter_map(|it| it.split_once('=')) {
         match name {
             "nodes" => given.nodes = value.parse().unwrap_or(Conditions::ANY_SIZE),

@@ -228,10 +228,8 @@ fn only_systems_on_memberlist_have_the_row_of_updates_and_it_changes_no_verdict(
             safety.answer().join(" "),
         )
     };
-    let ((verdict, often, said), (_, seldom, _)) = (
-        loki("memberlist.pull_push_interval: 10s"),
-        loki("memberlist.pull_push_interval: 40s"),
-    );
+    let (verdict, often, said) = loki("memberlist.pull_push_interval: 10s");
+    let (_, seldom, _) = loki("memberlist.pull_push_interval: 40s");
     assert!(
         verdict == Safe && (10.0..40.0).contains(&often) && seldom > 3.0 * often,
         "{often}, {seldom}"

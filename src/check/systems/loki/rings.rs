@@ -206,10 +206,8 @@ impl Ring {
         };
         let mut others = all().filter(|ring| has_word(ring.products, product));
         let quick = others.find(|ring| ring.timers != self.timers && !ring.survives(values))?;
-        let (members, longest) = (
-            quick.members_in(config),
-            limit(quick.patience(values).max(0.0)),
-        );
+        let members = quick.members_in(config);
+        let longest = limit(quick.patience(values).max(0.0));
         Some(format!(
             "the ring of the {members} survives a pause of only {longest}, and other rings may be as quick; name the component that \
             pauses, like target: ingester"
@@ -219,7 +217,8 @@ impl Ring {
 
 /// Returns the failure of a ring that is not listed here, if its own timeout is shorter than the pause.
 pub(super) fn paused_in_unlisted_ring(values: &Values<'_>) -> Option<String> {
-    let (config, timeout) = (values.config, values.config.number_of(&SHORTEST_TIMEOUT)?);
+    let config = values.config;
+    let timeout = values.config.number_of(&SHORTEST_TIMEOUT)?;
     let is_listed = config
         .found
         .iter()

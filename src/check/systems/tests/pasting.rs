@@ -101,7 +101,8 @@ fn pasted_fixes_mend_all_failures() {
 #[rustfmt::skip]
 fn a_line_has_the_syntax_of_the_file_and_the_units_of_the_vendor() {
     use Destination::{Below, End, Instead, Within};
-    let (timeout, interval) = ("failure-timeout", "probe-interval");
+    let timeout = "failure-timeout";
+    let interval = "probe-interval";
     for (text, name, line, place) in [
         ("cluster-enabled yes", timeout, "cluster-node-timeout 7501", End),
         ("redis-server --port 1 --cluster-node-timeout 5", timeout, "--cluster-node-timeout 7501", Within(1)),

@@ -33,8 +33,11 @@ const TICK_SPACING_MIN_PX: f64 = 44.0;
 /// keyboard's cell, a sentence describes the one in the middle, and the nodes with the highest numbers are listed.
 #[component]
 pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
-    let (dispatch, matrix, highlights) = (&props.dispatch, &props.matrix, &props.lit);
-    let (container, canvas) = (use_node_ref(), use_node_ref());
+    let dispatch = &props.dispatch;
+    let matrix = &props.matrix;
+    let highlights = &props.lit;
+    let container = use_node_ref();
+    let canvas = use_node_ref();
     let (width, height) = use_size(&container);
     let cursor = use_state_eq(CellIndex::default);
     let cell_px = cell_size(
@@ -68,7 +71,8 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
         send_if_some(dispatch, move |_: MouseEvent| why_action.clone())
     };
     let onpointermove = {
-        let (dispatch, matrix) = (dispatch.clone(), Rc::clone(matrix));
+        let dispatch = dispatch.clone();
+        let matrix = Rc::clone(matrix);
         Callback::from(move |event: PointerEvent| {
             let target = cell_at_pointer(&event);
             let pointed =

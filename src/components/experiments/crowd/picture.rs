@@ -37,8 +37,10 @@ pub(super) struct CrowdPictureProps {
 /// The picture. A click or the arrow keys select a person.
 #[component]
 pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
-    let (spread, heard_by_round) = (&props.spread, &props.heard_by_round);
-    let (selected, current_round) = (props.selected, props.round);
+    let spread = &props.spread;
+    let heard_by_round = &props.heard_by_round;
+    let selected = props.selected;
+    let current_round = props.round;
     let canvas = use_node_ref();
     let hovered = use_state_eq(|| None);
     let last_round = heard_by_round.len() - 1;
@@ -46,8 +48,9 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
         Rings::new(&spread.rounds, &spread.from, last_round)
     });
     {
-        let (canvas, rings, heard_by_round) =
-            (canvas.clone(), Rc::clone(&rings), heard_by_round.clone());
+        let canvas = canvas.clone();
+        let rings = Rc::clone(&rings);
+        let heard_by_round = heard_by_round.clone();
         use_effect_with(
             (Rc::clone(spread), current_round, props.is_dark),
             move |(spread, current_round, is_dark)| {
@@ -81,7 +84,8 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
     };
     let onpointerleave = state_setter(&hovered).reform(|_: PointerEvent| None);
     let onclick = {
-        let (on_select, hovered) = (props.on_select.clone(), *hovered);
+        let on_select = props.on_select.clone();
+        let hovered = *hovered;
         move |event: MouseEvent| {
             // The person whose name is shown comes first, because a click has rounded coordinates.
             if let Some(node) = hovered.or_else(|| node_at_pointer(&event)) {
@@ -90,8 +94,10 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
         }
     };
     let onkeydown = {
-        let (on_select, hovered) = (props.on_select.clone(), hovered.clone());
-        let (spread, rings) = (Rc::clone(spread), Rc::clone(&rings));
+        let on_select = props.on_select.clone();
+        let hovered = hovered.clone();
+        let spread = Rc::clone(spread);
+        let rings = Rc::clone(&rings);
         move |event: KeyboardEvent| {
             let current_node = selected.unwrap_or_else(|| origin_index(&spread));
             let target = match &*event.key() {

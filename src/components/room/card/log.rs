@@ -43,8 +43,10 @@ pub(super) struct CardLogProps {
 #[component]
 pub(super) fn CardLog(props: &CardLogProps) -> Html {
     let list = use_node_ref();
-    let (has_focus, is_scrolled) = (use_state_eq(|| false), use_state_eq(|| false));
-    let (is_pointed_at, is_on_line) = (use_state_eq(|| false), use_state_eq(|| false));
+    let has_focus = use_state_eq(|| false);
+    let is_scrolled = use_state_eq(|| false);
+    let is_pointed_at = use_state_eq(|| false);
+    let is_on_line = use_state_eq(|| false);
     let is_in_use = props.is_hovered || *has_focus;
     let shown = use_mut_ref(Vec::new);
     let is_toggled = !open_folds(&shown.borrow()).eq(open_folds(&props.lines));
@@ -76,7 +78,8 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
         move |event: KeyboardEvent| navigate_lines(&list, event)
     };
     let onfocusin = {
-        let (has_focus, is_on_line) = (has_focus.setter(), is_on_line.setter());
+        let has_focus = has_focus.setter();
+        let is_on_line = is_on_line.setter();
         move |event: FocusEvent| {
             has_focus.set(true);
             is_on_line.set(is_within(&event, ".card-log li"));
@@ -214,7 +217,8 @@ fn LogItem(
     };
 
     if let Some(fold) = line.fold {
-        let (count, unlisted) = (grouped(fold.count as u64), grouped(fold.unlisted as u64));
+        let count = grouped(fold.count as u64);
+        let unlisted = grouped(fold.unlisted as u64);
         let (heading, title) = match (fold.is_open, fold.unlisted) {
             (false, _) => (
                 None,

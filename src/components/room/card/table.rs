@@ -146,7 +146,8 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
         .flatten()
         .reduce(|a, b| format!("{a}; {b}"));
 
-    let (origin, holder) = (&row.person, props.holder);
+    let origin = &row.person;
+    let holder = props.holder;
     let origin_name = name_with_left_mark(&origin.name, origin.has_left);
 
     // Only the nodes in the room have colours; the book of another origin cannot be followed.
@@ -241,14 +242,16 @@ struct OwnFavouriteProps {
 /// The cell with a node's own favourite, which a click turns into a field.
 #[component]
 fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
-    let (cell, holder) = (use_node_ref(), props.holder);
+    let cell = use_node_ref();
+    let holder = props.holder;
     let typed =
         use_context::<Rc<TypedTitles>>().and_then(|titles| titles.favourites.get(&holder).cloned());
     let is_editing = use_state_eq(|| typed.is_some());
     let on_type = props
         .dispatch
         .reform(move |title| Action::Room(RoomAction::TypeFavourite(holder, title)));
-    let (dispatch, set_editing) = (props.dispatch.clone(), state_setter(&is_editing));
+    let dispatch = props.dispatch.clone();
+    let set_editing = state_setter(&is_editing);
 
     // The selected node keeps its card, even in a large room.
     let onclick = set_editing.reform(move |_: MouseEvent| {
@@ -256,7 +259,8 @@ fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
         true
     });
     let on_cancel = set_editing.reform({
-        let (cell, on_type) = (cell.clone(), on_type.clone());
+        let cell = cell.clone();
+        let on_type = on_type.clone();
         move |()| {
             on_type.emit(None);
             if cell

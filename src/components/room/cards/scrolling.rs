@@ -40,7 +40,8 @@ pub(super) fn use_cards_in_sight(
         wholly: 0..count,
     };
     let in_sight = use_state_eq(all);
-    let (container, setter) = (container.clone(), in_sight.setter());
+    let container = container.clone();
+    let setter = in_sight.setter();
     use_effect_with((count, columns, grid.card.1, height), move |_| {
         let measure = move || {
             let measured = container
@@ -50,10 +51,8 @@ pub(super) fn use_cards_in_sight(
         };
         measure();
         let listeners = ["scroll", "resize"].map(|name| {
-            let (measure, options) = (
-                measure.clone(),
-                EventListenerOptions::run_in_capture_phase(),
-            );
+            let measure = measure.clone();
+            let options = EventListenerOptions::run_in_capture_phase();
             web_sys::window().map(|window| {
                 EventListener::new_with_options(&window, name, options, move |_| measure())
             })
@@ -139,7 +138,8 @@ pub(super) fn use_scroll_to_named(
     named: Option<NamedCard>,
     snapshot: &Rc<Snapshot>,
 ) {
-    let (container, snapshot) = (container.clone(), Rc::clone(snapshot));
+    let container = container.clone();
+    let snapshot = Rc::clone(snapshot);
     use_effect_with(named, move |named| {
         if let Some((container, named)) = container.cast::<Element>().zip(*named) {
             // A new card is rendered after this component.

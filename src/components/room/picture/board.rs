@@ -197,7 +197,8 @@ impl Component for InteractivePicture {
         if props.size != old.size || props.picture_props.layout != old.picture_props.layout {
             self.viewport = Viewport::default();
         }
-        let (now, before) = (&props.picture_props, &old.picture_props);
+        let now = &props.picture_props;
+        let before = &old.picture_props;
         let is_reseated = now.layout != before.layout
             || now.snapshot.sides != before.snapshot.sides
             || props.room_context.opening_count != old.room_context.opening_count
@@ -277,7 +278,8 @@ impl Component for InteractivePicture {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (picture_props, size) = (&ctx.props().picture_props, ctx.props().size);
+        let picture_props = &ctx.props().picture_props;
+        let size = ctx.props().size;
         let (width, height) = size;
         let link = ctx.link();
         let has_nodes_on_canvas = self.has_nodes_on_canvas(ctx);
@@ -595,7 +597,8 @@ impl InteractivePicture {
             pills: unzoomed.pills.clone(),
         };
 
-        let (props, size) = (&ctx.props().picture_props, ctx.props().size);
+        let props = &ctx.props().picture_props;
+        let size = ctx.props().size;
         let people: Vec<NodeId> = props.snapshot.nodes.iter().map(|node| node.id).collect();
         self.dragged_seats
             .apply(&mut bodies, &people, size, props.text);

@@ -79,7 +79,8 @@ impl LinkLayer {
 
     /// Draws the links without a mark, or a sample of them.
     fn draw_plain_links(&self, scene: &PictureScene) {
-        let (link_count, marks) = (scene.snapshot.links.len(), &scene.snapshot.marks);
+        let link_count = scene.snapshot.links.len();
+        let marks = &scene.snapshot.marks;
         // The more links there are, the fainter each is, so that their density shows.
         let opacity = (900.0 / link_count.max(1) as f64).clamp(0.16, 0.6);
         self.context.set_global_alpha(opacity);
@@ -126,7 +127,8 @@ impl LinkLayer {
 
     /// Draws the links of the selected node, and the highlighted ones.
     fn draw_emphasised_links(&self, scene: &PictureScene) {
-        let (snapshot, highlights) = (&scene.snapshot, &scene.highlights);
+        let snapshot = &scene.snapshot;
+        let highlights = &scene.highlights;
         let ends_of = |link: usize| {
             let (from, to, _) = snapshot.links[link];
             [from, to].map(|index| snapshot.nodes.get(index).map(|node| node.id))
@@ -150,7 +152,8 @@ impl LinkLayer {
         let Some(followed) = &scene.followed_news else {
             return;
         };
-        let (context, seats) = (&self.context, &scene.seating.seats);
+        let context = &self.context;
+        let seats = &scene.seating.seats;
         // The more routes there are, the fainter each is.
         context.set_global_alpha((70.0 / followed.audience.heard.max(1) as f64).clamp(0.07, 0.8));
         begin_line(context, &self.palette.node_colours[followed.colour], 1.2);
@@ -217,7 +220,8 @@ impl LinkLayer {
         colour: &str,
         line_width: f64,
     ) {
-        let (context, seats) = (&self.context, &scene.seating.seats);
+        let context = &self.context;
+        let seats = &scene.seating.seats;
         begin_line(context, colour, line_width);
         for index in link_indexes {
             let (from, to, _) = scene.snapshot.links[index];
@@ -346,7 +350,9 @@ impl NodeLayer {
 
     /// Redraws the nodes if their appearance has changed.
     pub(super) fn draw(&mut self, scene: &PictureScene) {
-        let (snapshot, seating, highlights) = (&scene.snapshot, &scene.seating, &scene.highlights);
+        let snapshot = &scene.snapshot;
+        let seating = &scene.seating;
+        let highlights = &scene.highlights;
         let selected = scene.selected;
         let nodes = &snapshot.nodes;
         let appearance_of = |(index, node): (usize, &Rc<NodeView>)| NodeAppearance {
@@ -404,9 +410,11 @@ impl NodeLayer {
 
     /// Draws the halos that mark highlighted nodes and the selected one.
     fn draw_halos(&self, scene: &PictureScene) {
-        let (nodes, seating, highlights) =
-            (&scene.snapshot.nodes, &scene.seating, &scene.highlights);
-        let (radius, selected) = (seating.disc(), scene.selected);
+        let nodes = &scene.snapshot.nodes;
+        let seating = &scene.seating;
+        let highlights = &scene.highlights;
+        let radius = seating.disc();
+        let selected = scene.selected;
         for (node, seat) in nodes.iter().zip(&seating.seats) {
             if highlights.has_node(node.id) {
                 self.draw_ring(
@@ -447,7 +455,8 @@ impl NodeLayer {
             return;
         }
         let palette = &self.palette;
-        let (count, sprite_radius) = (2 * SPRITES_PER_SHAPE + 1, radius * HALO_SCALE + 1.0);
+        let count = 2 * SPRITES_PER_SHAPE + 1;
+        let sprite_radius = radius * HALO_SCALE + 1.0;
         let line_width = (radius * 0.5).clamp(1.4, 4.0);
         let node_shapes = SpriteSheet::new(count, sprite_radius, |context, index| {
             let level = index % SPRITES_PER_SHAPE;

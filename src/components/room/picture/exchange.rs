@@ -87,7 +87,8 @@ pub(super) struct ExchangeLayerProps {
 /// The arrows, rings and labels.
 #[component]
 pub(super) fn ExchangeLayer(props: &ExchangeLayerProps) -> Html {
-    let (exchange, seating) = (&props.exchange, &props.seating);
+    let exchange = &props.exchange;
+    let seating = &props.seating;
     let Drawing { lines, labels } = Drawing::of(
         exchange,
         seating,
@@ -96,7 +97,8 @@ pub(super) fn ExchangeLayer(props: &ExchangeLayerProps) -> Html {
         props.text,
     );
     let rings = exchange.gauges.iter().filter_map(|gauge| {
-        let (Dial::Ring(share), seat) = (gauge.dial, seating.seats.get(gauge.node)?) else { return None };
+        let seat = seating.seats.get(gauge.node)?;
+let Dial::Ring(share) = gauge.dial else { return None };
         let size @ (width, height) = seating.size(gauge.node);
         let length = 2.0 * (width - height) + std::f64::consts::PI * (height + 2.0 * OUTLINE_PX);
         Some(html! {
@@ -150,9 +152,12 @@ fn label(
         Kind::Gauge(Dial::Plain) => ("gauge plain", None),
     };
     // A rule's number has a ring, as in the list of rules. Otherwise it would read as a quantity.
-    let (is_ringed, middle) = (number.len() == 1 && !words.is_empty(), area.height / 2.0);
+    let is_ringed = number.len() == 1 && !words.is_empty();
+    let middle = area.height / 2.0;
     let words_at = (area.width + if is_ringed { 1.4 * middle } else { 0.0 }) / 2.0;
-    let (line, left, right) = (area.height - 5.0, 7.0, area.width - 7.0);
+    let line = area.height - 5.0;
+    let left = 7.0;
+    let right = area.width - 7.0;
     html! {
         <g class={classes!("label", class)} transform={format!("translate({} {})", px(area.left), px(area.top))}>
             <rect width={px(area.width)} height={px(area.height)} rx="4" />
@@ -213,10 +218,8 @@ fn arrow(view: &ArrowView, way: Way, now: SimTime, is_still: bool) -> Html {
         view.progress(now).max(0.25)
     };
     // The control points of the parts before and after the tip. The line between them has the direction of the head.
-    let (from, to) = (
-        way.from.towards(way.via, share),
-        way.via.towards(way.to, share),
-    );
+    let from = way.from.towards(way.via, share);
+    let to = way.via.towards(way.to, share);
     let tip = way.at(share);
     let curve = |a: Spot, b: Spot, c: Spot| {
         format!(

@@ -156,7 +156,8 @@ pub(super) fn stop_marks(stop: &Stop, seating: &Bodies, size: Size, names: &[Are
     /// Half the size of a mark, in CSS pixels.
     const ARM_PX: f64 = 5.0;
     let is_lost = matches!(stop.cause(), Cause::Lost(_));
-    let (mut lines, mut marks) = (String::new(), String::new());
+    let mut lines = String::new();
+    let mut marks = String::new();
     for (from, to) in stop
         .ends
         .iter()
@@ -168,10 +169,8 @@ pub(super) fn stop_marks(stop: &Stop, seating: &Bodies, size: Size, names: &[Are
                 .iter()
                 .any(|name| name.overlaps(Area::around(*spot, (2.0 * ARM_PX, 2.0 * ARM_PX))))
         };
-        let (end, length) = (
-            spots.into_iter().find(is_free).unwrap_or(spots[0]),
-            distance(from, to).max(1e-9),
-        );
+        let end = spots.into_iter().find(is_free).unwrap_or(spots[0]);
+        let length = distance(from, to).max(1e-9);
         let (x, y) = (
             (to.x - from.x) / length * ARM_PX,
             (to.y - from.y) / length * ARM_PX,

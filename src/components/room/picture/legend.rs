@@ -259,7 +259,8 @@ impl Legend<'_> {
 
     /// Returns the entries for the links' roles and faults.
     fn link_entries(&self) -> [Entry; 7] {
-        let (snapshot, marks) = (self.snapshot, &self.snapshot.marks);
+        let snapshot = self.snapshot;
+        let marks = &self.snapshot.marks;
         let is_cut_within_side = |mark: &LinkMark| {
             let side = |node: usize| snapshot.sides.get(node).filter(|_| self.has_walls);
             mark.is_cut()
@@ -332,7 +333,8 @@ impl Legend<'_> {
     /// Returns the entries for the nodes' states and answers. Only SVG nodes show doubts, and only nodes on a canvas need their shapes
     /// explained.
     fn node_entries(&self) -> [Entry; 7] {
-        let (snapshot, room_context) = (self.snapshot, self.room_context);
+        let snapshot = self.snapshot;
+        let room_context = self.room_context;
         let are_doubts_wordless = !self.has_nodes_on_canvas && !self.has_pills;
         let has_suspected = are_doubts_wordless
             && snapshot

@@ -71,7 +71,8 @@ impl Rasteriser {
 
     /// Adds a message to the image.
     fn add(&mut self, message: &PlacedMessage<'_>, radius: f64) {
-        let (colour, is_copy) = (self.colours[message.colour_index], message.dot.is_copy);
+        let colour = self.colours[message.colour_index];
+        let is_copy = message.dot.is_copy;
         let (inside, outline) = if is_copy {
             (self.background, colour)
         } else {
@@ -182,7 +183,8 @@ impl MessageLayer {
 
     /// Redraws the messages.
     pub(super) fn draw(&mut self, dots: &[Dot], titles: &Titles, scene: &PictureScene) {
-        let (selected_index, radius) = (scene.selected_index(), message_radius(dots.len(), scene));
+        let selected_index = scene.selected_index();
+        let radius = message_radius(dots.len(), scene);
         let (width, height) = scene.size;
         self.context.clear_rect(0.0, 0.0, width, height);
         let messages: Vec<_> = dots
@@ -229,7 +231,8 @@ impl MessageLayer {
 
     /// Sets the colours for the shape of a message. That of a second copy is hollow.
     fn set_colours(&self, context: &Context, colour_index: usize, is_copy: bool) {
-        let (colour, background) = (self.colour(colour_index), &*self.palette.background);
+        let colour = self.colour(colour_index);
+        let background = &*self.palette.background;
         let (inside, outline) = if is_copy {
             (background, colour)
         } else {
@@ -267,7 +270,8 @@ impl MessageLayer {
             .iter()
             .filter(|message| !message.dot.is_lost && !message.is_arrow)
         {
-            let (Spot { x, y }, (unit_x, unit_y)) = (message.position, message.journey.direction());
+            let Spot { x, y } = message.position;
+            let (unit_x, unit_y) = message.journey.direction();
             let (dx, dy) = (
                 unit_x * radius * message.scale,
                 unit_y * radius * message.scale,
@@ -293,11 +297,9 @@ impl MessageLayer {
         }
         let count = (NEUTRAL_COLOUR_INDEX + 1) * PACKET_MARKS.len() * 2;
         let sheet = SpriteSheet::new(count, radius * 1.7, |context, index| {
-            let (colour_index, mark, is_copy) = (
-                index / 2 / PACKET_MARKS.len(),
-                PACKET_MARKS[index / 2 % PACKET_MARKS.len()],
-                index % 2 == 1,
-            );
+            let colour_index = index / 2 / PACKET_MARKS.len();
+            let mark = PACKET_MARKS[index / 2 % PACKET_MARKS.len()];
+            let is_copy = index % 2 == 1;
             context.begin_path();
             match mark {
                 PacketMark::News => add_circle(context, 0.0, 0.0, radius),
@@ -376,12 +378,15 @@ impl MessageLayer {
         const ASIDE_MIN_PX: f64 = 11.0;
         const DOT_RADIUS_PX: f64 = 3.5;
 
-        let (context, journey, title) = (&self.context, &message.journey, message.position);
+        let context = &self.context;
+        let journey = &message.journey;
+        let title = message.position;
         if away_from_line(title, (journey.from, journey.to)) < ASIDE_MIN_PX * scale {
             return;
         }
 
-        let (colour, Spot { x, y }) = (self.colour(message.colour_index), journey.position());
+        let colour = self.colour(message.colour_index);
+        let Spot { x, y } = journey.position();
         begin_line(context, colour, 1.5 * scale);
         context.move_to(title.x, title.y);
         context.line_to(x, y);
@@ -395,7 +400,8 @@ impl MessageLayer {
 
     /// Draws what has no sprite: the cross of a lost message, an arrow, the pause sign of a held one, and the ring of a highlighted one.
     fn draw_symbols(&self, message: &PlacedMessage<'_>, radius: f64, scene: &PictureScene) {
-        let (dot, Spot { x, y }) = (message.dot, message.position);
+        let dot = message.dot;
+        let Spot { x, y } = message.position;
         if dot.is_lost {
             draw_cross(&self.context, (x, y), radius, &self.palette.warning, 2.5);
         } else if message.is_arrow {
@@ -413,8 +419,9 @@ impl MessageLayer {
 
     /// Draws a triangle that points where the message goes.
     fn draw_arrow(&self, message: &PlacedMessage<'_>, half_length: f64) {
-        let (context, Spot { x, y }, is_copy) =
-            (&self.context, message.position, message.dot.is_copy);
+        let context = &self.context;
+        let Spot { x, y } = message.position;
+        let is_copy = message.dot.is_copy;
         let (unit_x, unit_y) = message.journey.direction();
         let (dx, dy) = (unit_x * half_length, unit_y * half_length);
         context.begin_path();
@@ -432,7 +439,9 @@ impl MessageLayer {
     fn draw_pause_sign(&self, Spot { x, y }: Spot, radius: f64) {
         let context = &self.context;
         context.set_fill_style_str(&self.palette.frozen);
-        let (left, top, height) = (x + radius + 2.0, y - radius - 2.0, radius.max(3.0) * 1.8);
+        let left = x + radius + 2.0;
+        let top = y - radius - 2.0;
+        let height = radius.max(3.0) * 1.8;
         context.fill_rect(left, top, 2.0, height);
         context.fill_rect(left + 4.0, top, 2.0, height);
     }

@@ -136,10 +136,8 @@ pub(super) fn level_name(
     };
 
     let scale = name_scale(picture.text);
-    let (half, offset) = (
-        name_width(&node.name) * scale / 2.0,
-        seating.disc() * RIM + GAP_PX,
-    );
+    let half = name_width(&node.name) * scale / 2.0;
+    let offset = seating.disc() * RIM + GAP_PX;
     let is_in_sight = (0.0..=width).contains(&seat.place.x);
     NamePlacement::AtOffset {
         x: if is_in_sight {
@@ -199,8 +197,8 @@ pub(super) fn make_room_for_preferred_names(
     const NAME_HEIGHT_PX: f64 = 15.0;
     for (rank, &index) in preferred_indexes.iter().enumerate() {
         let is_near = |neighbour: usize| {
-            let (position, neighbour_position) =
-                (seating.seats[index].place, seating.seats[neighbour].place);
+            let position = seating.seats[index].place;
+            let neighbour_position = seating.seats[neighbour].place;
             neighbour != index
                 && (position.x - neighbour_position.x).abs() < NAME_WIDTH_PX * text_scale
                 && (position.y - neighbour_position.y).abs() < NAME_HEIGHT_PX * text_scale

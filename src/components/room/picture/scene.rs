@@ -170,8 +170,9 @@ impl NodeLayout {
         size: Size,
         is_wide: bool,
     ) {
-        let (snapshot, chosen_layout, text_scale) =
-            (&*picture.snapshot, picture.layout, picture.text);
+        let snapshot = &*picture.snapshot;
+        let chosen_layout = picture.layout;
+        let text_scale = picture.text;
         let node_count = snapshot.nodes.len();
         let grid_columns = layout::grid_columns(topology(snapshot), node_count);
         let sides = &snapshot.sides;
@@ -336,7 +337,8 @@ impl NodeLayout {
             return;
         }
         if let Some(plan) = &inputs.plan {
-            let (ids, sides) = (&inputs.node_ids, &inputs.groups.group_by_node);
+            let ids = &inputs.node_ids;
+            let sides = &inputs.groups.group_by_node;
             self.unzoomed_seating = inputs.bodies(if sides.is_empty() {
                 plan.seated(ids, inputs.size, inputs.text_scale, inputs.is_wide)
             } else {
@@ -461,7 +463,8 @@ impl Hit {
                     |index: usize| snapshot.nodes.get(index).map_or("", |node| &*node.name);
                 let copy_note = if dot.is_copy { ", a second copy" } else { "" };
                 let held_note = if dot.is_held { ", held" } else { "" };
-                let (from, to) = (name_at(dot.from), name_at(dot.to));
+                let from = name_at(dot.from);
+                let to = name_at(dot.to);
                 format!(
                     "message {}, {from} → {to}{copy_note}{held_note}",
                     dot.number
@@ -500,7 +503,8 @@ pub(super) fn link_description(snapshot: &Snapshot, index: usize) -> String {
         return String::new();
     };
     let name_at = |index: usize| snapshot.nodes.get(index).map_or("", |node| &*node.name);
-    let (a, b) = (name_at(a), name_at(b));
+    let a = name_at(a);
+    let b = name_at(b);
     let mut description = if is_mutual {
         format!("{a} and {b} know each other")
     } else {
@@ -585,8 +589,8 @@ impl Journey {
     /// Returns the message's position: a little to the right of the line, so that messages that meet do not cover each other.
     pub(super) fn position(&self) -> Spot {
         const OFFSET_PX: f64 = 3.5;
-        let (on_line, (unit_x, unit_y)) =
-            (self.from.towards(self.to, self.progress), self.direction());
+        let on_line = self.from.towards(self.to, self.progress);
+        let (unit_x, unit_y) = self.direction();
         Spot::at(
             on_line.x - unit_y * OFFSET_PX,
             on_line.y + unit_x * OFFSET_PX,

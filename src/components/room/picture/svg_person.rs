@@ -54,8 +54,11 @@ pub(super) struct SvgPersonProps {
 /// A person. The picture handles the clicks.
 #[component]
 pub(super) fn SvgPerson(props: &SvgPersonProps) -> Html {
-    let (node, seat, size @ (width, height)) = (&props.node, props.seat, props.size);
-    let (id, is_selected) = (node.id, props.is_selected);
+    let node = &props.node;
+    let seat = props.seat;
+    let size @ (width, height) = props.size;
+    let id = node.id;
+    let is_selected = props.is_selected;
     let onkeydown = select_node_on_key(&props.dispatch, id);
     let class = classes!(
         "node",

@@ -64,8 +64,12 @@ pub(super) struct SvgRoomProps {
 /// The links, and the nodes on a layer of their own: messages pass between the two.
 #[component]
 pub(super) fn SvgRoom(props: &SvgRoomProps) -> Html {
-    let (dispatch, nodes, highlights) = (&props.dispatch, &props.nodes, &props.highlights);
-    let (links, link_marks, seating) = (&props.links, &props.link_marks, &props.seating);
+    let dispatch = &props.dispatch;
+    let nodes = &props.nodes;
+    let highlights = &props.highlights;
+    let links = &props.links;
+    let link_marks = &props.link_marks;
+    let seating = &props.seating;
     let (width, height) = props.size;
     let selected_index = nodes
         .iter()
@@ -242,9 +246,12 @@ struct LinksProps {
 /// change far more often.
 #[component]
 fn Links(props: &LinksProps) -> Html {
-    let (links, link_marks, seating) = (&props.links, &props.link_marks, &props.seating);
-    let (selected_index, node_ids, highlights) =
-        (props.selected_index, &props.node_ids, &props.highlights);
+    let links = &props.links;
+    let link_marks = &props.link_marks;
+    let seating = &props.seating;
+    let selected_index = props.selected_index;
+    let node_ids = &props.node_ids;
+    let highlights = &props.highlights;
     let ends =
         |a: usize, b: usize| Some((seating.seats.get(a)?.place, seating.seats.get(b)?.place));
     let is_implied = is_implied(node_ids.len(), links.len(), link_marks);

@@ -87,7 +87,8 @@ impl<'a> TitleBox<'a> {
 
     /// Draws a triangle ahead of it, in a direction that is given as a unit vector.
     pub(super) fn draw_tip(&self, context: &Context, colour: &str, (x, y): (f64, f64)) {
-        let (edge, arm) = (self.tip_distance((x, y)), TIP_ARM_PX * self.scale);
+        let edge = self.tip_distance((x, y));
+        let arm = TIP_ARM_PX * self.scale;
         let base = Spot::at(self.centre.x + x * edge, self.centre.y + y * edge);
         context.begin_path();
         context.move_to(base.x + 2.0 * arm * x, base.y + 2.0 * arm * y);
@@ -114,7 +115,8 @@ impl<'a> TitleBox<'a> {
         background: &str,
         font_family: &str,
     ) {
-        let (Spot { x, y }, height) = (self.centre, BOX_HEIGHT_PX * self.scale);
+        let Spot { x, y } = self.centre;
+        let height = BOX_HEIGHT_PX * self.scale;
         self.fill(context, colour, 0.0);
         self.fill(context, background, -1.5);
         context.save();

@@ -44,13 +44,17 @@ pub(super) fn FigureMessages(props: &FigureMessagesProps) -> Html {
             animation.map(|animation| animation.watch(move |_| redraw.force_update()));
         move || drop(subscription)
     });
-    let (figure, placing, font_size) = (&props.figure, &props.placing, props.placing.font);
+    let figure = &props.figure;
+    let placing = &props.placing;
+    let font_size = props.placing.font;
     let animation = props.animation.clone().unwrap_or_default();
-    let (frame, titles) = (animation.frame(), animation.titles());
+    let frame = animation.frame();
+    let titles = animation.titles();
     let messages = messages_to_draw(figure, &frame.dots, &titles);
     let is_detailed = messages.len() <= DETAILED_MESSAGES_MAX;
     let radius = font_size * if is_detailed { 0.36 } else { 0.22 };
-    let (mut paths_by_kind, mut tails) = (MESSAGES.map(|_| String::new()), String::new());
+    let mut paths_by_kind = MESSAGES.map(|_| String::new());
+    let mut tails = String::new();
     let mut title_tags = TitleTags::new(figure, placing);
     title_tags.occupied_boxes.extend(props.bubble_box);
     // Without a wall, a title right beside a cross would be taken for that of the lost message.
@@ -188,7 +192,8 @@ fn book_tag_boxes(figure: &Figure, placing: &Placing) -> Vec<(Spot, Size)> {
     let people = figure.people.iter().enumerate();
     let tags = people.filter_map(|(index, person)| {
         let book = person.book.as_ref().filter(|_| placing.has_notes)?;
-        let (spot, offset) = (placing.spot(index), book_offset(placing, index));
+        let spot = placing.spot(index);
+        let offset = book_offset(placing, index);
         Some((
             Spot::at(spot.x, spot.y + offset),
             tag_size(book, placing.font),
@@ -215,7 +220,8 @@ impl Track {
         const STILL_PROGRESS: f64 = 0.4;
         /// The distance from a wall at which a message stops, relative to the font size.
         const WALL_GAP_EM: f64 = 1.3;
-        let (placing, ends) = (&props.placing, (dot.from.min(dot.to), dot.from.max(dot.to)));
+        let placing = &props.placing;
+        let ends = (dot.from.min(dot.to), dot.from.max(dot.to));
         let mut curve = placing.straight(dot.from, dot.to);
         if let Ok(index) = props
             .link_curves
@@ -284,7 +290,8 @@ fn append_mark(path: &mut String, dot: &Dot, Spot { x, y }: Spot, radius: f64) {
         ),
         PacketMark::News => {
             put_place(path, 'M', (x - radius, y));
-            let (r, diameter) = (px(radius), px(2.0 * radius));
+            let r = px(radius);
+            let diameter = px(2.0 * radius);
             *path += &format!("a{r} {r} 0 1 0 {diameter} 0a{r} {r} 0 1 0 -{diameter} 0");
         }
     }

@@ -69,9 +69,13 @@ fn lane_names(props: &CaseDiagramProps, lane_height: f64) -> Html {
 /// The diagram. A click on a number goes to its sentence.
 #[component]
 pub(crate) fn CaseDiagram(props: &CaseDiagramProps) -> Html {
-    let (dispatch, case, lanes) = (&props.dispatch, &props.case, &props.case.lanes);
-    let (plot_area, scroll_area) = (use_node_ref(), use_node_ref());
-    let ((width, _), (_, height)) = (use_size(&plot_area), use_size(&scroll_area));
+    let dispatch = &props.dispatch;
+    let case = &props.case;
+    let lanes = &props.case.lanes;
+    let plot_area = use_node_ref();
+    let scroll_area = use_node_ref();
+    let (width, _) = use_size(&plot_area);
+    let (_, height) = use_size(&scroll_area);
     let available_lane_height =
         (height - NUMBERS_HEIGHT_PX - AXIS_HEIGHT_PX) / lanes.lanes.len().max(1) as f64;
     let geometry = Plan {

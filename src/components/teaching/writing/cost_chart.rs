@@ -15,10 +15,12 @@ const PLOT_BOTTOM: f64 = 102.0;
 
 /// The chart: the goal is a rectangle at the origin, and the solution is a dot.
 pub(super) fn cost_chart(chart: &CostChart) -> Html {
-    let (goal_messages, goal_seconds) = (chart.messages as f64, chart.deadline.as_secs_f64());
+    let goal_messages = chart.messages as f64;
+    let goal_seconds = chart.deadline.as_secs_f64();
     // Each axis ends at a whole multiple of the goal.
     let [messages_factor, time_factor] = chart.reach().map(|multiple| multiple as f64);
-    let (messages_max, seconds_max) = (messages_factor * goal_messages, time_factor * goal_seconds);
+    let messages_max = messages_factor * goal_messages;
+    let seconds_max = time_factor * goal_seconds;
     let x_of = |messages: f64| PLOT_LEFT + (PLOT_RIGHT - PLOT_LEFT) * messages / messages_max;
     let y_of = |seconds: f64| PLOT_BOTTOM - (PLOT_BOTTOM - PLOT_TOP) * seconds / seconds_max;
     let solution_cost = chart.cost.map(|cost| {

@@ -55,7 +55,8 @@ pub(super) fn scroll_to_lines(editor: &NodeRef, first: usize, last: usize) {
 #[component]
 pub(super) fn Editor(props: &EditorProps) -> Html {
     let editor_ref = &props.editor_ref;
-    let (editor, code) = (editor_ref.clone(), props.code.clone());
+    let editor = editor_ref.clone();
+    let code = props.code.clone();
     // A load only triggers this. It writes the current code, so that a new editor also gets what was typed since.
     use_effect_with((props.loaded_code.clone(), props.load_count), move |_| {
         set_attribute(&editor, "text", &code);
@@ -77,7 +78,8 @@ pub(super) fn Editor(props: &EditorProps) -> Html {
         },
     );
     let edit_action = |text| Action::Write(WriteAction::Edit(text));
-    let (editor, on_edit) = (editor_ref.clone(), props.dispatch.reform(edit_action));
+    let editor = editor_ref.clone();
+    let on_edit = props.dispatch.reform(edit_action);
     use_effect_with((), move |()| {
         let listeners = editor.cast::<Element>().map(|element| {
             [

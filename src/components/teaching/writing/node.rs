@@ -48,7 +48,8 @@ enum NodeTab {
 /// The panel.
 #[component]
 pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
-    let (dispatch, node) = (&props.dispatch, &props.node);
+    let dispatch = &props.dispatch;
+    let node = &props.node;
     let current_tab = use_state_eq(|| NodeTab::Memory);
     let shows_log = *current_tab == NodeTab::Log;
     let shows_long_values = use_state_eq(|| false);
@@ -57,7 +58,8 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
         .why_answer
         .as_ref()
         .map(|answer| (answer.node, answer.origin));
-    let (scroll_ref, tab_setter) = (scroll_area.clone(), current_tab.setter());
+    let scroll_ref = scroll_area.clone();
+    let tab_setter = current_tab.setter();
     // The answer is above the table, which may be long.
     use_effect_with(why_cell, move |why_cell| {
         if let Some(area) = scroll_ref.cast::<Element>().filter(|_| why_cell.is_some()) {
@@ -66,7 +68,8 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
         }
     });
     let fallback_card = || Rc::new(CardView::of(node, &[], SimTime::ZERO));
-    let (id, card) = (node.id, props.card.clone().unwrap_or_else(fallback_card));
+    let id = node.id;
+    let card = props.card.clone().unwrap_or_else(fallback_card);
     let row_of_node = card.table.iter().find(|row| row.person.id == id);
     let colour = row_of_node
         .and_then(|row| row.person.colour)
@@ -227,7 +230,8 @@ fn map_table(table: &MapTable) -> Html {
 
 /// A line of the log, which opens its message. By its `data-point`, a click also marks the code that ran.
 fn log_line(dispatch: &Callback<Action>, line: &LogLine) -> Html {
-    let (pointed, numbers) = (Pointed::Entry(line.number), line.messages.clone());
+    let pointed = Pointed::Entry(line.number);
+    let numbers = line.messages.clone();
     let onclick = (!numbers.is_empty()).then(|| {
         dispatch.reform(move |event: MouseEvent| open_message_action(&event, numbers.clone()))
     });

@@ -101,7 +101,8 @@ pub(super) fn exercise_step_pane(
     let click_handler_for = |action| send_on_click(dispatch, Action::Write(action));
     // Steps are numbered from 1, and `WriteAction::Step` takes an index.
     let (step_number, step_count) = view.at;
-    let (previous_index, next_index) = (step_number.checked_sub(2), step_number);
+    let previous_index = step_number.checked_sub(2);
+    let next_index = step_number;
     let (title, text) = &view.task;
     let first_hint_index = report.rows.iter().position(|row| row.hint.is_some());
     let rows = report.rows.iter().enumerate();

@@ -133,7 +133,8 @@ impl Logs {
         });
         let mut in_flight: Vec<Event> = in_flight.collect();
 
-        let (mut lines, mut count) = (Vec::new(), 0);
+        let mut lines = Vec::new();
+        let mut count = 0;
         for stretch in ledger.stretches.iter().rev() {
             let own_flights: Vec<Event> = in_flight
                 .extract_if(.., |event| event.at >= stretch.start())

@@ -97,9 +97,8 @@ impl LogLine {
 
     /// Returns the line for messages that a node sent together.
     pub(super) fn sent(run: &Simulation, node: NodeId, burst: &Burst<'_>) -> Self {
-        let (narrator, name) = (Narrator::of(run), |id: &NodeId| {
-            run.directory().label(*id).to_string()
-        });
+        let narrator = Narrator::of(run);
+        let name = |id: &NodeId| run.directory().label(*id).to_string();
         let names: Vec<String> = burst.to.iter().map(name).collect();
         let content = match burst.content {
             Content::Packet(packet) => narrator.gist(packet),

@@ -10,7 +10,8 @@ fn cards(lines: &str, selected: Option<NodeId>) -> CardViews {
 }
 
 fn focused(lines: &str, selected: Option<NodeId>, focus: LogFocus) -> CardViews {
-    let (run, mut snapshotter) = (played(lines), Snapshotter::default());
+    let run = played(lines);
+    let mut snapshotter = Snapshotter::default();
     let snapshot = snapshotter.snapshot(&run, TABLE_ROWS_MAX);
     snapshotter.focus_logs(focus);
     snapshotter.update_cards(&run, &snapshot, selected.as_slice(), None);
@@ -172,7 +173,8 @@ fn a_log_that_is_kept_equals_a_new_one() {
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn during_playback_only_cards_in_sight_change_and_their_logs_keep_a_pace() {
-    let (seen, unseen) = (NodeId(8001), NodeId(8024));
+    let seen = NodeId(8001);
+    let unseen = NodeId(8024);
     let mut snapshotter = Snapshotter::default();
     let mut update = |lines: &str, now_ms: Option<f64>| {
         let run = played(lines);
@@ -184,7 +186,8 @@ fn during_playback_only_cards_in_sight_change_and_their_logs_keep_a_pace() {
             &[],
             now_ms.map(|now_ms| Viewer { now_ms, in_sight }),
         );
-        let (shown, exact) = (snapshotter.cards(), cards(lines, None));
+        let shown = snapshotter.cards();
+        let exact = cards(lines, None);
         [seen, unseen].map(|id| shown.get(id) == exact.get(id))
     };
     assert_eq!(update("new 24\nrun 3s", None), [true, true]);
@@ -390,7 +393,9 @@ fn lines_and_their_counts_add_up_to_all_messages() {
             "seed {seed}\n{TRIANGLE}\n{fault}\nrun {}ms",
             20_000 + 230 * seed
         );
-        let (run, cards, tod) = (played(&lines), cards(&lines, None), NodeId(82));
+        let run = played(&lines);
+        let cards = cards(&lines, None);
+        let tod = NodeId(82);
         let log = cards.get(tod).expect("it is there").log.iter();
         let shown: usize = log
             .map(|line| line.messages.len() + line.fold.map_or(0, |fold| fold.unlisted))
@@ -445,7 +450,9 @@ fn the_log_of_a_dead_node_only_counts_what_was_lost() {
 
 #[test]
 fn a_fold_opens_at_once_and_closes_again() {
-    let (run, mut snapshotter, tod) = (played(TRIANGLE), Snapshotter::default(), NodeId(82));
+    let run = played(TRIANGLE);
+    let mut snapshotter = Snapshotter::default();
+    let tod = NodeId(82);
     let snapshot = snapshotter.snapshot(&run, TABLE_ROWS_MAX);
     let mut log_after = |pressed: Option<u64>| {
         pressed

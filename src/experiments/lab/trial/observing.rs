@@ -208,7 +208,8 @@ impl Trial {
     /// confirmations.
     pub(super) fn timer(&self) -> f64 {
         let wait = |confirmations: u64| {
-            let (run, mut out) = (&self.run, Vec::new());
+            let run = &self.run;
+            let mut out = Vec::new();
             let around = NodeEnv {
                 seed: run.seed(),
                 rules: run.settings(),

@@ -90,7 +90,8 @@ pub(super) fn of(
     about: Option<usize>,
     tellers: &[Option<usize>],
 ) -> Vec<Link> {
-    let (lesson, count) = (subject.lesson, tellers.len());
+    let lesson = subject.lesson;
+    let count = tellers.len();
     let is_tree = subject.show.arrangement == Some(Arrangement::Tree);
     let mut links = of_peers(subject);
     let has_roles = links.iter().any(|link| link.stroke == Stroke::Used);
@@ -116,12 +117,14 @@ pub(super) fn of(
             special.extend(apart.map(|(a, b)| link(a, b, Stroke::Apart)));
         }
         (Some(Count::Unlinked), _) => {
-            let (run, members) = (subject.run, subject.run.members());
+            let run = subject.run;
+            let members = subject.run.members();
             let entries = run.journal().latest_first().map(|(_, entry)| entry);
             let recent = entries.take_while(|entry| entry.at + RECENT > run.now());
             special.extend(recent.filter_map(|entry| match entry.what {
                 EventKind::Unlinked(peer) => {
-                    let (a, b) = (members.place(entry.node)?, members.place(peer)?);
+                    let a = members.place(entry.node)?;
+                    let b = members.place(peer)?;
                     Some(link(a, b, Stroke::Lost))
                 }
                 _ => None,

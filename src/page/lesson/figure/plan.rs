@@ -32,7 +32,8 @@ pub(super) fn of(
     tellers: &[Option<usize>],
     before: &Plan,
 ) -> Plan {
-    let (snapshot, count) = (subject.snapshot, tellers.len());
+    let snapshot = subject.snapshot;
+    let count = tellers.len();
     let chosen = subject.show.arrangement;
     let peers = of_peers(subject);
     let ends = |is_taken: fn(Stroke) -> bool| -> Vec<(usize, usize)> {

@@ -107,8 +107,11 @@ impl OpenPuzzle {
 
     /// Returns who has the book of the goal. It goes by the title, because the book may have been handed in from outside the room.
     pub(crate) fn followed(&self, run: &Simulation) -> Option<Followed> {
-        let (goal, members, origin) = (self.game.goal(), run.members(), self.origin?);
-        let (title, book) = (goal.title()?, goal.book(run));
+        let goal = self.game.goal();
+        let members = run.members();
+        let origin = self.origin?;
+        let title = goal.title()?;
+        let book = goal.book(run);
         let rows: Vec<_> = members
             .values()
             .map(|member| member.node.row(origin).filter(|row| Some(row.book) == book))
@@ -349,7 +352,8 @@ impl OpenPuzzle {
 
     /// Gives a frame its messages, those in queues too, and returns their titles. After the outcome only the final labels are shown.
     pub(crate) fn label_messages(&self, run: &Simulation, frame: &mut Frame) -> Titles {
-        let (mut titles, mut labels) = (Titles::new(), queued(run));
+        let mut titles = Titles::new();
+        let mut labels = queued(run);
         if self.review.is_some() {
             frame.dots.clear();
             labels.extend(self.final_labels());
@@ -455,7 +459,8 @@ fn marker(run: &Simulation, subject: Subject) -> Option<Dot> {
     let Subject::Message { number, from, to } = subject else {
         return None;
     };
-    let (from, to) = (run.members().place(from)?, run.members().place(to)?);
+    let from = run.members().place(from)?;
+    let to = run.members().place(to)?;
 
     Some(Dot {
         number,

@@ -374,7 +374,8 @@ fn random_losses_in_every_puzzle_have_a_reason() {
     for built_in in PUZZLES {
         let start = open(built_in.slug).start;
         for seed in 0..cases(12, 60) {
-            let (mut game, mut draw) = (start.clone(), seed);
+            let mut game = start.clone();
+            let mut draw = seed;
             while game.outcome().is_none() {
                 draw = mix(draw.wrapping_add(1));
                 let options: Vec<Move> = game.options().collect();
@@ -496,7 +497,8 @@ impl OpenPuzzle {
 
 #[test]
 fn only_a_win_draws_the_verdict_and_doubts_are_spoken_between_turns() {
-    let (won, mut lost) = (won("exile"), open("exile"));
+    let won = won("exile");
+    let mut lost = open("exile");
     assert_eq!(
         (won.suspicions(won.game.run()).len(), won.opened_links()),
         (1, Some("healed"))

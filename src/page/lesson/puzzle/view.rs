@@ -55,7 +55,8 @@ pub(crate) struct CheckView {
 impl OpenPuzzle {
     /// Returns what the page shows at a time. `onward` is the label of the main button after a win.
     pub(crate) fn view(&self, now: SimTime, onward: &'static str) -> PuzzleView {
-        let (puzzle, is_won) = (self.game.puzzle(), self.is_won());
+        let puzzle = self.game.puzzle();
+        let is_won = self.is_won();
         let is_waiting = self.towards.is_none() && self.review.is_none();
         let is_helped = is_won || self.watched.is_some();
         let (lead, text) = self.caption();

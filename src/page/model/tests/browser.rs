@@ -313,7 +313,8 @@ impl Tab {
 
     fn carry_out(&mut self) {
         for effect in self.model.take_effects() {
-            let (window, at) = (Rc::clone(&self.window), self.window.at.get());
+            let window = Rc::clone(&self.window);
+            let at = self.window.at.get();
             match effect {
                 Effect::ReplaceLink(link) => window.history.borrow_mut()[at].hash = hash_of(&link),
                 Effect::ReplaceQuery(query) => window.history.borrow_mut()[at].query = query,

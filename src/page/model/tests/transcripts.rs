@@ -109,7 +109,8 @@ impl Transcript {
             self.lines
                 .push(format!("{:>25} {}", "|", reading.aside.trim()));
         }
-        (self.latest, self.is_counting) = (reading, is_counting);
+        self.latest = reading;
+        self.is_counting = is_counting;
     }
 
     /// Notes what the visitor has done, and what the page says then.
@@ -260,7 +261,8 @@ fn every_protocol_in_a_plan_takes_at_most_twelve_presses() {
     let mut visit = Transcript::at(&format!("?lesson={}&present=1", names.join(",")));
 
     for name in names {
-        let (part, mut presses) = (visit.tab.model.route.clone(), 0);
+        let part = visit.tab.model.route.clone();
+        let mut presses = 0;
         visit.note(&format!("Page Down through {name}"));
         while visit.tab.model.route == part {
             visit.is_counting = false;

@@ -199,7 +199,8 @@ fn take_in_tab(
     shared: Shared,
     list: &mut Checklist,
 ) -> Result<(), Fault> {
-    let (route, typed) = (tab.model.route.clone(), Typed::of(&tab.model));
+    let route = tab.model.route.clone();
+    let typed = Typed::of(&tab.model);
     let panel = panel_of(&tab.model);
 
     match step {
@@ -239,7 +240,8 @@ fn opens_stored_run(model: &Model, action: &Action) -> bool {
 
 fn press(tab: &mut Tab, action: &Action, list: &mut Checklist) -> Result<(), Fault> {
     let failed_plans = |model: &Model| model.session.history.current().refused().len();
-    let (before, failed_before) = (tab.model.bar.echo.clone(), failed_plans(&tab.model));
+    let before = tab.model.bar.echo.clone();
+    let failed_before = failed_plans(&tab.model);
     let was_in_write = tab.model.place() == Place::Write;
 
     // "Use it in my room" sends two actions.
@@ -366,7 +368,8 @@ fn check_win(model: &Model, list: &mut Checklist) -> Result<(), Fault> {
         return Ok(());
     };
 
-    let (homework, student) = (&model.screens.homework, model.screens.homework.student());
+    let homework = &model.screens.homework;
+    let student = model.screens.homework.student();
     let owner = model.route.homework().zip(student.as_ref());
     list.same(
         "a solved puzzle has a win",

@@ -82,7 +82,8 @@ fn visit(seed: u64) -> Result<Checklist, Failure> {
 
 /// Takes the steps that are offered, and returns those up to the first fault, if there is one.
 fn replay_offered(steps: Vec<Step>) -> Option<Failure> {
-    let (mut visitor, mut taken) = (Visitor::default(), Vec::new());
+    let mut visitor = Visitor::default();
+    let mut taken = Vec::new();
     for step in steps {
         if visitor.is_offered(&step) {
             taken.push(step.clone());
@@ -150,7 +151,8 @@ fn report(mut failures: Vec<Failure>) -> String {
 fn random_visits_reach_and_keep_every_promise() {
     let count = cases(75, 2_500);
     let planned: Vec<_> = (0..count).into_par_iter().map(visit).collect();
-    let (mut checklist, mut failures) = (Checklist::default(), Vec::new());
+    let mut checklist = Checklist::default();
+    let mut failures = Vec::new();
     for outcome in planned {
         match outcome {
             Ok(reached) => checklist.merge(reached),

@@ -17,7 +17,8 @@ fn spots(planner: &mut Planner, run: &Simulation) -> Vec<Spot> {
 
 #[test]
 fn nobody_moves_for_a_link_a_fault_or_somebody_who_leaves() {
-    let (mut run, mut planner) = (played(TREE), Planner::default());
+    let mut run = played(TREE);
+    let mut planner = Planner::default();
     let before = spots(&mut planner, &run);
     for line in [
         "link 8004 8005",
@@ -39,7 +40,8 @@ fn a_tree_that_keeps_changing_is_seated_by_the_links_beneath_it() {
         let all: Vec<Pair> = links(&run).iter().map(|&(a, b, _)| (a, b)).collect();
         let tangles = |plan: SeatPlan| plan.tangles(run.members().ids(), &all);
 
-        let (planned, in_ring) = (tangles(SeatPlan::of(&run)), tangles(SeatPlan::ring(&run)));
+        let planned = tangles(SeatPlan::of(&run));
+        let in_ring = tangles(SeatPlan::ring(&run));
         assert!(
             2 * planned < in_ring,
             "{count} people: {planned} crossings, and {in_ring} in a ring"
@@ -50,10 +52,8 @@ fn a_tree_that_keeps_changing_is_seated_by_the_links_beneath_it() {
 #[test]
 fn newcomers_can_sit_down_without_moving_anybody() {
     for is_home in [false, true] {
-        let (mut run, mut planner) = (
-            played(if is_home { "new 5" } else { TREE }),
-            Planner::default(),
-        );
+        let mut run = played(if is_home { "new 5" } else { TREE });
+        let mut planner = Planner::default();
         let mut shown = planner.update(&run, is_home, true).expect("a small room");
         for _ in 0..3 {
             let before = shown.seated(run.members().ids(), SIZE, 1.0, false).spots();
@@ -99,7 +99,8 @@ fn tangled_links_get_new_seats_but_not_at_home_or_during_an_exchange() {
 
 #[test]
 fn the_columns_of_a_lesson_stay_columns() {
-    let (run, mut planner) = (played(TREE), Planner::default());
+    let run = played(TREE);
+    let mut planner = Planner::default();
     let columns =
         [vec![8], vec![0, 1, 2], vec![3, 4, 5, 6, 7]].map(|people| (String::new(), people));
     planner.keep_lesson(
@@ -132,7 +133,8 @@ fn people_keep_their_part_of_the_picture_as_others_join() {
         ("set peers 0\nset topology grid\nnew 16", false),
     ];
     for (room, is_home) in rooms {
-        let (mut run, mut planner) = (played(room), Planner::default());
+        let mut run = played(room);
+        let mut planner = Planner::default();
         let mut seats = |run: &Simulation| {
             let plan = planner.update(run, is_home, false).expect("a small room");
             let spots = plan
@@ -157,7 +159,8 @@ fn people_keep_their_part_of_the_picture_as_others_join() {
         while before.len() < PLANNED_MAX {
             give(&mut run, "new 1");
             let after = seats(&run);
-            let (step, way) = (farthest(&before, &after), farthest(&first, &after));
+            let step = farthest(&before, &after);
+            let way = farthest(&first, &after);
             assert!(
                 step < 0.35 && way < 0.45,
                 "{} people: a step of {step}, {way} in all\n{room}",
@@ -172,10 +175,12 @@ fn people_keep_their_part_of_the_picture_as_others_join() {
 fn beside_a_wall_people_swap_seats_so_that_fewer_links_run_behind_them() {
     const NARROW: Size = (400.0, 400.0);
     let side_of = [0, 0, 0, 0, 0, 0, 1, 1, 1, 1, 1, 1];
-    let (mut in_order, mut swapped) = (0, 0);
+    let mut in_order = 0;
+    let mut swapped = 0;
     for seed in 0..5 {
         let run = played(&format!("seed {seed}\nset topology random 1\nnew 12"));
-        let (plan, ids) = (SeatPlan::of(&run), run.members().ids());
+        let plan = SeatPlan::of(&run);
+        let ids = run.members().ids();
         let hidden = |seating: &Seating| hidden_links(seating, &side_of, &plan.links_among(ids));
 
         let mut rings = walls::apart(&side_of, NARROW, 1.0);

@@ -103,7 +103,9 @@ fn a_whole_flood_crosses_each_link_twice_except_those_of_its_tree() {
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn an_exchange_has_the_messages_that_the_run_sent() {
-    let (mut whole, mut cut_short, mut silent) = (0, 0, 0);
+    let mut whole = 0;
+    let mut cut_short = 0;
+    let mut silent = 0;
     for seed in 0..cases(26, 240) {
         let generated = Room::of(seed * 7);
         let lines = &generated.lines;

@@ -21,7 +21,8 @@ const EXCHANGE_SLICES: u64 = 8;
 
 /// Returns the exchange for a target in the current run.
 pub(crate) fn find(history: &History, target: &Target) -> Option<Exchange> {
-    let (at, until) = (target.at(), target.at() + LOOK_AHEAD);
+    let at = target.at();
+    let until = target.at() + LOOK_AHEAD;
     if matches!(target, Target::Promise { .. }) {
         let mut beginnings = [earlier(at, LOOK_BACK), at].into_iter();
         return beginnings.find_map(|from| Exchange::find(&history.retrace(from, until), target));

@@ -32,11 +32,9 @@ fn give(session: &mut Session, lines: &str) {
 
 /// Returns the exchange that a scenario promises from now on.
 fn promised(session: &Session, showcase: Showcase, is_broken: bool) -> Option<Exchange> {
-    let (promise, layer, since) = (
-        showcase.promise(is_broken)?,
-        showcase.layer(),
-        session.run().now(),
-    );
+    let promise = showcase.promise(is_broken)?;
+    let layer = showcase.layer();
+    let since = session.run().now();
     find(
         &session.history,
         &Target::Promise {
@@ -67,7 +65,8 @@ fn sentences(exchange: &Exchange) -> Vec<&str> {
 fn every_scenario_applies_the_rules_that_it_promises_in_order() {
     let mut broken = Vec::new();
     for entry in entries() {
-        let (name, showcase) = (entry.about.name, Showcase::of(&entry));
+        let name = entry.about.name;
+        let showcase = Showcase::of(&entry);
         let mut check = |session: &Session, is_broken: bool| {
             let promise = showcase.promise(is_broken).expect(name);
             let exchange = promised(session, showcase, is_broken);
@@ -103,7 +102,8 @@ fn every_scenario_applies_the_rules_that_it_promises_in_order() {
 #[test]
 fn every_protocol_has_its_rules_and_plain_words_for_its_messages() {
     for entry in entries() {
-        let (name, guide) = (entry.about.name, entry.guide);
+        let name = entry.about.name;
+        let guide = entry.guide;
         let is_only_a_choice =
             entry.about.kinds.is_empty() && entry.layer == crate::protocol::Layer::Membership;
         assert!(
@@ -179,7 +179,8 @@ fn every_message_of_an_exchange_leads_to_all_of_it() {
 #[test]
 fn each_step_stays_long_enough_to_be_read() {
     let (_, exchange) = opening("swim");
-    let (mut now, mut seconds) = (exchange.start(), Vec::new());
+    let mut now = exchange.start();
+    let mut seconds = Vec::new();
     while let Some(stride) = exchange.stride(now) {
         seconds.push(stride.left.as_secs_f64() / stride.rate);
         now = now + stride.left;
@@ -226,10 +227,8 @@ fn a_script_is_followed_by_its_lines() {
     while session.run().network().in_flight() == 0 {
         session.step().expect("a step");
     }
-    let (network, number) = (
-        session.run().network(),
-        session.run().network().last_number(),
-    );
+    let network = session.run().network();
+    let number = session.run().network().last_number();
     let sent_at = network.find(number).expect("it is in flight").1.sent_at;
     let target = Target::Message { number, sent_at };
     let exchange = find(&session.history, &target).expect("an exchange");

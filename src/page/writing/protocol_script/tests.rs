@@ -59,10 +59,8 @@ impl Played {
             seconds * 1_000 + 100
         ))
         .expect(commands);
-        let (end, mut room) = (
-            file.end().expect("an end").at,
-            file.begin(None, &[]).expect("a room"),
-        );
+        let end = file.end().expect("an end").at;
+        let mut room = file.begin(None, &[]).expect("a room");
         let mut was_right = Vec::new();
         let instants = (1..).map(|tenths| SimTime::ZERO + Span::from_millis(100 * tenths));
         for at in instants.take_while(|at| *at <= end) {
@@ -133,7 +131,8 @@ fn changed(protocol: ProtocolScript, changes: &[&str]) -> String {
 #[test]
 fn a_script_is_short_and_names_its_faults() {
     for protocol in with_rules() {
-        let (code, faults) = (protocol.code(), protocol.faults());
+        let code = protocol.code();
+        let faults = protocol.faults();
         assert!(code.lines().count() <= 80, "{}", protocol.title());
         assert_eq!(
             Program::compile(PROTOCOL_NAME, code)

@@ -250,11 +250,13 @@ fn merge_sort(
     let (left, right) = halves.split_at_mut(indices.len() / 2);
     merge_sort(left, is_less)?;
     merge_sort(right, is_less)?;
-    let (mut left, mut right) = (&*left, &*right);
+    let mut left = &*left;
+    let mut right = &*right;
     for slot in indices {
         let takes_right = left.is_empty() || !right.is_empty() && is_less(right[0], left[0])?;
         let half = if takes_right { &mut right } else { &mut left };
-        (*slot, *half) = (half[0], &half[1..]);
+        *slot = half[0];
+        *half = &half[1..];
     }
     Ok(())
 }

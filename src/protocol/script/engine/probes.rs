@@ -235,7 +235,8 @@ impl Probe {
         environment: &ProbeEnvironment,
         context: &mut EvalContext<'_, '_, '_, '_, '_, '_>,
     ) -> RhaiResult<Dynamic> {
-        let (meter, variables) = (&*environment.meter, &*environment.variables);
+        let meter = &*environment.meter;
+        let variables = &*environment.variables;
         if self.books_write == Some(BooksWrite::AnyRow) {
             meter.note_books_write(None);
         }

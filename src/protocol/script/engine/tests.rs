@@ -188,7 +188,8 @@ fn the_deepest_calls_and_values_fit_on_the_stack_of_the_page() {
         ("if true { 1; ", " }"),
     ] {
         for depth in [1, 3, 6, 12, 18] {
-            let (open, close) = (open.repeat(depth), close.repeat(depth));
+            let open = open.repeat(depth);
+            let close = close.repeat(depth);
             let result = run_body(&format!(
                 "{build_and_use_deep_value} {open}this.on_timer(){close}"
             ));
@@ -366,7 +367,8 @@ fn an_empty_block_is_blamed_only_for_the_value_that_it_sets() {
 fn a_call_leaves_no_captured_value_behind() {
     let source = "fn on_message(m, from) { let f = (); f = || [f, m]; this.f = f; }";
     let program = Program::compile("mine", source).expect("a script");
-    let (witness, mut state) = (Rc::new(()), Dynamic::from(Map::new()));
+    let witness = Rc::new(());
+    let mut state = Dynamic::from(Map::new());
     let arguments = vec![Dynamic::from(Rc::clone(&witness)), Dynamic::UNIT];
     let (_, result) = program.call("on_message", arguments, &mut state, CallState::default());
     assert_eq!(
@@ -624,10 +626,8 @@ impl ScriptGenerator {
     fn random_body(&mut self, function_index: usize) -> String {
         let call = self.random_call(&self.functions[function_index].clone());
         let any_type = std::any::TypeId::of::<Dynamic>();
-        let (index, value) = (
-            self.random_expression(any_type),
-            self.random_expression(any_type),
-        );
+        let index = self.random_expression(any_type);
+        let value = self.random_expression(any_type);
         let feedback_statement = self.pick(&[
             "a.push(r)",
             "a[0] = r",

@@ -122,7 +122,8 @@ impl ConstantsAndCaptures {
         let Some(mut this) = context.this_ptr().is_none().then(take_this_copy).flatten() else {
             return context.eval_expression_tree(code);
         };
-        let (engine, mut caches) = (context.engine(), Caches::new());
+        let engine = context.engine();
+        let mut caches = Caches::new();
         let mut global = Box::new(context.global_runtime_state().clone());
         let scope = context.scope_mut();
         let result = EvalContext::new(engine, &mut global, &mut caches, scope, Some(&mut this))

@@ -77,7 +77,8 @@ impl Tokens<'_> {
     /// Returns the cases of a `switch` in order.
     pub(crate) fn switch_cases(&self, keyword: usize) -> Vec<SwitchCase> {
         let block = self.block_of(keyword);
-        let (mut start, mut cases) = (block.start + 1, Vec::new());
+        let mut start = block.start + 1;
+        let mut cases = Vec::new();
         while let Some(end) = (start..block.end).find(|it| matches!(self.text(*it), "if" | "=>")) {
             let arrow = if self.text(end) == "if" {
                 self.expression_end(end + 1)
@@ -97,8 +98,11 @@ impl Tokens<'_> {
 
     /// Returns the logical line of each token: a line that continues an expression has the number of the one before it.
     pub(crate) fn logical_lines(&self) -> Vec<usize> {
-        let (mut lines, mut brackets) = (Vec::new(), Vec::new());
-        let (mut physical, mut logical, mut is_after_block) = (0, 1, false);
+        let mut lines = Vec::new();
+        let mut brackets = Vec::new();
+        let mut physical = 0;
+        let mut logical = 1;
+        let mut is_after_block = false;
         for (index, token) in self.all.iter().enumerate() {
             let is_in_block = brackets.last().is_none_or(|it| *it == "{");
             let is_between_statements = matches!(self.text_before(index), "" | ";" | "{" | ",")

@@ -278,8 +278,9 @@ fn is_only_tested(tokens: &Tokens<'_>, index: usize) -> bool {
 
 /// Returns the tokens in a range that can run after its first: not those in the `else` of a block around that.
 fn reachable(tokens: &Tokens<'_>, range: Range<usize>) -> Vec<usize> {
-    let (mut indices, mut index, mut depth) =
-        (Vec::new(), range.start, tokens.all[range.start].depth);
+    let mut indices = Vec::new();
+    let mut index = range.start;
+    let mut depth = tokens.all[range.start].depth;
     while index < range.end {
         let leaves_block = tokens.all[index].depth < depth;
         depth = depth.min(tokens.all[index].depth);
@@ -294,11 +295,9 @@ fn reachable(tokens: &Tokens<'_>, range: Range<usize>) -> Vec<usize> {
 
 /// Returns whether any code may make use of what the statement at `start` writes. Printing it is no use.
 fn may_be_used(tokens: &Tokens<'_>, start: usize, declaration: &Declaration) -> bool {
-    let (name, depth, scope) = (
-        tokens.text(start),
-        tokens.all[start].depth,
-        &declaration.scope,
-    );
+    let name = tokens.text(start);
+    let depth = tokens.all[start].depth;
+    let scope = &declaration.scope;
     let reads_change = |index: usize| {
         let is_other_field = || {
             first_field(tokens, start)

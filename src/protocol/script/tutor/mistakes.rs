@@ -77,7 +77,8 @@ pub(in crate::protocol::script) fn unknown_functions(
         .collect();
 
     let warnings = calls.filter_map(|index| {
-        let (name, is_method) = (tokens.text(index), is_field(tokens, index));
+        let name = tokens.text(index);
+        let is_method = is_field(tokens, index);
         // A field can hold a closure.
         if built_in_function_names.contains(name)
             || known.contains(&name)
@@ -160,7 +161,9 @@ pub(in crate::protocol::script) fn explain_runtime_error(
 ) -> Diagnostic {
     use EvalAltResult as Error;
     // Rhai wraps an error once for each function that it leaves.
-    let (mut error, mut error_place, mut calls) = (error, fallback_place, Vec::new());
+    let mut error = error;
+    let mut error_place = fallback_place;
+    let mut calls = Vec::new();
     loop {
         // The position in the error of a limit is not where the call stood.
         if !error.position().is_none() && !error.unwrap_inner().is_system_exception() {
@@ -253,7 +256,8 @@ impl<'a> ErrorSite<'a> {
 
     /// Explains a change in this line to a constant of the same function, which JavaScript allows for its parts.
     fn explain_changed_constant(&self) -> Option<Diagnostic> {
-        let (tokens, start) = (self.tokens, self.function_start()?);
+        let tokens = self.tokens;
+        let start = self.function_start()?;
         let line =
             (start..tokens.all.len()).filter(|it| tokens.all[*it].place.line == self.place.line);
         line.filter(|it| !is_field(tokens, *it) && is_changed(tokens, *it))
@@ -283,11 +287,10 @@ impl<'a> ErrorSite<'a> {
 
     /// Explains a key in `#{ … }` or `{ … }` that is more than a name or a plain text.
     fn explain_computed_key(&self) -> Option<Diagnostic> {
-        let (tokens, index) = (self.tokens, self.token_index);
-        let (depth, opening) = (
-            tokens.all.get(index)?.depth,
-            enclosing_bracket(tokens, index)?,
-        );
+        let tokens = self.tokens;
+        let index = self.token_index;
+        let depth = tokens.all.get(index)?.depth;
+        let opening = enclosing_bracket(tokens, index)?;
         let is_sign = |it: &usize, signs: &[&str]| {
             tokens.all[*it].depth <= depth && signs.contains(&tokens.text(*it))
         };
@@ -363,7 +366,8 @@ impl<'a> ErrorSite<'a> {
 
     /// Explains `value[…]` for a value that is `()`. Rhai reports it either at the end of the value or inside the brackets.
     fn explain_index_into_nothing(&self) -> Diagnostic {
-        let (tokens, index) = (self.tokens, self.token_index);
+        let tokens = self.tokens;
+        let index = self.token_index;
         let is_at_value = tokens.text(index + 1) == "[" && tokens.text_before(index) != "[";
         let bracket_index = (0..=index).rfind(|earlier| tokens.text(*earlier) == "[");
         let value_end = bracket_index
@@ -461,7 +465,8 @@ impl<'a> ErrorSite<'a> {
 
     /// Explains a name that is no variable, with a guess at what was meant.
     fn explain_unknown_variable(&self, name: &str) -> Diagnostic {
-        let (tokens, index) = (self.tokens, self.token_index);
+        let tokens = self.tokens;
+        let index = self.token_index;
         let is_top_level = tokens.all.get(index).is_some_and(|token| token.depth == 0);
         let is_field =
             || BUILT_IN_FIELDS.contains(&name) || tokens.find_all(&["this", ".", name]).count() > 0;
@@ -549,9 +554,10 @@ impl<'a> ErrorSite<'a> {
         call: &UnresolvedCall<'_>,
         warnings: &[Diagnostic],
     ) -> Option<Diagnostic> {
-        let (index, name) = (self.token_index, call.name);
-        let (token_text, is_first_argument_unit) =
-            (self.tokens.text(index), call.first_type() == "()");
+        let index = self.token_index;
+        let name = call.name;
+        let token_text = self.tokens.text(index);
+        let is_first_argument_unit = call.first_type() == "()";
         if call.is_operator && name != "!" && call.argument_types.contains(&"()") {
             // A probe's warning on this line names the operand best, unless Rhai got here through another operator, like `+=`.
             let warning = warnings
@@ -584,7 +590,8 @@ impl<'a> ErrorSite<'a> {
 
     /// Explains a call that has to be written differently: with other arguments, as in Rhai, or with `.call` for a closure.
     fn explain_wrong_call_form(&self, call: &UnresolvedCall<'_>) -> Option<Diagnostic> {
-        let (tokens, name) = (self.tokens, call.name);
+        let tokens = self.tokens;
+        let name = call.name;
         if let Some(keyword_index) = tokens.find_all(&["fn", name, "("]).next() {
             let parameters = tokens.all[keyword_index + 3..]
                 .iter()
@@ -633,7 +640,8 @@ impl<'a> ErrorSite<'a> {
         call: &UnresolvedCall<'_>,
         built_in_function_names: &BTreeSet<String>,
     ) -> String {
-        let (tokens, name) = (self.tokens, call.name);
+        let tokens = self.tokens;
+        let name = call.name;
         let is_on_this = call.is_method && tokens.text(self.token_index.wrapping_sub(2)) == "this";
         let types = call.argument_types.iter().skip(is_on_this.into());
         let types: Vec<&str> = types.map(|type_name| type_in_words(type_name)).collect();

@@ -40,7 +40,8 @@ pub(in crate::protocol::script) fn static_warnings(tokens: &Tokens<'_>) -> Vec<D
 
 /// Returns the sentence of the warning about the token with that index, if it gets one.
 fn warning_at(tokens: &Tokens<'_>, index: usize, token: &Token<'_>) -> Option<String> {
-    let (text, previous) = (token.text, tokens.text_before(index));
+    let text = token.text;
+    let previous = tokens.text_before(index);
     let is_likely_port = || text.parse().is_ok_and(|port: u16| port >= LIKELY_PORT_MIN);
     match (tokens.text_before(index.wrapping_sub(1)), previous, text) {
         ("port", ":", _) if is_likely_port() => Some(format!(
@@ -213,10 +214,8 @@ pub(in crate::protocol::script) fn closest_spelling<'a>(
     /// A name up to this length may have one typo, and a longer one two.
     const SHORT_NAME_BYTES: usize = 5;
     const LENGTH_DIFFERENCE_MAX: usize = 3;
-    let (normalized_name, distance_max) = (
-        normalized(name),
-        1 + usize::from(name.len() > SHORT_NAME_BYTES),
-    );
+    let normalized_name = normalized(name);
+    let distance_max = 1 + usize::from(name.len() > SHORT_NAME_BYTES);
     let (_, closest) = candidates
         .filter(|candidate| *candidate != name && candidate.len() <= NAME_BYTES_MAX)
         .filter(|candidate| candidate.len().abs_diff(name.len()) <= LENGTH_DIFFERENCE_MAX)

@@ -166,7 +166,8 @@ fn search_of_challenge(name: &str) -> Exercise {
 #[test]
 #[ignore = "slow"]
 fn a_bug_that_the_rooms_miss_costs_the_last_point_and_is_its_hint() {
-    let (counts, heartbeats) = (COUNTER_SOLUTIONS[0], DETECTOR_SOLUTIONS[0]);
+    let counts = COUNTER_SOLUTIONS[0];
+    let heartbeats = DETECTOR_SOLUTIONS[0];
     for (name, code, hint) in [
         (
             "counter",

@@ -103,7 +103,8 @@ impl Judge {
             .deadline
             .filter(|deadline| delay > *deadline && self.deadline_failure.is_none())
         {
-            let (at, description) = (tenths(run.now()), describe(run, &overdue.wrong_answer));
+            let at = tenths(run.now());
+            let description = describe(run, &overdue.wrong_answer);
             // Whole seconds are written without a decimal.
             let sentence = format!(
                 "at {at}, {description}, and its {} are over",

@@ -146,10 +146,8 @@ fn rejoining_never_settles_with_more_nodes_than_peer_slots() {
     // The first node has room for five peers.
     assert_eq!(lost_link_count("5", "run 1m"), 0);
     for newcomers in ["6", "11"] {
-        let (lost_in_half_a_minute, lost_in_a_minute) = (
-            lost_link_count(newcomers, "run 30s"),
-            lost_link_count(newcomers, "run 1m"),
-        );
+        let lost_in_half_a_minute = lost_link_count(newcomers, "run 30s");
+        let lost_in_a_minute = lost_link_count(newcomers, "run 1m");
         assert!(
             lost_in_half_a_minute > 300
                 && lost_in_a_minute > lost_in_half_a_minute + lost_in_half_a_minute / 2,

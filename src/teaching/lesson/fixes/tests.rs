@@ -79,10 +79,8 @@ fn a_mistake_in_a_fix_is_reported_with_its_line() {
 
 /// Returns the number that a failure counts, or for news the people who lack it.
 fn harm(lesson: &Lesson, rehearsal: &Rehearsal) -> u64 {
-    let (run, count) = (
-        rehearsal.simulation(),
-        lesson.count.expect("a failure counts something"),
-    );
+    let run = rehearsal.simulation();
+    let count = lesson.count.expect("a failure counts something");
     let number = count.number(run, lesson.about.as_deref());
     match count {
         Count::Heard | Count::Know => run.members().len() as u64 - 1 - number,
@@ -104,7 +102,8 @@ fn with_other_seeds_too_one_fix_of_each_failure_works_and_the_others_do_not() {
             let text = failure
                 .text
                 .replace(&format!("\nseed {own_seed}\n"), &format!("\nseed {seed}\n"));
-            let (lesson, mut work) = (Lesson::read(&text, 0).expect(&text), u64::from(u32::MAX));
+            let lesson = Lesson::read(&text, 0).expect(&text);
+            let mut work = u64::from(u32::MAX);
             let start = Rehearsal::begin(&lesson, &mut work).expect(&text);
             let end = start
                 .clone()
@@ -135,7 +134,8 @@ fn with_other_seeds_too_one_fix_of_each_failure_works_and_the_others_do_not() {
 
 #[test]
 fn neither_place_nor_length_tells_which_fix_works() {
-    let (mut by_place, mut by_length) = ([0; 3], [0; 3]);
+    let mut by_place = [0; 3];
+    let mut by_length = [0; 3];
     for lesson in FAILURE_LESSONS
         .iter()
         .map(BuiltInLesson::lesson)

@@ -267,7 +267,8 @@ impl Game {
     ///
     /// The moves of one turn are always made in the same order, so that the player's order cannot matter.
     pub(crate) fn replayed(&self, moves: &[Move], turn: usize) -> Self {
-        let (mut game, mut moves) = (self.clone(), moves.to_vec());
+        let mut game = self.clone();
+        let mut moves = moves.to_vec();
         sort::sort_by_key(&mut moves, |it| *it);
 
         loop {
@@ -292,7 +293,8 @@ impl Game {
     }
 
     fn find_offers(&mut self) {
-        let (turn, protected) = (self.turn, self.protected());
+        let turn = self.turn;
+        let protected = self.protected();
         let moves = self.puzzle.allowance.kinds.iter().flat_map(|&kind| {
             let subjects = kind.subjects(self.run()).into_iter();
             subjects.map(move |subject| Move {

@@ -65,10 +65,8 @@ impl PuzzleGoal {
         if who.split_whitespace().count() != 1 {
             return None;
         }
-        let (who, title) = (
-            who.to_owned(),
-            (!title.is_empty()).then(|| title.to_owned()),
-        );
+        let who = who.to_owned();
+        let title = (!title.is_empty()).then(|| title.to_owned());
 
         Some(match (words, title) {
             (["know"], Some(title)) if who == "all" => Self::AllKnow { title },

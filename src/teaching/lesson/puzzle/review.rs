@@ -78,7 +78,8 @@ pub(crate) fn first_ttls(game: &Game) -> Vec<(Subject, u8)> {
 
 /// Returns the message that a person took for new although it was the second with the book, if that is the goal.
 pub(crate) fn second_copy(game: &Game) -> Option<Subject> {
-    let (run, goal @ PuzzleGoal::HearsTwice { .. }) = (game.run(), game.goal()) else {
+    let run = game.run();
+    let goal @ PuzzleGoal::HearsTwice { .. } = game.goal() else {
         return None;
     };
 
@@ -152,7 +153,8 @@ impl Review {
     /// Tells how the news has reached the person.
     fn of_news(game: &Game, run: &Simulation, start: &Game) -> Option<Self> {
         let goal = game.goal();
-        let (who, book) = (*goal.people(run).first()?, goal.book(run)?);
+        let who = *goal.people(run).first()?;
+        let book = goal.book(run)?;
         let way = way_to(run, who, book);
         let mut reason = format!("It came {}.", route(run, &way)?);
 
@@ -234,7 +236,8 @@ impl Review {
                 .collect();
             nodes.into_iter().collect()
         };
-        let (suspecting, condemning) = (holders(Liveness::Suspect), holders(Liveness::Dead));
+        let suspecting = holders(Liveness::Suspect);
+        let condemning = holders(Liveness::Dead);
         let other = name(run, whom);
 
         let reason = if condemning.contains(&who)
@@ -306,9 +309,8 @@ impl Review {
             return None;
         }
 
-        let (whom, label) = (*people.last()?, |node| {
-            run.directory().label(node).to_string()
-        });
+        let whom = *people.last()?;
+        let label = |node| run.directory().label(node).to_string();
         let ways = touched.iter().filter_map(|&node| {
             let way = way_of_answer(
                 &PuzzleGoal::Suspects {
@@ -349,8 +351,10 @@ impl Review {
     /// Tells why people lack the book.
     fn of_lack(game: &Game, run: &Simulation) -> Option<Self> {
         let goal = game.goal();
-        let (book, lacking) = (goal.book(run)?, lacking(goal, run));
-        let (origin, who) = (origin(goal, run)?, *lacking.first()?);
+        let book = goal.book(run)?;
+        let lacking = lacking(goal, run);
+        let origin = origin(goal, run)?;
+        let who = *lacking.first()?;
         if let Some(review) = Self::of_arrived_copy(game, run, who) {
             return Some(review);
         }
@@ -458,7 +462,8 @@ impl Review {
 
     /// Tells what has become of the last copy that was sent to a person during the play, and has not arrived.
     fn of_missing_copy(game: &Game, run: &Simulation, who: NodeId) -> Option<Self> {
-        let (book, to) = (game.goal().book(run)?, name(run, who));
+        let book = game.goal().book(run)?;
+        let to = name(run, who);
         let has_book = |packet: &Packet| packet.rumors().iter().any(|rumor| rumor.book == book);
         if run
             .network()
@@ -528,7 +533,8 @@ impl Review {
         } else {
             "a newer book"
         };
-        let (holder, by) = (name(run, entry.node), name(run, teller));
+        let holder = name(run, entry.node);
+        let by = name(run, teller);
         let reason = if teller == origin {
             format!("{holder} had it, but then {what} came from {by}.")
         } else {
@@ -574,10 +580,8 @@ impl Review {
                 verdict: Verdict::New { before: Some(0) },
                 ..
             } if message.origin == origin && message.version < wanted.version => {
-                let (teller, title) = (
-                    name(run, transit.from?),
-                    run.directory().title(message.book),
-                );
+                let teller = name(run, transit.from?);
+                let title = run.directory().title(message.book);
                 Some(Self::because(format!(
                     "{none_left} {teller} brought back {title}, an older book."
                 )))
@@ -611,7 +615,8 @@ impl Review {
             run.settings().forget().is_some() || goal.people(run).contains(&entry.node)
         });
         let (gap, entry, teller) = gaps.max_by_key(|(gap, ..)| *gap)?;
-        let (who, gap) = (name(run, entry.node), tenths(SimTime::ZERO + gap));
+        let who = name(run, entry.node);
+        let gap = tenths(SimTime::ZERO + gap);
         let reason = if run.settings().forget().is_some() {
             format!(
                 "You came closest at {who}, who got a duplicate {gap} after the first copy, and still remembered it."
@@ -667,7 +672,8 @@ impl Review {
         if weight == 0.0 {
             return Self::because(format!("That is not above {limit}. No message was lost."));
         }
-        let (guess, weight) = (sum / weight, weight / Mass::ONE as f64);
+        let guess = sum / weight;
+        let weight = weight / Mass::ONE as f64;
         Self::because(format!(
             "That is not above {limit}. The room lost a guess of {guess:.1} with weight {weight:.2}, and averages the rest."
         ))
@@ -676,7 +682,8 @@ impl Review {
 
 /// Returns the sentences about the goals that have decided a play. People of whom the same is said share one.
 fn result(game: &Game) -> String {
-    let (run, is_met) = (game.run(), game.outcome() == Some(&Outcome::Won));
+    let run = game.run();
+    let is_met = game.outcome() == Some(&Outcome::Won);
     let goals: Vec<&PuzzleGoal> = game.goals_with(is_met).collect();
     let is_alike =
         |a: &&PuzzleGoal, b: &&PuzzleGoal| state(a, is_met, &[], run) == state(b, is_met, &[], run);
@@ -693,7 +700,8 @@ fn result(game: &Game) -> String {
 
 /// Returns the sentence about a goal, said of these people.
 fn state(goal: &PuzzleGoal, is_met: bool, people: &[NodeId], run: &Simulation) -> String {
-    let (named, who) = (goal.people(run), names(run, people));
+    let named = goal.people(run);
+    let who = names(run, people);
     let whom = names(run, named.get(1..).unwrap_or_default());
     let has_arrived = named.iter().any(|node| goal.times_heard(run, *node) > 0);
     let has_it = named.iter().any(|node| goal.is_known_by(run, *node));
@@ -787,7 +795,9 @@ fn rules_at(run: &Simulation, entry: &Entry) -> Vec<u8> {
 
 /// Returns the acts, from cause to effect, that brought the person of a goal its book, or an answer of the other person.
 fn deciding_chain<'a>(goal: &PuzzleGoal, run: &'a Simulation) -> Vec<&'a Act> {
-    let (acts, people, book) = (acts(run), goal.people(run), goal.book(run));
+    let acts = acts(run);
+    let people = goal.people(run);
+    let book = goal.book(run);
     let chain_to = |act: &'a Act| {
         let mut chain: Vec<&Act> =
             std::iter::successors(Some(act), |act| acts.get(act.cause?)).collect();
@@ -812,7 +822,8 @@ fn deciding_chain<'a>(goal: &PuzzleGoal, run: &'a Simulation) -> Vec<&'a Act> {
 
 /// Returns the people through whom the last answer of the other person of a goal has come back.
 fn way_of_answer(goal: &PuzzleGoal, run: &Simulation) -> Option<Vec<NodeId>> {
-    let (whom, chain) = (*goal.people(run).last()?, deciding_chain(goal, run));
+    let whom = *goal.people(run).last()?;
+    let chain = deciding_chain(goal, run);
     let answer = chain.iter().rposition(|act| act.node == whom)?;
 
     let mut way: Vec<NodeId> = chain[answer..].iter().map(|act| act.node).collect();

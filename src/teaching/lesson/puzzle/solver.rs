@@ -156,7 +156,8 @@ impl Findings {
 
     /// Returns the verdict, as a sentence without a full stop.
     pub(crate) fn verdict(&self) -> String {
-        let (wins, ways) = (grouped(self.winning_ways), counted(self.ways, "way"));
+        let wins = grouped(self.winning_ways);
+        let ways = counted(self.ways, "way");
 
         match (self.fewest_moves(), &self.doubt) {
             (Some(0), _) => {
@@ -195,7 +196,8 @@ impl Findings {
             .solution
             .as_ref()
             .filter(|game| !game.moves().is_empty())?;
-        let (allowance, turns) = (&game.puzzle().allowance, &game.puzzle().turns);
+        let allowance = &game.puzzle().allowance;
+        let turns = &game.puzzle().turns;
         let describe = |it: &Move| {
             format!(
                 "at {} {} {}",

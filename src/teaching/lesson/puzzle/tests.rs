@@ -41,7 +41,8 @@ fn every_built_in_puzzle_takes_all_its_moves_and_few_ways_win() {
     assert!(with_several_moves.count() >= 8);
 
     for (index, built_in) in PUZZLES.iter().enumerate() {
-        let (slug, start) = (built_in.slug, begin(built_in.text));
+        let slug = built_in.slug;
+        let start = begin(built_in.text);
         let findings = Solver::solve(&start);
 
         assert_eq!(describe_problems(built_in.text), [""; 0], "{slug}");

@@ -50,7 +50,8 @@ fn every_room_is_as_hard_as_its_original_and_seldom_falls_to_the_solution_of_ano
 
         let mut solutions: BTreeMap<String, usize> = BTreeMap::new();
         for (nth, room) in rooms.iter().enumerate() {
-            let (findings, name) = (Solver::solve(room), puzzle.nth(nth).options());
+            let findings = Solver::solve(room);
+            let name = puzzle.nth(nth).options();
             assert_eq!(findings.fewest_moves(), fewest_moves, "{name}");
             assert!(4 * findings.winning_ways <= findings.ways, "{name}");
             assert!(is_drawn_clearly(room), "{name}");
@@ -82,10 +83,8 @@ fn every_room_is_as_hard_as_its_original_and_seldom_falls_to_the_solution_of_ano
 #[test]
 fn the_words_of_a_room_name_nobody_who_has_changed_places() {
     for puzzle in puzzles() {
-        let (lesson, hints) = (
-            puzzle.next().lesson(),
-            begin(puzzle.next()).puzzle().hints.join(" "),
-        );
+        let lesson = puzzle.next().lesson();
+        let hints = begin(puzzle.next()).puzzle().hints.join(" ");
         let words = [lesson.why, lesson.question, lesson.answer, hints].join(" ");
         assert_eq!(
             mentions(

@@ -37,7 +37,8 @@ pub(super) fn check_all(
     }
     check_groups(run, snapshot)?;
     // Splits a converged room, which random histories seldom do.
-    let (ids, mut split) = (run.members().ids(), run.clone());
+    let ids = run.members().ids();
+    let mut split = run.clone();
     let line = format!("partition {} | {}", ids[0].0, ids[1].0);
     if snapshot.summary.converged_at_us.is_some() && split.apply(&command(&line)).is_ok() {
         check_groups(&split, &Snapshotter::default().snapshot(&split, 0))?;
@@ -54,7 +55,8 @@ fn check_faults(run: &Simulation, snapshot: &Snapshot, seen: &mut Seen) -> Resul
         seen.faults += 1;
         let ways = |end: &str| {
             let (from, to) = what.strip_suffix(end)?.split_once(['→', '↔'])?;
-            let (from, to) = (named(run, from.trim())?, named(run, to.trim())?);
+            let from = named(run, from.trim())?;
+            let to = named(run, to.trim())?;
             let back = what.contains('↔').then_some((to, from));
             Some([(from, to)].into_iter().chain(back))
         };
@@ -67,7 +69,8 @@ fn check_faults(run: &Simulation, snapshot: &Snapshot, seen: &mut Seen) -> Resul
             for id in run.members().ids() {
                 *sizes.entry(cuts.group(*id)).or_default() += 1;
             }
-            let (mut sizes, mut said) = (sizes.into_values().collect::<Vec<_>>(), numbers(sides));
+            let mut sizes = sizes.into_values().collect::<Vec<_>>();
+            let mut said = numbers(sides);
             sizes.sort_unstable();
             said.sort_unstable();
             sizes == said && is_given("partition ")
@@ -99,7 +102,8 @@ fn check_faults(run: &Simulation, snapshot: &Snapshot, seen: &mut Seen) -> Resul
     let is_listed = |words: String| snapshot.faults.iter().any(|fault| fault.what == words);
     for &from in run.members().ids() {
         for &to in run.members().ids() {
-            let (a, b) = (run.directory().label(from), run.directory().label(to));
+            let a = run.directory().label(from);
+            let b = run.directory().label(to);
             let is_split = || {
                 let mut faults = snapshot.faults.iter();
                 faults.any(|fault| fault.what.starts_with("the room is split"))
@@ -129,7 +133,10 @@ fn check_schedule(
     if !is_given(run, schedule.since, &schedule.line) {
         return Err(format!("no command created {schedule:?}"));
     }
-    let (mut done, mut refused, mut undone, mut last) = (0, 0, 0, None);
+    let mut done = 0;
+    let mut refused = 0;
+    let mut undone = 0;
+    let mut last = None;
     for entry in run.journal().entries() {
         let EventKind::Scheduled(scheduled) = &entry.what else {
             continue;
@@ -139,7 +146,8 @@ fn check_schedule(
         }
         match scheduled.how {
             ScheduleResult::Done => {
-                (done, last) = (done + 1, Some(entry.at));
+                done = done + 1;
+                last = Some(entry.at);
             }
             ScheduleResult::Refused(_) => refused += 1,
             ScheduleResult::Undone => (undone, last) = (undone + 1, None),

@@ -32,10 +32,8 @@ fn known(run: &Simulation) -> u64 {
             || rows.any(|(origin, row)| origin == origin_id && (row.version, row.book) == newest)
     };
     let known_by = |node: &NodeId| there.iter().filter(|origin| knows(*node, **origin)).count();
-    let (pairs, all) = (
-        there.iter().map(known_by).sum::<usize>(),
-        there.len().pow(2),
-    );
+    let pairs = there.iter().map(known_by).sum::<usize>();
+    let all = there.len().pow(2);
     (pairs as u64 * 1_000_000)
         .checked_div(all as u64)
         .unwrap_or(0)
@@ -70,7 +68,9 @@ fn gone_with_others(run: &Simulation) -> u64 {
 /// Counts a rumor's copies (news, repeats and lost), the nodes that know it, and those that have ever
 /// heard it.
 fn recount(run: &Simulation, rumor: &Message) -> ([u64; 3], BTreeSet<NodeId>, u64) {
-    let (mut counts, mut heard, mut knows) = ([0; 3], BTreeSet::new(), BTreeSet::new());
+    let mut counts = [0; 3];
+    let mut heard = BTreeSet::new();
+    let mut knows = BTreeSet::new();
     for entry in run.journal().entries() {
         if gone(entry).is_some_and(|(_, said)| said.rumors().iter().any(|m| m.uuid == rumor.uuid)) {
             counts[2] += 1;
@@ -398,7 +398,9 @@ pub(super) fn check_left_out(run: &Simulation) -> Result<(), String> {
         let is_other = |id: &NodeId| !with_lane.contains(id);
         is_other(&transit.to) && transit.from.as_ref().is_some_and(is_other)
     };
-    let (mut among, mut strong, mut weak) = (0_u64, 0, 0);
+    let mut among = 0_u64;
+    let mut strong = 0;
+    let mut weak = 0;
     for entry in run.journal().entries() {
         let (transit, is_weak) = match (&entry.what, gone(entry)) {
             (
@@ -430,7 +432,8 @@ pub(super) fn check_left_out(run: &Simulation) -> Result<(), String> {
         0 | 1 => "all".to_owned(),
         every => format!("1 of {every}"),
     };
-    let (news, repeats) = (every(strong, LINES_MAX), every(weak, REPEATS_MAX));
+    let news = every(strong, LINES_MAX);
+    let repeats = every(weak, REPEATS_MAX);
     let mut expected = Vec::new();
     if run.journal().dropped() > 0 {
         let first = run.journal().entries().next().ok_or("an empty log")?;

@@ -31,7 +31,8 @@ fn describe(network: &Wire, event: &NetworkEvent<String>) -> String {
 
 /// Describes the clock, the messages in flight with their progress in ppm, and the counters.
 fn state(network: &Wire) -> String {
-    let (now, tally) = (network.now(), network.tally());
+    let now = network.now();
+    let tally = network.tally();
     let next = network.next_at().map_or("-".into(), |at| at.to_string());
     let progress = |flight: &Flight| (flight.number, flight.progress_ppm(now));
     let mut flights: Vec<_> = network.flights_unsorted().map(progress).collect();

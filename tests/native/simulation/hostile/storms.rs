@@ -49,7 +49,8 @@ fn storms() -> Vec<Storm> {
 /// Opens and runs an input slice by slice until it ends, asks the user, or has done `enough` work.
 /// Returns the maximum work of a slice, and whether it asked.
 fn largest_slice(mut opening: Loader, enough: u64) -> (u64, bool) {
-    let (mut most, mut done) = (0, 0);
+    let mut most = 0;
+    let mut done = 0;
     let mut look = |so_far: u64| {
         most = most.max(so_far - done);
         done = so_far;

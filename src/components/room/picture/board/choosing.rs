@@ -188,12 +188,10 @@ impl InteractivePicture {
             .cast::<web_sys::Element>()?
             .get_bounding_client_rect();
 
-        let (numbers, at) = (
-            vec![number],
-            (
-                (picture.left() + place.x) as i32,
-                (picture.top() + place.y) as i32,
-            ),
+        let numbers = vec![number];
+        let at = (
+            (picture.left() + place.x) as i32,
+            (picture.top() + place.y) as i32,
         );
         Some(Action::Room(RoomAction::Message(MessageAction::Open {
             numbers,
@@ -228,10 +226,8 @@ impl InteractivePicture {
         ctx: &Context<Self>,
         old: &<Self as Component>::Properties,
     ) {
-        let (before, now) = (
-            &old.picture_props.snapshot,
-            &ctx.props().picture_props.snapshot,
-        );
+        let before = &old.picture_props.snapshot;
+        let now = &ctx.props().picture_props.snapshot;
         let has_other_offers = before.commands_given != now.commands_given
             || old.room_context.allowed_actions != ctx.props().room_context.allowed_actions;
 

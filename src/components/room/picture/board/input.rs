@@ -181,7 +181,8 @@ impl InteractivePicture {
     fn pinch(&mut self, ctx: &Context<Self>, id: i32, position: Spot) -> bool {
         let size = ctx.props().size;
         let centre_and_gap = |pointers: &[PressedPointer]| {
-            let (first, second) = (pointers[0].position, pointers[1].position);
+            let first = pointers[0].position;
+            let second = pointers[1].position;
             (first.towards(second, 0.5), distance(first, second))
         };
         let (old_centre, old_gap) = centre_and_gap(&self.pressed_pointers);

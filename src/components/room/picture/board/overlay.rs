@@ -140,7 +140,8 @@ impl InteractivePicture {
 
     /// The marks of the user's choice, the cuts that have no link to show them, and the painted nodes.
     pub(super) fn marks(&self, ctx: &Context<Self>) -> Html {
-        let (props, size) = (&ctx.props().picture_props, ctx.props().size);
+        let props = &ctx.props().picture_props;
+        let size = ctx.props().size;
         let cuts = ctx.props().room_context.cuts.implied.iter();
         let mut marks = self.choice_marks(ctx);
         marks

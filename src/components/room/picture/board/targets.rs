@@ -22,7 +22,8 @@ pub(super) fn with_things<T>(
     ctx: &Context<InteractivePicture>,
     read: impl FnOnce(&Things<'_>) -> T,
 ) -> T {
-    let (props, room) = (&ctx.props().picture_props, &ctx.props().room_context);
+    let props = &ctx.props().picture_props;
+    let room = &ctx.props().room_context;
     let mut dots = props.moving.frame().dots.clone();
     if props.is_still && room.allowed_actions.is_none() {
         // Arrows that do not move are in the middle of their links.
@@ -112,10 +113,8 @@ impl InteractivePicture {
         things: &Things<'_>,
         position: Spot,
     ) -> Option<Thing> {
-        let (props, exchange) = (
-            &ctx.props().picture_props,
-            ctx.props().room_context.exchange.as_ref()?,
-        );
+        let props = &ctx.props().picture_props;
+        let exchange = ctx.props().room_context.exchange.as_ref()?;
         let drawing = Drawing::of(
             exchange,
             &self.screen_seating,
@@ -145,7 +144,8 @@ impl InteractivePicture {
 
     /// Returns the message whose title is at a position.
     fn title_at(&self, ctx: &Context<Self>, things: &Things<'_>, position: Spot) -> Option<Thing> {
-        let (props, seating) = (&ctx.props().picture_props, &self.screen_seating);
+        let props = &ctx.props().picture_props;
+        let seating = &self.screen_seating;
         let titles = props.moving.titles();
         let has_titles = allows_titles(props) && titles_fit(&titles, ctx.props().size, props.text);
         if !has_titles && things.allowed.is_none() {

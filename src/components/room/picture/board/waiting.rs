@@ -22,11 +22,9 @@ const RINGS_PX: f64 = 8.0;
 impl InteractivePicture {
     /// Returns the places of the labelled messages, by number; none while they move.
     pub(super) fn place_waiting_messages(&self, ctx: &Context<Self>) -> BTreeMap<u64, Spot> {
-        let (props, room, seating) = (
-            &ctx.props().picture_props,
-            &ctx.props().room_context,
-            &self.screen_seating,
-        );
+        let props = &ctx.props().picture_props;
+        let room = &ctx.props().room_context;
+        let seating = &self.screen_seating;
         if !room.is_puzzle_waiting {
             return BTreeMap::new();
         }
@@ -48,7 +46,8 @@ impl InteractivePicture {
         let (numbers, labels): (Vec<u64>, Vec<Label>) = with_things(ctx, |things| {
             let label = |(number, title): &(u64, String)| {
                 let journey = Journey::of(seating, things.message(*number)?)?;
-                let (way, reached) = ((journey.from, journey.to), journey.position());
+                let way = (journey.from, journey.to);
+                let reached = journey.position();
                 let (size, ahead) =
                     TitleBox::new(title, reached, props.text).space_with_tip(journey.direction());
                 Some((

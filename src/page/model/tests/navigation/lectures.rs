@@ -62,7 +62,8 @@ fn every_part_shares_the_whole_file_and_outlasts_a_reload_and_back() {
         let before = tab.model.route.clone();
         tab.act(Action::Lesson(LessonAction::Open(index)));
         tab.wait(1_000);
-        let (route, dialog) = (tab.model.route.clone(), tab.model.share_dialog());
+        let route = tab.model.route.clone();
+        let dialog = tab.model.share_dialog();
         assert_eq!(guest_of(&mut tab, dialog).model.route, first, "{index}");
 
         tab.reload();

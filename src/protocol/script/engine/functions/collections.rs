@@ -45,7 +45,8 @@ pub(super) fn register(engine: &mut Engine, meter: &Rc<Meter>) {
     type Text = ImmutableString;
 
     for name in ["contains", "includes", "has"] {
-        let (text_meter, meter) = (Rc::clone(meter), Rc::clone(meter));
+        let text_meter = Rc::clone(meter);
+        let meter = Rc::clone(meter);
         // The engine finds a function sooner if the types are exact.
         engine.register_fn(name, move |list: &mut Array, text: Text| {
             contains(list, &text.into(), &text_meter)
@@ -55,7 +56,8 @@ pub(super) fn register(engine: &mut Engine, meter: &Rc<Meter>) {
         });
     }
     for name in ["includes", "has"] {
-        let (text_meter, meter) = (Rc::clone(meter), Rc::clone(meter));
+        let text_meter = Rc::clone(meter);
+        let meter = Rc::clone(meter);
         engine.register_fn(name, |map: &mut Map, key: &str| map.contains_key(key));
         engine.register_fn(name, move |text: &str, part: &str| {
             text_meter
@@ -108,7 +110,8 @@ fn contains(list: &Array, value: &Dynamic, meter: &Meter) -> RhaiResult<bool> {
     }
 
     meter.charge_search(list, 0)?;
-    let (number, json) = (whole_number(value), comparable_json(value));
+    let number = whole_number(value);
+    let json = comparable_json(value);
     // Only a text equals a text.
     for item in list.iter().filter(|item| !item.is_string()) {
         let is_equal = if item.is_int() {

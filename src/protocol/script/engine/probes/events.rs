@@ -314,7 +314,8 @@ impl Report {
                     && (binding != Binding::Change
                         || meter.measure(value).bytes <= CHANGED_BYTES_MAX)
                 {
-                    let (name, value) = (name.to_string(), recorder.copy_of(value, meter));
+                    let name = name.to_string();
+                    let value = recorder.copy_of(value, meter);
                     recorder.record(TraceEvent::Variable {
                         line,
                         name,
@@ -348,7 +349,8 @@ impl TracedFunction {
             result = recorder.decide_value(condition, result)?;
         }
         if let Some((name, line)) = self.name.as_ref().zip(recorder.line()) {
-            let (function, value) = (name.to_string(), recorder.copy_of(&result, meter));
+            let function = name.to_string();
+            let value = recorder.copy_of(&result, meter);
             recorder.record(TraceEvent::Return {
                 line,
                 function,

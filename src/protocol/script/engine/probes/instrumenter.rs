@@ -95,7 +95,8 @@ pub(super) fn instrument(
         initializers: BTreeMap::new(),
         unknown_syntax_position: None,
     };
-    let (mut functions, mut entry_points) = (Module::new(), Vec::new());
+    let mut functions = Module::new();
+    let mut entry_points = Vec::new();
     for function in code.iter_fn_def() {
         // In a right script, the complaints of the invariant never run.
         instrumenter.reach = environment
@@ -141,7 +142,8 @@ fn numbered_closures(code: &AST) -> BTreeMap<ImmutableString, ScriptFuncDef> {
 /// Returns how a warning names an expression if its value is `()`; `None` for literals and operators.
 fn describe_operand(expr: &Expr) -> Option<OperandDescription> {
     let start = expr.start_position();
-    let (mut last_link, mut is_index) = (expr, false);
+    let mut last_link = expr;
+    let mut is_index = false;
     while let Expr::Dot(sides, flags, _) | Expr::Index(sides, flags, _) = last_link {
         is_index = matches!(last_link, Expr::Index(..));
         last_link = &sides.rhs;
@@ -271,7 +273,8 @@ impl Instrumenter<'_> {
 
     /// Puts a probe after an expression, which charges its result.
     fn probe_after(&mut self, expr: &mut Expr) -> ProbeId {
-        let (name, position) = (PROBE_PREFIX.into(), expr.position());
+        let name = PROBE_PREFIX.into();
+        let position = expr.position();
         let declaration = Box::new((
             Ident {
                 name,
@@ -358,7 +361,8 @@ impl Instrumenter<'_> {
             .map(|closure| closure.name.clone());
         // Rhai takes no step to call an empty function.
         let overhead_steps = PROBE_STEPS + u64::from(body.is_empty());
-        (self.deepest_stack_levels, self.is_in_closure) = (0, closure_name.is_some());
+        self.deepest_stack_levels = 0;
+        self.is_in_closure = closure_name.is_some();
         self.initializers.clear();
         self.visit_block(&mut body);
         let mut code = Expr::Stmt(body.into());
@@ -408,7 +412,8 @@ impl Instrumenter<'_> {
 
     /// Also adds a probe that notes the run before the first statement, and after each that may leave the block.
     fn visit_noted_block(&mut self, block: &mut StmtBlock, reach: &Reach) {
-        let (statements, mut stretch) = (block.statements_mut(), None);
+        let statements = block.statements_mut();
+        let mut stretch = None;
         for mut statement in take(statements) {
             let position = statement.position();
             if !position.is_none() && !matches!(statement, Stmt::Noop(_) | Stmt::Share(_)) {
@@ -611,7 +616,8 @@ impl Instrumenter<'_> {
                 .read_lock::<FnPtr>()
                 .and_then(|pointer| self.closures.get(pointer.fn_name()));
             if let Some(closure) = closure {
-                (*part, has_closure) = (FnPtr::from(closure.clone()).into(), true);
+                *part = FnPtr::from(closure.clone()).into();
+                has_closure = true;
             }
         });
         let closure_that_gets_this = literal_value
@@ -667,7 +673,8 @@ impl Instrumenter<'_> {
                 }
                 _ => None,
             };
-            let (operator, warning) = (operator.into(), OnceCell::new());
+            let operator = operator.into();
+            let warning = OnceCell::new();
             self.probes[id].watched_operand = Some(Box::new(WatchedOperand {
                 description,
                 initializer,
@@ -765,7 +772,8 @@ impl Instrumenter<'_> {
         for argument in &mut call.args[1..] {
             if let Expr::Variable(variable, _, position) = argument {
                 let (_, name) = &**variable;
-                let (name, is_receiver) = (name.clone(), self.method_receivers.contains(name));
+                let is_receiver = self.method_receivers.contains(name);
+                let name = name.clone();
                 (_, *argument) =
                     self.new_probe(ProbeAction::Capture { name, is_receiver }, 0, *position);
             }
@@ -778,10 +786,8 @@ impl Instrumenter<'_> {
             return true;
         };
         // A variable in the first place is lent to the function, which may change it.
-        let (name, lent_path) = (
-            call.name.clone(),
-            call.args.first().and_then(Path::from_root),
-        );
+        let name = call.name.clone();
+        let lent_path = call.args.first().and_then(Path::from_root);
         let copied_arguments = &mut call.args[usize::from(lent_path.is_some())..];
         self.with_deeper_stack(CALL_STACK_LEVELS, |instrumenter| {
             instrumenter.visit_nested(0, copied_arguments);

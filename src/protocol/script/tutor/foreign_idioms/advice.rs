@@ -35,7 +35,8 @@ impl Diagnostic {
         if source.len() > SOURCE_BYTES_MAX {
             return Advice::default();
         }
-        let (tokens, mut advice) = (Tokens::new(source), Advice::default());
+        let tokens = Tokens::new(source);
+        let mut advice = Advice::default();
         let found = self.idiom.as_ref().and_then(|it| {
             Match::at(
                 &tokens,
@@ -97,7 +98,8 @@ pub(crate) fn all_safe_changes(source: &str) -> Vec<Change> {
 
 /// Follows some rows once each, in all their safe places.
 fn follow_rows(text: &mut String, is_due: impl Fn(&Row) -> bool) -> Vec<Change> {
-    let (mut changes, mut first_row) = (Vec::new(), 0);
+    let mut changes = Vec::new();
+    let mut first_row = 0;
     while let Some((row, starts)) = next_places(text, first_row, &is_due) {
         changes.extend(change(text, row, &starts));
         first_row = row.index + 1;
@@ -146,7 +148,9 @@ fn safe_places<'a>(
 
 /// Returns whether a match is no key of a map, and a mistake at its first fixed token would get the same row.
 fn is_first_choice(found: &Match<'_>, rivals: &[&'static Row]) -> bool {
-    let (tokens, start, row) = (found.tokens, found.start, found.row);
+    let tokens = found.tokens;
+    let start = found.start;
+    let row = found.row;
     if row.pattern[0].starts_with(char::is_alphabetic) && is_field(tokens, start) {
         return false;
     }
@@ -191,9 +195,11 @@ fn change(text: &mut String, row: &'static Row, starts: &[usize]) -> Vec<Change>
 
 /// Returns the bytes to replace, and their new text.
 fn replacement(found: &Match<'_>) -> Option<(Range<usize>, String)> {
-    let (tokens, source) = (found.tokens, found.tokens.source());
+    let tokens = found.tokens;
+    let source = found.tokens.source();
     let end_of = |index: usize| tokens.all[index].offset + tokens.text(index).len();
-    let (start, end) = (tokens.all[found.start].offset, end_of(found.end - 1));
+    let start = tokens.all[found.start].offset;
+    let end = end_of(found.end - 1);
     let new = found.fill(found.row.replacement, Purpose::Code);
 
     // The fields of a map keep their lines.

@@ -24,7 +24,8 @@ const NODE_FUNCTIONS: [&str; 7] = [
 
 /// Returns whether a condition holds before the token with `index`, in a match that begins at `start`. The table explains them.
 pub(super) fn holds(condition: &str, tokens: &Tokens<'_>, start: usize, index: usize) -> bool {
-    let (previous, next) = (tokens.text_before(index), tokens.text(index));
+    let previous = tokens.text_before(index);
+    let next = tokens.text(index);
     let also = |other: &str| holds(other, tokens, start, index);
     let is_continued = || matches!(previous, "=" | "=>" | "+" | "-" | "&&" | "||" | "?" | ",");
     match condition {
@@ -210,10 +211,8 @@ fn outlives_block(tokens: &Tokens<'_>, name: usize) -> bool {
     let has_indented_blocks = function_around(tokens, name)
         .any(|it| tokens.text(it) == ":" && holds("line", tokens, it, it + 1));
     let scope_end = |index: usize| {
-        let (depth, column) = (
-            tokens.all[index].depth,
-            tokens.all[line_start(tokens, index)].place.column,
-        );
+        let depth = tokens.all[index].depth;
+        let column = tokens.all[line_start(tokens, index)].place.column;
         let is_outside = |it: &usize| {
             let token = tokens.all[*it];
             let is_dedented = has_indented_blocks
@@ -483,7 +482,8 @@ fn lacks_semicolon(tokens: &Tokens<'_>, index: usize) -> bool {
     let next_index = (index..)
         .find(|it| tokens.text(*it) != "#")
         .unwrap_or(index);
-    let (last, next) = (tokens.all[index - 1], tokens.text(next_index));
+    let last = tokens.all[index - 1];
+    let next = tokens.text(next_index);
     let begins_statement = match next {
         "else" => tokens.text(next_index + 1) == ":",
         "in" | "and" | "or" | "catch" | "instanceof" => false,

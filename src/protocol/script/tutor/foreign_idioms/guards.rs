@@ -88,7 +88,8 @@ impl Match<'_> {
             .trim_end_matches(')')
             .split_once('(')
             .unwrap_or((guard, ""));
-        let (tokens, range) = (self.tokens, self.capture(placeholder).unwrap_or_default());
+        let tokens = self.tokens;
+        let range = self.capture(placeholder).unwrap_or_default();
         let has_type = |wanted| type_of(tokens, range.clone()) == Some(wanted);
         let (holds, doubt) = match name {
             "heading" => return self.difference_in_function(),
@@ -211,7 +212,8 @@ impl Match<'_> {
 
     /// Returns a word of the pattern to which the script gives a meaning of its own, as with `let self = this;`.
     fn word_that_is_a_name(&self) -> Option<&'static str> {
-        let (tokens, pattern) = (self.tokens, &self.row.pattern);
+        let tokens = self.tokens;
+        let pattern = &self.row.pattern;
         let is_method = |element: &&str| pattern.windows(2).any(|pair| pair == [".", element]);
         let mut words = self
             .captures
@@ -301,7 +303,8 @@ impl Match<'_> {
 
     /// Returns the last statement of this function, if that has a value without `return`, and some code uses the function's result.
     fn unintended_result(&self) -> Option<usize> {
-        let (tokens, name) = (self.tokens, self.captured_text("$a")?);
+        let tokens = self.tokens;
+        let name = self.captured_text("$a")?;
         let last = self
             .body()
             .rfind(|it| !matches!(tokens.text(*it), ";" | "}" | "#"))?;
@@ -350,7 +353,8 @@ impl Match<'_> {
 
     /// Returns whether the variable of this loop hides no other. Python would change that one.
     fn is_fresh(&self, index: usize) -> bool {
-        let (tokens, name) = (self.tokens, self.tokens.text(index));
+        let tokens = self.tokens;
+        let name = self.tokens.text(index);
         let function = function_around(tokens, index);
         let is_outer = |it: usize| {
             let is_outer_loop = tokens.text_before(it) == "for"
@@ -364,7 +368,8 @@ impl Match<'_> {
 
     /// Returns whether this calls a function of the script with so many more arguments than it has parameters.
     fn has_extra_arguments(&self, extra: usize) -> bool {
-        let (tokens, name) = (self.tokens, self.tokens.text(self.start));
+        let tokens = self.tokens;
+        let name = self.tokens.text(self.start);
         let count_after = |bracket: usize| {
             Some(
                 self.items(bracket + 1..tokens.index_after_group(bracket)? - 1)
@@ -386,7 +391,8 @@ impl Match<'_> {
 
     /// Returns whether this arrow is the argument of `map` or of a test, and its body a fitting expression.
     fn is_simple_callback(&self) -> bool {
-        let (tokens, body) = (self.tokens, rest_of_statement(self.tokens, self.end));
+        let tokens = self.tokens;
+        let body = rest_of_statement(self.tokens, self.end);
         let is_fitting =
             match [3, 2, 1].map(|distance| tokens.text(self.start.wrapping_sub(distance))) {
                 [".", "map", "("] => true,
@@ -400,7 +406,8 @@ impl Match<'_> {
 
     /// Returns whether this `append` can only mean `push`: in Python, or if a list gets something that is no list.
     fn appends_one_item(&self) -> bool {
-        let (tokens, bracket) = (self.tokens, self.end);
+        let tokens = self.tokens;
+        let bracket = self.end;
         let item = tokens
             .index_after_group(bracket)
             .and_then(|end| type_of(tokens, bracket + 1..end - 1));
@@ -455,7 +462,8 @@ impl Match<'_> {
 
     /// Returns whether each argument of this `print` can stand in a `${ }`, and the first is no format.
     fn has_plain_arguments(&self) -> bool {
-        let (tokens, arguments) = (self.tokens, self.capture("$l").unwrap_or_default());
+        let tokens = self.tokens;
+        let arguments = self.capture("$l").unwrap_or_default();
         !tokens.text(arguments.start).contains('%')
             && !parts(tokens, arguments).any(|it| matches!(tokens.text(it), "{" | "=" | "*"))
     }
@@ -478,7 +486,8 @@ impl Match<'_> {
 
     /// Returns whether this f-string gives the same text in backquotes. Where it is only printed, any spelling of a value will do.
     fn has_same_spelling(&self) -> bool {
-        let (old, first) = (self.tokens, self.tokens.all[self.start]);
+        let old = self.tokens;
+        let first = self.tokens.all[self.start];
         let (before, rest) = old.source().split_at(first.offset);
         let after = &rest[old.source_text(self.start..self.end).len()..];
         let text = self.fill(self.row.replacement, Purpose::Code);
@@ -504,7 +513,8 @@ impl Match<'_> {
 /// Returns whether an expression changes nothing, and means the same as the body of a closure.
 fn is_pure(tokens: &Tokens<'_>, mut range: Range<usize>) -> bool {
     range.all(|index| {
-        let (token, is_call) = (tokens.all[index], tokens.text(index + 1) == "(");
+        let token = tokens.all[index];
+        let is_call = tokens.text(index + 1) == "(";
         // In a closure, the name of a function hides a variable.
         let is_function = || {
             token.is_name()

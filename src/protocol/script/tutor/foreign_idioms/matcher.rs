@@ -240,7 +240,8 @@ impl<'a> Match<'a> {
 
     /// Splits some tokens at their commas.
     pub(super) fn items(&self, range: Range<usize>) -> Vec<Range<usize>> {
-        let (mut items, mut start) = (Vec::new(), range.start);
+        let mut items = Vec::new();
+        let mut start = range.start;
         for end in self
             .part_ends(start)
             .filter(|end| *end == range.end || self.tokens.text(*end) == ",")

@@ -59,7 +59,8 @@ pub(in crate::protocol::script::tutor) fn warnings(
 
 /// Returns each remark with the offset of its line.
 fn find(original: &str, text: &str) -> BTreeSet<(usize, &'static str)> {
-    let (old, new) = (Tokens::new(original), Tokens::new(text));
+    let old = Tokens::new(original);
+    let new = Tokens::new(text);
     let pairs = functions(&old).into_iter().zip(functions(&new));
     let translated =
         Vec::from_iter(pairs.filter(|(before, after)| is_translated(&old, before, &new, after)));

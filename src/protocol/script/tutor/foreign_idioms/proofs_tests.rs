@@ -148,8 +148,10 @@ impl Language {
         } = *self;
         let (code, outside) = line.split_once(" @@ ").unwrap_or((line, ""));
         let mut code = code.to_owned();
-        let (mut before, mut parameters, mut in_caller, mut results) =
-            (Vec::new(), Vec::new(), Vec::new(), vec!["r".to_owned()]);
+        let mut before = Vec::new();
+        let mut parameters = Vec::new();
+        let mut in_caller = Vec::new();
+        let mut results = vec!["r".to_owned()];
         for ((hole, name), (value, holder)) in [("$A", "a"), ("$B", "b")].into_iter().zip(holes) {
             if !code.contains(hole) {
                 continue;
@@ -232,7 +234,8 @@ fn run(source: &str) -> Result<Value, Diagnostic> {
 
 /// Presses a button until it is gone. Returns the script, and the rows that it has applied.
 fn mend(source: &str, changes_of: fn(&str) -> Vec<Change>) -> (String, Vec<usize>) {
-    let (mut source, mut rows) = (source.to_owned(), Vec::new());
+    let mut source = source.to_owned();
+    let mut rows = Vec::new();
     loop {
         let changes = changes_of(&source);
         let Some(mended) = changed(&source, &changes) else {
@@ -276,10 +279,8 @@ struct Evidence {
 }
 
 fn examine(language: &Language, line: &str) -> Evidence {
-    let (scripts, mut evidence) = (
-        language.scripts(&line.replace("\\n", "\n")),
-        Evidence::default(),
-    );
+    let scripts = language.scripts(&line.replace("\\n", "\n"));
+    let mut evidence = Evidence::default();
     let results = language.results(&scripts);
     assert!(
         results.iter().any(|it| !it.is_null()),

@@ -165,7 +165,8 @@ impl Match<'_> {
 
     /// Replaces the placeholders in a template by the pieces of the script that they have matched.
     pub(super) fn fill(&self, template: &str, purpose: Purpose) -> String {
-        let (mut text, mut rest) = (String::new(), template);
+        let mut text = String::new();
+        let mut rest = template;
         while let Some(first) = rest.chars().next() {
             let placeholder = rest.get(..2).filter(|_| first == '$');
             match placeholder.and_then(|it| self.piece(it, purpose)) {
@@ -260,10 +261,8 @@ impl Match<'_> {
 
     /// Returns a statement or a callback's body as a block.
     fn block(&self, range: Range<usize>) -> String {
-        let (first, mut text) = (
-            self.tokens.all[range.start],
-            self.tokens.source_text(range).to_owned(),
-        );
+        let first = self.tokens.all[range.start];
+        let mut text = self.tokens.source_text(range).to_owned();
         if !self.has_unclear_return() {
             for token in self.tokens.all[self.loop_body()]
                 .iter()

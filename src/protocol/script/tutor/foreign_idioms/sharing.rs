@@ -156,13 +156,15 @@ fn calls_changing_method(tokens: &Tokens<'_>, dot: usize) -> bool {
 
 /// Returns the share of the value that begins at a token, if it is assigned, or put into a list or a map.
 fn share_at<'a>(tokens: &Tokens<'a>, index: usize) -> Option<Share<'a>> {
-    let (mut source, mut nesting) = (Path::at(tokens, index)?, 0);
+    let mut source = Path::at(tokens, index)?;
+    let mut nesting = 0;
     // These make a new list of the same items.
     if tokens.text(source.end) == "."
         && matches!(tokens.text(source.end + 1), "filter" | "extract" | "order")
     {
         source.keys.push(ANY_KEY);
-        (source.end, nesting) = (tokens.index_after_group(source.end + 2)?, 1);
+        source.end = tokens.index_after_group(source.end + 2)?;
+        nesting = 1;
     }
     let ends_value = matches!(
         tokens.text(source.end),
@@ -190,7 +192,8 @@ fn share_at<'a>(tokens: &Tokens<'a>, index: usize) -> Option<Share<'a>> {
         }
 
         start = enclosing_bracket(tokens, start)?;
-        let (callee, function) = (value_before(tokens, start), tokens.text_before(start));
+        let callee = value_before(tokens, start);
+        let function = tokens.text_before(start);
         match (tokens.text(start), callee) {
             ("(", Some(callee))
                 if matches!(function, "push" | "append" | "add" | "insert" | "set") =>

@@ -23,10 +23,8 @@ pub(super) fn line_start(tokens: &Tokens<'_>, index: usize) -> usize {
 
 /// Returns the tokens from `start` on that belong to Python's block with its heading at another token.
 pub(super) fn indented_block(tokens: &Tokens<'_>, heading: usize, start: usize) -> Range<usize> {
-    let (column, depth) = (
-        tokens.all[line_start(tokens, heading)].place.column,
-        tokens.all[heading].depth,
-    );
+    let column = tokens.all[line_start(tokens, heading)].place.column;
+    let depth = tokens.all[heading].depth;
     let is_inside = |index: &usize| {
         let token = tokens.all[*index];
         let is_indented =
@@ -153,7 +151,9 @@ pub(super) fn parameters<'a>(tokens: &Tokens<'a>, keyword: usize) -> Vec<&'a str
 
 /// Returns the indices of some code, and of the script's functions that it calls, directly or not.
 pub(super) fn with_callees(tokens: &Tokens<'_>, code: Range<usize>) -> Vec<usize> {
-    let (mut indices, mut called, mut next) = (Vec::from_iter(code), Vec::new(), 0);
+    let mut indices = Vec::from_iter(code);
+    let mut called = Vec::new();
+    let mut next = 0;
     while let Some(&index) = indices.get(next) {
         let name = tokens.text(index);
         if tokens.text(index + 1) == "(" && !called.contains(&name) {

@@ -28,7 +28,8 @@ pub(super) struct Row {
 }
 
 pub(super) static ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| {
-    let (mut rows, mut section) = (Vec::new(), "");
+    let mut rows = Vec::new();
+    let mut section = "";
     for line in include_str!("../foreign_idioms.txt").lines() {
         if let Some(heading) = line.strip_prefix("@ ") {
             section = heading;

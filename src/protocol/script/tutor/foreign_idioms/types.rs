@@ -67,7 +67,8 @@ pub(super) fn type_after(tokens: &Tokens<'_>, start: usize) -> Option<Type> {
 
 /// Returns whether a name is the parameter of `on_request`, and nothing changes that.
 fn is_request(tokens: &Tokens<'_>, index: usize) -> bool {
-    let (name, function) = (tokens.text(index), function_around(tokens, index));
+    let name = tokens.text(index);
+    let function = function_around(tokens, index);
     tokens.text(function.start + 1) == ON_REQUEST
         && parameters(tokens, function.start) == [name]
         && !mentions(tokens, function, name).any(|it| is_changed(tokens, it))
@@ -128,7 +129,8 @@ impl Inference<'_> {
 
     /// Returns the type of a value without operators.
     fn of_value(self, Range { start, end }: Range<usize>) -> Option<Type> {
-        let (tokens, first) = (self.tokens, self.tokens.all[start]);
+        let tokens = self.tokens;
+        let first = self.tokens.all[start];
         if tokens.index_after_group(start) == Some(end) {
             return match first.text {
                 "[" => Some(Type::List),
@@ -213,7 +215,8 @@ impl Inference<'_> {
     }
 
     fn of_variable(self, index: usize) -> Option<Type> {
-        let (tokens, name) = (self.tokens, self.tokens.text(index));
+        let tokens = self.tokens;
+        let name = self.tokens.text(index);
         let function = function_around(tokens, index);
         let heading_end = tokens
             .index_after_group(function.start + 2)
@@ -249,7 +252,8 @@ impl Inference<'_> {
         places: impl Iterator<Item = usize>,
         is_bound: impl Fn(usize) -> bool,
     ) -> Option<Type> {
-        let (tokens, mut may_grow_by_text) = (self.tokens, false);
+        let tokens = self.tokens;
+        let mut may_grow_by_text = false;
         for index in places {
             let value = || self.of_expression(rest_of_statement(tokens, index + 2));
             match tokens.text(index + 1) {

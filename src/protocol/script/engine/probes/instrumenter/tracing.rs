@@ -93,7 +93,8 @@ impl Instrumenter<'_> {
 
     /// Returns the probe that runs and traces the body of the current function.
     pub(super) fn trace_function(&mut self, function: &ScriptFuncDef, code: Expr) -> Expr {
-        let (tokens, position) = (self.tokens, function.body.start_position());
+        let tokens = self.tokens;
+        let position = function.body.start_position();
         let inside = self.token_at(position);
         let closure_at = |bar: usize| {
             let start = tokens.closure_body_start(bar)?;
@@ -171,7 +172,8 @@ impl Instrumenter<'_> {
                 self.tokens.block_of(keyword).end,
             ),
             (Stmt::For(parts, _), "for") => {
-                let ((variable, _, flow), line) = (&mut **parts, self.line_of(keyword));
+                let (variable, _, flow) = &mut **parts;
+                let line = self.line_of(keyword);
                 self.report_after(&mut flow.expr, Report::Loop { line, keyword });
 
                 let item = Report::Variable {
@@ -197,7 +199,8 @@ impl Instrumenter<'_> {
         cases: &mut SwitchCasesCollection,
         keyword: usize,
     ) {
-        let (tokens, mut conditions) = (self.tokens, Vec::new());
+        let tokens = self.tokens;
+        let mut conditions = Vec::new();
         let written = tokens.switch_cases(keyword);
         for (case, written) in cases.expressions.iter_mut().zip(&written) {
             let pattern = written.pattern.clone();
