@@ -362,7 +362,7 @@ pub fn lanes(run: &Simulation, live: &Simulation, log: &LaneLog, look: &LaneOpti
         {
             rumors.add(rumor, end);
         }
-        if lanes_between((end.from, end.to), &place_of, &mut lanes.among).is_some() {
+        if lanes_between(end.from, end.to, &place_of, &mut lanes.among).is_some() {
             let is_followed = look.following.is_some() && look.following == end.rumor;
             let is_strong = !end.is_repeat || is_followed;
             match landed.last_mut() {
@@ -429,7 +429,7 @@ fn line(
     place_of: &dyn Fn(NodeId) -> LanePlace,
 ) -> Option<MessageLine> {
     let (transit, fate, rumor) = ended(entry)?;
-    let (from, to) = lanes_between((transit.from, transit.to), place_of, &mut 0)?;
+    let (from, to) = lanes_between(transit.from, transit.to, place_of, &mut 0)?;
     Some(MessageLine {
         number: transit.number,
         from,
@@ -465,7 +465,8 @@ enum LanePlace {
 
 /// Returns the two lanes of a message; `None` if it is not drawn. Messages within the shared lane are counted.
 fn lanes_between(
-    (from, to): (Option<NodeId>, NodeId),
+    from: Option<NodeId>,
+    to: NodeId,
     place_of: &dyn Fn(NodeId) -> LanePlace,
     among: &mut u64,
 ) -> Option<(Option<usize>, usize)> {

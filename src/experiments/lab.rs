@@ -278,7 +278,7 @@ impl Plan {
         Self::new(clock, protocol, Measured::Rumor { until, identity })
     }
 
-    fn average(clock: Clock, protocol: &str, (rounds, cycles): (u64, u64)) -> Self {
+    fn average(clock: Clock, protocol: &str, rounds: u64, cycles: u64) -> Self {
         let protocol = format!("{protocol} over everyone");
         Self::new(clock, &protocol, Measured::Average { rounds, cycles })
     }

@@ -210,13 +210,14 @@ fn fields(text: &str, is_exact: bool, notes: &mut Vec<String>) -> ParseResult<Fo
     // message field.
     let message = braces.find(|at| *at == begin || cursor.has_field_at(at + 1));
     let at = message.unwrap_or(first_brace);
-    braces_at(text, (begin, at), is_exact, notes)
+    braces_at(text, begin, at, is_exact, notes)
 }
 
 /// Parses the message that begins at a brace, and ignores the text around it.
 fn braces_at(
     text: &str,
-    (begin, at): (usize, usize),
+    begin: usize,
+    at: usize,
     is_exact: bool,
     notes: &mut Vec<String>,
 ) -> ParseResult<FoundFields> {

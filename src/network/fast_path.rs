@@ -66,8 +66,7 @@ impl<W: Clone> Network<W> {
             }
             _ => false,
         };
-        self.queue
-            .postpone((self.now, self.now + after), most, fits) as u64
+        self.queue.postpone(self.now, self.now + after, most, fits) as u64
     }
 
     /// Ends an event before `limit` if its port takes it at once, or if it is a lost message and `ends_lost`.

@@ -473,7 +473,8 @@ impl Links {
         self.draw_transmission(
             &LinkDraws::new(seed),
             self.conditions(from, to),
-            (from, to),
+            from,
+            to,
             nth,
         )
     }
@@ -500,7 +501,8 @@ impl Links {
         &self,
         draws: &LinkDraws,
         conditions: LinkConditions,
-        (from, to): (NodeId, NodeId),
+        from: NodeId,
+        to: NodeId,
         nth: u64,
     ) -> Transmission {
         let link = link_number(from, to);

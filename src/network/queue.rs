@@ -250,7 +250,8 @@ impl Queue {
     #[inline(always)]
     pub(super) fn postpone(
         &mut self,
-        (now, at): (SimTime, SimTime),
+        now: SimTime,
+        at: SimTime,
         most: u64,
         mut fits: impl FnMut(&QueueEntry) -> bool,
     ) -> usize {

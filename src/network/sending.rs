@@ -31,7 +31,7 @@ impl<W: Clone> Network<W> {
             let (account, nth) = self.count_on_link(sender, (from, to), message.bytes);
             let journey = self
                 .links
-                .draw_transmission(&self.draws, conditions, (from, to), nth);
+                .draw_transmission(&self.draws, conditions, from, to, nth);
             self.last_number += 1;
             let sent = (self.last_number, self.now);
             let receiver = (to, self.incarnation(to), account);
@@ -76,7 +76,7 @@ impl<W: Clone> Network<W> {
         {
             let journey = self
                 .links
-                .draw_transmission(&self.draws, conditions, (from, to), nth);
+                .draw_transmission(&self.draws, conditions, from, to, nth);
             // The duplicate is spared.
             let message_fault = std::mem::take(&mut message_fault);
             self.last_number += 1;
@@ -90,7 +90,7 @@ impl<W: Clone> Network<W> {
             flight.is_touched = message_fault.delay > Span::ZERO;
             flight.is_copy = nth & SECOND_COPY != 0;
             let mut times = (flight.arrives_at, flight.ends_at());
-            if !self.schedule_on_link((from, to), flight.bytes, flight.is_copy, &mut times) {
+            if !self.schedule_on_link(from, to, flight.bytes, flight.is_copy, &mut times) {
                 // A message that never got on the link is not duplicated there.
                 self.count_end(flight.accounting_info(), End::Dropped);
                 return outcomes.push(SendOutcome::Crowded(flight));

@@ -66,7 +66,8 @@ impl<W: Clone> Network<W> {
     #[inline(never)]
     pub(super) fn schedule_on_link(
         &mut self,
-        (from, to): (NodeId, NodeId),
+        from: NodeId,
+        to: NodeId,
         bytes: u32,
         is_copy: bool,
         (arrives_at, ends_at): &mut (SimTime, SimTime),

@@ -47,7 +47,8 @@ impl<P> Layer<P> {
     ) -> Context<'a> {
         Context::new(
             state,
-            (self.number, self.start_count),
+            self.number,
+            self.start_count,
             step.now,
             step.env,
             step.out,

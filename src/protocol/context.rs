@@ -81,7 +81,8 @@ pub struct Context<'a> {
 impl<'a> Context<'a> {
     pub(crate) fn new(
         me: &'a mut NodeState,
-        (protocol, begun): (u8, u32),
+        protocol: u8,
+        begun: u32,
         now: SimTime,
         env: &'a NodeEnv<'a>,
         out: &'a mut Outbox,

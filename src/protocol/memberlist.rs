@@ -694,7 +694,7 @@ impl State {
         let duration =
             |confirmed| suspicion_time(min_timeout, max_timeout_mult, confirmed, expected);
         self.suspicions
-            .confirm((about, by), expected, duration, SUSPICION_TIMEOUT, cx)
+            .confirm(about, by, expected, duration, SUSPICION_TIMEOUT, cx)
     }
 
     /// Returns the number of confirmations after which a suspicion is shortest, its duration then, and the factor by which an

@@ -200,7 +200,8 @@ impl Suspicions {
     /// whether it counts: only the `expected` first ones do, from different nodes. \[Dadgar2018\].
     pub(super) fn confirm(
         &mut self,
-        (about, by): (NodeId, NodeId),
+        about: NodeId,
+        by: NodeId,
         expected: usize,
         duration: impl Fn(usize) -> Span,
         what: u8,

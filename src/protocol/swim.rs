@@ -627,7 +627,8 @@ impl State {
             )
         };
         if self.suspicions.confirm(
-            (about, by),
+            about,
+            by,
             expected_confirmations,
             duration,
             SUSPICION_TIMEOUT,

@@ -239,7 +239,7 @@ impl Simulation {
             self.falsify(id, lie, cause, outputs.expand_multicast());
         }
         if outputs.keeps_citations {
-            self.carry_out_with_trail((id, trigger), cause, drift, outputs);
+            self.carry_out_with_trail(id, trigger, cause, drift, outputs);
         }
         let mut is_counted = false;
         // By reference: copying an output that was just written stalls the processor.
@@ -271,7 +271,7 @@ impl Simulation {
                 ref packet,
                 hops,
             } => {
-                self.send(id, outputs.receivers(index, to), (packet, hops), cause);
+                self.send(id, outputs.receivers(index, to), packet, hops, cause);
             }
             Output::Wake { after, timer } => self.network.wake(id, drift.of(after), timer),
             Output::Ring { after, timer } => self.network.set_aligned_timer(id, after, timer),
@@ -282,7 +282,8 @@ impl Simulation {
     #[cold]
     fn carry_out_with_trail(
         &mut self,
-        (id, trigger): (NodeId, Trigger),
+        id: NodeId,
+        trigger: Trigger,
         cause: Cause<'_>,
         drift: ClockDrift,
         outputs: &mut Outbox,
@@ -305,7 +306,7 @@ impl Simulation {
                 &mut is_counted,
             );
         }
-        self.extend_trail((id, trigger), outputs, &outputs.citations, &numbers);
+        self.extend_trail(id, trigger, outputs, &outputs.citations, &numbers);
         outputs.citations.clear();
         outputs.clear();
     }
@@ -317,7 +318,8 @@ impl Simulation {
         &mut self,
         from: NodeId,
         receivers: &[NodeId],
-        (packet, hops): (&Packet, u32),
+        packet: &Packet,
+        hops: u32,
         cause: Cause<'_>,
     ) {
         self.work += receivers.len() as u64;
@@ -325,7 +327,7 @@ impl Simulation {
             self.network.prepare(from, receivers);
         }
         if self.mode.is_checked() {
-            self.check_sending(from, receivers, (packet, hops), cause);
+            self.check_sending(from, receivers, packet, hops, cause);
         }
         // Not every protocol reports that it sends the node's own favourite.
         let rumors = packet.rumors();

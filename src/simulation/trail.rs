@@ -196,7 +196,7 @@ impl Trail {
                         Layer::Membership
                     };
                     if kind != Kind::RUMOR && layer != self.last().layer {
-                        self.open((layer, By::Nothing, ""), &mut next);
+                        self.open(layer, By::Nothing, "", &mut next);
                     }
                     let number = numbers.next().copied().unwrap_or(0);
                     let to = *to;
@@ -229,7 +229,7 @@ impl Trail {
     }
 
     /// Goes on with an act of that kind: the current one if it is the same or still blank, or else a new one.
-    fn open(&mut self, (layer, by, does): (Layer, By, &'static str), next: &mut Act) {
+    fn open(&mut self, layer: Layer, by: By, does: &'static str, next: &mut Act) {
         let index = self.acts.len() - 1;
         let act = self.last();
         let is_same = (act.layer, act.by, act.does) == (layer, by, does);
@@ -254,10 +254,10 @@ impl Trail {
                 } else {
                     By::Rule(number)
                 };
-                self.open((layer, by, does), next);
+                self.open(layer, by, does, next);
                 self.last().needs = needs;
             }
-            Citation::Line(line) => self.open((Layer::Dissemination, By::Line(line), ""), next),
+            Citation::Line(line) => self.open(Layer::Dissemination, By::Line(line), "", next),
             Citation::Concerns(about) => self.concern(about),
             Citation::Continues(about) => {
                 if self.last().about.is_some_and(|other| other != about) {
@@ -472,7 +472,8 @@ impl Simulation {
     /// Adds an input of a node to the trail.
     pub(super) fn extend_trail(
         &mut self,
-        (node, trigger): (NodeId, Trigger),
+        node: NodeId,
+        trigger: Trigger,
         outputs: &[Output],
         citations: &[(usize, Citation)],
         numbers: &[u64],

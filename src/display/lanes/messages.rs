@@ -131,7 +131,7 @@ pub(super) fn in_flight(
     among: &mut u64,
 ) -> Option<MessageLine> {
     let transit = Transit::of(flight);
-    let (from, to) = lanes_between((transit.from, transit.to), place_of, among)?;
+    let (from, to) = lanes_between(transit.from, transit.to, place_of, among)?;
     let rumor = flight.packet.rumor().map(Message::key);
     // A held message does not move.
     let come = flight.progress_ppm(now) / 1_000;

@@ -327,7 +327,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
         is: "factor by which the squared error of an average falls in a round (Kempe 2003, protocol 1)",
         usual: &[],
         measures: &["factor"],
-        plan: |_| Plan::average(Clock::Synchronous, "push-sum", (1, 6)),
+        plan: |_| Plan::average(Clock::Synchronous, "push-sum", 1, 6),
     },
     Experiment {
         name: "averaging",
@@ -335,11 +335,11 @@ pub const EXPERIMENTS: &[Experiment] = &[
         usual: &[("pairing", "random")],
         measures: &["factor"],
         plan: |set| match set.get("pairing") {
-            "random" => Plan::average(Clock::Poisson, "averaging", (1, 6)),
+            "random" => Plan::average(Clock::Poisson, "averaging", 1, 6),
             // The order differs between trials but not between cycles: after the first cycle the results would depend on it.
-            "sequential" => Plan::average(Clock::Staggered, "averaging", (1, 1)),
+            "sequential" => Plan::average(Clock::Staggered, "averaging", 1, 1),
             // In a cycle of two rounds each node is paired twice, as often as with random pairs.
-            _ => Plan::average(Clock::Synchronous, "averaging matching", (2, 3)),
+            _ => Plan::average(Clock::Synchronous, "averaging matching", 2, 3),
         },
     },
 ];

@@ -367,7 +367,7 @@ impl<'a> Cursor<'a> {
             }
             Some('[') => {
                 self.at += 1;
-                Value::List(self.list((start, ']'), depth + 1)?)
+                Value::List(self.list(start, ']', depth + 1)?)
             }
             Some(c) if is_quote(c) => Value::Text(self.text()?),
             _ => self.bare()?,
@@ -383,7 +383,7 @@ impl<'a> Cursor<'a> {
         }
         let mut ahead = Self::new(self.text, self.at + 1, false);
         ahead.deviations = self.deviations.clone();
-        let nodes = ahead.list((self.at, ')'), depth + 1).ok();
+        let nodes = ahead.list(self.at, ')', depth + 1).ok();
         let nodes = nodes.filter(|nodes| nodes.len() > 1)?;
         ahead.deviation(PYTHON);
         *self = ahead;
@@ -391,11 +391,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Parses a list up to the closing bracket.
-    fn list(
-        &mut self,
-        (start, close): (usize, char),
-        depth: u32,
-    ) -> ParseResult<Vec<WrittenValue>> {
+    fn list(&mut self, start: usize, close: char, depth: u32) -> ParseResult<Vec<WrittenValue>> {
         if depth > DEPTH_MAX {
             return fail(start, start + 1, "it is nested too deeply for a message");
         }

@@ -60,12 +60,13 @@ impl Simulation {
         &mut self,
         from: NodeId,
         receivers: &[NodeId],
-        (packet, hops): (&Packet, u32),
+        packet: &Packet,
+        hops: u32,
         cause: Cause<'_>,
     ) {
         self.check_receivers(from, receivers, packet, cause);
         if let Cause::Arrival(flight) = cause {
-            self.check_reaction(from, flight, (packet, hops), receivers.len() as u64);
+            self.check_reaction(from, flight, packet, hops, receivers.len() as u64);
         }
     }
 
@@ -112,7 +113,8 @@ impl Simulation {
         &mut self,
         from: NodeId,
         flight: &Flight,
-        (packet, hops): (&Packet, u32),
+        packet: &Packet,
+        hops: u32,
         count: u64,
     ) {
         if self.floods.react(flight.number, count) {

@@ -454,7 +454,7 @@ impl Review {
                     )),
                     _ => Some((
                         entry,
-                        Self::of_replacement(run, entry, (message.origin, message.version))?,
+                        Self::of_replacement(run, entry, message.origin, message.version)?,
                     )),
                 })?;
         is_in_play(&entry).then_some(review)
@@ -512,7 +512,8 @@ impl Review {
     fn of_replacement(
         run: &Simulation,
         entry: &Entry,
-        (origin, version): (NodeId, u64),
+        origin: NodeId,
+        version: u64,
     ) -> Option<Self> {
         let EventKind::Heard {
             message,
@@ -590,7 +591,7 @@ impl Review {
         };
 
         in_play()
-            .find_map(|entry| Self::of_replacement(run, entry, (origin, wanted.version)))
+            .find_map(|entry| Self::of_replacement(run, entry, origin, wanted.version))
             .or_else(|| in_play().find_map(of_older))
             .or_else(|| Some(Self::because(none_left.to_owned())))
     }
