@@ -102,25 +102,7 @@ impl Component for App {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let event = match msg {
-            Msg::Act(action) => Some(Event::Act(action)),
-            Msg::Frame(now_ms) => {
-                self.next_frame = None;
-                Some(Event::Frame(now_ms))
-            }
-            Msg::Key(event) => self.take_key(&event).map(Event::Act),
-            Msg::System => Some(Event::System),
-            Msg::Picked(file) => read_file(ctx, &file)
-                .err()
-                .map(Action::Refuse)
-                .map(Event::Act),
-            Msg::Read(name, bytes) => Some(Event::Read(name, bytes)),
-            Msg::Saved(name, outcome) => Some(Event::Saved(name, outcome)),
-            Msg::Copied(is_done) => Some(Event::Copied(is_done)),
-            Msg::Address(hash) => Some(Event::Address(hash)),
-            Msg::Settle => Some(Event::Settle),
-        };
-
+        let event = self.take_message(ctx, msg);
         let has_changed = event.is_some_and(|event| self.model.update(event));
         self.follow_model(ctx, has_changed);
         has_changed
@@ -136,6 +118,29 @@ impl Component for App {
 }
 
 impl App {
+    /// Takes a message from the browser, and returns the event for the model if there is one.
+    fn take_message(&mut self, ctx: &Context<Self>, msg: Msg) -> Option<Event> {
+        match msg {
+            Msg::Act(action) => Some(Event::Act(action)),
+            Msg::Frame(now_ms) => {
+                self.next_frame = None;
+                Some(Event::Frame(now_ms))
+            }
+            Msg::Key(event) => self.take_key(&event).map(Event::Act),
+            Msg::System => Some(Event::System),
+            Msg::Picked(file) => match read_file(ctx, &file) {
+                // The content comes later, as `Msg::Read`.
+                Ok(()) => None,
+                Err(why) => Some(Event::Act(Action::Refuse(why))),
+            },
+            Msg::Read(name, bytes) => Some(Event::Read(name, bytes)),
+            Msg::Saved(name, outcome) => Some(Event::Saved(name, outcome)),
+            Msg::Copied(is_done) => Some(Event::Copied(is_done)),
+            Msg::Address(hash) => Some(Event::Address(hash)),
+            Msg::Settle => Some(Event::Settle),
+        }
+    }
+
     /// Carries out the model's effects, and brings the browser in line with its state.
     fn follow_model(&mut self, ctx: &Context<Self>, has_changed: bool) {
         for effect in self.model.take_effects() {
@@ -144,22 +149,14 @@ impl App {
 
         if has_changed {
             browser::set_title(&self.model.title());
-            if self.model.has_something_to_lose() {
-                self.leave_guard
-                    .get_or_insert_with(browser::ask_before_leaving);
-            } else {
-                self.leave_guard = None;
-            }
+            self.update_leave_guard();
         }
 
         if !self.model.is_working() {
             self.env.close_workers();
         }
         if self.model.needs_frame() && self.next_frame.is_none() {
-            let link = ctx.link().clone();
-            self.next_frame = Some(request_animation_frame(move |now_ms| {
-                link.send_message(Msg::Frame(now_ms));
-            }));
+            self.request_frame(ctx);
         }
 
         // End-to-end tests wait for work that ends by itself, such as a seek, instead of a fixed time.
@@ -167,6 +164,24 @@ impl App {
         browser::mark_root("data-busy", is_busy);
     }
 
+    /// Makes the browser ask before it closes the page, for as long as the user has something to lose.
+    fn update_leave_guard(&mut self) {
+        if !self.model.has_something_to_lose() {
+            self.leave_guard = None;
+        } else if self.leave_guard.is_none() {
+            self.leave_guard = Some(browser::ask_before_leaving());
+        }
+    }
+
+    /// Asks the browser for one animation frame, which arrives as [`Msg::Frame`].
+    fn request_frame(&mut self, ctx: &Context<Self>) {
+        let link = ctx.link().clone();
+        self.next_frame = Some(request_animation_frame(move |now_ms| {
+            link.send_message(Msg::Frame(now_ms));
+        }));
+    }
+
+    /// Does in the browser what one effect of the model asks for. An outcome, such as that of a download, comes back as a [`Msg`].
     fn carry_out(&mut self, ctx: &Context<Self>, effect: Effect) {
         let link = ctx.link().clone();
         match effect {
@@ -182,6 +197,7 @@ impl App {
             }
             Effect::MarkEntry(room) => browser::set_room_of_entry(room),
             Effect::SettleAfter(ms) => {
+                // This drops the previous timer, which cancels it.
                 self.settling =
                     ms.map(|ms| Timeout::new(ms, move || link.send_message(Msg::Settle)));
             }
@@ -216,12 +232,16 @@ impl App {
     fn take_key(&self, event: &KeyboardEvent) -> Option<Action> {
         let action = match self.model.key(&browser::key_press(event))? {
             KeyMeaning::Act(action) => action,
-            KeyMeaning::Type { replaces_line, .. }
-                if browser::focus_field("command-input", replaces_line) =>
-            {
-                return None;
+            KeyMeaning::Type {
+                replaces_line,
+                otherwise,
+            } => {
+                if browser::focus_field("command-input", replaces_line) {
+                    // The browser goes on to type the key into the field.
+                    return None;
+                }
+                otherwise
             }
-            KeyMeaning::Type { otherwise, .. } => otherwise,
         };
         event.prevent_default();
         Some(action)
@@ -229,10 +249,11 @@ impl App {
 
     /// Returns what Escape does on the stage, unless a panel that the model does not know of takes the key.
     fn escape_from_stage(&self, event: &KeyboardEvent) -> Option<Action> {
-        let action = self.model.escape_from_stage(browser::focus_of(event));
-        action.filter(|_| {
-            !browser::has(".popover[open], .thing-actions, .thing-note:not(.with-undo)")
-        })
+        let action = self.model.escape_from_stage(browser::focus_of(event))?;
+        if browser::has(".popover[open], .thing-actions, .thing-note:not(.with-undo)") {
+            return None;
+        }
+        Some(action)
     }
 }
 

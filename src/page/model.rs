@@ -57,6 +57,9 @@ mod time_machine;
 mod views;
 mod writing;
 
+/// The span of time that the space-time diagram shows at first, as an index of [`SPANS`](crate::display::lanes::SPANS).
+const FIRST_LANE_SPAN: usize = 2;
+
 /// Something that has happened to the page.
 #[derive(Debug)]
 pub(crate) enum Event {
@@ -174,7 +177,7 @@ impl Model {
             send_panel: SendState::default(),
             knowledge: Knowledge::default(),
             lanes: LaneState {
-                span: 2,
+                span: FIRST_LANE_SPAN,
                 ..LaneState::default()
             },
             charts: charts::ChartState::default(),
@@ -185,6 +188,7 @@ impl Model {
         model
     }
 
+    /// Shows the first session, and then opens what the address names. `hash` is the address from `#` on.
     fn start(&mut self, address: Address, hash: String) {
         let hash = self.hash_left_for_reload().unwrap_or(hash);
         self.list_stored_runs();
@@ -204,19 +208,11 @@ impl Model {
     }
 
     /// Opens what the address names at the start, and plays the room if it is to play.
-    fn open_first_address(&mut self, mut address: Address, hash: &str) {
+    fn open_first_address(&mut self, address: Address, hash: &str) {
         let mode = self.mode;
         let is_clean = self.env.visit() == Visit::Clean;
-        // The address of a lesson has no link to the playground's run, and neither has that of a very long run.
-        let is_of_file = is_link_to_lessons(hash.trim_start_matches('#'));
-        if (hash.is_empty() || is_of_file) && !is_clean {
-            let note = self.run_notes.of_room(self.navigation.room);
-            let link = note.map(|note| note.link);
-            self.navigation.waiting_link = link.filter(|link| {
-                is_of_file
-                    || address.route.is_guided()
-                    || !["", &self.address_link].contains(&&**link)
-            });
+        if !is_clean {
+            self.recall_waiting_link(&address.route, hash);
         }
 
         // A link to a run or to a scenario is not the place to offer another run.
@@ -236,18 +232,8 @@ impl Model {
             self.go(place);
         }
         // Any other link is played once it has been opened.
-        let is_first_run = ["", &self.address_link].contains(&hash.trim_start_matches('#'));
-        self.open_address(hash, true);
-        for note in &address.notes {
-            self.add_note(note);
-        }
-
-        let said = self.bar.echo.clone();
-        address.route = address.route.after_link(&self.route);
-        self.open_route(address);
-        if said.refused().is_some() {
-            self.bar.echo = said;
-        }
+        let is_first_run = self.leads_to_first_run(hash.trim_start_matches('#'));
+        self.open_link_and_route(address, hash);
 
         self.apply_display();
         let is_waiting = self.navigation.waiting_link.is_some();
@@ -259,11 +245,52 @@ impl Model {
         if self.story.path.is_some() {
             self.refresh_words();
         }
+
+        self.play_at_start(mode.is_playing && is_first_run);
+    }
+
+    /// Takes the link to the playground's run from the tab's notes, if the first address has none. The address of a lesson has no such
+    /// link, and neither has that of a very long run. [`open_waiting_link`](Self::open_waiting_link) opens it later.
+    fn recall_waiting_link(&mut self, route: &Route, hash: &str) {
+        let is_of_file = is_link_to_lessons(hash.trim_start_matches('#'));
+        if !hash.is_empty() && !is_of_file {
+            return;
+        }
+
+        let note = self.run_notes.of_room(self.navigation.room);
+        let link = note.map(|note| note.link);
+        self.navigation.waiting_link =
+            link.filter(|link| is_of_file || route.is_guided() || !self.leads_to_first_run(link));
+    }
+
+    /// Returns whether a link leads to the run that the page begins with. That holds only until another link is opened.
+    fn leads_to_first_run(&self, link: &str) -> bool {
+        link.is_empty() || link == self.address_link
+    }
+
+    /// Opens the link in the first address, and then the screen that its query names. If the link or an option is refused, that
+    /// refusal stays in the command bar, whatever the screen reports.
+    fn open_link_and_route(&mut self, mut address: Address, hash: &str) {
+        self.open_address(hash, true);
+        for note in &address.notes {
+            self.add_note(note);
+        }
+
+        let echo_before = self.bar.echo.clone();
+        address.route = address.route.after_link(&self.route);
+        self.open_route(address);
+        if echo_before.refused().is_some() {
+            self.bar.echo = echo_before;
+        }
+    }
+
+    /// Starts playback when the page opens with a room in sight, if the run greets the visitor or the address asks for it.
+    fn play_at_start(&mut self, is_asked_for: bool) {
         // A visitor must have time to read what went wrong.
         let greets =
             self.is_greeting && !self.appearance.is_still && self.bar.echo.refused().is_none();
         let is_room_in_sight = self.place().has_room() || self.route.has_lesson();
-        if (greets || mode.is_playing && is_first_run) && is_room_in_sight {
+        if (greets || is_asked_for) && is_room_in_sight {
             self.play();
             self.refresh();
         }
@@ -271,8 +298,8 @@ impl Model {
 
     /// Takes an event, and returns whether to render.
     pub(crate) fn update(&mut self, event: Event) -> bool {
-        let is_frame = matches!(event, Event::Frame(_) | Event::Settle);
-        if !is_frame {
+        let is_timed = matches!(event, Event::Frame(_) | Event::Settle);
+        if !is_timed {
             self.pace.asked = Stopwatch::start(&self.env);
         }
 
@@ -280,11 +307,14 @@ impl Model {
         if has_changed {
             self.follow_change();
         }
+
         self.story.room.has_inspector = self.has_inspector();
         self.add_entry();
         self.note_presenting();
         self.open_waiting_link();
-        if has_changed && (!is_frame || !self.session.is_moving()) {
+
+        let is_mere_playback = is_timed && self.session.is_moving();
+        if has_changed && !is_mere_playback {
             self.schedule_settling();
         }
         has_changed
@@ -295,6 +325,7 @@ impl Model {
         std::mem::take(&mut self.effects)
     }
 
+    /// Passes an event to the method that takes it. Returns whether the page has changed.
     fn handle(&mut self, event: Event) -> bool {
         match event {
             Event::Frame(now_ms) => return self.on_frame(now_ms),
@@ -314,13 +345,16 @@ impl Model {
             Event::System => self.apply_display(),
             Event::Read(name, bytes) => self.open_file(&name, &bytes),
             Event::Saved(name, outcome) => self.saved(&name, outcome),
-            Event::Copied(is_done) => {
-                self.overlays.shared.copied = Some(if is_done { Ok(()) } else { Err(()) });
-                self.with_screens(|screens, cx| screens.write.note_copied(is_done, cx));
-            }
+            Event::Copied(is_done) => self.report_copied(is_done),
             Event::Address(hash) => self.follow_address(&hash),
         }
         true
+    }
+
+    /// Tells the user whether a text has reached the clipboard.
+    fn report_copied(&mut self, is_done: bool) {
+        self.overlays.shared.copied = Some(if is_done { Ok(()) } else { Err(()) });
+        self.with_screens(|screens, cx| screens.write.note_copied(is_done, cx));
     }
 
     /// Lets the editor and screen readers follow what has changed.
@@ -336,6 +370,7 @@ impl Model {
         self.screens.write.drafts.unsaved_names().is_some() || self.screens.homework.has_win_to_lose
     }
 
+    /// Returns whether the screen offers the inspector. Only the playground does, unless it is embedded.
     pub(crate) fn has_inspector(&self) -> bool {
         !self.mode.is_embedded && self.place() == Place::Playground
     }

@@ -5,28 +5,28 @@ use super::echo::Echo;
 use super::state::{LOG_ROWS, LOG_ROWS_MAX};
 use crate::base::rng::Seed;
 use crate::base::text::printable;
+use crate::base::time::SimTime;
 use crate::command::Until;
+use crate::display::geometry::Density;
 use crate::display::highlight::Pointed;
 use crate::display::lanes::SPANS;
+use crate::display::matrix::{RowOrder, Topic};
+use crate::history::runs::RunId;
 use crate::message::NodeId;
 use crate::page::action::{
-    Action, BarAction, DraftAction, LogAction, MessageAction, RunAction, Tab, TimeAction, Travel,
-    View,
+    Action, BarAction, Dialog, DraftAction, LogAction, MenuAt, MessageAction, RunAction, Tab,
+    TimeAction, Travel, View,
 };
 use crate::page::drawing::halves;
 use crate::page::env::Effect;
+use crate::page::notices::Words;
 
 impl Model {
+    /// Passes a user's action to the method or the screen that carries it out.
     pub(super) fn act(&mut self, action: Action) {
         match action {
             Action::Command(line) => self.press(&line),
-            Action::Split => {
-                let ports: Vec<u16> = self.snapshot.nodes.iter().map(|node| node.port).collect();
-                match halves(&ports) {
-                    Ok(line) => self.apply(&format!("watercooler {line}")),
-                    Err(why) => self.refuse(why),
-                }
-            }
+            Action::Split => self.split_room(),
             Action::Room(action) => self.act_on_room(action),
             Action::Bar(action) => self.act_on_bar(action),
             Action::Time(action) => self.act_on_time(action),
@@ -34,72 +34,18 @@ impl Model {
             Action::OpenKept => self.open_last_run(),
             Action::GoOn => self.continue_without_limit(),
             Action::StopOpening => self.stop_opening(),
-            Action::Present => {
-                // The stage has no first minute, whose caption has chosen the book so far.
-                if self.path_in_sight().is_some() {
-                    self.story.teller.keep_pictured();
-                }
-                self.mode.is_presenting = !self.mode.is_presenting;
-                if self.mode.is_presenting {
-                    self.inspector.is_open = false;
-                    self.bar.is_open = false;
-                    // Space pauses there, and would press any button.
-                    self.effects.push(Effect::Focus("stage".to_owned()));
-                }
-                self.stage.shows_more = false;
-                self.story.teller.interrupt();
-                self.apply_display();
-                self.refresh();
-            }
+            Action::Present => self.toggle_presenting(),
             Action::Copy(text) => self.effects.push(Effect::Copy(text)),
             Action::AskForFile => self.effects.push(Effect::AskForFile),
             Action::Download(kind) => self.download(kind),
-            Action::Reset => match self.session.scenario {
-                Some(_) => self.reseed(self.session.seed()),
-                None => self.seek(crate::base::time::SimTime::ZERO),
-            },
+            Action::Reset => self.reset_run(),
             Action::Scenario(scenario) => self.choose_scenario(scenario),
-            Action::Seed(text) => match text.trim().parse() {
-                Ok(seed) => self.reseed(Seed(seed)),
-                Err(_) => {
-                    let sentence = format!("{text} is not a seed; a seed is a whole number");
-                    self.bar.echo = Echo::Refused(sentence.into());
-                }
-            },
-            Action::FreshSeed => match self.env.fresh_seed() {
-                Some(seed) => self.reseed(seed),
-                None => {
-                    let why = "this browser provides no random numbers; type a seed";
-                    self.bar.echo = Echo::Refused(why.into());
-                }
-            },
-            Action::Ask(node, origin) => {
-                self.selection.cell = Some((node, origin));
-                self.selection.node = Some(node);
-                self.selection.pointed = None;
-                self.act(Action::Tab(Tab::Node));
-                self.refresh_answer();
-                let answer = self.inspector.panel.answer.as_ref();
-                self.say(answer.map(|it| it.sentence.clone()).unwrap_or_default());
-                self.trace(Some(Pointed::Cell(node, origin)));
-            }
-            Action::Unask => {
-                self.selection.cell = None;
-                self.refresh_answer();
-            }
-            Action::Point(pointed) => {
-                self.selection.pointed = pointed;
-                self.refresh_lit();
-            }
-            Action::Catch(Some(number)) => {
-                let numbers = vec![number];
-                let at = (0, 0);
-                self.act_on_message(MessageAction::Open {
-                    numbers,
-                    at,
-                    width: 0,
-                });
-            }
+            Action::Seed(text) => self.use_typed_seed(&text),
+            Action::FreshSeed => self.use_fresh_seed(),
+            Action::Ask(node, origin) => self.ask_about_cell(node, origin),
+            Action::Unask => self.close_cell_answer(),
+            Action::Point(pointed) => self.point_at(pointed),
+            Action::Catch(Some(number)) => self.open_message_by_number(number),
             Action::Catch(None) => drop(self.close_message()),
             Action::Range(range) => self.select_range(range),
             Action::AllNews(is_all) => self.all_news(is_all),
@@ -109,64 +55,20 @@ impl Model {
                 self.choose_rumor(rumor);
             }
             Action::Lanes(action) => self.act_on_lanes(action),
-            Action::LaneSpan(span) => {
-                // The last choice is the selected part of the run, which is set already.
-                if span < SPANS.len() {
-                    self.lanes.span = span;
-                    self.select_range(None);
-                }
-            }
-            Action::MatrixOrder(order) => {
-                self.knowledge.order = order;
-                self.refresh();
-            }
-            Action::MatrixTopic(topic) => {
-                self.knowledge.topic = topic;
-                self.refresh();
-            }
+            Action::LaneSpan(span) => self.set_lane_span(span),
+            Action::MatrixOrder(order) => self.set_matrix_order(order),
+            Action::MatrixTopic(topic) => self.set_matrix_topic(topic),
             Action::Select(node) => self.select(node),
             Action::Walk(by) => self.walk(by),
             Action::Refuse(why) => self.refuse(why),
-            Action::GoTo(node) => {
-                self.select(Some(node));
-                self.effects.push(Effect::Focus(format!("disc-{}", node.0)));
-            }
-            Action::Focus(id) => {
-                if id == "log-filter" {
-                    self.act(Action::Tab(Tab::Log));
-                }
-                self.bar.is_open |= id == "command-input";
-                self.effects.push(Effect::Focus(id.to_owned()));
-            }
-            Action::Menu(at) => {
-                if let Some(at) = at {
-                    self.select(Some(at.node));
-                }
-                self.overlays.menu = at;
-            }
-            Action::View(view) => {
-                self.show_room();
-                self.show_view(view);
-                self.refresh();
-                if view == View::Compare && self.comparison.other_room().is_none() {
-                    self.effects.push(Effect::Focus("under-other".to_owned()));
-                }
-            }
+            Action::GoTo(node) => self.select_in_picture(node),
+            Action::Focus(id) => self.focus_element(id),
+            Action::Menu(at) => self.set_node_menu(at),
+            Action::View(view) => self.choose_view(view),
             Action::Layout(layout) => self.stage.layout = layout,
-            Action::Tab(tab) => {
-                self.inspector.log.is_of_selected |= tab == Tab::Node;
-                self.inspector.tab = if tab == Tab::Node { Tab::Log } else { tab };
-                self.inspector.is_open = true;
-                self.refresh_panel();
-            }
-            Action::Inspector => {
-                self.inspector.is_open = !self.inspector.is_open;
-                self.refresh_panel();
-            }
-            Action::Density(density) => {
-                self.stage.density = density;
-                self.refresh();
-            }
+            Action::Tab(tab) => self.open_inspector_tab(tab),
+            Action::Inspector => self.toggle_inspector(),
+            Action::Density(density) => self.set_density(density),
             Action::Log(action) => self.act_on_log(action),
             Action::Draft(action) => self.act_on_draft(action),
             Action::Papers(action) => {
@@ -185,12 +87,7 @@ impl Model {
                 self.with_screens(|screens, cx| screens.experiments.update_sweep(action, cx));
             }
             Action::Go(place) => self.go(place),
-            Action::Dialog(dialog) => {
-                if let Some(request) = self.overlays.update(dialog, self.session.is_moving()) {
-                    self.grant(request);
-                }
-                self.refresh_shared();
-            }
+            Action::Dialog(dialog) => self.set_dialog(dialog),
             Action::Display(display) => self.set_display(display),
             Action::Lesson(action) => self.act_on_lesson(&action),
             Action::Homework(action) => {
@@ -202,12 +99,194 @@ impl Model {
         }
     }
 
+    /// Gives the command that splits the room into two halves.
+    fn split_room(&mut self) {
+        let ports: Vec<u16> = self.snapshot.nodes.iter().map(|node| node.port).collect();
+        match halves(&ports) {
+            Ok(line) => self.apply(&format!("watercooler {line}")),
+            Err(why) => self.refuse(why),
+        }
+    }
+
+    /// Enters or leaves *Present*.
+    fn toggle_presenting(&mut self) {
+        // The stage has no first minute, whose caption has chosen the book so far.
+        if self.path_in_sight().is_some() {
+            self.story.teller.keep_pictured();
+        }
+
+        self.mode.is_presenting = !self.mode.is_presenting;
+        if self.mode.is_presenting {
+            self.inspector.is_open = false;
+            self.bar.is_open = false;
+            // Space pauses there, and would press any button.
+            self.effects.push(Effect::Focus("stage".to_owned()));
+        }
+
+        self.stage.shows_more = false;
+        self.story.teller.interrupt();
+        self.apply_display();
+        self.refresh();
+    }
+
+    /// Starts a built-in scenario again with the same seed. Any other run goes back to its beginning.
+    fn reset_run(&mut self) {
+        if self.session.scenario.is_some() {
+            self.reseed(self.session.seed());
+        } else {
+            self.seek(SimTime::ZERO);
+        }
+    }
+
+    /// Starts the scenario again with a seed that the user has typed.
+    fn use_typed_seed(&mut self, text: &str) {
+        match text.trim().parse() {
+            Ok(seed) => self.reseed(Seed(seed)),
+            Err(_) => {
+                let why = format!("{text} is not a seed; a seed is a whole number");
+                self.bar.echo = Echo::Refused(why.into());
+            }
+        }
+    }
+
+    /// Starts the scenario again with a random seed from the browser.
+    fn use_fresh_seed(&mut self) {
+        match self.env.fresh_seed() {
+            Some(seed) => self.reseed(seed),
+            None => {
+                let why = "this browser provides no random numbers; type a seed";
+                self.bar.echo = Echo::Refused(why.into());
+            }
+        }
+    }
+
+    /// Selects `node`, and explains why it knows, or does not know, the favourite of `origin`.
+    fn ask_about_cell(&mut self, node: NodeId, origin: NodeId) {
+        self.selection.cell = Some((node, origin));
+        self.selection.node = Some(node);
+        // The thing under the pointer would be highlighted instead of the answer.
+        self.selection.pointed = None;
+        self.open_inspector_tab(Tab::Node);
+        self.refresh_answer();
+
+        let answer = self.inspector.panel.answer.as_ref();
+        let sentence = answer.map(|answer| answer.sentence.clone());
+        self.say(sentence.unwrap_or_default());
+        self.trace(Some(Pointed::Cell(node, origin)));
+    }
+
+    /// Closes the answer to the question about a cell.
+    fn close_cell_answer(&mut self) {
+        self.selection.cell = None;
+        self.refresh_answer();
+    }
+
+    /// Highlights the thing under the pointer, or nothing.
+    fn point_at(&mut self, pointed: Option<Pointed>) {
+        self.selection.pointed = pointed;
+        self.refresh_lit();
+    }
+
+    /// Opens the panel of a message, without a place on the screen for it to stand beside.
+    fn open_message_by_number(&mut self, number: u64) {
+        self.act_on_message(MessageAction::Open {
+            numbers: vec![number],
+            at: (0, 0),
+            width: 0,
+        });
+    }
+
+    /// Sets how much time the space-time diagram shows, by an index of [`SPANS`].
+    fn set_lane_span(&mut self, span: usize) {
+        // The choice after those is the selected part of the run, which is set already.
+        if span < SPANS.len() {
+            self.lanes.span = span;
+            self.select_range(None);
+        }
+    }
+
+    fn set_matrix_order(&mut self, order: RowOrder) {
+        self.knowledge.order = order;
+        self.refresh();
+    }
+
+    fn set_matrix_topic(&mut self, topic: Topic) {
+        self.knowledge.topic = topic;
+        self.refresh();
+    }
+
+    /// Selects a node, and moves the focus to it in the picture.
+    fn select_in_picture(&mut self, node: NodeId) {
+        self.select(Some(node));
+        self.effects.push(Effect::Focus(format!("disc-{}", node.0)));
+    }
+
+    /// Moves the focus to the element with this id. The log or the command bar is opened first, if the element is its field.
+    fn focus_element(&mut self, id: &str) {
+        if id == "log-filter" {
+            self.open_inspector_tab(Tab::Log);
+        }
+        if id == "command-input" {
+            self.bar.is_open = true;
+        }
+        self.effects.push(Effect::Focus(id.to_owned()));
+    }
+
+    /// Selects a node and opens its context menu, or closes the menu.
+    fn set_node_menu(&mut self, menu: Option<MenuAt>) {
+        if let Some(menu) = menu {
+            self.select(Some(menu.node));
+        }
+        self.overlays.menu = menu;
+    }
+
+    /// Shows the room in a view. If Compare has no second run yet, the focus moves to where the user chooses one.
+    fn choose_view(&mut self, view: View) {
+        self.show_room();
+        self.show_view(view);
+        self.refresh();
+        if view == View::Compare && self.comparison.other_room().is_none() {
+            self.effects.push(Effect::Focus("under-other".to_owned()));
+        }
+    }
+
+    /// Opens the inspector at a tab. [`Tab::Node`] stands for the log, limited to the selected node.
+    fn open_inspector_tab(&mut self, tab: Tab) {
+        if tab == Tab::Node {
+            self.inspector.log.is_of_selected = true;
+            self.inspector.tab = Tab::Log;
+        } else {
+            self.inspector.tab = tab;
+        }
+        self.inspector.is_open = true;
+        self.refresh_panel();
+    }
+
+    fn toggle_inspector(&mut self) {
+        self.inspector.is_open = !self.inspector.is_open;
+        self.refresh_panel();
+    }
+
+    fn set_density(&mut self, density: Option<Density>) {
+        self.stage.density = density;
+        self.refresh();
+    }
+
+    /// Opens a dialog, or closes the open one.
+    fn set_dialog(&mut self, dialog: Option<Dialog>) {
+        if let Some(request) = self.overlays.update(dialog, self.session.is_moving()) {
+            self.grant(request);
+        }
+        self.refresh_shared();
+    }
+
+    /// Carries out an action on the command bar.
     fn act_on_bar(&mut self, action: BarAction) {
         match action {
             BarAction::Fill(line) => {
                 self.close_message();
                 self.typed(line);
-                self.act(Action::Focus("command-input"));
+                self.focus_element("command-input");
             }
             BarAction::Run(line) => {
                 self.bar.is_open = true;
@@ -225,10 +304,11 @@ impl Model {
                 }
             }
             BarAction::OpenOrClose if self.bar.is_open => self.bar.is_open = false,
-            BarAction::OpenOrClose => self.act(Action::Focus("command-input")),
+            BarAction::OpenOrClose => self.focus_element("command-input"),
         }
     }
 
+    /// Carries out an action on the run's time. Each first removes the notes below the caption, and closes the open message.
     fn act_on_time(&mut self, action: TimeAction) {
         self.texts.notes.clear();
         self.close_message();
@@ -249,7 +329,7 @@ impl Model {
                 }
             }
             TimeAction::StepRound => {
-                self.texts.words = crate::page::notices::Words::default();
+                self.texts.words = Words::default();
                 // If it fails, the command bar says why.
                 let _ = self.seek_until(&Until::Rounds(1));
             }
@@ -268,6 +348,7 @@ impl Model {
         }
     }
 
+    /// Carries out an action on the list of runs.
     fn act_on_runs(&mut self, action: RunAction) {
         match action {
             RunAction::Switch(id) => self.switch_run(id),
@@ -275,23 +356,25 @@ impl Model {
                 self.session.history.rename(&printable(&name));
                 self.refresh();
             }
-            RunAction::Delete(id) => {
-                self.session.pause();
-                let name = self.session.history.run(id).map(|run| run.name.clone());
-                self.bar.echo = match self.session.history.begin_delete(id) {
-                    Ok(()) => {
-                        Echo::Done(format!("deleted run {}", name.unwrap_or_default()).into())
-                    }
-                    Err(why) => Echo::Refused(why.into()),
-                };
-                self.finish_seek("Going to the previous run", None);
-            }
+            RunAction::Delete(id) => self.delete_run(id),
             RunAction::Compare(other) => self.compare_with(other),
             RunAction::Vary(side, line) => self.vary(side, &line),
             RunAction::BringBack(key) => self.open_stored_run(&key),
         }
     }
 
+    /// Deletes a run from the history, or says in the command bar why not.
+    fn delete_run(&mut self, id: RunId) {
+        self.session.pause();
+        let name = self.session.history.run(id).map(|run| run.name.clone());
+        self.bar.echo = match self.session.history.begin_delete(id) {
+            Ok(()) => Echo::Done(format!("deleted run {}", name.unwrap_or_default()).into()),
+            Err(why) => Echo::Refused(why.into()),
+        };
+        self.finish_seek("Going to the previous run", None);
+    }
+
+    /// Carries out an action on the inspector's log.
     fn act_on_log(&mut self, action: LogAction) {
         let log = &mut self.inspector.log;
         match action {
@@ -300,24 +383,23 @@ impl Model {
             LogAction::Hold(true) => {
                 log.filter.before = Some(self.session.run().journal().length());
             }
-            LogAction::Hold(false) => (log.filter.before, log.rows) = (None, LOG_ROWS),
+            LogAction::Hold(false) => {
+                log.filter.before = None;
+                log.rows = LOG_ROWS;
+            }
             LogAction::More => log.rows = (log.rows + LOG_ROWS).min(LOG_ROWS_MAX),
         }
         self.refresh_panel();
     }
 
+    /// Carries out an action on the handwritten message.
     fn act_on_draft(&mut self, action: DraftAction) {
         match action {
-            DraftAction::Write(text) => {
-                self.send_panel.draft.text = text.into();
-                self.send_panel.delivered = None;
-                self.refresh_panel();
-            }
+            DraftAction::Write(text) => self.replace_draft_text(text),
             DraftAction::About(node) => {
                 if let Some(node) = self.snapshot.node(node) {
-                    self.send_panel.draft.text = node.message().over_lines().into();
-                    self.send_panel.delivered = None;
-                    self.refresh_panel();
+                    let text = node.message().over_lines();
+                    self.replace_draft_text(text);
                 }
             }
             DraftAction::To(node) => {
@@ -328,10 +410,22 @@ impl Model {
         }
     }
 
+    /// Replaces the text of the handwritten message, and forgets the delivery of the old one.
+    fn replace_draft_text(&mut self, text: String) {
+        self.send_panel.draft.text = text.into();
+        self.send_panel.delivered = None;
+        self.refresh_panel();
+    }
+
+    /// Selects a node, or none. A question about a cell of another node is closed.
     pub(super) fn select(&mut self, node: Option<NodeId>) {
         self.selection.node = node;
         self.story.room.named_card = None;
-        if self.selection.cell.is_some_and(|(of, _)| Some(of) != node) {
+        if self
+            .selection
+            .cell
+            .is_some_and(|(holder, _)| Some(holder) != node)
+        {
             self.selection.cell = None;
             self.refresh_answer();
         }
@@ -341,16 +435,17 @@ impl Model {
         self.refresh_panel();
     }
 
+    /// Moves the selection and the focus `by` that many cards, unless that leads past an end. Without a selection, it takes the first.
     pub(super) fn walk(&mut self, by: i32) {
         let nodes = &self.snapshot.nodes;
-        let at = nodes
+        let selected_index = nodes
             .iter()
             .position(|node| Some(node.id) == self.selection.node);
-        let to = match at {
+        let next_index = match selected_index {
             None => Some(0),
-            Some(at) => at.checked_add_signed(by as isize),
+            Some(index) => index.checked_add_signed(by as isize),
         };
-        let Some(node) = to.and_then(|to| nodes.get(to)) else {
+        let Some(node) = next_index.and_then(|index| nodes.get(index)) else {
             return;
         };
         let id = node.id;

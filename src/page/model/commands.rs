@@ -7,10 +7,10 @@ use super::echo::Echo;
 use super::state::{Batch, Revision};
 use crate::base::english::plural;
 use crate::base::text::printable;
-use crate::base::time::tenths;
+use crate::base::time::{SimTime, tenths};
 use crate::command::{
-    Command, Completion, CutTitle, Moment, NodeRef, Piece, Statement, Target, Until, UsualLine,
-    complete, cut_titles, parse, statements,
+    Command, Completion, CutTitle, Moment, NodeRef, ParseError, Parsed, Statement, Target, Until,
+    UsualLine, complete, cut_titles, parse, statements,
 };
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::snapshot;
@@ -37,17 +37,24 @@ impl Model {
     pub(super) fn submit(&mut self) {
         let typed = std::mem::take(&mut self.bar.text);
         self.bar.completions.clear();
-        let line = match self.offered_line() {
-            _ if !typed.trim().is_empty() => typed,
-            Some(offered) => offered.to_owned(),
-            None => return,
+        let line = if !typed.trim().is_empty() {
+            typed
+        } else if let Some(offered) = self.offered_line() {
+            offered.to_owned()
+        } else {
+            return;
         };
+
         let node_count = self.snapshot.nodes.len();
-        let state = |model: &Self| (model.revision(), model.session.run().now());
-        let before = state(self);
+        let revision_before = self.revision();
+        let time_before = self.session.run().now();
         self.apply_all(&line);
+
         let is_refused = self.bar.echo.refused().is_some();
-        if is_refused && state(self) == before {
+        if is_refused
+            && self.revision() == revision_before
+            && self.session.run().now() == time_before
+        {
             self.bar.text = line;
         }
         if self.snapshot.nodes.len() == node_count + 1 {
@@ -84,17 +91,19 @@ impl Model {
     /// Gives the commands of a button. If one adds nodes that a flood would not reach, the TTL is raised with it.
     pub(super) fn press(&mut self, line: &str) {
         if statements(line).nth(1).is_some() {
-            return self.apply_all(line);
+            self.apply_all(line);
+            return;
         }
         let Some(ttl) = ttl_after_growing(self.session.run(), line) else {
-            return self.apply(&format!("watercooler {line}"));
+            self.apply(&format!("watercooler {line}"));
+            return;
         };
 
-        let before = self.session.run().settings().ttl();
+        let old_ttl = self.session.run().settings().ttl();
         self.apply_all(&format!("watercooler set ttl {ttl}; watercooler {line}"));
         self.add_to_echo(&format!("with set ttl {ttl}"));
         self.texts.notes.push(format!(
-            "a TTL of {before} would not reach everyone, so it is now {ttl}"
+            "a TTL of {old_ttl} would not reach everyone, so it is now {ttl}"
         ));
     }
 
@@ -109,12 +118,14 @@ impl Model {
         {
             self.bar.history.push(text.to_owned());
             self.bar.at = self.bar.history.len();
-            return self.refuse(advice);
+            self.refuse(advice);
+            return;
         }
 
-        let pieces = statements(text).map(|piece| piece.text.trim().to_owned());
-        let is_said = |text: &String| !text.is_empty() && !text.starts_with('#');
-        self.bar.queue = pieces.filter(is_said).collect();
+        self.bar.queue = statements(text)
+            .map(|piece| piece.text.trim().to_owned())
+            .filter(|line| !line.is_empty() && !line.starts_with('#'))
+            .collect();
         // A typed `undo` needs to know what was entered together.
         if TimeWord::of(text).is_none() {
             self.bar.together = None;
@@ -145,135 +156,163 @@ impl Model {
         }
     }
 
+    /// Gives one of several lines that were entered together, and counts its commands into the batch that Undo takes back. If the line
+    /// is refused, the waiting ones are dropped.
     fn apply_one_of_many(&mut self, line: &str) {
-        let before = self.session.run().commands().len();
-        let already = self
+        let commands_before = self.session.run().commands().len();
+        let batch_so_far = self
             .bar
             .together
-            .filter(|batch| batch.until.commands == before);
+            .filter(|batch| batch.until.commands == commands_before);
         self.apply(line);
 
         let until = self.revision();
-        let count = already.map_or(0, |batch| batch.count) + until.commands.saturating_sub(before);
+        let added = until.commands.saturating_sub(commands_before);
+        let count = batch_so_far.map_or(0, |batch| batch.count) + added;
         self.bar.together = Some(Batch { until, count });
+        self.drop_queue_if_refused();
+    }
+
+    /// Drops the waiting commands if the last line was refused, and adds their number to the refusal.
+    fn drop_queue_if_refused(&mut self) {
         if let Echo::Refused(why) = &self.bar.echo
             && !self.bar.queue.is_empty()
         {
-            let left = self.bar.queue.len() as u64;
-            let left = plural(left, "command after it was", "commands after it were");
-            let why = format!("{why}; {left} skipped");
+            let count = self.bar.queue.len() as u64;
+            let commands = plural(count, "command after it was", "commands after it were");
+            let why = format!("{why}; {commands} skipped");
             self.bar.queue.clear();
             self.bar.echo = Echo::Refused(why.into());
         }
     }
 
-    /// Gives a line of the command language.
+    /// Gives a line of the command language, and shows its outcome. A word such as `undo` acts on the run's time instead.
     pub(super) fn apply(&mut self, line: &str) {
+        self.add_to_bar_history(line);
+        if let Some(word) = TimeWord::of(line) {
+            self.bar.echo = Echo::Idle;
+            self.act(Action::Time(word.action));
+            return;
+        }
+
+        let UsualLine { line, advice } = match self.session.run().usual_line(line) {
+            Ok(usual) => usual,
+            Err(why) => {
+                self.refuse(why);
+                return;
+            }
+        };
+        self.last_run_offer = None;
+        self.texts.notes.clear();
+        self.note_task_done_by(&line);
+
+        match parse(&line) {
+            Ok(None) => self.bar.echo = Echo::Idle,
+            Ok(Some(parsed)) => self.apply_parsed(parsed, advice),
+            Err(error) => {
+                self.bar.echo = Echo::Refused(format!("{}: {error}", printable(&line)).into());
+            }
+        }
+        self.refresh();
+        self.say_echo();
+    }
+
+    /// Adds a line to the command bar's history, and moves the position in the history to its end.
+    fn add_to_bar_history(&mut self, line: &str) {
         self.bar.history.push(line.to_owned());
         if self.bar.history.len() > HISTORY_MAX {
             self.bar.history.remove(0);
         }
         self.bar.at = self.bar.history.len();
-        if let Some(word) = TimeWord::of(line) {
-            self.bar.echo = Echo::Idle;
-            return self.act(Action::Time(word.action));
-        }
+    }
 
-        let UsualLine { line, advice } = match self.session.run().usual_line(line) {
-            Ok(usual) => usual,
-            Err(why) => return self.refuse(why),
-        };
-        let line = &line;
-        self.last_run_offer = None;
-        self.texts.notes.clear();
-        let verb = |line: &str| {
-            let line = line.trim_start_matches("watercooler ");
-            line.split(' ').next().unwrap_or_default().to_lowercase()
-        };
-        let is_task = |(_, task)| verb(task) == verb(line);
-        self.texts.is_task_done |= self.texts.task.is_some_and(is_task);
-        self.bar.echo = match parse(line) {
-            Ok(None) => Echo::Idle,
-            Err(e) => Echo::Refused(format!("{}: {e}", printable(line)).into()),
-            Ok(Some(parsed)) => {
-                let canonical = format!("watercooler {}", parsed.line);
-                let at = tenths(self.session.run().now());
-                let in_run = |meaning: String, forked: Option<String>| match forked {
-                    None => meaning,
-                    Some(name) => {
-                        format!(
-                            "{meaning}; this starts run {name} at {at}, and the old run is kept"
-                        )
-                    }
+    /// Marks the scenario's task as done if a line has the same verb as the task's command.
+    fn note_task_done_by(&mut self, line: &str) {
+        if let Some((_, task_command)) = self.texts.task
+            && verb_of(task_command) == verb_of(line)
+        {
+            self.texts.is_task_done = true;
+        }
+    }
+
+    /// Carries out a parsed line, and puts its effect or its refusal into the command bar. The parser's notes and the `advice` follow
+    /// the effect.
+    fn apply_parsed(&mut self, parsed: Parsed, advice: Option<String>) {
+        let canonical = format!("watercooler {}", parsed.line);
+        let outcome = match (parsed.line.statement, parsed.line.at) {
+            (Statement::Do(command), None) => self.give_command_now(&command),
+            (Statement::Do(command), Some(moment)) => self.plan_command(moment, &command),
+            (_, Some(_)) => Err(NOT_PLANNABLE.to_owned()),
+            (Statement::Run(until), None) => self
+                .seek_until(&until)
+                .map(|()| Statement::Run(until).meaning()),
+            (Statement::Sweep(sweep), None) => {
+                let meaning = sweep.meaning();
+                self.sweep(sweep, Until::Converged).map(|()| meaning)
+            }
+            (Statement::Seed(seed), None) => {
+                // This writes its own message into the command bar.
+                self.reseed(seed);
+                return;
+            }
+            (Statement::Help(verb), None) => {
+                let dialog = if verb.is_some() {
+                    Dialog::Help(verb)
+                } else {
+                    Dialog::Commands
                 };
-                let done = match (parsed.line.statement, parsed.line.at) {
-                    (Statement::Do(command), Some(moment)) => {
-                        let scheduled = self.session.schedule(moment, command.clone());
-                        let forked = scheduled.and_then(|forked| {
-                            // A command for the present instant is given at once.
-                            self.advance_at_once()?;
-                            Ok(forked)
-                        });
-                        let meaning = if moment.at > self.session.run().now() {
-                            planned(moment, &command)
-                        } else {
-                            effect(&command)
-                        };
-                        forked.map(|forked| in_run(meaning, forked))
-                    }
-                    (Statement::Do(command), None) => {
-                        let node_count = self.session.run().members().len();
-                        let given = self.session.apply(&command);
-                        let given = given.and_then(|forked| {
-                            if self.session.run().is_amid_command() {
-                                self.advance_at_once()?;
-                            }
-                            Ok(forked)
-                        });
-                        given.map(|forked| {
-                            self.name_card(&command, node_count);
-                            in_run(effect(&command), forked)
-                        })
-                    }
-                    (_, Some(_)) => Err(NOT_PLANNABLE.to_owned()),
-                    (Statement::Run(until), None) => self
-                        .seek_until(&until)
-                        .map(|()| Statement::Run(until).meaning()),
-                    (Statement::Sweep(sweep), None) => {
-                        let meaning = sweep.meaning();
-                        self.sweep(sweep, Until::Converged).map(|()| meaning)
-                    }
-                    (Statement::Seed(seed), None) => {
-                        self.reseed(seed);
-                        self.refresh();
-                        return self.say_echo();
-                    }
-                    (Statement::Help(verb), None) => {
-                        self.overlays.dialog =
-                            Some(verb.map_or(Dialog::Commands, |_| Dialog::Help(verb)));
-                        Ok("explained the commands".to_owned())
-                    }
-                };
-                let mut notes = parsed.notes;
-                notes.extend(advice);
-                match done {
-                    Ok(meaning) => {
-                        notes.insert(0, meaning);
-                        Echo::Done(format!("{canonical}: {}", notes.join("; ")).into())
-                    }
-                    Err(why) => Echo::Refused(format!("{canonical}: {why}").into()),
-                }
+                self.overlays.dialog = Some(dialog);
+                Ok("explained the commands".to_owned())
             }
         };
-        self.refresh();
-        self.say_echo();
+
+        self.bar.echo = match outcome {
+            Ok(meaning) => {
+                let mut clauses = vec![meaning];
+                clauses.extend(parsed.notes);
+                clauses.extend(advice);
+                Echo::Done(format!("{canonical}: {}", clauses.join("; ")).into())
+            }
+            Err(why) => Echo::Refused(format!("{canonical}: {why}").into()),
+        };
+    }
+
+    /// Gives a command to the session at the current position. Returns a description of its effect, or the reason for its refusal.
+    fn give_command_now(&mut self, command: &Command) -> Result<String, String> {
+        let given_at = self.session.run().now();
+        let node_count = self.session.run().members().len();
+
+        let new_run = self.session.apply(command)?;
+        if self.session.run().is_amid_command() {
+            self.advance_at_once()?;
+        }
+
+        self.name_card(command, node_count);
+        Ok(with_new_run(effect(command), new_run, given_at))
+    }
+
+    /// Plans a command for a moment of the run. Returns a description of its effect, or the reason for its refusal.
+    fn plan_command(&mut self, moment: Moment, command: &Command) -> Result<String, String> {
+        let given_at = self.session.run().now();
+
+        let new_run = self.session.schedule(moment, command.clone())?;
+        // A command for the present instant is given at once.
+        self.advance_at_once()?;
+
+        let meaning = if moment.at > self.session.run().now() {
+            planned(moment, command)
+        } else {
+            effect(command)
+        };
+        Ok(with_new_run(meaning, new_run, given_at))
     }
 
     /// Brings the card into view that a command is about: that of its first new node, or of the first that it names. The room had
     /// `node_count` nodes before. A large room that gains many nodes keeps its cards.
     fn name_card(&mut self, command: &Command, node_count: usize) {
         let run = self.session.run();
-        let node = match run.members().ids().get(node_count..).unwrap_or_default() {
+        let new_nodes = run.members().ids().get(node_count..).unwrap_or_default();
+        let node = match new_nodes {
             [] => command.nodes().iter().find_map(|node| run.meant(node)),
             [_, _, ..] if run.members().len() > FULL_CARDS_MAX => None,
             [first, ..] => Some(*first),
@@ -282,6 +321,7 @@ impl Model {
         self.story.room.named_card = node.map(|node| NamedCard { node, command });
     }
 
+    /// Sets the text in the command bar, with its completions and its preview.
     pub(super) fn typed(&mut self, text: String) {
         // This key opens the bar, and is pressed from habit when that is open already.
         let text = text.trim_start_matches('/').to_owned();
@@ -296,8 +336,9 @@ impl Model {
         if let Some(cut) = cut_title(text) {
             return trouble(cut.advice);
         }
-        let said = |piece: &Piece<'_>| !piece.text.trim().is_empty();
-        let count = statements(text).filter(said).count();
+        let count = statements(text)
+            .filter(|piece| !piece.text.trim().is_empty())
+            .count();
         if count > 1 {
             return Echo::Unfinished(
                 format!("these are {count} commands, one after the other").into(),
@@ -311,56 +352,67 @@ impl Model {
             Ok(usual) => usual,
             Err(why) => return trouble(why),
         };
-        let text = &line;
-        match parse(text) {
+        match parse(&line) {
             Ok(None) => Echo::Idle,
-            Err(e) if e.is_unfinished => Echo::Unfinished(e.sentence.into()),
-            // An unfinished word is no error if it can be completed.
-            Err(e)
-                if e.end >= text.trim_end().len()
-                    && let Some(first) = self.bar.completions.first() =>
-            {
-                completes(first)
-            }
-            Err(e) => Echo::Trouble {
-                marked: printable(text.get(e.start..e.end).unwrap_or_default())
-                    .into_owned()
-                    .into(),
-                sentence: e.to_string().into(),
-            },
-            Ok(Some(parsed)) => {
-                if let (Statement::Do(command), None) = (&parsed.line.statement, parsed.line.at)
-                    && let Some(why) = self.session.run().why_not(command)
-                {
-                    if let Some(first) = self.bar.completions.first() {
-                        return completes(first);
-                    }
-                    return trouble(why);
-                }
-                let mut words = parsed.notes;
-                words.extend(advice);
-                let now = self.session.run().now();
-                let meaning = match (&parsed.line.statement, parsed.line.at) {
-                    (Statement::Do(_), Some(moment)) if moment.at < now => {
-                        return trouble(format!("{moment} has passed: the run has reached {now}"));
-                    }
-                    (Statement::Do(command), Some(moment)) => planned(moment, command),
-                    (_, Some(_)) => return trouble(NOT_PLANNABLE.to_owned()),
-                    (Statement::Do(command), None) => format!("this {}", effect(command)),
-                    (statement, None) => format!("this {}", statement.meaning()),
-                };
-                words.insert(0, meaning);
-                if let Statement::Do(Command::New { join: None, .. }) = parsed.line.statement
-                    && !self.snapshot.choice.knows_everybody()
-                    && let Some(introducer) = introducer(&self.snapshot)
-                {
-                    words.push(format!("add join {} to give it a peer", called(introducer)));
-                }
-                Echo::Meaning(words.join("; ").into())
-            }
+            Ok(Some(parsed)) => self.preview_parsed(parsed, advice),
+            Err(error) => self.preview_parse_error(&line, error),
         }
     }
 
+    /// Describes a line that cannot be parsed: how it may go on, or else its error.
+    fn preview_parse_error(&self, line: &str, error: ParseError) -> Echo {
+        if error.is_unfinished {
+            return Echo::Unfinished(error.sentence.into());
+        }
+        // An unfinished word is no error if it can be completed.
+        if error.end >= line.trim_end().len()
+            && let Some(first) = self.bar.completions.first()
+        {
+            return completes(first);
+        }
+
+        let wrong_words = line.get(error.start..error.end).unwrap_or_default();
+        Echo::Trouble {
+            marked: printable(wrong_words).into_owned().into(),
+            sentence: error.to_string().into(),
+        }
+    }
+
+    /// Describes what a parsed line would do, or why it would be refused. The parser's notes and the `advice` follow the effect.
+    fn preview_parsed(&self, parsed: Parsed, advice: Option<String>) -> Echo {
+        if let (Statement::Do(command), None) = (&parsed.line.statement, parsed.line.at)
+            && let Some(why) = self.session.run().why_not(command)
+        {
+            return match self.bar.completions.first() {
+                Some(first) => completes(first),
+                None => trouble(why),
+            };
+        }
+
+        let now = self.session.run().now();
+        let meaning = match (&parsed.line.statement, parsed.line.at) {
+            (Statement::Do(_), Some(moment)) if moment.at < now => {
+                return trouble(format!("{moment} has passed: the run has reached {now}"));
+            }
+            (Statement::Do(command), Some(moment)) => planned(moment, command),
+            (_, Some(_)) => return trouble(NOT_PLANNABLE.to_owned()),
+            (Statement::Do(command), None) => format!("this {}", effect(command)),
+            (statement, None) => format!("this {}", statement.meaning()),
+        };
+
+        let mut clauses = vec![meaning];
+        clauses.extend(parsed.notes);
+        clauses.extend(advice);
+        if let Statement::Do(Command::New { join: None, .. }) = parsed.line.statement
+            && !self.snapshot.choice.knows_everybody()
+            && let Some(introducer) = introducer(&self.snapshot)
+        {
+            clauses.push(format!("add join {} to give it a peer", called(introducer)));
+        }
+        Echo::Meaning(clauses.join("; ").into())
+    }
+
+    /// Puts the previous (`back`) or the next line of the history into the command bar. After the last comes the unfinished line.
     pub(super) fn recall(&mut self, back: bool) {
         let bar = &mut self.bar;
         let length = bar.history.len();
@@ -377,6 +429,7 @@ impl Model {
         self.bar.at = at;
     }
 
+    /// Returns the selected node and the command that delivers the handwritten message to it, or the reason why there is none.
     pub(super) fn send_command(&self) -> Result<(NodeId, Command), String> {
         let selected = self.selection.node;
         let id = selected.ok_or("choose a node to deliver it to")?;
@@ -386,6 +439,7 @@ impl Model {
         Ok((id, Command::Send { target, message }))
     }
 
+    /// Delivers the handwritten message to the selected node, and keeps its effect for the Send tab.
     pub(super) fn deliver(&mut self) {
         let Ok((id, command)) = self.send_command() else {
             return;
@@ -394,13 +448,28 @@ impl Model {
         self.apply(&format!("watercooler {command}"));
         let run = self.session.run();
         if run.commands().len() > before.commands().len() {
-            let of = self.session.history.current().id;
+            let run_id = self.session.history.current().id;
             self.send_panel.delivered = snapshot::happened(&before, run, id)
                 .ok()
-                .map(|happened| (of, run.now(), Rc::new(happened)));
+                .map(|happened| (run_id, run.now(), Rc::new(happened)));
         }
         self.refresh_panel();
     }
+}
+
+/// Returns the first word of a line after `watercooler`, in lower case.
+fn verb_of(line: &str) -> String {
+    let line = line.trim_start_matches("watercooler ");
+    line.split(' ').next().unwrap_or_default().to_lowercase()
+}
+
+/// Adds to the description of a command that it starts a new run, if it does. A command that is given in the past starts one.
+fn with_new_run(meaning: String, new_run: Option<String>, given_at: SimTime) -> String {
+    let Some(name) = new_run else {
+        return meaning;
+    };
+    let at = tenths(given_at);
+    format!("{meaning}; this starts run {name} at {at}, and the old run is kept")
 }
 
 /// Returns an error that concerns the whole line.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::Model;
 use super::state::LOG_ROWS_MAX;
 use crate::analysis::why::{why, why_alive};
-use crate::base::time::Span;
+use crate::base::time::{SimTime, Span};
 use crate::display::geometry::{Density, FULL_CARDS_MAX};
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::matrix::{Matrix, Topic, matrix};
@@ -16,7 +16,6 @@ use crate::message::{HOME, NodeId, WireMessage};
 use crate::page::action::{Place, Tab, View};
 use crate::page::env::Effect;
 use crate::page::room::following::playground_titles;
-
 use crate::simulation::Simulation;
 
 /// The time for which the cross of a lost message is shown, in real milliseconds.
@@ -28,45 +27,23 @@ const MATRIX_AT_ONCE_MAX: usize = 500;
 const MATRIX_MS: f64 = 1_000.0;
 
 impl Model {
+    /// Takes a snapshot of the run, and updates everything that the page shows of it.
     pub(super) fn refresh(&mut self) {
         let run = self.session.run();
         if run.is_amid_command() {
             // The state within a command is not shown; the command is soon finished.
-            return self.refresh_words();
+            self.refresh_words();
+            return;
         }
-        let members = run.members().len();
-        let rows = match members {
-            0..=FULL_CARDS_MAX => TABLE_ROWS_MAX,
-            _ => self.stage.density.map_or(0, Density::rows),
-        };
-        self.snapshot = self.snapshotter.snapshot(run, rows);
-        if self.mode.is_embedded {
-            let summary = &self.snapshot.summary;
-            self.effects.push(Effect::Report {
-                time_us: summary.time_us,
-                agreement: summary.coverage,
-                messages: summary.sent,
-            });
-        }
-        // Undo makes a new run too, but that is nothing to know.
-        let history = &self.session.history;
-        let mut strip = timeline::strip_with_marks(history, history.marks_without_undos());
-        strip.before = self.stored_runs.before().map(str::to_owned);
-        let is_by_undo_alone = history.current().fork.is_some() && !history.is_on_chosen_fork();
-        if is_by_undo_alone && self.stage.view != View::Compare {
-            strip.run.clear();
-        }
-        keep_if_equal(&mut self.strip, strip);
+
+        let node_count = run.members().len();
+        self.refresh_snapshot(node_count);
+        self.refresh_strip();
         self.refresh_lesson();
         self.refresh_following();
         self.refresh_rumors();
-        let is_due = members <= MATRIX_AT_ONCE_MAX
-            || !self.session.is_moving()
-            || self.pace.refreshed_ms - self.knowledge.at_ms >= MATRIX_MS;
-        if self.stage.view == View::Matrix && is_due {
-            self.knowledge.at_ms = self.pace.refreshed_ms;
-            let matrix = self.matrix();
-            keep_if_equal(&mut self.knowledge.matrix, matrix);
+        if self.stage.view == View::Matrix {
+            self.refresh_matrix_if_due(node_count);
         }
         if self.stage.view == View::Lanes {
             self.refresh_lanes();
@@ -84,6 +61,51 @@ impl Model {
         }
     }
 
+    /// Takes a snapshot of the run, with as many rows of each table as the cards can show. An embedded page reports its summary.
+    fn refresh_snapshot(&mut self, node_count: usize) {
+        let rows = if node_count <= FULL_CARDS_MAX {
+            TABLE_ROWS_MAX
+        } else {
+            self.stage.density.map_or(0, Density::rows)
+        };
+        self.snapshot = self.snapshotter.snapshot(self.session.run(), rows);
+
+        if self.mode.is_embedded {
+            let summary = &self.snapshot.summary;
+            self.effects.push(Effect::Report {
+                time_us: summary.time_us,
+                agreement: summary.coverage,
+                messages: summary.sent,
+            });
+        }
+    }
+
+    /// Updates the timeline's strip, with its marks and the name of the run.
+    fn refresh_strip(&mut self) {
+        let history = &self.session.history;
+        let mut strip = timeline::strip_with_marks(history, history.marks_without_undos());
+        strip.before = self.stored_runs.before().map(str::to_owned);
+
+        // Undo makes a new run too, but the user need not know that.
+        let is_by_undo_alone = history.current().fork.is_some() && !history.is_on_chosen_fork();
+        if is_by_undo_alone && self.stage.view != View::Compare {
+            strip.run.clear();
+        }
+        keep_if_equal(&mut self.strip, strip);
+    }
+
+    /// Updates the matrix. While time passes, that of a large room is updated only every [`MATRIX_MS`].
+    fn refresh_matrix_if_due(&mut self, node_count: usize) {
+        let is_due = node_count <= MATRIX_AT_ONCE_MAX
+            || !self.session.is_moving()
+            || self.pace.refreshed_ms - self.knowledge.at_ms >= MATRIX_MS;
+        if is_due {
+            self.knowledge.at_ms = self.pace.refreshed_ms;
+            let matrix = self.matrix();
+            keep_if_equal(&mut self.knowledge.matrix, matrix);
+        }
+    }
+
     /// Returns the matrix with the chosen topic and order.
     pub(super) fn matrix(&self) -> Matrix {
         let knowledge = &self.knowledge;
@@ -92,64 +114,84 @@ impl Model {
 
     /// Updates what depends on the selected node: the full cards, and the open panel if there is one.
     pub(super) fn refresh_panel(&mut self) {
-        // The panel of the user's protocol takes the inspector's place, and shows a node even if none is selected. Beside a judge's
-        // sentence, that node would look like the culprit.
         let is_writing = self.place() == Place::Write;
-        let shows_any = is_writing && self.ruling().is_none();
-        let first = self.snapshot.nodes.first().filter(|_| shows_any);
-        let selected = self.selection.node.or(first.map(|node| node.id));
+        let selected = self.node_for_panel(is_writing);
         let named = self.story.room.named_card.map(|card| card.node);
         self.refresh_open_cards(named.or(selected));
         self.refresh_cards(selected);
-        let simulation = self.session.run();
         if self.stage.view == View::Compare {
-            let panel = &mut self.inspector.panel;
-            keep_if_equal(&mut panel.kept, self.stored_runs.others().collect());
-            panel.kept_newer = self.stored_runs.newer;
-            panel.is_storage_refused = self.stored_runs.is_refused();
-            panel.runs = Rc::new(timeline::runs(&self.session.history));
+            self.refresh_run_lists();
         }
-        if !self.inspector.is_open && !is_writing {
-            return;
+
+        // The panel of the user's protocol takes the inspector's place.
+        if is_writing {
+            self.refresh_inspector_tab(Tab::Node, selected);
+        } else if self.inspector.is_open {
+            self.refresh_inspector_tab(self.inspector.tab, selected);
         }
-        let tab = if is_writing {
-            Tab::Node
-        } else {
-            self.inspector.tab
-        };
+    }
+
+    /// Returns the node that the open panel is about. Without a selection, the panel of the user's protocol shows the first node.
+    fn node_for_panel(&self, is_writing: bool) -> Option<NodeId> {
+        // Beside a judge's sentence, the first node would look like the culprit.
+        let shows_any = is_writing && self.ruling().is_none();
+        if shows_any && self.selection.node.is_none() {
+            return self.snapshot.nodes.first().map(|node| node.id);
+        }
+        self.selection.node
+    }
+
+    /// Updates the runs that Compare lists: those in the browser's storage, and those in the history.
+    fn refresh_run_lists(&mut self) {
         let panel = &mut self.inspector.panel;
-        let log = &mut self.inspector.log;
+        keep_if_equal(&mut panel.kept, self.stored_runs.others().collect());
+        panel.kept_newer = self.stored_runs.newer;
+        panel.is_storage_refused = self.stored_runs.is_refused();
+        panel.runs = Rc::new(timeline::runs(&self.session.history));
+    }
+
+    /// Updates the data of one tab of the inspector.
+    fn refresh_inspector_tab(&mut self, tab: Tab, selected: Option<NodeId>) {
+        let run = self.session.run();
+        let panel = &mut self.inspector.panel;
         match tab {
             Tab::Faults | Tab::History => {}
-            Tab::Node => {
-                panel.detail = selected.and_then(|id| self.snapshotter.detail(simulation, id));
-            }
-            Tab::Log => {
-                log.filter.node = selected.filter(|_| log.is_of_selected);
-                panel.detail = log
-                    .filter
-                    .node
-                    .and_then(|id| self.snapshotter.detail(simulation, id));
-                log.filter.range = self.selection.range;
-                let mut rows = snapshot::brief_log(simulation, &log.filter, log.rows + 1);
-                panel.log_has_more = rows.len() > log.rows && log.rows < LOG_ROWS_MAX;
-                rows.truncate(log.rows);
-                panel.log = Rc::new(rows);
-                let length = simulation.journal().length();
-                panel.log_held_back = log.filter.before.map_or(0, |before| length - before);
-                panel.log_dropped = simulation.journal().dropped();
-            }
+            Tab::Node => panel.detail = selected.and_then(|id| self.snapshotter.detail(run, id)),
+            Tab::Log => self.refresh_log_tab(selected),
             Tab::Run => {
-                panel.budget = Some(Rc::new(snapshot::traffic(simulation)));
+                panel.budget = Some(Rc::new(snapshot::traffic(run)));
                 panel.held = Some((self.session.history.held(), self.env.memory_bytes()));
             }
             Tab::Flights => {
-                let (rows, total) = snapshot::flights(simulation, &log.filter.text);
+                let (rows, total) = snapshot::flights(run, &self.inspector.log.filter.text);
                 panel.flights = Rc::new(rows);
                 panel.flights_total = total;
             }
             Tab::Send => self.refresh_draft(),
         }
+    }
+
+    /// Updates the inspector's log, and the details of the node that it is limited to.
+    fn refresh_log_tab(&mut self, selected: Option<NodeId>) {
+        let run = self.session.run();
+        let panel = &mut self.inspector.panel;
+        let log = &mut self.inspector.log;
+        log.filter.node = if log.is_of_selected { selected } else { None };
+        log.filter.range = self.selection.range;
+        panel.detail = log
+            .filter
+            .node
+            .and_then(|id| self.snapshotter.detail(run, id));
+
+        // One extra row tells whether there are more.
+        let mut rows = snapshot::brief_log(run, &log.filter, log.rows + 1);
+        panel.log_has_more = rows.len() > log.rows && log.rows < LOG_ROWS_MAX;
+        rows.truncate(log.rows);
+        panel.log = Rc::new(rows);
+
+        let length = run.journal().length();
+        panel.log_held_back = log.filter.before.map_or(0, |before| length - before);
+        panel.log_dropped = run.journal().dropped();
     }
 
     /// Updates the full cards: all of them, or during playback those in sight and that of the selected node.
@@ -158,14 +200,9 @@ impl Model {
         if run.is_amid_command() {
             return;
         }
+
         let open = &self.story.room.full_card_nodes;
-        let mut in_sight: Vec<NodeId> = selected.into_iter().collect();
-        if self.stage.view == View::Cards
-            || self.stage.view == View::Both && self.place() != Place::Write
-        {
-            let listed = run.members().ids().get(self.stage.cards_in_sight.clone());
-            in_sight.extend(listed.into_iter().flatten().chain(open.iter()));
-        }
+        let in_sight = self.nodes_with_cards_in_sight(selected);
         let viewer = self.session.playback.is_playing.then_some(Viewer {
             now_ms: self.pace.refreshed_ms,
             in_sight: &in_sight,
@@ -179,6 +216,20 @@ impl Model {
         let nodes: Vec<NodeId> = cards.contents().map(|card| card.id).collect();
         let speed = self.session.playback.speed();
         self.story.round_bars = self.story.round_bars.updated(run, &nodes, speed);
+    }
+
+    /// Returns the selected node, and the nodes whose full cards are on the screen. A node may be listed twice.
+    fn nodes_with_cards_in_sight(&self, selected: Option<NodeId>) -> Vec<NodeId> {
+        let mut in_sight = Vec::from_iter(selected);
+        let has_cards = self.stage.view == View::Cards
+            || self.stage.view == View::Both && self.place() != Place::Write;
+        if has_cards {
+            let ids = self.session.run().members().ids();
+            let listed = ids.get(self.stage.cards_in_sight.clone());
+            in_sight.extend(listed.unwrap_or_default());
+            in_sight.extend(self.story.room.full_card_nodes.iter());
+        }
+        in_sight
     }
 
     /// Returns what the logs keep in sight. In a puzzle, and beside a script, every message matters.
@@ -214,59 +265,73 @@ impl Model {
 
     /// Updates what the handwritten message would do, and what it has done.
     fn refresh_draft(&mut self) {
-        let simulation = self.session.run();
         let command = self.send_command();
-        let draft = &mut self.send_panel.draft;
-        // The effect of a delivery stays visible until the user goes back before it or to another run.
-        let run = self.session.history.current().id;
-        let now = simulation.now();
-        let delivered = self
-            .send_panel
-            .delivered
+        let delivered = self.delivery_in_sight();
+        let read = WireMessage::read(&self.send_panel.draft.text).ok();
+        let about = read
             .as_ref()
-            .filter(|(of, at, happened)| {
-                (*of, Some(happened.before.id)) == (run, self.selection.node) && *at <= now
-            });
-        draft.delivered = delivered.map(|(_, at, happened)| (*at, Rc::clone(happened)));
-        let read = WireMessage::read(&draft.text).ok();
-        draft.about = read.as_ref().and_then(|read| {
-            let is_here = read.message.address == HOME;
-            let mut nodes = self.snapshot.nodes.iter();
-            Some(
-                nodes
-                    .find(|node| is_here && node.port == read.message.port)?
-                    .id,
-            )
-        });
-        let outcome = command.and_then(|(id, command)| {
-            draft.notes = Rc::new(read.map(|read| read.notes).unwrap_or_default());
-            snapshot::Preview::of(simulation, id, &command, draft.delivered.is_some())
-        });
+            .and_then(|read| self.origin_in_room(&read.message));
+
+        let run = self.session.run();
+        let draft = &mut self.send_panel.draft;
+        draft.delivered = delivered;
+        draft.about = about;
+        let outcome = match command {
+            Ok((receiver, command)) => {
+                draft.notes = Rc::new(read.map(|read| read.notes).unwrap_or_default());
+                snapshot::Preview::of(run, receiver, &command, draft.delivered.is_some())
+            }
+            Err(why) => Err(why),
+        };
         draft.outcome = Some(outcome.map(Rc::new).map_err(Rc::from));
+    }
+
+    /// Returns the time and the effect of the handwritten message's last delivery, if that was to the selected node. It stays visible
+    /// until the user goes back before it or to another run.
+    fn delivery_in_sight(&self) -> Option<(SimTime, Rc<snapshot::Preview>)> {
+        let (run_id, delivered_at, happened) = self.send_panel.delivered.as_ref()?;
+        let is_in_sight = *run_id == self.session.history.current().id
+            && Some(happened.before.id) == self.selection.node
+            && *delivered_at <= self.session.run().now();
+        is_in_sight.then(|| (*delivered_at, Rc::clone(happened)))
+    }
+
+    /// Returns the node of the room whose address and port a handwritten message has.
+    fn origin_in_room(&self, wire: &WireMessage) -> Option<NodeId> {
+        if wire.address != HOME {
+            return None;
+        }
+        let origin = self
+            .snapshot
+            .nodes
+            .iter()
+            .find(|node| node.port == wire.port)?;
+        Some(origin.id)
     }
 
     /// Answers the question about a cell, and highlights the path of the answer.
     pub(super) fn refresh_answer(&mut self) {
-        let why = match (self.stage.view, self.knowledge.topic) {
+        let explain = match (self.stage.view, self.knowledge.topic) {
             (View::Matrix, Topic::Alive) => why_alive,
             _ => why,
         };
         let cell = self.selection.cell;
-        let answer = cell.and_then(|(node, origin)| why(self.session.run(), node, origin));
+        let answer = cell.and_then(|(node, origin)| explain(self.session.run(), node, origin));
         self.inspector.panel.answer = answer.map(Rc::new);
         self.refresh_lit();
     }
 
-    /// Updates the highlights: those of the open message or the thing under the pointer, or else of the answer.
+    /// Updates the highlights: those of the open message or the thing under the pointer, or else of the answer. A lesson has its own.
     pub(super) fn refresh_lit(&mut self) {
         let open_message = self.story.room.open_message.map(Pointed::Message);
-        let mut lit = match open_message.or(self.selection.pointed) {
-            _ if self.route.has_lesson() => self.heard_in_lesson(),
-            Some(pointed) => Highlights::of(self.session.run(), pointed),
-            None => match &self.inspector.panel.answer {
-                Some(answer) => Highlights::of_chain(answer.node, answer.origin, &answer.chain),
-                None => Highlights::default(),
-            },
+        let mut lit = if self.route.has_lesson() {
+            self.heard_in_lesson()
+        } else if let Some(pointed) = open_message.or(self.selection.pointed) {
+            Highlights::of(self.session.run(), pointed)
+        } else if let Some(answer) = &self.inspector.panel.answer {
+            Highlights::of_chain(answer.node, answer.origin, &answer.chain)
+        } else {
+            Highlights::default()
         };
         if self.mode.is_presenting {
             lit.named = self.named_first(&lit);
@@ -284,62 +349,69 @@ impl Model {
         }
 
         // At a command or a suspicion the caption tells of that event.
-        let run = self.session.run();
-        let latest = run.journal().latest_first().next().map(|(_, entry)| entry);
-        let mut named = match latest.filter(|entry| entry.at == run.now()) {
-            Some(entry) => entry
-                .what
-                .line()
-                .map_or(vec![entry.node], |line| line.nodes.clone()),
-            None => Vec::new(),
-        };
-        named.extend(
-            self.story
-                .teller
-                .shown()
-                .iter()
-                .flat_map(|story| &story.named),
-        );
+        let mut named = nodes_of_present_entry(self.session.run());
+        let shown = self.story.teller.shown();
+        named.extend(shown.iter().flat_map(|story| &story.named));
         named
     }
 
+    /// Gives the animation the moving parts of the run, and the titles for its messages.
     pub(super) fn refresh_frame(&self) {
-        if self.session.run().is_amid_command() {
+        let run = self.session.run();
+        if run.is_amid_command() {
             return;
         }
-        let run = self.session.run();
+
         if let Some(puzzle) = &self.screens.lesson.puzzle {
             let mut frame = self.frame_of(run);
             self.animation
                 .set_titles(puzzle.label_messages(run, &mut frame));
-            return self.animation.show(frame);
-        }
-        let has_picture = matches!(self.stage.view, View::Both | View::Picture | View::Compare);
-        if has_picture {
-            let followed = self.followed_news().map(|news| news.origin);
-            self.animation.set_titles(if self.route.has_lesson() {
-                self.lesson_titles()
-            } else if self.story.room.exchange.is_some() {
-                Vec::new()
-            } else {
-                playground_titles(run, followed)
-            });
-        }
-        self.animation.show(if has_picture {
-            self.frame_of(run)
+            self.animation.show(frame);
+        } else if matches!(self.stage.view, View::Both | View::Picture | View::Compare) {
+            self.refresh_message_titles(run);
+            self.animation.show(self.frame_of(run));
         } else {
-            // In other views only the clock moves.
-            Frame {
+            // In views without a picture only the clock moves.
+            self.animation.show(Frame {
                 now: run.now(),
                 ..Frame::default()
-            }
-        });
+            });
+        }
     }
 
-    /// Returns the moving parts of a run.
+    /// Gives the animation the titles for the messages in the picture. Outside a lesson, there are none while an exchange is followed.
+    fn refresh_message_titles(&self, run: &Simulation) {
+        let titles = if self.route.has_lesson() {
+            self.lesson_titles()
+        } else if self.story.room.exchange.is_some() {
+            Vec::new()
+        } else {
+            let followed = self.followed_news().map(|news| news.origin);
+            playground_titles(run, followed)
+        };
+        self.animation.set_titles(titles);
+    }
+
+    /// Returns the moving parts of a run. A lost message stays among them for [`CROSS_MS`] of real time at the chosen speed.
     pub(super) fn frame_of(&self, run: &Simulation) -> Frame {
         let factor = self.session.playback.speed().factor.unwrap_or(1.0);
         let ago = Span::from_micros((CROSS_MS * 1_000.0 * factor) as u64);
         snapshot::frame_following(run, run.now() - ago, self.followed_news())
+    }
+}
+
+/// Returns the nodes that the latest entry of the journal is about: those that its command names, or else its own. Returns none if time
+/// has passed since that entry.
+fn nodes_of_present_entry(run: &Simulation) -> Vec<NodeId> {
+    let Some((_, entry)) = run.journal().latest_first().next() else {
+        return Vec::new();
+    };
+    if entry.at != run.now() {
+        return Vec::new();
+    }
+
+    match entry.what.line() {
+        Some(line) => line.nodes.clone(),
+        None => vec![entry.node],
     }
 }

@@ -20,11 +20,13 @@ impl Model {
         if self.opening.is_some() || is_moving && !self.has_unsettled_commands() {
             self.cancel_settling();
         } else if !is_moving || !self.pace.is_settling {
+            // At rest, every change restarts the timer. While time passes, a timer that is set runs out.
             self.pace.is_settling = true;
             self.effects.push(Effect::SettleAfter(Some(SETTLE_MS)));
         }
     }
 
+    /// Cancels the timer for the update of the address and the storage, if it is set.
     fn cancel_settling(&mut self) {
         if std::mem::take(&mut self.pace.is_settling) {
             self.effects.push(Effect::SettleAfter(None));
@@ -42,35 +44,48 @@ impl Model {
     pub(super) fn settle(&mut self) -> bool {
         self.cancel_settling();
         // The address already has the moment that a link is on its way to.
-        let is_arriving = self.session.is_seeking() && self.session.history.is_untouched();
-        if is_arriving || self.opening.is_some() {
+        if self.is_on_way_to_linked_moment() || self.opening.is_some() {
             return false;
         }
+
         self.stored_runs.settled = Some(self.run_and_commands());
         let link = self.store_link_for_crash();
         // A lesson or a part of a plan begins again when the page is loaded again, and its run is not stored.
         if link == self.address_link || self.route.is_guided() || self.is_only_greeting() {
             return false;
         }
-        let is_too_long = link.len() > ADDRESS_CHARS_MAX;
-        let said = self.store_run(false);
-        if let Some(said) = &said {
-            self.add_to_echo(said);
-            self.say(said.clone());
+
+        let storage_warning = self.store_run(false);
+        if let Some(warning) = &storage_warning {
+            self.add_to_echo(warning);
+            self.say(warning.clone());
         }
+        self.write_link_into_address(link);
+        self.note_run(false);
+        storage_warning.is_some()
+    }
+
+    /// Returns whether a run that the user has given no command is seeking, as it does after a link to a moment was opened.
+    fn is_on_way_to_linked_moment(&self) -> bool {
+        self.session.is_seeking() && self.session.history.is_untouched()
+    }
+
+    /// Writes the link to the run into the address. If it is too long for that, the address gets no link.
+    fn write_link_into_address(&mut self, link: String) {
+        let is_too_long = link.len() > ADDRESS_CHARS_MAX;
         let in_address = if is_too_long { "" } else { &link };
         self.effects
             .push(Effect::ReplaceLink(in_address.to_owned()));
         self.address_link = link;
         self.correct_scenario_in_address();
-        self.note_run(false);
-        said.is_some()
     }
 
     /// Leaves the note on the run for the next page in this tab, and its link unless the address has something newer.
     pub(crate) fn leave_run_for_reload(&self) {
-        let is_arriving = self.session.is_seeking() && self.session.history.is_untouched();
-        let Some(note) = self.run_note(false).filter(|_| !is_arriving) else {
+        if self.is_on_way_to_linked_moment() {
+            return;
+        }
+        let Some(note) = self.run_note(false) else {
             return;
         };
         self.run_notes.clone().add(note, &*self.env.tab_storage());
@@ -92,8 +107,7 @@ impl Model {
         self.env.tab_storage().remove(RELOAD_KEY);
     }
 
-    /// Passes a link to the current position to the script that shows it if this module stops; returns
-    /// it.
+    /// Passes a link to the current position to static/stopped.js, which shows it after a crash. Returns the link.
     pub(super) fn store_link_for_crash(&mut self) -> String {
         let link = self.session.link(Extent::Moment, self.selection.node);
         self.effects.push(Effect::KeepForCrash(link.clone()));
@@ -114,7 +128,7 @@ impl Model {
         Some(hash)
     }
 
-    /// Identifies the current run and the number of its commands.
+    /// Identifies the current run and the number of all its commands, including those after the current position.
     fn run_and_commands(&self) -> Revision {
         let run = self.session.history.current();
         let commands = run.live().commands().len() + run.left();
