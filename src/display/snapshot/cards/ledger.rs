@@ -13,8 +13,10 @@ use crate::journal::{Entry, EventKind, Transit};
 use crate::message::{Message, NodeId};
 use crate::protocol::Verdict;
 
-/// The most lines in the log of a card, and the most events of one kind that are kept between two changes.
+/// The most lines in the log of a card, and in an open fold. A ledger keeps as many stretches.
 pub(super) const LINES_MAX: usize = 40;
+/// The most events of one kind that are kept between two changes.
+const TRAFFIC_MAX: usize = 2 * LINES_MAX;
 /// The most messages of a book's first round. Some protocols repeat one id for ever.
 const FIRST_ROUND_MAX: usize = 12;
 
@@ -30,8 +32,9 @@ pub(super) struct Event {
     pub is_outgoing: bool,
     /// The number of the message if it is outgoing, or else of its entry.
     pub number: u64,
-    /// `None` for a message in flight.
+    /// The number of its entry; `None` for a message in flight.
     pub entry: Option<u64>,
+    /// `None` unless it is about a message that a node has sent.
     pub sending: Option<Sending>,
     /// The book in whose first round it is.
     pub first_round: Option<Topic>,
@@ -43,6 +46,7 @@ impl Event {
         (self.at, self.is_outgoing, self.number)
     }
 
+    /// Returns the event in which a node sent a message. `entry` is the number of an entry about that message, if it has one yet.
     pub(super) fn sent(transit: &Transit, entry: Option<u64>) -> Self {
         Self {
             at: transit.sent_at,
@@ -55,6 +59,7 @@ impl Event {
     }
 }
 
+/// Returns the sender, receiver and sending time of a message; `None` if the user handed it over.
 fn sending(transit: &Transit) -> Option<Sending> {
     Some((transit.from?, transit.to, transit.sent_at))
 }
@@ -67,6 +72,7 @@ pub(super) struct Traffic {
 }
 
 impl Traffic {
+    /// Inserts an event in order, unless it is there already. If there are too many then, an old one is dropped.
     fn add(&mut self, event: Event) {
         // A message has an entry for each piece of news in it, and one if it has to wait.
         let Err(index) = self
@@ -77,15 +83,21 @@ impl Traffic {
         };
         self.latest.insert(index, event);
 
-        if self.latest.len() > 2 * LINES_MAX {
-            let oldest = self
-                .latest
-                .iter()
-                .take(LINES_MAX)
-                .position(|event| event.first_round.is_none());
-            self.latest.remove(oldest.unwrap_or(0));
-            self.earlier += 1;
+        if self.latest.len() > TRAFFIC_MAX {
+            self.drop_old_event();
         }
+    }
+
+    /// Drops an event of the older half, and counts it: the oldest that is in no book's first round, or else the oldest of all. A first
+    /// round is spared because a log may show it outside the fold.
+    fn drop_old_event(&mut self) {
+        let index = self
+            .latest
+            .iter()
+            .take(TRAFFIC_MAX / 2)
+            .position(|event| event.first_round.is_none());
+        self.latest.remove(index.unwrap_or(0));
+        self.earlier += 1;
     }
 }
 
@@ -94,11 +106,14 @@ impl Traffic {
 pub(super) struct Stretch {
     /// `None` if the journal begins after it.
     pub change: Option<Event>,
+    /// The events that changed nothing, except for losses.
     pub routine: Traffic,
+    /// The messages that were not delivered.
     pub losses: Traffic,
 }
 
 impl Stretch {
+    /// Returns the time of the stretch's change, or the beginning of the run if it has none.
     pub(super) fn start(&self) -> SimTime {
         self.change.map_or(SimTime::ZERO, |change| change.at)
     }
@@ -112,20 +127,24 @@ struct FirstRound {
     count: usize,
 }
 
+/// The events of one node, as far as the journal has been read for it.
 #[derive(Clone, Debug)]
 pub(super) struct Ledger {
     pub node: NodeId,
-    /// The numbers of the first entry that it has read, and of the next.
+    /// The number of the first entry that it has read.
     pub first_read: u64,
+    /// The number of the next entry to read.
     pub read: u64,
     /// Oldest first.
     pub stretches: VecDeque<Stretch>,
+    /// For each origin, the first round of its latest version.
     first_rounds: BTreeMap<NodeId, FirstRound>,
     /// For each origin, the latest version that was new to the node, and the number of that entry.
     arrivals: BTreeMap<NodeId, (u64, u64)>,
 }
 
 impl Ledger {
+    /// Returns an empty ledger that begins to read at the entry with the number `first_read`.
     pub(super) fn new(node: NodeId, first_read: u64) -> Self {
         Self {
             node,
@@ -143,7 +162,7 @@ impl Ledger {
         (latest == version).then_some(number)
     }
 
-    /// Reads an entry of its own node.
+    /// Reads an entry of the ledger's own node. A change begins a new stretch, and other events count as traffic.
     pub(super) fn add_own(&mut self, number: u64, entry: &Entry, note: Option<Note>) {
         let event = Event {
             at: entry.at,
@@ -168,70 +187,82 @@ impl Ledger {
             // The messages that it sent say the same.
             EventKind::Gossiped { to, .. } if !to.is_empty() => {}
             EventKind::Asked { .. } => {}
-            what if is_change(what, note) => {
-                self.stretches.push_back(Stretch {
-                    change: Some(event),
-                    ..Stretch::default()
-                });
-                if self.stretches.len() > LINES_MAX {
-                    self.stretches.pop_front();
+            kind if is_change(kind, note) => self.begin_stretch(event),
+            kind => {
+                if let Some(traffic) = self.traffic_at(event.at, kind) {
+                    traffic.add(event);
                 }
             }
-            what => self
-                .traffic_at(event.at, what)
-                .into_iter()
-                .for_each(|traffic| traffic.add(event)),
         }
     }
 
-    /// Reads an entry about a message that its node has sent.
+    /// Begins a stretch with a change. If there are too many then, the oldest is dropped.
+    fn begin_stretch(&mut self, change: Event) {
+        self.stretches.push_back(Stretch {
+            change: Some(change),
+            ..Stretch::default()
+        });
+        if self.stretches.len() > LINES_MAX {
+            self.stretches.pop_front();
+        }
+    }
+
+    /// Reads an entry about a message that the ledger's node has sent. The message counts as traffic of the time at which it was sent.
     pub(super) fn add_sent(&mut self, number: u64, entry: &Entry, transit: &Transit) {
-        let what = &entry.what;
-        if matches!(what, EventKind::Duplicated { .. } | EventKind::Touched(..))
-            && what.undelivered().is_none()
+        let kind = &entry.what;
+        // These entries do not end a message. It gets another when it arrives or is lost.
+        if matches!(kind, EventKind::Duplicated { .. } | EventKind::Touched(..))
+            && kind.undelivered().is_none()
         {
             return;
         }
 
         let event = Event {
-            first_round: self.count_first_round(what),
+            first_round: self.count_first_round(kind),
             ..Event::sent(transit, Some(number))
         };
-        // One that had to wait was counted then, and may be among the earlier ones by now.
+        let Some(traffic) = self.traffic_at(event.at, kind) else {
+            return;
+        };
+
+        // A message that had to wait was counted then, and may be among the earlier ones by now.
         let has_waited = entry.at > transit.arrives_at;
-        if let Some(traffic) = self
-            .traffic_at(event.at, what)
-            .filter(|traffic| !has_waited || traffic.earlier == 0)
-        {
+        if !has_waited || traffic.earlier == 0 {
             traffic.add(event);
         }
     }
 
-    fn traffic_at(&mut self, at: SimTime, what: &EventKind) -> Option<&mut Traffic> {
+    /// Returns the traffic that an event belongs to: the losses or the routine of the stretch at its time. Returns `None` if that
+    /// stretch has been dropped.
+    fn traffic_at(&mut self, at: SimTime, kind: &EventKind) -> Option<&mut Traffic> {
         let stretch = self
             .stretches
             .iter_mut()
             .rev()
             .find(|stretch| stretch.start() <= at)?;
-        Some(if what.undelivered().is_some() {
-            &mut stretch.losses
+        if kind.undelivered().is_some() {
+            Some(&mut stretch.losses)
         } else {
-            &mut stretch.routine
-        })
+            Some(&mut stretch.routine)
+        }
     }
 
-    /// Returns the book in whose first round a rumor is.
+    /// Returns the book of a rumor if the rumor is in that book's first round. The first round is the first message with a new version
+    /// that passes the node, with its copies up to [`FIRST_ROUND_MAX`].
     pub(super) fn first_round(&self, rumor: &Message) -> Option<Topic> {
-        let is_first = self.first_rounds.get(&rumor.origin).is_none_or(|first| {
-            first.version < rumor.version
-                || (first.version, first.uuid) == (rumor.version, rumor.uuid)
-                    && first.count < FIRST_ROUND_MAX
-        });
-        is_first.then_some((rumor.origin, rumor.version))
+        let topic = (rumor.origin, rumor.version);
+        let Some(first) = self.first_rounds.get(&rumor.origin) else {
+            return Some(topic);
+        };
+
+        let is_newer = first.version < rumor.version;
+        let is_copy = first.version == rumor.version && first.uuid == rumor.uuid;
+        (is_newer || is_copy && first.count < FIRST_ROUND_MAX).then_some(topic)
     }
 
-    fn count_first_round(&mut self, what: &EventKind) -> Option<Topic> {
-        let rumor = match what {
+    /// Counts the rumor of an event towards its book's first round. Returns that book, or `None` if the event is in no first round.
+    fn count_first_round(&mut self, kind: &EventKind) -> Option<Topic> {
+        let rumor = match kind {
             EventKind::Heard { message, .. } => message,
             EventKind::Gossiped { message, to } if !to.is_empty() => message,
             EventKind::Read(_, packet) | EventKind::Waits(_, packet) => packet.rumor()?,
@@ -239,11 +270,10 @@ impl Ledger {
         };
         let topic = self.first_round(rumor)?;
 
-        let before = self
-            .first_rounds
-            .get(&rumor.origin)
-            .filter(|first| first.version == rumor.version);
-        let count = before.map_or(0, |first| first.count) + 1;
+        let count = match self.first_rounds.get(&rumor.origin) {
+            Some(first) if first.version == rumor.version => first.count + 1,
+            _ => 1,
+        };
         self.first_rounds.insert(
             rumor.origin,
             FirstRound {
@@ -256,10 +286,14 @@ impl Ledger {
     }
 }
 
-/// Returns whether an event has changed its node, or was a person's doing.
-fn is_change(what: &EventKind, note: Option<Note>) -> bool {
-    match what {
-        _ if what.transit().is_some_and(|transit| transit.from.is_none()) => true,
+/// Returns whether an event has changed its node, or was the user's doing.
+fn is_change(kind: &EventKind, note: Option<Note>) -> bool {
+    let is_from_user = kind.transit().is_some_and(|transit| transit.from.is_none());
+    if is_from_user {
+        return true;
+    }
+
+    match kind {
         EventKind::Heard { verdict, .. } => {
             matches!(verdict, Verdict::New { .. } | Verdict::Forged { .. })
         }
@@ -267,7 +301,7 @@ fn is_change(what: &EventKind, note: Option<Note>) -> bool {
         EventKind::Read(..) => matches!(note, Some(Note::Guess(_))),
         EventKind::Touched(..) => true,
         EventKind::Gossiped { .. } => false,
-        _ => what.transit().is_none(),
+        _ => kind.transit().is_none(),
     }
 }
 

@@ -8,17 +8,19 @@ use crate::base::english::listed;
 use crate::base::time::{SimTime, seconds};
 use crate::journal::note::Note;
 use crate::journal::{Entry, EventKind};
-use crate::message::{BookId, NodeId};
+use crate::message::{BookId, Message, NodeId};
 use crate::protocol::{Reason, Verdict};
 use crate::simulation::Simulation;
 
 /// The most receivers that a line names.
 const NAMED_MAX: usize = 2;
-/// The real time for which each new line keeps a log still during playback, and the longest such time, in milliseconds.
+/// The real time for which each new line keeps a log still during playback, in milliseconds.
 const LINE_READING_MS: f64 = 250.0;
+/// The longest real time for which new lines keep a log still, in milliseconds.
 const READING_MS_MAX: f64 = 1_000.0;
 /// The outcome of a new message with nothing new in it.
 pub(in crate::display::snapshot) const NO_NEWS: &str = "no news";
+/// The outcome of messages that a node sent, unless one is known to be lost.
 const SENT: &str = "sent";
 
 /// A line of the log on a card.
@@ -60,6 +62,9 @@ pub(crate) struct Fold {
 
 impl LogLine {
     /// Returns a number that no other line of its log has. One entry can have an incoming and an outgoing line.
+    ///
+    /// The three kinds of lines take turns: entry `n` has `3n` for its incoming line and `3n + 1` for its outgoing one, and the fold with
+    /// the id `n` has `3n + 2`.
     pub(crate) fn id(&self) -> u64 {
         match self.fold {
             Some(fold) => fold.id * 3 + 2,
@@ -98,8 +103,8 @@ impl LogLine {
     /// Returns the line for messages that a node sent together.
     pub(super) fn sent(run: &Simulation, node: NodeId, burst: &Burst<'_>) -> Self {
         let narrator = Narrator::of(run);
-        let name = |id: &NodeId| run.directory().label(*id).to_string();
-        let names: Vec<String> = burst.to.iter().map(name).collect();
+        let sender = name_of(run, node);
+        let receivers: Vec<String> = burst.to.iter().map(|&id| name_of(run, id)).collect();
         let content = match burst.content {
             Content::Packet(packet) => narrator.gist(packet),
             Content::Outline(outline, rumor) => narrator.outlined(outline, rumor),
@@ -111,57 +116,31 @@ impl LogLine {
             is_outgoing: true,
             fold: None,
             is_print: false,
-            partner: match names.len() {
-                0..=NAMED_MAX => names.join(", "),
-                count => format!("{} +{}", names[0], count - 1),
-            },
-            outcome: outcome(burst),
+            partner: short_list(&receivers),
+            outcome: outcome_of_burst(burst),
             tone: if burst.losses.is_empty() {
                 Tone::Said
             } else {
                 Tone::Lost
             },
             sentence: format!(
-                "At {} {} sent {}: {content}.",
+                "At {} {sender} sent {}: {content}.",
                 seconds(burst.at),
-                name(&node),
-                listed(&names)
+                listed(&receivers)
             ),
             content,
         }
     }
 
-    /// Returns the line for an entry.
+    /// Returns the line for an entry, as the entry's own node sees it.
     pub(super) fn logged(run: &Simulation, number: u64, entry: &Entry) -> Self {
         let wording = Narrator::of(run).wording(entry);
-        let name = |id| run.directory().label(id).to_string();
-        let title = |book| run.directory().title(book).to_string();
-        let content = match &entry.what {
-            EventKind::Gossiped { message, .. }
-            | EventKind::Heard { message, .. }
-            | EventKind::Stopped(message) => title(message.book),
-            EventKind::Picked { book, .. } => title(*book),
-            EventKind::Linked(peer) | EventKind::Unlinked(peer) => name(*peer),
-            EventKind::Believes { about, because, .. } => {
-                let how = match because {
-                    Reason::Silence => "no word from",
-                    Reason::Word => "word from",
-                    Reason::Given | Reason::Told(_) => "news of",
-                    Reason::Answer => "its answer:",
-                };
-                format!("{how} {}", name(*about))
-            }
-            what => what.said().map_or(wording.said.clone(), |packet| {
-                Narrator::of(run).gist(&packet)
-            }),
-        };
+        let mut content = content_of_entry(run, entry, &wording);
+        let (mut outcome, tone) = outcome_of_entry(run, number, entry, &wording);
+        if content.is_empty() {
+            content = std::mem::take(&mut outcome);
+        }
 
-        let (outcome, tone) = outcome_of_entry(run, number, entry, &wording);
-        let (content, outcome) = if content.is_empty() {
-            (outcome, String::new())
-        } else {
-            (content, outcome)
-        };
         let has_sender = entry.what.transit().is_some() || entry.what.line().is_some();
         Self {
             number,
@@ -183,6 +162,47 @@ impl LogLine {
     }
 }
 
+fn name_of(run: &Simulation, node: NodeId) -> String {
+    run.directory().label(node).to_string()
+}
+
+fn title_of(run: &Simulation, book: BookId) -> String {
+    run.directory().title(book).to_string()
+}
+
+/// Returns a list of names that fits a line: `ada, grace`, or `ada +2` if there are more than [`NAMED_MAX`].
+fn short_list(names: &[String]) -> String {
+    if names.len() <= NAMED_MAX {
+        names.join(", ")
+    } else {
+        format!("{} +{}", names[0], names.len() - 1)
+    }
+}
+
+/// Returns the subject of an entry in a few words: a book, a node, a kind of message, or the event. It may be empty.
+fn content_of_entry(run: &Simulation, entry: &Entry, wording: &Wording) -> String {
+    match &entry.what {
+        EventKind::Gossiped { message, .. }
+        | EventKind::Heard { message, .. }
+        | EventKind::Stopped(message) => title_of(run, message.book),
+        EventKind::Picked { book, .. } => title_of(run, *book),
+        EventKind::Linked(peer) | EventKind::Unlinked(peer) => name_of(run, *peer),
+        EventKind::Believes { about, because, .. } => {
+            let evidence = match because {
+                Reason::Silence => "no word from",
+                Reason::Word => "word from",
+                Reason::Given | Reason::Told(_) => "news of",
+                Reason::Answer => "its answer:",
+            };
+            format!("{evidence} {}", name_of(run, *about))
+        }
+        kind => match kind.said() {
+            Some(packet) => Narrator::of(run).gist(&packet),
+            None => wording.said.clone(),
+        },
+    }
+}
+
 /// Returns the outcome of an entry in a word or two, for cards and inspector alike.
 pub(in crate::display::snapshot) fn outcome_of_entry(
     run: &Simulation,
@@ -198,12 +218,7 @@ pub(in crate::display::snapshot) fn outcome_of_entry(
                 message, verdict, ..
             },
             _,
-        ) => match verdict {
-            Verdict::Stale { known } if *known != message.version => "outdated",
-            Verdict::Stale { .. } => NO_NEWS,
-            Verdict::Duplicate => "duplicate",
-            Verdict::New { .. } | Verdict::Forged { .. } => &wording.effect,
-        },
+        ) => outcome_of_rumor(message, verdict, wording),
         (EventKind::Introduced { learned, .. }, _) if learned.is_empty() => {
             return ("nobody new".to_owned(), Tone::Old);
         }
@@ -225,40 +240,49 @@ pub(in crate::display::snapshot) fn outcome_of_entry(
     (word.to_owned(), wording.tone)
 }
 
-fn outcome(burst: &Burst<'_>) -> String {
+/// Returns in a word or two what a node made of a rumor that it heard.
+fn outcome_of_rumor<'a>(rumor: &Message, verdict: &Verdict, wording: &'a Wording) -> &'a str {
+    match verdict {
+        Verdict::Stale { known } if *known != rumor.version => "outdated",
+        Verdict::Stale { .. } => NO_NEWS,
+        Verdict::Duplicate => "duplicate",
+        Verdict::New { .. } | Verdict::Forged { .. } => &wording.effect,
+    }
+}
+
+/// Returns the outcome of messages that were sent together. If some were lost, it names the kind of loss where they all have the same.
+fn outcome_of_burst(burst: &Burst<'_>) -> String {
     let Some(first) = burst.losses.first() else {
         return SENT.to_owned();
     };
 
-    let are_alike = burst.losses.iter().all(|loss| loss == first);
-    if are_alike {
-        first.word()
+    if burst.losses.iter().all(|loss| loss == first) {
+        first.word().to_owned()
     } else {
-        "not delivered"
+        "not delivered".to_owned()
     }
-    .to_owned()
 }
 
 /// Returns the time that a person needs for the lines that a log has gained, in milliseconds.
 pub(super) fn reading_ms(lines: &[Rc<LogLine>], before: &[Rc<LogLine>]) -> f64 {
+    // If the log was empty, this is `None`, which is less than any time.
     let latest_before = before.first().map(|line| line.at);
-    // A fold counts with all that it has gained.
-    let count_before = |line: &LogLine| {
-        before
-            .iter()
-            .find(|old| old.id() == line.id())?
-            .fold
-            .map(|fold| fold.count)
-    };
-    let new_lines = lines
+    let new_count: usize = lines
         .iter()
-        .take_while(|line| Some(line.at) > latest_before);
-    let new_count: usize = new_lines
-        .map(|line| {
-            line.fold.map_or(1, |fold| {
-                fold.count.saturating_sub(count_before(line).unwrap_or(0))
-            })
-        })
+        .take_while(|line| Some(line.at) > latest_before)
+        .map(|line| gained_count(line, before))
         .sum();
     (new_count as f64 * LINE_READING_MS).min(READING_MS_MAX)
+}
+
+/// Returns the number of lines that a new line counts for: one, or for a fold the messages that it has gained since the log `before`.
+fn gained_count(line: &LogLine, before: &[Rc<LogLine>]) -> usize {
+    let Some(fold) = line.fold else {
+        return 1;
+    };
+
+    let old_line = before.iter().find(|old| old.id() == line.id());
+    let old_fold = old_line.and_then(|old| old.fold);
+    fold.count
+        .saturating_sub(old_fold.map_or(0, |old| old.count))
 }

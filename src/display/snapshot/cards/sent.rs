@@ -7,7 +7,7 @@ use crate::journal::{Entry, EventKind, Journal, Transit};
 use crate::message::{Message, NodeId, Packet};
 use crate::network::Flight;
 
-/// Added to the number of a message in flight, which has no entry yet.
+/// Added to the number of a message in flight, which has no entry yet. No journal is that long, so the sum is no entry's number.
 const IN_FLIGHT: u64 = 1 << 60;
 
 /// What is known of the content of a message.
@@ -25,13 +25,13 @@ impl<'a> Content<'a> {
             Self::Packet(packet) => (Outline::of(packet), packet.rumors().first()),
             Self::Outline(outline, rumor) => (outline, rumor),
         };
-        match rumor.filter(|_| outline.count == 1) {
-            Some(rumor) => (outline, Some((rumor.origin, rumor.version))),
-            None => (outline, None),
+        match rumor {
+            Some(rumor) if outline.count == 1 => (outline, Some((rumor.origin, rumor.version))),
+            _ => (outline, None),
         }
     }
 
-    /// Returns the content of the message in an entry.
+    /// Returns the content of the message in an entry; `None` if neither the entry nor its note has it.
     fn of(entry: &'a Entry, note: Option<Note>) -> Option<Self> {
         match (&entry.what, note) {
             (EventKind::Heard { message, .. }, Some(Note::Packet(outline))) => {
@@ -45,12 +45,12 @@ impl<'a> Content<'a> {
                 _,
             ) => Some(Self::Packet(packet)),
             (_, Some(Note::Packet(outline))) => Some(Self::Outline(outline, None)),
-            (what, _) => what.undelivered().map(|(_, packet)| Self::Packet(packet)),
+            (kind, _) => kind.undelivered().map(|(_, packet)| Self::Packet(packet)),
         }
     }
 }
 
-/// One message.
+/// One message that a node has sent.
 pub(super) struct Sent<'a> {
     /// The number of the entry with which it ended; `None` while it is in flight.
     entry: Option<u64>,
@@ -74,6 +74,7 @@ pub(super) struct Burst<'a> {
 }
 
 impl<'a> Sent<'a> {
+    /// Returns a message that is still in flight.
     pub(super) fn in_flight(flight: &'a Flight) -> Self {
         Self {
             entry: None,
@@ -83,6 +84,7 @@ impl<'a> Sent<'a> {
         }
     }
 
+    /// Returns the message that an entry is about; `None` if the journal has dropped the entry, or it tells of no message's content.
     pub(super) fn logged(journal: &'a Journal, number: u64) -> Option<Self> {
         let entry = journal.get(number)?;
         Some(Self {
@@ -94,37 +96,39 @@ impl<'a> Sent<'a> {
     }
 }
 
-/// Groups the messages of one instant, latest first.
-pub(super) fn bursts<'a>(messages: impl Iterator<Item = Sent<'a>>) -> Vec<Burst<'a>> {
-    let mut bursts: Vec<Burst<'_>> = Vec::new();
-    for Sent {
-        entry,
-        transit,
-        content,
-        loss,
-    } in messages
-    {
-        let same = bursts
-            .iter()
-            .position(|burst| burst.content.key() == content.key());
-        let index = same.unwrap_or(bursts.len());
-        if same.is_none() {
-            bursts.push(Burst {
-                number: entry.unwrap_or(IN_FLIGHT + transit.number),
-                at: transit.sent_at,
-                content,
-                to: Vec::new(),
-                messages: Vec::new(),
-                losses: Vec::new(),
-            });
+impl<'a> Burst<'a> {
+    /// Returns a burst of one message.
+    fn of(first: Sent<'a>) -> Self {
+        Self {
+            number: first.entry.unwrap_or(IN_FLIGHT + first.transit.number),
+            at: first.transit.sent_at,
+            content: first.content,
+            to: vec![first.transit.to],
+            messages: vec![first.transit.number],
+            losses: Vec::from_iter(first.loss),
         }
+    }
 
-        // The network may have copied it.
-        let burst = &mut bursts[index];
-        if !burst.to.contains(&transit.to) {
-            burst.to.push(transit.to);
-            burst.messages.push(transit.number);
-            burst.losses.extend(loss);
+    /// Adds a message of the same content. A receiver counts only once, although the network may have copied its message.
+    fn add(&mut self, message: Sent<'_>) {
+        if !self.to.contains(&message.transit.to) {
+            self.to.push(message.transit.to);
+            self.messages.push(message.transit.number);
+            self.losses.extend(message.loss);
+        }
+    }
+}
+
+/// Groups the messages of one instant by their content, and returns the groups latest first.
+pub(super) fn bursts<'a>(messages: impl Iterator<Item = Sent<'a>>) -> Vec<Burst<'a>> {
+    let mut bursts: Vec<Burst<'a>> = Vec::new();
+    for message in messages {
+        let same_content = bursts
+            .iter()
+            .position(|burst| burst.content.key() == message.content.key());
+        match same_content {
+            Some(index) => bursts[index].add(message),
+            None => bursts.push(Burst::of(message)),
         }
     }
     bursts.reverse();
