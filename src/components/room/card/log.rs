@@ -1,5 +1,6 @@
 //! The log on a full card. It draws the lines that can be seen, and the others once the user can scroll to them.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use web_sys::Element;
@@ -48,31 +49,21 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
     let is_pointed_at = use_state_eq(|| false);
     let is_on_line = use_state_eq(|| false);
     let is_in_use = props.is_hovered || *has_focus;
-    let shown = use_mut_ref(Vec::new);
-    let is_toggled = !open_folds(&shown.borrow()).eq(open_folds(&props.lines));
-    if is_toggled || !(props.is_playing && (*is_scrolled || *is_pointed_at || *is_on_line)) {
-        shown.borrow_mut().clone_from(&props.lines);
-    }
-    let list_to_reset = list.clone();
-    use_effect_with(
-        props.is_playing && *is_scrolled && !is_in_use,
-        move |should_reset_scroll| {
-            if let Some(list) = list_to_reset
-                .cast::<Element>()
-                .filter(|_| *should_reset_scroll)
-            {
-                list.set_scroll_top(0);
-            }
-        },
-    );
+    let is_held = props.is_playing && (*is_scrolled || *is_pointed_at || *is_on_line);
+
+    let shown = use_shown_lines(props, is_held);
+    use_scroll_reset(&list, props.is_playing && *is_scrolled && !is_in_use);
     use_closed_folds(props, props.hides_table && !is_in_use);
+
     let drawn_count = if is_in_use || *is_scrolled {
         usize::MAX
     } else {
         props.visible_count
     };
     // An open fold stays with its lines, and the keyboard goes through the log in its order.
-    let is_read = *has_focus || has_open_fold(&props.lines, props.visible_count);
+    let keeps_order = *has_focus || has_open_fold(&props.lines, props.visible_count);
+    let news_line = if keeps_order { None } else { props.news_line };
+
     let onkeydown = {
         let list = list.clone();
         move |event: KeyboardEvent| navigate_lines(&list, event)
@@ -91,22 +82,13 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
     };
 
     let shown = shown.borrow();
-    // The latest time is the widest.
-    let digits = shown.first().map_or(0, |line| {
-        (line.at.as_micros() / 1_000_000).max(10).ilog10() + 1
-    });
+    let digits = time_digits(&shown);
     let is_behind = shown.first() != props.lines.first();
-    let ordered = with_news_in_sight(
-        &shown,
-        props.news_line.filter(|_| !is_read),
-        props.visible_count,
-    );
-    let items = ordered.into_iter().take(drawn_count).map(|line| {
-        let is_open = props
-            .open_message
-            .is_some_and(|number| line.messages.contains(&number));
-        html! { <LogItem key={key_of(line.id())} dispatch={&props.dispatch} holder={props.holder} {line} {is_open} /> }
-    });
+    let ordered = with_news_in_sight(&shown, news_line, props.visible_count);
+    let items = ordered
+        .into_iter()
+        .take(drawn_count)
+        .map(|line| keyed_item(props, line));
     html! {
         <div class="card-events">
             <ol
@@ -133,6 +115,29 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
     }
 }
 
+/// Returns the lines to show: the latest, or while the log `is_held` those that it had before. Opening or closing a fold always brings
+/// the latest, or else a click on a fold would show nothing.
+#[hook]
+fn use_shown_lines(props: &CardLogProps, is_held: bool) -> Rc<RefCell<Vec<Rc<LogLine>>>> {
+    let shown = use_mut_ref(Vec::<Rc<LogLine>>::new);
+    let is_fold_toggled = !open_folds(&shown.borrow()).eq(open_folds(&props.lines));
+    if is_fold_toggled || !is_held {
+        shown.borrow_mut().clone_from(&props.lines);
+    }
+    shown
+}
+
+/// Scrolls the list back to its latest lines whenever `must_reset` becomes true.
+#[hook]
+fn use_scroll_reset(list: &NodeRef, must_reset: bool) {
+    let list = list.clone();
+    use_effect_with(must_reset, move |must_reset| {
+        if *must_reset && let Some(list) = list.cast::<Element>() {
+            list.set_scroll_top(0);
+        }
+    });
+}
+
 /// Closes all open folds whenever `must_close` becomes true.
 #[hook]
 fn use_closed_folds(props: &CardLogProps, must_close: bool) {
@@ -140,18 +145,39 @@ fn use_closed_folds(props: &CardLogProps, must_close: bool) {
     let dispatch = props.dispatch.clone();
     let holder = props.holder;
     use_effect_with(must_close, move |must_close| {
-        for id in ids.into_iter().filter(|_| *must_close) {
-            dispatch.emit(Action::Room(RoomAction::ToggleFold(holder, id)));
+        if *must_close {
+            for id in ids {
+                dispatch.emit(Action::Room(RoomAction::ToggleFold(holder, id)));
+            }
         }
     });
 }
 
+/// Returns the ids of the open folds among these lines.
 fn open_folds(lines: &[Rc<LogLine>]) -> impl Iterator<Item = u64> {
     lines
         .iter()
         .filter_map(|line| line.fold)
         .filter(|fold| fold.is_open)
         .map(|fold| fold.id)
+}
+
+/// Returns the number of digits that the column of times needs for whole seconds: at least two, or none in an empty log.
+fn time_digits(lines: &[Rc<LogLine>]) -> u32 {
+    // The latest time is the widest.
+    let Some(latest) = lines.first() else {
+        return 0;
+    };
+    let seconds = latest.at.as_micros() / 1_000_000;
+    seconds.max(10).ilog10() + 1
+}
+
+/// Returns the list item for a line, with the line's id as its key.
+fn keyed_item(props: &CardLogProps, line: &Rc<LogLine>) -> Html {
+    let is_open = props
+        .open_message
+        .is_some_and(|number| line.messages.contains(&number));
+    html! { <LogItem key={key_of(line.id())} dispatch={&props.dispatch} holder={props.holder} {line} {is_open} /> }
 }
 
 /// Moves the focus among the lines that have messages. From the list itself, the arrow keys and Enter lead to the latest.
@@ -178,19 +204,43 @@ struct LogItemProps {
     dispatch: Callback<Action>,
     holder: NodeId,
     line: Rc<LogLine>,
+    /// One of the line's messages is the open one.
     is_open: bool,
 }
 
 /// A line of the log. It is a component so that only new lines are rendered.
 #[component]
-fn LogItem(
-    LogItemProps {
-        dispatch,
-        holder,
-        line,
-        is_open,
-    }: &LogItemProps,
-) -> Html {
+fn LogItem(props: &LogItemProps) -> Html {
+    let line = &props.line;
+    let Some(fold) = line.fold else {
+        return event_item(props);
+    };
+
+    // A click opens or closes a fold. A closed one shows its latest line, and an open one a heading.
+    let toggle = Action::Room(RoomAction::ToggleFold(props.holder, fold.id));
+    let title = fold_tooltip(&line.sentence, fold.is_open, fold.unlisted);
+    html! {
+        <li class={classes!("fold", format!("tone-{}", line.tone.name()))} {title}>
+            <button
+                type="button"
+                class="line"
+                tabindex="-1"
+                aria-expanded={fold.is_open.to_string()}
+                onclick={send_on_click(&props.dispatch, toggle)}
+            >
+                if fold.is_open {
+                    <span class="what">{ fold_heading(fold.count, fold.unlisted) }</span>
+                } else {
+                    { line_columns(line) }
+                    <span class="count">{ format!("{} more", grouped(fold.unlisted as u64)) }</span>
+                }
+            </button>
+        </li>
+    }
+}
+
+/// Returns the columns of a line: its time, its partner with its content, and its outcome.
+fn line_columns(line: &LogLine) -> Html {
     let tenths = line.at.as_micros() / 100_000;
     let (arrow, direction) = if line.is_outgoing {
         ("→ ", "to ")
@@ -198,7 +248,7 @@ fn LogItem(
         ("← ", "from ")
     };
     let colon = if line.content.is_empty() { "" } else { ": " };
-    let parts = html! {
+    html! {
         <>
             <span class="at">{ format!("{}.{}", tenths / 10, tenths % 10) }</span>
             <span
@@ -214,64 +264,50 @@ fn LogItem(
             </span>
             <span class="outcome">{ &line.outcome }</span>
         </>
-    };
-
-    if let Some(fold) = line.fold {
-        let count = grouped(fold.count as u64);
-        let unlisted = grouped(fold.unlisted as u64);
-        let (heading, title) = match (fold.is_open, fold.unlisted) {
-            (false, _) => (
-                None,
-                format!(
-                    "{} Click for the other messages, in both directions, that changed nothing here.",
-                    line.sentence
-                ),
-            ),
-            (true, 0) => (
-                Some(format!("{count} messages")),
-                "Click to fold them.".to_owned(),
-            ),
-            (true, _) => (
-                Some(format!(
-                    "{count} messages, {} shown",
-                    fold.count - fold.unlisted
-                )),
-                "The inspector has more.".to_owned(),
-            ),
-        };
-        return html! {
-            <li class={classes!("fold", format!("tone-{}", line.tone.name()))} {title}>
-                <button
-                    type="button"
-                    class="line"
-                    tabindex="-1"
-                    aria-expanded={fold.is_open.to_string()}
-                    onclick={send_on_click(dispatch, Action::Room(RoomAction::ToggleFold(*holder, fold.id)))}
-                >
-                    if let Some(heading) = heading {
-                        <span class="what">{ heading }</span>
-                    } else {
-                        { parts }
-                        <span class="count">{ format!("{unlisted} more") }</span>
-                    }
-                </button>
-            </li>
-        };
     }
+}
 
+/// Returns the heading of an open fold: the number of its messages, and of those shown if some are `unlisted`.
+fn fold_heading(count: usize, unlisted: usize) -> String {
+    let total = grouped(count as u64);
+    if unlisted == 0 {
+        format!("{total} messages")
+    } else {
+        format!("{total} messages, {} shown", count - unlisted)
+    }
+}
+
+/// Returns the tooltip of a fold. `sentence` is that of its latest line.
+fn fold_tooltip(sentence: &str, is_open: bool, unlisted: usize) -> String {
+    if !is_open {
+        format!(
+            "{sentence} Click for the other messages, in both directions, that changed nothing here."
+        )
+    } else if unlisted == 0 {
+        "Click to fold them.".to_owned()
+    } else {
+        "The inspector has more.".to_owned()
+    }
+}
+
+/// Returns the list item for a line that is no fold. If the line is about messages, a click opens them.
+fn event_item(props: &LogItemProps) -> Html {
+    let line = &props.line;
+    let columns = line_columns(line);
     let pressed = Rc::clone(line);
-    let onclick = dispatch
+    let onclick = props
+        .dispatch
         .reform(move |event: MouseEvent| open_message_action(&event, pressed.messages.clone()));
     html! {
         <li
-            class={classes!(format!("tone-{}", line.tone.name()), is_open.then_some("open"))}
+            class={classes!(format!("tone-{}", line.tone.name()), props.is_open.then_some("open"))}
             title={line.sentence.clone()}
             data-point={Pointed::Entry(line.number).to_string()}
         >
             if line.messages.is_empty() {
-                <div class="line">{ parts }</div>
+                <div class="line">{ columns }</div>
             } else {
-                <button type="button" class="line" tabindex="-1" {onclick}>{ parts }</button>
+                <button type="button" class="line" tabindex="-1" {onclick}>{ columns }</button>
             }
         </li>
     }
