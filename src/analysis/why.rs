@@ -10,6 +10,7 @@ use crate::base::sort;
 use crate::base::time::{SimTime, seconds};
 use crate::journal::{Entry, EventKind, Intervention, Transit};
 use crate::message::{Message, NodeId, Packet};
+use crate::network::Flight;
 use crate::node::{Forwarding, Verdict};
 use crate::protocol::script::values::brief;
 use crate::simulation::{NodeEntry, Simulation, Status};
@@ -283,77 +284,131 @@ fn chances(run: &Simulation, narrator: Narrator<'_>, node: NodeId, origin: NodeI
     let Some((_, newest)) = run.favourite_of(origin) else {
         return Vec::new();
     };
-    let name = |id: NodeId| narrator.directory.label(id).to_string();
-    let holder = name(node);
-    let whose = |transit: &Transit| match transit.from {
-        Some(from) => format!("{}'s message", name(from)),
-        None => "your message".to_owned(),
+    let finder = ChanceFinder {
+        run,
+        narrator,
+        node,
+        name: narrator.directory.label(node).to_string(),
+        origin,
+        newest,
+        causes: Causes::of(run),
     };
-    let is_it = |message: &Message| (message.origin, message.version) == (origin, newest);
-    let is_said = |said: &Packet| said.rumors().iter().any(is_it);
-    let causes = Causes::of(run);
-    let now = run.now();
-    let mut chances: Vec<(SimTime, u64, Chance)> = run
-        .network()
-        .flights_unsorted()
-        .filter(|flight| flight.to == node && is_said(&flight.packet))
-        .map(|flight| {
-            let transit = Transit::of(flight);
-            let whose = whose(&transit);
-            let is_frozen = |member: &NodeEntry| member.status == Status::Frozen;
-            let is_frozen = run.members().get(node).is_some_and(is_frozen);
-            let (what, cause) = if flight.waits() && !is_frozen {
-                let what = format!("{whose} waits in line for {holder}, which is slow");
-                (what, causes.of_delay(node, now))
-            } else if flight.waits() {
-                let what = format!("{whose} waits for {holder}, which is frozen");
-                (what, causes.of_freeze(node, now))
-            } else if flight.is_held() {
-                let what = format!("{whose} is held on its way");
-                (what, causes.of_hold(&transit, now))
-            } else {
-                let until = seconds(flight.arrives_at);
-                (format!("{whose} is in flight until {until}"), None)
-            };
-            let chance = Chance {
-                at: flight.sent_at,
-                sentence: format!("now {what}{}", because(cause.as_ref())),
-                cause,
-            };
-            (flight.sent_at, flight.number, chance)
-        })
-        .collect();
-    sort::sort_by_key(&mut chances, |(at, number, _)| {
-        std::cmp::Reverse((*at, *number))
-    });
-    let mut chances: Vec<Chance> = chances.into_iter().map(|(.., chance)| chance).collect();
-    // Messages that waited for the node were lost when it was killed.
-    let mut killed_at = None;
-    for (_, entry) in run.journal().latest_first() {
-        if chances.len() >= CHANCES_MAX {
-            break;
+
+    let mut chances = finder.open_chances();
+    finder.add_past_chances(&mut chances);
+    chances.truncate(CHANCES_MAX);
+    chances
+}
+
+/// Finds a node's chances to hear the newest version of a favourite.
+struct ChanceFinder<'a> {
+    run: &'a Simulation,
+    narrator: Narrator<'a>,
+    /// The node that lacks the news.
+    node: NodeId,
+    /// That node's name.
+    name: String,
+    /// The node whose favourite is the news.
+    origin: NodeId,
+    /// The newest version of that favourite.
+    newest: u64,
+    causes: Causes<'a>,
+}
+
+impl ChanceFinder<'_> {
+    /// Returns a chance for each message with the news that is still on its way to the node, latest first.
+    fn open_chances(&self) -> Vec<Chance> {
+        let flights = self.run.network().flights_unsorted();
+        let mut flights: Vec<&Flight> = flights
+            .filter(|flight| flight.to == self.node && self.has_news(&flight.packet))
+            .collect();
+        sort::sort_by_key(&mut flights, |flight| {
+            std::cmp::Reverse((flight.sent_at, flight.number))
+        });
+        flights
+            .into_iter()
+            .map(|flight| self.open_chance(flight))
+            .collect()
+    }
+
+    /// Returns the chance of a message that waits, is held or is in flight.
+    fn open_chance(&self, flight: &Flight) -> Chance {
+        let name = &self.name;
+        let now = self.run.now();
+        let transit = Transit::of(flight);
+        let whose = self.whose_message(&transit);
+        let member = self.run.members().get(self.node);
+        let is_frozen = member.is_some_and(|member| member.status == Status::Frozen);
+
+        let (what, cause) = if flight.waits() && !is_frozen {
+            let what = format!("{whose} waits in line for {name}, which is slow");
+            (what, self.causes.of_delay(self.node, now))
+        } else if flight.waits() {
+            let what = format!("{whose} waits for {name}, which is frozen");
+            (what, self.causes.of_freeze(self.node, now))
+        } else if flight.is_held() {
+            let what = format!("{whose} is held on its way");
+            (what, self.causes.of_hold(&transit, now))
+        } else {
+            let until = seconds(flight.arrives_at);
+            (format!("{whose} is in flight until {until}"), None)
+        };
+        Chance {
+            at: flight.sent_at,
+            sentence: format!("now {what}{}", because(cause.as_ref())),
+            cause,
         }
-        let is_here = entry.node == node;
-        let (what, cause) = match &entry.what {
-            EventKind::Killed { waiting } if is_here => {
-                killed_at = (*waiting > 0).then_some(entry.at);
-                continue;
+    }
+
+    /// Adds the missed chances in the log, latest first, until there are [`CHANCES_MAX`] chances.
+    fn add_past_chances(&self, chances: &mut Vec<Chance>) {
+        // Messages that waited for the node were lost when it was killed.
+        let mut killed_at = None;
+        for (_, entry) in self.run.journal().latest_first() {
+            if chances.len() >= CHANCES_MAX {
+                break;
             }
-            EventKind::Thawed { .. } if is_here => {
-                killed_at = None;
-                continue;
+            let is_here = entry.node == self.node;
+            match &entry.what {
+                EventKind::Killed { waiting } if is_here => {
+                    killed_at = (*waiting > 0).then_some(entry.at);
+                }
+                EventKind::Thawed { .. } if is_here => killed_at = None,
+                _ => chances.extend(self.past_chance(entry, killed_at)),
             }
+        }
+    }
+
+    /// Returns the missed chance that a log entry shows, if any. `killed_at` is the time of a later kill that lost the waiting messages.
+    fn past_chance(&self, entry: &Entry, killed_at: Option<SimTime>) -> Option<Chance> {
+        let (what, cause) = match self.miss_without_fault(entry) {
+            Some(what) => (what, None),
+            None => self.fate_of_message(entry, killed_at)?,
+        };
+        Some(Chance {
+            at: entry.at,
+            sentence: format!("at {} {what}", seconds(entry.at)),
+            cause,
+        })
+    }
+
+    /// Describes an entry in which the user has intercepted the news, or a protocol has chosen not to store it or pass it on.
+    fn miss_without_fault(&self, entry: &Entry) -> Option<String> {
+        let name = &self.name;
+        let is_here = entry.node == self.node;
+        let can_tell = || self.run.can_tell(entry.node, self.node);
+        let other = || self.narrator.directory.label(entry.node);
+        Some(match &entry.what {
             EventKind::Touched(transit, said, Intervention::Dropped)
-                if is_here && is_said(said) =>
+                if is_here && self.has_news(said) =>
             {
-                (format!("you dropped {}", whose(transit)), None)
+                format!("you dropped {}", self.whose_message(transit))
             }
             EventKind::Touched(transit, said, Intervention::Redirected(before))
-                if *before == node && is_said(said) =>
+                if *before == self.node && self.has_news(said) =>
             {
-                let whose = whose(transit);
-                let other = name(entry.node);
-                (format!("you sent {whose} to {other} instead"), None)
+                let whose = self.whose_message(transit);
+                format!("you sent {whose} to {} instead", other())
             }
             // Only the script knows its reasons.
             EventKind::Heard {
@@ -361,92 +416,99 @@ fn chances(run: &Simulation, narrator: Narrator<'_>, node: NodeId, origin: NodeI
                 message,
                 verdict: Verdict::Duplicate | Verdict::Stale { .. },
                 ..
-            } if is_here && is_it(message) && run.script().is_some() => {
-                let what = format!(
-                    "{} arrived, and {holder}'s script did not store it",
-                    whose(transit)
-                );
-                (what, None)
+            } if is_here && self.is_news(message) && self.run.script().is_some() => {
+                let whose = self.whose_message(transit);
+                format!("{whose} arrived, and {name}'s script did not store it")
             }
             EventKind::Heard {
                 transit,
                 message,
                 verdict: Verdict::Duplicate,
                 ..
-            } if is_here && is_it(message) => {
-                let had = format!(
-                    "{} had a uuid that {holder} had already seen",
-                    whose(transit)
-                );
-                (format!("{had}, and was ignored"), None)
+            } if is_here && self.is_news(message) => {
+                let whose = self.whose_message(transit);
+                format!("{whose} had a uuid that {name} had already seen, and was ignored")
             }
             EventKind::Heard {
                 message,
                 onward: Forwarding::Expired,
                 ..
-            } if is_it(message) && run.can_tell(entry.node, node) => {
-                let other = name(entry.node);
-                let what = format!("{other} heard it with its TTL used up, and told nobody");
-                (what, None)
+            } if self.is_news(message) && can_tell() => {
+                format!("{} heard it with its TTL used up, and told nobody", other())
             }
-            EventKind::Stopped(message) if is_it(message) && run.can_tell(entry.node, node) => {
-                let other = name(entry.node);
-                let what = format!("{other} stopped telling it after too many repeats");
-                (what, None)
+            EventKind::Stopped(message) if self.is_news(message) && can_tell() => {
+                format!("{} stopped telling it after too many repeats", other())
             }
-            what if is_here && what.said().is_some_and(|said| is_said(&said)) => {
-                let Some(transit) = what.transit() else {
-                    continue;
-                };
-                let caused = |cause: Option<Cause>| {
-                    let because = because(cause.as_ref());
-                    (cause, because)
-                };
-                let (did, (cause, because)) = match what {
-                    EventKind::Waits(..) => {
-                        let Some(at) = killed_at else { continue };
-                        let did =
-                            format!("waited for {holder}, which was frozen, and was lost with it");
-                        (did, caused(causes.of_death(node, at)))
-                    }
-                    EventKind::Dead(..) => {
-                        let did = format!("arrived while {holder} was dead");
-                        (did, caused(causes.of_death(node, entry.at)))
-                    }
-                    EventKind::Lost(..) => {
-                        let did = "was lost on its way".to_owned();
-                        (did, caused(causes.of_loss(transit)))
-                    }
-                    EventKind::Cut(..) => {
-                        let did = "was cut off on its way".to_owned();
-                        (did, causes.of_cut(transit, entry.at))
-                    }
-                    EventKind::Crowded(..) => {
-                        let did = "was dropped because the queue of its link was full".to_owned();
-                        (did, caused(causes.of_full_queue(transit)))
-                    }
-                    EventKind::Dropped(..) => {
-                        let did = "was dropped because too many were waiting".to_owned();
-                        (did, caused(None))
-                    }
-                    // The node did not believe it, or has forgotten it since.
-                    EventKind::Read(..) => {
-                        (format!("arrived, but {holder} ignored it"), caused(None))
-                    }
-                    _ => continue,
-                };
-                (format!("{} {did}{because}", whose(transit)), cause)
-            }
-            _ => continue,
-        };
-        chances.push(Chance {
-            at: entry.at,
-            sentence: format!("at {} {what}", seconds(entry.at)),
-            cause,
-        });
+            _ => return None,
+        })
     }
-    chances.truncate(CHANCES_MAX);
-    chances
+
+    /// Describes an entry in which a message with the news for the node ends without effect. Also returns the command that caused that.
+    fn fate_of_message(
+        &self,
+        entry: &Entry,
+        killed_at: Option<SimTime>,
+    ) -> Option<(String, Option<Cause>)> {
+        if entry.node != self.node || !self.has_news(&entry.what.said()?) {
+            return None;
+        }
+        let transit = entry.what.transit()?;
+        let name = &self.name;
+
+        let (did, cause) = match &entry.what {
+            EventKind::Waits(..) => {
+                let at = killed_at?;
+                let did = format!("waited for {name}, which was frozen, and was lost with it");
+                (did, self.causes.of_death(self.node, at))
+            }
+            EventKind::Dead(..) => {
+                let did = format!("arrived while {name} was dead");
+                (did, self.causes.of_death(self.node, entry.at))
+            }
+            EventKind::Lost(..) => {
+                let did = "was lost on its way".to_owned();
+                (did, self.causes.of_loss(transit))
+            }
+            // A cut comes with its own words for the cause.
+            EventKind::Cut(..) => {
+                let (cause, because) = self.causes.of_cut(transit, entry.at);
+                let whose = self.whose_message(transit);
+                return Some((format!("{whose} was cut off on its way{because}"), cause));
+            }
+            EventKind::Crowded(..) => {
+                let did = "was dropped because the queue of its link was full".to_owned();
+                (did, self.causes.of_full_queue(transit))
+            }
+            EventKind::Dropped(..) => {
+                let did = "was dropped because too many were waiting".to_owned();
+                (did, None)
+            }
+            // The node did not believe it, or has forgotten it since.
+            EventKind::Read(..) => (format!("arrived, but {name} ignored it"), None),
+            _ => return None,
+        };
+        let whose = self.whose_message(transit);
+        let what = format!("{whose} {did}{}", because(cause.as_ref()));
+        Some((what, cause))
+    }
+
+    /// Names a message by its sender: `ada's message`.
+    fn whose_message(&self, transit: &Transit) -> String {
+        match transit.from {
+            Some(from) => format!("{}'s message", self.narrator.directory.label(from)),
+            None => "your message".to_owned(),
+        }
+    }
+
+    /// Returns whether a rumor is the version that the node lacks.
+    fn is_news(&self, message: &Message) -> bool {
+        (message.origin, message.version) == (self.origin, self.newest)
+    }
+
+    /// Returns whether a packet carries the version that the node lacks.
+    fn has_news(&self, packet: &Packet) -> bool {
+        packet.rumors().iter().any(|rumor| self.is_news(rumor))
+    }
 }
 
 /// Returns the diagnosis for one node, its evidence and its remedy.

@@ -235,45 +235,14 @@ impl Command {
     /// Describes the command: "creates node jimmy on port 81".
     #[must_use]
     pub fn meaning(&self) -> String {
-        let who = |target: &Target| match target {
-            Target::All => "every node".to_owned(),
-            Target::Node(node) => node.to_string(),
-        };
-        let way = |link: &LinkRef| {
-            if link.both_ways {
-                format!("between {} and {}", link.from, link.to)
-            } else {
-                format!("from {} to {}", link.from, link.to)
-            }
-        };
         match self {
             Self::New {
                 name,
                 port,
                 book,
                 join,
-            } => {
-                let port = port.map_or("the next free port".to_owned(), |p| format!("port {p}"));
-                let book = book.as_ref().map_or(String::new(), |b| {
-                    format!(", favourite book {}", printable(b))
-                });
-                let join = join
-                    .as_ref()
-                    .map_or(String::new(), |j| format!(", joining through {j}"));
-                format!("creates node {name} on {port}{book}{join}")
-            }
-            Self::NewMany {
-                count: 1,
-                join: Some(join),
-            } => format!("creates a node, which joins through {join}"),
-            Self::NewMany {
-                count,
-                join: Some(join),
-            } => format!("creates {count} nodes, each of which joins through {join}"),
-            Self::NewMany { count: 1, .. } => "creates a node".to_owned(),
-            Self::NewMany { count, .. } => {
-                format!("creates {count} nodes, linked by the topology")
-            }
+            } => new_node_meaning(name, *port, book.as_deref(), join.as_ref()),
+            Self::NewMany { count, join } => new_nodes_meaning(*count, join.as_ref()),
             Self::Kill(target) => format!("kills {}; what arrives is lost", who(target)),
             Self::Remove(target) => {
                 format!(
@@ -281,14 +250,7 @@ impl Command {
                     who(target)
                 )
             }
-            Self::Restart { target, memory } => {
-                let knowing = match memory {
-                    Memory::Books => "with the books from before",
-                    Memory::Blank => "without books",
-                    Memory::Amnesia => "without books and without a version counter",
-                };
-                format!("restarts {} {knowing}", who(target))
-            }
+            Self::Restart { target, memory } => restart_meaning(target, *memory),
             Self::Freeze(target) => format!("freezes {}; what arrives waits", who(target)),
             Self::Thaw(target) => format!("thaws {}; what has waited arrives now", who(target)),
             Self::Book { target, title } => {
@@ -303,14 +265,7 @@ impl Command {
                 "deletes the favourite of {}; the deletion spreads like news",
                 who(target)
             ),
-            Self::Send { target, message } => format!(
-                "delivers to {} the news that {}:{} likes {} (version {})",
-                who(target),
-                printable(&message.address),
-                message.port,
-                printable(&message.payload),
-                message.version
-            ),
+            Self::Send { target, message } => send_meaning(target, message),
             Self::Join { node, introducer } => {
                 format!("makes {node} ask {introducer} for peers")
             }
@@ -330,39 +285,12 @@ impl Command {
             Self::Place { target, city } => format!("places {} in {}", who(target), city.name()),
             Self::Hold(link) => format!("holds messages {}", way(link)),
             Self::Release(link) => format!("releases messages {}", way(link)),
-            Self::Message { number, action } => match action {
-                MessageAction::Drop => format!("drops message {number}"),
-                MessageAction::Deliver => format!("delivers message {number} at once"),
-                MessageAction::Delay(span) => format!("delays message {number} by {span}"),
-                MessageAction::Duplicate => format!("duplicates message {number}"),
-                MessageAction::Hold => format!("holds message {number}"),
-                MessageAction::Release => format!("releases message {number}"),
-                MessageAction::Swap => {
-                    format!("swaps message {number} with the next one on its link")
-                }
-                MessageAction::Redirect(node) => {
-                    format!("sends message {number} to {node} instead")
-                }
-                MessageAction::Edit(_) => format!("edits message {number}"),
-                MessageAction::Flip => {
-                    format!("flips one bit of the version in message {number}")
-                }
-            },
+            Self::Message { number, action } => message_meaning(*number, action),
             Self::Intercept {
                 messages,
                 link,
                 action,
-            } => {
-                let which = match *messages {
-                    (first, last) if first == last => format!("message {first} {}", way(link)),
-                    (first, last) => format!("messages {first} to {last} {}", way(link)),
-                };
-                match action {
-                    MessageAction::Delay(span) => format!("delays {which} by {span}"),
-                    MessageAction::Duplicate => format!("duplicates {which}"),
-                    _ => format!("loses {which}"),
-                }
-            }
+            } => intercept_meaning(*messages, link, action),
             Self::Fault(target, fault) => fault.meaning(&who(target)),
             Self::Clock { target, ahead } => {
                 format!("sets the clock of {} ahead by {ahead}", who(target))
@@ -370,26 +298,8 @@ impl Command {
             Self::Nemesis(nemesis) => nemesis.meaning(),
             Self::Protocol(choice) => choice.meaning(),
             Self::Script { name, .. } => format!("lets every node run your protocol {name}"),
-            Self::Request {
-                target,
-                value: None,
-            } => format!("gives {} a request", who(target)),
-            Self::Request {
-                target,
-                value: Some(value),
-            } => format!("gives {} the request {value}", who(target)),
-            Self::Set(setting) => match setting {
-                Setting::Number(id, value) => id.info().meaning(*value),
-                Setting::Topology(topology) => {
-                    format!("links nodes that are created together as a {topology} topology")
-                }
-                Setting::Names(None) => {
-                    "takes the names of new nodes from the seed of the run".to_owned()
-                }
-                Setting::Names(Some(seed)) => {
-                    format!("takes the names of new nodes from seed {seed}")
-                }
-            },
+            Self::Request { target, value } => request_meaning(target, *value),
+            Self::Set(setting) => setting_meaning(*setting),
         }
     }
 
@@ -399,6 +309,127 @@ impl Command {
         match self {
             Self::Nemesis(nemesis) => nemesis.meaning_from("then"),
             _ => self.meaning(),
+        }
+    }
+}
+
+/// Names the nodes of a target: `ada`, or `every node`.
+fn who(target: &Target) -> String {
+    match target {
+        Target::All => "every node".to_owned(),
+        Target::Node(node) => node.to_string(),
+    }
+}
+
+/// Names the ends of a link: `from ada to tod`, or `between ada and tod`.
+fn way(link: &LinkRef) -> String {
+    if link.both_ways {
+        format!("between {} and {}", link.from, link.to)
+    } else {
+        format!("from {} to {}", link.from, link.to)
+    }
+}
+
+/// Describes [`Command::New`].
+fn new_node_meaning(
+    name: &str,
+    port: Option<u16>,
+    book: Option<&str>,
+    join: Option<&NodeRef>,
+) -> String {
+    let port = port.map_or("the next free port".to_owned(), |p| format!("port {p}"));
+    let book = book.map_or(String::new(), |title| {
+        format!(", favourite book {}", printable(title))
+    });
+    let join = join.map_or(String::new(), |node| format!(", joining through {node}"));
+    format!("creates node {name} on {port}{book}{join}")
+}
+
+/// Describes [`Command::NewMany`].
+fn new_nodes_meaning(count: u32, join: Option<&NodeRef>) -> String {
+    match (count, join) {
+        (1, Some(join)) => format!("creates a node, which joins through {join}"),
+        (_, Some(join)) => format!("creates {count} nodes, each of which joins through {join}"),
+        (1, None) => "creates a node".to_owned(),
+        (_, None) => format!("creates {count} nodes, linked by the topology"),
+    }
+}
+
+/// Describes [`Command::Restart`].
+fn restart_meaning(target: &Target, memory: Memory) -> String {
+    let knowing = match memory {
+        Memory::Books => "with the books from before",
+        Memory::Blank => "without books",
+        Memory::Amnesia => "without books and without a version counter",
+    };
+    format!("restarts {} {knowing}", who(target))
+}
+
+/// Describes [`Command::Send`].
+fn send_meaning(target: &Target, message: &WireMessage) -> String {
+    format!(
+        "delivers to {} the news that {}:{} likes {} (version {})",
+        who(target),
+        printable(&message.address),
+        message.port,
+        printable(&message.payload),
+        message.version
+    )
+}
+
+/// Describes [`Command::Message`].
+fn message_meaning(number: u64, action: &MessageAction) -> String {
+    match action {
+        MessageAction::Drop => format!("drops message {number}"),
+        MessageAction::Deliver => format!("delivers message {number} at once"),
+        MessageAction::Delay(span) => format!("delays message {number} by {span}"),
+        MessageAction::Duplicate => format!("duplicates message {number}"),
+        MessageAction::Hold => format!("holds message {number}"),
+        MessageAction::Release => format!("releases message {number}"),
+        MessageAction::Swap => {
+            format!("swaps message {number} with the next one on its link")
+        }
+        MessageAction::Redirect(node) => {
+            format!("sends message {number} to {node} instead")
+        }
+        MessageAction::Edit(_) => format!("edits message {number}"),
+        MessageAction::Flip => {
+            format!("flips one bit of the version in message {number}")
+        }
+    }
+}
+
+/// Describes [`Command::Intercept`].
+fn intercept_meaning(messages: (u64, u64), link: &LinkRef, action: &MessageAction) -> String {
+    let which = match messages {
+        (first, last) if first == last => format!("message {first} {}", way(link)),
+        (first, last) => format!("messages {first} to {last} {}", way(link)),
+    };
+    match action {
+        MessageAction::Delay(span) => format!("delays {which} by {span}"),
+        MessageAction::Duplicate => format!("duplicates {which}"),
+        _ => format!("loses {which}"),
+    }
+}
+
+/// Describes [`Command::Request`].
+fn request_meaning(target: &Target, value: Option<u32>) -> String {
+    match value {
+        None => format!("gives {} a request", who(target)),
+        Some(value) => format!("gives {} the request {value}", who(target)),
+    }
+}
+
+/// Describes [`Command::Set`].
+fn setting_meaning(setting: Setting) -> String {
+    match setting {
+        Setting::Number(id, value) => id.info().meaning(value),
+        Setting::Topology(topology) => {
+            format!("links nodes that are created together as a {topology} topology")
+        }
+        Setting::Names(None) => "takes the names of new nodes from the seed of the run".to_owned(),
+        Setting::Names(Some(seed)) => {
+            format!("takes the names of new nodes from seed {seed}")
         }
     }
 }

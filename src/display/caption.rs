@@ -357,10 +357,7 @@ impl Captioner<'_> {
             Command::Freeze(Target::All) => self.arrivals(&|_| true, "", "wait"),
             Command::Freeze(Target::Node(node)) => self.after_freeze(node),
             Command::Thaw(target) => self.after_thaw(target),
-            Command::Gossip(_) => match self.count(&|_| true) {
-                0 => "no message is in flight".to_owned(),
-                n => plural(n, "message is in flight", "messages are in flight"),
-            },
+            Command::Gossip(_) => self.after_gossip(),
             Command::Book { target, .. } | Command::Delete(target) => match target {
                 Target::All => self.informed_nodes(),
                 Target::Node(node) => self.nodes_that_know(node),
@@ -369,86 +366,102 @@ impl Captioner<'_> {
             Command::Send { .. } | Command::Message { .. } => String::new(),
             Command::Script { .. } | Command::Request { .. } => String::new(),
             Command::Intercept { .. } => this(),
-            Command::Protocol(choice) => {
-                let is = choice.about().is;
-                let does = is.split_once(". ").map_or(is, |(first, _)| first);
-                let mut does = does.chars();
-                let first = does.next().map(|first| first.to_lowercase().to_string());
-                first.unwrap_or_default() + does.as_str()
-            }
+            Command::Protocol(choice) => first_sentence_as_clause(choice.about().is),
             Command::Join { node, introducer } => self.after_join(node, introducer),
             Command::Link(a, b) | Command::Unlink(a, b) => self.peers(a, b),
             Command::Cut(link) => self.after_cut(link),
-            Command::Isolate(node) => match self.run.meant(node) {
-                None => String::new(),
-                Some(id) => {
-                    let is_here = |flight: &Flight| flight.from == Some(id) || flight.to == id;
-                    let stuck = self.cut_off("to it or from it", &is_here);
-                    format!("nobody can hear it, and it can hear nobody{stuck}")
-                }
-            },
+            Command::Isolate(node) => self.after_isolation(node),
             Command::Heal(None) => self.after_heal(),
             Command::Heal(Some(link)) => self.after_link_heal(link),
-            Command::Place { target, .. } => {
-                if self.run.network().links.has_cities() {
-                    self.distances(target)
-                } else {
-                    "distances have no effect yet; latency cities turns them on".to_owned()
-                }
-            }
-            Command::Hold(link) => match self.between(link).len() {
-                0 => "messages sent there will wait".to_owned(),
-                n => format!(
-                    "{} there {} held, and new ones will wait too",
-                    counted(n as u64, "message"),
-                    if n == 1 { "is" } else { "are" }
-                ),
-            },
-            Command::Release(link) => {
-                let going = self.between(link);
-                let is_held = going.iter().any(|flight| flight.is_held());
-                match going.len() {
-                    _ if is_held => {
-                        "the messages there are still held by something else".to_owned()
-                    }
-                    0 => "no messages were held there".to_owned(),
-                    n => plural(n as u64, "message moves on", "messages move on"),
-                }
-            }
+            Command::Place { target, .. } => self.after_placing(target),
+            Command::Hold(link) => self.after_hold(link),
+            Command::Release(link) => self.after_release(link),
             Command::Clock { .. } if let Some(caveat) = self.run.script_caveat(command) => {
                 caveat.to_owned()
             }
-            Command::Clock { target, .. } => {
-                let clock = match target {
-                    Target::All => "these clocks",
-                    Target::Node(_) => "this clock",
-                };
-                format!("timeouts measured by {clock} may expire at once")
-            }
+            Command::Clock { target, .. } => after_clock_jump(target),
             Command::Fault(target, fault) => self.node_fault(target, *fault, this()),
-            Command::Nemesis(Nemesis::Calm(_)) => match self.run.schedules().all().len() {
-                0 => "no schedules are left".to_owned(),
-                n => plural(
-                    n as u64,
-                    "schedule is still active",
-                    "schedules are still active",
-                ),
-            },
+            Command::Nemesis(Nemesis::Calm(_)) => self.after_calm(),
             Command::Nemesis(Nemesis::Poison { .. }) => {
                 "nothing happens until a node learns the title".to_owned()
             }
-            Command::Nemesis(_) => {
-                let made = self.run.schedules().all().last();
-                made.map_or(String::new(), |made| {
-                    let at = (self.clock)(made.next_at);
-                    format!("it is schedule {}, and first acts at {at}", made.number)
-                })
-            }
+            Command::Nemesis(_) => self.after_new_schedule(),
             _ => this(),
         };
         let mut named = command.clone();
         named.for_each_node(&mut |node| *node = NodeRef::Name(self.label_of(node)));
         (named.past_tense(), follows)
+    }
+
+    /// Returns the number of messages in flight after an extra round.
+    fn after_gossip(self) -> String {
+        match self.count(&|_| true) {
+            0 => "no message is in flight".to_owned(),
+            n => plural(n, "message is in flight", "messages are in flight"),
+        }
+    }
+
+    /// Returns the consequences of isolating a node.
+    fn after_isolation(self, node: &NodeRef) -> String {
+        let Some(id) = self.run.meant(node) else {
+            return String::new();
+        };
+        let is_here = |flight: &Flight| flight.from == Some(id) || flight.to == id;
+        let stuck = self.cut_off("to it or from it", &is_here);
+        format!("nobody can hear it, and it can hear nobody{stuck}")
+    }
+
+    /// Returns the consequences of placing nodes in a city.
+    fn after_placing(self, target: &Target) -> String {
+        if self.run.network().links.has_cities() {
+            self.distances(target)
+        } else {
+            "distances have no effect yet; latency cities turns them on".to_owned()
+        }
+    }
+
+    /// Returns the consequences of holding the messages on a link.
+    fn after_hold(self, link: &LinkRef) -> String {
+        match self.between(link).len() {
+            0 => "messages sent there will wait".to_owned(),
+            n => format!(
+                "{} there {} held, and new ones will wait too",
+                counted(n as u64, "message"),
+                if n == 1 { "is" } else { "are" }
+            ),
+        }
+    }
+
+    /// Returns the consequences of releasing the messages on a link.
+    fn after_release(self, link: &LinkRef) -> String {
+        let going = self.between(link);
+        let is_held = going.iter().any(|flight| flight.is_held());
+        match going.len() {
+            _ if is_held => "the messages there are still held by something else".to_owned(),
+            0 => "no messages were held there".to_owned(),
+            n => plural(n as u64, "message moves on", "messages move on"),
+        }
+    }
+
+    /// Returns the number of schedules that are left after `calm`.
+    fn after_calm(self) -> String {
+        match self.run.schedules().all().len() {
+            0 => "no schedules are left".to_owned(),
+            n => plural(
+                n as u64,
+                "schedule is still active",
+                "schedules are still active",
+            ),
+        }
+    }
+
+    /// Returns the number of the newest schedule, and the time of its first action.
+    fn after_new_schedule(self) -> String {
+        let made = self.run.schedules().all().last();
+        made.map_or(String::new(), |made| {
+            let at = (self.clock)(made.next_at);
+            format!("it is schedule {}, and first acts at {at}", made.number)
+        })
     }
 
     /// Returns the consequences after a schedule has undone an action.
@@ -663,6 +676,23 @@ fn is_by_hand(entry: &Entry) -> bool {
         | EventKind::Dropped(transit, _) => transit.from.is_none(),
         _ => false,
     }
+}
+
+/// Returns the consequences of setting the clocks of nodes ahead.
+fn after_clock_jump(target: &Target) -> String {
+    let clock = match target {
+        Target::All => "these clocks",
+        Target::Node(_) => "this clock",
+    };
+    format!("timeouts measured by {clock} may expire at once")
+}
+
+/// Returns the first sentence of a text, with a small first letter.
+fn first_sentence_as_clause(text: &str) -> String {
+    let sentence = text.split_once(". ").map_or(text, |(first, _)| first);
+    let mut letters = sentence.chars();
+    let first = letters.next().map(|first| first.to_lowercase().to_string());
+    first.unwrap_or_default() + letters.as_str()
 }
 
 /// Joins a command and its consequences into a sentence.

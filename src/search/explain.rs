@@ -115,12 +115,7 @@ struct Sentence {
 
 /// Returns the bug that a plan shows.
 pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
-    let replay_to_failure = || {
-        Replay::run_until(subject, plan, failure.at, &|replay| {
-            has_reached_symptom(replay, &failure.symptom, subject)
-        })
-    };
-    let replay = replay_to_failure();
+    let replay = replay_to_failure(subject, plan, failure);
     let source = replay.room.script().map(|script| ScriptSource::new(script));
     let facts = source.as_ref().map(|source| Facts::new(&replay, source));
     let warning = replay
@@ -128,34 +123,17 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
         .script_warnings()
         .iter()
         .min_by_key(|it| it.mistake.is_note);
-    let mut explainer = Explainer {
-        replay: &replay,
-        what_if: WhatIf::new(subject, plan, &replay),
-        source: source.as_ref(),
-        facts: facts.as_ref(),
-        relevant_news: Vec::new(),
-        sentences: BTreeMap::new(),
-        decisive_step: replay.steps.len().saturating_sub(1),
-        blamed_line: None,
-        named_lines: Vec::from_iter(warning.map(|it| it.mistake.place.line)),
-        details: BTreeMap::new(),
-        final_table: Vec::new(),
-    };
+    let what_if = WhatIf::new(subject, plan, &replay);
+    let mut explainer = Explainer::new(&replay, what_if, source.as_ref(), facts.as_ref(), warning);
+
     let conclusion = explainer.explain_symptom(failure, subject);
     explainer.narrate_blocked_messages();
     explainer.narrate_commands();
+
     let mut opening = vec![explainer.room_sentence()];
-    // Often it is the cause, as with a misspelt field.
-    if let Some(Finding { mistake, .. }) = warning {
-        opening.push(whole(&format!(
-            "Line {} has a warning: {}",
-            mistake.place.line, mistake.sentence
-        )));
-    }
-    // Only a protocol in Rust can be nondeterministic.
-    if subject.new_rust_simulation.is_some()
-        && (0..DETERMINISM_CHECK_COUNT).any(|_| !replay_to_failure().has_same_messages(&replay))
-    {
+    // A warning is often the cause, as with a misspelt field.
+    opening.extend(warning.map(warning_sentence));
+    if is_nondeterministic(subject, plan, failure, &replay) {
         opening.push(NONDETERMINISM_ADVICE.to_owned());
     }
     let pause_min =
@@ -171,10 +149,11 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
         failure.kind(),
         BugKind::Disagreement | BugKind::WrongAnswers
     );
-    if let Some(last) = sentences.last_mut().filter(|_| is_standstill) {
+    if is_standstill && let Some(last) = sentences.last_mut() {
         last.at = until;
         last.detail.notes.clear();
     }
+
     let step = replay.steps.get(explainer.decisive_step);
     let at = explainer.time_of(explainer.decisive_step);
     let node = step
@@ -182,22 +161,12 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
         .or(living_nodes(&replay.room).first().copied());
     let port = node.and_then(NodeId::port).unwrap_or_default();
     let heading = explainer.own_title(failure.kind());
-    let title = format!(
-        "A test for this bug: {}",
-        heading.unwrap_or(failure.kind().title()).to_lowercase()
-    );
+    let title = heading.unwrap_or(failure.kind().title());
     Bug {
         kind: failure.kind(),
         title: heading.map(str::to_owned),
         nodes: replay.room.members().len(),
-        scenario: scenario_text(
-            &title,
-            Some(plan.seed),
-            &commands_text(plan, &replay.room),
-            NoBugExpectation {
-                time_limit: subject.agreement_time_limit,
-            },
-        ),
+        scenario: test_scenario(subject, plan, &replay, title),
         link: page_link(&replay.room, at, port, until),
         times: sentences.iter().map(|sentence| sentence.at).collect(),
         explanation: sentences
@@ -212,6 +181,43 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
         conclusion: printable(&conclusion).into_owned(),
         details: sentences.into_iter().map(|it| it.detail).collect(),
     }
+}
+
+/// Runs a plan up to its failure.
+fn replay_to_failure(subject: &Subject, plan: &Plan, failure: &Failure) -> Replay {
+    Replay::run_until(subject, plan, failure.at, &|replay| {
+        has_reached_symptom(replay, &failure.symptom, subject)
+    })
+}
+
+/// Returns whether a repetition of a failed run has other messages than its `first` replay.
+fn is_nondeterministic(subject: &Subject, plan: &Plan, failure: &Failure, first: &Replay) -> bool {
+    // Only a protocol in Rust can be nondeterministic.
+    subject.new_rust_simulation.is_some()
+        && (0..DETERMINISM_CHECK_COUNT)
+            .any(|_| !replay_to_failure(subject, plan, failure).has_same_messages(first))
+}
+
+/// Returns the sentence about a warning in the script.
+fn warning_sentence(warning: &Finding) -> String {
+    let mistake = &warning.mistake;
+    whole(&format!(
+        "Line {} has a warning: {}",
+        mistake.place.line, mistake.sentence
+    ))
+}
+
+/// Returns the text of a scenario that tests for the bug with that title.
+fn test_scenario(subject: &Subject, plan: &Plan, replay: &Replay, bug_title: &str) -> String {
+    let title = format!("A test for this bug: {}", bug_title.to_lowercase());
+    scenario_text(
+        &title,
+        Some(plan.seed),
+        &commands_text(plan, &replay.room),
+        NoBugExpectation {
+            time_limit: subject.agreement_time_limit,
+        },
+    )
 }
 
 /// Returns whether a replay has come to a symptom that shows in one event.
@@ -251,6 +257,29 @@ fn diagram_end(last_sentence_at: SimTime, failure: &Failure, subject: &Subject) 
 }
 
 impl<'a> Explainer<'a> {
+    /// Returns an explainer without sentences. The line of the `warning`, if there is one, counts as named.
+    fn new(
+        replay: &'a Replay,
+        what_if: WhatIf<'a>,
+        source: Option<&'a ScriptSource<'a>>,
+        facts: Option<&'a Facts<'a>>,
+        warning: Option<&Finding>,
+    ) -> Self {
+        Self {
+            replay,
+            what_if,
+            source,
+            facts,
+            relevant_news: Vec::new(),
+            sentences: BTreeMap::new(),
+            decisive_step: replay.steps.len().saturating_sub(1),
+            blamed_line: None,
+            named_lines: Vec::from_iter(warning.map(|it| it.mistake.place.line)),
+            details: BTreeMap::new(),
+            final_table: Vec::new(),
+        }
+    }
+
     /// Narrates what has led to a failure, and returns the last sentence.
     fn explain_symptom(&mut self, failure: &Failure, subject: &Subject) -> String {
         match &failure.symptom {

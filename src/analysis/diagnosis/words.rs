@@ -1,8 +1,8 @@
 //! The words for a cause, which are the same wherever it is told.
 
-use super::{Barrier, Cause, DeadEnd, Finding, Forgetting, Imbalance, Outlook, Silence};
+use super::{Barrier, Cause, DeadEnd, Finding, Forgetting, Imbalance, LostCopy, Outlook, Silence};
 use crate::base::english::{capital, counted, grouped, listed, plural};
-use crate::base::time::tenths;
+use crate::base::time::{SimTime, tenths};
 use crate::message::NodeId;
 use crate::simulation::{Simulation, Status};
 
@@ -82,25 +82,12 @@ impl<'a> Wording<'a> {
     pub(crate) fn sentence(self, finding: &Finding, nodes: &[NodeId]) -> String {
         let who = self.names(nodes);
         let cause = finding.cause.name();
-        let are = |nodes: &[NodeId]| if nodes.len() == 1 { "is" } else { "are" };
-        let who_are = format!("{who} {}", are(nodes));
+        let who_are = format!("{who} {}", is_or_are(nodes));
         let who_were = format!("{who} {}", if nodes.len() == 1 { "was" } else { "were" });
-        let first = self.name(nodes[0]);
         match &finding.cause {
             Cause::Frozen | Cause::Dead => format!("{who_are} {cause}"),
             Cause::TellersDown(down) => {
-                let status = |id: &NodeId| self.run.members().get(*id).map(|it| it.status);
-                let state = match status(&down[0]) {
-                    first if down.iter().any(|id| status(id) != first) => "frozen or dead",
-                    Some(Status::Frozen) => "frozen",
-                    Some(_) => "dead",
-                    None => "gone",
-                };
-                format!(
-                    "only {}, who {} {state}, {cause} to {who}",
-                    self.names(down),
-                    are(down)
-                )
+                format!("only {}, {cause} to {who}", self.down_tellers(down))
             }
             Cause::Behind(down) => {
                 let depend = if nodes.len() == 1 {
@@ -117,34 +104,15 @@ impl<'a> Wording<'a> {
             Cause::CutOff(Barrier::Loss(_)) => {
                 format!("{who_are} {cause}: all messages there are lost")
             }
-            Cause::NoReply(barrier) => {
-                let fate = match barrier {
-                    Barrier::Cut => "the way back is cut",
-                    Barrier::Hold(..) | Barrier::HeldMessage(_) => "they are held",
-                    Barrier::Loss(_) => "they are all lost",
-                };
-                format!("{who_are} {cause}: this protocol needs replies, and {fate}")
-            }
-            Cause::Unanswered(DeadEnd { from, to, barrier }) => {
-                let link = format!("from {} to {}", self.name(*from), self.name(*to));
-                match barrier {
-                    Barrier::Cut => {
-                        format!("{who_are} {cause}: messages keep dying on the cut {link}")
-                    }
-                    Barrier::Hold(..) | Barrier::HeldMessage(_) => {
-                        format!("{who_are} {cause}: messages {link} are held")
-                    }
-                    Barrier::Loss(_) => format!("{who_are} {cause}: all messages {link} are lost"),
-                }
+            Cause::NoReply(barrier) => format!(
+                "{who_are} {cause}: this protocol needs replies, and {}",
+                fate_of_replies(*barrier)
+            ),
+            Cause::Unanswered(dead_end) => {
+                format!("{who_are} {cause}: {}", self.fate_at(*dead_end))
             }
             Cause::Silent { since, is_all_open } => {
-                let ways = if *is_all_open {
-                    "every way".to_owned()
-                } else {
-                    format!("a way to {who}")
-                };
-                let time = since.map_or("at all".to_owned(), |at| format!("since {}", tenths(at)));
-                format!("{ways} is open, but {cause} {time}")
+                silence_sentence(cause, &who, *since, *is_all_open)
             }
             Cause::NotForwarded(origin) => format!(
                 "direct mail {cause} of {}, and {who_are} not among them",
@@ -181,29 +149,7 @@ impl<'a> Wording<'a> {
             Cause::TtlRanOut { at, .. } => {
                 format!("{cause} at {}, before it reached {who}", self.name(*at))
             }
-            Cause::Lost(copies) => {
-                let own = copies
-                    .iter()
-                    .filter(|copy| nodes.len() > 1 || copy.to == nodes[0])
-                    .count();
-                let place = if !copies.is_empty() && copies.iter().all(|copy| copy.was_cut) {
-                    " while the network was cut"
-                } else {
-                    ""
-                };
-                let lost = match own {
-                    0 => format!("the messages that would have led to {who} were {cause}"),
-                    own => format!(
-                        "{} {cause} on the way to {who}{place}",
-                        plural(own as u64, "message was", "messages were")
-                    ),
-                };
-                match (finding.outlook, own) {
-                    (Outlook::Open, _) => lost,
-                    (_, 1) => format!("{lost}, and this protocol does not repeat it"),
-                    _ => format!("{lost}, and this protocol does not repeat them"),
-                }
-            }
+            Cause::Lost(copies) => loss_sentence(finding, copies, nodes, &who),
             // A script has no interest to lose, so the sentence shows what it did.
             Cause::LostInterest { teller, at } if self.run.choice().about().is_custom => format!(
                 "{cause} before {who} had heard: {} stopped sending at {}",
@@ -228,41 +174,11 @@ impl<'a> Wording<'a> {
             Cause::NeverSent(_) => format!("{cause} to {who}"),
             Cause::SameId => format!("it is repeated {cause}, so the repeats never reach {who}"),
             Cause::Refused { .. } => format!("{cause} by {who}"),
-            Cause::Forgotten(what) => {
-                let when = match what {
-                    Forgetting::Rumor(at) => format!(": {first} had heard it at {}", tenths(*at)),
-                    Forgetting::Request(value) => {
-                        format!(": {first} took the request {value} itself")
-                    }
-                    Forgetting::Requests(sum) => {
-                        format!(": {first} took requests for {sum} itself")
-                    }
-                    Forgetting::Death { of, at } => format!(
-                        ": {first} had dropped {} at {}",
-                        self.name(*of),
-                        tenths(*at)
-                    ),
-                };
-                format!("{cause} by {who}{when}")
-            }
-            Cause::Unbalanced(imbalance) => match *imbalance {
-                Imbalance::Death => format!(
-                    "{cause}: a node has died, and the shares of the others may still have its value"
-                ),
-                Imbalance::Loss(count) => {
-                    format!(
-                        "{cause}: {} lost, and a share that no other message carries is gone for good",
-                        plural(count, "message was", "messages were")
-                    )
-                }
-                Imbalance::Duplicates(count) => {
-                    format!(
-                        "{cause}: {} twice, and a share that is added twice is too much",
-                        plural(count, "message came", "messages came")
-                    )
-                }
-                Imbalance::Nothing => format!("{cause}, although no message was lost or doubled"),
-            },
+            Cause::Forgotten(what) => format!(
+                "{cause} by {who}: {}",
+                self.proof_of_knowledge(nodes[0], *what)
+            ),
+            Cause::Unbalanced(imbalance) => imbalance_sentence(cause, *imbalance),
             Cause::UpToScript => format!(
                 "messages keep reaching {who}, and no fault blocks the way from the nodes that know better: {cause}"
             ),
@@ -277,5 +193,116 @@ impl<'a> Wording<'a> {
                 tenths(*at)
             ),
         }
+    }
+
+    /// Names the nodes that could tell the news, with their state: `ada, who is frozen`.
+    fn down_tellers(self, down: &[NodeId]) -> String {
+        let status = |id: &NodeId| self.run.members().get(*id).map(|it| it.status);
+        let state = match status(&down[0]) {
+            first if down.iter().any(|id| status(id) != first) => "frozen or dead",
+            Some(Status::Frozen) => "frozen",
+            Some(_) => "dead",
+            None => "gone",
+        };
+        format!("{}, who {} {state}", self.names(down), is_or_are(down))
+    }
+
+    /// Returns a clause about the messages on a closed link: `messages from ada to grace are held`.
+    fn fate_at(self, dead_end: DeadEnd) -> String {
+        let link = format!(
+            "from {} to {}",
+            self.name(dead_end.from),
+            self.name(dead_end.to)
+        );
+        match dead_end.barrier {
+            Barrier::Cut => format!("messages keep dying on the cut {link}"),
+            Barrier::Hold(..) | Barrier::HeldMessage(_) => format!("messages {link} are held"),
+            Barrier::Loss(_) => format!("all messages {link} are lost"),
+        }
+    }
+
+    /// Returns a clause that shows that a node once knew what it has forgotten: `ada had heard it at 1.2 s`.
+    fn proof_of_knowledge(self, node: NodeId, forgotten: Forgetting) -> String {
+        let name = self.name(node);
+        match forgotten {
+            Forgetting::Rumor(at) => format!("{name} had heard it at {}", tenths(at)),
+            Forgetting::Request(value) => format!("{name} took the request {value} itself"),
+            Forgetting::Requests(sum) => format!("{name} took requests for {sum} itself"),
+            Forgetting::Death { of, at } => {
+                format!("{name} had dropped {} at {}", self.name(of), tenths(at))
+            }
+        }
+    }
+}
+
+fn is_or_are(nodes: &[NodeId]) -> &'static str {
+    if nodes.len() == 1 { "is" } else { "are" }
+}
+
+/// Returns a clause about the replies that a barrier stops.
+fn fate_of_replies(barrier: Barrier) -> &'static str {
+    match barrier {
+        Barrier::Cut => "the way back is cut",
+        Barrier::Hold(..) | Barrier::HeldMessage(_) => "they are held",
+        Barrier::Loss(_) => "they are all lost",
+    }
+}
+
+/// Returns the sentence for [`Cause::Silent`]. `cause` is its name, and `who` names the nodes that lack the news.
+fn silence_sentence(cause: &str, who: &str, since: Option<SimTime>, is_all_open: bool) -> String {
+    let ways = if is_all_open {
+        "every way".to_owned()
+    } else {
+        format!("a way to {who}")
+    };
+    let time = since.map_or("at all".to_owned(), |at| format!("since {}", tenths(at)));
+    format!("{ways} is open, but {cause} {time}")
+}
+
+/// Returns the sentence for a finding of [`Cause::Lost`] with these copies. `who` names the `nodes` that lack the news.
+fn loss_sentence(finding: &Finding, copies: &[LostCopy], nodes: &[NodeId], who: &str) -> String {
+    let cause = finding.cause.name();
+    let own = copies
+        .iter()
+        .filter(|copy| nodes.len() > 1 || copy.to == nodes[0])
+        .count();
+    let place = if !copies.is_empty() && copies.iter().all(|copy| copy.was_cut) {
+        " while the network was cut"
+    } else {
+        ""
+    };
+    let lost = match own {
+        0 => format!("the messages that would have led to {who} were {cause}"),
+        own => format!(
+            "{} {cause} on the way to {who}{place}",
+            plural(own as u64, "message was", "messages were")
+        ),
+    };
+    match (finding.outlook, own) {
+        (Outlook::Open, _) => lost,
+        (_, 1) => format!("{lost}, and this protocol does not repeat it"),
+        _ => format!("{lost}, and this protocol does not repeat them"),
+    }
+}
+
+/// Returns the sentence for [`Cause::Unbalanced`]. `cause` is its name.
+fn imbalance_sentence(cause: &str, imbalance: Imbalance) -> String {
+    match imbalance {
+        Imbalance::Death => format!(
+            "{cause}: a node has died, and the shares of the others may still have its value"
+        ),
+        Imbalance::Loss(count) => {
+            format!(
+                "{cause}: {} lost, and a share that no other message carries is gone for good",
+                plural(count, "message was", "messages were")
+            )
+        }
+        Imbalance::Duplicates(count) => {
+            format!(
+                "{cause}: {} twice, and a share that is added twice is too much",
+                plural(count, "message came", "messages came")
+            )
+        }
+        Imbalance::Nothing => format!("{cause}, although no message was lost or doubled"),
     }
 }

@@ -1,7 +1,7 @@
 //! The current network faults in words, each with the command that undoes it.
 
 use crate::message::NodeId;
-use crate::network::{LinkSelector, LinkSetting};
+use crate::network::{LinkSelector, LinkSetting, Links};
 use crate::simulation::Simulation;
 
 /// The most faults in the list.
@@ -21,79 +21,89 @@ pub struct Fault {
 #[must_use]
 pub(super) fn faults(run: &Simulation) -> Vec<Fault> {
     let cuts = &run.network().links.cuts;
-    let holds = run.network().holds();
-    let name = |id| run.directory().label(id).to_string();
-    let port = |id| run.directory().address(id).1;
     let mut faults = Vec::new();
     if cuts.is_partitioned() {
-        let mut sides: Vec<u64> = Vec::new();
-        let mut others = 0;
-        for (id, _) in run.members().iter() {
-            match cuts.group(id) {
-                None => others += 1,
-                Some(group) => {
-                    let group = group as usize;
-                    if sides.len() <= group {
-                        sides.resize(group + 1, 0);
-                    }
-                    sides[group] += 1;
-                }
-            }
-        }
-        sides.push(others);
-        // All nodes of a side may have left.
-        let there = sides.iter().filter(|side| **side > 0);
-        let sides: Vec<String> = there.map(ToString::to_string).collect();
-        faults.push(Fault {
-            what: match sides.len() {
-                0 | 1 => "the room is split, but one side is empty".to_owned(),
-                _ => format!(
-                    "the room is split: {} nodes cannot talk to each other",
-                    sides.join(" and ")
-                ),
-            },
-            undo: "heal".to_owned(),
-        });
+        faults.push(partition(run));
     }
     faults.extend(cuts.isolated().iter().map(|id| Fault {
-        what: format!("{} is isolated", name(*id)),
+        what: format!("{} is isolated", run.directory().label(*id)),
         undo: "heal".to_owned(),
     }));
+    faults.extend(closed_links(run, cuts.ways(), "cut", "heal"));
+    faults.extend(closed_links(run, run.network().holds(), "held", "release"));
+    faults.extend(special_settings(run));
+    faults.extend(settings_of_all_links(run.links_by_hand()));
+    faults.truncate(TOLD_MAX);
+    faults
+}
 
-    // A link in words and as in a command. A fault in both directions is told once, at the first of them.
-    let link = |from: NodeId, to: NodeId, is_both_ways: bool| {
-        let (sign, arrow) = if is_both_ways {
-            ("↔", "<->")
-        } else {
-            ("→", "->")
-        };
-        (!is_both_ways || from <= to).then(|| {
-            (
-                format!("{} {sign} {}", name(from), name(to)),
-                format!("{} {arrow} {}", port(from), port(to)),
-            )
-        })
-    };
-    for (ways, state, remedy) in [(cuts.ways(), "cut", "heal"), (holds, "held", "release")] {
-        let links = ways
-            .iter()
-            .filter_map(|&(from, to)| link(from, to, ways.contains(&(to, from))));
-        faults.extend(links.take(TOLD_MAX).map(|(words, link)| Fault {
-            what: format!("{words} is {state}"),
-            undo: format!("{remedy} {link}"),
-        }));
+/// Returns the fault of a room that is split, with the sizes of its sides.
+fn partition(run: &Simulation) -> Fault {
+    let cuts = &run.network().links.cuts;
+    let mut sides: Vec<u64> = Vec::new();
+    let mut others = 0;
+    for (id, _) in run.members().iter() {
+        match cuts.group(id) {
+            None => others += 1,
+            Some(group) => {
+                let group = group as usize;
+                if sides.len() <= group {
+                    sides.resize(group + 1, 0);
+                }
+                sides[group] += 1;
+            }
+        }
     }
+    sides.push(others);
 
-    let links = run.links_by_hand();
-    let special: Vec<_> = links.special().collect();
+    // All nodes of a side may have left.
+    let there = sides.iter().filter(|side| **side > 0);
+    let sides: Vec<String> = there.map(ToString::to_string).collect();
+    Fault {
+        what: match sides.len() {
+            0 | 1 => "the room is split, but one side is empty".to_owned(),
+            _ => format!(
+                "the room is split: {} nodes cannot talk to each other",
+                sides.join(" and ")
+            ),
+        },
+        undo: "heal".to_owned(),
+    }
+}
+
+/// Returns the faults of the links in `ways`, which are all in one `state`, such as "cut". `remedy` is the verb that undoes it.
+fn closed_links(
+    run: &Simulation,
+    ways: &[(NodeId, NodeId)],
+    state: &str,
+    remedy: &str,
+) -> Vec<Fault> {
+    let links = ways
+        .iter()
+        .filter_map(|&(from, to)| LinkName::of(run, from, to, ways.contains(&(to, from))));
+    let faults = links.take(TOLD_MAX).map(|link| Fault {
+        what: format!("{} is {state}", link.in_words),
+        undo: format!("{remedy} {}", link.in_command),
+    });
+    faults.collect()
+}
+
+/// Returns the faults for the settings of single links and nodes.
+fn special_settings(run: &Simulation) -> Vec<Fault> {
+    let name = |id| run.directory().label(id).to_string();
+    let port = |id| run.directory().address(id).1;
+    let special: Vec<_> = run.links_by_hand().special().collect();
     let settings = special.iter().filter_map(|(reach, setting)| {
         let (on, scope) = match *reach {
             LinkSelector::Everywhere => ("everywhere".to_owned(), String::new()),
             LinkSelector::Link(from, to) => {
                 let is_both_ways =
                     special.contains(&(LinkSelector::Link(to, from), setting.clone()));
-                let (words, link) = link(from, to, is_both_ways)?;
-                (format!("on {words}"), format!(" {link}"))
+                let link = LinkName::of(run, from, to, is_both_ways)?;
+                (
+                    format!("on {}", link.in_words),
+                    format!(" {}", link.in_command),
+                )
             }
             LinkSelector::From(from) => (
                 format!("on all links from {}", name(from)),
@@ -109,15 +119,18 @@ pub(super) fn faults(run: &Simulation) -> Vec<Fault> {
             undo: format!("{} default{scope}", setting.verb()),
         })
     });
-    faults.extend(settings.take(TOLD_MAX));
+    settings.take(TOLD_MAX).collect()
+}
 
+/// Returns the faults for the settings of all links that differ from the default, except for the latency.
+fn settings_of_all_links(links: &Links) -> Vec<Fault> {
     let everywhere = [
         LinkSetting::Loss(Some(links.loss)),
         LinkSetting::Duplicate(Some(links.duplicate)),
         LinkSetting::Bandwidth(Some(links.bandwidth())),
         LinkSetting::Order(Some(links.order())),
     ];
-    let at_first = crate::network::Links::default();
+    let at_first = Links::default();
     let is_changed = [
         links.loss != at_first.loss,
         links.duplicate != at_first.duplicate,
@@ -125,10 +138,37 @@ pub(super) fn faults(run: &Simulation) -> Vec<Fault> {
         links.order() != at_first.order(),
     ];
     let changed = everywhere.iter().zip(is_changed).filter(|(_, is)| *is);
-    faults.extend(changed.map(|(setting, _)| Fault {
+    let faults = changed.map(|(setting, _)| Fault {
         what: format!("{setting} everywhere"),
         undo: format!("{} default", setting.verb()),
-    }));
-    faults.truncate(TOLD_MAX);
-    faults
+    });
+    faults.collect()
+}
+
+/// The two ways to write a link.
+struct LinkName {
+    /// For example, `ada ↔ tod`.
+    in_words: String,
+    /// For example, `8001 <-> 8002`.
+    in_command: String,
+}
+
+impl LinkName {
+    /// Names a link. A fault in both directions is told once, so this returns `None` for the second direction.
+    fn of(run: &Simulation, from: NodeId, to: NodeId, is_both_ways: bool) -> Option<Self> {
+        if is_both_ways && from > to {
+            return None;
+        }
+        let (sign, arrow) = if is_both_ways {
+            ("↔", "<->")
+        } else {
+            ("→", "->")
+        };
+        let name = |id| run.directory().label(id);
+        let port = |id| run.directory().address(id).1;
+        Some(Self {
+            in_words: format!("{} {sign} {}", name(from), name(to)),
+            in_command: format!("{} {arrow} {}", port(from), port(to)),
+        })
+    }
 }

@@ -7,6 +7,7 @@ use crate::command::{Command, Memory, Scope, Setting};
 use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::network::{Latency, LinkSetting};
+use crate::search::replay::Step;
 use crate::search::tables::News;
 use crate::settings::{GOSSIP, PEERS, REPICK};
 
@@ -109,27 +110,13 @@ impl Explainer<'_> {
         let step = &self.replay.steps[step_index];
         let nodes = replay.nodes_of(command);
         let names = self.node_names(&nodes);
-        let previous_command = step_index
-            .checked_sub(1)
-            .and_then(|previous| replay.steps[previous].command.as_ref());
         Some(match (command, &nodes[..]) {
             (
                 Command::Request {
                     value: Some(value), ..
                 },
                 [_],
-            ) => {
-                let is_simultaneous = replay.steps[..step_index].iter().any(|earlier| {
-                    earlier.at == step.at
-                        && matches!(earlier.command, Some(Command::Request { .. }))
-                });
-                let time_phrase = if is_simultaneous {
-                    " at the same instant"
-                } else {
-                    ""
-                };
-                format!("{names} gets the request {value}{time_phrase}.")
-            }
+            ) => self.request_sentence(&names, *value, step_index),
             (Command::New { name, .. }, _)
                 if step.at > SimTime::ZERO || self.initial_node_count().is_some() =>
             {
@@ -140,30 +127,9 @@ impl Explainer<'_> {
                 let after_phrase = self.outage_duration_phrase(step_index, |earlier| {
                     matches!(earlier, Command::Kill(_)) && replay.nodes_of(earlier) == nodes
                 });
-                match memory {
-                    Memory::Books => format!(
-                        "{names} restarts{after_phrase}, and has forgotten everything but the books and the peers."
-                    ),
-                    Memory::Blank => {
-                        format!("{names} restarts{after_phrase}, without the books and the peers.")
-                    }
-                    Memory::Amnesia => format!(
-                        "{names} restarts{after_phrase}, without any memory, and counts versions from 1 again."
-                    ),
-                }
+                restart_sentence(&names, &after_phrase, *memory)
             }
-            (Command::Link(..), [node, peers @ ..]) => {
-                let again = if matches!(previous_command, Some(Command::Restart { .. })) {
-                    " again"
-                } else {
-                    ""
-                };
-                format!(
-                    "{} is linked to {}{again}.",
-                    self.node_name(*node),
-                    self.node_names(peers)
-                )
-            }
+            (Command::Link(..), [node, peers @ ..]) => self.link_sentence(*node, peers, step_index),
             (
                 Command::Links(
                     LinkSetting::Latency(Some(Latency::Constant(latency))),
@@ -181,20 +147,11 @@ impl Explainer<'_> {
                 let after_phrase = self.outage_duration_phrase(step_index, |earlier| {
                     matches!(earlier, Command::Freeze(_)) && replay.nodes_of(earlier) == nodes
                 });
-                match step.entries.first().map(|(_, entry)| &entry.what) {
-                    Some(&EventKind::Thawed {
-                        waiting: waiting @ 1..,
-                    }) => {
-                        let waiting_messages =
-                            plural(waiting.into(), "message that has", "messages that have");
-                        format!("{names} thaws{after_phrase}, and gets {waiting_messages} waited.")
-                    }
-                    _ => format!("{names} thaws{after_phrase}."),
-                }
+                thaw_sentence(&names, &after_phrase, step)
             }
             (Command::Partition(groups), _) if groups.len() == 2 => {
-                let [first_side, second_side] =
-                    [0, 1].map(|side| self.node_names(&replay.find_nodes(&groups[side])));
+                let first_side = self.node_names(&replay.find_nodes(&groups[0]));
+                let second_side = self.node_names(&replay.find_nodes(&groups[1]));
                 format!("A partition separates {first_side} from {second_side}.")
             }
             (Command::Cut(link), &[from, to]) if !link.both_ways => {
@@ -210,13 +167,7 @@ impl Explainer<'_> {
                 });
                 format!("The network heals{after_phrase}.")
             }
-            (&Command::Set(Setting::Number(REPICK, period_us)), _) => match period_us {
-                0 => "The favourites stop changing.".to_owned(),
-                _ => format!(
-                    "From now on everyone picks a new favourite every {}.",
-                    Span::from_micros(period_us)
-                ),
-            },
+            (&Command::Set(Setting::Number(REPICK, period_us)), _) => repick_sentence(period_us),
             (&Command::Set(Setting::Number(GOSSIP, round_us @ 1..)), _)
                 if step.at == SimTime::ZERO =>
             {
@@ -233,6 +184,38 @@ impl Explainer<'_> {
         })
     }
 
+    /// Returns the sentence for a request, and says so if an earlier request came at the same instant.
+    fn request_sentence(&self, name: &str, value: u32, step_index: usize) -> String {
+        let steps = &self.replay.steps;
+        let is_simultaneous = steps[..step_index].iter().any(|earlier| {
+            earlier.at == steps[step_index].at
+                && matches!(earlier.command, Some(Command::Request { .. }))
+        });
+        let time_phrase = if is_simultaneous {
+            " at the same instant"
+        } else {
+            ""
+        };
+        format!("{name} gets the request {value}{time_phrase}.")
+    }
+
+    /// Returns the sentence for a new link. Right after a restart, the node is linked "again".
+    fn link_sentence(&self, node: NodeId, peers: &[NodeId], step_index: usize) -> String {
+        let previous_command = step_index
+            .checked_sub(1)
+            .and_then(|previous| self.replay.steps[previous].command.as_ref());
+        let again = if matches!(previous_command, Some(Command::Restart { .. })) {
+            " again"
+        } else {
+            ""
+        };
+        format!(
+            "{} is linked to {}{again}.",
+            self.node_name(node),
+            self.node_names(peers)
+        )
+    }
+
     /// Returns ` after 8s`: the time from the latest command that begins an outage to the step that ends it. Empty if no time has passed.
     fn outage_duration_phrase(
         &self,
@@ -247,5 +230,44 @@ impl Explainer<'_> {
         beginning.map_or(String::new(), |step| {
             format!(" after {}", steps[end_step_index].at.since(step.at))
         })
+    }
+}
+
+/// Returns the sentence for a restart. `after_phrase` says how long the node was dead.
+fn restart_sentence(name: &str, after_phrase: &str, memory: Memory) -> String {
+    match memory {
+        Memory::Books => format!(
+            "{name} restarts{after_phrase}, and has forgotten everything but the books and the peers."
+        ),
+        Memory::Blank => {
+            format!("{name} restarts{after_phrase}, without the books and the peers.")
+        }
+        Memory::Amnesia => format!(
+            "{name} restarts{after_phrase}, without any memory, and counts versions from 1 again."
+        ),
+    }
+}
+
+/// Returns the sentence for the step in which a node thaws. `after_phrase` says how long the node was frozen.
+fn thaw_sentence(name: &str, after_phrase: &str, step: &Step) -> String {
+    match step.entries.first().map(|(_, entry)| &entry.what) {
+        Some(&EventKind::Thawed {
+            waiting: waiting @ 1..,
+        }) => {
+            let waiting_messages = plural(waiting.into(), "message that has", "messages that have");
+            format!("{name} thaws{after_phrase}, and gets {waiting_messages} waited.")
+        }
+        _ => format!("{name} thaws{after_phrase}."),
+    }
+}
+
+/// Returns the sentence for a new period of picking favourites; 0 turns that off.
+fn repick_sentence(period_us: u64) -> String {
+    match period_us {
+        0 => "The favourites stop changing.".to_owned(),
+        _ => format!(
+            "From now on everyone picks a new favourite every {}.",
+            Span::from_micros(period_us)
+        ),
     }
 }
