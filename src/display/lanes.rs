@@ -297,9 +297,6 @@ pub fn lanes(run: &Simulation, live: &Simulation, log: &LaneLog, look: &LaneOpti
     let now = run.now();
     let found = LaneUse::of(run, log, look);
     let (seated, merged) = arrangement::seated(look.arrangement, &claims(run, live, look, &found));
-    let narrator = Narrator::of(live);
-    let members = run.members();
-    let mut places = vec![LanePlace::None; members.len()];
     let mut lanes = Lanes {
         from,
         until,
@@ -310,9 +307,60 @@ pub fn lanes(run: &Simulation, live: &Simulation, log: &LaneLog, look: &LaneOpti
         untold_until: untold_until(live).filter(|at| *at > from),
         ..Lanes::default()
     };
+    for id in &seated {
+        lanes.lanes.push(lane(run, live, look, *id, &found));
+    }
+    if merged > 0 {
+        lanes.lanes.push(shared_lane(merged));
+    }
+
+    let places = lane_places(run, look.arrangement, &seated, merged);
+    let members = run.members();
+    let place_of = |id: NodeId| {
+        members
+            .place(id)
+            .map_or(LanePlace::None, |place| places[place])
+    };
+    let flying = lines_in_flight(run, &place_of, &mut lanes.among);
+    let mut rumors = LatestRumors::new(RUMORS_MAX);
+    let landed = landed_messages(log, look, now, &place_of, &mut rumors, &mut lanes.among);
+    lanes.rumors = rumors_in_words(&rumors, live);
+    choose_lines(&mut lanes, flying, &landed, live, &place_of);
+
+    if look.wants_words {
+        lanes.told = latest_events(live, (from, until.min(now)), &place_of);
+    }
+    lanes
+}
+
+/// Returns the lane that `merged` nodes share.
+fn shared_lane(merged: usize) -> Lane {
+    let name = match merged {
+        1 => "1 other".to_owned(),
+        n => format!("{n} others"),
+    };
+    Lane {
+        id: None,
+        name: name.into(),
+        status: Status::Up,
+        born_at: SimTime::ZERO,
+        idle: Vec::new(),
+        is_pinned: false,
+    }
+}
+
+/// Returns the lane of each node, by its index. The `seated` nodes have their own lanes, and `merged` others share the lane below those.
+fn lane_places(
+    run: &Simulation,
+    arrangement: &Arrangement,
+    seated: &[NodeId],
+    merged: usize,
+) -> Vec<LanePlace> {
+    let members = run.members();
+    let mut places = vec![LanePlace::None; members.len()];
     if merged > 0 {
         for (place, id) in members.ids().iter().enumerate() {
-            if look.arrangement.seat(*id) != Some(LaneSeat::Hidden) {
+            if arrangement.seat(*id) != Some(LaneSeat::Hidden) {
                 places[place] = LanePlace::Shared(seated.len());
             }
         }
@@ -321,35 +369,47 @@ pub fn lanes(run: &Simulation, live: &Simulation, log: &LaneLog, look: &LaneOpti
         if let Some(place) = members.place(*id) {
             places[place] = LanePlace::Own(at);
         }
-        lanes.lanes.push(lane(run, live, look, *id, &found));
     }
-    if merged > 0 {
-        let name = match merged {
-            1 => "1 other".to_owned(),
-            n => format!("{n} others"),
-        };
-        lanes.lanes.push(Lane {
-            id: None,
-            name: name.into(),
-            status: Status::Up,
-            born_at: SimTime::ZERO,
-            idle: Vec::new(),
-            is_pinned: false,
-        });
-    }
-    let place_of = |id: NodeId| {
-        members
-            .place(id)
-            .map_or(LanePlace::None, |place| places[place])
-    };
+    places
+}
+
+/// Returns the lines of the messages in flight, latest first. Messages within the shared lane are only counted, in `among`.
+fn lines_in_flight(
+    run: &Simulation,
+    place_of: &dyn Fn(NodeId) -> LanePlace,
+    among: &mut u64,
+) -> Vec<MessageLine> {
+    let now = run.now();
     let mut flying = Vec::new();
     for flight in run.network().flights_unsorted() {
-        flying.extend(in_flight(flight, now, &place_of, &mut lanes.among));
+        flying.extend(in_flight(flight, now, place_of, among));
     }
     sort::sort_by_key(&mut flying, |line| std::cmp::Reverse(line.number));
-    // First only the data needed to choose among them: there may be a hundred times as many as are drawn.
-    let mut landed = Vec::new();
-    let mut rumors = LatestRumors::new(RUMORS_MAX);
+    flying
+}
+
+/// A message that has ended, with only the data needed to choose among them: there may be a hundred times as many as are drawn.
+struct Landed {
+    /// The number of the log entry about its end.
+    entry: u64,
+    /// The number of the message.
+    message: u64,
+    /// It is no repeat, or it carries the traced rumor.
+    is_strong: bool,
+}
+
+/// Returns the messages between the lanes that have ended, latest first. The same pass over the log collects the `rumors`, and counts the
+/// messages within the shared lane in `among`.
+fn landed_messages(
+    log: &LaneLog,
+    look: &LaneOptions<'_>,
+    now: SimTime,
+    place_of: &dyn Fn(NodeId) -> LanePlace,
+    rumors: &mut LatestRumors,
+    among: &mut u64,
+) -> Vec<Landed> {
+    let (from, until) = look.window;
+    let mut landed: Vec<Landed> = Vec::new();
     // The log entry of a loss may be written before the message would have arrived.
     for end in log.latest_first(from) {
         let is_to_come = end.at > now;
@@ -362,57 +422,83 @@ pub fn lanes(run: &Simulation, live: &Simulation, log: &LaneLog, look: &LaneOpti
         {
             rumors.add(rumor, end);
         }
-        if lanes_between(end.from, end.to, &place_of, &mut lanes.among).is_some() {
-            let is_followed = look.following.is_some() && look.following == end.rumor;
-            let is_strong = !end.is_repeat || is_followed;
-            match landed.last_mut() {
-                // A message with several pieces of news is one line, that of the traced rumor if it is among them.
-                Some((entry, of, was_strong)) if *of == end.message => {
-                    *was_strong |= is_strong;
-                    if is_followed {
-                        *entry = end.entry;
-                    }
+        if lanes_between(end.from, end.to, place_of, among).is_none() {
+            continue;
+        }
+
+        let is_followed = look.following.is_some() && look.following == end.rumor;
+        let is_strong = !end.is_repeat || is_followed;
+        match landed.last_mut() {
+            // A message with several pieces of news is one line, that of the traced rumor if it is among them.
+            Some(last) if last.message == end.message => {
+                last.is_strong |= is_strong;
+                if is_followed {
+                    last.entry = end.entry;
                 }
-                _ => landed.push((end.entry, end.message, is_strong)),
             }
+            _ => landed.push(Landed {
+                entry: end.entry,
+                message: end.message,
+                is_strong,
+            }),
         }
     }
+    landed
+}
+
+/// Returns the id and the description of each rumor to choose from.
+fn rumors_in_words(rumors: &LatestRumors, live: &Simulation) -> Vec<(u64, String)> {
+    let narrator = Narrator::of(live);
     let rumors = rumors.found.iter().filter_map(|found| {
         let (.., message) = ended(live.journal().get(found.entry)?)?;
         Some((found.rumor, narrator.rumor(message?), found.since))
     });
-    let rumors = rumors.collect();
-    lanes.rumors = told_apart(rumors);
+    told_apart(rumors.collect())
+}
+
+/// Gives a diagram its lines: those of all messages, or of every n-th if there are too many.
+fn choose_lines(
+    lanes: &mut Lanes,
+    mut flying: Vec<MessageLine>,
+    landed: &[Landed],
+    live: &Simulation,
+    place_of: &dyn Fn(NodeId) -> LanePlace,
+) {
     // Repeats are left out first, the traced rumor last.
-    let weak = landed.iter().filter(|(.., is_strong)| !is_strong).count();
+    let weak = landed.iter().filter(|end| !end.is_strong).count();
     let every = |lines: usize, most: usize| lines.div_ceil(most).max(1) as u64;
     let of_strong = every(flying.len() + landed.len() - weak, LINES_MAX);
     let of_weak = every(weak, REPEATS_MAX);
     lanes.messages = (flying.len() + landed.len()) as u64;
     lanes.every = (of_strong, of_weak);
+
     flying.retain(|line| is_one_of(line.number, of_strong));
     lanes.lines = flying;
-    for (number, message, is_strong) in landed {
-        if is_one_of(message, if is_strong { of_strong } else { of_weak }) {
-            let entry = live.journal().get(number);
-            let line = entry.and_then(|entry| line(number, entry, now, &place_of));
+    for end in landed {
+        if is_one_of(end.message, if end.is_strong { of_strong } else { of_weak }) {
+            let entry = live.journal().get(end.entry);
+            let line = entry.and_then(|entry| line(end.entry, entry, lanes.now, place_of));
             lanes.lines.extend(line);
         }
     }
-    if look.wants_words {
-        // An event without a node belongs to all lanes.
-        let is_here =
-            |entry: &Entry| entry.node == NOBODY || place_of(entry.node) != LanePlace::None;
-        let end = live.journal().first_after(until.min(now));
-        let latest = live.journal().latest_before(end);
-        let latest = latest.take_while(|(_, entry)| entry.at >= from);
-        lanes.told = latest
-            .filter(|(_, entry)| is_here(entry))
-            .take(TOLD_MAX)
-            .filter_map(|(number, _)| event(live, number))
-            .collect();
-    }
-    lanes
+}
+
+/// Returns the latest events of the lanes in a range of time, at most [`TOLD_MAX`].
+fn latest_events(
+    live: &Simulation,
+    (from, until): Range,
+    place_of: &dyn Fn(NodeId) -> LanePlace,
+) -> Vec<Event> {
+    // An event without a node belongs to all lanes.
+    let is_here = |entry: &Entry| entry.node == NOBODY || place_of(entry.node) != LanePlace::None;
+    let end = live.journal().first_after(until);
+    let latest = live.journal().latest_before(end);
+    let latest = latest.take_while(|(_, entry)| entry.at >= from);
+    latest
+        .filter(|(_, entry)| is_here(entry))
+        .take(TOLD_MAX)
+        .filter_map(|(number, _)| event(live, number))
+        .collect()
 }
 
 /// Returns whether a message is among every n-th. Consecutive numbers often share a sender, so they are mixed: the selection then covers

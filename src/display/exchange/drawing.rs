@@ -50,6 +50,14 @@ pub(crate) struct Drawing {
     pub labels: Vec<Label>,
 }
 
+/// The content of a label that has no place yet.
+struct LabelContent<'a> {
+    /// The number of the rule or the line; may be empty.
+    number: String,
+    words: &'a str,
+    kind: Kind,
+}
+
 /// Places labels one after the other.
 struct Placer {
     taken: Vec<Area>,
@@ -70,11 +78,12 @@ fn number(by: By) -> String {
 
 impl Placer {
     /// Puts a label at the first free one of the positions for its size. Returns whether there was one.
-    fn place(
-        &mut self,
-        (number, words, kind): (String, &str, Kind),
-        positions: &dyn Fn(Size) -> Vec<Spot>,
-    ) -> bool {
+    fn place(&mut self, label: LabelContent<'_>, positions: &dyn Fn(Size) -> Vec<Spot>) -> bool {
+        let LabelContent {
+            number,
+            words,
+            kind,
+        } = label;
         let bar = if matches!(kind, Kind::Gauge(Dial::Bar(_))) {
             6.0
         } else {
@@ -126,7 +135,7 @@ impl Placer {
     }
 
     /// Puts a label beside a node, away from the middle of the picture if it can.
-    fn beside(&mut self, body: Area, label: (String, &str, Kind)) -> bool {
+    fn beside(&mut self, body: Area, label: LabelContent<'_>) -> bool {
         let node = body.centre();
         let away = |position: f64, length: f64| {
             if position < length / 2.0 - 1.0 {
@@ -165,7 +174,7 @@ impl Placer {
     }
 
     /// Puts a label on a line, or else beside it.
-    fn along(&mut self, way: Way, label: (String, &str, Kind)) -> bool {
+    fn along(&mut self, way: Way, label: LabelContent<'_>) -> bool {
         let Way { from, to, .. } = way;
         let length = distance(from, to).max(1e-9);
         let (x, y) = ((from.y - to.y) / length, (to.x - from.x) / length);
@@ -180,6 +189,97 @@ impl Placer {
                 .collect()
         })
     }
+
+    /// Keeps labels off the people. In a large room, only the people who take part count.
+    fn avoid_people(&mut self, view: &ExchangeView, seating: &Bodies, bodies: &[Area]) {
+        let people = bodies
+            .iter()
+            .enumerate()
+            .filter(|(node, _)| seating.seats.len() <= PLANNED_MAX || view.nodes.contains(node));
+        self.taken
+            .extend(people.map(|(_, area)| area.shrunk(-4.0, -4.0)));
+    }
+
+    /// Keeps labels off the spots where messages were lost, and notes the parts of the important arrows.
+    fn avoid_arrows(&mut self, view: &ExchangeView, lines: &[Way]) {
+        for (arrow, way) in view.arrows.iter().zip(lines) {
+            if arrow.is_lost(view.now) {
+                let end = way.at(arrow.progress(view.now));
+                self.taken.push(Area::around(end, (14.0, 14.0)));
+            }
+            if arrow.emphasis != Emphasis::Side {
+                let parts = ALONG.map(|share| Area::around(way.at(share), (LANE_PX, LANE_PX)));
+                self.on_arrows.extend(parts);
+            }
+        }
+    }
+
+    /// Puts the label of each gauge beside its node.
+    fn place_gauges(&mut self, view: &ExchangeView, bodies: &[Area]) {
+        for gauge in &view.gauges {
+            let label = LabelContent {
+                number: String::new(),
+                words: &gauge.words,
+                kind: Kind::Gauge(gauge.dial),
+            };
+            self.beside(body_of(gauge.node, bodies), label);
+        }
+    }
+
+    /// Places the labels of the steps. Each of the latest steps has its words once, in the most important place that is free. The others
+    /// have only their number.
+    fn place_steps(&mut self, view: &ExchangeView, bodies: &[Area], lines: &[Way]) {
+        let mut steps = steps(view);
+        let mut wordless = Vec::new();
+        for (age, remarks) in steps.iter_mut().enumerate() {
+            sort::sort_by_key(remarks, |remark| remark.emphasis);
+            let mut needs_words = age < WORDED_STEPS;
+            for remark in &*remarks {
+                if needs_words && self.place_remark(remark, remark.words, view, bodies, lines) {
+                    needs_words = false;
+                } else if age < WORDED_STEPS || matches!(remark.anchor, Anchor::Arrow(_)) {
+                    wordless.push(remark);
+                }
+            }
+        }
+        for remark in wordless
+            .into_iter()
+            .filter(|remark| lines.len() <= NUMBERED_MAX && matches!(remark.by, By::Rule(_)))
+        {
+            self.place_remark(remark, "", view, bodies, lines);
+        }
+    }
+
+    /// Puts the label of a remark, with these words, at its node or its arrow. Returns whether there was a free position.
+    fn place_remark(
+        &mut self,
+        remark: &Remark<'_>,
+        words: &str,
+        view: &ExchangeView,
+        bodies: &[Area],
+        lines: &[Way],
+    ) -> bool {
+        let label = LabelContent {
+            number: number(remark.by),
+            words,
+            kind: Kind::Step(remark.emphasis),
+        };
+        match remark.anchor {
+            Anchor::Node(node) => self.beside(body_of(node, bodies), label),
+            Anchor::Arrow(index) => {
+                let is_placed = self.along(lines[index], label);
+                if let Some(label) = self.labels.last_mut().filter(|_| is_placed) {
+                    label.ends = Some((view.arrows[index].from, view.arrows[index].to));
+                }
+                is_placed
+            }
+        }
+    }
+}
+
+/// Returns the area of a node's body; an empty one if the node has no seat.
+fn body_of(node: usize, bodies: &[Area]) -> Area {
+    bodies.get(node).copied().unwrap_or_default()
 }
 
 /// What a node or a message does in a step.
@@ -236,6 +336,27 @@ fn steps(view: &ExchangeView) -> Vec<Vec<Remark<'_>>> {
     steps
 }
 
+/// Returns the line of the arrow at an index. Arrows in the same direction on one link take turns in three lanes.
+fn arrow_line(arrows: &[ArrowView], index: usize, seating: &Bodies, size: Size) -> Way {
+    let arrow = &arrows[index];
+    let lane = arrows[..index]
+        .iter()
+        .filter(|other| (other.from, other.to) == (arrow.from, arrow.to))
+        .count()
+        % 3;
+    let (from, to) = seating.between(arrow.from, arrow.to).unwrap_or_default();
+    let (from, to) = shifted((from, to), LANE_PX * (lane as f64 + 0.8));
+
+    // Beside the middle line, an end may have moved onto its person.
+    let outside = |end: Spot, other: Spot| {
+        let mut spots = (0..20).map(|step| end.towards(other, f64::from(step) * 0.02));
+        spots
+            .find(|spot| seating.person_at(*spot, 4.0).is_none())
+            .unwrap_or(end)
+    };
+    clear_way(outside(from, to), outside(to, from), seating, size)
+}
+
 /// Returns the least bent way that stays in the picture and touches nobody; a straight one if there is none, or the room is large.
 fn clear_way(from: Spot, to: Spot, seating: &Bodies, size: Size) -> Way {
     const PIECES: u8 = 8;
@@ -281,8 +402,11 @@ impl Drawing {
         size: Size,
         text: f64,
     ) -> Self {
-        let areas: Vec<Area> = seating.areas().collect();
-        let body = |node: usize| areas.get(node).copied().unwrap_or_default();
+        let lines: Vec<Way> = (0..view.arrows.len())
+            .map(|index| arrow_line(&view.arrows, index, seating, size))
+            .collect();
+        let bodies: Vec<Area> = seating.areas().collect();
+
         let mut placer = Placer {
             taken: names,
             on_arrows: Vec::new(),
@@ -290,93 +414,10 @@ impl Drawing {
             text,
             labels: Vec::new(),
         };
-        let people = areas
-            .iter()
-            .enumerate()
-            .filter(|(node, _)| seating.seats.len() <= PLANNED_MAX || view.nodes.contains(node));
-        placer
-            .taken
-            .extend(people.map(|(_, area)| area.shrunk(-4.0, -4.0)));
-
-        let line = |(index, arrow): (usize, &ArrowView)| {
-            let lane = view.arrows[..index]
-                .iter()
-                .filter(|other| (other.from, other.to) == (arrow.from, arrow.to))
-                .count()
-                % 3;
-            let (from, to) = seating.between(arrow.from, arrow.to).unwrap_or_default();
-            let (from, to) = shifted((from, to), LANE_PX * (lane as f64 + 0.8));
-
-            // Beside the middle line, an end may have moved onto its person.
-            let outside = |end: Spot, other: Spot| {
-                let mut spots = (0..20).map(|step| end.towards(other, f64::from(step) * 0.02));
-                spots
-                    .find(|spot| seating.person_at(*spot, 4.0).is_none())
-                    .unwrap_or(end)
-            };
-            clear_way(outside(from, to), outside(to, from), seating, size)
-        };
-        let lines: Vec<Way> = view.arrows.iter().enumerate().map(line).collect();
-        for (arrow, way) in view
-            .arrows
-            .iter()
-            .zip(&lines)
-            .filter(|(arrow, _)| arrow.is_lost(view.now))
-        {
-            placer
-                .taken
-                .push(Area::around(way.at(arrow.progress(view.now)), (14.0, 14.0)));
-        }
-
-        for (_, way) in view
-            .arrows
-            .iter()
-            .zip(&lines)
-            .filter(|(arrow, _)| arrow.emphasis != Emphasis::Side)
-        {
-            placer
-                .on_arrows
-                .extend(ALONG.map(|share| Area::around(way.at(share), (LANE_PX, LANE_PX))));
-        }
-        for gauge in &view.gauges {
-            placer.beside(
-                body(gauge.node),
-                (String::new(), &gauge.words, Kind::Gauge(gauge.dial)),
-            );
-        }
-        let mut place = |remark: &Remark<'_>, words: &str| {
-            let label = (number(remark.by), words, Kind::Step(remark.emphasis));
-            match remark.anchor {
-                Anchor::Node(node) => placer.beside(body(node), label),
-                Anchor::Arrow(index) => {
-                    let is_placed = placer.along(lines[index], label);
-                    if let Some(label) = placer.labels.last_mut().filter(|_| is_placed) {
-                        label.ends = Some((view.arrows[index].from, view.arrows[index].to));
-                    }
-                    is_placed
-                }
-            }
-        };
-        // Each of the latest steps has its words once, in the most important place that is free. The others have only their number.
-        let mut steps = steps(view);
-        let mut wordless = Vec::new();
-        for (age, remarks) in steps.iter_mut().enumerate() {
-            sort::sort_by_key(remarks, |remark| remark.emphasis);
-            let mut needs_words = age < WORDED_STEPS;
-            for remark in &*remarks {
-                if needs_words && place(remark, remark.words) {
-                    needs_words = false;
-                } else if age < WORDED_STEPS || matches!(remark.anchor, Anchor::Arrow(_)) {
-                    wordless.push(remark);
-                }
-            }
-        }
-        for remark in wordless
-            .into_iter()
-            .filter(|remark| lines.len() <= NUMBERED_MAX && matches!(remark.by, By::Rule(_)))
-        {
-            place(remark, "");
-        }
+        placer.avoid_people(view, seating, &bodies);
+        placer.avoid_arrows(view, &lines);
+        placer.place_gauges(view, &bodies);
+        placer.place_steps(view, &bodies, &lines);
         Self {
             lines,
             labels: placer.labels,

@@ -2,7 +2,7 @@
 
 use super::inset::Inset;
 use super::words::{book, name};
-use super::{Exchange, Loss, Step};
+use super::{Arrow, Exchange, Loss, Step};
 use crate::base::english::plural;
 use crate::base::time::{SimTime, Span};
 use crate::display::people::colours;
@@ -101,10 +101,20 @@ pub(crate) struct ExchangeView {
     pub inset: Option<Inset>,
 }
 
-impl ExchangeView {
-    pub(crate) fn of(exchange: &Exchange, run: &Simulation) -> Self {
-        let now = run.now();
-        let members = run.members();
+/// How far an exchange has come at one instant.
+struct Progress<'a> {
+    now: SimTime,
+    is_over: bool,
+    /// The steps so far.
+    steps: &'a [Step],
+    /// The last [`RECENT_STEPS`] of those.
+    recent: &'a [Step],
+    /// The current step, with all others that its node takes at the same instant; empty if the exchange is over.
+    latest: Vec<&'a Step>,
+}
+
+impl<'a> Progress<'a> {
+    fn of(exchange: &'a Exchange, now: SimTime) -> Self {
         let steps = exchange.steps_by(now);
         let is_over = now >= exchange.end();
         let recent = &steps[steps.len().saturating_sub(RECENT_STEPS)..];
@@ -113,140 +123,77 @@ impl ExchangeView {
         } else {
             exchange.steps_at(now)
         };
-        let emphasis = |act: usize, is_on_path: bool| match (
-            latest.iter().any(|step| step.act == act && !step.is_loss),
-            is_on_path,
-        ) {
-            (true, _) => Emphasis::Latest,
-            (false, true) => Emphasis::Main,
-            (false, false) => Emphasis::Side,
-        };
-        let rules = || {
-            steps
-                .iter()
-                .filter_map(|step| Some(exchange.rule_of(step)?.0))
-        };
-        let mut lit_rules: Vec<u8> = latest
+        Self {
+            now,
+            is_over,
+            steps,
+            recent,
+            latest,
+        }
+    }
+
+    /// Returns the emphasis of the arrows or the note of an act.
+    fn emphasis(&self, act: usize, is_on_path: bool) -> Emphasis {
+        if self
+            .latest
             .iter()
-            .filter_map(|step| Some(exchange.rule_of(step)?.0))
+            .any(|step| step.act == act && !step.is_loss)
+        {
+            Emphasis::Latest
+        } else if is_on_path {
+            Emphasis::Main
+        } else {
+            Emphasis::Side
+        }
+    }
+
+    /// Returns whether an act is one of the recent or the latest steps.
+    fn is_recent(&self, act: usize) -> bool {
+        let mut steps = self.recent.iter().chain(self.latest.iter().copied());
+        steps.any(|step| step.act == act && !step.is_loss)
+    }
+}
+
+impl ExchangeView {
+    pub(crate) fn of(exchange: &Exchange, run: &Simulation) -> Self {
+        let progress = Progress::of(exchange, run.now());
+        let rule_number = |step: &Step| Some(exchange.rule_of(step)?.0);
+        let applied_rules: Vec<u8> = progress.steps.iter().filter_map(rule_number).collect();
+        let mut lit_rules: Vec<u8> = progress
+            .latest
+            .iter()
+            .copied()
+            .filter_map(rule_number)
             .collect();
-        if lit_rules.is_empty() && !is_over {
-            lit_rules.extend(rules().next_back());
+        if lit_rules.is_empty() && !progress.is_over {
+            lit_rules.extend(applied_rules.last().copied());
         }
         let mut view = Self {
             title: exchange.title.clone(),
-            now,
-            is_over,
+            now: progress.now,
+            is_over: progress.is_over,
             lit_rules,
-            applied_rules: rules().collect(),
+            applied_rules,
             inset: Inset::of(exchange, run),
             ..Self::default()
         };
 
-        for arrow in exchange
-            .arrows
-            .iter()
-            .filter(|arrow| exchange.acts[arrow.act].at <= now)
-        {
-            let act = &exchange.acts[arrow.act];
-            let Some((from, to)) = members.place(act.node).zip(members.place(arrow.to)) else {
-                continue;
-            };
-            view.take_part([from, to]);
-            let leads_on = exchange
-                .path
-                .iter()
-                .any(|act| exchange.acts[*act].arrival == Some(arrow.number));
-            let is_on_path = leads_on
-                || exchange.path.contains(&arrow.act)
-                    && (arrow.act == exchange.path[0] || act.sent.len() == 1);
-            let is_recent = recent
-                .iter()
-                .chain(latest.iter().copied())
-                .any(|step| step.act == arrow.act && !step.is_loss);
-            // The ways of news stay, and its repeats go. Other exchanges are short enough to be seen whole.
-            if is_on_path
-                || is_recent && !is_over
-                || arrow.is_news
-                || exchange.news.is_none() && exchange.arrows.len() <= 20
-            {
-                let is_silent = members
-                    .get(act.node)
-                    .is_some_and(|it| it.status != Status::Up);
-                let words =
-                    if now >= arrow.arrives_at + OLD && (is_silent || exchange.arrows.len() == 1) {
-                        format!(
-                            "{}, {:.0} s ago",
-                            arrow.words,
-                            now.since(arrow.arrives_at).as_secs_f64()
-                        )
-                    } else {
-                        arrow.words.clone()
-                    };
-                view.arrows.push(ArrowView {
-                    from,
-                    to,
-                    by: act.by,
-                    words,
-                    sent_at: act.at,
-                    arrives_at: arrow.arrives_at,
-                    loss: arrow.loss,
-                    emphasis: emphasis(arrow.act, is_on_path),
-                });
-            }
-        }
+        view.add_arrows(exchange, run, &progress);
         view.thin_out(if exchange.news.is_some() {
             ARROWS_MAX
         } else {
             SIDE_ARROWS_MAX
         });
-
-        let is_told = |step: &&Step| !step.is_loss;
-        for step in steps.iter().filter(is_told) {
-            let act = &exchange.acts[step.act];
-            let Some(node) = members.place(act.node) else {
-                continue;
-            };
-            view.take_part([node]);
-            let is_on_path = exchange.path.contains(&step.act);
-            // A hollow disc that fills says that a node has learned the news.
-            let is_worth_words = act.sent.is_empty() && act.has_effect() && !act.does.is_empty();
-            view.notes.retain(|note| {
-                note.node != node
-                    || !is_worth_words && note.emphasis == Emphasis::Main && act.sent.is_empty()
-            });
-            if is_worth_words
-                && !is_over
-                && (is_on_path || exchange.news.is_none() || recent.contains(step))
-                && still_holds(act, run)
-            {
-                view.notes.push(NoteView {
-                    node,
-                    at: act.at,
-                    by: act.by,
-                    does: act.does,
-                    words: step.phrase.clone(),
-                    emphasis: emphasis(step.act, is_on_path),
-                });
-            }
+        view.add_notes(exchange, run, &progress);
+        if progress.steps.is_empty() {
+            return view;
         }
-        if run.is_marked() && !steps.is_empty() {
-            view.add_links(exchange, run, recent[0].at);
+
+        if run.is_marked() {
+            view.add_links(exchange, run, progress.recent[0].at);
             view.add_gauges(exchange, run);
         }
-        view.hearers = exchange
-            .news
-            .filter(|_| !steps.is_empty())
-            .and_then(|news| {
-                let ports = members.ids().iter().map(|id| id.port().unwrap_or(0));
-                let has_heard = members
-                    .values()
-                    .map(|member| member.node.known_version(news.origin) >= Some(news.version));
-                Some((
-                    colours(ports)[members.place(news.origin)?],
-                    has_heard.collect(),
-                ))
-            });
+        view.hearers = hearers(exchange, run);
         view
     }
 
@@ -256,6 +203,73 @@ impl ExchangeView {
             && self.hearers.is_none()
             && !self.nodes.is_empty()
             && !self.nodes.contains(&node)
+    }
+
+    /// Adds the arrows of the messages that have been sent so far and are still worth showing.
+    fn add_arrows(&mut self, exchange: &Exchange, run: &Simulation, progress: &Progress<'_>) {
+        let members = run.members();
+        for arrow in &exchange.arrows {
+            let act = &exchange.acts[arrow.act];
+            if act.at > progress.now {
+                continue;
+            }
+            let Some((from, to)) = members.place(act.node).zip(members.place(arrow.to)) else {
+                continue;
+            };
+            self.take_part([from, to]);
+
+            let is_on_path = is_arrow_on_path(exchange, arrow);
+            // The ways of news stay, and its repeats go. Other exchanges are short enough to be seen whole.
+            if is_on_path
+                || progress.is_recent(arrow.act) && !progress.is_over
+                || arrow.is_news
+                || exchange.news.is_none() && exchange.arrows.len() <= 20
+            {
+                self.arrows.push(ArrowView {
+                    from,
+                    to,
+                    by: act.by,
+                    words: arrow_words(exchange, arrow, run),
+                    sent_at: act.at,
+                    arrives_at: arrow.arrives_at,
+                    loss: arrow.loss,
+                    emphasis: progress.emphasis(arrow.act, is_on_path),
+                });
+            }
+        }
+    }
+
+    /// Adds the notes about what nodes have done without sending anything.
+    fn add_notes(&mut self, exchange: &Exchange, run: &Simulation, progress: &Progress<'_>) {
+        let members = run.members();
+        for step in progress.steps.iter().filter(|step| !step.is_loss) {
+            let act = &exchange.acts[step.act];
+            let Some(node) = members.place(act.node) else {
+                continue;
+            };
+            self.take_part([node]);
+            let is_on_path = exchange.path.contains(&step.act);
+            // A hollow disc that fills says that a node has learned the news.
+            let is_worth_words = act.sent.is_empty() && act.has_effect() && !act.does.is_empty();
+            self.notes.retain(|note| {
+                note.node != node
+                    || !is_worth_words && note.emphasis == Emphasis::Main && act.sent.is_empty()
+            });
+            if is_worth_words
+                && !progress.is_over
+                && (is_on_path || exchange.news.is_none() || progress.recent.contains(step))
+                && still_holds(act, run)
+            {
+                self.notes.push(NoteView {
+                    node,
+                    at: act.at,
+                    by: act.by,
+                    does: act.does,
+                    words: step.phrase.clone(),
+                    emphasis: progress.emphasis(step.act, is_on_path),
+                });
+            }
+        }
     }
 
     /// Lets earlier arrows recede, and keeps only so many of those beside the main way.
@@ -385,6 +399,42 @@ impl ExchangeView {
                 .extend(gauge.map(|(dial, words)| Gauge { node, dial, words }));
         }
     }
+}
+
+/// Returns whether an arrow is on the way to the step that was asked for.
+fn is_arrow_on_path(exchange: &Exchange, arrow: &Arrow) -> bool {
+    let leads_on = exchange
+        .path
+        .iter()
+        .any(|act| exchange.acts[*act].arrival == Some(arrow.number));
+    let is_only_message = exchange.acts[arrow.act].sent.len() == 1;
+    leads_on
+        || exchange.path.contains(&arrow.act) && (arrow.act == exchange.path[0] || is_only_message)
+}
+
+/// Returns the words of an arrow, with its age if it is [`OLD`] and could be taken for a current one.
+fn arrow_words(exchange: &Exchange, arrow: &Arrow, run: &Simulation) -> String {
+    let now = run.now();
+    let sender = run.members().get(exchange.acts[arrow.act].node);
+    let is_silent = sender.is_some_and(|it| it.status != Status::Up);
+    if now >= arrow.arrives_at + OLD && (is_silent || exchange.arrows.len() == 1) {
+        let age = now.since(arrow.arrives_at).as_secs_f64();
+        format!("{}, {age:.0} s ago", arrow.words)
+    } else {
+        arrow.words.clone()
+    }
+}
+
+/// Returns the colour of the origin of an exchange's news, and whether each node has heard that news.
+fn hearers(exchange: &Exchange, run: &Simulation) -> Option<(usize, Vec<bool>)> {
+    let news = exchange.news?;
+    let members = run.members();
+    let ports = members.ids().iter().map(|id| id.port().unwrap_or(0));
+    let colour = colours(ports)[members.place(news.origin)?];
+    let has_heard = members
+        .values()
+        .map(|member| member.node.known_version(news.origin) >= Some(news.version));
+    Some((colour, has_heard.collect()))
 }
 
 /// Returns whether the node of an act is alive, and has not changed its mind since about the node that the act was about.

@@ -24,6 +24,7 @@ use crate::experiments::resilience::Resilience;
 use crate::experiments::seeds::{BandJob, SeedsKey};
 use crate::history::rumor_replay::RumorReplay;
 use crate::history::runs::{History, PastView, RunId};
+use crate::message::NodeId;
 use crate::page::action::View;
 use crate::page::panels::SeedRunsStatus;
 use crate::simulation::{Simulation, Status};
@@ -111,6 +112,109 @@ impl ChartState {
         let survival = self.survival.as_ref();
         let survival = survival.and_then(|(_, survival)| survival.as_ref());
         survival.is_some_and(|survival| !survival.is_over())
+    }
+
+    /// Updates the selection list: the latest rumors with news, and the `followed` one.
+    fn refresh_offered(&mut self, live: &Simulation, followed: Option<u64>) {
+        let followed = followed.and_then(|rumor| Some((rumor, self.rumors.get(rumor)?)));
+        let mut latest: Vec<_> = self.rumors.with_news().take(OFFERED_MAX).collect();
+        latest.extend(followed.filter(|followed| !latest.contains(followed)));
+
+        let narrator = Narrator::of(live);
+        let began = |entry| live.journal().get(entry).map(|entry| entry.at);
+        let latest = latest.into_iter().map(|(rumor, heading)| {
+            let since = began(heading.entry).unwrap_or(SimTime::ZERO);
+            (rumor, narrator.rumor(&heading.message), since)
+        });
+        let offered = told_apart(latest.collect());
+        keep_if_equal(&mut self.offered, offered);
+    }
+
+    /// Drops the runs with other seeds, unless they were started for this key.
+    fn drop_outdated_seeds(&mut self, seeds_key: SeedsKey) {
+        if self.job.take_if(|(of, _)| *of != seeds_key).is_some() {
+            self.band = None;
+        }
+        if self.job.is_none() {
+            // A refused job may be possible now.
+            self.seeds = SeedRunsStatus::None;
+        }
+    }
+
+    /// Adds the measures of the whole run to the curves, and the charts that only some protocols have.
+    fn add_measures(&mut self, curves: &mut Curves, live: &Simulation, selected: Option<NodeId>) {
+        self.absences.read(live);
+        curves.measures = Some(Values::of(live, &self.absences, None));
+        if live.choice().about_membership().keeps_watch {
+            self.add_detection(curves, live, selected);
+        }
+        if live.choice().about().chooses_links {
+            let (per, _) = stretch(curves.from, curves.until, live.round());
+            curves.costs = costs(&self.rumors, per);
+        }
+    }
+
+    /// Adds the charts of failure detection to the curves. The statistics are cached until the absences change.
+    fn add_detection(&mut self, curves: &mut Curves, live: &Simulation, selected: Option<NodeId>) {
+        let revision = self.absences.revision();
+        let detected = match self.detected.take() {
+            Some((of, detected)) if of == revision => detected,
+            _ => self.absences.detection(live).map(Rc::new),
+        };
+        curves.detection.clone_from(&detected);
+        self.detected = Some((revision, detected));
+        let doubted = self.absences.doubted(live, selected);
+        curves.doubt = doubted.map(Rc::new);
+        let window = (curves.from, curves.until);
+        curves.alarms = FalseAlarms::new(self.absences.alarms(), window, live);
+    }
+
+    /// Starts to try failures in copies of the run, unless that has been started at this step already.
+    fn begin_trying_failures(&mut self, live: &Simulation) {
+        let steps = live.steps();
+        if self.survival.as_ref().is_some_and(|(of, _)| *of == steps) {
+            return;
+        }
+        let survival = Resilience::new(live);
+        if survival.is_none() {
+            self.aftermath = None;
+        }
+        self.survival = Some((steps, survival));
+    }
+
+    /// Works for a moment on the state at the beginning of the rumor, unless that state is known. [`Self::look_back`] does the rest.
+    fn find_state_before_rumor(&mut self, history: &History) {
+        if let Some(spread) = &self.spread
+            && self.before.is_none()
+        {
+            let began_at = spread.began_at;
+            let looking_back = self
+                .looking_back
+                .get_or_insert_with(|| history.begin_past_view(began_at));
+            self.before = looking_back.advance(history, LOOKING_BACK);
+            if self.before.is_some() {
+                self.looking_back = None;
+            }
+        }
+    }
+
+    /// Adds the predicted spread of the rumor to the curves, once the state at its beginning is known. The prediction is cached.
+    fn add_prediction(&mut self, curves: &mut Curves, live: &Simulation) {
+        let (Some(spread), Some(before)) = (&self.spread, &self.before) else {
+            return;
+        };
+        let until = curves.until;
+        let key = (
+            spread.happened.len() + live.commands().len(),
+            until,
+            live.settings().round_began(live.now()),
+        );
+        let predicted = match self.predicted.take() {
+            Some((of, predicted)) if of == key => predicted,
+            _ => Rc::new(predict(before, live, spread, until)),
+        };
+        curves.prediction = Some(Rc::clone(&predicted));
+        self.predicted = Some((key, predicted));
     }
 }
 
@@ -224,122 +328,69 @@ impl Model {
         }
         self.refresh_rumors();
         self.find_rumor();
+        if self.stage.view == View::Tree {
+            self.refresh_tree();
+        } else {
+            self.refresh_curves();
+        }
+    }
+
+    /// Updates the tree and its selection list, unless the run and the rumor are unchanged.
+    fn refresh_tree(&mut self) {
+        let live = self.session.history.current().live();
+        let charts = &mut self.charts;
+        // The tree shows the whole run, independent of the position in it.
+        let told = |spread: &Spread| (spread.rumor, spread.is_whole, spread.happened.len());
+        let of = Some((live.steps(), charts.spread.as_ref().map(told)));
+        if std::mem::replace(&mut charts.tree_of, of) == of {
+            return;
+        }
+
+        charts.refresh_offered(live, self.selection.rumor);
+        let tree = charts
+            .spread
+            .as_ref()
+            .map_or_else(Tree::default, |spread| Tree::in_run(spread, live));
+        keep_if_equal(&mut charts.tree, tree);
+    }
+
+    /// Updates the charts of all news or of one rumor, and their selection list.
+    fn refresh_curves(&mut self) {
         let history = &self.session.history;
         let live = history.current().live();
         let is_all = self.shows_all_news();
         let charts = &mut self.charts;
-        if self.stage.view == View::Tree {
-            // The tree shows the whole run, independent of the position in it.
-            let told = |spread: &Spread| (spread.rumor, spread.is_whole, spread.happened.len());
-            let of = Some((live.steps(), charts.spread.as_ref().map(told)));
-            if std::mem::replace(&mut charts.tree_of, of) == of {
-                return;
-            }
-        }
-        let narrator = Narrator::of(live);
-        let words = |message| capital(&narrator.rumor(message));
-        let offered: Vec<(u64, String)> = {
-            let followed = self
-                .selection
-                .rumor
-                .and_then(|rumor| Some((rumor, charts.rumors.get(rumor)?)));
-            let mut latest: Vec<_> = charts.rumors.with_news().take(OFFERED_MAX).collect();
-            latest.extend(followed.filter(|followed| !latest.contains(followed)));
-            let began = |entry| live.journal().get(entry).map(|entry| entry.at);
-            let latest = latest.into_iter().map(|(rumor, heading)| {
-                let since = began(heading.entry).unwrap_or(SimTime::ZERO);
-                (rumor, narrator.rumor(&heading.message), since)
-            });
-            told_apart(latest.collect())
-        };
-        keep_if_equal(&mut charts.offered, offered);
-        if self.stage.view == View::Tree {
-            let tree = charts
-                .spread
-                .as_ref()
-                .map_or_else(Tree::default, |spread| Tree::in_run(spread, live));
-            keep_if_equal(&mut charts.tree, tree);
-            return;
-        }
-        let spread = charts.spread.as_ref().filter(|_| !is_all);
-        let seeds_key = SeedsKey {
+        charts.refresh_offered(live, self.selection.rumor);
+
+        let rumor = charts.spread.as_ref().map(|spread| spread.rumor);
+        charts.drop_outdated_seeds(SeedsKey {
             run: history.current().id,
             commands: live.commands().len(),
-            rumor: spread.map(|spread| spread.rumor),
-        };
-        if charts.job.take_if(|(of, _)| *of != seeds_key).is_some() {
-            charts.band = None;
-        }
-        if charts.job.is_none() {
-            // A refused job may be possible now.
-            charts.seeds = SeedRunsStatus::None;
-        }
+            rumor: rumor.filter(|_| !is_all),
+        });
+
+        let spread = charts.spread.as_ref().filter(|_| !is_all);
         let wanted = ChartInputs {
             live,
             spread,
             range: self.selection.range,
             band: charts.band.as_ref(),
         };
-        let about = spread.map_or("All news".to_owned(), |spread| words(&spread.message));
+        let about = match spread {
+            Some(spread) => capital(&Narrator::of(live).rumor(&spread.message)),
+            None => "All news".to_owned(),
+        };
         let mut curves = wanted.curves(about, charts.offered.to_vec());
+
         if is_all {
-            charts.absences.read(live);
-            curves.measures = Some(Values::of(live, &charts.absences, None));
-        }
-        if is_all && live.choice().about_membership().keeps_watch {
-            let revision = charts.absences.revision();
-            let detected = match charts.detected.take() {
-                Some((of, detected)) if of == revision => detected,
-                _ => charts.absences.detection(live).map(Rc::new),
-            };
-            curves.detection.clone_from(&detected);
-            charts.detected = Some((revision, detected));
-            let doubted = charts.absences.doubted(live, self.selection.node);
-            curves.doubt = doubted.map(Rc::new);
-            let window = (curves.from, curves.until);
-            curves.alarms = FalseAlarms::new(charts.absences.alarms(), window, live);
-        }
-        if is_all {
-            if live.choice().about().chooses_links {
-                let (per, _) = stretch(curves.from, curves.until, live.round());
-                curves.costs = costs(&charts.rumors, per);
-            }
-            let steps = live.steps();
-            let is_tried = charts.survival.as_ref().is_some_and(|(of, _)| *of == steps);
-            if !is_tried && !self.session.is_moving() {
-                let survival = Resilience::new(live);
-                if survival.is_none() {
-                    charts.aftermath = None;
-                }
-                charts.survival = Some((steps, survival));
+            charts.add_measures(&mut curves, live, self.selection.node);
+            if !self.session.is_moving() {
+                charts.begin_trying_failures(live);
             }
             curves.aftermath.clone_from(&charts.aftermath);
-        }
-        if let Some(spread) = spread
-            && charts.before.is_none()
-        {
-            let began_at = spread.began_at;
-            let looking_back = charts
-                .looking_back
-                .get_or_insert_with(|| history.begin_past_view(began_at));
-            charts.before = looking_back.advance(history, LOOKING_BACK);
-            if charts.before.is_some() {
-                charts.looking_back = None;
-            }
-        }
-        if let (Some(spread), Some(before)) = (spread, &charts.before) {
-            let (_, until) = wanted.window();
-            let key = (
-                spread.happened.len() + live.commands().len(),
-                until,
-                live.settings().round_began(live.now()),
-            );
-            let predicted = match charts.predicted.take() {
-                Some((of, predicted)) if of == key => predicted,
-                _ => Rc::new(predict(before, live, spread, until)),
-            };
-            curves.prediction = Some(Rc::clone(&predicted));
-            charts.predicted = Some((key, predicted));
+        } else {
+            charts.find_state_before_rumor(history);
+            charts.add_prediction(&mut curves, live);
         }
         keep_if_equal(&mut charts.curves, curves);
     }
