@@ -94,122 +94,166 @@ pub(super) fn lex(
     is_exact: bool,
     is_keyword: fn(&str) -> bool,
 ) -> Result<Cut, SyntaxError> {
-    let mut tokens: Vec<Placed> = Vec::new();
-    let mut notes = Vec::new();
-    let mut note = |sentence: String| {
-        if !notes.contains(&sentence) {
-            notes.push(sentence);
-        }
+    let mut lexer = Lexer {
+        is_exact,
+        is_keyword,
+        tokens: Vec::new(),
+        notes: Vec::new(),
     };
     let mut at = 0;
     while let Some(c) = line[at..].chars().next() {
         let rest = &line[at..];
-        if c.is_whitespace() {
-            at += c.len_utf8();
-            continue;
-        }
         if c == '#' {
             break;
         }
-        if !is_exact {
-            let is_prompt = tokens.is_empty() && matches!(c, '$' | '>' | '❯' | '%');
-            if is_prompt {
-                note(format!("the {c} at the beginning was left out"));
-            }
-            if is_invisible(c) && c != '\u{feff}' {
-                note(UNSEEN.to_owned());
-            }
-            let is_equals = is_equals(&tokens, rest);
-            if is_equals {
-                note(format!("the {c} was left out"));
-            }
-            if is_prompt || is_equals || is_invisible(c) || continues(rest) {
-                at += c.len_utf8();
-                continue;
-            }
+        if c.is_whitespace() || !is_exact && lexer.leaves_out(c, rest) {
+            at += c.len_utf8();
+            continue;
         }
-        let known = if is_exact {
-            &MARKS[..OWN_MARKS]
-        } else {
-            &MARKS
-        };
-        let mark = known.iter().find(|(sign, _)| rest.starts_with(sign));
-        let is_script =
-            matches!(&tokens[..], [.., verb, _] if verb.token == Token::Word("script".to_owned()));
-        let (token, length) = match c {
-            '`' if is_script && let Some((code, length)) = fenced(rest) => {
-                (Token::Text(code.to_owned()), length)
-            }
-            _ if let Some(&(sign, mark)) = mark => {
-                if sign != mark {
-                    note(format!("{sign} was taken for {mark}"));
-                }
-                (Token::Mark(mark), sign.len())
-            }
-            _ if opens(c, is_exact) && !(c == '`' && rest.starts_with("```")) => {
-                let (text, length) = quoted_text(rest).map_err(|mut error| {
-                    error.sentence += match c {
-                        '\'' | '‘' | '‚' => {
-                            "; if it belongs to the title, put all of it in double quotes"
-                        }
-                        _ => "",
-                    };
-                    error.shifted(at)
-                })?;
-                let written = &rest[..length];
-                match c {
-                    '"' => {}
-                    '\'' => note("single quotes were taken for double ones".to_owned()),
-                    _ if OTHER_QUOTES.contains(c) => note(format!("{c} was taken for a quote")),
-                    _ => note("curly quotes were taken for straight ones".to_owned()),
-                }
-                // Only literal invisible characters are left out. An escaped one is there on purpose.
-                if is_exact || strip_invisible(written) == written {
-                    (Token::Text(text), length)
-                } else {
-                    note(UNSEEN.to_owned());
-                    (Token::Text(strip_invisible(&text).into_owned()), length)
-                }
-            }
-            _ if !is_exact && is_message(&tokens, rest) => {
-                let length = rest.trim_end().len();
-                (Token::Json(rest[..length].to_owned()), length)
-            }
-            '{' => match extent(rest) {
-                Some(length) => (Token::Json(rest[..length].to_owned()), length),
-                // The JSON parser reports what is missing.
-                None => (Token::Json(rest.to_owned()), rest.len()),
-            },
-            _ => {
-                let mut length = word_length(rest, is_exact);
-                if !is_exact && let Some(at) = rest[..length].find('=') {
-                    let is_named = is_set(&tokens) || is_keyword(&rest[..at]);
-                    length = if at > 0 && is_named { at } else { length };
-                }
-                let word = &rest[..length];
-                // People may write a colon between a word and its value.
-                let bare = word.trim_end_matches(':');
-                let has_colon = !is_exact && bare.starts_with(char::is_alphanumeric);
-                let word = if has_colon { bare } else { word };
-                let kept = if is_exact {
-                    word.into()
-                } else {
-                    strip_invisible(word)
-                };
-                if kept != word {
-                    note(UNSEEN.to_owned());
-                }
-                (Token::Word(kept.into_owned()), length)
-            }
-        };
-        tokens.push(Placed {
+
+        let (token, length) = lexer
+            .read_token(c, rest)
+            .map_err(|error| error.shifted(at))?;
+        lexer.tokens.push(Placed {
             token,
             start: at,
             end: at + length,
         });
         at += length;
     }
-    Ok((tokens, notes))
+    Ok((lexer.tokens, lexer.notes))
+}
+
+/// The state of [`lex`]. In its methods, `rest` is the rest of the line, and `c` is the first character of that.
+///
+/// The `read_*` methods return the token at the beginning of `rest`, and its length in bytes.
+struct Lexer {
+    is_exact: bool,
+    is_keyword: fn(&str) -> bool,
+    /// The tokens so far.
+    tokens: Vec<Placed>,
+    /// The corrections so far, one sentence each.
+    notes: Vec<String>,
+}
+
+impl Lexer {
+    /// Notes a correction, unless it has been noted before.
+    fn note(&mut self, sentence: String) {
+        if !self.notes.contains(&sentence) {
+            self.notes.push(sentence);
+        }
+    }
+
+    /// Returns whether a character between tokens is left out, like the prompt of a shell. Notes the correction.
+    fn leaves_out(&mut self, c: char, rest: &str) -> bool {
+        let is_prompt = self.tokens.is_empty() && matches!(c, '$' | '>' | '❯' | '%');
+        if is_prompt {
+            self.note(format!("the {c} at the beginning was left out"));
+        }
+        if is_invisible(c) && c != '\u{feff}' {
+            self.note(UNSEEN.to_owned());
+        }
+        let is_equals = is_equals(&self.tokens, rest);
+        if is_equals {
+            self.note(format!("the {c} was left out"));
+        }
+        is_prompt || is_equals || is_invisible(c) || continues(rest)
+    }
+
+    /// Reads a token of any kind. The position of an error counts from the beginning of `rest`.
+    fn read_token(&mut self, c: char, rest: &str) -> Result<(Token, usize), SyntaxError> {
+        if c == '`'
+            && is_script(&self.tokens)
+            && let Some((code, length)) = fenced(rest)
+        {
+            return Ok((Token::Text(code.to_owned()), length));
+        }
+        if let Some(mark) = self.read_mark(rest) {
+            return Ok(mark);
+        }
+        if opens(c, self.is_exact) && !rest.starts_with("```") {
+            return self.read_quoted_text(c, rest);
+        }
+        if !self.is_exact && is_message(&self.tokens, rest) {
+            let length = rest.trim_end().len();
+            return Ok((Token::Json(rest[..length].to_owned()), length));
+        }
+        if c == '{' {
+            // If the object does not end, the JSON parser reports what is missing.
+            let length = extent(rest).unwrap_or(rest.len());
+            return Ok((Token::Json(rest[..length].to_owned()), length));
+        }
+        Ok(self.read_word(rest))
+    }
+
+    /// Reads one of the [`MARKS`], if one comes next.
+    fn read_mark(&mut self, rest: &str) -> Option<(Token, usize)> {
+        let known = if self.is_exact {
+            &MARKS[..OWN_MARKS]
+        } else {
+            &MARKS
+        };
+        let &(sign, mark) = known.iter().find(|(sign, _)| rest.starts_with(sign))?;
+        if sign != mark {
+            self.note(format!("{sign} was taken for {mark}"));
+        }
+        Some((Token::Mark(mark), sign.len()))
+    }
+
+    /// Reads a text whose opening quote is `c`.
+    fn read_quoted_text(&mut self, c: char, rest: &str) -> Result<(Token, usize), SyntaxError> {
+        let (text, length) = quoted_text(rest).map_err(|mut error| {
+            if matches!(c, '\'' | '‘' | '‚') {
+                error.sentence += "; if it belongs to the title, put all of it in double quotes";
+            }
+            error
+        })?;
+        match c {
+            '"' => {}
+            '\'' => self.note("single quotes were taken for double ones".to_owned()),
+            _ if OTHER_QUOTES.contains(c) => self.note(format!("{c} was taken for a quote")),
+            _ => self.note("curly quotes were taken for straight ones".to_owned()),
+        }
+
+        // Only literal invisible characters are left out. An escaped one is there on purpose.
+        let written = &rest[..length];
+        if self.is_exact || strip_invisible(written) == written {
+            return Ok((Token::Text(text), length));
+        }
+        self.note(UNSEEN.to_owned());
+        Ok((Token::Text(strip_invisible(&text).into_owned()), length))
+    }
+
+    /// Reads a word.
+    fn read_word(&mut self, rest: &str) -> (Token, usize) {
+        let mut length = word_length(rest, self.is_exact);
+        if self.is_exact {
+            return (Token::Word(rest[..length].to_owned()), length);
+        }
+
+        // In `port=81`, the word is only the name.
+        if let Some(at) = rest[..length].find('=') {
+            let is_named = is_set(&self.tokens) || (self.is_keyword)(&rest[..at]);
+            if at > 0 && is_named {
+                length = at;
+            }
+        }
+        let word = &rest[..length];
+        // People may write a colon between a word and its value.
+        let bare = word.trim_end_matches(':');
+        let has_colon = bare.starts_with(char::is_alphanumeric);
+        let word = if has_colon { bare } else { word };
+        let kept = strip_invisible(word);
+        if kept != word {
+            self.note(UNSEEN.to_owned());
+        }
+        (Token::Word(kept.into_owned()), length)
+    }
+}
+
+/// Returns whether the next token is the code of a `script` command, which follows its name.
+fn is_script(tokens: &[Placed]) -> bool {
+    matches!(tokens, [.., verb, _] if verb.word() == Some("script"))
 }
 
 /// Returns whether the rest of a line is a message in program code, not plain JSON: `json.dumps({…})`.

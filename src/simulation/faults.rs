@@ -7,8 +7,10 @@ use super::{Simulation, Status};
 use crate::base::sort;
 use crate::command::{LinkRef, MessageAction, NodeRef, Scope, Target};
 use crate::journal::{Entry, EventKind, Intervention};
-use crate::message::{Message, NodeId, Packet};
-use crate::network::{City, Flight, LinkSelector, LinkSetting, MessageFault, TRAPS_MAX, Trap};
+use crate::message::{Message, NodeId, Packet, WireMessage};
+use crate::network::{
+    City, Flight, InFlight, LinkSelector, LinkSetting, MessageFault, TRAPS_MAX, Trap,
+};
 
 /// Flipping this bit turns a small version into a very large one.
 const FLIPPED: u64 = 1 << 31;
@@ -248,65 +250,82 @@ impl Simulation {
             MessageAction::Swap if flight.is_held() => Err(format!(
                 "message {number} is held; message {number} release lets it go on first"
             )),
-            MessageAction::Swap => {
-                let Some((next, other)) = self.network.next_on_link(message) else {
-                    return Err(match flight.from {
-                        None => format!("message {number} was sent by hand, so it is on no link"),
-                        Some(from) => format!(
-                            "no later message is on its way from {} to {}; run on, or swap an earlier one",
-                            self.name(from),
-                            self.name(flight.to)
-                        ),
-                    });
-                };
-                touch(number, move |run| {
-                    run.network.swap(message, next);
-                    Intervention::Swapped(other)
-                })
-            }
-            MessageAction::Redirect(node) => {
-                let to = self.find(node)?;
-                if flight.to == to || flight.from == Some(to) {
-                    let way = if flight.to == to {
-                        "already for"
-                    } else {
-                        "from"
-                    };
-                    let name = self.name(to);
-                    return Err(format!(
-                        "message {number} is {way} {name}; choose another node"
-                    ));
-                }
-                touch(number, move |run| {
-                    Intervention::Redirected(run.network.redirect(message, to))
-                })
-            }
-            MessageAction::Edit(_) | MessageAction::Flip => {
-                let Packet::Rumor(kind, before) = flight.packet else {
-                    return Err(format!(
-                        "message {number} is not a rumor, so there is nothing to edit; drop or delay it"
-                    ));
-                };
-                let wire = match action {
-                    MessageAction::Edit(wire) => Some(wire.clone()),
-                    _ => None,
-                };
-                wire.as_ref()
-                    .map_or(Ok(()), |wire| self.directory.check_message(wire))?;
-                touch(number, move |run| {
-                    let after = match wire {
-                        Some(wire) => Rc::make_mut(&mut run.directory).add_message(&wire),
-                        None => Message {
-                            version: before.version ^ FLIPPED,
-                            ..before
-                        },
-                    };
-                    run.note_manual_forgery(&after);
-                    run.network.edit(message, Packet::Rumor(kind, after));
-                    Intervention::Edited(Rc::new(before))
-                })
-            }
+            MessageAction::Swap => self.swap_message(message, &flight),
+            MessageAction::Redirect(node) => self.redirect_message(message, &flight, node),
+            MessageAction::Edit(wire) => self.edit_message(message, &flight, Some(wire)),
+            MessageAction::Flip => self.edit_message(message, &flight, None),
         }
+    }
+
+    /// Swaps a message with the next one on its link.
+    fn swap_message(&self, message: InFlight, flight: &Flight) -> Checked {
+        let number = flight.number;
+        let Some((next, other)) = self.network.next_on_link(message) else {
+            return Err(match flight.from {
+                None => format!("message {number} was sent by hand, so it is on no link"),
+                Some(from) => format!(
+                    "no later message is on its way from {} to {}; run on, or swap an earlier one",
+                    self.name(from),
+                    self.name(flight.to)
+                ),
+            });
+        };
+        touch(number, move |run| {
+            run.network.swap(message, next);
+            Intervention::Swapped(other)
+        })
+    }
+
+    /// Sends a message to another node, which must be neither its sender nor its receiver.
+    fn redirect_message(&self, message: InFlight, flight: &Flight, node: &NodeRef) -> Checked {
+        let number = flight.number;
+        let to = self.find(node)?;
+        if flight.to == to || flight.from == Some(to) {
+            let way = if flight.to == to {
+                "already for"
+            } else {
+                "from"
+            };
+            let name = self.name(to);
+            return Err(format!(
+                "message {number} is {way} {name}; choose another node"
+            ));
+        }
+        touch(number, move |run| {
+            Intervention::Redirected(run.network.redirect(message, to))
+        })
+    }
+
+    /// Replaces the rumor in a message with `wire`. Without one, flips a bit of the rumor's version.
+    fn edit_message(
+        &self,
+        message: InFlight,
+        flight: &Flight,
+        wire: Option<&WireMessage>,
+    ) -> Checked {
+        let number = flight.number;
+        let Packet::Rumor(kind, before) = flight.packet else {
+            return Err(format!(
+                "message {number} is not a rumor, so there is nothing to edit; drop or delay it"
+            ));
+        };
+        if let Some(wire) = wire {
+            self.directory.check_message(wire)?;
+        }
+
+        let wire = wire.cloned();
+        touch(number, move |run| {
+            let after = match wire {
+                Some(wire) => Rc::make_mut(&mut run.directory).add_message(&wire),
+                None => Message {
+                    version: before.version ^ FLIPPED,
+                    ..before
+                },
+            };
+            run.note_manual_forgery(&after);
+            run.network.edit(message, Packet::Rumor(kind, after));
+            Intervention::Edited(Rc::new(before))
+        })
     }
 
     /// Sets a trap for messages of a link. Those that were sent at this instant are changed at once: nodes may send when they start,

@@ -27,28 +27,12 @@ pub(super) fn holds(condition: &str, tokens: &Tokens<'_>, start: usize, index: u
     let previous = tokens.text_before(index);
     let next = tokens.text(index);
     let also = |other: &str| holds(other, tokens, start, index);
-    let is_continued = || matches!(previous, "=" | "=>" | "+" | "-" | "&&" | "||" | "?" | ",");
     match condition {
-        "line" => begins_line(tokens, index) || next == "#",
-        "top" => tokens
-            .all
-            .get(index)
-            .is_some_and(|token| token.depth == 0 && token.place.column == 1),
-        "statement" => {
-            matches!(previous, "" | "{" | "}" | ";")
-                && !tokens.is_brace_in_text(index.wrapping_sub(1))
-                || also("line") && is_in_block(tokens, index) && !is_continued()
-        }
-        "end" => {
-            matches!(next, ";" | "}" | "#" | "")
-                || also("line")
-                    && next.starts_with(char::is_alphabetic)
-                    && is_in_block(tokens, index)
-        }
-        "value" => {
-            matches!(previous, "=" | ":" | "??" | "(" | "[" | "return")
-                || previous == "," && !is_in_block(tokens, index)
-        }
+        "line" => is_between_lines(tokens, index),
+        "top" => is_at_margin(tokens, index),
+        "statement" => is_statement_start(tokens, index),
+        "end" => is_statement_end(tokens, index),
+        "value" => is_value_start(tokens, index),
         "start" => {
             previous != "??" && also("value")
                 || matches!(previous, "=>" | "|" | "{" | "+=" | "else")
@@ -56,66 +40,30 @@ pub(super) fn holds(condition: &str, tokens: &Tokens<'_>, start: usize, index: u
         "operand" => also("start") || matches!(previous, "if" | "while" | "&&" | "||" | ";" | "}"),
         "stop" => matches!(next, ")" | "]" | ",") || also("end"),
         "whole" => also("stop") || matches!(next, "{" | ":" | "and" | "or" | "&&" | "||" | "else"),
-        "assigned" => {
-            matches!(previous, ":" | "return")
-                || previous == "=" && tokens.text_before(index - 1) != "]"
-        }
+        "assigned" => is_assigned_value(tokens, index),
         "call" => next == "(" && tokens.text_before(start) != "fn",
         "unset" => next != "(" && !sets_field(tokens, previous),
         "new" => is_new_variable(tokens, index - 1),
-        "changed" => {
-            tokens.all[start].depth > 0
-                && later_mentions(tokens, index - 1).any(|it| is_changed(tokens, it))
-        }
+        "changed" => tokens.all[start].depth > 0 && is_changed_later(tokens, index - 1),
         "outlives" => outlives_block(tokens, index - 1),
-        "blockless" => parts(tokens, start..index)
-            .all(|it| tokens.text(it) != "{" || is_literal_brace(tokens, it)),
+        "blockless" => !has_block(tokens, start..index),
         "literal" => next == "#{" || is_literal_brace(tokens, index),
         "written" => matches!(next, "." | "[") && is_changed(tokens, start),
         "fields" => !has_quoted_keys(tokens),
-        "local" => ["this", "self"]
-            .iter()
-            .all(|owner| tokens.find_all(&[owner, ".", previous]).next().is_none()),
-        "stored" => {
-            let is_stored = |it: usize| function_around(tokens, start).contains(&it);
-            !also("outlives")
-                && (also("python")
-                    || tokens
-                        .find_all(&[".", previous, "=", previous])
-                        .any(is_stored))
-        }
-        "builtin" => {
-            tokens.top_level_names("fn").all(|it| it.text != previous)
-                && !sets_field(tokens, previous)
-        }
+        "local" => !is_field_of_this(tokens, previous),
+        "stored" => !also("outlives") && (also("python") || is_stored(tokens, start, previous)),
+        "builtin" => !is_defined_by_script(tokens, previous),
         "node" => NODE_FUNCTIONS.contains(&previous) && also("call") && also("builtin"),
-        "list" => {
-            previous == "peers"
-                || is_set_to_method_result(tokens, previous)
-                || is_set_to(tokens, previous, &["[", "Set", "set"])
-        }
+        "list" => is_name_of_list(tokens, previous),
         "map" => is_set_to(tokens, previous, &["#{", "{", "Map", "dict"]),
         "nomap" => !also("map"),
         "keyed" => type_before(tokens, index).map_or_else(|| also("map"), |it| it == Type::Map),
         "unkeyed" => !also("keyed"),
         "python" => function_keyword(tokens, start) == "def",
         "javascript" => function_keyword(tokens, start) == "function",
-        "coerced" => match likely_types_around(tokens, index - 1) {
-            [Some(left), Some(right)] => left != right || !left.is_plain() && also("javascript"),
-            [None, Some(Type::Number)] => {
-                matches!(next, "0" | "1") && may_be_truth(tokens, index - 1)
-            }
-            _ => false,
-        },
+        "coerced" => is_coerced(tokens, start, index),
         "composite" => type_after(tokens, index).is_some_and(|it| !it.is_plain()),
-        "extended" => {
-            let [before, added] = types_around(tokens, index - 1);
-            let is_list = before.map_or_else(
-                || holds("list", tokens, start, index - 1),
-                |it| it == Type::List,
-            );
-            is_list && (also("javascript") || added != Some(Type::List))
-        }
+        "extended" => is_list_extended(tokens, start, index),
         "spelled" => is_spelled_differently(tokens, index),
         "argument" => matches!(previous, "(" | ",") && !is_in_block(tokens, index),
         "docstring" => is_docstring(tokens, index),
@@ -130,6 +78,110 @@ pub(super) fn holds(condition: &str, tokens: &Tokens<'_>, start: usize, index: u
         "unfinished" => lacks_semicolon(tokens, index) && !also("division"),
         _ => unreachable!("BUG: the table has an unknown condition"),
     }
+}
+
+/// Returns whether a token begins a line, or a comment of Python.
+fn is_between_lines(tokens: &Tokens<'_>, index: usize) -> bool {
+    begins_line(tokens, index) || tokens.text(index) == "#"
+}
+
+/// Returns whether a token is in the first column, outside all brackets.
+fn is_at_margin(tokens: &Tokens<'_>, index: usize) -> bool {
+    let token = tokens.all.get(index);
+    token.is_some_and(|token| token.depth == 0 && token.place.column == 1)
+}
+
+/// Returns whether a statement begins at a token: after a brace or a semicolon, or in a line that does not continue the one above.
+fn is_statement_start(tokens: &Tokens<'_>, index: usize) -> bool {
+    let previous = tokens.text_before(index);
+    if matches!(previous, "" | "{" | "}" | ";") && !tokens.is_brace_in_text(index.wrapping_sub(1)) {
+        return true;
+    }
+    is_between_lines(tokens, index)
+        && is_in_block(tokens, index)
+        && !matches!(previous, "=" | "=>" | "+" | "-" | "&&" | "||" | "?" | ",")
+}
+
+/// Returns whether a statement ends before a token.
+fn is_statement_end(tokens: &Tokens<'_>, index: usize) -> bool {
+    let next = tokens.text(index);
+    matches!(next, ";" | "}" | "#" | "")
+        || is_between_lines(tokens, index)
+            && next.starts_with(char::is_alphabetic)
+            && is_in_block(tokens, index)
+}
+
+/// Returns whether a value begins at a token, so that a brace there begins no block.
+fn is_value_start(tokens: &Tokens<'_>, index: usize) -> bool {
+    let previous = tokens.text_before(index);
+    matches!(previous, "=" | ":" | "??" | "(" | "[" | "return")
+        || previous == "," && !is_in_block(tokens, index)
+}
+
+/// Returns whether the value of a variable, a field or a `return` begins at a token.
+fn is_assigned_value(tokens: &Tokens<'_>, index: usize) -> bool {
+    let previous = tokens.text_before(index);
+    matches!(previous, ":" | "return") || previous == "=" && tokens.text_before(index - 1) != "]"
+}
+
+/// Returns whether a later mention of the variable at an index changes that variable.
+fn is_changed_later(tokens: &Tokens<'_>, name: usize) -> bool {
+    later_mentions(tokens, name).any(|it| is_changed(tokens, it))
+}
+
+/// Returns whether a block begins in some code, outside its brackets.
+fn has_block(tokens: &Tokens<'_>, code: Range<usize>) -> bool {
+    parts(tokens, code).any(|it| tokens.text(it) == "{" && !is_literal_brace(tokens, it))
+}
+
+/// Returns whether a script uses that name as a field of `this` or `self`.
+fn is_field_of_this(tokens: &Tokens<'_>, name: &str) -> bool {
+    ["this", "self"]
+        .iter()
+        .any(|owner| tokens.find_all(&[owner, ".", name]).next().is_some())
+}
+
+/// Returns whether the function around an index stores a variable in a field of the same name, as in `this.seen = seen`.
+fn is_stored(tokens: &Tokens<'_>, index: usize, name: &str) -> bool {
+    let assignment = [".", name, "=", name];
+    let mut assignments = tokens.find_all(&assignment);
+    assignments.any(|it| function_around(tokens, index).contains(&it))
+}
+
+/// Returns whether a script has a function of that name, or sets a field of that name.
+fn is_defined_by_script(tokens: &Tokens<'_>, name: &str) -> bool {
+    tokens.top_level_names("fn").any(|it| it.text == name) || sets_field(tokens, name)
+}
+
+/// Returns whether a name is `peers`, or one that the script somewhere sets to a list or a set.
+fn is_name_of_list(tokens: &Tokens<'_>, name: &str) -> bool {
+    name == "peers"
+        || is_set_to_method_result(tokens, name)
+        || is_set_to(tokens, name, &["[", "Set", "set"])
+}
+
+/// Returns whether the sign before `index` compares values of different types, lists or maps of JavaScript, or what may be true or false
+/// with 0 or 1. The match begins at `start`.
+fn is_coerced(tokens: &Tokens<'_>, start: usize, index: usize) -> bool {
+    match likely_types_around(tokens, index - 1) {
+        [Some(left), Some(right)] => {
+            left != right || !left.is_plain() && holds("javascript", tokens, start, index)
+        }
+        [None, Some(Type::Number)] => {
+            matches!(tokens.text(index), "0" | "1") && may_be_truth(tokens, index - 1)
+        }
+        _ => false,
+    }
+}
+
+/// Returns whether the sign before `index` adds something to a list that is not known to be a list of Python. The match begins at `start`.
+fn is_list_extended(tokens: &Tokens<'_>, start: usize, index: usize) -> bool {
+    let [before, added] = types_around(tokens, index - 1);
+    let is_list = before.map_or_else(
+        || holds("list", tokens, start, index - 1),
+        |it| it == Type::List,
+    );
+    is_list && (holds("javascript", tokens, start, index) || added != Some(Type::List))
 }
 
 /// Returns the types on both sides of a sign. A field of an unknown map is taken to be what a map in the script has under that key.

@@ -83,16 +83,29 @@ impl Match<'_> {
             })
     }
 
+    /// Returns what to watch for if a guard like `list($v)` fails in this place.
     fn doubt_of(&self, guard: &str) -> Option<String> {
         let (name, placeholder) = guard
             .trim_end_matches(')')
             .split_once('(')
             .unwrap_or((guard, ""));
-        let tokens = self.tokens;
+        if name == "heading" {
+            return self.difference_in_function();
+        }
+
         let range = self.capture(placeholder).unwrap_or_default();
+        let (is_met, doubt) = self
+            .check_capture(name, range)
+            .unwrap_or_else(|| self.check_whole_match(name));
+        (!is_met).then(|| doubt.replace('@', placeholder))
+    }
+
+    /// Checks a guard about the captured tokens in `range`; `None` for any other guard. Returns whether the guard holds, and what to watch
+    /// for otherwise. In that text, `@` stands for the placeholder.
+    fn check_capture(&self, guard: &str, range: Range<usize>) -> Option<(bool, &'static str)> {
+        let tokens = self.tokens;
         let has_type = |wanted| type_of(tokens, range.clone()) == Some(wanted);
-        let (holds, doubt) = match name {
-            "heading" => return self.difference_in_function(),
+        Some(match guard {
             "single" => (
                 type_of(tokens, range).is_some_and(|it| it != Type::List),
                 "this is right only if ‹@› is no list",
@@ -143,6 +156,14 @@ impl Match<'_> {
                 function_named(tokens, tokens.text(range.start)).is_none(),
                 "the script has its own ‹@›",
             ),
+            _ => return None,
+        })
+    }
+
+    /// Checks a guard about the match as a whole. Returns whether the guard holds, and what to watch for otherwise.
+    fn check_whole_match(&self, guard: &str) -> (bool, &'static str) {
+        let tokens = self.tokens;
+        match guard {
             "method" => (
                 self.has_extra_arguments(0) && self.calls_user_of_this(),
                 "check its arguments too",
@@ -206,8 +227,7 @@ impl Match<'_> {
                 "only strings and whole numbers are spelled as in Python, and there are no formats",
             ),
             _ => unreachable!("BUG: the table has an unknown guard"),
-        };
-        (!holds).then(|| doubt.replace('@', placeholder))
+        }
     }
 
     /// Returns a word of the pattern to which the script gives a meaning of its own, as with `let self = this;`.
