@@ -70,7 +70,7 @@ impl Name {
         match self {
             Self::Given(text) => text,
             Self::Automatic(round, place, text) => {
-                text.get_or_init(|| automatic_name(((*round).into(), (*place).into())).into())
+                text.get_or_init(|| automatic_name((*round).into(), (*place).into()).into())
             }
         }
     }
@@ -88,7 +88,7 @@ struct Round {
 const NOBODY: NodeId = NodeId(0);
 
 /// Returns the automatic name with that round and index.
-fn automatic_name((round, place): (usize, usize)) -> String {
+fn automatic_name(round: usize, place: usize) -> String {
     match round {
         0 => PEOPLE[place].to_owned(),
         _ => format!("{}{}", PEOPLE[place], round + 1),
@@ -139,7 +139,7 @@ impl Directory {
             return;
         }
         match place_in_rounds(name) {
-            Some(place) => self.set_owner(place, id),
+            Some((round, place)) => self.set_owner(round, place, id),
             None => self
                 .nodes
                 .insert(self.place_of(name).unwrap_or_else(|at| at), id),
@@ -150,7 +150,7 @@ impl Directory {
     /// Adds a node of the room with a [free name](Self::free_name).
     pub(crate) fn add_unnamed(&mut self, id: NodeId, first: usize) {
         let (round, place) = self.free_place(first);
-        self.set_owner((round, place), id);
+        self.set_owner(round, place, id);
         self.add_name(
             id,
             Name::Automatic(round as u16, place as u16, OnceCell::new()),
@@ -170,14 +170,14 @@ impl Directory {
     /// Notes that some nodes have been removed, given in order of number: their names are free again.
     pub fn leave(&mut self, gone: &[NodeId]) {
         for id in gone {
-            if let Some(place) = self.name(*id).and_then(|name| place_in_rounds(name)) {
-                self.set_owner(place, NOBODY);
+            if let Some((round, place)) = self.name(*id).and_then(|name| place_in_rounds(name)) {
+                self.set_owner(round, place, NOBODY);
             }
         }
         self.nodes.retain(|id| gone.binary_search(id).is_err());
     }
 
-    fn set_owner(&mut self, (round, place): (usize, usize), id: NodeId) {
+    fn set_owner(&mut self, round: usize, place: usize, id: NodeId) {
         while self.rounds.len() <= round {
             self.rounds.push(Round {
                 owners: vec![NOBODY; PEOPLE.len()],
@@ -193,7 +193,8 @@ impl Directory {
     /// all are taken, one of ada2, grace2 and so on.
     #[must_use]
     pub fn free_name(&self, first: usize) -> String {
-        automatic_name(self.free_place(first))
+        let (round, place) = self.free_place(first);
+        automatic_name(round, place)
     }
 
     fn free_place(&self, first: usize) -> (usize, usize) {

@@ -80,7 +80,7 @@ pub(super) fn find(table: &Table<'_>) -> Read<Option<SquareTable>> {
             }));
         }
         let is_named = !table.column(0, 1).chain(across.clone()).any(is_number);
-        if width > 3 && is_named && is_ones(table, (1, 1)) {
+        if width > 3 && is_named && is_ones(table, 1, 1) {
             let what = if across.len() == size {
                 "has different names across and down"
             } else {
@@ -108,7 +108,7 @@ pub(super) fn find(table: &Table<'_>) -> Read<Option<SquareTable>> {
         let is_one = size >= 3
             && width == size + begin.1
             && is_cells(begin)
-            && (is_ones(table, begin) || is_symmetric(table, begin, size));
+            && (is_ones(table, begin.0, begin.1) || is_symmetric(table, begin, size));
         is_one.then(|| SquareTable {
             begin,
             order: (0..size).collect(),
@@ -121,7 +121,7 @@ pub(super) fn find(table: &Table<'_>) -> Read<Option<SquareTable>> {
     let matrix = square((0, 0), Names::None)
         .or_else(|| is_headed.then(|| square((1, 0), Names::Across))?)
         .or_else(|| is_sided.then(|| square((0, 1), Names::Down))?);
-    if matrix.is_none() && width > 4 && is_cells((0, 0)) && is_ones(table, (0, 0)) {
+    if matrix.is_none() && width > 4 && is_cells((0, 0)) && is_ones(table, 0, 0) {
         let what = format!("this is a matrix of {rows} lines of {width} numbers");
         let why = format!("{what}; an adjacency matrix has as many lines as columns");
         return refuse(first.line(), why);
@@ -136,11 +136,11 @@ fn is_permutation(order: &[usize]) -> bool {
     indices.into_iter().eq(0..order.len())
 }
 
-/// Returns whether all numbers are 0 or 1, and some of each.
-fn is_ones(table: &Table<'_>, (from_row, from): (usize, usize)) -> bool {
+/// Returns whether all numbers from that row and column on are 0 or 1, and some of each.
+fn is_ones(table: &Table<'_>, from_row: usize, from_column: usize) -> bool {
     let mut seen = [false; 2];
     let all = table.rows().skip(from_row).all(|row| {
-        row.all().skip(from).all(|text| {
+        row.all().skip(from_column).all(|text| {
             let is_one = cell(text) == Some(true);
             seen[usize::from(is_one)] = true;
             matches!(text, "0" | "1" | "")

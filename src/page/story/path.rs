@@ -339,8 +339,8 @@ impl Path {
                 audience.title,
                 count(&audience, "has", "have")
             );
-            if let Some(small_room) = self.small_room.filter(|_| audience.is_complete()) {
-                tell_growth(&mut story, &audience, small_room);
+            if let Some((few, hops_of_few)) = self.small_room.filter(|_| audience.is_complete()) {
+                tell_growth(&mut story, &audience, few, hops_of_few);
             }
         }
         Some(story)
@@ -464,7 +464,9 @@ fn ending(situation: Situation<'_>, of_room: impl FnOnce() -> Story) -> Story {
 }
 
 /// Ends the story of the grown room with its lesson: many more people need only a few more hops.
-fn tell_growth(story: &mut Story, audience: &Audience, (few, hops_of_few): (usize, u32)) {
+///
+/// `few` is the number of people before the room grew, and `hops_of_few` the hops to the farthest of them.
+fn tell_growth(story: &mut Story, audience: &Audience, few: usize, hops_of_few: u32) {
     let hops = audience
         .hearers()
         .map(|(_, hearing)| hearing.hops)
