@@ -2,15 +2,20 @@
 
 use super::node_faults;
 use super::trail::Trigger;
-use super::{Cause, Goal, NodeFaults, RunMode, STEPS_PER_HEADROOM, Simulation, Status, traffic_of};
+use super::{
+    Cause, Goal, NodeEntry, NodeFaults, RunMode, STEPS_PER_HEADROOM, Simulation, traffic_of,
+};
 use crate::base::heap::{keep_headroom, unshare};
 use crate::base::ratio::ClockDrift;
 use crate::base::time::{SimTime, Span};
+use crate::command::Lie;
 use crate::invariants::Invariant;
 use crate::journal::{EventKind, Transit};
-use crate::message::{NodeId, Packet};
+use crate::message::{Message, NodeId, Packet};
+use crate::metrics::TrafficSeries;
 use crate::network::{Flight, Multicast, Network, NetworkEvent, SendOutcome};
 use crate::node::{Input, NodeEnv, Output, Timer};
+use crate::node_map::NodeMap;
 use crate::protocol::Outbox;
 
 mod checks;
@@ -18,6 +23,28 @@ mod connections;
 mod fast_path;
 mod prefetch;
 mod reports;
+
+/// The facts that the run needs about a node that has just handled an input.
+struct Handled {
+    /// The subject of the node's lies, if it lies.
+    lie: Option<Lie>,
+    /// The drift of the node's clock.
+    drift: ClockDrift,
+    /// Whether the node's favourite or its version has changed.
+    has_new_favourite: bool,
+    /// Whether the node's version has risen.
+    has_later_version: bool,
+}
+
+/// The node whose outputs are being carried out.
+#[derive(Clone, Copy)]
+struct Actor<'a> {
+    id: NodeId,
+    /// The reason why the node acted.
+    cause: Cause<'a>,
+    /// The drift of the node's clock, which stretches the timers that it sets.
+    drift: ClockDrift,
+}
 
 impl Simulation {
     /// Processes the next event, if it is due at `deadline` or before. Returns whether it was; otherwise nothing
@@ -38,6 +65,7 @@ impl Simulation {
         deadline: SimTime,
         enough: u64,
     ) -> bool {
+        // The short cut stops at the first event that is not plain. That one event then takes the usual way.
         while !self.process_fast_events(goals, deadline, enough) {
             if !self.process_next(deadline) {
                 return false;
@@ -46,29 +74,27 @@ impl Simulation {
         true
     }
 
-    /// Processes the next event, if it is due, in the way that works for all of them.
+    /// Processes the next event or scheduled fault, whatever its kind. Returns whether one was due at `deadline` or before.
     #[inline(never)]
     fn process_next(&mut self, deadline: SimTime) -> bool {
         let before = self.now();
+
         // Scheduled faults come before all other events of their instant.
-        let scheduled = self.schedules.next_at().filter(|at| *at <= deadline);
-        let others_until = scheduled.map_or(deadline, |at| at - Span::from_micros(1));
+        let fault_at = self.schedules.next_at().filter(|at| *at <= deadline);
+        let network_deadline = fault_at.map_or(deadline, |at| at - Span::from_micros(1));
         let traffic = &mut self.traffic;
-        let mut note = |network: &Network<Timer>, next| {
-            if traffic.is_due(next) {
-                traffic.note(next, traffic_of(network));
-            }
-        };
-        let event = self.network.next(others_until, &mut note);
-        match (&event, scheduled) {
-            (Some(_), _) => {}
-            (None, Some(at)) => {
-                note(&self.network, at);
-                self.network.advance_past(others_until);
-                self.network.advance_to(at);
-            }
-            (None, None) => return false,
+        let event = self.network.next(network_deadline, |network, next| {
+            sample_traffic(traffic, network, next);
+        });
+        if event.is_none() {
+            let Some(fault_at) = fault_at else {
+                return false;
+            };
+            sample_traffic(&mut self.traffic, &self.network, fault_at);
+            self.network.advance_past(network_deadline);
+            self.network.advance_to(fault_at);
         }
+
         self.watch_answers();
         self.begin_event(before);
         match &event {
@@ -76,6 +102,7 @@ impl Simulation {
             None => self.process_scheduled(),
         }
         self.end_event();
+
         let now = self.now();
         if self.series.is_due(now) {
             self.series.note(self.point());
@@ -84,10 +111,11 @@ impl Simulation {
         true
     }
 
-    /// Counts an event; the one before it happened at `before`.
+    /// Counts an event, and checks that the clock has not gone back. The clock showed `before` until this event.
     #[inline(always)]
     fn begin_event(&mut self, before: SimTime) {
         let now = self.now();
+        // The product restarts the count when the clock has moved, without a branch.
         self.events_of_instant = self.events_of_instant * u64::from(now == before) + 1;
         self.invariants
             .check(Invariant::Clock, now >= before, now, move || {
@@ -107,6 +135,7 @@ impl Simulation {
         self.settle_coverage();
     }
 
+    /// Gives an event of the network to its node, or logs why a message has not reached its node.
     pub(super) fn process(&mut self, event: &NetworkEvent<Timer>) {
         let mut outputs = std::mem::take(&mut self.outputs);
         match event {
@@ -128,21 +157,24 @@ impl Simulation {
         self.outputs = outputs;
     }
 
+    /// Logs a message that is gone or has to wait, and checks that the network has accounted for it.
     pub(super) fn log_end(
         &mut self,
         flight: &Flight,
-        what: impl FnOnce(Transit, Packet) -> EventKind,
+        event_kind: impl FnOnce(Transit, Packet) -> EventKind,
     ) {
         self.check_conservation(1, Some(flight));
-        self.log_message(flight, what);
+        self.log_message(flight, event_kind);
     }
 
+    /// Gives a timer that has fired to its node.
     #[inline(never)]
     fn wake(&mut self, id: NodeId, timer: &Timer, outputs: &mut Outbox) {
         self.check_conservation(1, None);
         self.input_inline(id, Input::Timer(*timer), Cause::Other, outputs);
     }
 
+    /// Gives a message that has arrived to its receiver.
     #[inline(never)]
     fn receive(&mut self, flight: &Flight, outputs: &mut Outbox) {
         if self.mode.is_checked() {
@@ -165,7 +197,9 @@ impl Simulation {
         self.outputs = outputs;
     }
 
-    /// The same, for messages and timers: each gets a copy without the code for other inputs.
+    /// Passes an input to a node, and carries out the node's outputs. `outputs` is empty before and after.
+    ///
+    /// It is inlined so that [`receive`](Self::receive) and [`wake`](Self::wake) each get a copy without the code for other inputs.
     #[inline(always)]
     fn input_inline(
         &mut self,
@@ -174,21 +208,53 @@ impl Simulation {
         cause: Cause<'_>,
         outputs: &mut Outbox,
     ) {
-        let now = self.now();
-        let is_timed = matches!(input, Input::Timer(_) | Input::Receive { .. });
+        let trigger = trigger_of(&input, cause);
+        outputs.keeps_citations = self.trail.is_some();
+
         if self.custom.is_some() {
             self.lend_budget(outputs);
         }
-        let trigger = match (&input, cause) {
-            (_, Cause::Arrival(flight)) if flight.from.is_some() => Trigger::Arrival(flight.number),
-            (Input::Timer(Timer::Own(timer)), _) => Trigger::Timer(*timer),
-            _ => Trigger::Other,
-        };
-        outputs.keeps_citations = self.trail.is_some();
-        let Some(member) = self.members.get_mut(id) else {
+        let Some(handled) = self.call_node(id, input, outputs) else {
             return;
         };
+        if self.custom.is_some() {
+            self.take_budget_back(id, outputs);
+        }
+
+        // A new favourite is noted before the messages that carry it are sent.
+        if handled.has_new_favourite {
+            self.note_new_favourite(id);
+        }
+        if let Some(lie) = handled.lie {
+            self.falsify(id, lie, cause, outputs.expand_multicast());
+        }
+
+        let actor = Actor {
+            id,
+            cause,
+            drift: handled.drift,
+        };
+        if outputs.keeps_citations {
+            // This leaves no outputs for the call below.
+            self.carry_out_with_trail(actor, trigger, outputs);
+        }
+        self.carry_out_all(actor, outputs);
+
+        if handled.has_new_favourite {
+            self.recount_newer(id, handled.has_later_version);
+        }
+    }
+
+    /// Lets a node handle an input and fill `outputs`, between the checks of its status and of its version. Returns `None` if there
+    /// is no such node.
+    #[inline(always)]
+    fn call_node(&mut self, id: NodeId, input: Input<'_>, outputs: &mut Outbox) -> Option<Handled> {
+        let now = self.now();
+        let member = self.members.get_mut(id)?;
         let NodeFaults { lie, drift, .. } = member.health.now();
+
+        // A node that lies about the TTL gets a copy of the rumor with the TTL from before the last hop.
+        // `input` is bound again so that it may borrow this local copy.
         let restored;
         let mut input = input;
         if lie.is_some() {
@@ -197,18 +263,13 @@ impl Simulation {
                 *packet = restored;
             }
         }
+
         self.work += 1;
-        let status = member.status;
-        self.invariants.check(
-            Invariant::Silence,
-            status == Status::Up || !is_timed,
-            now,
-            move || format!("node {id} acted although it is not running"),
-        );
+        checks::check_silence(&mut self.invariants, now, id, member.status, &input);
+
         let version_before = member.node.version();
         let favourite_before = member.node.favourite();
-
-        let around = NodeEnv {
+        let env = NodeEnv {
             seed: self.seed,
             rules: &self.settings,
             choice: &self.choice,
@@ -216,54 +277,54 @@ impl Simulation {
             everybody: self.everybody.as_deref().map(Vec::as_slice),
             custom: self.custom.as_ref(),
         };
-        unshare(&mut member.node).act(now, input, around, outputs);
+        unshare(&mut member.node).act(now, input, env, outputs);
         member.revision += 1;
+
         let version = member.node.version();
         // At the highest version, a new favourite does not change the version.
-        let is_newer = (version, member.node.favourite()) != (version_before, favourite_before);
-        self.invariants.check(
-            Invariant::Versions,
-            version >= version_before,
-            now,
-            move || format!("node {id} went from version {version_before} back to {version}"),
-        );
-        if self.custom.is_some() {
-            self.take_budget_back(id, outputs);
-        }
-        if is_newer {
-            self.coverage.picked(id);
-            self.open_book_account(id);
-            self.note_possible_change(self.script_question().is_none());
-        }
-        if let Some(lie) = lie {
-            self.falsify(id, lie, cause, outputs.expand_multicast());
-        }
-        if outputs.keeps_citations {
-            self.carry_out_with_trail(id, trigger, cause, drift, outputs);
-        }
+        let has_new_favourite =
+            version != version_before || member.node.favourite() != favourite_before;
+        checks::check_own_version(&mut self.invariants, now, id, version_before, version);
+
+        Some(Handled {
+            lie,
+            drift,
+            has_new_favourite,
+            has_later_version: version > version_before,
+        })
+    }
+
+    /// Starts to measure the spread and the cost of a node's new favourite.
+    #[inline(always)]
+    fn note_new_favourite(&mut self, id: NodeId) {
+        self.coverage.picked(id);
+        self.open_book_account(id);
+        self.note_possible_change(self.script_question().is_none());
+    }
+
+    /// Carries out a node's outputs in order, and removes them.
+    #[inline(always)]
+    fn carry_out_all(&mut self, actor: Actor<'_>, outputs: &mut Outbox) {
         let mut is_counted = false;
         // By reference: copying an output that was just written stalls the processor.
         for (index, output) in outputs.iter().enumerate() {
-            self.carry_out(
-                (id, cause, drift),
-                (outputs, index, output),
-                &mut is_counted,
-            );
+            self.carry_out(actor, outputs, index, output, &mut is_counted);
         }
         outputs.clear();
-        if is_newer {
-            self.recount_newer(id, version > version_before);
-        }
     }
 
-    /// Carries out the output with that index.
+    /// Carries out `output`, which is at `index` in `outputs`. The outbox knows the receivers of a rumor that goes to several nodes.
+    /// `is_counted` is for [`report`](Self::report).
     #[inline(always)]
     fn carry_out(
         &mut self,
-        (id, cause, drift): (NodeId, Cause<'_>, ClockDrift),
-        (outputs, index, output): (&Outbox, usize, &Output),
+        actor: Actor<'_>,
+        outputs: &Outbox,
+        index: usize,
+        output: &Output,
         is_counted: &mut bool,
     ) {
+        let Actor { id, cause, drift } = actor;
         match *output {
             Output::Report(ref report) => self.report(id, report, cause, is_counted),
             Output::Send {
@@ -278,40 +339,39 @@ impl Simulation {
         }
     }
 
-    /// Carries out all outputs one by one, adds them to the trail, and removes them.
+    /// Carries out a node's outputs with one message for each receiver, adds them to the trail, and removes them.
     #[cold]
-    fn carry_out_with_trail(
-        &mut self,
-        id: NodeId,
-        trigger: Trigger,
-        cause: Cause<'_>,
-        drift: ClockDrift,
-        outputs: &mut Outbox,
-    ) {
+    fn carry_out_with_trail(&mut self, actor: Actor<'_>, trigger: Trigger, outputs: &mut Outbox) {
         let now = self.now();
-        if let (Some(trail), Cause::Arrival(flight)) = (&mut self.trail, cause) {
+        if let (Some(trail), Cause::Arrival(flight)) = (&mut self.trail, actor.cause) {
             trail.journeys.note(&Transit::of(flight), Some(now), None);
         }
 
         outputs.expand_multicast();
-        let mut numbers = Vec::new();
+        let mut message_numbers = Vec::new();
         let mut is_counted = false;
         for (index, output) in outputs.iter().enumerate() {
-            numbers.extend(
-                matches!(output, Output::Send { .. }).then(|| self.network.last_number() + 1),
-            );
-            self.carry_out(
-                (id, cause, drift),
-                (outputs, index, output),
-                &mut is_counted,
-            );
+            if matches!(output, Output::Send { .. }) {
+                // The network is about to give the message this number.
+                message_numbers.push(self.network.last_number() + 1);
+            }
+            self.carry_out(actor, outputs, index, output, &mut is_counted);
         }
-        self.extend_trail(id, trigger, outputs, &outputs.citations, &numbers);
+
+        self.extend_trail(
+            actor.id,
+            trigger,
+            outputs,
+            &outputs.citations,
+            &message_numbers,
+        );
         outputs.citations.clear();
         outputs.clear();
     }
 
-    /// Checks a packet and sends it to each receiver. The page has a single copy of this, to load sooner.
+    /// Checks a packet, counts it, and sends it to each receiver.
+    ///
+    /// In WebAssembly it is not inlined, so that the page is smaller and loads sooner.
     #[cfg_attr(target_arch = "wasm32", inline(never))]
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn send(
@@ -329,25 +389,15 @@ impl Simulation {
         if self.mode.is_checked() {
             self.check_sending(from, receivers, packet, hops, cause);
         }
-        // Not every protocol reports that it sends the node's own favourite.
-        let rumors = packet.rumors();
-        if rumors.len() > 1 || rumors.first().is_some_and(|rumor| rumor.origin == from) {
-            let is_own = |rumor: &crate::message::Message| {
-                rumor.origin == from
-                    && self
-                        .members
-                        .get(from)
-                        .is_some_and(|it| it.node.version() == rumor.version)
-            };
-            self.coverage.sent_if(from, self.network.now(), || {
-                !receivers.is_empty() && rumors.iter().any(is_own)
-            });
-        }
+
+        self.note_if_favourite_is_sent(from, receivers, packet);
         if self.mode == RunMode::Full {
             self.count_for_books(from, packet, receivers.len() as u64);
         }
+
         let parent = match cause {
             Cause::Arrival(flight) => flight.number,
+            // Messages are numbered from 1, so 0 means that there is no parent.
             Cause::Other => 0,
         };
         let bytes = self.directory.wire_bytes(packet);
@@ -363,32 +413,59 @@ impl Simulation {
         }
     }
 
+    /// Starts to time the spread of a node's favourite, if this packet is the first to carry it to another node. It looks at the
+    /// packet because not every protocol reports that it sends the node's own favourite.
+    #[inline(always)]
+    fn note_if_favourite_is_sent(&mut self, from: NodeId, receivers: &[NodeId], packet: &Packet) {
+        let rumors = packet.rumors();
+        // This test is cheap, and saves the look-up for a single rumor that is only passed on.
+        let may_carry_favourite =
+            rumors.len() > 1 || rumors.first().is_some_and(|rumor| rumor.origin == from);
+        if !may_carry_favourite {
+            return;
+        }
+
+        let members = &self.members;
+        self.coverage.sent_if(from, self.network.now(), || {
+            !receivers.is_empty()
+                && rumors
+                    .iter()
+                    .any(|rumor| is_current_favourite(members, from, rumor))
+        });
+    }
+
+    /// Sends a message that may be duplicated, held or dropped to each receiver, and then logs the duplicates and drops.
     #[inline(never)]
     fn send_with_effects(&mut self, message: Multicast<'_>, receivers: &[NodeId]) {
         let mut outcomes = Vec::new();
         for to in receivers {
             self.network.send_with_effects(message, *to, &mut outcomes);
         }
-        outcomes
-            .iter()
-            .for_each(|outcome| self.log_outcome(outcome));
+        for outcome in &outcomes {
+            self.log_outcome(outcome);
+        }
     }
 
+    /// Adds an entry about a message to the log of its receiver.
     pub(super) fn log_message(
         &mut self,
         flight: &Flight,
-        what: impl FnOnce(Transit, Packet) -> EventKind,
+        event_kind: impl FnOnce(Transit, Packet) -> EventKind,
     ) {
         if self.mode.is_only_measured() {
-            return self.work += 1;
+            // Such a run needs no entry, but counts the same work as `log` does.
+            self.work += 1;
+            return;
         }
+
         let transit = Transit {
             done_ppm: flight.progress_ppm(self.now()),
             ..Transit::of(flight)
         };
-        self.log(flight.to, what(transit, flight.packet.clone()));
+        self.log(flight.to, event_kind(transit, flight.packet.clone()));
     }
 
+    /// Logs that a message was dropped or duplicated when it was sent.
     pub(super) fn log_outcome(&mut self, outcome: &SendOutcome) {
         match outcome {
             SendOutcome::Dropped(flight) => self.log_message(flight, EventKind::Dropped),
@@ -403,4 +480,31 @@ impl Simulation {
             }
         }
     }
+}
+
+/// Adds a sample to the traffic series, if one is due before the clock moves to `next`.
+#[inline(always)]
+fn sample_traffic(traffic: &mut TrafficSeries, network: &Network<Timer>, next: SimTime) {
+    if traffic.is_due(next) {
+        traffic.note(next, traffic_of(network));
+    }
+}
+
+/// Returns the message or timer by which the trail links an input to an earlier action. An injected message has no such link.
+#[inline(always)]
+fn trigger_of(input: &Input<'_>, cause: Cause<'_>) -> Trigger {
+    match (input, cause) {
+        (_, Cause::Arrival(flight)) if flight.from.is_some() => Trigger::Arrival(flight.number),
+        (Input::Timer(Timer::Own(timer)), _) => Trigger::Timer(*timer),
+        _ => Trigger::Other,
+    }
+}
+
+/// Returns whether a rumor is about the favourite of node `id`, in the version that this node has now.
+#[inline(always)]
+fn is_current_favourite(members: &NodeMap<NodeEntry>, id: NodeId, rumor: &Message) -> bool {
+    rumor.origin == id
+        && members
+            .get(id)
+            .is_some_and(|member| member.node.version() == rumor.version)
 }

@@ -2,17 +2,19 @@
 
 use crate::base::time::SimTime;
 use crate::command::{Command, MessageAction};
-use crate::invariants::Invariant;
+use crate::invariants::{Invariant, Invariants};
 use crate::message::{BookId, Message, NodeId, Packet};
 use crate::network::Flight;
-use crate::node::Verdict;
+use crate::node::{Input, Verdict};
 use crate::protocol::{self, Membership, PacketMark};
 use crate::recording::TimedCommand;
-use crate::simulation::{Cause, NodeEntry, Simulation};
+use crate::simulation::{Cause, NodeEntry, Simulation, Status};
 
 impl Simulation {
     /// Checks that every message and byte is accounted for, in total. The slower
     /// check of every link, [`Network::is_conserved`](crate::network::Network::is_conserved), is for tests.
+    ///
+    /// It counts as one check for each of `events` events.
     #[inline(always)]
     pub(in crate::simulation) fn check_conservation(
         &mut self,
@@ -20,8 +22,8 @@ impl Simulation {
         flight: Option<&Flight>,
     ) {
         let network = &self.network;
-        let holds = network.is_balanced(flight);
-        self.invariants.check_many(events, Invariant::Conservation, holds, network.now(), move || {
+        let is_balanced = network.is_balanced(flight);
+        self.invariants.check_many(events, Invariant::Conservation, is_balanced, network.now(), move || {
             let messages = network.tally();
             let bytes = network.tally_of_bytes();
             format!(
@@ -40,13 +42,14 @@ impl Simulation {
         let Some(from) = flight.from else {
             return;
         };
-        // The bound only applies if the latency has not changed since the message was sent.
-        let holds = now.since(flight.sent_at) >= links.least(from, flight.to)
+        // The bound does not apply if the message was interfered with, if the latency has changed since the message was sent, or if
+        // the clock has reached its end.
+        let is_plausible = now.since(flight.sent_at) >= links.least(from, flight.to)
             || flight.is_touched
             || links.changed_at() >= flight.sent_at
             || now == SimTime::MAX;
         self.invariants
-            .check(Invariant::Clock, holds, now, move || {
+            .check(Invariant::Clock, is_plausible, now, move || {
                 format!(
                     "message {} arrived sooner than its link allows",
                     flight.number
@@ -81,20 +84,7 @@ impl Simulation {
     ) {
         let now = self.now();
         let count = receivers.len() as u64;
-        // Mostly they are its peers in order, except one.
-        let are_peers = self.everybody.is_none() && {
-            let peers = self.member(from).node.peers();
-            let is_peer = |(to, pair): (&NodeId, &[NodeId])| (*to == pair[0]) | (*to == pair[1]);
-            peers.len() > receivers.len() && receivers.iter().zip(peers.windows(2)).all(is_peer)
-        };
-        let is_stranger = |to: &NodeId| {
-            !self.can_tell(from, *to) && !self.may_send_to_stranger(from, *to, packet, cause)
-        };
-        let stranger = if are_peers {
-            None
-        } else {
-            receivers.iter().copied().find(is_stranger)
-        };
+        let stranger = self.first_forbidden_receiver(from, receivers, packet, cause);
         self.invariants.check_many(
             count,
             Invariant::Targets,
@@ -107,6 +97,25 @@ impl Simulation {
         );
     }
 
+    /// Returns the first of the receivers to which a node may not send this packet.
+    #[inline(always)]
+    fn first_forbidden_receiver(
+        &self,
+        from: NodeId,
+        receivers: &[NodeId],
+        packet: &Packet,
+        cause: Cause<'_>,
+    ) -> Option<NodeId> {
+        if self.everybody.is_none() && are_peers_in_order(receivers, self.member(from).node.peers())
+        {
+            return None;
+        }
+
+        receivers.iter().copied().find(|&to| {
+            !self.can_tell(from, to) && !self.may_send_to_stranger(from, to, packet, cause)
+        })
+    }
+
     /// Checks `count` equal packets that a node sends because `flight` has arrived.
     #[inline(always)]
     fn check_reaction(
@@ -117,9 +126,12 @@ impl Simulation {
         hops: u32,
         count: u64,
     ) {
-        if self.floods.react(flight.number, count) {
+        let is_total_due = self.floods.react(flight.number, count);
+        if is_total_due {
             self.check_amount(count);
         }
+
+        // The other checks apply only if the node passes on the rumor that has arrived.
         let (Some(parent), Some(child)) = (flight.packet.rumor(), packet.rumor()) else {
             return;
         };
@@ -129,10 +141,10 @@ impl Simulation {
         if self.floods.is_first(flight.number) {
             self.check_passed_on(from, parent);
         }
-        let holds = child.ttl > 0
+        let is_one_hop_further = child.ttl > 0
             && child.ttl.checked_add(1) == Some(parent.ttl)
             && hops == flight.hops + 1;
-        self.check_ttl(from, count, holds, move || {
+        self.check_ttl(from, count, is_one_hop_further, move || {
             format!(
                 "message {} came with ttl {} and went on with {}",
                 flight.number, parent.ttl, child.ttl
@@ -147,26 +159,32 @@ impl Simulation {
         let Some(member) = self.members.get(id) else {
             return;
         };
+
+        // The start count is part of the sender, because a node that has started anew may pass the message on again.
+        let sender = u64::from(id.0) << 32 | u64::from(member.node.begun());
         let (high, low) = message.uuid.as_u64_pair();
-        let whose = u64::from(id.0) << 32 | u64::from(member.node.begun());
-        let what = [whose, message.origin.0.into(), message.version, high, low];
-        let is_new = self.floods.pass_on(what);
-        if !is_new
-            && (member.node.seen().forgotten() > 0 || self.protocol_status.has_dropped_seen_ids)
+        let forwarding = [sender, message.origin.0.into(), message.version, high, low];
+        let is_new = self.floods.pass_on(forwarding);
+
+        if !is_new && (has_forgotten_messages(member) || self.protocol_status.has_dropped_seen_ids)
         {
             let because = format!("{} has forgotten messages that it had seen", self.name(id));
-            return self.invariants.excuse(Invariant::Floods, now, || because);
+            self.invariants.excuse(Invariant::Floods, now, || because);
+            return;
         }
-        let what = move || {
+
+        let describe_failure = move || {
             let Message {
                 origin, version, ..
             } = message;
             format!("node {id} passed version {version} of {origin} on twice")
         };
         if !is_new && !self.claims_flooding() {
-            return self.excuse_script(Invariant::Floods, what);
+            self.excuse_script(Invariant::Floods, describe_failure);
+            return;
         }
-        self.invariants.check(Invariant::Floods, is_new, now, what);
+        self.invariants
+            .check(Invariant::Floods, is_new, now, describe_failure);
     }
 
     /// Checks that there are not far more messages than the nodes' own actions explain. Nodes whose memory of seen
@@ -177,17 +195,19 @@ impl Simulation {
         let tally = self.network.tally();
         let nodes = self.members.len() + self.gone.len();
         let all = tally.sent + tally.duplicated + about_to_be_sent;
-        let holds = self.floods.is_explained(all, nodes as u64);
-        let forgets = |member: &NodeEntry| member.node.seen().forgotten() > 0;
+        let is_explained = self.floods.is_explained(all, nodes as u64);
         let now = self.now();
-        if !holds
-            && (self.protocol_status.has_dropped_seen_ids || self.members.values().any(forgets))
+
+        if !is_explained
+            && (self.protocol_status.has_dropped_seen_ids
+                || self.members.values().any(has_forgotten_messages))
         {
             let because = "nodes have forgotten messages that they had seen".to_owned();
-            return self.invariants.excuse(Invariant::Floods, now, || because);
+            self.invariants.excuse(Invariant::Floods, now, || because);
+            return;
         }
         self.invariants
-            .check(Invariant::Floods, holds, now, move || {
+            .check(Invariant::Floods, is_explained, now, move || {
                 format!(
                     "{all} messages are far more than {nodes} nodes can have had reason to send"
                 )
@@ -208,7 +228,7 @@ impl Simulation {
         if from == to {
             return false;
         }
-        let is_answer = matches!(cause, Cause::Arrival(flight) if flight.from == Some(to));
+
         let kind = packet.kind();
         if kind.protocol >= Membership::FIRST {
             return self.choice.about_membership().writes_to_strangers;
@@ -216,20 +236,18 @@ impl Simulation {
         if self.choice.about().writes_to_strangers {
             return true;
         }
-        let only_answers = protocol::kind(kind).mark == PacketMark::Answer;
-        // What a person has redirected is answered too.
-        let is_redirected = |given: &TimedCommand| {
-            let Command::Message { action, .. } = &given.command else {
-                return false;
-            };
-            matches!(action, MessageAction::Redirect(_))
-        };
-        let has_written =
-            || self.network.has_written(to, from) || self.commands.iter().any(is_redirected);
-        is_answer || only_answers && has_written()
+
+        let answers_at_once = matches!(cause, Cause::Arrival(flight) if flight.from == Some(to));
+        let is_pure_answer = protocol::kind(kind).mark == PacketMark::Answer;
+        if answers_at_once {
+            return true;
+        }
+        // A message that a person has redirected is answered too, although its sender never wrote to this node.
+        is_pure_answer
+            && (self.network.has_written(to, from) || self.commands.iter().any(is_redirection))
     }
 
-    /// Checks a verdict, and updates the coverage.
+    /// Checks the verdict of node `id` on a rumor. If the rumor was news, also counts it for the book's cost and the coverage.
     #[inline(always)]
     pub(in crate::simulation) fn check_verdict(
         &mut self,
@@ -246,18 +264,13 @@ impl Simulation {
         let Verdict::New { before } = verdict else {
             return;
         };
+
         if self.schedules.has_poison() {
-            let row = self
-                .members
-                .get(id)
-                .and_then(|member| member.node.books.get(origin).copied());
-            if let Some(row) = row {
-                self.check_poison(id, row.book);
-            }
+            self.check_stored_book_for_poison(id, origin);
         }
         self.invariants.check(
             Invariant::Versions,
-            before.is_none_or(|b| b < version),
+            before.is_none_or(|before| before < version),
             now,
             move || {
                 let before = before.unwrap_or_default();
@@ -265,7 +278,31 @@ impl Simulation {
             },
         );
         self.book_costs.note_hearing(origin, version);
+        self.add_news_to_coverage(now, id, origin, before, version);
+    }
 
+    /// Schedules a freeze of node `id` if the book that it has just stored for `origin` is poisoned.
+    #[inline(always)]
+    fn check_stored_book_for_poison(&mut self, id: NodeId, origin: NodeId) {
+        let row = self
+            .members
+            .get(id)
+            .and_then(|member| member.node.books.get(origin).copied());
+        if let Some(row) = row {
+            self.check_poison(id, row.book);
+        }
+    }
+
+    /// Updates the coverage after node `id` has replaced version `before` of an origin's favourite by `version`.
+    #[inline(always)]
+    fn add_news_to_coverage(
+        &mut self,
+        now: SimTime,
+        id: NodeId,
+        origin: NodeId,
+        before: Option<u64>,
+        version: u64,
+    ) {
         // The coverage follows what a script believes.
         if self.script.is_some() && self.member(id).node.script_books.is_some() {
             return;
@@ -273,6 +310,7 @@ impl Simulation {
         let Some(source) = self.members.get(origin).map(|member| &member.node) else {
             return;
         };
+
         let is_older = before.is_some_and(|before| before >= version);
         if is_older || version > source.version() || source.favourite() == BookId::GONE {
             // A forgery may have replaced the true favourite, or the favourite was deleted.
@@ -285,4 +323,67 @@ impl Simulation {
             self.coverage.learned(origin, now);
         }
     }
+}
+
+/// Checks that only a running node gets a message or a timer.
+#[inline(always)]
+pub(super) fn check_silence(
+    invariants: &mut Invariants,
+    now: SimTime,
+    id: NodeId,
+    status: Status,
+    input: &Input<'_>,
+) {
+    let is_message_or_timer = matches!(input, Input::Timer(_) | Input::Receive { .. });
+    invariants.check(
+        Invariant::Silence,
+        status == Status::Up || !is_message_or_timer,
+        now,
+        move || format!("node {id} acted although it is not running"),
+    );
+}
+
+/// Checks that an input has not lowered the version of a node's own favourite.
+#[inline(always)]
+pub(super) fn check_own_version(
+    invariants: &mut Invariants,
+    now: SimTime,
+    id: NodeId,
+    version_before: u64,
+    version: u64,
+) {
+    invariants.check(
+        Invariant::Versions,
+        version >= version_before,
+        now,
+        move || format!("node {id} went from version {version_before} back to {version}"),
+    );
+}
+
+/// Returns `true` if one pass, without a search, shows that all receivers are peers. `false` proves nothing.
+///
+/// Mostly the receivers are the peers in order, except one. Then the nth receiver is the nth peer or the peer after it.
+#[inline(always)]
+fn are_peers_in_order(receivers: &[NodeId], peers: &[NodeId]) -> bool {
+    // With too few peers, `zip` would skip the last receivers. `|` needs no branch, unlike `||`.
+    peers.len() > receivers.len()
+        && receivers
+            .iter()
+            .zip(peers.windows(2))
+            .all(|(to, pair)| (*to == pair[0]) | (*to == pair[1]))
+}
+
+/// Returns whether a node has dropped any message from its memory of seen messages.
+#[inline(always)]
+fn has_forgotten_messages(member: &NodeEntry) -> bool {
+    member.node.seen().forgotten() > 0
+}
+
+/// Returns whether a recorded command redirects a message.
+#[inline(always)]
+fn is_redirection(given: &TimedCommand) -> bool {
+    let Command::Message { action, .. } = &given.command else {
+        return false;
+    };
+    matches!(action, MessageAction::Redirect(_))
 }

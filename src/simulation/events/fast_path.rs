@@ -7,8 +7,13 @@ use crate::base::heap::{CAN_PREFETCH, unshare};
 use crate::base::time::{SimTime, Span};
 use crate::invariants::Invariant;
 use crate::network::{Delivered, FastOutcome, Flight};
+use crate::node::Timer;
+use crate::protocol::ProtocolConfig;
 use crate::settings::Rounds;
 use crate::simulation::{Goal, NodeEntry, Simulation, Status};
+
+/// The work of an idle round: one unit for the event, and one for the node's input.
+const WORK_PER_ROUND: u64 = 2;
 
 impl Simulation {
     /// Processes the next events for as long as they are plain and before `deadline`. Returns whether it has stopped because a goal is
@@ -22,44 +27,48 @@ impl Simulation {
     ) -> bool {
         let mut outputs = std::mem::take(&mut self.outputs);
         let mut limit = deadline.min(self.next_interruption());
-        let is_synchronous = self.settings.rounds() == Rounds::Synchronous;
-        let period = self.settings.gossip().filter(|_| is_synchronous);
+
+        // No plain event changes any of these, so they are computed once.
+        let period = self.synchronous_period();
         let has_goal = goals != [Goal::Nothing; 2];
-        let awaits_loss = goals.iter().any(|goal| matches!(goal, Goal::Loss { .. }));
-        let ignores_lost = self.mode.is_only_measured() && !awaits_loss;
-        // A flooding node ignores a rumor for as long as it remembers it.
-        let ignores_seen = !self.mode.is_checked()
-            && self.choice.about().floods
-            && self.settings.forget().is_none();
-        let is_large = self.is_large();
+        let ignores_lost = self.may_ignore_lost(goals);
+        let ignores_seen = self.may_ignore_seen();
         let is_whole = self.network.links.is_whole();
+        // This only decides what is prefetched, so it may get out of date.
+        let is_large = self.is_large();
+
         let mut lost = 0;
         let mut duplicates = 0;
-        let mut is_reached = self.is_reached(goals[0]) || self.is_reached(goals[1]);
+        let mut is_reached = self.is_either_reached(goals);
         while self.work < enough && !is_reached {
             if is_large {
                 self.look_far_ahead();
             } else if CAN_PREFETCH {
                 self.look_ahead(ignores_seen);
             }
+
             let before = self.now();
             let members = &self.members;
-            let Some(plain) = self.network.try_fast_delivery(
+            let Some(outcome) = self.network.try_fast_delivery(
                 limit,
-                (ignores_lost, is_whole),
+                ignores_lost,
+                is_whole,
                 #[inline(always)]
                 |flight| ignores_seen && is_duplicate(members.get(flight.to), flight),
             ) else {
                 break;
             };
             self.begin_event(before);
-            if plain != FastOutcome::Delivered {
-                // Its entry in the log, and the node's input.
-                self.work += 1 + u64::from(plain == FastOutcome::Ignored);
-                lost += u64::from(plain == FastOutcome::Lost);
-                duplicates += u64::from(plain == FastOutcome::Ignored);
+
+            if outcome != FastOutcome::Delivered {
+                let is_ignored = outcome == FastOutcome::Ignored;
+                // The work is that of the usual way: one unit for the entry in the log, and one for a duplicate as the node's input.
+                self.work += 1 + u64::from(is_ignored);
+                lost += u64::from(outcome == FastOutcome::Lost);
+                duplicates += u64::from(is_ignored);
                 continue;
             }
+
             let delivery = self.network.collect();
             let event = delivery.open();
             match event {
@@ -67,19 +76,55 @@ impl Simulation {
                 Delivered::Timer(id, timer) => self.wake(id, timer, &mut outputs),
             }
             self.end_event();
+
             if self.schedules.has_poison() {
                 // The news may have scheduled a freeze.
                 limit = limit.min(self.next_interruption());
             }
-            is_reached = has_goal && (self.is_reached(goals[0]) || self.is_reached(goals[1]));
-            if let (Delivered::Timer(..), Some(period), false) = (event, period, is_reached) {
+            is_reached = has_goal && self.is_either_reached(goals);
+            if let Some(period) = period
+                && matches!(event, Delivered::Timer(..))
+                && !is_reached
+            {
                 self.pass_idle_rounds(period, enough);
             }
         }
+
         self.outputs = outputs;
         self.usefulness.duplicates += duplicates;
+        // The usual way checks once for each lost message.
         self.check_conservation(lost, None);
         self.work >= enough || is_reached
+    }
+
+    /// Returns the length of a round, if there are rounds and they are synchronous.
+    #[inline(always)]
+    fn synchronous_period(&self) -> Option<Span> {
+        if self.settings.rounds() == Rounds::Synchronous {
+            self.settings.gossip()
+        } else {
+            None
+        }
+    }
+
+    /// Returns whether it is enough to count a lost message: the run does not log it, and no goal waits for a loss.
+    #[inline(always)]
+    fn may_ignore_lost(&self, goals: [Goal; 2]) -> bool {
+        let awaits_loss = goals.iter().any(|goal| matches!(goal, Goal::Loss { .. }));
+        self.mode.is_only_measured() && !awaits_loss
+    }
+
+    /// Returns whether it is enough to count a rumor that its receiver has seen. In a flood, a node ignores a rumor for as long as it
+    /// remembers it.
+    #[inline(always)]
+    fn may_ignore_seen(&self) -> bool {
+        !self.mode.is_checked() && self.choice.about().floods && self.settings.forget().is_none()
+    }
+
+    /// Returns whether at least one of two goals is reached.
+    #[inline(always)]
+    fn is_either_reached(&self, goals: [Goal; 2]) -> bool {
+        self.is_reached(goals[0]) || self.is_reached(goals[1])
     }
 
     /// Processes the next events while they are idle rounds at this instant, until [`work`](Self::work) is `enough`.
@@ -90,23 +135,21 @@ impl Simulation {
         if !self.now().as_micros().is_multiple_of(period.as_micros()) {
             return;
         }
+
         let members = &mut self.members;
         let choice = &self.choice;
-        let pass = |id, timer: &_| match members.get_mut(id) {
-            Some(member) if member.status == Status::Up && member.node.is_idle(*timer, choice) => {
-                unshare(&mut member.node).pass_idle_round();
-                member.revision += 1;
-                true
-            }
-            _ => false,
-        };
-        // The work of each is the event, and the node's input.
-        let most = enough.saturating_sub(self.work).div_ceil(2);
-        let rounds = self.network.repeat_aligned_timers(period, most, pass);
+        let most = enough.saturating_sub(self.work).div_ceil(WORK_PER_ROUND);
+        let rounds = self
+            .network
+            .repeat_aligned_timers(period, most, |id, timer| {
+                pass_round_if_idle(members.get_mut(id), timer, choice)
+            });
         if rounds == 0 {
             return;
         }
-        self.work += 2 * rounds;
+
+        // Counts the events and checks that the usual way would have counted.
+        self.work += WORK_PER_ROUND * rounds;
         self.events += rounds;
         self.events_of_instant += rounds;
         self.check_conservation(rounds, None);
@@ -119,13 +162,34 @@ impl Simulation {
     /// Returns the next time at which an event has more to do than its own effect: a scheduled fault or a poll comes
     /// first, or a series gets a point.
     fn next_interruption(&self) -> SimTime {
-        let point = self
+        let next_sample = self
             .series
             .next_at()
             .min(self.traffic.next_at())
             .min(self.watch.next_at());
-        self.schedules.next_at().map_or(point, |at| at.min(point))
+        self.schedules
+            .next_at()
+            .map_or(next_sample, |fault_at| fault_at.min(next_sample))
     }
+}
+
+/// Lets a running node pass the round that `timer` begins, if the node has nothing to do in it. Returns whether it did.
+#[inline(always)]
+fn pass_round_if_idle(
+    member: Option<&mut NodeEntry>,
+    timer: &Timer,
+    choice: &ProtocolConfig,
+) -> bool {
+    let Some(member) = member else {
+        return false;
+    };
+
+    let is_idle = member.status == Status::Up && member.node.is_idle(*timer, choice);
+    if is_idle {
+        unshare(&mut member.node).pass_idle_round();
+        member.revision += 1;
+    }
+    is_idle
 }
 
 /// Returns whether the receiver of a message is known to have seen it.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::journal::note::{Note, Outline};
 use crate::journal::{EventKind, Transit};
-use crate::message::{Liveness, NodeId, Packet};
+use crate::message::{Liveness, Message, NodeId, Packet};
 use crate::network::Flight;
 use crate::node::{Forwarding, Report, Verdict};
 use crate::protocol::Reason;
@@ -14,6 +14,8 @@ use crate::simulation::{Cause, Simulation, Status};
 impl Simulation {
     /// Counts, checks and logs a node's report. `is_counted` tells whether the usefulness of the current message has been counted; one
     /// message may bring several rumors.
+    ///
+    /// In WebAssembly it is not inlined, so that the page is smaller.
     #[cfg_attr(target_arch = "wasm32", inline(never))]
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn report(
@@ -33,20 +35,27 @@ impl Simulation {
                 },
                 _,
             ) => {
-                if !std::mem::replace(is_counted, true) {
+                if !*is_counted {
+                    *is_counted = true;
                     self.usefulness.count(*verdict, onward);
                 }
                 self.check_verdict(id, message.origin, message.version, *verdict);
             }
             (Report::Read, Cause::Arrival(flight)) => {
+                // A packet with rumors, none of which the node reported as heard, counts as one stale message.
                 if let Some(message) = flight.packet.rumors().first() {
                     let known = message.version;
                     self.usefulness
                         .count(Verdict::Stale { known }, &Forwarding::Kept);
                 }
             }
-            _ => return self.log_report(id, report, cause),
+            _ => {
+                self.log_report(id, report, cause);
+                return;
+            }
         }
+
+        // A run that is only measured needs no entry for these two reports, but counts the same work as `log` does.
         if self.mode.is_only_measured() {
             self.work += 1;
         } else {
@@ -54,17 +63,18 @@ impl Simulation {
         }
     }
 
-    /// Logs a node's report.
+    /// Turns a node's report into an entry of the journal. Also counts the reports of gossip, mistakes and accusations.
     #[inline(never)]
     fn log_report(&mut self, id: NodeId, report: &Report, cause: Cause<'_>) {
-        let flight = match cause {
-            Cause::Arrival(flight) => Some(flight),
-            Cause::Other => None,
-        };
-        let flight = || flight.expect("BUG: a node answers a message that did not arrive");
-        let what = match *report {
-            Report::Read => EventKind::Read(Transit::of(flight()), flight().packet.clone()),
-            Report::Unread => EventKind::Unread(Transit::of(flight()), flight().packet.clone()),
+        let event_kind = match *report {
+            Report::Read => {
+                let flight = arrived_flight(cause);
+                EventKind::Read(Transit::of(flight), flight.packet.clone())
+            }
+            Report::Unread => {
+                let flight = arrived_flight(cause);
+                EventKind::Unread(Transit::of(flight), flight.packet.clone())
+            }
             Report::Stopped(message) => EventKind::Stopped(message),
             Report::Heard {
                 ref message,
@@ -72,26 +82,24 @@ impl Simulation {
                 ref onward,
                 learned,
             } => {
-                let flight = flight();
+                let flight = arrived_flight(cause);
                 if self.journal.is_brief() {
+                    // A brief journal would drop the entry, so it is not built. The work and the fingerprint still count it.
                     self.work += 1;
-                    let place = (self.now(), id);
-                    return fingerprint_heard(
+                    let now = self.now();
+                    fingerprint_heard(
                         &mut self.fingerprint,
-                        place,
+                        now,
+                        id,
                         flight.number,
                         message,
                         verdict,
                         onward,
                     );
-                }
-                let mut transit = Transit::of(flight);
-                if let Packet::Rumors(..) = flight.packet {
-                    // Each rumor in the packet has its own number of hops.
-                    transit.hops = message.crossed();
+                    return;
                 }
                 EventKind::Heard {
-                    transit,
+                    transit: transit_of_rumor(flight, message),
                     message: *message,
                     verdict,
                     onward: onward.clone(),
@@ -112,12 +120,12 @@ impl Simulation {
                 peers,
                 books,
             } => EventKind::Answered {
-                transit: Transit::of(flight()),
+                transit: Transit::of(arrived_flight(cause)),
                 peers,
                 books,
             },
             Report::Introduced { by: _, ref learned } => EventKind::Introduced {
-                transit: Transit::of(flight()),
+                transit: Transit::of(arrived_flight(cause)),
                 learned: Rc::clone(learned),
             },
             Report::Asked { introducer } => EventKind::Asked { introducer },
@@ -136,10 +144,11 @@ impl Simulation {
                 EventKind::Believes { about, is, because }
             }
         };
-        let is_arrival = !self.journal.is_brief() && what.arrival().is_some();
-        self.log(id, what);
-        if is_arrival {
-            self.annotate_arrival(flight());
+
+        let needs_note = !self.journal.is_brief() && event_kind.arrival().is_some();
+        self.log(id, event_kind);
+        if needs_note {
+            self.annotate_arrival(arrived_flight(cause));
         }
     }
 
@@ -157,19 +166,45 @@ impl Simulation {
     /// Counts a node's own suspicions, and whether they are right. A frozen node counts as dead, because it is as
     /// silent.
     fn count_accusation(&mut self, id: NodeId, about: NodeId, is: Liveness, because: Reason) {
-        let by_itself = because == Reason::Silence;
-        if is == Liveness::Alive || !by_itself {
+        let is_own_evidence = because == Reason::Silence;
+        if is == Liveness::Alive || !is_own_evidence {
             return;
         }
-        let accused = self.members.get(about).map(|member| member.status);
-        self.found_dead += u64::from(is == Liveness::Dead && accused != Some(Status::Up));
-        if let Some(member) = self.members.get_mut(id) {
-            let (rightly, wrongly) = &mut member.accused;
-            *if accused == Some(Status::Up) {
-                wrongly
+
+        let is_wrong = self
+            .members
+            .get(about)
+            .is_some_and(|accused| accused.status == Status::Up);
+        if is == Liveness::Dead && !is_wrong {
+            self.found_dead += 1;
+        }
+        if let Some(accuser) = self.members.get_mut(id) {
+            let (rightly, wrongly) = &mut accuser.accused;
+            if is_wrong {
+                *wrongly += 1;
             } else {
-                rightly
-            } += 1;
+                *rightly += 1;
+            }
         }
     }
+}
+
+/// Returns the message whose arrival a report is about. Panics if the node acted for another reason.
+#[inline(always)]
+fn arrived_flight(cause: Cause<'_>) -> &Flight {
+    match cause {
+        Cause::Arrival(flight) => flight,
+        Cause::Other => panic!("BUG: a node answers a message that did not arrive"),
+    }
+}
+
+/// Returns the journey of one rumor in a message that has arrived.
+#[inline(always)]
+fn transit_of_rumor(flight: &Flight, rumor: &Message) -> Transit {
+    let mut transit = Transit::of(flight);
+    if let Packet::Rumors(..) = flight.packet {
+        // Each rumor in the packet has its own number of hops.
+        transit.hops = rumor.crossed();
+    }
+    transit
 }
