@@ -8,6 +8,17 @@ use super::{
 use crate::base::time::{SimTime, Span};
 use crate::message::{NodeId, Packet};
 
+/// The receiving end of one copy of a message.
+#[derive(Clone, Copy)]
+struct Destination {
+    /// The receiver.
+    to: NodeId,
+    /// The receiver's incarnation at the time of sending.
+    incarnation: u32,
+    /// The ledger account that counts the messages to this receiver.
+    account: AccountId,
+}
+
 impl<W: Clone> Network<W> {
     /// Sends a message to each receiver if nothing can happen to it but latency, loss and cuts. Returns whether it did.
     #[inline(always)]
@@ -22,30 +33,28 @@ impl<W: Clone> Network<W> {
         is_plain
     }
 
+    /// Puts one copy of a message in flight for each receiver. Only for the cases that [`try_fast_send`](Self::try_fast_send) accepts.
     #[inline(never)]
     fn send_copies(&mut self, message: &Multicast<'_>, receivers: &[NodeId]) {
         let from = message.from;
         let sender = self.count_sent(message, receivers.len() as u64);
+        // All links are alike here, so the conditions of any link do for all receivers.
         let conditions = self.links.conditions(from, from);
+
         for &to in receivers {
             let (account, nth) = self.count_on_link(sender, (from, to), message.bytes);
             let journey = self
                 .links
                 .draw_transmission(&self.draws, conditions, from, to, nth);
+
             self.last_number += 1;
-            let sent = (self.last_number, self.now);
-            let receiver = (to, self.incarnation(to), account);
+            let number = self.last_number;
+            let now = self.now;
+            let destination = self.destination(to, account);
+            // The closure builds the flight in its slot, which saves a copy.
             let slot = self.put(
                 #[inline(always)]
-                || {
-                    Pending::Flight(Flight::new(
-                        message,
-                        message.packet.clone(),
-                        sent,
-                        receiver,
-                        journey,
-                    ))
-                },
+                || Pending::Flight(Flight::new(message, number, now, destination, journey)),
             );
             self.enqueue(self.now.after(journey.ends), slot);
         }
@@ -70,33 +79,34 @@ impl<W: Clone> Network<W> {
         };
         let is_duplicated =
             message_fault.is_duplicated || self.links.is_duplicated(self.draws.seed, from, to, nth);
-        for nth in [nth]
-            .into_iter()
-            .chain(is_duplicated.then_some(nth | SECOND_COPY))
-        {
+        let nth_of_duplicate = is_duplicated.then_some(nth | SECOND_COPY);
+
+        // First the original, then its duplicate if it has one. Each has its own random draws.
+        for nth in std::iter::once(nth).chain(nth_of_duplicate) {
             let journey = self
                 .links
                 .draw_transmission(&self.draws, conditions, from, to, nth);
-            // The duplicate is spared.
-            let message_fault = std::mem::take(&mut message_fault);
+            // Only the original suffers the fault, because `take` leaves none for the duplicate.
+            let fault = std::mem::take(&mut message_fault);
+
             self.last_number += 1;
+            let destination = self.destination(to, account);
             let mut flight = Flight::new(
                 &message,
-                message.packet.clone(),
-                (self.last_number, self.now),
-                (to, self.incarnation(to), account),
-                message_fault.of(journey),
+                self.last_number,
+                self.now,
+                destination,
+                fault.of(journey),
             );
-            flight.is_touched = message_fault.delay > Span::ZERO;
+            flight.is_touched = fault.delay > Span::ZERO;
             flight.is_copy = nth & SECOND_COPY != 0;
-            let mut times = (flight.arrives_at, flight.ends_at());
-            if !self.schedule_on_link(from, to, flight.bytes, flight.is_copy, &mut times) {
+
+            if !self.try_queue_on_link(&mut flight, from) {
                 // A message that never got on the link is not duplicated there.
                 self.count_end(flight.accounting_info(), End::Dropped);
-                return outcomes.push(SendOutcome::Crowded(flight));
+                outcomes.push(SendOutcome::Crowded(flight));
+                return;
             }
-            flight.arrives_at = times.0;
-            flight.ends_early = ends_early(times.0, times.1);
             if flight.is_copy {
                 self.count_duplicate(flight.accounting_info());
                 // The original was the last message numbered.
@@ -105,6 +115,7 @@ impl<W: Clone> Network<W> {
                     of: flight.number - 1,
                 });
             }
+
             // The count already includes this message.
             if self.in_flight() > IN_FLIGHT_MAX {
                 self.count_end(flight.accounting_info(), End::Dropped);
@@ -113,6 +124,31 @@ impl<W: Clone> Network<W> {
                 self.launch(flight, from);
             }
         }
+    }
+
+    /// Returns the destination of a message that is sent to `to` now.
+    #[inline(always)]
+    fn destination(&self, to: NodeId, account: AccountId) -> Destination {
+        Destination {
+            to,
+            incarnation: self.incarnation(to),
+            account,
+        }
+    }
+
+    /// Postpones a message for as long as the bandwidth and the order of its link require. Returns `false`, and leaves the message as
+    /// it is, if the link's queue is full.
+    #[inline(always)]
+    fn try_queue_on_link(&mut self, flight: &mut Flight, from: NodeId) -> bool {
+        let mut times = (flight.arrives_at, flight.ends_at());
+        if !self.schedule_on_link(from, flight.to, flight.bytes, flight.is_copy, &mut times) {
+            return false;
+        }
+
+        let (arrives_at, ends_at) = times;
+        flight.arrives_at = arrives_at;
+        flight.ends_early = ends_early(arrives_at, ends_at);
+        true
     }
 
     /// Schedules the end of a message, unless its link is held.
@@ -132,20 +168,10 @@ impl<W: Clone> Network<W> {
     ///
     /// Returns the result: it arrives, waits, is dropped, or the port is closed.
     pub fn inject(&mut self, to: NodeId, packet: Packet, bytes: u32) -> NetworkEvent<W> {
-        let account = match self
-            .ports
-            .get(to)
-            .and_then(|port| port.extra.as_ref()?.by_hand)
-        {
-            Some(number) => number,
-            None => {
-                let number = self.ledger.open();
-                self.extra(to).by_hand = Some(number);
-                number
-            }
-        };
+        let account = self.account_for_injections(to);
         self.ledger.count_sent(Amount::of(1, bytes));
         self.ledger.entry(account).sent.add(bytes);
+
         self.last_number += 1;
         let flight = Flight {
             number: self.last_number,
@@ -171,31 +197,51 @@ impl<W: Clone> Network<W> {
         self.arrive(slot, self.now)
             .expect("BUG: a message arrives, waits or dies, but never just vanishes")
     }
+
+    /// Returns the ledger account for the packets that a person injects at a port. Opens it on first use.
+    fn account_for_injections(&mut self, to: NodeId) -> AccountId {
+        let opened = self
+            .ports
+            .get(to)
+            .and_then(|port| port.extra.as_ref()?.by_hand);
+        if let Some(account) = opened {
+            return account;
+        }
+
+        let account = self.ledger.open();
+        self.extra(to).by_hand = Some(account);
+        account
+    }
 }
 
 impl Flight {
+    /// Returns the copy of a message that gets this number, leaves `now`, and makes this journey.
     #[inline(always)]
     fn new(
         message: &Multicast<'_>,
-        packet: Packet,
-        (number, now): (u64, SimTime),
-        (to, incarnation, account): (NodeId, u32, AccountId),
-        Transmission { whole, ends, fate }: Transmission,
+        number: u64,
+        now: SimTime,
+        destination: Destination,
+        journey: Transmission,
     ) -> Self {
+        let packet = message.packet.clone();
+        let arrives_at = now.after(journey.whole);
+        let ends_at = now.after(journey.ends);
+
         Self {
-            incarnation,
+            incarnation: destination.incarnation,
             number,
             parent: message.parent,
             from: Some(message.from),
-            to,
+            to: destination.to,
             packet,
             bytes: message.bytes,
-            account,
+            account: destination.account,
             hops: message.hops,
             sent_at: now,
-            arrives_at: now.after(whole),
-            ends_early: ends_early(now.after(whole), now.after(ends)),
-            fate,
+            arrives_at,
+            ends_early: ends_early(arrives_at, ends_at),
+            fate: journey.fate,
             stage: FlightStage::Moving,
             is_copy: false,
             is_touched: false,

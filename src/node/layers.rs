@@ -60,10 +60,11 @@ impl<P> Layer<P> {
         timer.protocol == self.number && timer.begun == self.start_count
     }
 
-    fn timer(&self, what: u8, about: NodeId, nth: u32) -> ProtocolTimer {
+    /// Returns a timer that the protocol accepts as [its own](Self::has_set).
+    fn timer(&self, purpose: u8, about: NodeId, nth: u32) -> ProtocolTimer {
         ProtocolTimer {
             protocol: self.number,
-            what,
+            what: purpose,
             about,
             nth,
             begun: self.start_count,
@@ -106,18 +107,12 @@ impl Node {
     /// Switches protocols and keeps everything else. Dissemination is started by a timer, which waits while the node is frozen.
     #[inline(never)]
     pub(super) fn change_protocols(&mut self, step: &mut Step<'_>) {
-        // A script's table of books ends with the script.
-        if let Some(script_books) = self.state.script_books.take() {
-            for (origin, _) in script_books.iter().chain(self.state.books().iter()) {
-                step.out
-                    .event_report()
-                    .note_row_change(origin, script_books.get(origin).copied());
-            }
-        }
+        self.drop_script_books(step);
 
         let (dissemination, membership) = step.env.choice.numbers();
         let start_count = self.state.begin_protocols(step.now);
         self.dissemination = Layer::dissemination(dissemination, start_count);
+        // A membership protocol that stays the same keeps its state and its timers.
         if Membership::FIRST + membership != self.membership.number {
             self.membership = Layer::membership(membership, start_count);
         }
@@ -130,6 +125,20 @@ impl Node {
         });
     }
 
+    /// Drops a script's table of books, which ends with the script. Reports every row of either table as changed.
+    fn drop_script_books(&mut self, step: &mut Step<'_>) {
+        let Some(script_books) = self.state.script_books.take() else {
+            return;
+        };
+
+        for (origin, _) in script_books.iter().chain(self.state.books().iter()) {
+            step.out
+                .event_report()
+                .note_row_change(origin, script_books.get(origin).copied());
+        }
+    }
+
+    /// Starts the dissemination protocol, when the node starts or after a switch of protocols.
     pub(super) fn start_dissemination(&mut self, step: &mut Step<'_>) {
         self.is_about_to_start = false;
         self.call_dissemination(step, Dissemination::start);
@@ -148,6 +157,7 @@ impl Node {
         }
     }
 
+    /// Calls the dissemination protocol for each lost peer. It is separate and cold because most inputs lose no peer.
     #[cold]
     fn report_each_lost_peer(&mut self, step: &mut Step<'_>) {
         while let Some(peer) = self.state.next_lost() {
@@ -158,6 +168,22 @@ impl Node {
     /// Lets news travel with the packets that the membership protocol has just sent to peers, and in the gossip that it offers.
     #[inline(never)]
     pub(super) fn piggyback(&mut self, step: &mut Step<'_>) {
+        for (to, used_bytes) in self.take_carriers(step) {
+            let is_peer = self.peers().binary_search(&to).is_ok();
+            if is_peer {
+                self.call_dissemination(step, |protocol, cx| protocol.ride(to, used_bytes, cx));
+            }
+        }
+
+        if self.dissemination.protocol.has_news() {
+            self.call_membership(step, Membership::on_pending_broadcasts);
+        }
+    }
+
+    /// Returns the packets that news can ride on, each as its receiver and the bytes already used. First come the packets that the
+    /// membership protocol has just sent, then the empty ones that it offers for gossip.
+    #[inline(always)]
+    fn take_carriers(&mut self, step: &Step<'_>) -> Vec<(NodeId, u32)> {
         let sent = step.out.iter().filter_map(|output| match output {
             Output::Send { to, packet, .. } if packet.kind().protocol == self.membership.number => {
                 Some((*to, step.env.directory.wire_bytes(packet)))
@@ -165,17 +191,10 @@ impl Node {
             _ => None,
         });
         let mut carriers: Vec<(NodeId, u32)> = sent.collect();
+
         let offered = self.membership.protocol.take_gossip_targets();
         carriers.extend(offered.into_iter().map(|to| (to, 0)));
-
-        for (to, used_bytes) in carriers {
-            if self.peers().binary_search(&to).is_ok() {
-                self.call_dissemination(step, |protocol, cx| protocol.ride(to, used_bytes, cx));
-            }
-        }
-        if self.dissemination.protocol.has_news() {
-            self.call_membership(step, Membership::on_pending_broadcasts);
-        }
+        carriers
     }
 
     /// Returns a timer of its current membership protocol, with its purpose and the node it is about.

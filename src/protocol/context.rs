@@ -27,7 +27,7 @@ mod outbox;
 mod output;
 
 thread_local! {
-    /// A short list of nodes of each length. It is used again if the log has not kept it, which saves an allocation.
+    /// One list of nodes for each length from 0 to 8. A list is used again if the log has not kept it, which saves an allocation.
     static LISTS: RefCell<[Rc<[NodeId]>; 9]> = RefCell::new(std::array::from_fn(|length| vec![NodeId(0); length].into()));
 }
 
@@ -79,6 +79,7 @@ pub struct Context<'a> {
 }
 
 impl<'a> Context<'a> {
+    /// Returns the context for one call of a protocol. If the call handles a packet, the caller then sets `arrival`.
     pub(crate) fn new(
         me: &'a mut NodeState,
         protocol: u8,
@@ -168,23 +169,10 @@ impl Context<'_> {
             let is_included = |peer: &&NodeId| Some(**peer) != other && **peer != self.me.id;
             return everybody.iter().filter(is_included).copied().collect();
         }
+
         let peers = self.me.peers();
-        let index = other.and_then(|other| peers.binary_search(&other).ok());
-        let (before, after) = match index {
-            Some(index) => (&peers[..index], &peers[index + 1..]),
-            None => (peers, &[][..]),
-        };
-        LISTS.with_borrow_mut(|lists| {
-            let spare = lists.get_mut(before.len() + after.len());
-            let Some(list) = spare else {
-                // The length of a chain of two slices is known, so that the list is allocated once.
-                return before.iter().chain(after).copied().collect();
-            };
-            for (nth, index) in Rc::make_mut(list).iter_mut().enumerate() {
-                *index = peers[nth + usize::from(nth >= before.len())];
-            }
-            Rc::clone(list)
-        })
+        let skipped = other.and_then(|other| peers.binary_search(&other).ok());
+        list_without(peers, skipped)
     }
 
     /// Returns the favourite of an origin as the node knew it at the start of the current round. The origin may be the node
@@ -209,22 +197,21 @@ impl Context<'_> {
     pub fn newer_than(&self, theirs: &[(NodeId, u64)]) -> Vec<Message> {
         let mut theirs = theirs.to_vec();
         theirs.sort_unstable();
-        let version = |id: NodeId| {
-            let index = theirs.binary_search_by_key(&id, |(id, _)| *id);
-            index.ok().map(|index| theirs[index].1)
-        };
+
         let mut newer = self.all_it_had();
-        newer.retain(|rumor| version(rumor.origin) < Some(rumor.version));
+        // `None` is less than any version, so a favourite that the digest lacks counts as newer.
+        newer.retain(|rumor| version_in_digest(&theirs, rumor.origin) < Some(rumor.version));
         newer
     }
 
     /// Returns the entries of another node's digest that are newer than what this node knew at the start of the round.
     #[must_use]
     pub fn lacking(&self, theirs: &[(NodeId, u64)]) -> Rc<[(NodeId, u64)]> {
-        let version_of = |id: NodeId| self.had(id).map(|row| row.version);
-        let theirs = theirs.iter().copied();
+        // `None` is less than any version, so an origin that this node does not know is included.
         theirs
-            .filter(|&(id, version)| version_of(id) < Some(version))
+            .iter()
+            .copied()
+            .filter(|&(origin, version)| self.had(origin).map(|row| row.version) < Some(version))
             .collect()
     }
 
@@ -321,35 +308,53 @@ impl Context<'_> {
     pub fn take(&mut self, message: &Message) -> Verdict {
         let round = self.round_began();
         if message.origin == self.me.id {
-            if message.version <= self.me.version() || !self.rules().refutes() {
-                let known = self.me.version();
-                return Verdict::Stale { known };
-            }
-            self.me.bump_version_past(round, message.version);
-            let version = self.me.version();
-            return Verdict::Forged { version };
+            return self.take_rumor_about_self(round, message);
         }
+
         match self.me.books().version(message.origin) {
             Some(known) if known >= message.version => Verdict::Stale { known },
             before => {
-                let arrival = self
-                    .arrival
-                    .expect("BUG: a rumor is stored before it arrives");
-                let row = KnownBook {
-                    book: message.book,
-                    version: message.version,
-                    heard_at: self.now,
-                    source: arrival.from.map_or(Source::Hand, Source::Node),
-                    hops: if arrival.is_rumor {
-                        arrival.hops
-                    } else {
-                        message.crossed()
-                    },
-                    copy: arrival.copy,
-                };
+                let row = self.row_of_arrived(message);
                 self.me.put(round, message.origin, row);
                 Verdict::New { before }
             }
+        }
+    }
+
+    /// Handles a rumor that names the node itself as the origin. A version that the node has not reached is forged, and the node
+    /// moves its own version past it if the settings allow that.
+    #[inline(always)]
+    fn take_rumor_about_self(&mut self, round: Option<SimTime>, message: &Message) -> Verdict {
+        let known = self.me.version();
+        if message.version <= known || !self.rules().refutes() {
+            return Verdict::Stale { known };
+        }
+
+        self.me.bump_version_past(round, message.version);
+        let version = self.me.version();
+        Verdict::Forged { version }
+    }
+
+    /// Returns the row of the books table for a rumor in the packet that is being handled.
+    #[inline(always)]
+    fn row_of_arrived(&self, message: &Message) -> KnownBook {
+        let arrival = self
+            .arrival
+            .expect("BUG: a rumor is stored before it arrives");
+        // The packet's hops are those of the rumor only if it carries nothing else. Otherwise the rumor's TTL gives them.
+        let hops = if arrival.is_rumor {
+            arrival.hops
+        } else {
+            message.crossed()
+        };
+
+        KnownBook {
+            book: message.book,
+            version: message.version,
+            heard_at: self.now,
+            source: arrival.from.map_or(Source::Hand, Source::Node),
+            hops,
+            copy: arrival.copy,
         }
     }
 
@@ -389,7 +394,7 @@ impl Context<'_> {
         let seen = &mut self.me.seen;
         match rules.forget() {
             None => seen.insert(uuid, rules.cache()),
-            Some(forget) => seen.insert_for(uuid, rules.cache(), self.now, forget),
+            Some(lifetime) => seen.insert_for(uuid, rules.cache(), self.now, lifetime),
         }
     }
 
@@ -429,10 +434,42 @@ impl Context<'_> {
     /// Adds a report to the outputs.
     #[inline]
     pub fn report(&mut self, report: Report) {
+        // These reports cover the packet that is being handled, so the node need not add `Report::Read`.
         self.is_reported |= matches!(
             report,
             Report::Heard { .. } | Report::Answered { .. } | Report::Introduced { .. }
         );
         self.out.push(Output::Report(report));
     }
+}
+
+/// Returns a list of the peers without the one at index `skipped`. A short list reuses the memory in [`LISTS`].
+#[inline(always)]
+fn list_without(peers: &[NodeId], skipped: Option<usize>) -> Rc<[NodeId]> {
+    let (before, after) = match skipped {
+        Some(index) => (&peers[..index], &peers[index + 1..]),
+        None => (peers, &[][..]),
+    };
+
+    LISTS.with_borrow_mut(|lists| {
+        let Some(list) = lists.get_mut(before.len() + after.len()) else {
+            // The length of a chain of two slices is known, so that the list is allocated once.
+            return before.iter().chain(after).copied().collect();
+        };
+
+        // `make_mut` allocates only if the list from an earlier call is still in use.
+        for (nth, entry) in Rc::make_mut(list).iter_mut().enumerate() {
+            let is_past_skipped = nth >= before.len();
+            *entry = peers[nth + usize::from(is_past_skipped)];
+        }
+        Rc::clone(list)
+    })
+}
+
+/// Returns the version that a sorted digest has for an origin.
+#[inline(always)]
+fn version_in_digest(digest: &[(NodeId, u64)], origin: NodeId) -> Option<u64> {
+    let index = digest.binary_search_by_key(&origin, |(id, _)| *id).ok()?;
+    let (_, version) = digest[index];
+    Some(version)
 }

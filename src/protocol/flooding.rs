@@ -68,12 +68,14 @@ impl Protocol for State {
             ttl: cx.rules().ttl(),
             book: cx.me.favourite(),
         };
+
         cx.sending_rule(rule::BROADCAST, "sends {book} to {to}");
         let to = cx.peers_but(None);
         cx.report(Report::Gossiped {
             message,
             to: Rc::clone(&to),
         });
+        // On arrival it will have crossed one link.
         cx.tell(&to, message, 1);
     }
 
@@ -82,36 +84,57 @@ impl Protocol for State {
         let Some(&message) = packet.rumor() else {
             return;
         };
-        let heard = |cx: &mut Context<'_>, verdict, onward, learned| {
-            cx.report(Report::Heard {
-                message,
-                verdict,
-                onward,
-                learned,
-            });
-        };
-        if !cx.see(message.uuid) {
+
+        let is_first_arrival = cx.see(message.uuid);
+        if !is_first_arrival {
             cx.rule(rule::DROP_DUPLICATE, "ignores a duplicate");
-            return heard(cx, Verdict::Duplicate, Forwarding::Kept, false);
+            report_heard(cx, message, Verdict::Duplicate, Forwarding::Kept, false);
+            return;
         }
+
+        // The verdict does not decide about forwarding: a rumor with an old version is passed on too.
         let verdict = cx.take(&message);
         if message.origin == cx.me.id() {
-            return heard(cx, verdict, Forwarding::Kept, false);
+            report_heard(cx, message, verdict, Forwarding::Kept, false);
+            return;
         }
-        let learned = cx.meet(message.origin);
+
+        let is_new_peer = cx.meet(message.origin);
         if message.ttl <= 1 {
             cx.rule(rule::EXPIRE_TTL, "stops it: the TTL is used up");
-            return heard(cx, verdict, Forwarding::Expired, learned);
+            report_heard(cx, message, verdict, Forwarding::Expired, is_new_peer);
+            return;
         }
+
         let to = cx.peers_but(from);
         if to.is_empty() {
-            return heard(cx, verdict, Forwarding::NobodyElse, learned);
+            report_heard(cx, message, verdict, Forwarding::NobodyElse, is_new_peer);
+            return;
         }
+
         cx.sending_rule(rule::FORWARD, "passes {book} on to {to}");
-        heard(cx, verdict, Forwarding::Forwarded(Rc::clone(&to)), learned);
+        let onward = Forwarding::Forwarded(Rc::clone(&to));
+        report_heard(cx, message, verdict, onward, is_new_peer);
         let ttl = message.ttl - 1;
         cx.tell(&to, Message { ttl, ..message }, cx.hops() + 1);
     }
+}
+
+/// Reports how the node handled a rumor, for the log. `is_new_peer` tells whether the rumor's origin has become a peer.
+#[inline(always)]
+fn report_heard(
+    cx: &mut Context<'_>,
+    message: Message,
+    verdict: Verdict,
+    onward: Forwarding,
+    is_new_peer: bool,
+) {
+    cx.report(Report::Heard {
+        message,
+        verdict,
+        onward,
+        learned: is_new_peer,
+    });
 }
 
 impl Reach for State {
