@@ -49,15 +49,16 @@ impl Simulation {
 
     /// Checks, records and performs a command for the current origin. Returns the steps that are still to be done.
     pub(super) fn perform(&mut self, command: &Command) -> Result<Steps, Refusal> {
-        let effect = self.check(command)?;
+        let change = self.check(command)?;
         match command {
+            // The recording names the options that the nodes really use.
             Command::Protocol(choice) => self.record(&Command::Protocol(self.settled(choice)?)),
             _ => self.record(command),
         }
-        Ok(effect(self))
+        Ok(change(self))
     }
 
-    /// Calls the function of a command.
+    /// Calls the function of a command, which returns a refusal or the change to make. The run stays as it is.
     pub(super) fn check(&self, command: &Command) -> Checked {
         match command {
             Command::New {
@@ -111,6 +112,7 @@ impl Simulation {
         Ok(choice.with_custom(self.custom.as_deref())?.settled().0)
     }
 
+    /// Checks the command `script`: the script must compile, and the room must be small enough. The change makes all nodes run it.
     fn run_script(&self, name: &str, text: &str) -> Checked {
         let program = Rc::new(
             Program::compile_for_run(name, text, self.notes_reach)
@@ -122,43 +124,55 @@ impl Simulation {
                 "a script runs in rooms of up to {SCRIPT_NODES_MAX} nodes, and this one has {nodes}"
             ));
         }
-        effect(move |run| {
-            let protocol = Script::new(Rc::clone(&program));
-            let choice = ProtocolConfig::custom(&protocol).over_that_of(&run.choice);
-            run.custom = Some(Rc::new(protocol));
-            run.script = Some(program);
-            run.budget = Budget::default();
-            run.protocol_status = ProtocolStatus::default();
-            run.script_warnings.clear();
-            run.broken_invariant = None;
-            run.answers = Rc::default();
-            run.run_protocols(choice);
-        })
+        effect(move |run| run.install_script(program))
+    }
+
+    /// Makes all nodes run a compiled script, and forgets what an earlier script has used and shown.
+    fn install_script(&mut self, program: Rc<Program>) {
+        let protocol = Script::new(Rc::clone(&program));
+        let choice = ProtocolConfig::custom(&protocol).over_that_of(&self.choice);
+        self.custom = Some(Rc::new(protocol));
+        self.script = Some(program);
+
+        self.budget = Budget::default();
+        self.protocol_status = ProtocolStatus::default();
+        self.script_warnings.clear();
+        self.broken_invariant = None;
+        self.answers = Rc::default();
+
+        self.run_protocols(choice);
     }
 
     /// Returns a command as it is recorded: of a range of ports, those that have nodes now. A schedule keeps its ranges.
     pub(super) fn as_recorded(&self, command: &Command) -> Command {
-        let is_range = |node: &NodeRef| node.count() > 1;
-        if matches!(command, Command::Nemesis(_)) || !command.nodes().iter().any(is_range) {
+        let is_schedule = matches!(command, Command::Nemesis(_));
+        if is_schedule || !command.nodes().iter().any(|node| node.count() > 1) {
             return command.clone();
         }
-        let mut recorded = command.clone();
-        recorded.for_each_node(&mut |node| {
+
+        let mut narrowed = command.clone();
+        narrowed.for_each_node(&mut |node| {
             if let NodeRef::Ports(from, to) = *node {
-                let there: Vec<u16> = (from..=to).filter(|port| !self.is_free(*port)).collect();
-                let runs = there.chunk_by(|port, next| port + 1 == *next);
-                let runs = runs.map(|run| match *run {
-                    [port] => NodeRef::Port(port),
-                    _ => NodeRef::Ports(run[0], run[run.len() - 1]),
-                });
-                *node = NodeRef::Several(runs.collect());
+                *node = self.occupied_ports(from, to);
             }
         });
-        // What is recorded is what its line says.
-        match parse_recorded(&recorded.to_string()).map(|read| Some(read?.line.statement)) {
+
+        // A recording is stored as text, so the command takes the form in which its line is read back.
+        match parse_recorded(&narrowed.to_string()).map(|read| Some(read?.line.statement)) {
             Ok(Some(Statement::Do(recorded))) => recorded,
             _ => command.clone(),
         }
+    }
+
+    /// Returns the ports in `from..=to` that have nodes. Consecutive ports form a range.
+    fn occupied_ports(&self, from: u16, to: u16) -> NodeRef {
+        let occupied: Vec<u16> = (from..=to).filter(|port| !self.is_free(*port)).collect();
+        let groups = occupied.chunk_by(|port, next| port + 1 == *next);
+        let ranges = groups.map(|group| match *group {
+            [port] => NodeRef::Port(port),
+            _ => NodeRef::Ports(group[0], group[group.len() - 1]),
+        });
+        NodeRef::Several(ranges.collect())
     }
 
     /// Changes the protocols of all nodes. Dead nodes adopt them on restart.
@@ -166,14 +180,20 @@ impl Simulation {
         self.choice = choice;
         self.requests = Rc::default();
         self.begin_watch();
-        let everybody = || Rc::new(self.members.ids().to_vec());
-        self.everybody = choice.knows_everybody().then(everybody);
-        self.input_to_all_up(&Input::ProtocolChanged);
-        if self.settings.take_round(choice.round()) {
-            self.input_to_all_up(&Input::GossipChanged);
+        self.everybody = if choice.knows_everybody() {
+            Some(Rc::new(self.members.ids().to_vec()))
+        } else {
+            None
+        };
+
+        self.input_to_living(&Input::ProtocolChanged);
+        let has_round_changed = self.settings.take_round(choice.round());
+        if has_round_changed {
+            self.input_to_living(&Input::GossipChanged);
         }
     }
 
+    /// Changes one setting of the run.
     fn set(&mut self, setting: Setting) {
         match setting {
             Setting::Topology(topology) => self.topology = topology,
@@ -182,15 +202,16 @@ impl Simulation {
                 self.settings.set(setting, value);
                 // Other settings take effect when they are next read; these belong to timers, which must be set again.
                 match setting {
-                    GOSSIP | ROUNDS => self.input_to_all_up(&Input::GossipChanged),
-                    REPICK => self.input_to_all_up(&Input::RepickChanged),
+                    GOSSIP | ROUNDS => self.input_to_living(&Input::GossipChanged),
+                    REPICK => self.input_to_living(&Input::RepickChanged),
                     _ => {}
                 }
             }
         }
     }
 
-    fn input_to_all_up(&mut self, input: &Input<'_>) {
+    /// Gives an input to every node that is not dead, frozen nodes included.
+    fn input_to_living(&mut self, input: &Input<'_>) {
         for id in self.ids_where(|member| member.status != Status::Dead) {
             self.input(id, input.clone(), Cause::Other);
         }
