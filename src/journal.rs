@@ -24,6 +24,7 @@ pub use crate::compat::renamed::journal::*;
 
 /// The most entries that are kept; the oldest are dropped first and counted.
 pub const ENTRIES_MAX: u64 = 100_000;
+/// The number of entries in every chunk but the last. Entries are shared and dropped in whole chunks.
 const CHUNK: usize = 128;
 /// About the most bytes of data in the packets of custom protocols that it keeps.
 const DATA_BYTES_MAX: u64 = 32_000_000;
@@ -73,9 +74,13 @@ impl Journal {
     /// Returns whether it keeps such an entry. A brief journal leaves out the nodes that were there from the beginning:
     /// a crowd would fill it.
     #[inline]
-    pub(crate) fn keeps(&self, at: SimTime, what: &EventKind) -> bool {
-        let is_founder = matches!(what, EventKind::Created) && at == SimTime::ZERO;
-        !self.is_brief || what.is_about_failures() && !is_founder
+    pub(crate) fn keeps(&self, at: SimTime, event_kind: &EventKind) -> bool {
+        if !self.is_brief {
+            return true;
+        }
+
+        let is_founder = matches!(event_kind, EventKind::Created) && at == SimTime::ZERO;
+        event_kind.is_about_failures() && !is_founder
     }
 
     /// Adds an entry and returns its number; `None` if it is not kept.
@@ -83,9 +88,19 @@ impl Journal {
         if !self.keeps(entry.at, &entry.what) {
             return None;
         }
+
+        let number = self.length;
         self.data_bytes += entry.what.data_bytes();
-        let record = Record { entry, note: None };
+        self.append_record(Record { entry, note: None });
+        self.keep_last(self.bound);
+        Some(number)
+    }
+
+    /// Appends a record to the last chunk, or to a new chunk if that is full.
+    #[inline(always)]
+    fn append_record(&mut self, record: Record) {
         match self.chunks.back_mut() {
+            // If a copy of the run shares the chunk, `make_mut` copies it first.
             Some(chunk) if chunk.len() < CHUNK => Rc::make_mut(chunk).push(record),
             _ => {
                 let mut chunk = Vec::with_capacity(CHUNK);
@@ -94,8 +109,6 @@ impl Journal {
             }
         }
         self.length += 1;
-        self.keep_last(self.bound);
-        Some(self.length - 1)
     }
 
     /// Adds a note to the latest entry.
@@ -122,14 +135,33 @@ impl Journal {
 
     /// Drops old entries, so that about that many are left.
     pub fn keep_last(&mut self, entries: u64) {
-        while self.length - self.first >= entries + CHUNK as u64
-            || self.data_bytes > DATA_BYTES_MAX && self.chunks.len() > 1
-        {
-            if let Some(chunk) = self.chunks.pop_front().filter(|_| self.data_bytes > 0) {
-                self.data_bytes -= data_bytes(&chunk);
-            }
-            self.first += CHUNK as u64;
+        while self.has_chunk_beyond(entries) || self.has_too_much_data() {
+            self.drop_oldest_chunk();
         }
+    }
+
+    /// Returns whether at least that many entries would be left without the oldest chunk.
+    #[inline(always)]
+    fn has_chunk_beyond(&self, entries: u64) -> bool {
+        self.length - self.first >= entries + CHUNK as u64
+    }
+
+    /// Returns whether the data in packets exceeds [`DATA_BYTES_MAX`], and there is a chunk to drop other than the latest.
+    #[inline(always)]
+    fn has_too_much_data(&self) -> bool {
+        self.data_bytes > DATA_BYTES_MAX && self.chunks.len() > 1
+    }
+
+    /// Drops the oldest chunk, and counts its entries as dropped.
+    #[inline(always)]
+    fn drop_oldest_chunk(&mut self) {
+        // Only packets of custom protocols have data, so most runs need not read the chunk.
+        if let Some(chunk) = self.chunks.pop_front()
+            && self.data_bytes > 0
+        {
+            self.data_bytes -= data_bytes(&chunk);
+        }
+        self.first += CHUNK as u64;
     }
 
     /// Returns a journal of the last entries only, for a small copy: it shares no chunks with a run that
@@ -143,7 +175,10 @@ impl Journal {
         Self {
             bound: self.bound,
             is_brief: self.is_brief,
-            chunks: kept.chunks(CHUNK).map(|it| Rc::new(it.to_vec())).collect(),
+            chunks: kept
+                .chunks(CHUNK)
+                .map(|chunk| Rc::new(chunk.to_vec()))
+                .collect(),
             first,
             length: self.length,
             data_bytes: data_bytes(&kept),
@@ -162,18 +197,23 @@ impl Journal {
             .take(kept.div_ceil(CHUNK))
             .cloned()
             .collect();
+        // A chunk that is cut short cannot be shared.
         if let Some(last) = chunks.back_mut()
             && !kept.is_multiple_of(CHUNK)
         {
             *last = Rc::new(last[..kept % CHUNK].to_vec());
         }
+
+        // If the whole journal has no data, the chunks need not be read.
+        let kept_data_bytes = if self.data_bytes == 0 {
+            0
+        } else {
+            chunks.iter().map(|chunk| data_bytes(chunk)).sum()
+        };
         Self {
             bound: self.bound,
             is_brief: self.is_brief,
-            data_bytes: match self.data_bytes {
-                0 => 0,
-                _ => chunks.iter().map(|chunk| data_bytes(chunk)).sum(),
-            },
+            data_bytes: kept_data_bytes,
             chunks,
             first: self.first,
             length,
@@ -183,27 +223,27 @@ impl Journal {
     /// Returns its size in bytes without the chunks that it shares with another journal.
     #[must_use]
     pub fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
-        let theirs = other.into_iter().flat_map(|other| {
-            let skipped = self.first.saturating_sub(other.first) / CHUNK as u64;
-            other.chunks.iter().skip(skipped as usize)
-        });
-        // If the other journal starts later, the chunks are not aligned.
-        let ahead = other.map_or(0, |other| {
-            other.first.saturating_sub(self.first) / CHUNK as u64
-        });
-        let mut theirs = std::iter::repeat_n(None, ahead as usize).chain(theirs.map(Some));
-        let unshared = self.chunks.iter().filter(|chunk| {
-            let theirs = theirs.next().flatten();
-            theirs.is_none_or(|theirs| !Rc::ptr_eq(chunk, theirs))
-        });
-        let bytes = unshared.map(|chunk| {
-            let told = chunk
-                .iter()
-                .map(|record| record.entry.what.bytes_beside())
-                .sum::<usize>();
-            chunk.len() * size_of::<Record>() + told + RC_OVERHEAD
-        });
-        bytes.sum::<usize>() + self.chunks.len() * size_of::<Rc<Vec<Record>>>()
+        let mut bytes = self.chunks.len() * size_of::<Rc<Vec<Record>>>();
+        for (index, chunk) in self.chunks.iter().enumerate() {
+            let theirs = other.and_then(|other| self.counterpart(index, other));
+            let is_shared = theirs.is_some_and(|theirs| Rc::ptr_eq(chunk, theirs));
+            if !is_shared {
+                bytes += chunk_heap_bytes(chunk);
+            }
+        }
+        bytes
+    }
+
+    /// Returns the chunk of another journal that corresponds to this journal's chunk at `index`. The indexes differ if one journal
+    /// has dropped more chunks than the other.
+    #[inline(always)]
+    fn counterpart<'a>(&self, index: usize, other: &'a Self) -> Option<&'a Rc<Vec<Record>>> {
+        let dropped_only_here = self.first.saturating_sub(other.first) / CHUNK as u64;
+        let dropped_only_there = other.first.saturating_sub(self.first) / CHUNK as u64;
+
+        let their_index =
+            (index + dropped_only_here as usize).checked_sub(dropped_only_there as usize)?;
+        other.chunks.get(their_index)
     }
 
     /// Returns an entry by number; `None` if it was dropped or is not there yet.
@@ -217,10 +257,11 @@ impl Journal {
         self.record(number)?.note
     }
 
+    /// Returns an entry with its note, by number; `None` if it was dropped or is not there yet.
     fn record(&self, number: u64) -> Option<&Record> {
-        let place = number.checked_sub(self.first)?;
-        let chunk = self.chunks.get(usize::try_from(place).ok()? / CHUNK)?;
-        chunk.get(usize::try_from(place).ok()? % CHUNK)
+        let index = usize::try_from(number.checked_sub(self.first)?).ok()?;
+        let chunk = self.chunks.get(index / CHUNK)?;
+        chunk.get(index % CHUNK)
     }
 
     /// Returns the number of entries so far, dropped ones included.
@@ -250,17 +291,19 @@ impl Journal {
     pub fn latest_before(&self, end: u64) -> impl Iterator<Item = (u64, &Entry)> {
         let end = self.length.min(end);
         let kept = end.saturating_sub(self.first) as usize;
-        let whole = kept / CHUNK;
-        let rest = kept % CHUNK;
-        let last = self
+
+        // The entries below `end` fill some whole chunks, and the beginning of the next chunk.
+        let whole_chunks = kept / CHUNK;
+        let in_partial_chunk = self
             .chunks
-            .get(whole)
-            .map_or(&[][..], |chunk| &chunk[..rest]);
-        let chunks = self.chunks.iter().take(whole).rev();
-        let entries = chunks.flat_map(|chunk| chunk.iter().rev());
-        (self.first..end)
-            .rev()
-            .zip(last.iter().rev().chain(entries).map(|record| &record.entry))
+            .get(whole_chunks)
+            .map_or(&[][..], |chunk| &chunk[..kept % CHUNK]);
+        let earlier_chunks = self.chunks.iter().take(whole_chunks).rev();
+        let earlier_records = earlier_chunks.flat_map(|chunk| chunk.iter().rev());
+        let records = in_partial_chunk.iter().rev().chain(earlier_records);
+
+        let numbers = (self.first..end).rev();
+        numbers.zip(records.map(|record| &record.entry))
     }
 
     /// Returns the number of the first entry later than an instant; the length if there is none.
@@ -291,6 +334,17 @@ impl Journal {
     }
 }
 
+/// Returns the memory of one chunk in bytes, with the lists and packets that its entries own.
+#[inline(always)]
+fn chunk_heap_bytes(records: &[Record]) -> usize {
+    let owned: usize = records
+        .iter()
+        .map(|record| record.entry.what.bytes_beside())
+        .sum();
+    size_of_val(records) + owned + RC_OVERHEAD
+}
+
+/// Returns the sum of [`EventKind::data_bytes`] in these records.
 fn data_bytes(records: &[Record]) -> u64 {
     records
         .iter()
