@@ -1,0 +1,124 @@
+//! The markup of the dock: the inspector, the time controls and the command bar.
+
+use yew::prelude::*;
+
+use super::layout::PageLayout;
+use crate::app::App;
+use crate::components::inspector::Inspector;
+use crate::components::inspector::panel::MessageDraft;
+use crate::components::room::command_bar::{CommandBar, Echo};
+use crate::components::room::tools::{StageTools, ToolbarSummary};
+use crate::components::time::playback::Transport;
+use crate::page::action::View;
+use crate::page::notices::switched;
+
+impl App {
+    /// The dock. On a phone it stays at the bottom of the screen.
+    pub(super) fn view_dock(&self, layout: &PageLayout<'_>, has_strong_caption: bool) -> Html {
+        let model = &self.model;
+        let dispatch = &self.dispatch;
+
+        html! {
+            <div class="dock">
+                if layout.is_inspector_open {
+                    { self.view_inspector() }
+                }
+                if model.mode.has_transport() && layout.has_controls {
+                    { self.view_transport(!has_strong_caption && layout.writing.is_none()) }
+                }
+                if layout.is_on_stage {
+                    <StageTools
+                        {dispatch}
+                        summary={ToolbarSummary::of(&model.snapshot)}
+                        shows_more={model.stage.shows_more}
+                    />
+                }
+                if model.mode.has_command_bar() && layout.has_controls {
+                    { self.view_command_bar() }
+                }
+            </div>
+        }
+    }
+
+    /// The inspector, with its open tab.
+    fn view_inspector(&self) -> Html {
+        let model = &self.model;
+        let dispatch = &self.dispatch;
+        let snapshot = &model.snapshot;
+
+        html! {
+            <Inspector
+                {dispatch}
+                tab={model.inspector.tab}
+                {snapshot}
+                strip={&model.strip}
+                panel={model.inspector.panel.clone()}
+                selected={model.selection.node}
+                draft={MessageDraft::from(&model.send_panel.draft)}
+                title={model.session.title.clone()}
+                story={model.session.story.clone()}
+                switched={switched(model.session.history.beginning().choice(), &model.snapshot.choice)}
+                is_untouched={model.session.history.is_untouched()}
+                is_held={model.inspector.log.filter.before.is_some()}
+                filter={model.inspector.log.filter.text.clone()}
+                is_log_of_selected={model.inspector.log.is_of_selected}
+                range={model.selection.range}
+                lit={&model.selection.lit}
+            />
+        }
+    }
+
+    /// The time controls. With `is_primary`, Play is the page's primary button.
+    fn view_transport(&self, is_primary: bool) -> Html {
+        let model = &self.model;
+        let dispatch = &self.dispatch;
+        let snapshot = &model.snapshot;
+        let playback = model.session.playback;
+        let now = if model.session.is_moving() {
+            model.animation.frame().now
+        } else {
+            snapshot.now
+        };
+        let seen = match model.stage.view {
+            View::Lanes => Some((model.lanes.seen.from, model.lanes.seen.until)),
+            _ => model.selection.range,
+        };
+
+        html! {
+            <Transport
+                {dispatch}
+                {snapshot}
+                strip={&model.strip}
+                {now}
+                sought={model.session.history.destination()}
+                {seen}
+                is_playing={playback.is_playing}
+                is_running={model.session.is_seeking()}
+                speed={playback.speed}
+                keeping={playback.keeping().map(AttrValue::from)}
+                {is_primary}
+            />
+        }
+    }
+
+    /// The command bar, with Undo and Redo.
+    fn view_command_bar(&self) -> Html {
+        let model = &self.model;
+        let dispatch = &self.dispatch;
+        let completions = model.bar.completions.iter();
+        let completions: Vec<AttrValue> = completions.map(|c| c.label.clone().into()).collect();
+
+        html! {
+            <CommandBar
+                {dispatch}
+                text={model.bar.text.clone()}
+                echo={Echo::from(&model.bar.echo)}
+                {completions}
+                is_open={model.bar.is_open}
+                can_undo={model.strip.can_undo}
+                previous_run_label={model.strip.before.clone()}
+                can_redo={model.strip.can_redo}
+            />
+        }
+    }
+}

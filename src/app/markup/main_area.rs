@@ -1,0 +1,156 @@
+//! The markup of the page's main area: a lesson, or the room below its caption.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::layout::PageLayout;
+use crate::app::App;
+use crate::components::room::caption::{SecondLine, story_caption};
+use crate::components::room::node_menu::NodeMenu;
+use crate::components::room::path::PathCaption;
+use crate::components::stage::{Charts, ComparisonData, Scene, stage};
+use crate::components::widgets::controls::send_on_click;
+use crate::components::widgets::keys::key_of;
+use crate::page::action::{Action, Place, View, WriteAction};
+use crate::page::model::Model;
+use crate::page::notices::Words;
+use crate::page::story::Story;
+use crate::page::story::path::Path;
+
+/// The content of the caption above the room.
+pub(super) struct Caption<'a> {
+    words: Words,
+    story: Option<&'a Story>,
+    /// The path through the first minute, while the visitor is on it.
+    path: Option<&'a Path>,
+}
+
+impl<'a> Caption<'a> {
+    /// Returns the caption that the model has now.
+    pub(super) fn of(model: &'a Model) -> Self {
+        let words = model.caption_with_notes();
+        let story = model.story_in(&words);
+        let path = model.path_in_sight();
+        Self { words, story, path }
+    }
+
+    /// Returns whether the caption asks for attention, so that Play is not the page's primary button.
+    pub(super) fn is_strong(&self) -> bool {
+        self.words.primary.is_some()
+            || self.path.is_some()
+            || self.story.is_some_and(|story| story.is_trouble)
+    }
+}
+
+impl App {
+    /// The lesson or the room, and a node's menu if one is open.
+    pub(super) fn view_main(&self, layout: &PageLayout<'_>, caption: Caption<'_>) -> Html {
+        let model = &self.model;
+        let dispatch = &self.dispatch;
+        let snapshot = &model.snapshot;
+        let refusal = AttrValue::from(Rc::clone(&model.comparison.refused));
+        let scene = scene(model, &refusal);
+
+        html! {
+            <main
+                id="stage"
+                class="main"
+                aria-label="Nodes"
+                tabindex="-1"
+                onclick={layout.writing.map(|_| send_on_click(dispatch, Action::Write(WriteAction::Trace)))}
+            >
+                // Elsewhere the header has it.
+                if model.mode.is_embedded || layout.is_bare {
+                    <h1 class="unseen">{ format!("{} in Watercooler", model.session.title) }</h1>
+                }
+                if layout.is_lesson {
+                    { self.view_lesson(&scene) }
+                } else {
+                    { self.view_narration(caption, layout.is_bare) }
+                    if model.shows_case() { { self.view_case() } } else { { stage(dispatch, &scene) } }
+                    if layout.writing.is_some() { { self.view_written_node() } }
+                }
+                if let Some(at) = model.overlays.menu {
+                    <NodeMenu key={key_of(at.node)} {dispatch} {at} {snapshot} />
+                }
+            </main>
+        }
+    }
+
+    /// The caption above the room.
+    fn view_narration(&self, caption: Caption<'_>, is_bare: bool) -> Html {
+        let model = &self.model;
+        let dispatch = &self.dispatch;
+        let Caption { words, story, path } = caption;
+        let untold = Story::default();
+        let second_line = match &model.last_run_offer {
+            Some(label) => Some(SecondLine::WelcomeBack(label.to_string())),
+            None => model.premise().map(SecondLine::Premise),
+        };
+
+        html! {
+            <div class={classes!("narration", path.map(|_| "on-path"))}>
+                // Elsewhere the header says it.
+                if let Some(plan) = model.route.plan().filter(|_| is_bare) {
+                    <p class="plan-part">{ plan.position() }</p>
+                }
+                if let Some(path) = path {
+                    <PathCaption
+                        {dispatch}
+                        step={path.step}
+                        typed_title={model.stage.typed_titles.first.clone()}
+                        {words}
+                        {second_line}
+                        story={story.cloned().unwrap_or(untold)}
+                    />
+                } else {
+                    { story_caption(dispatch, &words, story.unwrap_or(&untold), second_line.as_ref()) }
+                }
+            </div>
+        }
+    }
+}
+
+/// Returns what the stage shows. `refusal` is the error in the setting that was typed into Compare.
+fn scene<'a>(model: &'a Model, refusal: &'a AttrValue) -> Scene<'a> {
+    let charts = &model.charts;
+    Scene {
+        snapshot: &model.snapshot,
+        moving: &model.animation,
+        selected: model.selection.node,
+        view: match model.stage.view {
+            // Beside the editor, the selected node takes the place of the cards.
+            View::Both if model.place() == Place::Write => View::Picture,
+            view => view,
+        },
+        layout: model.stage.layout,
+        density: model.stage.density,
+        text: model.appearance.scale,
+        is_presenting: model.mode.is_presenting,
+        is_still: model.appearance.is_still,
+        is_dark: model.appearance.is_dark,
+        matrix: &model.knowledge.matrix,
+        order: model.knowledge.order,
+        asked: model.selection.cell,
+        lit: &model.selection.lit,
+        lanes: &model.lanes.seen,
+        lanes_aspect: &model.lanes.aspect,
+        lane_span: model.lanes.span,
+        range: model.selection.range,
+        following: model.selection.rumor,
+        charts: Charts {
+            curves: &charts.curves,
+            seeds: &charts.seeds,
+            tree: &charts.tree,
+            offered: &charts.offered,
+            across: charts.across,
+            retold: charts.retold,
+        },
+        beside: ComparisonData {
+            comparison: &model.comparison.shown,
+            other: model.comparison.other_room(),
+            refused: refusal,
+        },
+    }
+}
