@@ -106,86 +106,8 @@ pub struct CommandBarProps {
 pub fn CommandBar(props: &CommandBarProps) -> Html {
     let dispatch = &props.dispatch;
     let OfferedLine(offered_line) = use_context().unwrap_or_default();
-    let placeholder = match &offered_line {
-        Some(line) => format!("{line}   (press Enter)"),
-        None => "Type a command, such as loss 20%".to_owned(),
-    };
-    let can_run = !props.text.is_empty() || offered_line.is_some();
-    // While there is nothing to undo or redo, the buttons are invisible but keep their space, so that the others do not move.
-    let is_undo_enabled = props.can_undo || props.previous_run_label.is_some();
-    let hidden_class = (!is_undo_enabled && !props.can_redo).then_some("away");
-    let redo_title = AttrValue::from("Redo the last undone command (Ctrl+Shift+Z)");
-    let undo_redo_button = |label: &'static str,
-                            extra_class: Option<&'static str>,
-                            title: AttrValue,
-                            icon_path,
-                            is_enabled: bool,
-                            action| {
-        let class = classes!("quiet", hidden_class, extra_class);
-        html! {
-            <button type="button" {class} disabled={!is_enabled} {title} onclick={send_on_click(dispatch, action)}>
-                { icon(icon_path) }
-                <span>{ label }</span>
-            </button>
-        }
-    };
-    let oninput =
-        dispatch.reform(|event: InputEvent| Action::Bar(BarAction::Type(target_value(&event))));
-    // An input has a single line, so a paste of several lines is handled as a list of commands.
-    let onpaste = send_if_some(dispatch, |event: Event| {
-        let clipboard = event.dyn_ref::<ClipboardEvent>()?.clipboard_data()?;
-        let text = clipboard.get_data("text/plain").ok()?;
-        text.trim().contains('\n').then(|| {
-            event.prevent_default();
-            Action::Bar(BarAction::Paste(text))
-        })
-    });
     let onsubmit = send_on_submit(dispatch, || Action::Bar(BarAction::Submit));
-    let has_completions = !props.completions.is_empty();
-    let is_open = props.is_open;
-    let onkeydown = send_if_some(dispatch, move |event: KeyboardEvent| {
-        let action = match event.key().as_str() {
-            "ArrowUp" => BarAction::Recall(true),
-            "ArrowDown" => BarAction::Recall(false),
-            // Without a completion, Tab moves to the next control, so that the focus is not trapped.
-            "Tab" if has_completions && !event.shift_key() => BarAction::Complete,
-            "Escape" => {
-                let input: HtmlInputElement = event.target_unchecked_into();
-                // This cannot fail for an input.
-                let _ = input.blur();
-                return is_open.then_some(Action::Bar(BarAction::OpenOrClose));
-            }
-            _ => return None,
-        };
-        event.prevent_default();
-        Some(Action::Bar(action))
-    });
-    let (echo_class, echo_content) = match &props.echo {
-        Echo::Idle => (
-            "idle",
-            html! { { "Tab completes, the arrow keys recall." } },
-        ),
-        Echo::Meaning(text) => ("meaning", html! { { format!("{}.", capital(text)) } }),
-        Echo::Unfinished(text) => ("unfinished", html! { { text.clone() } }),
-        Echo::Trouble { marked, sentence } => (
-            "trouble",
-            html! {
-                <>if !marked.is_empty() { <mark translate="no">{ marked.clone() }</mark>{ " " } }{ sentence.clone() }</>
-            },
-        ),
-        // It begins with the command.
-        Echo::Done(text) => (
-            "done",
-            html! { <span translate="no">{ text.clone() }</span> },
-        ),
-        Echo::Refused(text) => ("refused", html! { { text.clone() } }),
-    };
-    let undo_title = match &props.previous_run_label {
-        Some(previous_run) if !props.can_undo => {
-            format!("Go back to the previous run: {previous_run} (Ctrl+Z)")
-        }
-        _ => "Undo the last command (Ctrl+Z)".to_owned(),
-    };
+
     html! {
         <form
             id="command"
@@ -203,41 +125,156 @@ pub fn CommandBar(props: &CommandBarProps) -> Html {
             >
                 { icon(lucide::TERMINAL) }
             </button>
-            <div class="command-line">
-                <label class="prompt" for="command-input" title="Command">
-                    { ">" }
-                    <span class="unseen">{ " Command" }</span>
-                </label>
-                <input
-                    id="command-input"
-                    class={classes!("command-input", offered_line.is_some().then_some("offers"))}
-                    value={props.text.clone()}
-                    {oninput}
-                    {onkeydown}
-                    {onpaste}
-                    autocomplete="off"
-                    autocapitalize="none"
-                    spellcheck="false"
-                    {placeholder}
-                    aria-describedby="echo"
-                />
-                <button class={classes!("run", "small", (!can_run).then_some("away"))} type="submit">{ "Run" }</button>
-            </div>
-            <div class="echo-line">
-                if !props.completions.is_empty() {
-                    <span class="completions" aria-hidden="true">{ props.completions.join("  ") }</span>
-                }
-                <pre
-                    id="echo"
-                    class={classes!("echo", echo_class)}
-                >
-                    { echo_content }
-                </pre>
-            </div>
-            <Toolbar class="undo" label="Undo and redo">
-                { undo_redo_button("Undo", None, undo_title.into(), lucide::UNDO, is_undo_enabled, Action::Time(TimeAction::Undo)) }
-                { undo_redo_button("Redo", Some("wordless"), redo_title, lucide::REDO, props.can_redo, Action::Time(TimeAction::Redo)) }
-            </Toolbar>
+            { command_line(props, offered_line.as_deref()) }
+            { echo_line(props) }
+            { undo_toolbar(props) }
         </form>
+    }
+}
+
+/// The prompt, the input and the button Run.
+fn command_line(props: &CommandBarProps, offered_line: Option<&str>) -> Html {
+    let dispatch = &props.dispatch;
+    let placeholder = match offered_line {
+        Some(line) => format!("{line}   (press Enter)"),
+        None => "Type a command, such as loss 20%".to_owned(),
+    };
+    let can_run = !props.text.is_empty() || offered_line.is_some();
+    let oninput =
+        dispatch.reform(|event: InputEvent| Action::Bar(BarAction::Type(target_value(&event))));
+
+    html! {
+        <div class="command-line">
+            <label class="prompt" for="command-input" title="Command">
+                { ">" }
+                <span class="unseen">{ " Command" }</span>
+            </label>
+            <input
+                id="command-input"
+                class={classes!("command-input", offered_line.is_some().then_some("offers"))}
+                value={props.text.clone()}
+                {oninput}
+                onkeydown={act_on_key(props)}
+                onpaste={run_pasted_lines(dispatch)}
+                autocomplete="off"
+                autocapitalize="none"
+                spellcheck="false"
+                {placeholder}
+                aria-describedby="echo"
+            />
+            <button class={classes!("run", "small", (!can_run).then_some("away"))} type="submit">{ "Run" }</button>
+        </div>
+    }
+}
+
+/// Returns a handler for the keys of the input: the arrow keys recall, Tab completes, and Escape leaves.
+fn act_on_key(props: &CommandBarProps) -> Callback<KeyboardEvent> {
+    let has_completions = !props.completions.is_empty();
+    let is_open = props.is_open;
+    send_if_some(&props.dispatch, move |event: KeyboardEvent| {
+        let action = match event.key().as_str() {
+            "ArrowUp" => BarAction::Recall(true),
+            "ArrowDown" => BarAction::Recall(false),
+            // Without a completion, Tab moves to the next control, so that the focus is not trapped.
+            "Tab" if has_completions && !event.shift_key() => BarAction::Complete,
+            "Escape" => {
+                let input: HtmlInputElement = event.target_unchecked_into();
+                // This cannot fail for an input.
+                let _ = input.blur();
+                return is_open.then_some(Action::Bar(BarAction::OpenOrClose));
+            }
+            _ => return None,
+        };
+        event.prevent_default();
+        Some(Action::Bar(action))
+    })
+}
+
+/// Returns a handler that treats a paste of several lines as a list of commands, because an input has a single line.
+fn run_pasted_lines(dispatch: &Callback<Action>) -> Callback<Event> {
+    send_if_some(dispatch, |event: Event| {
+        let clipboard = event.dyn_ref::<ClipboardEvent>()?.clipboard_data()?;
+        let text = clipboard.get_data("text/plain").ok()?;
+        text.trim().contains('\n').then(|| {
+            event.prevent_default();
+            Action::Bar(BarAction::Paste(text))
+        })
+    })
+}
+
+/// The completions, and the message about the input line.
+fn echo_line(props: &CommandBarProps) -> Html {
+    html! {
+        <div class="echo-line">
+            if !props.completions.is_empty() {
+                <span class="completions" aria-hidden="true">{ props.completions.join("  ") }</span>
+            }
+            <pre id="echo" class={classes!("echo", echo_class(&props.echo))}>{ echo_content(&props.echo) }</pre>
+        </div>
+    }
+}
+
+/// Returns the CSS class of an echo.
+fn echo_class(echo: &Echo) -> &'static str {
+    match echo {
+        Echo::Idle => "idle",
+        Echo::Meaning(_) => "meaning",
+        Echo::Unfinished(_) => "unfinished",
+        Echo::Trouble { .. } => "trouble",
+        Echo::Done(_) => "done",
+        Echo::Refused(_) => "refused",
+    }
+}
+
+/// The words of an echo.
+fn echo_content(echo: &Echo) -> Html {
+    match echo {
+        Echo::Idle => html! { { "Tab completes, the arrow keys recall." } },
+        Echo::Meaning(text) => html! { { format!("{}.", capital(text)) } },
+        Echo::Unfinished(text) | Echo::Refused(text) => html! { { text.clone() } },
+        Echo::Trouble { marked, sentence } => html! {
+            <>if !marked.is_empty() { <mark translate="no">{ marked.clone() }</mark>{ " " } }{ sentence.clone() }</>
+        },
+        // It begins with the command.
+        Echo::Done(text) => html! { <span translate="no">{ text.clone() }</span> },
+    }
+}
+
+/// The buttons Undo and Redo.
+fn undo_toolbar(props: &CommandBarProps) -> Html {
+    let dispatch = &props.dispatch;
+    // While there is nothing to undo or redo, the buttons are invisible but keep their space, so that the others do not move.
+    let is_undo_enabled = props.can_undo || props.previous_run_label.is_some();
+    let hidden_class = (!is_undo_enabled && !props.can_redo).then_some("away");
+    let undo_title = match &props.previous_run_label {
+        Some(previous_run) if !props.can_undo => {
+            format!("Go back to the previous run: {previous_run} (Ctrl+Z)")
+        }
+        _ => "Undo the last command (Ctrl+Z)".to_owned(),
+    };
+
+    html! {
+        <Toolbar class="undo" label="Undo and redo">
+            <button
+                type="button"
+                class={classes!("quiet", hidden_class)}
+                disabled={!is_undo_enabled}
+                title={undo_title}
+                onclick={send_on_click(dispatch, Action::Time(TimeAction::Undo))}
+            >
+                { icon(lucide::UNDO) }
+                <span>{ "Undo" }</span>
+            </button>
+            <button
+                type="button"
+                class={classes!("quiet", hidden_class, "wordless")}
+                disabled={!props.can_redo}
+                title="Redo the last undone command (Ctrl+Shift+Z)"
+                onclick={send_on_click(dispatch, Action::Time(TimeAction::Redo))}
+            >
+                { icon(lucide::REDO) }
+                <span>{ "Redo" }</span>
+            </button>
+        </Toolbar>
     }
 }

@@ -31,89 +31,20 @@ pub(crate) struct FavouriteFieldProps {
 #[component]
 pub(crate) fn FavouriteField(props: &FavouriteFieldProps) -> Html {
     let form = use_node_ref();
-    let input = use_node_ref();
-    let first_title = use_state(|| props.title.clone());
-    let earlier = props.typed.clone();
-    use_effect_with(
-        (input.clone(), (*first_title).clone()),
-        move |(input, title)| {
-            let Some(input) = input.cast::<HtmlInputElement>() else {
-                return;
-            };
-            input.set_value(earlier.as_deref().unwrap_or(title));
-            if earlier.is_none() {
-                // This cannot fail for an input.
-                let _ = input.focus();
-                input.select();
-            }
-        },
-    );
+    let input = use_title_input(props);
 
-    let typed = {
-        let input = input.clone();
-        move || {
-            Some(field_value(&input).trim().to_owned())
-                .filter(|text| !text.chars().all(is_blank) && *text != first_title.trim())
-        }
-    };
-    let onsubmit = {
-        let typed = typed.clone();
-        let on_title = props.on_title.clone();
-        let on_cancel = props.on_cancel.clone();
-        let input = input.clone();
-        let status = props.status;
-        move |event: SubmitEvent| {
-            event.prevent_default();
-            let Some(title) = typed() else {
-                return on_cancel.emit(());
-            };
-
-            match problem(&title, status).zip(input.cast::<HtmlInputElement>()) {
-                Some((problem, input)) => {
-                    input.set_custom_validity(&problem);
-                    input.report_validity();
-                }
-                None => on_title.emit(Some(title)),
-            }
-        }
-    };
+    let onsubmit = submit_title(props, &input);
+    let onfocusout = cancel_on_focus_out(&form, &input, &props.on_cancel);
+    let onkeydown = cancel_on_escape(&props.on_cancel);
     let on_type = props.on_type.reform({
-        let typed = typed.clone();
-        move |()| typed()
+        let input = input.clone();
+        move |()| input.new_title()
     });
-    let onfocusout = {
-        let form = form.clone();
-        let on_cancel = props.on_cancel.clone();
-        move |event: FocusEvent| {
-            let next = event
-                .related_target()
-                .map(wasm_bindgen::JsCast::unchecked_into::<web_sys::Node>);
-            let has_left = form.get().is_some_and(|form| !form.contains(next.as_ref()));
-            if has_left && typed().is_none() {
-                on_cancel.emit(());
-            }
-        }
-    };
-    let on_cancel = props.on_cancel.clone();
-    let onkeydown = move |event: KeyboardEvent| {
-        if event.key() == "Escape" {
-            consume_event(&event);
-            on_cancel.emit(());
-        }
-    };
-    // The browser submits no form while it shows a problem, which may have gone since.
-    let forget_problem = |event: &Event| {
-        event
-            .target_unchecked_into::<HtmlInputElement>()
-            .set_custom_validity("");
-    };
-    // Safari gives a button no focus, so the field would close before the click ends.
-    let keep_focus = |event: MouseEvent| event.prevent_default();
 
     html! {
         <form class="favourite-field" ref={form} {onsubmit} {onfocusout} {onkeydown}>
             <input
-                ref={input}
+                ref={input.element}
                 aria-label={format!("Favourite book of {}", props.holder)}
                 autocomplete="off"
                 spellcheck="false"
@@ -144,6 +75,118 @@ pub(crate) fn FavouriteField(props: &FavouriteFieldProps) -> Html {
             </button>
         </form>
     }
+}
+
+/// The input of the field, with the title that the node had when the field opened.
+#[derive(Clone)]
+struct TitleInput {
+    element: NodeRef,
+    first_title: AttrValue,
+}
+
+impl TitleInput {
+    /// Returns the typed title; `None` if it is blank, or still the first title.
+    fn new_title(&self) -> Option<String> {
+        let text = field_value(&self.element);
+        let title = text.trim();
+        if title.chars().all(is_blank) || title == self.first_title.trim() {
+            return None;
+        }
+        Some(title.to_owned())
+    }
+}
+
+/// Returns the input, and fills it once: with the text that was typed earlier, or else with the node's title, which it selects.
+#[hook]
+fn use_title_input(props: &FavouriteFieldProps) -> TitleInput {
+    let element = use_node_ref();
+    let first_title = use_state(|| props.title.clone());
+    let earlier = props.typed.clone();
+    use_effect_with(
+        (element.clone(), (*first_title).clone()),
+        move |(element, title)| {
+            let Some(input) = element.cast::<HtmlInputElement>() else {
+                return;
+            };
+            input.set_value(earlier.as_deref().unwrap_or(title));
+            if earlier.is_none() {
+                // This cannot fail for an input.
+                let _ = input.focus();
+                input.select();
+            }
+        },
+    );
+
+    TitleInput {
+        element,
+        first_title: (*first_title).clone(),
+    }
+}
+
+/// Returns a handler that sends the new title, or shows why the node cannot take it. Without a new title it cancels.
+fn submit_title(props: &FavouriteFieldProps, input: &TitleInput) -> Callback<SubmitEvent> {
+    let on_title = props.on_title.clone();
+    let on_cancel = props.on_cancel.clone();
+    let status = props.status;
+    let input = input.clone();
+    Callback::from(move |event: SubmitEvent| {
+        event.prevent_default();
+        let Some(title) = input.new_title() else {
+            return on_cancel.emit(());
+        };
+
+        if let Some(problem) = problem(&title, status)
+            && let Some(element) = input.element.cast::<HtmlInputElement>()
+        {
+            element.set_custom_validity(&problem);
+            element.report_validity();
+        } else {
+            on_title.emit(Some(title));
+        }
+    })
+}
+
+/// Returns a handler that cancels when the focus leaves the form, unless a new title was typed.
+fn cancel_on_focus_out(
+    form: &NodeRef,
+    input: &TitleInput,
+    on_cancel: &Callback<()>,
+) -> Callback<FocusEvent> {
+    let form = form.clone();
+    let input = input.clone();
+    let on_cancel = on_cancel.clone();
+    Callback::from(move |event: FocusEvent| {
+        let next = event
+            .related_target()
+            .map(wasm_bindgen::JsCast::unchecked_into::<web_sys::Node>);
+        let has_left = form.get().is_some_and(|form| !form.contains(next.as_ref()));
+        if has_left && input.new_title().is_none() {
+            on_cancel.emit(());
+        }
+    })
+}
+
+/// Returns a handler that cancels when Escape is pressed.
+fn cancel_on_escape(on_cancel: &Callback<()>) -> Callback<KeyboardEvent> {
+    let on_cancel = on_cancel.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            consume_event(&event);
+            on_cancel.emit(());
+        }
+    })
+}
+
+/// Clears the problem that the input shows. The browser submits no form while it shows a problem, which may have gone since.
+fn forget_problem(event: &Event) {
+    event
+        .target_unchecked_into::<HtmlInputElement>()
+        .set_custom_validity("");
+}
+
+/// Keeps the focus in the input when a button is pressed. Safari gives a button no focus, so the field would close before the click ends.
+fn keep_focus(event: MouseEvent) {
+    event.prevent_default();
 }
 
 /// Returns why a node cannot take a title now. The field stays open then, and keeps it.

@@ -23,12 +23,14 @@ use super::{PictureProps, following};
 use crate::components::room::action_panel::Choice;
 use crate::display::animation::Subscription;
 use crate::display::bodies::Bodies;
+use crate::display::exchange::view::ExchangeView;
 use crate::display::geometry::{Area, FULL_CARDS_MAX, Seating, Size, Spot, Viewport, px};
 use crate::display::notes::{Note, NoteLine, NoteSides};
 use crate::message::NodeId;
 use crate::page::action::Side;
 use crate::page::drawing::Tool;
 use crate::page::room::dragged_seats::{DRAGGABLE_MAX, DraggedSeats};
+use crate::page::room::prospect::Stop;
 use crate::page::room_context::RoomContext;
 use crate::page::things::Thing;
 
@@ -283,56 +285,23 @@ impl Component for InteractivePicture {
         let (width, height) = size;
         let link = ctx.link();
         let has_nodes_on_canvas = self.has_nodes_on_canvas(ctx);
-        let followed = ctx.props().room_context.followed_news.as_ref();
-        let exchange = ctx.props().room_context.exchange.as_ref();
-        let has_news_rings = self.node_layout.has_rings();
-        let is_unzoomed_and_at_rest = self.viewport == Viewport::default() && self.glide.is_none();
-        let class = classes!(
-            "picture",
-            has_nodes_on_canvas.then_some("large"),
-            followed.map(|_| "followed"),
-            exchange.map(|exchange| if exchange.is_over {
-                "exchanged"
-            } else {
-                "exchanging"
-            }),
-            (self.viewport != Viewport::default()).then_some("enlarged"),
-            (self.node_layout.is_settling() || self.glide.is_some()).then_some("settling"),
-            self.hover.map(|_| "on-thing"),
-            can_drag(ctx).then_some("draggable"),
-            matches!(self.gesture, Gesture::Dragging(..)).then_some("dragging"),
-            format!("tool-{}", self.tool.slug()),
-        );
+        let room = &ctx.props().room_context;
+        let followed = room.followed_news.as_ref();
+        let exchange = room.exchange.as_ref();
+        let class = self.css_classes(ctx);
 
         let stop = followed
             .filter(|_| exchange.is_none())
             .and_then(|followed| followed.stop.as_deref());
-        let ttl_border = stop
-            .and_then(|stop| {
-                self.node_layout
-                    .ring_borders
-                    .get(usize::from(stop.ttl()?).checked_sub(1)?)
-            })
-            .copied()
-            .filter(|_| is_unzoomed_and_at_rest);
+        let ttl_border = stop.and_then(|stop| self.ttl_border(stop));
         // The border says it for all links at once.
         let marked_stop = stop.filter(|stop| ttl_border.is_none() && !stop.ends.is_empty());
-        let legend = Legend {
-            marked_stop,
-            snapshot: &picture_props.snapshot,
-            room_context: &ctx.props().room_context,
-            recent_message_kinds: &self.recent_message_kinds,
-            has_nodes_on_canvas,
-            has_pills: self.screen_seating.pills.is_some(),
-            has_walls: self.screen_seating.has_walls(),
-            draws_static_arrows: picture_props.is_still,
-        };
-        let room = &ctx.props().room_context;
         let names = || self.word_areas(picture_props);
         let zoom_percent = format!("{}", (self.viewport.zoom * 100.0).round());
+
         html! {
             <>
-                if ctx.props().has_tools && ctx.props().room_context.allowed_actions.is_none() { { self.tools(ctx) } }
+                if ctx.props().has_tools && room.allowed_actions.is_none() { { self.tools(ctx) } }
                 <div
                     {class}
                     ref={self.container.clone()}
@@ -356,40 +325,14 @@ impl Component for InteractivePicture {
                         <canvas class="layer nodes-layer" ref={self.nodes_canvas.clone()} aria-hidden="true" />
                         { self.large_room_svg(picture_props, room, size) }
                     } else {
-                        <SvgRoom
-                            dispatch={&picture_props.dispatch}
-                            nodes={picture_props.snapshot.nodes.clone()}
-                            links={Rc::clone(&picture_props.snapshot.links)}
-                            link_words={&self.link_words}
-                            link_marks={Rc::clone(&picture_props.snapshot.marks)}
-                            doubt_counts={Rc::clone(&picture_props.snapshot.doubts)}
-                            sides={Rc::clone(&picture_props.snapshot.sides)}
-                            colour_indexes={Rc::clone(&self.node_layout.colour_indexes)}
-                            seating={Rc::clone(&self.screen_seating)}
-                            notes={&self.notes}
-                            // With rings, the names have a layer of their own.
-                            name_placements={if has_news_rings { Rc::default() } else { Rc::clone(&self.name_placements) }}
-                            room_context={ctx.props().room_context.clone()}
-                            selected={picture_props.selected}
-                            highlights={Rc::clone(&picture_props.lit)}
-                            {size}
-                            omits_element_ids={picture_props.side == Some(Side::Other)}
-                        />
+                        { self.svg_room(ctx) }
                     }
                     { self.marks(ctx) }
-                    if ctx.props().room_context.is_puzzle_waiting { { self.waiting_things(ctx) } }
+                    if room.is_puzzle_waiting { { self.waiting_things(ctx) } }
                     <canvas class="messages layer" ref={self.messages_canvas.clone()} aria-hidden="true" />
-                    if has_nodes_on_canvas || has_news_rings { { self.name_layer(picture_props, size) } }
+                    if has_nodes_on_canvas || self.node_layout.has_rings() { { self.name_layer(picture_props, size) } }
                     if let Some(exchange) = exchange {
-                        <ExchangeLayer
-                            {exchange}
-                            seating={&self.screen_seating}
-                            names={names()}
-                            {size}
-                            text={picture_props.text}
-                            moving={picture_props.moving.clone()}
-                            is_still={picture_props.is_still}
-                        />
+                        { self.exchange_layer(ctx, exchange) }
                     }
                     // Pills have it among their notes.
                     if room.countdown.is_some() && self.screen_seating.pills.is_none() && exchange.is_none() {
@@ -406,7 +349,7 @@ impl Component for InteractivePicture {
                 { self.panel(ctx).unwrap_or_default() }
                 { self.note(ctx) }
                 { self.partition_controls(ctx) }
-                { legend.view() }
+                { self.legend(ctx, marked_stop) }
             </>
         }
     }
@@ -457,6 +400,103 @@ impl InteractivePicture {
     /// Returns whether nodes and links are drawn on canvases instead of being elements.
     fn has_nodes_on_canvas(&self, ctx: &Context<Self>) -> bool {
         ctx.props().picture_props.snapshot.nodes.len() > SVG_NODES_MAX
+    }
+
+    /// Returns the CSS classes of the picture, which tell the style sheet what it shows and what the pointer does.
+    fn css_classes(&self, ctx: &Context<Self>) -> Classes {
+        let room = &ctx.props().room_context;
+        let followed = room.followed_news.as_ref();
+        let exchange = room.exchange.as_ref();
+
+        classes!(
+            "picture",
+            self.has_nodes_on_canvas(ctx).then_some("large"),
+            followed.map(|_| "followed"),
+            exchange.map(|exchange| if exchange.is_over {
+                "exchanged"
+            } else {
+                "exchanging"
+            }),
+            (self.viewport != Viewport::default()).then_some("enlarged"),
+            (self.node_layout.is_settling() || self.glide.is_some()).then_some("settling"),
+            self.hover.map(|_| "on-thing"),
+            can_drag(ctx).then_some("draggable"),
+            matches!(self.gesture, Gesture::Dragging(..)).then_some("dragging"),
+            format!("tool-{}", self.tool.slug()),
+        )
+    }
+
+    /// Returns the radii of the ring at which the TTL stopped the followed news; `None` while the picture is zoomed or its nodes glide.
+    fn ttl_border(&self, stop: &Stop) -> Option<Size> {
+        if self.viewport != Viewport::default() || self.glide.is_some() {
+            return None;
+        }
+
+        let ring_index = usize::from(stop.ttl()?).checked_sub(1)?;
+        self.node_layout.ring_borders.get(ring_index).copied()
+    }
+
+    /// The nodes and links of a room that is small enough to be made of elements.
+    fn svg_room(&self, ctx: &Context<Self>) -> Html {
+        let picture_props = &ctx.props().picture_props;
+        let size = ctx.props().size;
+        let has_news_rings = self.node_layout.has_rings();
+
+        html! {
+            <SvgRoom
+                dispatch={&picture_props.dispatch}
+                nodes={picture_props.snapshot.nodes.clone()}
+                links={Rc::clone(&picture_props.snapshot.links)}
+                link_words={&self.link_words}
+                link_marks={Rc::clone(&picture_props.snapshot.marks)}
+                doubt_counts={Rc::clone(&picture_props.snapshot.doubts)}
+                sides={Rc::clone(&picture_props.snapshot.sides)}
+                colour_indexes={Rc::clone(&self.node_layout.colour_indexes)}
+                seating={Rc::clone(&self.screen_seating)}
+                notes={&self.notes}
+                // With rings, the names have a layer of their own.
+                name_placements={if has_news_rings { Rc::default() } else { Rc::clone(&self.name_placements) }}
+                room_context={ctx.props().room_context.clone()}
+                selected={picture_props.selected}
+                highlights={Rc::clone(&picture_props.lit)}
+                {size}
+                omits_element_ids={picture_props.side == Some(Side::Other)}
+            />
+        }
+    }
+
+    /// The layer that shows an exchange between nodes.
+    fn exchange_layer(&self, ctx: &Context<Self>, exchange: &Rc<ExchangeView>) -> Html {
+        let picture_props = &ctx.props().picture_props;
+        let size = ctx.props().size;
+
+        html! {
+            <ExchangeLayer
+                {exchange}
+                seating={&self.screen_seating}
+                names={self.word_areas(picture_props)}
+                {size}
+                text={picture_props.text}
+                moving={picture_props.moving.clone()}
+                is_still={picture_props.is_still}
+            />
+        }
+    }
+
+    /// The legend of the picture.
+    fn legend(&self, ctx: &Context<Self>, marked_stop: Option<&Stop>) -> Html {
+        let picture_props = &ctx.props().picture_props;
+        let legend = Legend {
+            marked_stop,
+            snapshot: &picture_props.snapshot,
+            room_context: &ctx.props().room_context,
+            recent_message_kinds: &self.recent_message_kinds,
+            has_nodes_on_canvas: self.has_nodes_on_canvas(ctx),
+            has_pills: self.screen_seating.pills.is_some(),
+            has_walls: self.screen_seating.has_walls(),
+            draws_static_arrows: picture_props.is_still,
+        };
+        legend.view()
     }
 
     /// The menu of tools, layout and zoom.

@@ -13,6 +13,7 @@ use crate::components::widgets::shapes::{line_path, view_box};
 use crate::display::bodies::Bodies;
 use crate::display::geometry::{Area, Seating, Spot, between_discs, distance, px, segment};
 use crate::display::highlight::Highlights;
+use crate::display::news::Audience;
 use crate::display::notes::Note;
 use crate::display::snapshot::{LinkMark, NodeView, Status};
 use crate::message::NodeId;
@@ -64,98 +65,18 @@ pub(super) struct SvgRoomProps {
 /// The links, and the nodes on a layer of their own: messages pass between the two.
 #[component]
 pub(super) fn SvgRoom(props: &SvgRoomProps) -> Html {
-    let dispatch = &props.dispatch;
     let nodes = &props.nodes;
-    let highlights = &props.highlights;
-    let links = &props.links;
-    let link_marks = &props.link_marks;
-    let seating = &props.seating;
     let (width, height) = props.size;
+    let pills = props.seating.pills.as_ref();
     let selected_index = nodes
         .iter()
         .position(|node| Some(node.id) == props.selected);
-    let pills = seating.pills.as_ref();
-    let has_selection = selected_index.is_some();
-    let room_context = &props.room_context;
-    let exchange = room_context.exchange.as_deref();
-    let audience = room_context
-        .followed_news
-        .as_ref()
-        .filter(|_| exchange.is_none())
-        .map(|followed| &followed.audience);
-    let people = nodes
-        .iter()
-        .zip(&seating.seats)
-        .enumerate()
-        .map(|(index, (node, seat))| {
-            let is_selected = selected_index == Some(index);
-            let name_placement = props
-                .name_placements
-                .get(index)
-                .copied()
-                .unwrap_or(NamePlacement::Hidden);
-            let is_origin = audience.is_some_and(|audience| audience.origin == index);
-            let scale = if is_origin && pills.is_none() {
-                ORIGIN_SCALE
-            } else {
-                1.0
-            };
-            let (width, height) = seating.size(index);
-            let belief = room_context
-                .followed_news
-                .as_ref()
-                .and_then(|followed| followed.beliefs.get(index)?.as_ref());
-            html! {
-                <SvgPerson
-                    key={key_of(node.id)}
-                    {dispatch}
-                    node={Rc::clone(node)}
-                    doubt_counts={props.doubt_counts.get(index).copied().unwrap_or_default()}
-                    side={props.sides.get(index).copied().filter(|_| seating.clusters.is_empty())}
-                    colour_index={props.colour_indexes.get(index).copied().unwrap_or_default()}
-                    seat={*seat}
-                    size={(width * scale, height * scale)}
-                    is_pill={pills.is_some()}
-                    belief={belief.map(|line| line.text.clone())}
-                    shade={room_context.shade(index)}
-                    {name_placement}
-                    {is_selected}
-                    is_tab_stop={is_selected || (!has_selection && index == 0)}
-                    is_highlighted={highlights.has_node(node.id)}
-                    is_bystander={exchange.is_some_and(|exchange| exchange.is_bystander(index))}
-                    link_words={props.link_words.get(index).cloned().unwrap_or_default()}
-                    remark={highlights.note(node.id).cloned()}
-                    omits_element_ids={props.omits_element_ids}
-                />
-            }
-        });
-    let node_ids: Rc<Vec<NodeId>> = Rc::new(nodes.iter().map(|node| node.id).collect());
-    let is_dead_by_node: Vec<bool> = nodes
-        .iter()
-        .map(|node| node.status == Status::Dead)
-        .collect();
+    let seated_count = nodes.len().min(props.seating.seats.len());
+    let people = (0..seated_count).map(|index| person(props, index, selected_index));
+
     html! {
         <>
-            <svg class="room-links layer" viewBox={view_box(props.size)} aria-hidden="true">
-                { group_borders(seating) }
-                if links.is_empty() && !room_context.implied_links.is_empty() {
-                    { line_path("implied-links", room_context.implied_links.iter().copied(), seating) }
-                }
-                if let Some(exchange) = exchange {
-                    { exchange::links(exchange, seating) }
-                }
-                <Links
-                    {links}
-                    {link_marks}
-                    {seating}
-                    {selected_index}
-                    {node_ids}
-                    {is_dead_by_node}
-                    highlights={Rc::clone(highlights)}
-                />
-                if !room_context.suspicions.is_empty() { { suspicion_lines(&room_context.suspicions, seating) } }
-                if let Some(audience) = audience { { line_path("ways", audience.ways(), seating) } }
-            </svg>
+            { links_layer(props, selected_index) }
             <svg
                 class="room"
                 style={pills.map(|pills| format!("font-size: {}px", px(pills.font)))}
@@ -169,6 +90,109 @@ pub(super) fn SvgRoom(props: &SvgRoomProps) -> Html {
                 <>{ for people }</>
             </svg>
         </>
+    }
+}
+
+/// Returns the audience of the followed news; `None` while an exchange is shown instead.
+fn shown_audience(room_context: &RoomContext) -> Option<&Audience> {
+    if room_context.exchange.is_some() {
+        return None;
+    }
+
+    let followed = room_context.followed_news.as_ref()?;
+    Some(&followed.audience)
+}
+
+/// The node with this index, at its seat.
+fn person(props: &SvgRoomProps, index: usize, selected_index: Option<usize>) -> Html {
+    let dispatch = &props.dispatch;
+    let node = &props.nodes[index];
+    let highlights = &props.highlights;
+    let seating = &props.seating;
+    let room_context = &props.room_context;
+    let exchange = room_context.exchange.as_deref();
+
+    let is_selected = selected_index == Some(index);
+    let is_pill = seating.pills.is_some();
+    let is_origin = shown_audience(room_context).is_some_and(|audience| audience.origin == index);
+    let scale = if is_origin && !is_pill {
+        ORIGIN_SCALE
+    } else {
+        1.0
+    };
+    let (width, height) = seating.size(index);
+    let name_placement = props
+        .name_placements
+        .get(index)
+        .copied()
+        .unwrap_or(NamePlacement::Hidden);
+    let belief = room_context
+        .followed_news
+        .as_ref()
+        .and_then(|followed| followed.beliefs.get(index)?.as_ref());
+
+    html! {
+        <SvgPerson
+            key={key_of(node.id)}
+            {dispatch}
+            node={Rc::clone(node)}
+            doubt_counts={props.doubt_counts.get(index).copied().unwrap_or_default()}
+            side={props.sides.get(index).copied().filter(|_| seating.clusters.is_empty())}
+            colour_index={props.colour_indexes.get(index).copied().unwrap_or_default()}
+            seat={seating.seats[index]}
+            size={(width * scale, height * scale)}
+            {is_pill}
+            belief={belief.map(|line| line.text.clone())}
+            shade={room_context.shade(index)}
+            {name_placement}
+            {is_selected}
+            is_tab_stop={is_selected || (selected_index.is_none() && index == 0)}
+            is_highlighted={highlights.has_node(node.id)}
+            is_bystander={exchange.is_some_and(|exchange| exchange.is_bystander(index))}
+            link_words={props.link_words.get(index).cloned().unwrap_or_default()}
+            remark={highlights.note(node.id).cloned()}
+            omits_element_ids={props.omits_element_ids}
+        />
+    }
+}
+
+/// The layer below the nodes: the borders of groups, the links, the suspicions, and the ways of the followed news.
+fn links_layer(props: &SvgRoomProps, selected_index: Option<usize>) -> Html {
+    let nodes = &props.nodes;
+    let highlights = &props.highlights;
+    let links = &props.links;
+    let link_marks = &props.link_marks;
+    let seating = &props.seating;
+    let room_context = &props.room_context;
+    let exchange = room_context.exchange.as_deref();
+    let audience = shown_audience(room_context);
+    let node_ids: Rc<Vec<NodeId>> = Rc::new(nodes.iter().map(|node| node.id).collect());
+    let is_dead_by_node: Vec<bool> = nodes
+        .iter()
+        .map(|node| node.status == Status::Dead)
+        .collect();
+
+    html! {
+        <svg class="room-links layer" viewBox={view_box(props.size)} aria-hidden="true">
+            { group_borders(seating) }
+            if links.is_empty() && !room_context.implied_links.is_empty() {
+                { line_path("implied-links", room_context.implied_links.iter().copied(), seating) }
+            }
+            if let Some(exchange) = exchange {
+                { exchange::links(exchange, seating) }
+            }
+            <Links
+                {links}
+                {link_marks}
+                {seating}
+                {selected_index}
+                {node_ids}
+                {is_dead_by_node}
+                highlights={Rc::clone(highlights)}
+            />
+            if !room_context.suspicions.is_empty() { { suspicion_lines(&room_context.suspicions, seating) } }
+            if let Some(audience) = audience { { line_path("ways", audience.ways(), seating) } }
+        </svg>
     }
 }
 
