@@ -58,31 +58,117 @@ pub struct TreeViewProps {
     pub lit: Rc<Highlights>,
 }
 
+/// The state that holds the rumor, and the node whose subtree is shown alone.
+type SubtreeChoice = UseStateHandle<Option<(u64, NodeId)>>;
+
 /// The Tree view.
 #[component]
 pub fn TreeView(props: &TreeViewProps) -> Html {
     let dispatch = &props.dispatch;
     let tree = &props.tree;
-    let rumors = &props.rumors;
-    // The rumor, and the node whose subtree is shown alone.
-    let subtree_choice = use_state_eq(|| None::<(u64, NodeId)>);
+    let subtree_choice: SubtreeChoice = use_state_eq(|| None);
     let subtree_root_index = subtree_choice
         .filter(|(rumor, _)| tree.rumor == Some(*rumor))
         .and_then(|(_, id)| tree.nodes.iter().position(|node| node.id == id));
-    let fixed_options = [("the rumor that spread last", Action::Follow(None))];
+
     if tree.nodes.is_empty() {
         return html! {
             <div class="matrix-room">
-                <div class="matrix-top">{ rumor_select(dispatch, &fixed_options, 0, rumors, props.following) }</div>
+                <div class="matrix-top">{ tree_rumor_select(props) }</div>
                 <p class="lanes-note">{ tree.in_words() }</p>
             </div>
         };
     }
+
     let layout = tree.layout(subtree_root_index);
+    html! {
+        <div class="matrix-room tree-room">
+            { tree_toolbar(props, subtree_root_index, &subtree_choice) }
+            <p class="lanes-note" id="tree-numbers">{ summary(tree, props.retold.is_some()) }</p>
+            <div class="tree-parts">
+                if let Some(layout) = layout {
+                    <TreeDrawing
+                        {dispatch}
+                        {tree}
+                        layout={Rc::new(layout)}
+                        axis={props.across}
+                        heard_count={props.heard}
+                        selected={props.selected}
+                        highlights={&props.lit}
+                    />
+                } else {
+                    { subtree_list(tree, &subtree_choice) }
+                }
+                { side_panel(dispatch, tree) }
+            </div>
+        </div>
+    }
+}
+
+/// The select for the rumor whose tree is shown.
+fn tree_rumor_select(props: &TreeViewProps) -> Html {
+    let fixed_options = [("the rumor that spread last", Action::Follow(None))];
+    rumor_select(
+        &props.dispatch,
+        &fixed_options,
+        0,
+        &props.rumors,
+        props.following,
+    )
+}
+
+/// The toolbar above the tree: the rumor, the axis, the way back from a subtree, and the legend.
+fn tree_toolbar(
+    props: &TreeViewProps,
+    subtree_root_index: Option<usize>,
+    subtree_choice: &SubtreeChoice,
+) -> Html {
+    html! {
+        <Toolbar class="matrix-top" label="Tree">
+            { tree_rumor_select(props) }
+            <div class="across" role="group" aria-label="From left to right">
+                { axis_toggle(props, "By hop", Across::Hops) }
+                { axis_toggle(props, "By time", Across::Time) }
+            </div>
+            { replay_progress(props.retold) }
+            if let Some(subtree_root_index) = subtree_root_index {
+                <span>
+                    { format!("Heard through {}. ", props.tree.nodes[subtree_root_index].name) }
+                    <button type="button" class="small" onclick={store_on_click(subtree_choice, None)}>
+                        { "Show all" }
+                    </button>
+                </span>
+            }
+            <p
+                class="matrix-legend"
+                aria-hidden="true"
+            >
+                <span class="tree-key">{ "heard it first" }</span>
+                <span class="tree-key again">{ "repeat" }</span>
+                <span class="tree-key future">{ "in the future" }</span>
+            </p>
+        </Toolbar>
+    }
+}
+
+/// The button that chooses what the horizontal axis shows.
+fn axis_toggle(props: &TreeViewProps, label: &'static str, axis: Across) -> Html {
+    let action = Some(Action::Across(axis));
+    toggle_button(
+        &props.dispatch,
+        "small",
+        label,
+        props.across == axis,
+        action,
+    )
+}
+
+/// The list in place of a tree that is too large to draw: the nodes that told the most others, each with a button for its subtree.
+fn subtree_list(tree: &Tree, subtree_choice: &SubtreeChoice) -> Html {
     let top_spreader_items = tree.most_children().into_iter().map(|index| {
         let node = &tree.nodes[index];
         let is_too_large = node.below as usize > DRAWN_MAX;
-        let onclick = store_on_click(&subtree_choice, tree.rumor.map(|rumor| (rumor, node.id)));
+        let onclick = store_on_click(subtree_choice, tree.rumor.map(|rumor| (rumor, node.id)));
         html! {
             <li key={key_of(node.id)} data-point={Pointed::Node(node.id).to_string()}>
                 <span>
@@ -100,74 +186,36 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
             </li>
         }
     });
-    let axis_toggle = |label, axis: Across| {
-        let action = Some(Action::Across(axis));
-        toggle_button(dispatch, "small", label, props.across == axis, action)
-    };
+
     html! {
-        <div class="matrix-room tree-room">
-            <Toolbar class="matrix-top" label="Tree">
-                { rumor_select(dispatch, &fixed_options, 0, rumors, props.following) }
-                <div class="across" role="group" aria-label="From left to right">
-                    { axis_toggle("By hop", Across::Hops) }
-                    { axis_toggle("By time", Across::Time) }
-                </div>
-                { replay_progress(props.retold) }
-                if let Some(subtree_root_index) = subtree_root_index {
-                    <span>
-                        { format!("Heard through {}. ", tree.nodes[subtree_root_index].name) }
-                        <button type="button" class="small" onclick={store_on_click(&subtree_choice, None)}>
-                            { "Show all" }
-                        </button>
-                    </span>
-                }
-                <p
-                    class="matrix-legend"
-                    aria-hidden="true"
-                >
-                    <span class="tree-key">{ "heard it first" }</span>
-                    <span class="tree-key again">{ "repeat" }</span>
-                    <span class="tree-key future">{ "in the future" }</span>
-                </p>
-            </Toolbar>
-            <p class="lanes-note" id="tree-numbers">{ summary(tree, props.retold.is_some()) }</p>
-            <div class="tree-parts">
-                if let Some(layout) = layout {
-                    <TreeDrawing
-                        {dispatch}
-                        {tree}
-                        layout={Rc::new(layout)}
-                        axis={props.across}
-                        heard_count={props.heard}
-                        selected={props.selected}
-                        highlights={&props.lit}
-                    />
-                } else {
-                    <div class="tree-scroll">
-                        <p class="lanes-note">
-                            { format!("A tree of more than {DRAWN_MAX} nodes is too large to draw. Choose a part of it.") }
-                        </p>
-                        <h2>{ "Nodes that reached the most others" }</h2>
-                        <ul class="fertile">{ for top_spreader_items }</ul>
-                    </div>
-                }
-                <div class="tree-side">
-                    <h2>{ "By hop" }</h2>
-                    <HopsChart {tree} />
-                    <details class="chart-more">
-                        <summary>{ "What the numbers mean" }</summary>
-                        { paragraph("note", "Reached: out of the living nodes, and the others that heard it. \
-                            Messages: the copies of this rumor, also lost ones and those in flight. \
-                            Messages without it are not counted, nor are \
-                            tables of many favourites that only repeat it. \
-                            Last delivery hop (LDH): the most links that any first copy crossed. \
-                            Relative message redundancy (RMR): messages / (nodes reached - 1) - 1; \
-                            0 if there was no repeat. Both as defined in Leitão, Pereira and Rodrigues, Epidemic \
-                            broadcast trees (Plumtree), 2007.") }
-                    </details>
-                    { data_section(dispatch, tree) }
-                </div>
-            </div>
+        <div class="tree-scroll">
+            <p class="lanes-note">
+                { format!("A tree of more than {DRAWN_MAX} nodes is too large to draw. Choose a part of it.") }
+            </p>
+            <h2>{ "Nodes that reached the most others" }</h2>
+            <ul class="fertile">{ for top_spreader_items }</ul>
+        </div>
+    }
+}
+
+/// The column beside the tree: the chart of hops, the meaning of the numbers, and the data.
+fn side_panel(dispatch: &Callback<Action>, tree: &Rc<Tree>) -> Html {
+    html! {
+        <div class="tree-side">
+            <h2>{ "By hop" }</h2>
+            <HopsChart {tree} />
+            <details class="chart-more">
+                <summary>{ "What the numbers mean" }</summary>
+                { paragraph("note", "Reached: out of the living nodes, and the others that heard it. \
+                    Messages: the copies of this rumor, also lost ones and those in flight. \
+                    Messages without it are not counted, nor are \
+                    tables of many favourites that only repeat it. \
+                    Last delivery hop (LDH): the most links that any first copy crossed. \
+                    Relative message redundancy (RMR): messages / (nodes reached - 1) - 1; \
+                    0 if there was no repeat. Both as defined in Leitão, Pereira and Rodrigues, Epidemic \
+                    broadcast trees (Plumtree), 2007.") }
+            </details>
+            { data_section(dispatch, tree) }
         </div>
     }
 }
@@ -257,106 +305,44 @@ fn layout_index_after_key(
     }
 }
 
+/// The keyboard focus among the nodes of the drawing.
+#[derive(Clone)]
+struct TreeFocus {
+    /// The element around the drawing.
+    container: NodeRef,
+    /// The node that last had the focus. It keeps the Tab stop.
+    node: UseStateHandle<Option<NodeId>>,
+    /// The node with the Tab stop, as an index into the layout's `seats`.
+    tab_stop_index: usize,
+}
+
 /// The tree as an SVG, whose nodes can be clicked and reached by keyboard.
 #[component]
 fn TreeDrawing(props: &TreeDrawingProps) -> Html {
-    let dispatch = &props.dispatch;
     let tree = &props.tree;
     let layout = &props.layout;
-    let highlights = &props.highlights;
     let container = use_node_ref();
     let (size @ (container_width, _), scale) = use_chart_size(&container);
     let colours = use_context::<Colours>().unwrap_or_default();
-    // The node that last had the focus keeps the Tab stop.
     let focused_node = use_state_eq(|| None::<NodeId>);
+
+    let ids = layout.seats.iter().map(|seat| tree.nodes[seat.place].id);
+    let tab_stop_index = index_or_zero(ids.map(Some), focused_node.or(props.selected));
+    let focus = TreeFocus {
+        container: container.clone(),
+        node: focused_node,
+        tab_stop_index,
+    };
+
     let drawing = Drawn::new(tree, layout, props.axis, size, 0.0);
     let (width, height) = drawing.size;
-    let tab_stop_node = focused_node.or(props.selected);
-    let ids = layout.seats.iter().map(|seat| tree.nodes[seat.place].id);
-    let tab_stop_index = index_or_zero(ids.map(Some), tab_stop_node);
-    let branches = (0..layout.seats.len()).filter_map(|layout_index| {
-        let node_index = layout.seats[layout_index].place;
-        let node = &tree.nodes[node_index];
-        let path = drawing.branch(tree, layout, layout_index)?;
-        let is_highlighted = highlights.has_message(node.message);
-        let is_future = node_index >= props.heard_count;
-        Some(html! {
-            <path
-                key={key_of(node.id)}
-                d={path}
-                class={classes!("branch", is_highlighted.then_some("lit"), is_future.then_some("future"))}
-                data-point={Pointed::Message(node.message).to_string()}
-            />
-        })
-    });
-    let nodes = layout.seats.iter().enumerate().map(|(layout_index, seat)| {
-        let node = &tree.nodes[seat.place];
-        let (x, y) = drawing.places[layout_index];
-        let id = node.id;
-        let is_selected = props.selected == Some(id);
-        let onkeydown = {
-            let dispatch = dispatch.clone();
-            let tree = Rc::clone(tree);
-            let layout = Rc::clone(layout);
-            let focused_node = focused_node.clone();
-            let container = container.clone();
-            Callback::from(move |event: KeyboardEvent| {
-                let key = event.key();
-                if matches!(key.as_str(), "Enter" | " ") {
-                    dispatch.emit(Action::Select(Some(id)));
-                } else if let Some(target) =
-                    layout_index_after_key(&tree, &layout, layout_index, &key)
-                {
-                    let id = tree.nodes[layout.seats[target].place].id;
-                    focused_node.set(Some(id));
-                    focus_node(&container, id);
-                } else {
-                    return;
-                }
-                consume_event(&event);
-            })
-        };
-        let onclick = {
-            let dispatch = dispatch.clone();
-            let focused_node = focused_node.clone();
-            Callback::from(move |_: MouseEvent| {
-                focused_node.set(Some(id));
-                dispatch.emit(Action::Select(Some(id)));
-            })
-        };
-        let class = classes!(
-            "tree-node",
-            colours.class(id),
-            is_selected.then_some("selected"),
-            highlights.has_node(id).then_some("lit"),
-            (seat.place >= props.heard_count).then_some("future"),
-        );
-        let label = AttrValue::from(accessible_name(tree, node));
-        html! {
-            <g
-                key={key_of(id)}
-                id={format!("tree-{}", id.0)}
-                {class}
-                role="treeitem"
-                aria-level={(seat.depth + 1).to_string()}
-                aria-selected={is_selected.to_string()}
-                tabindex={if layout_index == tab_stop_index { "0" } else { "-1" }}
-                aria-label={&label}
-                data-point={Pointed::Node(id).to_string()}
-                {onkeydown}
-                {onclick}
-            >
-                <title>{ label }</title>
-                <circle cx={px(x)} cy={px(y)} r={if drawing.is_named { "7" } else { "2.6" }} />
-                if drawing.is_named {
-                    <rect class="grasp" x={px(x - 12.0)} y={px(y - 12.0)} width="24" height="24" />
-                    { name_label(&drawing, layout_index, node) }
-                }
-            </g>
-        }
-    });
+    let branches =
+        (0..layout.seats.len()).filter_map(|layout_index| branch(props, &drawing, layout_index));
+    let nodes = (0..layout.seats.len())
+        .map(|layout_index| tree_node(props, &drawing, &colours, &focus, layout_index));
+
     html! {
-        <div class="tree-scroll" ref={container.clone()}>
+        <div class="tree-scroll" ref={container}>
             if container_width > 0.0 {
                 <svg
                     class="tree-drawing scaled"
@@ -373,6 +359,114 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
             }
         </div>
     }
+}
+
+/// The line from a node's parent to the node; `None` for the root.
+fn branch(props: &TreeDrawingProps, drawing: &Drawn, layout_index: usize) -> Option<Html> {
+    let tree = &props.tree;
+    let layout = &props.layout;
+    let highlights = &props.highlights;
+    let node_index = layout.seats[layout_index].place;
+    let node = &tree.nodes[node_index];
+    let path = drawing.branch(tree, layout, layout_index)?;
+    let is_highlighted = highlights.has_message(node.message);
+    let is_future = node_index >= props.heard_count;
+    Some(html! {
+        <path
+            key={key_of(node.id)}
+            d={path}
+            class={classes!("branch", is_highlighted.then_some("lit"), is_future.then_some("future"))}
+            data-point={Pointed::Message(node.message).to_string()}
+        />
+    })
+}
+
+/// A node of the drawing: its dot, and its name if there is room for names.
+fn tree_node(
+    props: &TreeDrawingProps,
+    drawing: &Drawn,
+    colours: &Colours,
+    focus: &TreeFocus,
+    layout_index: usize,
+) -> Html {
+    let tree = &props.tree;
+    let highlights = &props.highlights;
+    let seat = &props.layout.seats[layout_index];
+    let node = &tree.nodes[seat.place];
+    let (x, y) = drawing.places[layout_index];
+    let id = node.id;
+    let is_selected = props.selected == Some(id);
+    let class = classes!(
+        "tree-node",
+        colours.class(id),
+        is_selected.then_some("selected"),
+        highlights.has_node(id).then_some("lit"),
+        (seat.place >= props.heard_count).then_some("future"),
+    );
+    let label = AttrValue::from(accessible_name(tree, node));
+
+    html! {
+        <g
+            key={key_of(id)}
+            id={format!("tree-{}", id.0)}
+            {class}
+            role="treeitem"
+            aria-level={(seat.depth + 1).to_string()}
+            aria-selected={is_selected.to_string()}
+            tabindex={if layout_index == focus.tab_stop_index { "0" } else { "-1" }}
+            aria-label={&label}
+            data-point={Pointed::Node(id).to_string()}
+            onkeydown={act_on_key(props, focus, layout_index)}
+            onclick={select_on_click(props, focus, id)}
+        >
+            <title>{ label }</title>
+            <circle cx={px(x)} cy={px(y)} r={if drawing.is_named { "7" } else { "2.6" }} />
+            if drawing.is_named {
+                <rect class="grasp" x={px(x - 12.0)} y={px(y - 12.0)} width="24" height="24" />
+                { name_label(drawing, layout_index, node) }
+            }
+        </g>
+    }
+}
+
+/// Returns the key handler of a node: Enter and the space bar select it, and the arrow keys, Home and End move the focus.
+fn act_on_key(
+    props: &TreeDrawingProps,
+    focus: &TreeFocus,
+    layout_index: usize,
+) -> Callback<KeyboardEvent> {
+    let dispatch = props.dispatch.clone();
+    let tree = Rc::clone(&props.tree);
+    let layout = Rc::clone(&props.layout);
+    let focus = focus.clone();
+    let id = tree.nodes[layout.seats[layout_index].place].id;
+    Callback::from(move |event: KeyboardEvent| {
+        let key = event.key();
+        if matches!(key.as_str(), "Enter" | " ") {
+            dispatch.emit(Action::Select(Some(id)));
+        } else if let Some(target) = layout_index_after_key(&tree, &layout, layout_index, &key) {
+            let id = tree.nodes[layout.seats[target].place].id;
+            focus.node.set(Some(id));
+            focus_node(&focus.container, id);
+        } else {
+            return;
+        }
+        consume_event(&event);
+    })
+}
+
+/// Returns a click handler that selects a node, and gives it the Tab stop.
+fn select_on_click(
+    props: &TreeDrawingProps,
+    focus: &TreeFocus,
+    id: NodeId,
+) -> Callback<MouseEvent> {
+    let dispatch = props.dispatch.clone();
+    let focused_node = focus.node.clone();
+    Callback::from(move |_: MouseEvent| {
+        focused_node.set(Some(id));
+        dispatch.emit(Action::Select(Some(id)));
+    })
 }
 
 /// Moves the keyboard focus to a node of the drawing.

@@ -131,14 +131,8 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
     let chosen_sender = use_state_eq(|| None);
     let chosen_recipient = use_state_eq(|| None);
     let nodes = &props.nodes;
-    // Before a choice, and after the chosen node has left, the first two nodes stand in.
-    let port_of = |chosen: Option<NodeId>, default_index: usize| {
-        let node = nodes.iter().find(|node| Some(node.id) == chosen);
-        node.or(nodes.get(default_index))
-            .map_or(0, |node| node.port)
-    };
-    let sender_port = port_of(*chosen_sender, 0);
-    let recipient_port = port_of(*chosen_recipient, 1);
+    let sender_port = port_of(nodes, *chosen_sender, 0);
+    let recipient_port = port_of(nodes, *chosen_recipient, 1);
     let sender_select = use_select_synced_to(sender_port.to_string(), true);
     let recipient_select = use_select_synced_to(recipient_port.to_string(), true);
 
@@ -149,74 +143,120 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
         LinkScope::Everywhere
     };
     let scope_suffix = scope.command_suffix(sender_port, recipient_port);
-    let on_scope = state_setter(&chosen_scope).reform(|event: Event| {
+    let fields = setting_fields(props, scope, &scope_suffix);
+
+    html! {
+        <>
+            <p class="way">
+                { scope_select(&chosen_scope, scope, has_several_nodes) }
+                if scope.has_sender() { { node_select(nodes, "way-from", "From", sender_select, sender_port, &chosen_sender) } }
+                { scope.arrow() }
+                if scope.has_recipient() {
+                    { node_select(nodes, "way-to", "To", recipient_select, recipient_port, &chosen_recipient) }
+                }
+            </p>
+            if scope.has_sender() && scope.has_recipient() { { link_actions(&props.dispatch, &scope_suffix) } }
+            // The fields are created anew when other links are chosen.
+            { renewed_with(&scope_suffix, fields) }
+            { paragraph("note", "If several settings fit a link, the most specific applies: one way, then all from, then \
+                all to, then everywhere.") }
+        </>
+    }
+}
+
+/// Returns the port of the chosen node. Before a choice, and after the chosen node has left, the node at `default_index` stands in.
+fn port_of(nodes: &[Rc<NodeView>], chosen: Option<NodeId>, default_index: usize) -> u16 {
+    let node = nodes.iter().find(|node| Some(node.id) == chosen);
+    node.or(nodes.get(default_index))
+        .map_or(0, |node| node.port)
+}
+
+/// The select for the scope. It shows `scope`, and stores a choice in `chosen_scope`.
+fn scope_select(
+    chosen_scope: &UseStateHandle<LinkScope>,
+    scope: LinkScope,
+    has_several_nodes: bool,
+) -> Html {
+    let on_scope = state_setter(chosen_scope).reform(|event: Event| {
         let (scope, _) = SCOPES[target_selected_index(&event)];
         scope
     });
-    let node_select = |id: &'static str,
-                       label: &'static str,
-                       select: NodeRef,
-                       port: u16,
-                       chosen: &UseStateHandle<Option<NodeId>>| {
-        let ids: Vec<NodeId> = nodes.iter().map(|node| node.id).collect();
-        let onchange = state_setter(chosen)
-            .reform(move |event: Event| ids.get(target_selected_index(&event)).copied());
-        let options = nodes.iter().map(|node| {
-            html! {
-                <option key={key_of(node.id)} value={node.port.to_string()} selected={node.port == port}>
-                    { &*node.name }
-                </option>
-            }
-        });
-        html! {
-            <label>
-                <span class="unseen">{ label }</span>
-                <select {id} ref={select} {onchange}>{ for options }</select>
-            </label>
-        }
-    };
     let scope_options = SCOPES.map(|(option, label)| {
         html! { <option selected={option == scope}>{ label }</option> }
     });
 
-    // Only the values for all links are known here.
-    let value_if_everywhere = |name: &str| {
-        let setting = props.settings.iter().find(|(setting, _)| *setting == name);
-        let value = setting.map(|(_, value)| value.clone());
-        value.filter(|_| scope == LinkScope::Everywhere)
-    };
+    html! {
+        <label>
+            <span class="unseen">{ "Links" }</span>
+            <select id="fault-scope" onchange={on_scope} disabled={!has_several_nodes}>
+                { for scope_options }
+            </select>
+        </label>
+    }
+}
+
+/// The select for the node at one end of the links. It shows the node with that `port`, and stores a choice in `chosen`.
+fn node_select(
+    nodes: &[Rc<NodeView>],
+    id: &'static str,
+    label: &'static str,
+    select: NodeRef,
+    port: u16,
+    chosen: &UseStateHandle<Option<NodeId>>,
+) -> Html {
+    let ids: Vec<NodeId> = nodes.iter().map(|node| node.id).collect();
+    let onchange = state_setter(chosen)
+        .reform(move |event: Event| ids.get(target_selected_index(&event)).copied());
+    let options = nodes.iter().map(|node| {
+        html! {
+            <option key={key_of(node.id)} value={node.port.to_string()} selected={node.port == port}>
+                { &*node.name }
+            </option>
+        }
+    });
+    html! {
+        <label>
+            <span class="unseen">{ label }</span>
+            <select {id} ref={select} {onchange}>{ for options }</select>
+        </label>
+    }
+}
+
+/// The buttons that act on the link or links between two nodes.
+fn link_actions(dispatch: &Callback<Action>, scope_suffix: &str) -> Html {
     let action_buttons = LINK_ACTIONS.map(|(label, verb)| {
         let action = Action::Command(format!("{verb}{scope_suffix}"));
-        html! { <button type="button" class="small" onclick={send_on_click(&props.dispatch, action)}>{ label }</button> }
+        html! { <button type="button" class="small" onclick={send_on_click(dispatch, action)}>{ label }</button> }
     });
+    html! { <p class="variations">{ for action_buttons }</p> }
+}
 
+/// The fields for the settings of the links in a scope.
+fn setting_fields(props: &LinksPanelProps, scope: LinkScope, scope_suffix: &str) -> Html {
     let dispatch = &props.dispatch;
-    // The fields are created anew when other links are chosen.
-    let chosen_links = scope_suffix.clone();
-    let value_if_everywhere_or =
-        |name, value: &str| value_if_everywhere(name).unwrap_or_else(|| value.to_owned());
     let is_everywhere = scope == LinkScope::Everywhere;
     let uses_city_latencies = props
         .settings
         .iter()
         .any(|(name, value)| *name == "latency" && value == "cities");
-    let fields = html! {
+
+    html! {
         <div>
-            <LossFields {dispatch} scope_suffix={scope_suffix.clone()} value={value_if_everywhere_or("loss", "0%")} />
+            <LossFields {dispatch} scope_suffix={scope_suffix.to_owned()} value={known_value_or(props, scope, "loss", "0%")} />
             <DuplicateSlider
                 {dispatch}
-                scope_suffix={scope_suffix.clone()}
-                value={value_if_everywhere_or("duplicate", "0%")}
+                scope_suffix={scope_suffix.to_owned()}
+                value={known_value_or(props, scope, "duplicate", "0%")}
             />
             <SettingSelect
                 {dispatch}
                 setting="latency"
                 label="Latency"
                 options={&LATENCIES[..]}
-                scope_suffix={scope_suffix.clone()}
-                value={value_if_everywhere("latency")}
+                scope_suffix={scope_suffix.to_owned()}
+                value={known_value(props, scope, "latency")}
             />
-            <LatencyField {dispatch} scope_suffix={scope_suffix.clone()} />
+            <LatencyField {dispatch} scope_suffix={scope_suffix.to_owned()} />
             if uses_city_latencies {
                 { paragraph("note", format!("Between cities a message takes half the {CITIES_SOURCE}. \
                         A node's city is under One node.")) }
@@ -226,41 +266,34 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
                 setting="bandwidth"
                 label="Bandwidth"
                 options={&BANDWIDTHS[..]}
-                scope_suffix={scope_suffix.clone()}
-                value={is_everywhere.then(|| value_if_everywhere_or("bandwidth", "off"))}
+                scope_suffix={scope_suffix.to_owned()}
+                value={is_everywhere.then(|| known_value_or(props, scope, "bandwidth", "off"))}
             />
             <SettingSelect
                 {dispatch}
                 setting="order"
                 label="Order"
                 options={&MESSAGE_ORDERINGS[..]}
-                scope_suffix={scope_suffix.clone()}
-                value={is_everywhere.then(|| value_if_everywhere_or("order", "free"))}
+                scope_suffix={scope_suffix.to_owned()}
+                value={is_everywhere.then(|| known_value_or(props, scope, "order", "free"))}
             />
         </div>
-    };
-
-    html! {
-        <>
-            <p class="way">
-                <label>
-                    <span class="unseen">{ "Links" }</span>
-                    <select id="fault-scope" onchange={on_scope} disabled={!has_several_nodes}>
-                        { for scope_options }
-                    </select>
-                </label>
-                if scope.has_sender() { { node_select("way-from", "From", sender_select, sender_port, &chosen_sender) } }
-                { scope.arrow() }
-                if scope.has_recipient() {
-                    { node_select("way-to", "To", recipient_select, recipient_port, &chosen_recipient) }
-                }
-            </p>
-            if scope.has_sender() && scope.has_recipient() { <p class="variations">{ for action_buttons }</p> }
-            { renewed_with(&chosen_links, fields) }
-            { paragraph("note", "If several settings fit a link, the most specific applies: one way, then all from, then \
-                all to, then everywhere.") }
-        </>
     }
+}
+
+/// Returns the value of a setting in a scope. The panel knows only the values for all links, so any other scope gives `None`.
+fn known_value(props: &LinksPanelProps, scope: LinkScope, name: &str) -> Option<String> {
+    if scope != LinkScope::Everywhere {
+        return None;
+    }
+
+    let setting = props.settings.iter().find(|(setting, _)| *setting == name);
+    setting.map(|(_, value)| value.clone())
+}
+
+/// Returns the [`known_value`] of a setting, or else `default`.
+fn known_value_or(props: &LinksPanelProps, scope: LinkScope, name: &str, default: &str) -> String {
+    known_value(props, scope, name).unwrap_or_else(|| default.to_owned())
 }
 
 /// Returns the help text of a setting: its default, its bounds, and the effect of too little and too much.

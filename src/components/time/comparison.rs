@@ -26,6 +26,7 @@ use crate::history::comparison::{Comparison, MESSAGE_COLUMNS, message_counts};
 use crate::history::runs::RunId;
 use crate::message::NodeId;
 use crate::page::action::{Action, RunAction, Side, TimeAction};
+use crate::page::race::Race;
 use crate::page::room::following::UNFOLLOWED_MAX;
 use crate::page::room_context::RoomContext;
 
@@ -59,48 +60,109 @@ pub struct CompareViewProps {
 /// The Compare view.
 #[component]
 pub fn CompareView(props: &CompareViewProps) -> Html {
-    let dispatch = &props.dispatch;
-    let comparison = &props.comparison;
     let error = &props.refused;
-    let (current_index, other_index) = comparison.places;
     let playground = use_context::<RoomContext>().unwrap_or_default();
     let race = playground.race.as_ref().filter(|_| props.other.is_some());
-    let picture = |(snapshot, animation): &(Rc<Snapshot>, Animation), side: Side| {
-        let picture_props = PictureProps {
-            dispatch: dispatch.clone(),
-            snapshot: Rc::clone(snapshot),
-            moving: animation.clone(),
-            selected: props.selected,
-            lit: Rc::clone(&props.lit),
-            layout: props.layout,
-            text: props.text,
-            is_still: props.is_still,
-            is_dark: props.is_dark,
-            side: Some(side),
-        };
-        match race {
-            Some(race) => race::room(
-                &race.sides[usize::from(side == Side::Other)],
-                picture_props,
-                &playground,
-            ),
-            None => {
-                // With a verdict for each node, even an empty one, the picture counts no books.
-                let answer_count = if playground.is_about_answers() {
-                    snapshot.nodes.len()
-                } else {
-                    0
-                };
-                let room_context = RoomContext {
-                    verdicts: Rc::new(vec![None; answer_count]),
-                    ..RoomContext::default()
-                };
-                html! { <PictureFrame {picture_props} {room_context} /> }
+    let is_crowded = props.current.0.nodes.len() > UNFOLLOWED_MAX;
+
+    html! {
+        <div
+            class={classes!("compare-room", race.map(|_| "race"), is_crowded.then_some("crowded"), props.other.as_ref().map(|_| "paired"))}
+        >
+            if !error.is_empty() { <p id="compare-refused" class="refused">{ error }</p> }
+            { both_sides(props, &playground, race) }
+            if props.other.is_some() {
+                { differences(props, &playground, race) }
             }
-        }
-    };
+        </div>
+    }
+}
+
+/// The two runs side by side, each with its controls above its picture.
+fn both_sides(props: &CompareViewProps, playground: &RoomContext, race: Option<&Rc<Race>>) -> Html {
+    let dispatch = &props.dispatch;
+    let comparison = &props.comparison;
+    let (current_index, other_index) = comparison.places;
+    let (current, current_animation) = &props.current;
     // The current run has the first curve, and the other run the second.
     let run_name = |index: usize| comparison.lines.get(index).map_or("", |line| &line.name);
+
+    html! {
+        <div class="compare-sides">
+            { side_header(dispatch, comparison, Side::Current, Some(current_index)) }
+            <div class="compare-picture" role="group" aria-label={format!("Run {}", run_name(0))}>
+                { picture(picture_props(props, current, current_animation, Side::Current), playground, race) }
+            </div>
+            { side_header(dispatch, comparison, Side::Other, other_index) }
+            if let Some((other, other_animation)) = &props.other {
+                // This picture takes no input: commands act on the current run.
+                <div
+                    class="compare-picture"
+                    role="img"
+                    aria-label={format!("Picture of run {}; the text below describes it", run_name(1))}
+                >
+                    <div class="compare-still" inert=true>
+                        { picture(picture_props(props, other, other_animation, Side::Other), playground, race) }
+                    </div>
+                </div>
+            } else {
+                { suggestions(dispatch) }
+            }
+            if let Some(race) = race { <RaceChart {race} /> }
+        </div>
+    }
+}
+
+/// Returns the properties of the picture of one run.
+fn picture_props(
+    props: &CompareViewProps,
+    snapshot: &Rc<Snapshot>,
+    animation: &Animation,
+    side: Side,
+) -> PictureProps {
+    PictureProps {
+        dispatch: props.dispatch.clone(),
+        snapshot: Rc::clone(snapshot),
+        moving: animation.clone(),
+        selected: props.selected,
+        lit: Rc::clone(&props.lit),
+        layout: props.layout,
+        text: props.text,
+        is_still: props.is_still,
+        is_dark: props.is_dark,
+        side: Some(side),
+    }
+}
+
+/// The picture of one run. In a race it is the room of that side's runner.
+fn picture(picture_props: PictureProps, playground: &RoomContext, race: Option<&Rc<Race>>) -> Html {
+    if let Some(race) = race {
+        let is_other = picture_props.side == Some(Side::Other);
+        let runner = &race.sides[usize::from(is_other)];
+        return race::room(runner, picture_props, playground);
+    }
+
+    // With a verdict for each node, even an empty one, the picture counts no books.
+    let answer_count = if playground.is_about_answers() {
+        picture_props.snapshot.nodes.len()
+    } else {
+        0
+    };
+    let room_context = RoomContext {
+        verdicts: Rc::new(vec![None; answer_count]),
+        ..RoomContext::default()
+    };
+    html! { <PictureFrame {picture_props} {room_context} /> }
+}
+
+/// The differences between the two runs, below their pictures: as a chart or tables, and in words.
+fn differences(
+    props: &CompareViewProps,
+    playground: &RoomContext,
+    race: Option<&Rc<Race>>,
+) -> Html {
+    let dispatch = &props.dispatch;
+    let comparison = &props.comparison;
     let sentences = comparison.sentences.iter().map(|sentence| {
         html! { <p title={sentence.clone()}>{ sentence }</p> }
     });
@@ -113,63 +175,36 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
         .iter()
         .map(|line| format!("Run {}", line.name))
         .collect();
-    let is_crowded = props.current.0.nodes.len() > UNFOLLOWED_MAX;
     let measures_table = measure_table(&names, measures);
     let messages_table = props
         .other
         .as_ref()
         .map(|(other, _)| messages_table(&names, [&props.current.0, other]));
+
     html! {
-        <div
-            class={classes!("compare-room", race.map(|_| "race"), is_crowded.then_some("crowded"), props.other.as_ref().map(|_| "paired"))}
-        >
-            if !error.is_empty() { <p id="compare-refused" class="refused">{ error }</p> }
-            <div class="compare-sides">
-                { side_header(dispatch, comparison, Side::Current, Some(current_index)) }
-                <div class="compare-picture" role="group" aria-label={format!("Run {}", run_name(0))}>
-                    { picture(&props.current, Side::Current) }
-                </div>
-                { side_header(dispatch, comparison, Side::Other, other_index) }
-                if let Some(other) = &props.other {
-                    // This picture takes no input: commands act on the current run.
-                    <div
-                        class="compare-picture"
-                        role="img"
-                        aria-label={format!("Picture of run {}; the text below describes it", run_name(1))}
-                    >
-                        <div class="compare-still" inert=true>{ picture(other, Side::Other) }</div>
-                    </div>
-                } else {
-                    { suggestions(dispatch) }
-                }
-                if let Some(race) = race { <RaceChart {race} /> }
-            </div>
-            if props.other.is_some() {
-                <div class="compare-below">
-                    if let Some(race) = race {
-                        { race::verdict(race) }
-                    } else if playground.is_under_judge {
-                        <div>{ for messages_table.clone() }</div>
-                    } else if has_detector {
-                        <div>{ measures_table.clone() }{ for messages_table.clone() }</div>
-                    } else {
-                        <div><AgreementChart {dispatch} {comparison} />{ for messages_table.clone() }</div>
-                    }
-                    <div class="compare-words" role="group" aria-label="What differs">
-                        { for sentences }
-                        if let Some(time) = comparison.parted_at {
-                            { button(dispatch, "small", format!("Go to {}", tenths(time)), Action::Time(TimeAction::Seek(time))) }
-                        }
-                        if !playground.is_under_judge && (!has_detector || race.is_some()) {
-                            <details class="chart-more">
-                                <summary>{ "All measures" }</summary>
-                                if race.is_some() { { for messages_table } }
-                                { measures_table }
-                            </details>
-                        }
-                    </div>
-                </div>
+        <div class="compare-below">
+            if let Some(race) = race {
+                { race::verdict(race) }
+            } else if playground.is_under_judge {
+                <div>{ for messages_table.clone() }</div>
+            } else if has_detector {
+                <div>{ measures_table.clone() }{ for messages_table.clone() }</div>
+            } else {
+                <div><AgreementChart {dispatch} {comparison} />{ for messages_table.clone() }</div>
             }
+            <div class="compare-words" role="group" aria-label="What differs">
+                { for sentences }
+                if let Some(time) = comparison.parted_at {
+                    { button(dispatch, "small", format!("Go to {}", tenths(time)), Action::Time(TimeAction::Seek(time))) }
+                }
+                if !playground.is_under_judge && (!has_detector || race.is_some()) {
+                    <details class="chart-more">
+                        <summary>{ "All measures" }</summary>
+                        if race.is_some() { { for messages_table } }
+                        { measures_table }
+                    </details>
+                }
+            </div>
         </div>
     }
 }

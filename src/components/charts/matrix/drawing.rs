@@ -33,87 +33,36 @@ const TICK_SPACING_MIN_PX: f64 = 44.0;
 /// keyboard's cell, a sentence describes the one in the middle, and the nodes with the highest numbers are listed.
 #[component]
 pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
-    let dispatch = &props.dispatch;
     let matrix = &props.matrix;
-    let highlights = &props.lit;
     let container = use_node_ref();
     let canvas = use_node_ref();
     let (width, height) = use_size(&container);
     let cursor = use_state_eq(CellIndex::default);
-    let cell_px = cell_size(
-        matrix.rows.len(),
-        (width - GUTTER_LEFT_PX, height - GUTTER_TOP_PX),
-    );
-    let canvas_ref = canvas.clone();
-    use_effect_with((Rc::clone(matrix), props.is_dark), move |(matrix, _)| {
-        if let Some(canvas) = canvas_ref.cast::<HtmlCanvasElement>() {
-            // Without a canvas the page still has the lens and the list.
-            let _ = paint_cells(&canvas, matrix);
-        }
-    });
-    let on_move = state_setter(&cursor);
-    let onkeydown = on_matrix_key(dispatch, matrix, *cursor, on_move.clone());
-    let cell_at_pointer = {
-        let last_index = matrix.rows.len().saturating_sub(1);
-        move |event: &MouseEvent| {
-            let index_at =
-                |offset: i32| ((f64::from(offset).max(0.0) / cell_px) as usize).min(last_index);
-            CellIndex {
-                row: index_at(event.offset_y()),
-                column: index_at(event.offset_x()),
-            }
-        }
-    };
-    let onclick = {
-        // Asks about the cell that the text describes: a pixel may hold several cells, and a click rounds differently.
-        let why_action =
-            cell_nodes(matrix, *cursor).map(|(node, origin)| Action::Ask(node, origin));
-        send_if_some(dispatch, move |_: MouseEvent| why_action.clone())
-    };
-    let onpointermove = {
-        let dispatch = dispatch.clone();
-        let matrix = Rc::clone(matrix);
-        Callback::from(move |event: PointerEvent| {
-            let target = cell_at_pointer(&event);
-            let pointed =
-                cell_nodes(&matrix, target).map(|(node, origin)| Pointed::Cell(node, origin));
-            dispatch.emit(Action::Point(pointed));
-            on_move.emit(target);
-        })
-    };
+    use_painted_cells(&canvas, matrix, props.is_dark);
+
     let node_count = matrix.rows.len();
+    let cell_px = cell_size(node_count, (width - GUTTER_LEFT_PX, height - GUTTER_TOP_PX));
+    let drawing_side_px = cell_px * node_count as f64;
+    let style = format!("width: {drawing_side_px:.2}px; height: {drawing_side_px:.2}px");
+
+    let on_move = state_setter(&cursor);
+    let onkeydown = on_matrix_key(&props.dispatch, matrix, *cursor, on_move.clone());
+    let onpointermove = follow_pointer(props, cell_px, on_move);
+    let onclick = ask_on_click(props, *cursor);
+
     let last_index = node_count.saturating_sub(1);
-    let (row, column) = (cursor.row.min(last_index), cursor.column.min(last_index));
-    let cell_description = matrix.said(row, column).unwrap_or_default();
-    let cell_index_of = |node: NodeId, origin: NodeId| {
-        let row = matrix.rows.iter().position(|row| row.id == node)?;
-        let column = matrix
-            .columns
-            .iter()
-            .position(|column| column.id == origin)?;
-        Some(CellIndex { row, column })
+    let current_cell = CellIndex {
+        row: cursor.row.min(last_index),
+        column: cursor.column.min(last_index),
     };
-    let marked_cells = props.asked.iter().map(|cell| ("asked", *cell));
-    let marked_cells = marked_cells.chain(highlights.cells.iter().map(|cell| ("lit", *cell)));
-    let frames = marked_cells.filter_map(|(class, (node, origin))| {
-        Some(cell_frame(class, cell_index_of(node, origin)?, cell_px))
-    });
-    let selected_row = matrix
-        .rows
-        .iter()
-        .position(|row| Some(row.id) == props.selected);
-    let row_band = |class: &'static str, row: usize| {
-        let style = format!("top: {:.2}px; height: {cell_px:.2}px", row as f64 * cell_px);
-        html! { <span class={classes!("matrix-band", class)} {style} /> }
-    };
+    let cell_description = matrix
+        .said(current_cell.row, current_cell.column)
+        .unwrap_or_default();
     let topic_description = TopicTexts::of(matrix.topic).description;
     let origin_count = matrix.columns.len();
     let label =
         format!("{topic_description}, as squares: {node_count} nodes by {origin_count} origins.");
-    let drawing_side_px = cell_px * node_count as f64;
-    let style = format!("width: {drawing_side_px:.2}px; height: {drawing_side_px:.2}px");
-    // A new element for each cell, so that screen readers announce it.
-    let cursor_id = format!("matrix-{row}-{column}");
+
     html! {
         <div class="matrix-large">
             <div class="matrix-canvas" ref={container}>
@@ -128,41 +77,136 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
                         onpointerdown={onpointermove.clone()}
                         {onpointermove}
                     />
-                    <div
-                        class="matrix-grid"
-                        role="grid"
-                        tabindex="0"
-                        aria-activedescendant={cursor_id.clone()}
-                        {onkeydown}
-                        aria-rowcount={node_count.to_string()}
-                        aria-colcount={matrix.columns.len().to_string()}
-                        aria-label={format!("{topic_description}; arrow keys move, Enter asks why")}
-                    >
-                        <div role="row" aria-rowindex={(row + 1).to_string()}>
-                            <span
-                                key={key_of(row << 16 | column)}
-                                id={cursor_id}
-                                class="unseen"
-                                role="gridcell"
-                                aria-colindex={(column + 1).to_string()}
-                            >
-                                { cell_description.clone() }
-                            </span>
-                        </div>
-                        { for selected_row.map(|row| row_band("selected", row)) }
-                        { for frames }
-                        { cell_frame("cursor", CellIndex { row, column }, cell_px) }
-                    </div>
+                    { keyboard_grid(props, current_cell, &cell_description, cell_px, onkeydown) }
                     { ticks(node_count, cell_px) }
                 </div>
             </div>
             <div class="matrix-side">
                 <p class="cell-words" aria-hidden="true">{ cell_description }</p>
-                { lens(matrix, CellIndex { row, column }) }
+                { lens(matrix, current_cell) }
             </div>
             { ranking(matrix) }
         </div>
     }
+}
+
+/// Paints the cells onto the canvas whenever the matrix or the theme changes.
+#[hook]
+fn use_painted_cells(canvas: &NodeRef, matrix: &Rc<Matrix>, is_dark: bool) {
+    let canvas = canvas.clone();
+    use_effect_with((Rc::clone(matrix), is_dark), move |(matrix, _)| {
+        if let Some(canvas) = canvas.cast::<HtmlCanvasElement>() {
+            // Without a canvas the page still has the lens and the list.
+            let _ = paint_cells(&canvas, matrix);
+        }
+    });
+}
+
+/// Returns a handler that moves the cursor to the cell under the pointer, and reports that cell to the page.
+fn follow_pointer(
+    props: &MatrixViewProps,
+    cell_px: f64,
+    on_move: Callback<CellIndex>,
+) -> Callback<PointerEvent> {
+    let dispatch = props.dispatch.clone();
+    let matrix = Rc::clone(&props.matrix);
+    Callback::from(move |event: PointerEvent| {
+        let target = cell_at_pointer(&matrix, cell_px, &event);
+        let pointed = cell_nodes(&matrix, target).map(|(node, origin)| Pointed::Cell(node, origin));
+        dispatch.emit(Action::Point(pointed));
+        on_move.emit(target);
+    })
+}
+
+/// Returns the cell under the pointer, or the nearest cell if the pointer is beyond the edge.
+fn cell_at_pointer(matrix: &Matrix, cell_px: f64, event: &MouseEvent) -> CellIndex {
+    let last_index = matrix.rows.len().saturating_sub(1);
+    let index_at = |offset: i32| ((f64::from(offset).max(0.0) / cell_px) as usize).min(last_index);
+    CellIndex {
+        row: index_at(event.offset_y()),
+        column: index_at(event.offset_x()),
+    }
+}
+
+/// Returns a click handler that asks "Why?" about the cell at the cursor, which the text describes.
+///
+/// It ignores the position of the click, because a pixel may hold several cells, and a click rounds differently.
+fn ask_on_click(props: &MatrixViewProps, cursor: CellIndex) -> Callback<MouseEvent> {
+    let why_action =
+        cell_nodes(&props.matrix, cursor).map(|(node, origin)| Action::Ask(node, origin));
+    send_if_some(&props.dispatch, move |_: MouseEvent| why_action.clone())
+}
+
+/// The layer above the canvas that takes the keys. It has the cell at the cursor for screen readers, and the frames around cells.
+fn keyboard_grid(
+    props: &MatrixViewProps,
+    cursor: CellIndex,
+    cell_description: &str,
+    cell_px: f64,
+    onkeydown: Callback<KeyboardEvent>,
+) -> Html {
+    let matrix = &props.matrix;
+    let CellIndex { row, column } = cursor;
+    let topic_description = TopicTexts::of(matrix.topic).description;
+    // A new element for each cell, so that screen readers announce it.
+    let cursor_id = format!("matrix-{row}-{column}");
+
+    let selected_row = matrix
+        .rows
+        .iter()
+        .position(|row| Some(row.id) == props.selected);
+    let asked_cells = props.asked.iter().map(|cell| ("asked", *cell));
+    let lit_cells = props.lit.cells.iter().map(|cell| ("lit", *cell));
+    let frames = asked_cells
+        .chain(lit_cells)
+        .filter_map(|(class, (node, origin))| {
+            let cell = cell_index_of(matrix, node, origin)?;
+            Some(cell_frame(class, cell, cell_px))
+        });
+
+    html! {
+        <div
+            class="matrix-grid"
+            role="grid"
+            tabindex="0"
+            aria-activedescendant={cursor_id.clone()}
+            {onkeydown}
+            aria-rowcount={matrix.rows.len().to_string()}
+            aria-colcount={matrix.columns.len().to_string()}
+            aria-label={format!("{topic_description}; arrow keys move, Enter asks why")}
+        >
+            <div role="row" aria-rowindex={(row + 1).to_string()}>
+                <span
+                    key={key_of(row << 16 | column)}
+                    id={cursor_id}
+                    class="unseen"
+                    role="gridcell"
+                    aria-colindex={(column + 1).to_string()}
+                >
+                    { cell_description }
+                </span>
+            </div>
+            { for selected_row.map(|row| selected_row_band(row, cell_px)) }
+            { for frames }
+            { cell_frame("cursor", cursor, cell_px) }
+        </div>
+    }
+}
+
+/// Returns the cell in the row of `node` and the column of `origin`.
+fn cell_index_of(matrix: &Matrix, node: NodeId, origin: NodeId) -> Option<CellIndex> {
+    let row = matrix.rows.iter().position(|row| row.id == node)?;
+    let column = matrix
+        .columns
+        .iter()
+        .position(|column| column.id == origin)?;
+    Some(CellIndex { row, column })
+}
+
+/// A band across the row of the selected node.
+fn selected_row_band(row: usize, cell_px: f64) -> Html {
+    let style = format!("top: {:.2}px; height: {cell_px:.2}px", row as f64 * cell_px);
+    html! { <span class="matrix-band selected" {style} /> }
 }
 
 /// The list of the nodes with the highest numbers, such as those that are most behind.
