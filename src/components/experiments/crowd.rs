@@ -225,51 +225,15 @@ fn CrowdExperiment(props: &CrowdExperimentProps) -> Html {
     // The slider is as long as the slowest room needs.
     let last_round = rooms.iter().map(RoomResult::last_round).max().unwrap_or(0);
     let playback = use_playback(last_round);
-    {
-        let rooms = rooms.clone();
-        let selected_node = selected_node.clone();
-        let playback = playback.clone();
-        let skips_animation = props.skips_animation;
-        use_effect_with(props.spreads.clone(), move |spreads| {
-            if !spreads.is_empty() {
-                rooms.set(spreads.iter().map(RoomResult::new).collect());
-                selected_node.set(None);
-                // The round is cut to the last one where it is shown.
-                playback
-                    .round
-                    .set(if skips_animation { usize::MAX } else { 0 });
-                playback.is_playing.set(!skips_animation);
-            }
-        });
-    }
+    use_new_results(props, &rooms, &selected_node, &playback);
+
     let room = &rooms[*room_index];
     let conditions = props.conditions.unwrap_or_default();
     let has_started = props.conditions.is_some();
-    let is_simulating = has_started && props.spreads.is_empty();
     let round = (*playback.round).min(last_round);
     let progress_text = room.progress_text(round);
-    let size_buttons = SIZES.iter().enumerate().map(|(index, size)| {
-        let room_index = room_index.clone();
-        let selected_node = selected_node.clone();
-        let is_pressed = index == *room_index;
-        let onclick = move |_: MouseEvent| {
-            room_index.set(index);
-            selected_node.set(None);
-        };
-        html! {
-            <button type="button" class="segment" aria-pressed={is_pressed.to_string()} {onclick}>
-                { grouped(size.nodes.into()) }
-            </button>
-        }
-    });
-    // The legend does not depend on the numbers of those who have heard.
-    let legend = colour_scale_for(&room.spread, round, &[], is_dark)
-        .key()
-        .into_iter();
-    let legend = legend.map(|(colour, meaning)| {
-        html! { <span><i style={format!("background: {colour}")} />{ meaning }</span> }
-    });
     let on_select = state_setter(&selected_node).reform(Some);
+
     html! {
         <>
             <div class="crowd-stage">
@@ -283,7 +247,7 @@ fn CrowdExperiment(props: &CrowdExperimentProps) -> Html {
                         on_select={on_select.clone()}
                     />
                     { playback_controls(&playback, last_round, has_started && props.title.is_none(), &progress_text) }
-                    <p class="crowd-now" aria-hidden="true">{ for legend }</p>
+                    { colour_legend(&room.spread, round, is_dark) }
                 </div>
                 <div class="crowd-side">
                     if let Some(title) = &props.title {
@@ -292,20 +256,12 @@ fn CrowdExperiment(props: &CrowdExperimentProps) -> Html {
                     }
                     if has_started {
                         <p class="crowd-caption" aria-hidden="true">{ progress_text }</p>
-                        <div class="views" role="group" aria-label="Number of people in the picture">
-                            { for size_buttons }
-                        </div>
+                        { room_buttons(&room_index, &selected_node) }
                         { spread_chart(&rooms, round) }
                     } else {
                         { guess_form(dispatch, &guess_index) }
                     }
-                    <div role="status" class="crowd-answer">
-                        if is_simulating {
-                            <p>{ "Simulating 100,000 people…" }</p>
-                        } else if playback.has_ever_finished && props.title.is_none() {
-                            { answer(*guess_index, conditions, &rooms) }
-                        }
-                    </div>
+                    { answer_region(props, *guess_index, &rooms, playback.has_ever_finished) }
                     if let Some(node) = selected_node.filter(|_| last_round > 0) {
                         { person_card(&room.spread, node, round, &on_select) }
                     } else if last_round > 0 {
@@ -324,6 +280,92 @@ fn CrowdExperiment(props: &CrowdExperimentProps) -> Html {
                 { room_commands(dispatch, conditions, *room_index) }
             }
         </>
+    }
+}
+
+/// Shows new results when they arrive: clears the selection, and plays the rumor from its beginning or skips to its end.
+#[hook]
+fn use_new_results(
+    props: &CrowdExperimentProps,
+    rooms: &UseStateHandle<Vec<RoomResult>>,
+    selected_node: &UseStateHandle<Option<usize>>,
+    playback: &Playback,
+) {
+    let rooms = rooms.clone();
+    let selected_node = selected_node.clone();
+    let playback = playback.clone();
+    let skips_animation = props.skips_animation;
+    use_effect_with(props.spreads.clone(), move |spreads| {
+        if !spreads.is_empty() {
+            rooms.set(spreads.iter().map(RoomResult::new).collect());
+            selected_node.set(None);
+            // The round is cut to the last one where it is shown.
+            playback
+                .round
+                .set(if skips_animation { usize::MAX } else { 0 });
+            playback.is_playing.set(!skips_animation);
+        }
+    });
+}
+
+/// The buttons that choose the room in the picture. Each also clears the selection.
+fn room_buttons(
+    room_index: &UseStateHandle<usize>,
+    selected_node: &UseStateHandle<Option<usize>>,
+) -> Html {
+    let size_buttons = SIZES.iter().enumerate().map(|(index, size)| {
+        let room_index = room_index.clone();
+        let selected_node = selected_node.clone();
+        let is_pressed = index == *room_index;
+        let onclick = move |_: MouseEvent| {
+            room_index.set(index);
+            selected_node.set(None);
+        };
+        html! {
+            <button type="button" class="segment" aria-pressed={is_pressed.to_string()} {onclick}>
+                { grouped(size.nodes.into()) }
+            </button>
+        }
+    });
+
+    html! {
+        <div class="views" role="group" aria-label="Number of people in the picture">
+            { for size_buttons }
+        </div>
+    }
+}
+
+/// The meanings of the colours in the picture.
+fn colour_legend(spread: &CrowdSpread, round: usize, is_dark: bool) -> Html {
+    // The legend does not depend on the numbers of those who have heard.
+    let legend = colour_scale_for(spread, round, &[], is_dark)
+        .key()
+        .into_iter();
+    let legend = legend.map(|(colour, meaning)| {
+        html! { <span><i style={format!("background: {colour}")} />{ meaning }</span> }
+    });
+
+    html! { <p class="crowd-now" aria-hidden="true">{ for legend }</p> }
+}
+
+/// The live region that says that the rooms are being simulated, and gives the answer once the rumor has played.
+fn answer_region(
+    props: &CrowdExperimentProps,
+    guess_index: Option<usize>,
+    rooms: &[RoomResult],
+    has_ever_finished: bool,
+) -> Html {
+    let conditions = props.conditions.unwrap_or_default();
+    let is_simulating = props.conditions.is_some() && props.spreads.is_empty();
+
+    html! {
+        <div role="status" class="crowd-answer">
+            if is_simulating {
+                <p>{ "Simulating 100,000 people…" }</p>
+            } else if has_ever_finished && props.title.is_none() {
+                { answer(guess_index, conditions, rooms) }
+            }
+        </div>
     }
 }
 

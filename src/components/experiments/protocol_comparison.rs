@@ -62,34 +62,10 @@ pub(crate) fn comparison_results(
     is_running: bool,
 ) -> Html {
     let candidates = comparison.entrants();
-    let finished = candidates
-        .iter()
-        .filter_map(|candidate| Some((candidate, candidate.figures?)));
-    let plot_points: Vec<Mark> = finished
-        .map(|(candidate, metrics)| Mark {
-            name: candidate.choice.about().name,
-            all_after: metrics.all_after,
-            messages: metrics.messages + metrics.control,
-        })
-        .collect();
-    let progress = if plot_points.len() == candidates.len() {
-        "Every protocol has run.".to_owned()
-    } else {
-        format!(
-            "{} of {} protocols have run.",
-            plot_points.len(),
-            candidates.len()
-        )
-    };
-    let plot_description = plot_points.iter().map(|point| {
-        let duration = format_time_to_reach_all(point.all_after);
-        format!("{}: {duration}, {} messages", point.name, point.messages)
-    });
-    let plot_description = plot_description.collect::<Vec<_>>().join("; ");
-    let rows = candidates
-        .iter()
-        .enumerate()
-        .map(|(index, candidate)| protocol_row(dispatch, index, candidate, comparison.cost(index)));
+    let plot_points = plot_marks(candidates);
+    let progress = progress_text(plot_points.len(), candidates.len());
+    let plot_description = describe_marks(&plot_points);
+
     html! {
         <div class="papers contest">
             <p>
@@ -113,43 +89,7 @@ pub(crate) fn comparison_results(
             <p class="axes">
                 <small>{ "Low and to the left is best. Every message counts, with or without this news." }</small>
             </p>
-            <div class="wide">
-                <table>
-                    <thead>
-                        <tr>
-                            <th scope="col">{ "Protocol" }</th>
-                            <th scope="col">{ "Everyone heard after" }</th>
-                            <th
-                                scope="col"
-                                title="The time until half, and 90%, of the nodes that the rumor reaches have heard it"
-                            >
-                                { "Half, 90%" }
-                            </th>
-                            <th scope="col" title="Residue: the nodes that never heard the rumor">{ "Never heard" }</th>
-                            <th scope="col" title="All messages that were sent, with or without this news">
-                                { "Messages" }
-                            </th>
-                            <th scope="col" title="Their size as JSON, without headers">{ "Bytes" }</th>
-                            <th scope="col" title="The time after the news for which messages and bytes were counted">
-                                { "Counted for" }
-                            </th>
-                            <th scope="col" title="Relative message redundancy (RMR): repeats per useful message">
-                                { "Repeats" }
-                            </th>
-                            <th scope="col" title="Last delivery hop (LDH): the most links that a first copy crossed">
-                                { "Hops" }
-                            </th>
-                            <th
-                                scope="col"
-                                title="Messages with the rumor that the busiest node sent, relative to the mean of all nodes"
-                            >
-                                { "Busiest" }
-                            </th>
-                        </tr>
-                    </thead>
-                    <tbody>{ for rows }</tbody>
-                </table>
-            </div>
+            { results_table(dispatch, comparison) }
             { paragraph("note", "Times count from the new favourite. Half, 90%: of those who heard it at all. \
                     Hops: the longest way that it took to someone. \
                     Messages and bytes are all that the nodes send in ten rounds after the news, or longer (Counted for) \
@@ -158,6 +98,94 @@ pub(crate) fn comparison_results(
                     These two count only copies of this news, and leave out what a protocol repeats in rounds once everyone has heard. \
                     Press a protocol to compare your run with the same run under it.".to_owned()) }
         </div>
+    }
+}
+
+/// Returns a mark in the plot for each protocol that has run.
+fn plot_marks(candidates: &[Candidate]) -> Vec<Mark> {
+    let finished = candidates
+        .iter()
+        .filter_map(|candidate| Some((candidate, candidate.figures?)));
+    finished
+        .map(|(candidate, metrics)| Mark {
+            name: candidate.choice.about().name,
+            all_after: metrics.all_after,
+            messages: metrics.messages + metrics.control,
+        })
+        .collect()
+}
+
+/// Returns the marks of the plot in words, for screen readers.
+fn describe_marks(marks: &[Mark]) -> String {
+    let descriptions = marks.iter().map(|mark| {
+        let duration = format_time_to_reach_all(mark.all_after);
+        format!("{}: {duration}, {} messages", mark.name, mark.messages)
+    });
+    descriptions.collect::<Vec<_>>().join("; ")
+}
+
+/// Returns a sentence that says how many protocols have run.
+fn progress_text(finished_count: usize, protocol_count: usize) -> String {
+    if finished_count == protocol_count {
+        "Every protocol has run.".to_owned()
+    } else {
+        format!("{finished_count} of {protocol_count} protocols have run.")
+    }
+}
+
+/// The table with a row for each protocol.
+fn results_table(dispatch: &Callback<Action>, comparison: &ProtocolComparison) -> Html {
+    let rows = comparison
+        .entrants()
+        .iter()
+        .enumerate()
+        .map(|(index, candidate)| protocol_row(dispatch, index, candidate, comparison.cost(index)));
+
+    html! {
+        <div class="wide">
+            <table>
+                { column_headings() }
+                <tbody>{ for rows }</tbody>
+            </table>
+        </div>
+    }
+}
+
+/// The head of the table: the protocol, and then the columns of [`metric_cells`].
+fn column_headings() -> Html {
+    html! {
+        <thead>
+            <tr>
+                <th scope="col">{ "Protocol" }</th>
+                <th scope="col">{ "Everyone heard after" }</th>
+                <th
+                    scope="col"
+                    title="The time until half, and 90%, of the nodes that the rumor reaches have heard it"
+                >
+                    { "Half, 90%" }
+                </th>
+                <th scope="col" title="Residue: the nodes that never heard the rumor">{ "Never heard" }</th>
+                <th scope="col" title="All messages that were sent, with or without this news">
+                    { "Messages" }
+                </th>
+                <th scope="col" title="Their size as JSON, without headers">{ "Bytes" }</th>
+                <th scope="col" title="The time after the news for which messages and bytes were counted">
+                    { "Counted for" }
+                </th>
+                <th scope="col" title="Relative message redundancy (RMR): repeats per useful message">
+                    { "Repeats" }
+                </th>
+                <th scope="col" title="Last delivery hop (LDH): the most links that a first copy crossed">
+                    { "Hops" }
+                </th>
+                <th
+                    scope="col"
+                    title="Messages with the rumor that the busiest node sent, relative to the mean of all nodes"
+                >
+                    { "Busiest" }
+                </th>
+            </tr>
+        </thead>
     }
 }
 

@@ -66,99 +66,49 @@ pub(crate) struct WritingContext {
     pub(crate) room_runs_editor_code: Option<bool>,
 }
 
+impl WritingContext {
+    /// Returns as much of the context as the properties have, for a panel without a provider.
+    fn from_view(view: &WritingView) -> Self {
+        Self {
+            report: task::report_from_view(view),
+            drafts: DraftsView {
+                code: view.loaded.clone(),
+                ..DraftsView::default()
+            },
+            ..Self::default()
+        }
+    }
+
+    /// Returns whether the room runs a script that is not the code in the editor.
+    fn is_room_outdated(&self) -> bool {
+        self.room_runs_editor_code == Some(false)
+    }
+}
+
 /// The task beside the code editor, with the reference and a node's panel if they are open.
 #[component]
 pub fn WritingPanel(props: &WritingPanelProps) -> Html {
     let dispatch = &props.dispatch;
     let view = &props.view;
-    let context = use_context::<WritingContext>().unwrap_or_else(|| WritingContext {
-        report: task::report_from_view(view),
-        drafts: DraftsView {
-            code: view.loaded.clone(),
-            ..DraftsView::default()
-        },
-        ..WritingContext::default()
-    });
+    let context =
+        use_context::<WritingContext>().unwrap_or_else(|| WritingContext::from_view(view));
     let report = &context.report;
     let drafts = &context.drafts;
     let editor_ref = use_node_ref();
     let shows_reference = use_state_eq(|| false);
-    let click_handler_for = |action| send_on_click(dispatch, Action::Write(action));
-    let problem_button = report.problem.map(|Problem { is_mistake, line }| {
-        let severity = if is_mistake { "Error" } else { "Warning" };
-        let editor_ref = editor_ref.clone();
-        let onclick = move |_| scroll_to_lines(&editor_ref, line, line);
-        html! {
-            <button type="button" class={classes!("inline", severity.to_lowercase())} {onclick}>
-                { format!("{severity} in line {line}") }
-            </button>
-        }
-    });
-    let room_status = match (&view.traced, context.room_runs_editor_code) {
-        (_, Some(false)) => "The room runs other code.",
-        (Some(trace_text), _) => trace_text,
-        (None, Some(true)) => {
-            "The room runs this code. Select a node or a message to see its lines."
-        }
-        (None, None) if report.runs_in_room_of_step => "Run it here opens the room of this step.",
-        (None, None) => "A built-in protocol runs until you press Run it here.",
-    };
-    let is_room_outdated = context.room_runs_editor_code == Some(false);
-    let is_traced = view.traced.is_some() && !is_room_outdated;
+
+    let is_traced = view.traced.is_some() && !context.is_room_outdated();
     let notes = bug_hunt::editor_notes(
         context.hunt.as_ref(),
         if is_traced { &context.notes } else { &[] },
     );
-    // Free writing has no steps.
-    let (_, step_count) = view.at;
-    let search_purpose = match &report.search {
-        _ if drafts.is_puzzle => bug_hunt::SearchPurpose::Puzzle,
-        Some(task) if view.is_done => bug_hunt::SearchPurpose::LastStep(task),
-        _ => bug_hunt::SearchPurpose::OnRequest,
-    };
+
     html! {
         <>
             <aside class="writing-panel" aria-label="Your protocol">
-                <div class="task-pane">
-                    if !drafts.names.is_empty() { { drafts::assignment_select(dispatch, &drafts.assignment) } }
-                    if let Some(hunt) = &context.hunt {
-                        { bug_hunt::script_search_pane(dispatch, hunt, &search_purpose) }
-                    } else if step_count == 0 {
-                        { task::free_writing_pane(dispatch, report, drafts.protocol) }
-                    } else {
-                        { task::exercise_step_pane(dispatch, view, report, drafts.assignment == Assignment::BuiltIn) }
-                    }
-                </div>
+                { task_pane(dispatch, view, &context) }
                 <div class="code-pane">
-                    <Toolbar class="code-tools" label="Editor">
-                        if !drafts.names.is_empty() { { drafts::drafts_controls(dispatch, drafts) } }
-                        <button
-                            type="button"
-                            class="quiet to-reference"
-                            aria-expanded={shows_reference.to_string()}
-                            onclick={store_on_click(&shows_reference, !*shows_reference)}
-                        >
-                            { "Reference" }
-                        </button>
-                        <button
-                            type="button"
-                            class={is_room_outdated.then_some("outdated")}
-                            title="All nodes in the room run your protocol"
-                            onclick={click_handler_for(WriteAction::Run)}
-                        >
-                            { "Run it here" }
-                        </button>
-                        if !report.has_judge {
-                            <button
-                                type="button"
-                                class={context.hunt.as_ref().is_some_and(HuntView::is_untried).then_some("primary")}
-                                title="Search small rooms with faults for a case in which your protocol fails"
-                                onclick={click_handler_for(WriteAction::Bugs(BugAction::Search))}
-                            >
-                                { "Find a bug" }
-                            </button>
-                        }
-                    </Toolbar>
+                    { editor_toolbar(dispatch, &context, &shows_reference) }
                     { drafts::drafts_notices(dispatch, drafts) }
                     // Each draft gets a new editor, in which Undo cannot bring in the text of another.
                     <Editor
@@ -173,15 +123,7 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                         named_line={context.hunt.as_ref().and_then(|hunt| hunt.detail()?.line)}
                         scroll_request={report.scroll}
                     />
-                    // `for` has to stay inside this paragraph: among the editor's siblings it would make Yew create the editor anew,
-                    // without what was typed.
-                    <p class={classes!("code-status", is_room_outdated.then_some("outdated"))}>
-                        <span class="traced" title={room_status.to_owned()}>{ room_status }</span>
-                        if is_room_outdated {
-                            { button(dispatch, "inline", "Show its code", Action::Write(WriteAction::Drafts(DraftsAction::OfRoom))) }
-                        }
-                        { for problem_button }
-                    </p>
+                    { status_line(dispatch, view, &context, &editor_ref) }
                 </div>
             </aside>
             if *shows_reference { { reference_pane(store_on_click(&shows_reference, false)) } }
@@ -189,5 +131,125 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                 <NodePanel {dispatch} {node} card={None} why_answer={props.answer.clone()} />
             }
         </>
+    }
+}
+
+/// The pane beside the editor: the search for a bug, the text of free writing, or the step of an exercise.
+fn task_pane(dispatch: &Callback<Action>, view: &WritingView, context: &WritingContext) -> Html {
+    let report = &context.report;
+    let drafts = &context.drafts;
+    // Free writing has no steps.
+    let (_, step_count) = view.at;
+    let search_purpose = match &report.search {
+        _ if drafts.is_puzzle => bug_hunt::SearchPurpose::Puzzle,
+        Some(task) if view.is_done => bug_hunt::SearchPurpose::LastStep(task),
+        _ => bug_hunt::SearchPurpose::OnRequest,
+    };
+
+    html! {
+        <div class="task-pane">
+            if !drafts.names.is_empty() { { drafts::assignment_select(dispatch, &drafts.assignment) } }
+            if let Some(hunt) = &context.hunt {
+                { bug_hunt::script_search_pane(dispatch, hunt, &search_purpose) }
+            } else if step_count == 0 {
+                { task::free_writing_pane(dispatch, report, drafts.protocol) }
+            } else {
+                { task::exercise_step_pane(dispatch, view, report, drafts.assignment == Assignment::BuiltIn) }
+            }
+        </div>
+    }
+}
+
+/// The toolbar above the editor.
+fn editor_toolbar(
+    dispatch: &Callback<Action>,
+    context: &WritingContext,
+    shows_reference: &UseStateHandle<bool>,
+) -> Html {
+    let drafts = &context.drafts;
+    let click_handler_for = |action| send_on_click(dispatch, Action::Write(action));
+
+    html! {
+        <Toolbar class="code-tools" label="Editor">
+            if !drafts.names.is_empty() { { drafts::drafts_controls(dispatch, drafts) } }
+            <button
+                type="button"
+                class="quiet to-reference"
+                aria-expanded={shows_reference.to_string()}
+                onclick={store_on_click(shows_reference, !**shows_reference)}
+            >
+                { "Reference" }
+            </button>
+            <button
+                type="button"
+                class={context.is_room_outdated().then_some("outdated")}
+                title="All nodes in the room run your protocol"
+                onclick={click_handler_for(WriteAction::Run)}
+            >
+                { "Run it here" }
+            </button>
+            if !context.report.has_judge {
+                <button
+                    type="button"
+                    class={context.hunt.as_ref().is_some_and(HuntView::is_untried).then_some("primary")}
+                    title="Search small rooms with faults for a case in which your protocol fails"
+                    onclick={click_handler_for(WriteAction::Bugs(BugAction::Search))}
+                >
+                    { "Find a bug" }
+                </button>
+            }
+        </Toolbar>
+    }
+}
+
+/// The line below the editor: which code the room runs, and where the code has a problem.
+fn status_line(
+    dispatch: &Callback<Action>,
+    view: &WritingView,
+    context: &WritingContext,
+    editor_ref: &NodeRef,
+) -> Html {
+    let room_status = room_status(view, context);
+    let is_room_outdated = context.is_room_outdated();
+
+    html! {
+        <p class={classes!("code-status", is_room_outdated.then_some("outdated"))}>
+            <span class="traced" title={room_status.to_owned()}>{ room_status }</span>
+            if is_room_outdated {
+                { button(dispatch, "inline", "Show its code", Action::Write(WriteAction::Drafts(DraftsAction::OfRoom))) }
+            }
+            // `for` has to stay inside this paragraph: among the editor's siblings it would make Yew create the editor anew,
+            // without what was typed.
+            { for context.report.problem.map(|problem| problem_button(problem, editor_ref)) }
+        </p>
+    }
+}
+
+/// Returns a sentence that says which code the room runs, or what the marked lines are.
+fn room_status<'a>(view: &'a WritingView, context: &WritingContext) -> &'a str {
+    match (&view.traced, context.room_runs_editor_code) {
+        (_, Some(false)) => "The room runs other code.",
+        (Some(trace_text), _) => trace_text,
+        (None, Some(true)) => {
+            "The room runs this code. Select a node or a message to see its lines."
+        }
+        (None, None) if context.report.runs_in_room_of_step => {
+            "Run it here opens the room of this step."
+        }
+        (None, None) => "A built-in protocol runs until you press Run it here.",
+    }
+}
+
+/// The button that scrolls the editor to the line of an error or a warning.
+fn problem_button(problem: Problem, editor_ref: &NodeRef) -> Html {
+    let Problem { is_mistake, line } = problem;
+    let severity = if is_mistake { "Error" } else { "Warning" };
+    let editor_ref = editor_ref.clone();
+    let onclick = move |_: MouseEvent| scroll_to_lines(&editor_ref, line, line);
+
+    html! {
+        <button type="button" class={classes!("inline", severity.to_lowercase())} {onclick}>
+            { format!("{severity} in line {line}") }
+        </button>
     }
 }

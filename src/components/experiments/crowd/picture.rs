@@ -34,126 +34,41 @@ pub(super) struct CrowdPictureProps {
     pub(super) on_select: Callback<usize>,
 }
 
+impl CrowdPictureProps {
+    /// Returns the last round in which anyone heard.
+    fn last_round(&self) -> usize {
+        self.heard_by_round.len() - 1
+    }
+}
+
 /// The picture. A click or the arrow keys select a person.
 #[component]
 pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
     let spread = &props.spread;
-    let heard_by_round = &props.heard_by_round;
-    let selected = props.selected;
-    let current_round = props.round;
+    let last_round = props.last_round();
     let canvas = use_node_ref();
-    let hovered = use_state_eq(|| None);
-    let last_round = heard_by_round.len() - 1;
+    let hovered = use_state_eq(|| None::<usize>);
     let rings = use_memo(Rc::clone(spread), |spread| {
         Rings::new(&spread.rounds, &spread.from, last_round)
     });
-    {
-        let canvas = canvas.clone();
-        let rings = Rc::clone(&rings);
-        let heard_by_round = heard_by_round.clone();
-        use_effect_with(
-            (Rc::clone(spread), current_round, props.is_dark),
-            move |(spread, current_round, is_dark)| {
-                let colour_scale =
-                    colour_scale_for(spread, *current_round, &heard_by_round, *is_dark);
-                let colour_of_round: Vec<_> = (0..=u8::MAX)
-                    .map(|round| colour_scale.colour(round))
-                    .collect();
-                // Without a canvas, the page still has all numbers as text.
-                let _ = put_pixels(
-                    &canvas,
-                    &rings.picture(|node| colour_of_round[usize::from(spread.rounds[node])]),
-                );
-            },
-        );
-    }
-    let node_at_pointer = {
-        let rings = Rc::clone(&rings);
-        move |event: &MouseEvent| {
-            let element: web_sys::Element = event.target_dyn_into()?;
-            let scale = SIDE as f64 / f64::from(element.client_width().max(1));
-            let scaled = |offset: i32| f64::from(offset) * scale;
-            rings
-                .at((scaled(event.offset_x()), scaled(event.offset_y())))
-                .filter(|_| last_round > 0)
-        }
-    };
-    let onpointermove = {
-        let node_at_pointer = node_at_pointer.clone();
-        state_setter(&hovered).reform(move |event: PointerEvent| node_at_pointer(&event))
-    };
-    let onpointerleave = state_setter(&hovered).reform(|_: PointerEvent| None);
-    let onclick = {
-        let on_select = props.on_select.clone();
-        let hovered = *hovered;
-        move |event: MouseEvent| {
-            // The person whose name is shown comes first, because a click has rounded coordinates.
-            if let Some(node) = hovered.or_else(|| node_at_pointer(&event)) {
-                on_select.emit(node);
-            }
-        }
-    };
-    let onkeydown = {
-        let on_select = props.on_select.clone();
-        let hovered = hovered.clone();
-        let spread = Rc::clone(spread);
-        let rings = Rc::clone(&rings);
-        move |event: KeyboardEvent| {
-            let current_node = selected.unwrap_or_else(|| origin_index(&spread));
-            let target = match &*event.key() {
-                "ArrowRight" => rings.beside(current_node, true),
-                "ArrowLeft" => rings.beside(current_node, false),
-                "ArrowDown" => spread
-                    .told_by(current_node)
-                    .first()
-                    .copied()
-                    .unwrap_or(current_node),
-                "ArrowUp" => spread.from[current_node] as usize,
-                "Enter" | " " => current_node,
-                _ => return,
-            };
-            consume_event(&event);
-            hovered.set(None);
-            on_select.emit(target);
-        }
-    };
-    let position_of = |node: usize| (rings.dots[node].x, rings.dots[node].y);
-    let sender_lines = use_memo(
-        (Rc::clone(spread), current_round),
-        |(spread, current_round)| {
-            let sparse_round_count = heard_by_round
-                .iter()
-                .take(current_round + 1)
-                .take_while(|count| **count <= SPARSE_ROUND_HEARD_MAX)
-                .count();
-            let nodes_with_lines =
-                (0..rings.dots.len()).filter(|node| rings.dots[*node].ring < sparse_round_count);
-            let sender_lines = nodes_with_lines
-                .map(|node| segment(position_of(spread.from[node] as usize), position_of(node)));
-            AttrValue::from(sender_lines.collect::<String>())
-        },
-    );
-    // The pointer may still be on a node of the room that was shown before.
-    let highlighted = hovered.filter(|node| *node < rings.dots.len()).or(selected);
-    let route = highlighted.map(|node| spread.way(node)).unwrap_or_default();
-    let route_path: String = route
-        .windows(2)
-        .map(|hop| segment(position_of(hop[1]), position_of(hop[0])))
-        .collect();
-    let route_markers = route.iter().map(|node| {
-        let dot = rings.dots[*node];
-        html! { <circle cx={px(dot.x)} cy={px(dot.y)} r={px(dot.radius.max(MARKER_RADIUS_MIN))} /> }
-    });
+    use_painted_dots(&canvas, props, &rings);
+    let sender_lines = use_sender_lines(props, &rings);
 
-    let centre = SIDE as f64 / 2.0;
-    // A round with few people gets a circle, because its dots alone do not look like a ring.
-    let ring_guides = (1..=current_round.min(last_round))
-        .filter(|round| heard_by_round[*round] <= SPARSE_ROUND_HEARD_MAX);
-    let ring_guides = ring_guides.map(
-        |round| html! { <circle cx={px(centre)} cy={px(centre)} r={px(rings.radii[round])} /> },
-    );
+    let onpointermove = state_setter(&hovered).reform({
+        let rings = Rc::clone(&rings);
+        move |event: PointerEvent| node_at_pointer(&rings, last_round, &event)
+    });
+    let onpointerleave = state_setter(&hovered).reform(|_: PointerEvent| None);
+    let onclick = select_on_click(props, &rings, *hovered);
+    let onkeydown = select_on_key(props, &rings, &hovered);
+
+    // The pointer may still be on a node of the room that was shown before.
+    let highlighted = hovered
+        .filter(|node| *node < rings.dots.len())
+        .or(props.selected);
+    let route = highlighted.map(|node| spread.way(node)).unwrap_or_default();
     let population = grouped(rings.dots.len() as u64);
-    let view_box = format!("0 0 {SIDE} {SIDE}");
+
     html! {
         <div
             class="crowd-picture"
@@ -163,10 +78,7 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
                 Right along the round")}
             {onkeydown}
         >
-            <svg class="crowd-lines" viewBox={view_box.clone()} aria-hidden="true">
-                { for ring_guides }
-                <path d={&*sender_lines} />
-            </svg>
+            { lines_layer(props, &rings, &sender_lines) }
             <canvas
                 ref={canvas}
                 width={SIDE.to_string()}
@@ -177,17 +89,169 @@ pub(super) fn CrowdPicture(props: &CrowdPictureProps) -> Html {
                 role="img"
                 aria-label="Ada is in the middle, each ring is a round, and those who never heard are at the rim"
             />
-            <svg class="crowd-way" viewBox={view_box} aria-hidden="true">
-                <path class="halo" d={route_path.clone()} />
-                <path d={route_path} />
-                { for route_markers }
-            </svg>
+            { route_layer(&rings, &route) }
             <div aria-hidden="true">
-                { round_labels(&rings, current_round, last_round) }
+                { round_labels(&rings, props.round, last_round) }
                 { name_labels(spread, &rings, highlighted) }
             </div>
         </div>
     }
+}
+
+/// Paints the dots onto the canvas whenever the room, the round or the theme changes.
+#[hook]
+fn use_painted_dots(canvas: &NodeRef, props: &CrowdPictureProps, rings: &Rc<Rings>) {
+    let canvas = canvas.clone();
+    let rings = Rc::clone(rings);
+    let heard_by_round = props.heard_by_round.clone();
+    use_effect_with(
+        (Rc::clone(&props.spread), props.round, props.is_dark),
+        move |(spread, current_round, is_dark)| {
+            let colour_scale = colour_scale_for(spread, *current_round, &heard_by_round, *is_dark);
+            let colour_of_round: Vec<_> = (0..=u8::MAX)
+                .map(|round| colour_scale.colour(round))
+                .collect();
+            // Without a canvas, the page still has all numbers as text.
+            let _ = put_pixels(
+                &canvas,
+                &rings.picture(|node| colour_of_round[usize::from(spread.rounds[node])]),
+            );
+        },
+    );
+}
+
+/// Returns the SVG path of the lines from senders to the people they told, in the rounds in which few people had heard.
+#[hook]
+fn use_sender_lines(props: &CrowdPictureProps, rings: &Rings) -> Rc<AttrValue> {
+    use_memo(
+        (Rc::clone(&props.spread), props.round),
+        |(spread, current_round)| {
+            let sparse_round_count = props
+                .heard_by_round
+                .iter()
+                .take(current_round + 1)
+                .take_while(|count| **count <= SPARSE_ROUND_HEARD_MAX)
+                .count();
+            let nodes_with_lines =
+                (0..rings.dots.len()).filter(|node| rings.dots[*node].ring < sparse_round_count);
+            let sender_lines =
+                nodes_with_lines.map(|node| line_between(rings, spread.from[node] as usize, node));
+            AttrValue::from(sender_lines.collect::<String>())
+        },
+    )
+}
+
+/// Returns the person under the pointer. Nobody can be pointed at before the news has spread.
+fn node_at_pointer(rings: &Rings, last_round: usize, event: &MouseEvent) -> Option<usize> {
+    if last_round == 0 {
+        return None;
+    }
+
+    let element: web_sys::Element = event.target_dyn_into()?;
+    let scale = SIDE as f64 / f64::from(element.client_width().max(1));
+    let x = f64::from(event.offset_x()) * scale;
+    let y = f64::from(event.offset_y()) * scale;
+    rings.at((x, y))
+}
+
+/// Returns a click handler that selects the person under the pointer.
+fn select_on_click(
+    props: &CrowdPictureProps,
+    rings: &Rc<Rings>,
+    hovered: Option<usize>,
+) -> Callback<MouseEvent> {
+    let on_select = props.on_select.clone();
+    let last_round = props.last_round();
+    let rings = Rc::clone(rings);
+    Callback::from(move |event: MouseEvent| {
+        // The person whose name is shown comes first, because a click has rounded coordinates.
+        if let Some(node) = hovered.or_else(|| node_at_pointer(&rings, last_round, &event)) {
+            on_select.emit(node);
+        }
+    })
+}
+
+/// Returns a handler that moves the selection with the arrow keys. Without a selection it starts from the origin.
+fn select_on_key(
+    props: &CrowdPictureProps,
+    rings: &Rc<Rings>,
+    hovered: &UseStateHandle<Option<usize>>,
+) -> Callback<KeyboardEvent> {
+    let on_select = props.on_select.clone();
+    let selected = props.selected;
+    let spread = Rc::clone(&props.spread);
+    let rings = Rc::clone(rings);
+    let hovered = hovered.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        let current_node = selected.unwrap_or_else(|| origin_index(&spread));
+        if let Some(target) = node_after_key(&spread, &rings, current_node, &event.key()) {
+            consume_event(&event);
+            hovered.set(None);
+            on_select.emit(target);
+        }
+    })
+}
+
+/// Returns the person that a key leads to from `node`; `None` if the picture does not use that key.
+fn node_after_key(spread: &CrowdSpread, rings: &Rings, node: usize, key: &str) -> Option<usize> {
+    match key {
+        "ArrowRight" => Some(rings.beside(node, true)),
+        "ArrowLeft" => Some(rings.beside(node, false)),
+        "ArrowDown" => Some(spread.told_by(node).first().copied().unwrap_or(node)),
+        "ArrowUp" => Some(spread.from[node] as usize),
+        "Enter" | " " => Some(node),
+        _ => None,
+    }
+}
+
+/// The layer below the dots: the circles of rounds, and the lines from the senders.
+fn lines_layer(props: &CrowdPictureProps, rings: &Rings, sender_lines: &AttrValue) -> Html {
+    let centre = SIDE as f64 / 2.0;
+    // A round with few people gets a circle, because its dots alone do not look like a ring.
+    let sparse_rounds = (1..=props.round.min(props.last_round()))
+        .filter(|round| props.heard_by_round[*round] <= SPARSE_ROUND_HEARD_MAX);
+    let ring_guides = sparse_rounds.map(
+        |round| html! { <circle cx={px(centre)} cy={px(centre)} r={px(rings.radii[round])} /> },
+    );
+
+    html! {
+        <svg class="crowd-lines" viewBox={view_box()} aria-hidden="true">
+            { for ring_guides }
+            <path d={sender_lines} />
+        </svg>
+    }
+}
+
+/// The layer above the dots: the route of the news, with a circle around each person on it.
+fn route_layer(rings: &Rings, route: &[usize]) -> Html {
+    let route_path: String = route
+        .windows(2)
+        .map(|hop| line_between(rings, hop[1], hop[0]))
+        .collect();
+    let route_markers = route.iter().map(|node| {
+        let dot = rings.dots[*node];
+        html! { <circle cx={px(dot.x)} cy={px(dot.y)} r={px(dot.radius.max(MARKER_RADIUS_MIN))} /> }
+    });
+
+    html! {
+        <svg class="crowd-way" viewBox={view_box()} aria-hidden="true">
+            <path class="halo" d={route_path.clone()} />
+            <path d={route_path} />
+            { for route_markers }
+        </svg>
+    }
+}
+
+/// Returns the `viewBox` of both layers, which gives them the coordinates of the canvas.
+fn view_box() -> String {
+    format!("0 0 {SIDE} {SIDE}")
+}
+
+/// Returns the SVG path of a line from one person's dot to another's.
+fn line_between(rings: &Rings, from: usize, to: usize) -> String {
+    let from = rings.dots[from];
+    let to = rings.dots[to];
+    segment((from.x, from.y), (to.x, to.y))
 }
 
 /// A text at a position in the picture.

@@ -54,69 +54,25 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
     let shows_log = *current_tab == NodeTab::Log;
     let shows_long_values = use_state_eq(|| false);
     let scroll_area = use_node_ref();
-    let why_cell = props
-        .why_answer
-        .as_ref()
-        .map(|answer| (answer.node, answer.origin));
-    let scroll_ref = scroll_area.clone();
-    let tab_setter = current_tab.setter();
-    // The answer is above the table, which may be long.
-    use_effect_with(why_cell, move |why_cell| {
-        if let Some(area) = scroll_ref.cast::<Element>().filter(|_| why_cell.is_some()) {
-            tab_setter.set(NodeTab::Memory);
-            area.set_scroll_top(0);
-        }
-    });
+    use_scroll_to_answer(props, &scroll_area, current_tab.setter());
+
     let fallback_card = || Rc::new(CardView::of(node, &[], SimTime::ZERO));
-    let id = node.id;
     let card = props.card.clone().unwrap_or_else(fallback_card);
-    let row_of_node = card.table.iter().find(|row| row.person.id == id);
+    let row_of_node = card.table.iter().find(|row| row.person.id == node.id);
     let colour = row_of_node
         .and_then(|row| row.person.colour)
         .map(colour_class);
-    let rows: Vec<_> = card.table.iter().take(TABLE_ROWS_MAX).cloned().collect();
-    let unlisted_count = card.more_books + card.table.len() - rows.len();
-    let (values, tables) = match &props.memory {
-        Some(memory) => (&memory.values, &memory.tables[..]),
-        None => (&node.variables, &[][..]),
-    };
+    let memory = props.memory.as_deref();
+    let values = memory.map_or(&node.variables, |memory| &memory.values);
+    let tables: &[MapTable] = memory.map_or(&[][..], |memory| &memory.tables[..]);
     let has_maps = !tables.is_empty();
-    let tab_button = |label: &'static str, tab: NodeTab| {
-        let aria_pressed = (*current_tab == tab).to_string();
-        html! {
-            <button
-                type="button"
-                class="segment"
-                aria-pressed={aria_pressed}
-                onclick={store_on_click(&current_tab, tab)}
-            >
-                { label }
-            </button>
-        }
-    };
+
     html! {
         <section
             class={classes!("node-pane", colour, has_maps.then_some("has-maps"))}
             aria-label={format!("Node {}", node.name)}
         >
-            <Toolbar class="node-top" label="Node">
-                <h2>
-                    <span class="avatar" aria-hidden="true" />
-                    <span class="name" translate="no">{ &*node.name }</span>
-                    <span class="port" translate="no">{ format!(":{}", node.port) }</span>
-                    if node.status != Status::Up { <span class="status-word">{ status_word(node.status) }</span> }
-                </h2>
-                <div class="views">{ tab_button("Memory", NodeTab::Memory) }{ tab_button("Log", NodeTab::Log) }</div>
-                <button
-                    type="button"
-                    class="quiet wordless"
-                    aria-haspopup="true"
-                    aria-label={format!("More for {}", node.name)}
-                    onclick={dispatch.reform(move |event: MouseEvent| open_menu_below(&event, id))}
-                >
-                    { icon(lucide::ELLIPSIS) }
-                </button>
-            </Toolbar>
+            { top_bar(dispatch, node, &current_tab) }
             <div
                 class="node-scroll"
                 ref={scroll_area}
@@ -136,31 +92,113 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     if let Some(why_answer) = &props.why_answer { { answer_section(dispatch, why_answer) } }
                     <>{ for tables.iter().map(map_table) }</>
                     if let Some((title, version)) = &card.overwritten_favourite {
-                        <p class="note overwritten">
-                            { "Its own row is overwritten: its favourite is " }
-                            <span translate="no">{ format!("{title} (v{version})") }</span>
-                            { "." }
-                        </p>
+                        { overwritten_note(title, *version) }
                     }
                     if card.has_books {
-                        <div class="node-table">
-                            <div>
-                                <BooksTable
-                                    {dispatch}
-                                    holder={id}
-                                    holder_name={Rc::clone(&node.name)}
-                                    {rows}
-                                    has_why_buttons=true
-                                    has_tab_stop=true
-                                    holder_status={node.status}
-                                />
-                                if unlisted_count > 0 { { paragraph("note", format!("and {unlisted_count} more")) } }
-                            </div>
-                        </div>
+                        { known_books(dispatch, node, &card) }
                     }
                 }
             </div>
         </section>
+    }
+}
+
+/// Opens the tab Memory and scrolls to its top when "Why?" is asked about another cell. The answer is above the table, which may be long.
+#[hook]
+fn use_scroll_to_answer(
+    props: &NodePanelProps,
+    scroll_area: &NodeRef,
+    tab_setter: UseStateSetter<NodeTab>,
+) {
+    let why_cell = props
+        .why_answer
+        .as_ref()
+        .map(|answer| (answer.node, answer.origin));
+    let scroll_area = scroll_area.clone();
+    use_effect_with(why_cell, move |why_cell| {
+        if why_cell.is_some()
+            && let Some(area) = scroll_area.cast::<Element>()
+        {
+            tab_setter.set(NodeTab::Memory);
+            area.set_scroll_top(0);
+        }
+    });
+}
+
+/// The top of the panel: the node's name, the two tabs, and the button that opens its menu.
+fn top_bar(
+    dispatch: &Callback<Action>,
+    node: &NodeView,
+    current_tab: &UseStateHandle<NodeTab>,
+) -> Html {
+    let id = node.id;
+
+    html! {
+        <Toolbar class="node-top" label="Node">
+            <h2>
+                <span class="avatar" aria-hidden="true" />
+                <span class="name" translate="no">{ &*node.name }</span>
+                <span class="port" translate="no">{ format!(":{}", node.port) }</span>
+                if node.status != Status::Up { <span class="status-word">{ status_word(node.status) }</span> }
+            </h2>
+            <div class="views">
+                { tab_button("Memory", NodeTab::Memory, current_tab) }
+                { tab_button("Log", NodeTab::Log, current_tab) }
+            </div>
+            <button
+                type="button"
+                class="quiet wordless"
+                aria-haspopup="true"
+                aria-label={format!("More for {}", node.name)}
+                onclick={dispatch.reform(move |event: MouseEvent| open_menu_below(&event, id))}
+            >
+                { icon(lucide::ELLIPSIS) }
+            </button>
+        </Toolbar>
+    }
+}
+
+/// The button that opens a tab.
+fn tab_button(label: &'static str, tab: NodeTab, current_tab: &UseStateHandle<NodeTab>) -> Html {
+    let is_open = **current_tab == tab;
+    html! {
+        <button type="button" class="segment" aria-pressed={is_open.to_string()} onclick={store_on_click(current_tab, tab)}>
+            { label }
+        </button>
+    }
+}
+
+/// The note that gives a node's real favourite when its script has put something else into its own row.
+fn overwritten_note(title: &str, version: u64) -> Html {
+    html! {
+        <p class="note overwritten">
+            { "Its own row is overwritten: its favourite is " }
+            <span translate="no">{ format!("{title} (v{version})") }</span>
+            { "." }
+        </p>
+    }
+}
+
+/// The table of the favourites that a node knows, with the number of rows that it leaves out.
+fn known_books(dispatch: &Callback<Action>, node: &NodeView, card: &CardView) -> Html {
+    let rows: Vec<_> = card.table.iter().take(TABLE_ROWS_MAX).cloned().collect();
+    let unlisted_count = card.more_books + card.table.len() - rows.len();
+
+    html! {
+        <div class="node-table">
+            <div>
+                <BooksTable
+                    {dispatch}
+                    holder={node.id}
+                    holder_name={Rc::clone(&node.name)}
+                    {rows}
+                    has_why_buttons=true
+                    has_tab_stop=true
+                    holder_status={node.status}
+                />
+                if unlisted_count > 0 { { paragraph("note", format!("and {unlisted_count} more")) } }
+            </div>
+        </div>
     }
 }
 
