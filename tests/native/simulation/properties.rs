@@ -27,7 +27,7 @@ use watercooler::journal::{Entry, EventKind, Intervention, Transit};
 use watercooler::message::{Kind, Message, NodeId, Packet};
 use watercooler::network::CITIES;
 use watercooler::node::{Forwarding, Node, Verdict};
-use watercooler::protocol::Memory;
+use watercooler::protocol::{Dissemination, Memory};
 use watercooler::recording::{Recording, TimedCommand};
 use watercooler::simulation::{Goal, NodeEntry, Simulation, Status, StopCondition, Summary};
 
@@ -49,9 +49,20 @@ enum Action {
     Step(u32),
 }
 
-/// The protocols, with options that change their behaviour.
-const PROTOCOLS: [&str; 22] = [
-    "flooding",
+/// Returns every protocol of the registry with its defaults, and then the [`VARIANTS`].
+fn protocols() -> Vec<String> {
+    let mut protocols = Vec::new();
+    for about in Dissemination::ALL {
+        // News that rides along needs the messages of a failure detector.
+        let membership = if about.rides_along { " over swim" } else { "" };
+        protocols.push(format!("{}{membership}", about.name));
+    }
+    protocols.extend(VARIANTS.iter().map(|variant| (*variant).to_owned()));
+    protocols
+}
+
+/// Protocols with options that change their behaviour.
+const VARIANTS: &[&str] = &[
     "flooding over fixed",
     "flooding over everyone",
     "rumor push",
@@ -65,14 +76,12 @@ const PROTOCOLS: [&str; 22] = [
     "anti-entropy pull digest over everyone",
     "anti-entropy push-pull digest over everyone",
     "push-sum over everyone",
-    "mail",
     "mail over everyone",
     "infect-and-die fanout 2 over everyone",
     "averaging over everyone",
     "averaging matching over everyone",
     "median-counter counter 2 over everyone",
     "rumor push-pull fanout 3",
-    "piggyback over swim",
 ];
 
 /// Commands with gaps, each with its weight.
@@ -304,7 +313,7 @@ fn fill(text: &str, run: &Simulation, choices: &mut Iter<'_, Index>) -> Option<S
         "latency" => (*index.get(LATENCIES)).to_owned(),
         "loss" => (*index.get(LOSSES)).to_owned(),
         "message" => (*index.get(MESSAGES)).to_owned(),
-        "protocol" => (*index.get(&PROTOCOLS)).to_owned(),
+        "protocol" => index.get(&protocols()).clone(),
         "scope" => (*index.get(SCOPES)).to_owned(),
         "setting" => (*index.get(SETTINGS)).to_owned(),
         "title" => (*index.get(TITLES)).to_owned(),
