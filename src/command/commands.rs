@@ -304,7 +304,6 @@ impl Command {
     }
 
     /// Describes the command as one that is planned for later.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn planned_meaning(&self) -> String {
         match self {
             Self::Nemesis(nemesis) => nemesis.meaning_from("then"),

@@ -117,7 +117,6 @@ pub struct TreeLayout {
 
 impl Tree {
     /// Returns the tree of a rumor in a run. Dead nodes count only if they have heard it.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn in_run(spread: &Spread, run: &Simulation) -> Self {
         let mut tree = Self::from_beginning(spread, run);
         if let Some((book, version)) = run.favourite_of(spread.message.origin)

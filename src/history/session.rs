@@ -400,7 +400,6 @@ impl Session {
     }
 
     /// Makes the seek end when the script makes a mistake, as playback does. One that waits for a goal ends after that slice of time.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn stop_seek_at_mistake(&mut self) {
         let beyond = self.run().mistakes();
         if let Some(seek) = &mut self.seek {

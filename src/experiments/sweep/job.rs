@@ -121,7 +121,6 @@ impl SweepJob {
     }
 
     /// Names each varied setting that had no effect, in a sentence without a full stop; only once all runs are done.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn without_effect(&self) -> Vec<String> {
         let (done, all) = self.progress();
         if done < all {

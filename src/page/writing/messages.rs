@@ -52,7 +52,6 @@ fn new_mark(mistake: &Diagnostic, is_first: bool, code: &str) -> Value {
 }
 
 /// Returns the changes of *Apply all* for the text in the editor, in the format of its attribute `changes`.
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 pub(crate) fn all_changes(text: &str) -> String {
     series(&all_safe_changes(text)).to_string()
 }
