@@ -135,8 +135,8 @@ impl<'a> Expression<'a> {
         loop {
             if self.eat("*") {
                 let (factor, other) = self.factor()?;
-                value = value * factor;
-                power = power + other;
+                value *= factor;
+                power += other;
             } else if self.eat("/") {
                 value /= self.factor().filter(|(_, other)| *other == 0)?.0;
                 // Programs round the quotient of whole numbers.

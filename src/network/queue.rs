@@ -269,7 +269,7 @@ impl Queue {
             self.later_window(at)
                 .extend(moved.map(|due| QueueEntry { at, ..*due }));
             self.sorted = sorted;
-            self.done = self.done + count;
+            self.done += count;
         }
         count
     }

@@ -151,7 +151,7 @@ struct OptionValues {
 }
 
 impl OptionValues {
-    fn set(&mut self, index: usize, word: usize, number: u32) {
+    fn set(&mut self, index: usize, (word, number): (usize, u32)) {
         self.words[index] = u8::try_from(word).unwrap_or_default();
         self.numbers[index] = number;
     }
@@ -236,7 +236,7 @@ impl ProtocolConfig {
             Some((min, max, _)) => number.clamp(min, max),
             None => 0,
         };
-        self.options[layer as usize].set(option, word, number);
+        self.options[layer as usize].set(option, (word, number));
         self
     }
 

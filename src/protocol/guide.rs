@@ -194,7 +194,6 @@ impl Entry {
     }
 
     /// Returns the title of its rules, under the options of a configuration that runs it.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn title(&self, config: &ProtocolConfig) -> &'static str {
         let layer = self.layer;
         (self.guide.title_for_options)(Options { config, layer }).unwrap_or(self.guide.title)
@@ -229,7 +228,6 @@ impl Entry {
 
     /// Returns the configuration that the page offers for it. A membership protocol that can gossip news does so, and it then carries
     /// the news of a room that still has the default protocol for news.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn offered_in(&self, running: ProtocolConfig) -> ProtocolConfig {
         let config = self.applied_to(running);
         let Some(gossip) = self.guide.news_gossip.filter(|_| !self.is_in(&running)) else {

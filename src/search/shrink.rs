@@ -153,8 +153,8 @@ impl Size {
                 }
                 // A penalty: two single favourites are easier to follow.
                 CaseAction::Repick(1..) => {
-                    size.line_count = size.line_count + 1;
-                    size.intercepted_count = size.intercepted_count + 1;
+                    size.line_count += 1;
+                    size.intercepted_count += 1;
                 }
                 _ => {}
             }
@@ -254,7 +254,7 @@ impl Shrinker {
 
     /// Begins again with more patience: the protocol is slow as well as wrong, and the small case shows only that.
     fn restart_with_more_patience(&mut self) {
-        self.patience_factor = self.patience_factor * PATIENCE_GROWTH;
+        self.patience_factor *= PATIENCE_GROWTH;
         self.best = None;
         // Half of the effort is forgiven, so that the costly passes get another chance.
         self.effort = Effort {

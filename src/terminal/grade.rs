@@ -157,8 +157,8 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
         let row = sheet.csv_row(&grade);
         save(&row)?;
         spoiled += u64::from(grade.has_exercise_error);
-        done = done + 1;
-        passed = passed + usize::from(grade.passes);
+        done += 1;
+        passed += usize::from(grade.passes);
         let is_read = print(&if arguments.csv {
             row
         } else if arguments.json {

@@ -57,8 +57,8 @@ impl Document {
                 });
                 let breaks = self.keep_comment(&rest[..end], from, line);
                 kept.extend(std::iter::repeat_n('\n', breaks));
-                at = at + end;
-                line = line + breaks;
+                at += end;
+                line += breaks;
                 continue;
             }
             match c {
@@ -71,7 +71,7 @@ impl Document {
             }
             is_first &= c.is_whitespace();
             kept.push(c);
-            at = at + c.len_utf8();
+            at += c.len_utf8();
             before = c;
         }
         kept

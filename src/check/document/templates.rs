@@ -61,8 +61,8 @@ impl Document {
             }
             let breaks = rest[..end].matches('\n').count();
             kept.extend(std::iter::repeat_n('\n', breaks));
-            at = at + end;
-            line = line + breaks;
+            at += end;
+            line += breaks;
         }
         Filled {
             text: kept,

@@ -17,10 +17,11 @@ const RESOLVER: &str =
     "akka.cluster.downing-provider-class = \"akka.cluster.sbr.SplitBrainResolverProvider\"\n";
 
 fn among(nodes: u32, pause: f64) -> Conditions {
-    let mut given = Conditions::default();
-    given.nodes = nodes;
-    given.pause = Span::from_millis((pause * 1e3) as u64);
-    given
+    Conditions {
+        nodes,
+        pause: Span::from_millis((pause * 1e3) as u64),
+        ..Conditions::default()
+    }
 }
 
 fn lossy(nodes: u32, loss: u32) -> Conditions {

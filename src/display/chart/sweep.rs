@@ -35,7 +35,7 @@ pub fn up_to(
     let rows = (most / step).ceil().max(1.0);
     // Long numbers push the axis to the right.
     let more = (label_width(&write(rows * step)) + 6.0 - plot.left).max(0.0);
-    plot.left = plot.left + more;
+    plot.left += more;
     plot.width = (plot.width - more).max(1.0);
     let mut shapes = Vec::new();
     for row in 0..=rows as u32 {

@@ -346,7 +346,7 @@ fn pieces(source: &str) -> impl Iterator<Item = (&str, Option<TextPart>)> {
             ));
         }
         resumes_text = part.is_none() && piece == "}" && braces.pop() == Some(true);
-        offset = offset + length;
+        offset += length;
         previous_part = part;
         Some((piece, part))
     })
