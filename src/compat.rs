@@ -2,9 +2,13 @@
 //! implemented here, and nothing else in the crate uses these names. `tests/released/api.rs` checks that none is missing.
 
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
+mod card;
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
 pub(crate) mod components;
 pub(crate) mod contest;
 mod crowd_grid;
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+mod fault_selects;
 mod flight;
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 mod frame;
@@ -13,12 +17,17 @@ pub mod lab;
 pub mod methods;
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 mod node_actions;
+mod node_faults;
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 mod node_menu;
 pub(crate) mod notices;
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+mod peer_editor;
 pub(crate) mod renamed;
 pub(crate) mod root;
 mod run_figures;
 pub mod session;
 pub(crate) mod strokes;
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+mod texts;
 pub mod views;

@@ -86,7 +86,7 @@ pub mod components {
     }
     pub mod room {
         pub mod card {
-            pub use crate::components::room::card::{Card, CardProps};
+            pub use crate::compat::components::card::{Card, CardProps};
         }
         pub mod command_bar {
             pub use crate::components::room::command_bar::{CommandBar, CommandBarProps, Echo};

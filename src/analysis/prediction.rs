@@ -13,7 +13,7 @@ use crate::base::time::{SimTime, Span};
 use crate::command::Command;
 use crate::message::NodeId;
 use crate::network::{Latency, LinkSetting, Loss, Ratio};
-use crate::simulation::{NodeEntry, NodeFaults, Simulation, Status};
+use crate::simulation::{FaultSet, NodeEntry, Simulation, Status};
 
 mod calls;
 
@@ -149,8 +149,8 @@ fn conditions(
     // A drifting clock changes when a rumor begins, but not how it spreads.
     let is_well = |member: &NodeEntry| {
         let drift = ClockDrift::default();
-        let faults = member.health.now();
-        NodeFaults { drift, ..faults } == NodeFaults::default()
+        let faults = member.health.faults();
+        FaultSet { drift, ..faults } == FaultSet::default()
     };
     let are_well = before.members().values().all(is_well);
     require(are_well, "a node had a fault")?;

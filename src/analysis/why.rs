@@ -265,7 +265,7 @@ fn chain_in_words(chain: &[Hop], name: &dyn Fn(NodeId) -> String) -> String {
 fn liars(run: &Simulation, chain: &[Hop], known: u64, newest: u64) -> String {
     let lies = |id: NodeId| {
         let member = run.members().get(id)?;
-        member.health.now().lie?;
+        member.health.faults().lie?;
         Some(format!("{} lies", run.directory().label(id)))
     };
     let mut liars: Vec<String> = chain.iter().filter_map(|hop| lies(hop.from?)).collect();

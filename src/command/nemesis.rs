@@ -385,6 +385,12 @@ impl NodeFault {
         }
     }
 
+    /// Returns the words after the node in the fault's command.
+    pub(crate) fn value(self) -> String {
+        let (_, value) = self.words();
+        value
+    }
+
     /// Returns the verb, and the words after the node.
     pub(super) fn words(self) -> (&'static str, String) {
         match self {

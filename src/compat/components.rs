@@ -14,12 +14,12 @@ pub mod budget_view {
     };
 }
 pub mod caption {
-    pub use crate::components::room::caption::caption;
+    pub use crate::compat::texts::caption;
 }
 pub mod card {
+    pub use crate::compat::card::{Card, CardProps, book_row};
     pub use crate::components::room::card::{
-        Card, CardProps, book_row, name_with_left_mark as who, open_menu_below as menu_below,
-        side_class,
+        name_with_left_mark as who, open_menu_below as menu_below, side_class,
     };
 }
 pub mod cards {
@@ -84,7 +84,7 @@ pub mod lanes_view {
     pub use crate::components::charts::lanes::{LanesView, LanesViewProps};
 }
 pub mod lesson_panel {
-    pub use crate::components::teaching::lesson::{
+    pub use crate::compat::texts::{
         lesson_page as lesson_panel, toolbar_without_printing as lesson_header,
     };
 }
@@ -153,7 +153,7 @@ pub mod nemesis_panel {
     };
 }
 pub mod node_faults {
-    pub use crate::components::inspector::node_faults::{
+    pub use crate::compat::fault_selects::{
         NodeFaultSelects as NodeFaults, NodeFaultSelectsProps as NodeFaultsProps,
         node_fault_selects as node_faults,
     };
@@ -169,7 +169,7 @@ pub mod papers_dialog {
     pub use crate::compat::frame::papers_dialog;
 }
 pub mod peers {
-    pub use crate::components::room::peers::peer_editor as peers;
+    pub use crate::compat::peer_editor::peer_editor as peers;
 }
 pub mod picture {
     pub use crate::components::room::picture::{Picture, PictureProps};
@@ -227,7 +227,7 @@ pub mod writing_panel {
     pub use crate::components::teaching::writing::{WritingPanel, WritingPanelProps};
 }
 pub mod ailments {
-    pub use crate::components::inspector::node_faults::{
+    pub use crate::compat::fault_selects::{
         NodeFaultSelects as Ailments, NodeFaultSelectsProps as AilmentsProps,
         node_fault_selects as ailments,
     };

@@ -109,8 +109,9 @@ pub(crate) mod settings {
 }
 
 pub(crate) mod simulation {
+    pub use crate::compat::node_faults::{NodeFaults, NodeFaults as Ailments};
     pub use crate::simulation::{
         CompactRun as Stored, DepartedNode as Gone, Goal as Awaited, NodeEntry as Member,
-        NodeFaults as Ailments, StopCondition as Ending,
+        StopCondition as Ending,
     };
 }

@@ -54,11 +54,12 @@ pub mod figures {
     pub use crate::analysis::rumor_metrics::{RumorMetrics as Figures, RumorTracker as Telling};
 }
 pub mod geometry {
+    pub use crate::compat::functions::tight_rows;
     pub use crate::display::geometry::{
         Area, Cluster, DISC, Density, Direction, GAP, HALO, LevelName, NAME_BELOW, NAMES_BELOW_MAX,
         RIM, Seat, Seating, Size, Spot, Viewport as Lens, ZOOM_MAX, away_from_line, between_discs,
         columns, cross, density, distance, nearest_gap, on_circle, oval, put_place, put_px, px,
-        ring, side, tight_rows,
+        ring, side,
     };
 }
 pub mod ink {

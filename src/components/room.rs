@@ -11,7 +11,6 @@ pub(crate) mod meter;
 pub(crate) mod node_form;
 pub(crate) mod node_menu;
 pub(crate) mod path;
-pub(crate) mod peers;
 pub(crate) mod picture;
 pub(crate) mod protocol_dialog;
 pub(crate) mod read_the_code;

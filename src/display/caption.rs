@@ -172,7 +172,7 @@ fn false_accuser(run: &Simulation) -> Option<String> {
         return None;
     }
     let name = run.directory().label(id);
-    let slow = member.health.now().slow;
+    let slow = member.health.faults().slow;
     let why = if slow > Span::ZERO {
         format!(
             " It is slow itself: it needs {slow} for each message, so it reads answers too late."

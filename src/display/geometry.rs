@@ -4,7 +4,7 @@
 
 use crate::base::sort;
 
-pub use self::cards::{Density, GAP, columns, density, tight_rows};
+pub use self::cards::{Density, GAP, columns, density};
 #[cfg_attr(
     not(all(target_arch = "wasm32", feature = "ui")),
     allow(unused_imports)
@@ -527,25 +527,6 @@ mod tests {
             None,
             "there is no such node"
         );
-    }
-
-    #[test]
-    fn on_a_projector_as_many_whole_tiles_as_possible_are_visible() {
-        // Fifty nodes on 1280 x 720: ten columns, five rows.
-        assert_eq!(columns(1_243.0 / 1.3, Density::Tile), 10);
-        let row = tight_rows(50, 1_243.0, 328.0, 1.3).expect("names have no room");
-        assert_eq!(px(row), "59.2");
-        // Beside the picture there are six columns: five of nine rows are visible, none of them cut.
-        assert_eq!(tight_rows(50, 787.0, 328.0, 1.3), Some(row));
-        // Three rows are a little too low for ports too, and two have room for them.
-        assert_eq!(
-            tight_rows(30, 1_243.0, 300.0, 1.3).map(px),
-            Some("94.7".to_owned())
-        );
-        assert_eq!(tight_rows(20, 1_243.0, 300.0, 1.3), None);
-        // A row is always high enough to be read.
-        assert_eq!(tight_rows(50, 1_243.0, 20.0, 1.0), Some(45.0));
-        assert_eq!(tight_rows(0, 0.0, 0.0, 1.0), Some(45.0));
     }
 
     #[test]

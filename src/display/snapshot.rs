@@ -31,6 +31,7 @@ pub(crate) use self::{
     cuts::CutLinks,
     frame::frame_following,
     log::{brief_log, telling_entry},
+    nemesis::ManualFaults,
 };
 pub use crate::analysis::narration::{LogRow, Tone};
 pub use crate::base::time::seconds;

@@ -80,7 +80,7 @@ impl Faults {
         let has_liar = run
             .members()
             .values()
-            .any(|member| member.health.by_hand().lie.is_some());
+            .any(|member| member.health.manual_faults().lie.is_some());
         let found = [
             (!run.network().links.is_whole()).then_some(if is_split {
                 Fault::Split

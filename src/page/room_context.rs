@@ -8,7 +8,7 @@ use crate::display::highlight::Highlights;
 use crate::display::notes::NoteLine;
 use crate::display::question::Verdict;
 use crate::display::snapshot::cards::CardViews;
-use crate::display::snapshot::{CutLinks, Snapshot, Status, keep_if_equal};
+use crate::display::snapshot::{CutLinks, ManualFaults, Snapshot, Status, keep_if_equal};
 use crate::message::NodeId;
 use crate::page::race::Race;
 use crate::page::room::following::{Choice, Followed};
@@ -93,6 +93,8 @@ pub(crate) struct RoomContext {
     pub implied_links: Rc<Vec<(usize, usize)>>,
     /// The cuts, which decide the actions of a link.
     pub cuts: Rc<CutLinks>,
+    /// The faults that the user has set, which decide the actions of a node.
+    pub manual_faults: Rc<ManualFaults>,
     /// The room's round length and latency, which the Protocol dialog checks against another protocol; `None` outside the page.
     pub timing: Option<Timing>,
     /// The verdict on each node's answer; empty unless the answers are single values.
@@ -147,11 +149,12 @@ impl RoomContext {
         })
     }
 
-    /// Returns the parts of the page that a node's menu may lead to.
+    /// Returns the state of the room on which a node's menu depends.
     pub(crate) fn features(&self) -> Features {
         Features {
             has_books: self.has_books,
             has_inspector: self.has_inspector,
+            manual_faults: Rc::clone(&self.manual_faults),
         }
     }
 

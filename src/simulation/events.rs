@@ -3,7 +3,7 @@
 use super::node_faults;
 use super::trail::Trigger;
 use super::{
-    Cause, Goal, NodeEntry, NodeFaults, RunMode, STEPS_PER_HEADROOM, Simulation, traffic_of,
+    Cause, FaultSet, Goal, NodeEntry, RunMode, STEPS_PER_HEADROOM, Simulation, traffic_of,
 };
 use crate::base::heap::{keep_headroom, unshare};
 use crate::base::ratio::ClockDrift;
@@ -251,7 +251,7 @@ impl Simulation {
     fn call_node(&mut self, id: NodeId, input: Input<'_>, outputs: &mut Outbox) -> Option<Handled> {
         let now = self.now();
         let member = self.members.get_mut(id)?;
-        let NodeFaults { lie, drift, .. } = member.health.now();
+        let FaultSet { lie, drift, .. } = member.health.faults();
 
         // A node that lies about the TTL gets a copy of the rumor with the TTL from before the last hop.
         // `input` is bound again so that it may borrow this local copy.

@@ -20,19 +20,19 @@ use crate::node::{Input, NodeState, Output, Report};
 /// The most that a liar about versions adds to a version.
 const ADDED_MAX: u32 = 9;
 
-/// The faults of a node.
+/// The faults of a node. The default has none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct NodeFaults {
-    /// The time to process one message. Default: zero.
+pub(crate) struct FaultSet {
+    /// The time to process one message.
     pub slow: Span,
-    /// The drift of its clock. Default: none.
+    /// The drift of its clock.
     pub drift: ClockDrift,
-    /// The subject of its lies; `None`, the default, if it is honest.
+    /// The subject of its lies; `None` if it is honest.
     pub lie: Option<Lie>,
 }
 
-impl NodeFaults {
-    fn set(&mut self, fault: NodeFault) {
+impl FaultSet {
+    pub(crate) fn set(&mut self, fault: NodeFault) {
         match fault {
             NodeFault::Slow(span) => self.slow = span,
             NodeFault::Drift(drift) => self.drift = drift,
@@ -41,7 +41,7 @@ impl NodeFaults {
     }
 }
 
-/// The faults of a node, by origin.
+/// The faults of a node, by origin. Most nodes never have one, so this costs them only a pointer.
 #[derive(Clone, Debug, Default)]
 pub struct Health(Option<Box<FaultSources>>);
 
@@ -49,8 +49,8 @@ pub struct Health(Option<Box<FaultSources>>);
 #[derive(Clone, Debug, Default)]
 struct FaultSources {
     /// The combined faults.
-    now: NodeFaults,
-    by_hand: NodeFaults,
+    now: FaultSet,
+    by_hand: FaultSet,
     /// Faults set by schedules, in the order in which they began.
     by_schedules: Vec<(u32, NodeFault)>,
     /// The number of random draws for lies so far.
@@ -59,14 +59,12 @@ struct FaultSources {
 
 impl Health {
     /// Returns the combined faults.
-    #[must_use]
-    pub fn now(&self) -> NodeFaults {
+    pub(crate) fn faults(&self) -> FaultSet {
         self.0.as_ref().map(|faults| faults.now).unwrap_or_default()
     }
 
     /// Returns the faults set by a person, including those that a schedule overrides.
-    #[must_use]
-    pub fn by_hand(&self) -> NodeFaults {
+    pub(crate) fn manual_faults(&self) -> FaultSet {
         self.0
             .as_ref()
             .map(|faults| faults.by_hand)
@@ -196,7 +194,7 @@ impl Simulation {
         what: impl FnOnce() -> String,
     ) {
         let now = self.now();
-        let lies = |member: &super::NodeEntry| member.health.now().lie == Some(Lie::Ttl);
+        let lies = |member: &super::NodeEntry| member.health.faults().lie == Some(Lie::Ttl);
         if !holds && self.members.get(from).is_some_and(lies) {
             let because = format!("{} lies", self.name(from));
             for _ in 0..count {

@@ -552,7 +552,7 @@ fn the_core_has_no_clock_no_entropy_and_no_page() {
     let mut violations = String::new();
     for source in sources() {
         let has_released_components =
-            ["compat/frame.rs", "compat/node_menu.rs"].contains(&&*source.path);
+            layer(source.module()) == "compat" && source.text.contains("html!");
         if SHELL.contains(&layer(source.module())) || has_released_components {
             continue;
         }

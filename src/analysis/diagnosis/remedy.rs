@@ -72,7 +72,13 @@ impl Finding {
             | Cause::Unbalanced(_)
             | Cause::UpToScript => None,
             Cause::Forged { liar, .. }
-                if run.members().get(*liar)?.health.by_hand().lie.is_some() =>
+                if run
+                    .members()
+                    .get(*liar)?
+                    .health
+                    .manual_faults()
+                    .lie
+                    .is_some() =>
             {
                 Some(Remedy::MakeHonest(*liar))
             }

@@ -97,7 +97,7 @@ fn of_room(calls: GossipDirection, run: &Simulation, round: Span) -> Result<Rand
     )?;
     require(up as usize == run.members().len(), "a node was dead")?;
     // Here a node calls once a round, so its clock sets the pace.
-    let is_punctual = |member: &NodeEntry| member.health.now().drift == ClockDrift::default();
+    let is_punctual = |member: &NodeEntry| member.health.faults().drift == ClockDrift::default();
     require(
         run.members().values().all(is_punctual),
         "it assumes that all rounds are equally long, and a clock drifts",

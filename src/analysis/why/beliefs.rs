@@ -116,7 +116,7 @@ fn reason(run: &Simulation, node: NodeId, known: &Belief) -> String {
     });
     let slowness = |id: NodeId| {
         let member = run.members().get(id)?;
-        Some(member.health.now().slow).filter(|slow| *slow > Span::ZERO)
+        Some(member.health.faults().slow).filter(|slow| *slow > Span::ZERO)
     };
     let status = run.members().get(about).map(|member| member.status);
     let is_so = (known.said.is == Liveness::Alive) == (status == Some(Status::Up));

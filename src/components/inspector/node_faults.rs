@@ -1,38 +1,66 @@
 //! The faults of one node as fields: processing time, clock, lies, city.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
-use crate::command::CITIES;
+use crate::command::{CITIES, NodeFault};
 use crate::components::widgets::handlers::{target_value, use_select_synced_to};
-use crate::components::widgets::keys::key_of;
 use crate::display::snapshot::NodeView;
 use crate::page::action::Action;
+use crate::page::room_context::RoomContext;
 
-/// Processing times per message: value and label.
-const PROCESSING_TIMES: [(&str, &str); 5] = [
-    ("off", "none"),
-    ("50ms", "50 ms"),
-    ("300ms", "300 ms"),
-    ("1s", "1 second"),
-    ("5s", "5 seconds"),
-];
+/// A property of a node that a select can change.
+#[derive(Clone, Copy)]
+pub(crate) struct Field {
+    /// The first word of the command that sets it.
+    verb: &'static str,
+    label: &'static str,
+    /// Each value as it stands in the command, and its label.
+    options: &'static [(&'static str, &'static str)],
+}
 
-/// Clock errors: value and label. The value stretches the node's intervals, so +10% is slow.
-const DRIFTS: [(&str, &str); 5] = [
-    ("0%", "correct"),
-    ("+10%", "10% slow"),
-    ("+100%", "half as fast"),
-    ("-10%", "10% fast"),
-    ("-50%", "twice as fast"),
-];
+pub(crate) const SLOW: Field = Field {
+    verb: "slow",
+    label: "Processing time",
+    options: &[
+        ("off", "none"),
+        ("50ms", "50 ms"),
+        ("300ms", "300 ms"),
+        ("1s", "1 second"),
+        ("5s", "5 seconds"),
+    ],
+};
 
-/// Lies: value and label.
-const LIES: [(&str, &str); 4] = [
-    ("", "nothing"),
-    ("version", "versions: passes news on as newer"),
-    ("origin", "origins: its favourite is a peer's"),
-    ("ttl", "TTLs: passes rumors on forever"),
-];
+/// The value stretches the node's intervals, so +10% is slow.
+pub(crate) const DRIFT: Field = Field {
+    verb: "drift",
+    label: "Clock",
+    options: &[
+        ("0%", "correct"),
+        ("+10%", "10% slow"),
+        ("+100%", "half as fast"),
+        ("-10%", "10% fast"),
+        ("-50%", "twice as fast"),
+    ],
+};
+
+pub(crate) const LIE: Field = Field {
+    verb: "lie",
+    label: "Lies about",
+    options: &[
+        ("", "nothing"),
+        ("version", "versions: passes news on as newer"),
+        ("origin", "origins: its favourite is a peer's"),
+        ("ttl", "TTLs: passes rumors on forever"),
+    ],
+};
+
+pub(crate) const CITY: Field = Field {
+    verb: "place",
+    label: "City",
+    options: &CITY_OPTIONS,
+};
 
 /// The cities of the measured latencies: value and label.
 const CITY_OPTIONS: [(&str, &str); CITIES.len()] = {
@@ -45,71 +73,55 @@ const CITY_OPTIONS: [(&str, &str); CITIES.len()] = {
     options
 };
 
-/// Properties of [`NodeFaultSelects`].
 #[derive(PartialEq, Properties)]
-pub struct NodeFaultSelectsProps {
-    /// The action callback.
+pub(super) struct FaultSelectsProps {
     pub dispatch: Callback<Action>,
     /// The prefix of the fields' ids.
-    pub id: &'static str,
-    /// The node's name.
-    pub name: AttrValue,
-    /// The processing time that the user has set, as in a command.
-    pub slow: AttrValue,
-    /// The clock error that the user has set, as in a command.
-    pub drift: AttrValue,
-    /// What the user has made it lie about; empty if it is honest.
-    pub lie: AttrValue,
-    /// Its city, if the latencies depend on cities.
-    pub city: Option<AttrValue>,
-}
-
-/// The fault selects for a node; `id_prefix` is the prefix of their ids.
-pub fn node_fault_selects(
-    dispatch: &Callback<Action>,
-    id_prefix: &'static str,
-    node: &NodeView,
-) -> Html {
-    html! {
-        <NodeFaultSelects
-            key={key_of(node.id)}
-            {dispatch}
-            id={id_prefix}
-            name={node.name.to_string()}
-            slow={node.health.slow.clone()}
-            drift={node.health.drift.clone()}
-            lie={node.health.lie}
-            city={node.city.map(AttrValue::Static)}
-        />
-    }
+    pub id_prefix: &'static str,
+    pub node: Rc<NodeView>,
 }
 
 /// The selects for the faults of a node.
 #[component]
-pub fn NodeFaultSelects(props: &NodeFaultSelectsProps) -> Html {
-    let dispatch = &props.dispatch;
-    let id_prefix = props.id;
-    let name = &props.name;
-    let fault_select = |verb, label, options: &'static [(&str, &str)], value: &AttrValue| {
-        html! {
-            <FaultSelect
-                {dispatch}
-                id={format!("{id_prefix}-{verb}")}
-                {verb}
-                {label}
-                node_name={name}
-                {options}
-                {value}
-            />
-        }
+pub(super) fn FaultSelects(props: &FaultSelectsProps) -> Html {
+    let room = use_context::<RoomContext>().unwrap_or_default();
+    let faults = room.manual_faults.of_node(&props.node);
+    let owner = FieldOwner {
+        dispatch: &props.dispatch,
+        id_prefix: props.id_prefix,
+        node_name: &props.node.name,
     };
     html! {
         <>
-            { fault_select("slow", "Processing time", &PROCESSING_TIMES, &props.slow) }
-            { fault_select("drift", "Clock", &DRIFTS, &props.drift) }
-            { fault_select("lie", "Lies about", &LIES, &props.lie) }
-            { for props.city.as_ref().map(|city| fault_select("place", "City", &CITY_OPTIONS, city)) }
+            { owner.select(SLOW, &NodeFault::Slow(faults.slow).value()) }
+            { owner.select(DRIFT, &NodeFault::Drift(faults.drift).value()) }
+            { owner.select(LIE, &NodeFault::Lie(faults.lie).value()) }
+            { for props.node.city.map(|city| owner.select(CITY, city)) }
         </>
+    }
+}
+
+/// The node to which some selects belong.
+pub(crate) struct FieldOwner<'a> {
+    pub dispatch: &'a Callback<Action>,
+    pub id_prefix: &'static str,
+    pub node_name: &'a str,
+}
+
+impl FieldOwner<'_> {
+    /// The select for one field, which has this value now.
+    pub(crate) fn select(&self, field: Field, value: &str) -> Html {
+        html! {
+            <FaultSelect
+                dispatch={self.dispatch}
+                id={format!("{}-{}", self.id_prefix, field.verb)}
+                verb={field.verb}
+                label={field.label}
+                node_name={self.node_name.to_owned()}
+                options={field.options}
+                value={value.to_owned()}
+            />
+        }
     }
 }
 

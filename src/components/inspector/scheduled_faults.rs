@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::node_faults::node_fault_selects;
+use super::node_faults::FaultSelects;
 use crate::base::english::counted;
 use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::{folded_section, paragraph, send_on_click};
@@ -314,7 +314,7 @@ fn NodeFaultsForm(props: &NodeFormProps) -> Html {
                 <label for="ailing">{ "Node" }</label>
                 <select id="ailing" ref={node_select} {onchange}>{ for node_options(&props.nodes) }</select>
             </div>
-            { node_fault_selects(&props.dispatch, "ailing", node) }
+            <FaultSelects key={key_of(node.id)} dispatch={&props.dispatch} id_prefix="ailing" node={Rc::clone(node)} />
             <p class="tools">
                 <button type="button" class="small" onclick={send_on_click(&props.dispatch, flap_action)}>
                     { format!("Make {}'s connection flap", node.name) }

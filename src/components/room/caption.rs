@@ -9,7 +9,7 @@ use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, BarAction, TimeAction};
+use crate::page::action::{Action, TimeAction};
 use crate::page::notices::Words;
 use crate::page::story::{Offer, Story};
 
@@ -22,38 +22,7 @@ pub(crate) enum SecondLine {
     WelcomeBack(String),
 }
 
-/// The caption. `offer` is the label and the command of a thing to try. A notice adds its text, and its buttons take the offer's place.
-pub fn caption(
-    dispatch: &Callback<Action>,
-    content: &Words,
-    offer: Option<(&'static str, &'static str)>,
-    notice: Option<&Words>,
-) -> Html {
-    let mut content = content.clone();
-    if let Some(notice) = notice {
-        content.text = format!("{} {}", content.text, notice.text);
-        content.buttons.extend(notice.buttons.iter().cloned());
-    }
-
-    // `Try` gives the command and starts the time, so that the effect is seen.
-    let offer = offer
-        .filter(|_| notice.is_none())
-        .map(|(label, command)| Offer {
-            label: format!("Try: {label}"),
-            action: Action::Bar(BarAction::Try(command)),
-        });
-    story_caption(
-        dispatch,
-        &content,
-        &Story {
-            offer,
-            ..Story::default()
-        },
-        None,
-    )
-}
-
-/// The [`caption`] with a story's aside and its one thing to try.
+/// The caption, with a story's aside and its one thing to try.
 pub(crate) fn story_caption(
     dispatch: &Callback<Action>,
     content: &Words,

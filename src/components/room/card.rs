@@ -6,10 +6,7 @@ use yew::prelude::*;
 
 use super::action_panel::icon_path;
 use crate::base::english::{counted, plural};
-use crate::base::time::SimTime;
-use crate::components::widgets::controls::{
-    BAR_LEVEL_MAX, send_on_click, table_row_with_last_cells,
-};
+use crate::components::widgets::controls::{BAR_LEVEL_MAX, send_on_click, tab_index};
 use crate::components::widgets::handlers::{
     context_menu_action, send_if_some, send_on_first_click,
 };
@@ -20,14 +17,14 @@ use crate::components::widgets::popover::is_within;
 use crate::display::geometry::card::CardLines;
 use crate::display::geometry::{Density, width_of};
 use crate::display::highlight::Pointed;
-use crate::display::people::{colour_class, own_colour};
+use crate::display::people::colour_class;
 use crate::display::snapshot::cards::CardView;
-use crate::display::snapshot::{BookRow, NodeView, Status};
+use crate::display::snapshot::{NodeView, Status};
 use crate::message::NodeId;
 use crate::page::action::{Action, MenuAt};
 use crate::page::room::shade::Shade;
 use crate::page::things::person::status_actions;
-use crate::page::things::{Effect, Icon};
+use crate::page::things::{Effect, Icon, ThingAction};
 use round_bar::RoundBar;
 
 mod body;
@@ -35,36 +32,20 @@ mod log;
 mod round_bar;
 pub(crate) mod table;
 
-/// Properties of [`Card`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct CardProps {
-    /// The action callback.
+/// Properties of [`RoomCard`].
+#[derive(PartialEq, Properties)]
+pub(crate) struct RoomCardProps {
     pub dispatch: Callback<Action>,
-    /// The node.
     pub node: Rc<NodeView>,
-    /// Its side of the partition.
+    /// The node's side of the partition.
     pub side: Option<u32>,
     /// The card's size: full, compact, tile or cell.
     pub density: Density,
-    /// It is selected.
     pub is_selected: bool,
-    /// It is highlighted.
+    /// The pointer is on this node somewhere else on the page.
     pub is_lit: bool,
-    /// The card is a Tab stop. In a list only one is; arrow keys go to the others.
-    pub is_stop: bool,
-}
-
-/// A card outside a room, which has only the data in the node's view.
-#[component]
-pub fn Card(props: &CardProps) -> Html {
-    let view = CardView::of(&props.node, &[], SimTime::ZERO);
-    html! { <RoomCard card_props={props.clone()} content={Rc::new(view)} colour_index={own_colour(props.node.port)} /> }
-}
-
-/// Properties of [`RoomCard`].
-#[derive(PartialEq, Properties)]
-pub(super) struct RoomCardProps {
-    pub card_props: CardProps,
+    /// The Tab key stops at this card. In a list only one card is a stop; arrow keys go to the others.
+    pub is_tab_stop: bool,
     /// The content of a full card; `None` in the smaller sizes.
     pub content: Option<Rc<CardView>>,
     /// The index of the node's colour.
@@ -97,126 +78,147 @@ pub(super) struct RoomCardProps {
     pub is_in_puzzle: bool,
 }
 
-/// A card in a room.
+/// A node's card: a head with its name and buttons, and a body that depends on the card's size.
 #[component]
-pub(super) fn RoomCard(props: &RoomCardProps) -> Html {
-    let card_props = &props.card_props;
-    let dispatch = &card_props.dispatch;
-    let node = &card_props.node;
-    let side = card_props.side;
-    let density = card_props.density;
+pub(crate) fn RoomCard(props: &RoomCardProps) -> Html {
+    let node = &props.node;
     let id = node.id;
-    let is_small = matches!(density, Density::Cell | Density::Tile);
+
     // Only the scrolling parts of one or two cards are Tab stops, so that the Tab key need not go through those of all cards.
     let is_hovered = use_state_eq(|| false);
-    let track_hover = |is_entering: bool| {
-        let is_hovered = is_hovered.setter();
-        // A finger leaves after each touch, so a touched card counts as hovered from then on.
-        let update = move |event: PointerEvent| {
-            is_hovered.set(is_entering || event.pointer_type() == "touch");
-        };
-        (density == Density::Full).then(|| Callback::from(update))
-    };
-    let onpointerenter = track_hover(true);
-    let onpointerleave = track_hover(false);
-    let class = classes!(
-        "card",
-        density.name(),
-        status_word(node.status),
-        colour_class(props.colour_index),
-        card_props.is_selected.then_some("selected"),
-        card_props.is_lit.then_some("lit"),
-        (node.knows == node.of && node.status != Status::Dead).then_some("complete"),
-        side.filter(|_| is_small).map(side_class),
-        props.has_full_card.then_some("open"),
-        (!props.lines.has_headings).then_some("no-headings"),
-        props.lines.has_short_answer.then_some("short-answer"),
-        props.shade.class(),
-    );
+    let is_full = props.density == Density::Full;
+    let onpointerenter = is_full.then(|| track_hover(is_hovered.setter(), true));
+    let onpointerleave = is_full.then(|| track_hover(is_hovered.setter(), false));
+
     // A field keeps the browser's menu, with Paste.
-    let oncontextmenu = send_if_some(dispatch, move |event: MouseEvent| {
+    let oncontextmenu = send_if_some(&props.dispatch, move |event: MouseEvent| {
         (!is_within(&event, "input")).then(|| context_menu_action(&event, id))
     });
-    let on_select = send_on_click(dispatch, Action::Select(Some(id)));
-    let tabindex = if card_props.is_stop { "0" } else { "-1" };
-    let actions = if is_small {
-        Vec::new()
-    } else {
-        status_actions(node)
-    };
-    let action_buttons = actions.into_iter().filter_map(|action| {
-        let Effect::Send(sent) = action.effect else {
-            return None;
-        };
-        let label = format!("{} {}", action.label, node.name);
-        let (class, content) = if density == Density::Full {
-            ("verb", html! { { action.label.clone() } })
-        } else {
-            ("quiet sign", icon(icon_path(action.icon)))
-        };
-        // The button that replaces a pressed one has the same place, and gets the focus.
-        let place = if action.icon == Icon::Power {
-            "kill"
-        } else {
-            "freeze"
-        };
-        Some(renewed_with(
-            &action.label,
-            html! {
-                <button
-                    {class}
-                    data-place={place}
-                    {tabindex}
-                    aria-label={label.clone()}
-                    title={label}
-                    onclick={send_on_first_click(dispatch, sent)}
-                >
-                    { content }
-                </button>
-            },
-        ))
-    });
-    let body = match (density, &props.content) {
+
+    let body = match (props.density, &props.content) {
         (Density::Full, Some(full_content)) => body::full_body(props, full_content, *is_hovered),
         (Density::Compact, _) => {
             html! { <>{ favourite_line(node) }{ knowledge_line(node) }{ body::facts_line(&compact_facts(node)) }</> }
         }
         _ => Html::default(),
     };
-    // The name is always the same element, so that it keeps the focus when the size changes.
+    let class = card_classes(props);
     html! {
         <li {class} {oncontextmenu} {onpointerenter} {onpointerleave} data-point={Pointed::Node(id).to_string()}>
-            <div class="card-top">
-                <button
-                    id={(!props.has_tile).then(|| format!("card-{}", id.0))}
-                    class="card-name"
-                    {tabindex}
-                    title={accessible_name(node, side, props.shade)}
-                    onclick={on_select}
-                    aria-pressed={card_props.is_selected.to_string()}
-                    aria-label={(density == Density::Cell).then(|| accessible_name(node, side, props.shade))}
-                >
-                    { name_button_content(node, side, density, props.lines) }
-                </button>
-                if !is_small {
-                    <span class="signs">
-                        { for action_buttons }
-                        <button
-                            class="quiet dots"
-                            {tabindex}
-                            aria-haspopup="true"
-                            aria-label={format!("More for {}", node.name)}
-                            onclick={dispatch.reform(move |event: MouseEvent| open_menu_below(&event, id))}
-                        />
-                    </span>
-                }
-                if density == Density::Full {
-                    <RoundBar node={id} />
-                }
-            </div>
+            { head(props) }
             { body }
         </li>
     }
+}
+
+/// Returns the handler for a pointer that enters a card, or leaves it.
+fn track_hover(is_hovered: UseStateSetter<bool>, is_entering: bool) -> Callback<PointerEvent> {
+    // A finger leaves after each touch, so a touched card counts as hovered from then on.
+    Callback::from(move |event: PointerEvent| {
+        is_hovered.set(is_entering || event.pointer_type() == "touch");
+    })
+}
+
+/// Returns whether a card of this size is only one button, without a body or actions.
+fn is_small(density: Density) -> bool {
+    matches!(density, Density::Cell | Density::Tile)
+}
+
+/// Returns the CSS classes for a card's size, state and colour.
+fn card_classes(props: &RoomCardProps) -> Classes {
+    let node = &props.node;
+    let knows_all = node.knows == node.of && node.status != Status::Dead;
+    classes!(
+        "card",
+        props.density.name(),
+        status_word(node.status),
+        colour_class(props.colour_index),
+        props.is_selected.then_some("selected"),
+        props.is_lit.then_some("lit"),
+        knows_all.then_some("complete"),
+        props
+            .side
+            .filter(|_| is_small(props.density))
+            .map(side_class),
+        props.has_full_card.then_some("open"),
+        (!props.lines.has_headings).then_some("no-headings"),
+        props.lines.has_short_answer.then_some("short-answer"),
+        props.shade.class(),
+    )
+}
+
+/// The head of a card: the name, which selects the node, and the buttons that freeze it, kill it and open its menu.
+fn head(props: &RoomCardProps) -> Html {
+    let node = &props.node;
+    let id = node.id;
+    let tabindex = tab_index(props.is_tab_stop);
+    let description = accessible_name(node, props.side, props.shade);
+
+    // The name is always the same element, so that it keeps the focus when the size changes.
+    html! {
+        <div class="card-top">
+            <button
+                id={(!props.has_tile).then(|| format!("card-{}", id.0))}
+                class="card-name"
+                {tabindex}
+                title={description.clone()}
+                onclick={send_on_click(&props.dispatch, Action::Select(Some(id)))}
+                aria-pressed={props.is_selected.to_string()}
+                aria-label={(props.density == Density::Cell).then_some(description)}
+            >
+                { name_button_content(node, props.side, props.density, props.lines) }
+            </button>
+            if !is_small(props.density) {
+                <span class="signs">
+                    { for status_actions(node).into_iter().filter_map(|action| status_button(props, action)) }
+                    <button
+                        class="quiet dots"
+                        {tabindex}
+                        aria-haspopup="true"
+                        aria-label={format!("More for {}", node.name)}
+                        onclick={props.dispatch.reform(move |event: MouseEvent| open_menu_below(&event, id))}
+                    />
+                </span>
+            }
+            if props.density == Density::Full {
+                <RoundBar node={id} />
+            }
+        </div>
+    }
+}
+
+/// The button for *Freeze*, *Thaw*, *Kill* or *Restart*: a word on a full card, and an icon on a compact one.
+fn status_button(props: &RoomCardProps, action: ThingAction) -> Option<Html> {
+    let Effect::Send(command) = action.effect else {
+        return None;
+    };
+    let label = format!("{} {}", action.label, props.node.name);
+    let (class, content) = if props.density == Density::Full {
+        ("verb", html! { { action.label.clone() } })
+    } else {
+        ("quiet sign", icon(icon_path(action.icon)))
+    };
+    // The button that replaces a pressed one has the same place, and gets the focus.
+    let place = if action.icon == Icon::Power {
+        "kill"
+    } else {
+        "freeze"
+    };
+
+    // The second click of a double click would land on the opposite action, so only the first counts.
+    let button = html! {
+        <button
+            {class}
+            data-place={place}
+            tabindex={tab_index(props.is_tab_stop)}
+            aria-label={label.clone()}
+            title={label}
+            onclick={send_on_first_click(&props.dispatch, command)}
+        >
+            { content }
+        </button>
+    };
+    Some(renewed_with(&action.label, button))
 }
 
 /// Returns the card's accessible name: everything that a sighted user sees at a glance.
@@ -414,41 +416,10 @@ fn compact_facts(node: &NodeView) -> Vec<String> {
     ]
 }
 
-/// A row of a table of books, with an optional cell after the name (CSS class and text), and further cells at its end.
-pub fn book_row(
-    book: &BookRow,
-    second_cell: Option<(&'static str, AttrValue)>,
-    last_cells: Html,
-) -> Html {
-    let class = match (book.is_fresh, book.newest) {
-        (true, None) => "fresh",
-        (true, Some(_)) => "fresh behind",
-        (false, None) => "",
-        (false, Some(_)) => "behind",
-    };
-    let title_cell = ("title", book.title.to_string().into());
-    let version_cell = ("version", version_label(book).into());
-    let cells = second_cell.into_iter().chain([title_cell, version_cell]);
-    table_row_with_last_cells(
-        class,
-        name_with_left_mark(&book.label, book.has_left),
-        cells,
-        last_cells,
-    )
-}
-
 /// Returns a node's name, marked if it has left.
 pub fn name_with_left_mark(name: &str, has_left: bool) -> String {
     let left_suffix = if has_left { " (left)" } else { "" };
     format!("{name}{left_suffix}")
-}
-
-/// Returns a book's version, with the newest one if it is behind.
-fn version_label(book: &BookRow) -> String {
-    match book.newest {
-        None => format!("v{}", book.version),
-        Some(newest) => format!("v{} of {newest}", book.version),
-    }
 }
 
 /// Returns the action that opens the node's menu below the clicked button.

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::card::{CardProps, RoomCard};
+use super::card::RoomCard;
 use super::node_form::NodeForm;
 use crate::base::english::grouped;
 use crate::base::names::PEOPLE;
@@ -85,7 +85,7 @@ enum Placement {
     AboveTiles,
 }
 
-/// The cards.
+/// The cards of all nodes, arranged for the size of their pane.
 #[component]
 pub fn Cards(props: &CardsProps) -> Html {
     let container = use_node_ref();
@@ -142,17 +142,9 @@ pub fn Cards(props: &CardsProps) -> Html {
         0
     };
 
-    // The app chooses which nodes get full cards, so it has to know how many fit.
-    let dispatch = props.dispatch.clone();
     let is_measured = pane.size.0 > 0.0;
-    use_effect_with(
-        (has_tiles && is_measured).then_some(tiles.full_card_count),
-        move |count| {
-            if let Some(count) = *count {
-                dispatch.emit(Action::Room(RoomAction::FitCards(count)));
-            }
-        },
-    );
+    let fitting_count = (has_tiles && is_measured).then_some(tiles.full_card_count);
+    use_report_of_fit(&props.dispatch, fitting_count);
     use_scroll_to_top_at_start(&container, props.snapshot.now);
     use_scroll_to_named(&container, context.named_card, &props.snapshot);
     let onclick = use_keep_pressed_card(&container, context.has_unfolded_tables);
@@ -189,6 +181,17 @@ pub fn Cards(props: &CardsProps) -> Html {
     }
 }
 
+/// Tells the model how many full cards fit above the tiles, whenever that changes. The model chooses which nodes get them.
+#[hook]
+fn use_report_of_fit(dispatch: &Callback<Action>, full_card_count: Option<usize>) {
+    let dispatch = dispatch.clone();
+    use_effect_with(full_card_count, move |count| {
+        if let Some(count) = *count {
+            dispatch.emit(Action::Room(RoomAction::FitCards(count)));
+        }
+    });
+}
+
 /// Returns the kind of screen. Only the style sheet knows whether the page has the layout of a phone, so it is asked at each new size.
 #[hook]
 fn use_screen(container: &NodeRef, size: Size, is_presenting: bool) -> Screen {
@@ -208,6 +211,7 @@ fn use_screen(container: &NodeRef, size: Size, is_presenting: bool) -> Screen {
     }
 }
 
+/// Returns whether full cards or tiles get the space first, where both do not fit.
 fn priority(context: &RoomContext) -> Priority {
     if context.allowed_actions.is_some() {
         Priority::Tiles
@@ -256,20 +260,13 @@ fn style_of(grid: &Grid, tiles: Tiles, text: f64, news_colour: Option<usize>) ->
 /// Returns what the full cards of a room need space for.
 fn needs_of(snapshot: &Snapshot, cards: &CardViews, context: &RoomContext) -> CardNeeds {
     let node_count = snapshot.nodes.len();
-    let longest = |length: fn(&CardView) -> usize| {
-        cards
-            .contents()
-            .map(|content| length(content))
-            .max()
-            .unwrap_or(0)
-    };
     let table_rows = if cards.contents().all(|content| content.has_books) {
-        node_count.max(longest(|content| content.table.len()))
+        node_count.max(longest(cards, |content| content.table.len()))
     } else {
         0
     };
 
-    // So many have every built-in name.
+    // The built-in names repeat after so many nodes, and measuring all nodes of a large room would take too long.
     let nodes = snapshot.nodes.iter().take(PEOPLE.len());
     let nodes = nodes.map(|node| (&*node.name, node.port, &*node.favourite));
     let has_opinions = cards.contents().any(|content| content.keeps_watch);
@@ -277,13 +274,19 @@ fn needs_of(snapshot: &Snapshot, cards: &CardViews, context: &RoomContext) -> Ca
         node_count,
         table_rows,
         table: TableNeeds::of(nodes, has_opinions),
-        answer_lines: longest(CardView::answer_lines),
+        answer_lines: longest(cards, CardView::answer_lines),
         has_subject_row: context.followed_news.is_some() || has_opinions,
         has_facts: cards
             .contents()
             .any(|content| content.answer.is_none() && !content.facts.is_empty()),
         is_unfolded: context.has_unfolded_tables,
     }
+}
+
+/// Returns the greatest length that any full card has.
+fn longest(cards: &CardViews, length: fn(&CardView) -> usize) -> usize {
+    let lengths = cards.contents().map(|content| length(content));
+    lengths.max().unwrap_or(0)
 }
 
 impl CardBuilder<'_> {
@@ -294,28 +297,8 @@ impl CardBuilder<'_> {
         let skipped_above = self.rendered_range.start;
         let skipped_below = count - self.rendered_range.end;
         let is_virtualised = onscroll.is_some();
-        let spacer = |card_count: usize| {
-            html! {
-                <li
-                    class="unlisted"
-                    aria-hidden="true"
-                    style={format!("grid-row: span {}", card_count.div_ceil(columns))}
-                />
-            }
-        };
-        let row_step = i32::try_from(columns).unwrap_or(1);
-        let onkeydown = send_if_some(&self.props.dispatch, move |event: KeyboardEvent| {
-            let offset = match event.key().as_str() {
-                _ if is_within(&event, "form") => return None,
-                "ArrowRight" => 1,
-                "ArrowLeft" => -1,
-                "ArrowDown" => row_step,
-                "ArrowUp" => -row_step,
-                _ => return None,
-            };
-            event.prevent_default();
-            Some(Action::Walk(offset))
-        });
+        let onkeydown = walk_on_arrow_keys(&self.props.dispatch, columns);
+        // The form for a new node takes a cell that would be empty.
         let has_form = density == Density::Full
             && (count == 1 || !count.is_multiple_of(columns))
             && self.does_form_fit
@@ -328,11 +311,11 @@ impl CardBuilder<'_> {
                 {onkeydown}
                 {onscroll}
             >
-                if skipped_above > 0 { { spacer(skipped_above) } }
+                if skipped_above > 0 { { spacer(skipped_above, columns) } }
                 <>{ for self.rendered_range.clone().map(|index| self.card(index, density, Placement::List)) }</>
                 if has_form { <li class="free-place"><NodeForm dispatch={&self.props.dispatch} /></li> }
                 if skipped_below > 0 && is_virtualised {
-                    { spacer(skipped_below) }
+                    { spacer(skipped_below, columns) }
                 } else if skipped_below > 0 {
                     <li class="unlisted">
                         { format!("and {} more: pick one in the picture", grouped(skipped_below as u64)) }
@@ -365,25 +348,15 @@ impl CardBuilder<'_> {
             .filter(|_| density == Density::Full);
         // A card that was not updated keeps its properties, and is not rendered again.
         let node = full_card.map_or(node, |card| &card.node);
-        let card_props = CardProps {
-            dispatch: props.dispatch.clone(),
-            node: Rc::clone(node),
-            side: props.snapshot.sides.get(index).copied(),
-            density,
-            is_selected: Some(node.id) == props.selected,
-            is_lit: props.lit.has_node(node.id),
-            is_stop: has_tile || index == self.tab_stop_index,
+        let content = match full_card {
+            Some(card) => Some(Rc::clone(&card.content)),
+            // Outside the page there are no card views, so a full card shows what the snapshot has.
+            None if density == Density::Full => {
+                let room = Person::all(&props.snapshot);
+                Some(Rc::new(CardView::of(node, &room, SimTime::ZERO)))
+            }
+            None => None,
         };
-        let content = (density == Density::Full).then(|| {
-            let fallback_content = || {
-                Rc::new(CardView::of(
-                    node,
-                    &Person::all(&props.snapshot),
-                    SimTime::ZERO,
-                ))
-            };
-            full_card.map_or_else(fallback_content, |card| Rc::clone(&card.content))
-        });
         let is_in_puzzle = self.context.allowed_actions.is_some();
         let join_command = if density == Density::Full && node.peer_count() == 0 && !is_in_puzzle {
             Joining::of(&props.snapshot).and_then(|joining| joining.command(node))
@@ -393,7 +366,13 @@ impl CardBuilder<'_> {
         html! {
             <RoomCard
                 key={key_of(node.id)}
-                {card_props}
+                dispatch={&props.dispatch}
+                node={Rc::clone(node)}
+                side={props.snapshot.sides.get(index).copied()}
+                {density}
+                is_selected={Some(node.id) == props.selected}
+                is_lit={props.lit.has_node(node.id)}
+                is_tab_stop={has_tile || index == self.tab_stop_index}
                 {content}
                 colour_index={self.colour_indexes[index]}
                 lines={if density == Density::Full { self.lines } else { CardLines::ALL }}
@@ -408,6 +387,31 @@ impl CardBuilder<'_> {
             />
         }
     }
+}
+
+/// An empty element that is as high as this many cards.
+fn spacer(card_count: usize, columns: usize) -> Html {
+    html! { <li class="unlisted" aria-hidden="true" style={format!("grid-row: span {}", card_count.div_ceil(columns))} /> }
+}
+
+/// Returns the handler by which an arrow key goes to the neighbouring card in a grid.
+fn walk_on_arrow_keys(dispatch: &Callback<Action>, columns: usize) -> Callback<KeyboardEvent> {
+    let row_step = i32::try_from(columns).unwrap_or(1);
+    send_if_some(dispatch, move |event: KeyboardEvent| {
+        // In a form, arrow keys move the cursor.
+        if is_within(&event, "form") {
+            return None;
+        }
+        let offset = match event.key().as_str() {
+            "ArrowRight" => 1,
+            "ArrowLeft" => -1,
+            "ArrowDown" => row_step,
+            "ArrowUp" => -row_step,
+            _ => return None,
+        };
+        event.prevent_default();
+        Some(Action::Walk(offset))
+    })
 }
 
 /// Explains the coloured squares that stand for nodes in large rooms.

@@ -41,7 +41,7 @@ pub(crate) fn NodeMenu(props: &NodeMenuProps) -> Html {
     };
 
     html! {
-        if let Some(menu) = Menu::of_person(&props.snapshot, at.node, features) {
+        if let Some(menu) = Menu::of_person(&props.snapshot, at.node, &features) {
             <ActionPanel menu={Rc::new(menu)} {root} {anchor} takes_focus=true {on_choice} />
         }
     }

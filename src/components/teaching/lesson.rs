@@ -26,11 +26,6 @@ use crate::scenario::showcase::Showcase;
 use crate::teaching::lesson::IncidentReport;
 use crate::teaching::lesson::presentation::UsedIn;
 
-/// The toolbar during a lesson, without the buttons that print.
-pub fn toolbar_without_printing(dispatch: &Callback<Action>, lesson: &LessonView) -> Html {
-    lesson_toolbar(dispatch, lesson, None)
-}
-
 /// The label of the one button that leads from a lesson to the playground.
 pub(crate) const PLAYGROUND_LABEL: &str = "Open it in the playground";
 
@@ -71,15 +66,6 @@ pub(crate) fn lesson_toolbar(
             </Toolbar>
         </section>
     }
-}
-
-/// The whole page of a lesson, without a picture; `refusal` is the reason why something was refused.
-pub fn lesson_page(
-    dispatch: &Callback<Action>,
-    lesson: &LessonView,
-    refusal: Option<&str>,
-) -> Html {
-    html! { <LessonPage {dispatch} view={lesson.clone()} refusal={refusal.map(str::to_owned)} /> }
 }
 
 #[derive(PartialEq, Properties)]

@@ -77,19 +77,3 @@ pub fn density(count: usize, width: f64, height: f64, text: f64) -> Density {
         _ => Density::Cell,
     }
 }
-
-/// The smallest height of a tile without its port, in CSS pixels at the default text size.
-const TIGHT: f64 = 45.0;
-
-/// Returns the row height of tiles without ports, in CSS pixels, if more of `count` whole tiles are visible that way; `None` if all fit
-/// with ports. For projectors, where nobody scrolls.
-#[must_use]
-pub fn tight_rows(count: usize, width: f64, height: f64, text: f64) -> Option<f64> {
-    let rows = count.div_ceil(columns(width / text, Density::Tile)).max(1);
-    let (_, whole) = Density::Tile.size();
-    if rows as f64 * (whole * text + GAP) - GAP <= height {
-        return None;
-    }
-    let seen = ((height + GAP) / (TIGHT * text + GAP)) as usize;
-    Some(((height + GAP) / seen.clamp(1, rows) as f64 - GAP).max(TIGHT * text))
-}

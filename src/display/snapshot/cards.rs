@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::{BookRow, NodeView, Snapshot, Snapshotter};
 use crate::base::english::capital;
+use crate::base::sort::{sort, sort_by_key};
 use crate::base::time::{SimTime, Span};
 use crate::display::geometry::{FULL_CARDS_MAX, WHOLE_TABLES_MAX};
 use crate::display::people::colours;
@@ -11,6 +12,7 @@ use crate::display::question::{AnswerView, QuestionView};
 use crate::message::{Liveness, NodeId};
 use crate::node::Node;
 use crate::protocol::MemberView;
+use crate::simulation::question::Poll;
 use crate::simulation::{Simulation, Status};
 
 pub(crate) use folding::LogFocus;
@@ -55,6 +57,7 @@ impl Person {
         snapshot.nodes.iter().zip(colours).map(person).collect()
     }
 
+    /// Returns the person with this id in the room, or else one without a colour.
     fn find(room: &[Self], id: NodeId, name: &Rc<str>, has_left: bool) -> Self {
         let found = room.iter().find(|person| person.id == id);
         found.cloned().unwrap_or_else(|| Self {
@@ -110,6 +113,7 @@ pub(crate) struct Seems {
 }
 
 impl Seems {
+    /// Returns the opinion of `holder` on another node; `None` if it has no failure detector, has not heard of that node, or is dead.
     fn of(run: &Simulation, holder: &Node, about: NodeId) -> Option<Self> {
         let detector = holder.membership();
         let belief = detector.members()?.get(about)?;
@@ -211,45 +215,15 @@ impl CardView {
         room: &[Person],
         answer: Option<AnswerView>,
     ) {
-        let beliefs = node.membership().members();
         for row in Rc::make_mut(&mut self.table) {
             row.seems = Seems::of(run, node, row.person.id);
             row.is_too_new = row.state == RowState::Wrong && has_true_title(run, row);
         }
         self.has_books = run.tells_favourites();
-        self.keeps_watch = beliefs.is_some();
+        self.keeps_watch = node.membership().members().is_some();
         self.answer = answer;
         let mut groups = peer_groups(run, node, room);
-        // Facts that only count what the card shows are left out.
-        let is_shown = self.answer.is_some() || !groups.is_empty();
-        // The dead tell nothing.
-        let is_dead = run
-            .members()
-            .get(self.id)
-            .is_some_and(|it| it.status == Status::Dead);
-        let of_news = node
-            .dissemination()
-            .facts(node)
-            .into_iter()
-            .filter(|_| !is_shown && !is_dead);
-        let counts = beliefs.map(MemberView::facts).unwrap_or_default();
-        let of_members = node
-            .membership()
-            .facts(node)
-            .into_iter()
-            .filter(|fact| !counts.contains(fact));
-        self.facts = of_news
-            .chain(of_members)
-            .map(|fact| phrase(&fact))
-            .collect();
-        if let Some(answer) = &self.answer {
-            let detail = (!self.has_books).then(|| answer.detail.clone());
-            let said = match &*answer.verdict {
-                "" => answer.value.clone(),
-                verdict => format!("{}: {verdict}", answer.value),
-            };
-            self.facts.splice(..0, std::iter::once(said).chain(detail));
-        }
+        self.facts = self.facts_of(run, node, !groups.is_empty());
         if self.has_books {
             self.show_own_row_of_script(node);
         } else {
@@ -261,6 +235,49 @@ impl CardView {
         }
         if !groups.is_empty() {
             self.peers = groups;
+        }
+    }
+
+    /// Returns the card's small print: the node's answer, then the facts from its two protocols.
+    fn facts_of(&self, run: &Simulation, node: &Node, has_peer_groups: bool) -> Vec<String> {
+        let mut facts = Vec::new();
+        if let Some(answer) = &self.answer {
+            facts.push(match &*answer.verdict {
+                "" => answer.value.clone(),
+                verdict => format!("{}: {verdict}", answer.value),
+            });
+            if !self.has_books {
+                facts.push(answer.detail.clone());
+            }
+        }
+
+        // Beside an answer or groups of peers, these facts would only count what the card shows. A dead node tells nothing.
+        let member = run.members().get(self.id);
+        let is_dead = member.is_some_and(|it| it.status == Status::Dead);
+        if self.answer.is_none() && !has_peer_groups && !is_dead {
+            facts.extend(node.dissemination().facts(node).iter().map(phrase));
+        }
+
+        // The table already shows how many members seem alive, suspect and dead.
+        let member_counts = node
+            .membership()
+            .members()
+            .map(MemberView::facts)
+            .unwrap_or_default();
+        let mut membership_facts = node.membership().facts(node);
+        membership_facts.retain(|fact| !member_counts.contains(fact));
+        facts.extend(membership_facts.iter().map(phrase));
+        facts
+    }
+
+    /// Marks the row of the node whose book the room follows.
+    fn mark_followed_row(&mut self, run: &Simulation, origin: NodeId) {
+        for row in Rc::make_mut(&mut self.table) {
+            row.is_followed = row.person.id == origin;
+            // Nobody is expected to keep up with the dead, unless the room is about their book.
+            if row.is_followed && is_behind(run, row) {
+                row.state = RowState::Old;
+            }
         }
     }
 
@@ -342,45 +359,63 @@ fn phrase((beginning, end): &(&str, String)) -> String {
     format!("{beginning} {end}")
 }
 
+impl TableRow {
+    /// Returns the row for a person's book, as far as a snapshot has it. [`CardView::complete`] adds the rest from the run.
+    fn of(person: Person, book: Option<&BookRow>, fresh_since: SimTime) -> Self {
+        Self {
+            person,
+            book: book.map(|book| (Rc::clone(&book.title), book.version)),
+            state: book.map_or(RowState::Missing, |book| RowState::of(book, fresh_since)),
+            is_too_new: false,
+            is_followed: false,
+            seems: None,
+        }
+    }
+}
+
+impl RowState {
+    /// Returns the state of a book that a node knows. The book has a `newest` version only if it is not its origin's favourite.
+    fn of(book: &BookRow, fresh_since: SimTime) -> Self {
+        match book.newest {
+            Some(newest) if book.version < newest => Self::Old,
+            Some(_) => Self::Wrong,
+            None if book.is_fresh && book.heard_at >= Some(fresh_since) => Self::JustLearnt,
+            None => Self::Current,
+        }
+    }
+}
+
+/// Returns the rows of a node's table: one for each node of the room, then one for each other origin that it has heard of.
 fn table(node: &NodeView, room: &[Person], fresh_since: SimTime) -> Vec<TableRow> {
-    let row = |person, book: Option<&BookRow>| TableRow {
-        person,
-        book: book.map(|book| (Rc::clone(&book.title), book.version)),
-        state: book.map_or(RowState::Missing, |book| match book.newest {
-            Some(newest) if book.version < newest => RowState::Old,
-            Some(_) => RowState::Wrong,
-            None if book.is_fresh && book.heard_at >= Some(fresh_since) => RowState::JustLearnt,
-            None => RowState::Current,
-        }),
-        is_too_new: false,
-        is_followed: false,
-        seems: None,
-    };
-    // A table may have thousands of rows.
+    // A table may have thousands of rows, so both lists are sorted for a binary search.
     let mut books: Vec<&BookRow> = node.books.iter().collect();
-    let mut ids: Vec<NodeId> = room.iter().map(|person| person.id).collect();
-    crate::base::sort::sort_by_key(&mut books, |book| book.origin);
-    crate::base::sort::sort(&mut ids);
-    let members = room.iter().filter_map(|person| {
-        let book = books
-            .binary_search_by_key(&person.id, |book| book.origin)
-            .ok()
-            .map(|at| books[at]);
-        // A book that is not listed may be known all the same.
-        (book.is_some() || node.more_books == 0).then(|| row(person.clone(), book))
-    });
-    let strangers = node
-        .books
-        .iter()
-        .filter(|book| ids.binary_search(&book.origin).is_err());
-    let strangers = strangers.filter_map(|book| {
-        let person = Person {
-            port: Some(book.port),
-            ..Person::find(room, book.origin, &book.label, book.has_left)
-        };
-        person.colour.is_none().then(|| row(person, Some(book)))
-    });
-    members.chain(strangers).collect()
+    sort_by_key(&mut books, |book| book.origin);
+    let mut room_ids: Vec<NodeId> = room.iter().map(|person| person.id).collect();
+    sort(&mut room_ids);
+
+    let mut rows = Vec::new();
+    for person in room {
+        let index = books.binary_search_by_key(&person.id, |book| book.origin);
+        let book = index.ok().map(|index| books[index]);
+        // If the snapshot has left books out, this one may be among them: "not heard yet" could be false.
+        if book.is_some() || node.more_books == 0 {
+            rows.push(TableRow::of(person.clone(), book, fresh_since));
+        }
+    }
+
+    for book in node.books.iter() {
+        if room_ids.binary_search(&book.origin).is_err() {
+            let stranger = Person {
+                id: book.origin,
+                name: Rc::clone(&book.label),
+                port: Some(book.port),
+                colour: None,
+                has_left: book.has_left,
+            };
+            rows.push(TableRow::of(stranger, Some(book), fresh_since));
+        }
+    }
+    rows
 }
 
 /// Returns a node's peers by their roles, the most telling group first; empty if its protocol does not tell peers apart.
@@ -464,6 +499,47 @@ pub(crate) struct Viewer<'a> {
     pub in_sight: &'a [NodeId],
 }
 
+/// The data that all cards share in one update.
+struct CardUpdate<'a> {
+    run: &'a Simulation,
+    snapshot: &'a Snapshot,
+    /// The cards of the update before.
+    before: CardViews,
+    /// `None` if all cards have to be exact.
+    viewer: Option<Viewer<'a>>,
+    room: Vec<Person>,
+    /// The answers to the room's question, if they are single values.
+    poll: Option<Poll>,
+}
+
+impl CardUpdate<'_> {
+    /// Returns a node's earlier card if the viewer cannot see it, so that it need not be updated.
+    fn card_out_of_sight(&self, id: NodeId) -> Option<&FullCard> {
+        if self.viewer?.in_sight.contains(&id) {
+            return None;
+        }
+        self.before.card(id)
+    }
+
+    /// Returns whether a node's log gets its new lines: its card is in sight, and the viewer has had time to read the earlier ones.
+    fn is_log_due(&self, id: NodeId) -> bool {
+        let (Some(viewer), Some(card)) = (self.viewer, self.before.card(id)) else {
+            return true;
+        };
+        viewer.in_sight.contains(&id) && viewer.now_ms >= card.log_held_until_ms
+    }
+
+    /// Returns a node's answer to the room's question; `None` if it was not asked.
+    fn answer_of(&self, id: NodeId, is_under_judge: bool) -> Option<AnswerView> {
+        let poll = self.poll.as_ref()?;
+        let reply = poll.reply(id)?;
+        if is_under_judge {
+            return Some(AnswerView::without_verdict(self.run, poll, reply));
+        }
+        AnswerView::of(self.run, poll, reply)
+    }
+}
+
 impl Snapshotter {
     /// Updates the cards for the latest snapshot: all in a room that has full cards, otherwise those that are `open`.
     ///
@@ -477,8 +553,7 @@ impl Snapshotter {
         viewer: Option<Viewer<'_>>,
     ) {
         let before = std::mem::take(&mut self.cards);
-        let is_under_judge = self.logs.focus.is_under_judge;
-        let question_view = if is_under_judge {
+        let question_view = if self.logs.focus.is_under_judge {
             QuestionView::without_verdict(run)
         } else {
             QuestionView::of_subject(run, self.logs.focus.is_about_book)
@@ -486,83 +561,75 @@ impl Snapshotter {
         self.cards.question = question_view.map(Rc::new);
         self.cards.is_playing = viewer.is_some();
         self.cards.commands_given = snapshot.commands_given;
-        let viewer = viewer.filter(|_| before.commands_given == snapshot.commands_given);
+
         let is_small = snapshot.nodes.len() <= FULL_CARDS_MAX;
         let ids = if is_small { run.members().ids() } else { open };
         if ids.is_empty() {
             return;
         }
-        let out_of_sight = |id: NodeId| {
-            viewer
-                .filter(|viewer| !viewer.in_sight.contains(&id))
-                .and(before.card(id))
-        };
-        let is_log_held = |id: NodeId| {
-            viewer
-                .zip(before.card(id))
-                .is_some_and(|(viewer, card)| viewer.now_ms < card.log_held_until_ms)
-        };
-        let due: Vec<NodeId> = ids
-            .iter()
-            .copied()
-            .filter(|&id| out_of_sight(id).is_none() && !is_log_held(id))
-            .collect();
-        self.logs.catch_up(run, ids, &due);
-        let room = Person::all(snapshot);
+
+        let has_new_command = before.commands_given != snapshot.commands_given;
         let question = run.news_question();
-        let poll = question.has_one_answer().then(|| run.poll(question));
-        let card = |&id: &NodeId| {
-            if let Some(card) = out_of_sight(id) {
-                return Some(card.clone());
-            }
-            let node = if is_small {
-                Rc::clone(snapshot.node(id)?)
-            } else {
-                self.detail(run, id)?
-            };
-            let mut content = CardView::of(&node, &room, run.now() - JUST_LEARNT);
-            let answer = match poll.as_ref().and_then(|poll| Some((poll, poll.reply(id)?))) {
-                Some((poll, reply)) if is_under_judge => {
-                    Some(AnswerView::without_verdict(run, poll, reply))
-                }
-                Some((poll, reply)) => AnswerView::of(run, poll, reply),
-                None => None,
-            };
-            content.complete(run, &run.members().get(id)?.node, &room, answer);
-            for row in Rc::make_mut(&mut content.table) {
-                row.is_followed = self
-                    .logs
-                    .focus
-                    .book
-                    .is_some_and(|(origin, _)| origin == row.person.id);
-                // Nobody is expected to keep up with the dead, unless the room is about their book.
-                if row.is_followed && is_behind(run, row) {
-                    row.state = RowState::Old;
-                }
-            }
-            let before = before.card(id);
-            let known = before.map_or(&[][..], |before| &before.content.log);
-            let mut log_held_until_ms = before.map_or(0.0, |before| before.log_held_until_ms);
-            if due.contains(&id) {
-                content.log = self.logs.lines(run, id, known);
-                log_held_until_ms = viewer.map_or(0.0, |viewer| {
-                    viewer.now_ms + log::reading_ms(&content.log, known)
-                });
-            } else {
-                content.log = known.to_vec();
-            }
-            content.news_line = self.logs.arrival(id).map(LogLine::id_of_entry);
-            let same = before
-                .map(|before| &before.content)
-                .filter(|before| ***before == content);
-            Some(FullCard {
-                node,
-                content: same.map_or_else(|| Rc::new(content), Rc::clone),
-                log_held_until_ms,
-            })
+        let update = CardUpdate {
+            run,
+            snapshot,
+            before,
+            viewer: viewer.filter(|_| !has_new_command),
+            room: Person::all(snapshot),
+            poll: question.has_one_answer().then(|| run.poll(question)),
         };
-        let cards = ids.iter().filter_map(card).collect();
-        self.cards.cards = Rc::new(cards);
+        let mut with_due_log = ids.to_vec();
+        with_due_log.retain(|id| update.is_log_due(*id));
+        self.logs.catch_up(run, ids, &with_due_log);
+
+        let cards = ids.iter().filter_map(|id| self.updated_card(&update, *id));
+        self.cards.cards = Rc::new(cards.collect());
+    }
+
+    /// Returns a node's card after an update; `None` if the node is not in the room.
+    fn updated_card(&self, update: &CardUpdate<'_>, id: NodeId) -> Option<FullCard> {
+        if let Some(card) = update.card_out_of_sight(id) {
+            return Some(card.clone());
+        }
+
+        let run = update.run;
+        // The snapshot of a large room has no tables.
+        let node = if update.snapshot.nodes.len() <= FULL_CARDS_MAX {
+            Rc::clone(update.snapshot.node(id)?)
+        } else {
+            self.detail(run, id)?
+        };
+        let mut content = CardView::of(&node, &update.room, run.now() - JUST_LEARNT);
+        let answer = update.answer_of(id, self.logs.focus.is_under_judge);
+        content.complete(run, &run.members().get(id)?.node, &update.room, answer);
+        if let Some((origin, _)) = self.logs.focus.book {
+            content.mark_followed_row(run, origin);
+        }
+
+        let before = update.before.card(id);
+        let shown_log = before.map_or(&[][..], |before| &before.content.log);
+        let mut log_held_until_ms = before.map_or(0.0, |before| before.log_held_until_ms);
+        if update.is_log_due(id) {
+            content.log = self.logs.lines(run, id, shown_log);
+            log_held_until_ms = match update.viewer {
+                Some(viewer) => viewer.now_ms + log::reading_ms(&content.log, shown_log),
+                None => 0.0,
+            };
+        } else {
+            content.log = shown_log.to_vec();
+        }
+        content.news_line = self.logs.arrival(id).map(LogLine::id_of_entry);
+
+        // Equal content keeps its pointer, so that the page sees at once that the card has not changed.
+        let content = match before {
+            Some(before) if *before.content == content => Rc::clone(&before.content),
+            _ => Rc::new(content),
+        };
+        Some(FullCard {
+            node,
+            content,
+            log_held_until_ms,
+        })
     }
 
     /// Sets the messages that stay in sight from the next update on.

@@ -1,10 +1,13 @@
 //! Schedules and node faults in words, each with the command that undoes it.
 
+use std::collections::BTreeMap;
+
+use super::NodeView;
 use crate::base::ratio::ClockDrift;
 use crate::base::time::{SimTime, Span};
-use crate::command::{Flapping, Nemesis};
+use crate::command::{Flapping, Lie, Nemesis, NodeFault};
 use crate::message::NodeId;
-use crate::simulation::{NodeEntry, Simulation, Status};
+use crate::simulation::{FaultSet, NodeEntry, Simulation, Status};
 
 /// An active schedule.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,7 +39,7 @@ pub struct FaultBadge {
     pub words: String,
 }
 
-/// The faults of a node, and their causes.
+/// The faults of a node, and their causes. Its fields are released: a further fault adds to `signs`, and to nothing else here.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HealthView {
     /// All its faults, whatever caused them.
@@ -51,6 +54,41 @@ pub struct HealthView {
     pub by: Option<u32>,
     /// The number of messages that wait in line because it is slow.
     pub in_line: usize,
+}
+
+/// The faults that the user has given to the nodes of a run, for the controls that change them. Healthy nodes have no entry.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct ManualFaults(BTreeMap<NodeId, FaultSet>);
+
+impl ManualFaults {
+    pub(crate) fn of(run: &Simulation) -> Self {
+        let mut by_node = BTreeMap::new();
+        for member in run.members().values() {
+            let faults = member.health.manual_faults();
+            if faults != FaultSet::default() {
+                by_node.insert(member.node.id(), faults);
+            }
+        }
+        Self(by_node)
+    }
+
+    /// Returns the faults of a node.
+    pub(crate) fn of_node(&self, node: &NodeView) -> FaultSet {
+        if let Some(faults) = self.0.get(&node.id) {
+            return *faults;
+        }
+
+        // A component outside the playground has no entries at all, but its view has the released faults as the words of commands.
+        let view = &node.health;
+        let lie = Lie::ALL.into_iter().find(|(word, _)| *word == view.lie);
+        let mut faults = FaultSet::default();
+        faults.set(NodeFault::Slow(Span::parse(&view.slow).unwrap_or_default()));
+        faults.set(NodeFault::Drift(
+            ClockDrift::parse(&view.drift).unwrap_or_default(),
+        ));
+        faults.set(NodeFault::Lie(lie.map(|(_, lie)| lie)));
+        faults
+    }
 }
 
 /// Returns the active schedules, in order of number.
@@ -95,8 +133,8 @@ pub(super) fn health(
     member: &NodeEntry,
     flapping: &[(NodeId, u32)],
 ) -> HealthView {
-    let now = member.health.now();
-    let by_hand = member.health.by_hand();
+    let now = member.health.faults();
+    let by_hand = member.health.manual_faults();
     let mut signs = Vec::new();
     let mut sign = |word, words| signs.push(FaultBadge { word, words });
     if now.slow > Span::ZERO {
@@ -118,11 +156,8 @@ pub(super) fn health(
     }
     HealthView {
         signs,
-        slow: match by_hand.slow {
-            Span::ZERO => "off".to_owned(),
-            span => span.to_string(),
-        },
-        drift: by_hand.drift.to_string(),
+        slow: NodeFault::Slow(by_hand.slow).value(),
+        drift: NodeFault::Drift(by_hand.drift).value(),
         lie: by_hand.lie.map_or("", |lie| lie.word()),
         by: member.by.filter(|_| member.status != Status::Up),
         in_line: run.network().in_line(id),

@@ -8,7 +8,7 @@ use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::geometry::card::SHARED_ROW_COUNT;
 use crate::display::geometry::pane::open_cards;
 use crate::display::news::News;
-use crate::display::snapshot::{CutLinks, keep_if_equal};
+use crate::display::snapshot::{CutLinks, ManualFaults, keep_if_equal};
 use crate::history::runs::History;
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction, View};
@@ -313,6 +313,10 @@ impl Model {
         keep_if_equal(&mut room.suspicions, lines.unwrap_or_default());
         keep_if_equal(&mut room.implied_links, implied_links(self.session.run()));
         keep_if_equal(&mut room.cuts, CutLinks::of(self.session.run()));
+        keep_if_equal(
+            &mut room.manual_faults,
+            ManualFaults::of(self.session.run()),
+        );
         room.timing = Some(Timing::of(self.session.run()));
         self.refresh_exchange();
         self.refresh_seats();

@@ -59,7 +59,7 @@ impl RoundBars {
             // A round that came due during a freeze has left the queue, and begins at the thaw.
             let timer = due.iter().find(|(of, ..)| *of == node);
             let wait = timer.map_or(Span::ZERO, |(_, at, _)| at.since(run.now()));
-            let period = member.health.now().drift.of(round);
+            let period = member.health.faults().drift.of(round);
             let share = 1.0 - wait.as_micros() as f64 / period.as_micros().max(1) as f64;
 
             match (member.status, held) {

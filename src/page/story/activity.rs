@@ -25,7 +25,7 @@ pub(super) fn unrest(situation: Situation<'_>) -> Option<String> {
 
 fn liar(situation: Situation<'_>) -> Option<String> {
     situation.run.members().iter().find_map(|(id, member)| {
-        let lie = member.health.now().lie?;
+        let lie = member.health.faults().lie?;
         let forges = member.status == Status::Up && lie != Lie::Ttl;
         forges.then(|| format!("{} {}.", situation.name(id), lie.meaning()))
     })

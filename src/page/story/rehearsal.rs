@@ -83,7 +83,7 @@ impl Rehearsal {
             .run
             .members()
             .values()
-            .map(|node| node.health.by_hand())
+            .map(|node| node.health.manual_faults())
             .collect();
         if faults.iter().any(|faults| faults.lie.is_some()) {
             self.give("honest all");

@@ -40,7 +40,7 @@ pub(crate) struct Things<'a> {
 
 impl Menu {
     /// Returns the menu of a node; `None` if it is gone.
-    pub(crate) fn of_person(snapshot: &Snapshot, id: NodeId, features: Features) -> Option<Self> {
+    pub(crate) fn of_person(snapshot: &Snapshot, id: NodeId, features: &Features) -> Option<Self> {
         let index = snapshot.nodes.iter().position(|node| node.id == id)?;
         let [frequent, rest] = person::actions(snapshot, index, features);
 
@@ -71,7 +71,7 @@ impl Things<'_> {
                 let actions = allowed.iter().filter(|action| action.thing == thing);
                 Menu::new(title, actions.cloned().collect())
             }
-            (None, Thing::Person(id)) => Menu::of_person(self.snapshot, id, self.features)?,
+            (None, Thing::Person(id)) => Menu::of_person(self.snapshot, id, &self.features)?,
             (None, Thing::Link(a, b)) => Menu::new(
                 title,
                 self.link_actions(self.index_of(a)?, self.index_of(b)?),

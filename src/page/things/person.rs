@@ -1,15 +1,19 @@
 //! The actions on a node: the same in the picture, on its card and on keys.
 
+use std::rc::Rc;
+
 use super::{Effect, Icon, Thing, ThingAction};
 use crate::base::ratio::ClockDrift;
-use crate::display::snapshot::{NodeView, Snapshot, Status};
+use crate::base::time::Span;
+use crate::display::snapshot::{ManualFaults, NodeView, Snapshot, Status};
 use crate::page::action::{Action, RoomAction, Tab};
 
-/// The parts of a page that some actions need.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+/// The state of the room and the page on which the actions depend.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Features {
     pub has_books: bool,
     pub has_inspector: bool,
+    pub manual_faults: Rc<ManualFaults>,
 }
 
 /// Returns the command that freezes a node, or thaws it if it is frozen.
@@ -57,7 +61,7 @@ pub(crate) fn status_actions(node: &NodeView) -> Vec<ThingAction> {
 pub(super) fn actions(
     snapshot: &Snapshot,
     index: usize,
-    features: Features,
+    features: &Features,
 ) -> [Vec<ThingAction>; 2] {
     let node = &*snapshot.nodes[index];
     let id = node.id;
@@ -128,22 +132,22 @@ pub(super) fn actions(
         frequent.push(command(Icon::Gossip, "Gossip", "gossip", ""));
     }
 
-    let health = &node.health;
+    let faults = features.manual_faults.of_node(node);
     rest.extend([
         command(Icon::Cut, "Isolate", "isolate", ""),
         command(Icon::Cut, "Flap its links", "flap", " up 4s down 1s"),
-        match &*health.slow {
-            "off" => command(Icon::Delay, "Slow down", "slow", " 300ms"),
+        match faults.slow {
+            Span::ZERO => command(Icon::Delay, "Slow down", "slow", " 300ms"),
             _ => command(Icon::Repair, "No longer slow", "slow", " off"),
         },
-        if health.drift == ClockDrift::NONE.to_string() {
+        if faults.drift == ClockDrift::NONE {
             command(Icon::Delay, "Slow its clock", "drift", " +10%")
         } else {
             command(Icon::Repair, "Correct its clock", "drift", " 0%")
         },
-        match health.lie {
-            "" => command(Icon::Fault, "Make it lie", "lie", " version"),
-            _ => command(Icon::Repair, "Make it honest", "honest", ""),
+        match faults.lie {
+            None => command(Icon::Fault, "Make it lie", "lie", " version"),
+            Some(_) => command(Icon::Repair, "Make it honest", "honest", ""),
         },
     ]);
     if can_change_favourite {

@@ -4,7 +4,7 @@ use super::menu::{Menu, Things};
 use super::reach::{Anchor, FINGER_REACH, MOUSE_REACH, Outline, nearest};
 use super::{Effect, Icon, Thing, ThingAction};
 use crate::display::geometry::{Area, Spot};
-use crate::display::snapshot::{CutLinks, Snapshotter, frame};
+use crate::display::snapshot::{CutLinks, ManualFaults, Snapshotter, frame};
 use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::room::implied_links::implied_links;
@@ -38,6 +38,7 @@ fn with_things<T>(
         features: super::person::Features {
             has_books: true,
             has_inspector: true,
+            manual_faults: ManualFaults::of(run).into(),
         },
     };
     read(&things)

@@ -253,7 +253,7 @@ fn zero_drift_and_zero_slowness_change_nothing() {
 
 #[test]
 fn a_scheduled_fault_overrides_a_manual_one_until_it_ends() {
-    let slow = |run: &Simulation| member(run, 2).health.now().slow.to_string();
+    let slow = |run: &Simulation| member(run, 2).health.faults().slow.to_string();
     let mut run = room(TWO);
     run.play("slow tod 20ms\nevery 1s for 600ms slow all 300ms\nevery 1s for 300ms drift tod +10%\nrun 1s",
     );
@@ -265,7 +265,7 @@ fn a_scheduled_fault_overrides_a_manual_one_until_it_ends() {
         "a manual setting overrode the scheduled one"
     );
     let health = member(&run, 2).health.clone();
-    assert_eq!(health.now().drift, ClockDrift::NONE, "it has not ended");
+    assert_eq!(health.faults().drift, ClockDrift::NONE, "it has not ended");
     assert_eq!(
         health.by_schedules(),
         [(1, NodeFault::Slow(Span::from_millis(300)))]
@@ -424,5 +424,5 @@ fn lies_about_one_thing_do_not_excuse_other_violations() {
     run.check_version_exists(NodeId(2), NodeId(1), 99);
     let standing = run.invariants().standing(Invariant::ThinAir);
     assert!(standing.violation.is_some(), "nobody lies about versions");
-    assert_eq!(member(&run, 2).health.by_hand().lie, Some(Lie::Ttl));
+    assert_eq!(member(&run, 2).health.manual_faults().lie, Some(Lie::Ttl));
 }

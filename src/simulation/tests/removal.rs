@@ -261,8 +261,8 @@ fn dead_nodes_and_liars_can_be_removed() {
     assert_eq!(entries(&run).pop().map(|e| e.what), Some(left));
     run.play("new tod:2 join ada\nrun 2s");
     assert_sound(&run);
-    let health = member(&run, id(&run, "tod").0).health.now();
-    assert_eq!(health, NodeFaults::default(), "another machine");
+    let health = member(&run, id(&run, "tod").0).health.faults();
+    assert_eq!(health, FaultSet::default(), "another machine");
 }
 
 #[test]

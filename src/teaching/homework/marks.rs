@@ -216,7 +216,6 @@ impl Marks {
         self.unmarked.iter().filter(|it| !self.is_left_out(it))
     }
 
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
     pub(crate) fn wrong_file_count(&self) -> usize {
         self.wrong_files().count()
     }

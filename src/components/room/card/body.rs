@@ -26,11 +26,11 @@ use crate::page::room::short_log::has_open_fold;
 /// The fewest lines in which an open fold can be read: its own, and three messages.
 const FOLD_LINES_MIN: usize = 4;
 
-/// The parts of a full card.
+/// The parts of a full card. The card's height is fixed, so the log gets the lines that the other parts leave.
 pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: bool) -> Html {
-    let dispatch = &props.card_props.dispatch;
-    let node = &props.card_props.node;
-    let has_tab_stops = props.card_props.is_stop || is_hovered;
+    let dispatch = &props.dispatch;
+    let node = &props.node;
+    let has_tab_stops = props.is_tab_stop || is_hovered;
     let lines = props.lines;
 
     let has_status = node.status != Status::Up || !node.health.signs.is_empty();
@@ -77,7 +77,7 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
                     columns={lines.columns}
                     shared_rows={props.shared_rows.clone().unwrap_or_default()}
                     {has_tab_stops}
-                    is_own_book_tab_stop={props.card_props.is_stop}
+                    is_own_book_tab_stop={props.is_tab_stop}
                     holder_status={(!props.is_in_puzzle).then_some(node.status)}
                     has_failure_detector={content.keeps_watch}
                 />
@@ -113,7 +113,7 @@ fn peers_line(
 ) -> Html {
     /// The gap before the status, relative to the size of the letters.
     const GAP: f64 = 0.5;
-    let node = &props.card_props.node;
+    let node = &props.node;
     let status = has_status.then(|| brief_status(node));
     let status_width = status.as_ref().map_or(0.0, |status| GAP + width_of(status));
 
@@ -126,7 +126,7 @@ fn peers_line(
                     class="inline"
                     tabindex={tab_index(is_tab_stop)}
                     translate="no"
-                    onclick={send_on_click(&props.card_props.dispatch, Action::Command(command.clone()))}
+                    onclick={send_on_click(&props.dispatch, Action::Command(command.clone()))}
                 >
                     { command }
                 </button>
@@ -260,47 +260,57 @@ struct PeersProps {
 /// The peers: the first group by name as far as it fits, the others by their size. Pointing shows all names and ports.
 #[component]
 fn Peers(props: &PeersProps) -> Html {
-    let address = |person: &Person| match person.port {
+    let groups = props.groups.iter().enumerate();
+    groups
+        .map(|(index, group)| peer_group(props, group, index == 0))
+        .collect()
+}
+
+/// A group of peers with its label. Only the first group of a line has names; the peers without one are counted.
+fn peer_group(props: &PeersProps, group: &PeerGroup, is_first: bool) -> Html {
+    let named_count = if is_first {
+        named_peer_count(&props.groups, props.width)
+    } else {
+        0
+    };
+    let (named, unnamed) = group.people.split_at(named_count);
+    let rest_count = unnamed.len() + group.more;
+    let mut rest: Vec<String> = unnamed.iter().map(name_and_port).collect();
+    if group.more > 0 {
+        rest.push("…".to_owned());
+    }
+
+    html! {
+        <>
+            <span class="peers-title" data-group={group.label.to_lowercase()}>{ &group.label }</span>
+            if props.knows_everybody && group.label == PEERS {
+                <span>{ "everyone" }</span>
+            } else if group.people.is_empty() {
+                <span>{ "none" }</span>
+            } else {
+                { for named.iter().map(peer_name) }
+                if rest_count > 0 {
+                    <span class="other-peers" title={rest.join(", ")}>
+                        { format!("{}{rest_count}", if named.is_empty() { "" } else { "+" }) }
+                    </span>
+                }
+            }
+        </>
+    }
+}
+
+/// A peer's name in its colour, with its port as a tooltip.
+fn peer_name(person: &Person) -> Html {
+    html! {
+        <span class={classes!("who", person.colour.map(colour_class))} translate="no" title={name_and_port(person)}>
+            { name_with_left_mark(&person.name, person.has_left) }
+        </span>
+    }
+}
+
+fn name_and_port(person: &Person) -> String {
+    match person.port {
         Some(port) => format!("{} :{port}", person.name),
         None => person.name.to_string(),
-    };
-    let peer_name = |person: &Person| {
-        html! {
-            <span class={classes!("who", person.colour.map(colour_class))} translate="no" title={address(person)}>
-                { name_with_left_mark(&person.name, person.has_left) }
-            </span>
-        }
-    };
-    let group = |(index, group): (usize, &PeerGroup)| {
-        let named_count = if index == 0 {
-            named_peer_count(&props.groups, props.width)
-        } else {
-            0
-        };
-        let (named, unnamed) = group.people.split_at(named_count);
-        let rest_count = unnamed.len() + group.more;
-        let rest: Vec<String> = unnamed
-            .iter()
-            .map(address)
-            .chain((group.more > 0).then(|| "…".to_owned()))
-            .collect();
-        html! {
-            <>
-                <span class="peers-title" data-group={group.label.to_lowercase()}>{ &group.label }</span>
-                if props.knows_everybody && group.label == PEERS {
-                    <span>{ "everyone" }</span>
-                } else if group.people.is_empty() {
-                    <span>{ "none" }</span>
-                } else {
-                    { for named.iter().map(peer_name) }
-                    if rest_count > 0 {
-                        <span class="other-peers" title={rest.join(", ")}>
-                            { format!("{}{rest_count}", if named.is_empty() { "" } else { "+" }) }
-                        </span>
-                    }
-                }
-            </>
-        }
-    };
-    props.groups.iter().enumerate().map(group).collect()
+    }
 }

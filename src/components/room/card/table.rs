@@ -78,98 +78,53 @@ pub(crate) fn BooksTable(props: &BooksTableProps) -> Html {
         >
             <caption class="unseen">{ format!("Books that {} knows", props.holder_name) }</caption>
             { named_table_head(&headings) }
-            <tbody>{ for props.rows.iter().map(|row| origin_row(props, row)) }</tbody>
+            <tbody>{ for props.rows.iter().map(|row| book_row(props, row)) }</tbody>
         </table>
     }
 }
 
-/// The row for one origin's book.
-fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
-    let (class, version_prefix) = match row.state {
-        RowState::Missing => ("missing", ""),
-        RowState::Old => ("old", "old "),
-        RowState::Wrong => ("old", "false "),
-        RowState::JustLearnt => ("fresh", "new "),
-        RowState::Current => ("", ""),
-    };
-    let (title, version) = match &row.book {
-        // The node has dropped the row, and only knows that it had one.
-        Some((_, 0)) => ("forgotten".to_owned(), String::new()),
-        Some((title, version)) if title.chars().all(is_blank) => {
-            ("(blank)".to_owned(), format!("v{version}"))
-        }
-        Some((title, version)) => (title.to_string(), format!("v{version}")),
-        None => ("not heard yet".to_owned(), String::new()),
-    };
-    let version_label = if version.is_empty() {
-        String::new()
-    } else {
-        format!("{version_prefix}{version}")
-    };
-    let mut columns = props.columns.with_name(&row.person.name);
+/// The row for one origin's book: its name, port, title, and version or opinion.
+fn book_row(props: &BooksTableProps, row: &TableRow) -> Html {
+    let origin = &row.person;
+    let is_own = origin.id == props.holder;
+    let origin_name = name_with_left_mark(&origin.name, origin.has_left);
+    let title = shown_title(row);
+
+    let mut columns = props.columns.with_name(&origin.name);
     // A title does not shrink for the pencil.
-    let has_pencil =
-        row.person.id == props.holder && columns.of_own_row().title_scale(&title, "").is_none();
+    let has_pencil = is_own && columns.of_own_row().title_scale(&title, "").is_none();
     if has_pencil {
         columns = columns.of_own_row();
     }
+
+    // The note is the text of the last cell, which shares its width with the title.
     let opinion = row
         .seems
         .as_ref()
         .map(|seems| Opinion::beside(&title, seems, columns));
-    let note = match (&opinion, row.state) {
-        (Some(opinion), _) => opinion.text(),
-        _ if props.has_failure_detector => {
-            let word = without_opinion(props, row);
-            if columns.nearly_fits(&title, word) {
-                word
-            } else {
-                ""
-            }
-            .to_owned()
+    let note = match &opinion {
+        Some(opinion) => opinion.text(),
+        None if props.has_failure_detector => {
+            note_without_opinion(props, row, &title, columns).to_owned()
         }
-        (_, RowState::Current) if !columns.has_versions => String::new(),
-        _ if columns.fits(&title, &version_label) => version_label.clone(),
-        // Without its version, "false" would seem to be said of the title.
-        _ if row.is_too_new => "too new".to_owned(),
-        (_, RowState::Old | RowState::Wrong) => version_prefix.trim_end().to_owned(),
-        _ if columns.has_versions => version,
-        _ => String::new(),
+        None => version_note(row, &title, columns),
     };
-    let title_style = columns
-        .title_scale(&title, &note)
-        .map(|scale| format!("--title-scale: {scale:.2}"));
-    let name_style =
-        (columns.name > props.columns.name).then(|| format!("--names: {:.2}em", columns.name));
-    let style = [title_style, name_style]
-        .into_iter()
-        .flatten()
-        .reduce(|a, b| format!("{a}; {b}"));
+    let style = row_style(&title, &note, columns, props.columns);
 
-    let origin = &row.person;
-    let holder = props.holder;
-    let origin_name = name_with_left_mark(&origin.name, origin.has_left);
-
-    // Only the nodes in the room have colours; the book of another origin cannot be followed.
-    let can_follow = origin.id != holder && origin.colour.is_some();
-    let follow = Action::Room(RoomAction::Follow {
-        holder,
-        origin: origin.id,
-    });
     let class = classes!(
-        class,
+        state_class(row.state),
         origin.colour.map(colour_class),
-        (origin.id == holder).then_some("own"),
+        is_own.then_some("own"),
         row.is_followed.then_some("followed-row")
     );
     html! {
         <tr key={key_of(origin.id)} {style} {class}>
             <th scope="row" class="origin who" translate="no" title={origin_name.clone()}>{ origin_name }</th>
             <td class="port" translate="no">{ for origin.port }</td>
-            if let Some(status) = props.holder_status.filter(|_| origin.id == holder) {
+            if let Some(status) = props.holder_status.filter(|_| is_own) {
                 <OwnFavourite
                     dispatch={&props.dispatch}
-                    {holder}
+                    holder={props.holder}
                     holder_name={Rc::clone(&props.holder_name)}
                     {title}
                     {status}
@@ -177,21 +132,12 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
                     is_tab_stop={props.has_tab_stop}
                 />
             } else {
-                <td
-                    class={classes!("title", can_follow.then_some("follows"))}
-                    title={if can_follow { format!("{title}: click to follow it") } else { title.clone() }}
-                    translate={row.book.is_some().then_some("no")}
-                    onclick={can_follow.then(|| send_on_first_click(&props.dispatch, follow))}
-                >
-                    { title }
-                </td>
+                { title_cell(props, row, title) }
             }
             if props.has_failure_detector {
                 { opinion_cell(opinion.as_ref(), &note) }
             } else {
-                <td class="version" title={version_label.clone()}>
-                    if note.is_empty() { <span class="unseen">{ version_label }</span> } else { { note } }
-                </td>
+                { version_cell(row, note) }
             }
             if props.has_why_buttons {
                 <td class="ask">{ why_button(props, row) }</td>
@@ -200,14 +146,130 @@ fn origin_row(props: &BooksTableProps, row: &TableRow) -> Html {
     }
 }
 
-/// Returns why the holder's failure detector has no opinion on a row.
-fn without_opinion(props: &BooksTableProps, row: &TableRow) -> &'static str {
-    if props.holder_status == Some(Status::Dead) {
+fn state_class(state: RowState) -> &'static str {
+    match state {
+        RowState::Missing => "missing",
+        RowState::Old | RowState::Wrong => "old",
+        RowState::JustLearnt => "fresh",
+        RowState::Current => "",
+    }
+}
+
+/// Returns a row's title, or the words that stand in its place.
+fn shown_title(row: &TableRow) -> String {
+    match &row.book {
+        // The node has dropped the row, and only knows that it had one.
+        Some((_, 0)) => "forgotten".to_owned(),
+        Some((title, _)) if title.chars().all(is_blank) => "(blank)".to_owned(),
+        Some((title, _)) => title.to_string(),
+        None => "not heard yet".to_owned(),
+    }
+}
+
+/// Returns a row's version, like `v2`; empty if the row has no book.
+fn short_version(row: &TableRow) -> String {
+    match &row.book {
+        Some((_, 0)) | None => String::new(),
+        Some((_, version)) => format!("v{version}"),
+    }
+}
+
+/// Returns a row's version with its state, like `old v2`; empty if the row has no book.
+fn full_version(row: &TableRow) -> String {
+    let version = short_version(row);
+    match row.state {
+        _ if version.is_empty() => version,
+        RowState::Old => format!("old {version}"),
+        RowState::Wrong => format!("false {version}"),
+        RowState::JustLearnt => format!("new {version}"),
+        RowState::Missing | RowState::Current => version,
+    }
+}
+
+/// Returns as much of a row's version and state as fits beside its title.
+fn version_note(row: &TableRow, title: &str, columns: TableColumns) -> String {
+    if row.state == RowState::Current && !columns.has_versions {
+        return String::new();
+    }
+    let full_version = full_version(row);
+    if columns.fits(title, &full_version) {
+        return full_version;
+    }
+    match row.state {
+        // Without its version, "false" would seem to be said of the title.
+        _ if row.is_too_new => "too new".to_owned(),
+        RowState::Old => "old".to_owned(),
+        RowState::Wrong => "false".to_owned(),
+        _ if columns.has_versions => short_version(row),
+        _ => String::new(),
+    }
+}
+
+/// Returns the style of a row whose title needs smaller letters, or whose name needs a wider column than the table's.
+fn row_style(
+    title: &str,
+    note: &str,
+    columns: TableColumns,
+    table_columns: TableColumns,
+) -> Option<String> {
+    let mut properties = Vec::new();
+    if let Some(scale) = columns.title_scale(title, note) {
+        properties.push(format!("--title-scale: {scale:.2}"));
+    }
+    if columns.name > table_columns.name {
+        properties.push(format!("--names: {:.2}em", columns.name));
+    }
+    (!properties.is_empty()).then(|| properties.join("; "))
+}
+
+/// The cell with a title that cannot be edited. A click on another node's book follows it.
+fn title_cell(props: &BooksTableProps, row: &TableRow, title: String) -> Html {
+    // Only the nodes in the room have colours; the book of another origin cannot be followed.
+    let can_follow = row.person.id != props.holder && row.person.colour.is_some();
+    let follow = Action::Room(RoomAction::Follow {
+        holder: props.holder,
+        origin: row.person.id,
+    });
+    html! {
+        <td
+            class={classes!("title", can_follow.then_some("follows"))}
+            title={if can_follow { format!("{title}: click to follow it") } else { title.clone() }}
+            translate={row.book.is_some().then_some("no")}
+            onclick={can_follow.then(|| send_on_first_click(&props.dispatch, follow))}
+        >
+            { title }
+        </td>
+    }
+}
+
+/// The cell with a row's version. Where no `note` is shown, screen readers still get the version.
+fn version_cell(row: &TableRow, note: String) -> Html {
+    let full_version = full_version(row);
+    html! {
+        <td class="version" title={full_version.clone()}>
+            if note.is_empty() { <span class="unseen">{ full_version }</span> } else { { note } }
+        </td>
+    }
+}
+
+/// Returns the word that says why the holder's failure detector has no opinion on a row; empty if it does not fit beside the title.
+fn note_without_opinion(
+    props: &BooksTableProps,
+    row: &TableRow,
+    title: &str,
+    columns: TableColumns,
+) -> &'static str {
+    let word = if props.holder_status == Some(Status::Dead) {
         ""
     } else if row.person.id == props.holder {
         "itself"
     } else {
         "unknown"
+    };
+    if columns.nearly_fits(title, word) {
+        word
+    } else {
+        ""
     }
 }
 

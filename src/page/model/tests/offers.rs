@@ -342,7 +342,7 @@ fn of_nodes(model: &Model) -> Vec<Action> {
         .chain(nodes.last())
         .map(|node| node.id)
     {
-        let menu = Menu::of_person(&model.snapshot, node, features).expect("it is there");
+        let menu = Menu::of_person(&model.snapshot, node, &features).expect("it is there");
         actions.extend(
             menu.actions
                 .iter()

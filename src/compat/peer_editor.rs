@@ -1,11 +1,11 @@
-//! The peers of a node, with buttons that add and remove them.
+//! The released list of the peers of a node, with buttons that add and remove them.
 
 use std::rc::Rc;
 
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::card::name_with_left_mark;
+use crate::components::room::card::name_with_left_mark;
 use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::lucide::{self, icon};
