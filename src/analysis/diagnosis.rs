@@ -1,6 +1,13 @@
-//! The diagnosis: why nodes lack a rumor or a right answer, as typed causes with their nodes and evidence.
+//! The diagnosis: why some nodes lack a rumor or the right answer to the room's question.
 //!
-//! Caption, *Why not?*, terminal, grader and search put it into words. It reads the run only when it is asked.
+//! A diagnosis takes a run and the rumor or answer that is missing. It examines the links, the peers and the log, and returns typed causes,
+//! each with its nodes, its evidence and a remedy. It is computed only on request.
+//!
+//! `diagnosis/questions.rs` finds the obstacles that keep a room from the right answer. Where a path is open and a script still fails,
+//! `diagnosis/scripts.rs` looks for the cause in the log.
+//!
+//! `diagnosis/words.rs` has one sentence for each cause, so the caption, *Why not?*, the terminal, the grader and the search for bugs all
+//! describe a cause in the same words.
 
 use std::cmp::Reverse;
 use std::mem::discriminant;

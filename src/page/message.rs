@@ -1,4 +1,8 @@
-//! An opened message: its fields, what each meant to its receiver, what changed there, and who was told.
+//! An opened message: its fields, what each field meant to the receiver, what changed at the receiver, and which nodes it told.
+//!
+//! `history/runs/retracing.rs` replays the run to just before and just after the message's arrival. The modules in `page/message/` compare
+//! these two states. They read the rule that the receiver applied, and its replies, from the trail that the replay records
+//! (`simulation/trail.rs`).
 
 use std::rc::Rc;
 

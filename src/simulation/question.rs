@@ -1,6 +1,10 @@
-//! The room's question: each node's answer, the truth, and which nodes are right.
+//! The room's question, such as "who is alive?": each node's answer, the true answer, and which nodes are right.
 //!
-//! None of it affects the run.
+//! This module asks each node that is not dead for its answer, and compares the replies with the truth. A node that runs a script is asked
+//! through the script's `fn answer()`. `question/watch.rs` polls a script's answers ten times a simulated second, and
+//! `question/judgement.rs` distinguishes an answer that is only late from one that no delay can explain.
+//!
+//! The cards, the meter, the grader and the search for bugs all read the same polls. Polling never affects the run.
 
 use super::{NodeEntry, Simulation, Status};
 use crate::message::{Liveness, NodeId};

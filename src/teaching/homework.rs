@@ -1,4 +1,8 @@
-//! Homework: some built-in puzzles under a name, and the room that each student gets for each.
+//! Homework: some built-in puzzles under a name, and the room that each student gets for each puzzle.
+//!
+//! A puzzle can have several rooms, which differ in their links. Each room is one line of a file in `lessons/rooms/`, and
+//! `teaching/lesson/rooms.rs` inserts that line into the puzzle. This module picks a student's rooms. To mark the homework, in the page or
+//! in the terminal, `homework/marks.rs` replays the moves in the files that the students handed in.
 
 use unicode_normalization::UnicodeNormalization as _;
 

@@ -1,4 +1,11 @@
 //! How the page looks: the user's display settings, those of the system, and the title of the tab.
+//!
+//! This module computes the one scale that all font sizes of the page follow. `display/geometry/pane.rs` then arranges the cards,
+//! `display/geometry/card.rs` divides each card among its table, peers and log, and `display/geometry/table.rs` picks the table's columns.
+//! The style sheet receives these sizes as CSS custom properties.
+//!
+//! Layout code estimates the width of a text only with `width_of` in `display/geometry.rs`. The caption measures its own text in the
+//! browser instead (`components/widgets/fitted.rs`).
 
 use super::Model;
 use crate::page::action::{Display, Place, TEXT_SIZES, Theme};

@@ -1,4 +1,7 @@
-//! The comparison: a second run that follows the current one in time, and the differences between the two.
+//! The comparison: a second run that is kept at the same simulated time as the current one, and the differences between the two.
+//!
+//! While a book is followed, the comparison is shown as a race. `page/race.rs` reads from both runs how far that book has spread, and gives
+//! each run a title that says how it differs from the other. A lesson starts the second run with its line `# race:`.
 
 use std::rc::Rc;
 

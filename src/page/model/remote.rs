@@ -1,6 +1,10 @@
-//! Where a presentation remote stops: at results in the playground, and on the walk through a protocol in a plan.
+//! Decides where Page Down on a presentation clicker pauses: at results in the playground, and at a protocol's steps in a lecture.
 //!
-//! The walk has two halves, before the protocol's task and after it. Each shows a few steps of an exchange, and then the result.
+//! `page/story/results.rs` finds the next result by playing a copy of the run ahead. If the plan comes from a file,
+//! `teaching/lesson/lecture.rs` splits that file into its parts.
+//!
+//! The walk through a protocol has two halves, before the task of the protocol's scenario and after it. Each half shows a few steps of an
+//! exchange, and then the result.
 
 use super::Model;
 use crate::base::english::counted;

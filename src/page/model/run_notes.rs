@@ -1,4 +1,8 @@
-//! What a tab knows about its runs beyond their links, so that a reload, Back and *Undo* bring a run back as it was.
+//! Notes on a tab's runs that their links do not contain, so that a reload, Back and *Undo* bring a run back as it was.
+//!
+//! A link contains a run's commands and its current time. Everything else that the tab knows about the run, such as the open view or the
+//! step of the first-minute guide, is a note in the tab's storage. A reload and *Undo* find the note by the run's link. Back finds it by
+//! the number that the room has in the browser's history.
 
 use serde::{Deserialize, Serialize};
 

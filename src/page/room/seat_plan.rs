@@ -1,4 +1,8 @@
-//! The seats of a small room. They are chosen once, from the links that the room is about to have, so nobody moves while it plays.
+//! The seats of a small room: the positions of its nodes in the picture.
+//!
+//! The seats are chosen once, so that nobody moves while the room plays. This module plays a copy of the run ahead to learn which links the
+//! room is about to have. `display/layout/untangle.rs` searches for seats that suit those links, and the picture scales the result to its
+//! own size. A node that joins later gets a seat between the others.
 
 use std::rc::Rc;
 

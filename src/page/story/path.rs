@@ -1,6 +1,8 @@
-//! The path through a visitor's first minute: spread a favourite, block the next one, grow the room, and go on to the crowd.
+//! The guide through a visitor's first minute: spread a favourite, block the next one, grow the room, and go on to the crowd.
 //!
-//! The visitor may do anything in between. So a step is read off the run, and begins by repairing what it needs.
+//! The visitor may do anything between the steps. So the state of a step is read from the run, and a step begins by repairing the room, for
+//! example by ending its faults. `page/story/rehearsal.rs` finds the commands for that repair by trying them on a copy of the run. The
+//! page's model then applies those commands as if the visitor had typed them.
 
 use serde::{Deserialize, Serialize};
 

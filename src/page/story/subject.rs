@@ -1,4 +1,8 @@
-//! The room's subject, as the visitor's last action has set it. Caption, picture, legend, meter and the cards' lit row all read it.
+//! The room's subject: the book or question that the page follows, as the visitor's last action has set it.
+//!
+//! This module records the subject that each of the visitor's commands sets. If the subject is a book, `page/room/following.rs` reads from
+//! the run how far that book has spread. The caption, the picture, its legend, the meter and the highlighted row of each card all show this
+//! one subject.
 
 use crate::command::{Command, Target};
 use crate::display::news::News;

@@ -1,4 +1,7 @@
-//! The one reading of who can reach whom: the ways that news can take, and for each node what blocks the best of them.
+//! The paths that news can take, and for each node the obstacle on its best path. This is the one definition of who can reach whom.
+//!
+//! The links that exist now determine which obstacle is named as the cause. Whether a node is certain to stay cut off depends on more: on
+//! all the links that the protocols may still create, which they declare through `protocol/reach.rs`.
 //!
 //! Nodes are given by index, in order of creation.
 

@@ -1,4 +1,7 @@
 //! Repeats a call in a copy of its script that reports its lines, conditions and variables, and in which a condition can be reversed.
+//!
+//! The copy is an unoptimised syntax tree, to which `probes/instrumenter/tracing.rs` adds the probes that record these events. Rhai's tree
+//! does not say where an expression ends, so `protocol/script/tokens/extents.rs` finds that in the source text.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;

@@ -1,7 +1,14 @@
-//! Recognises idioms of JavaScript and Python, and says how to write them in Rhai. `foreign_idioms.txt` is the table, and describes its
-//! patterns.
+//! Recognises idioms of JavaScript and Python, and says how to write them in Rhai.
 //!
-//! Most sections are consulted only at the place of a mistake, so a script may use these words as names.
+//! `foreign_idioms.txt` is the table of idioms, and describes its own patterns. Most of its sections are consulted only at the place of an
+//! error, so a script may use these words as names.
+//!
+//! When a script has an error, the matching row of the table is stored in the error's `Diagnostic` until the error is shown.
+//! `foreign_idioms/guards.rs` decides whether the row's replacement is safe at that place in the script, and `foreign_idioms/advice.rs`
+//! computes the edits for the buttons *Apply* and *Apply all*.
+//!
+//! The log of a run enters its fingerprint. So a run logs only the part of an error's sentence that the fingerprint depends on, and the
+//! rest of the advice is only displayed.
 
 use std::sync::LazyLock;
 

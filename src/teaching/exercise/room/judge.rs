@@ -1,4 +1,8 @@
 //! Judges a room with a question: the answers have to be right, in time, and cost few enough messages.
+//!
+//! The answers are usually compared with the built-in truth. If the exercise has its own judge, a function that the teacher wrote, this
+//! module asks that judge instead, through `teaching/exercise/own_judge.rs`. The function receives a description of the room from
+//! `teaching/exercise/scene.rs`, and runs in a separate sandbox, `protocol/script/engine/judge.rs`.
 
 use super::{FailureKind, RoomFailure};
 use crate::analysis::diagnosis::is_long_ago;

@@ -1,4 +1,8 @@
-//! One play of a puzzle, from turn to turn and on to its outcome. The page and the check both play by it.
+//! One play of a puzzle: advances it from turn to turn, and judges whether it is won.
+//!
+//! The page (`page/lesson/puzzle.rs`) and the check of a puzzle (`solver.rs`) both play through this module, so they follow the same rules.
+//! The check tries every way to play, and then tries the solution that it found with other seeds. After a lost play, `review.rs` reads the
+//! reason from the log and from the trail of applied rules.
 
 use std::rc::Rc;
 

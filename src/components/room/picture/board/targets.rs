@@ -1,4 +1,8 @@
-//! The things of the picture on the screen: their outlines, and the one that a pointer means.
+//! The clickable things in the picture, such as people, links and messages: their outlines, and which of them a pointer is aimed at.
+//!
+//! After this module has found the clicked thing, `page/things/menu.rs` lists the thing's actions as data, and
+//! `components/room/action_panel.rs` shows them. The menu of a card uses the same panel. In a puzzle, the moves that the puzzle allows
+//! replace the usual actions.
 
 use yew::prelude::*;
 
