@@ -95,6 +95,28 @@ test("embed: it works in a small sandboxed frame", async ({ newPage, serve }) =>
   assert.ok(stage.width > width * 0.9 && stage.height >= height * 0.25, JSON.stringify(stage));
 });
 
+test("embed: the module runs a room from a site that is given by its path", async ({ newPage, serve }) => {
+  const module = readFileSync(new URL("../package/run.mjs", import.meta.url), "utf8");
+  const site = await serve([
+    {
+      match: /licenses\.txt$/,
+      body: "<!doctype html><title>x</title><link rel='icon' href='data:,' />",
+      headers: { "content-type": "text/html" },
+    },
+    { match: /boot\.js$/, body: module },
+  ]);
+  const page = await newPage({ site, path: null });
+  await page.goto(`${site.url}licenses.txt`);
+  const { pathname } = new URL(site.url);
+  for (const path of [pathname, pathname.slice(0, -1), "./", site.url]) {
+    const nodes = await page.evaluate(async (site) => {
+      const { run } = await import("./boot.js");
+      return (await run("new 12\nrun until converged", { site })).nodes;
+    }, path);
+    assert.equal(nodes, 12, path);
+  }
+});
+
 test("embed: a host page hears of the run and gives commands", async ({ newPage, serve }) => {
   const site = await serve();
   // A server of its own, which has these texts in place of two of the site's files: Chromium gives fulfilled routes no

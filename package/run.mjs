@@ -41,9 +41,18 @@ async function start(site) {
   return { ask, end: () => worker.terminate() };
 }
 
+/** Returns the URL of the site's folder. `site` may be relative to the page, or in Node.js to the working directory. */
+async function folderUrl(site) {
+  const base = isNode ? (await import("node:url")).pathToFileURL(`${process.cwd()}/`) : location.href;
+  const url = new URL(site, base);
+  // Without the last slash, the site's files would be sought beside the folder.
+  if (!url.pathname.endsWith("/") && !url.pathname.endsWith(".html")) url.pathname += "/";
+  return url;
+}
+
 /** Carries out commands, and returns the numbers of the run. Rejects with the line and the reason if a command fails. */
 export async function run(commands, { site = SITE } = {}) {
-  const { ask, end } = await start(new URL(site));
+  const { ask, end } = await start(await folderUrl(site));
   try {
     await ask(`run\n${commands}`);
     const { error, ...summary } = JSON.parse(await ask(0));
