@@ -157,6 +157,7 @@ impl Simulation {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::protocol::Dissemination;
     use crate::test_support::{latest_spread, played};
 
     fn told(protocol: &str, before: u32, after: u32) -> Simulation {
@@ -207,16 +208,13 @@ mod tests {
 
     #[test]
     fn every_protocol_that_spreads_books_has_a_time_until_all_have_heard() {
-        for protocol in [
-            "flooding",
-            "anti-entropy",
-            "anti-entropy pull",
-            "rumor pull",
-            "median-counter",
-            "scuttlebutt",
-            "crdt",
-            "mail",
-        ] {
+        let spreading = Dissemination::ALL
+            .iter()
+            .filter(|about| about.tells_favourites && !about.rides_along);
+        for protocol in spreading
+            .map(|about| about.name)
+            .chain(["anti-entropy pull", "rumor pull"])
+        {
             let run = told(&format!("{protocol} over everyone"), 0, 20);
             assert!(run.coverage().latency().is_some(), "{protocol}");
         }

@@ -20,9 +20,7 @@ impl App {
 
         html! {
             <div class="dock">
-                if layout.is_inspector_open {
-                    { self.view_inspector() }
-                }
+                if layout.is_inspector_open { { self.view_inspector() } }
                 if model.mode.has_transport() && layout.has_controls {
                     { self.view_transport(!has_strong_caption && layout.writing.is_none()) }
                 }
@@ -33,9 +31,7 @@ impl App {
                         shows_more={model.stage.shows_more}
                     />
                 }
-                if model.mode.has_command_bar() && layout.has_controls {
-                    { self.view_command_bar() }
-                }
+                if model.mode.has_command_bar() && layout.has_controls { { self.view_command_bar() } }
             </div>
         }
     }

@@ -71,9 +71,7 @@ impl App {
                     if model.shows_case() { { self.view_case() } } else { { stage(dispatch, &scene) } }
                     if layout.writing.is_some() { { self.view_written_node() } }
                 }
-                if let Some(at) = model.overlays.menu {
-                    <NodeMenu key={key_of(at.node)} {dispatch} {at} {snapshot} />
-                }
+                if let Some(at) = model.overlays.menu { <NodeMenu key={key_of(at.node)} {dispatch} {at} {snapshot} /> }
             </main>
         }
     }

@@ -328,11 +328,7 @@ fn room_buttons(
         }
     });
 
-    html! {
-        <div class="views" role="group" aria-label="Number of people in the picture">
-            { for size_buttons }
-        </div>
-    }
+    html! { <div class="views" role="group" aria-label="Number of people in the picture">{ for size_buttons }</div> }
 }
 
 /// The meanings of the colours in the picture.

@@ -141,14 +141,7 @@ fn results_table(dispatch: &Callback<Action>, comparison: &ProtocolComparison) -
         .enumerate()
         .map(|(index, candidate)| protocol_row(dispatch, index, candidate, comparison.cost(index)));
 
-    html! {
-        <div class="wide">
-            <table>
-                { column_headings() }
-                <tbody>{ for rows }</tbody>
-            </table>
-        </div>
-    }
+    html! { <div class="wide"><table>{ column_headings() }<tbody>{ for rows }</tbody></table></div> }
 }
 
 /// The head of the table: the protocol, and then the columns of [`metric_cells`].
@@ -165,16 +158,12 @@ fn column_headings() -> Html {
                     { "Half, 90%" }
                 </th>
                 <th scope="col" title="Residue: the nodes that never heard the rumor">{ "Never heard" }</th>
-                <th scope="col" title="All messages that were sent, with or without this news">
-                    { "Messages" }
-                </th>
+                <th scope="col" title="All messages that were sent, with or without this news">{ "Messages" }</th>
                 <th scope="col" title="Their size as JSON, without headers">{ "Bytes" }</th>
                 <th scope="col" title="The time after the news for which messages and bytes were counted">
                     { "Counted for" }
                 </th>
-                <th scope="col" title="Relative message redundancy (RMR): repeats per useful message">
-                    { "Repeats" }
-                </th>
+                <th scope="col" title="Relative message redundancy (RMR): repeats per useful message">{ "Repeats" }</th>
                 <th scope="col" title="Last delivery hop (LDH): the most links that a first copy crossed">
                     { "Hops" }
                 </th>

@@ -149,7 +149,9 @@ pub fn LinksPanel(props: &LinksPanelProps) -> Html {
         <>
             <p class="way">
                 { scope_select(&chosen_scope, scope, has_several_nodes) }
-                if scope.has_sender() { { node_select(nodes, "way-from", "From", sender_select, sender_port, &chosen_sender) } }
+                if scope.has_sender() {
+                    { node_select(nodes, "way-from", "From", sender_select, sender_port, &chosen_sender) }
+                }
                 { scope.arrow() }
                 if scope.has_recipient() {
                     { node_select(nodes, "way-to", "To", recipient_select, recipient_port, &chosen_recipient) }
@@ -188,9 +190,7 @@ fn scope_select(
     html! {
         <label>
             <span class="unseen">{ "Links" }</span>
-            <select id="fault-scope" onchange={on_scope} disabled={!has_several_nodes}>
-                { for scope_options }
-            </select>
+            <select id="fault-scope" onchange={on_scope} disabled={!has_several_nodes}>{ for scope_options }</select>
         </label>
     }
 }
@@ -242,7 +242,11 @@ fn setting_fields(props: &LinksPanelProps, scope: LinkScope, scope_suffix: &str)
 
     html! {
         <div>
-            <LossFields {dispatch} scope_suffix={scope_suffix.to_owned()} value={known_value_or(props, scope, "loss", "0%")} />
+            <LossFields
+                {dispatch}
+                scope_suffix={scope_suffix.to_owned()}
+                value={known_value_or(props, scope, "loss", "0%")}
+            />
             <DuplicateSlider
                 {dispatch}
                 scope_suffix={scope_suffix.to_owned()}

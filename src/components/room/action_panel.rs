@@ -168,10 +168,7 @@ fn action_button(
     };
 
     html! {
-        <button type="button" class="quiet" {title} {onclick}>
-            { icon(icon_path(action.icon)) }
-            { &action.label }
-        </button>
+        <button type="button" class="quiet" {title} {onclick}>{ icon(icon_path(action.icon)) }{ &action.label }</button>
     }
 }
 

@@ -391,7 +391,9 @@ impl CardBuilder<'_> {
 
 /// An empty element that is as high as this many cards.
 fn spacer(card_count: usize, columns: usize) -> Html {
-    html! { <li class="unlisted" aria-hidden="true" style={format!("grid-row: span {}", card_count.div_ceil(columns))} /> }
+    html! {
+        <li class="unlisted" aria-hidden="true" style={format!("grid-row: span {}", card_count.div_ceil(columns))} />
+    }
 }
 
 /// Returns the handler by which an arrow key goes to the neighbouring card in a grid.

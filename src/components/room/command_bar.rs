@@ -209,7 +209,12 @@ fn echo_line(props: &CommandBarProps) -> Html {
             if !props.completions.is_empty() {
                 <span class="completions" aria-hidden="true">{ props.completions.join("  ") }</span>
             }
-            <pre id="echo" class={classes!("echo", echo_class(&props.echo))}>{ echo_content(&props.echo) }</pre>
+            <pre
+                id="echo"
+                class={classes!("echo", echo_class(&props.echo))}
+            >
+                { echo_content(&props.echo) }
+            </pre>
         </div>
     }
 }

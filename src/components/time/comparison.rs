@@ -71,9 +71,7 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
         >
             if !error.is_empty() { <p id="compare-refused" class="refused">{ error }</p> }
             { both_sides(props, &playground, race) }
-            if props.other.is_some() {
-                { differences(props, &playground, race) }
-            }
+            if props.other.is_some() { { differences(props, &playground, race) } }
         </div>
     }
 }

@@ -331,9 +331,7 @@ impl Component for InteractivePicture {
                     if room.is_puzzle_waiting { { self.waiting_things(ctx) } }
                     <canvas class="messages layer" ref={self.messages_canvas.clone()} aria-hidden="true" />
                     if has_nodes_on_canvas || self.node_layout.has_rings() { { self.name_layer(picture_props, size) } }
-                    if let Some(exchange) = exchange {
-                        { self.exchange_layer(ctx, exchange) }
-                    }
+                    if let Some(exchange) = exchange { { self.exchange_layer(ctx, exchange) } }
                     // Pills have it among their notes.
                     if room.countdown.is_some() && self.screen_seating.pills.is_none() && exchange.is_none() {
                         { for following::countdown_label(room, &self.screen_seating, size, picture_props.text, &names()) }

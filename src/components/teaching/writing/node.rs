@@ -91,12 +91,8 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     if !values.is_empty() { { foldable_variables(node, values, card.has_books, &shows_long_values) } }
                     if let Some(why_answer) = &props.why_answer { { answer_section(dispatch, why_answer) } }
                     <>{ for tables.iter().map(map_table) }</>
-                    if let Some((title, version)) = &card.overwritten_favourite {
-                        { overwritten_note(title, *version) }
-                    }
-                    if card.has_books {
-                        { known_books(dispatch, node, &card) }
-                    }
+                    if let Some((title, version)) = &card.overwritten_favourite { { overwritten_note(title, *version) } }
+                    if card.has_books { { known_books(dispatch, node, &card) } }
                 }
             </div>
         </section>
@@ -162,7 +158,12 @@ fn top_bar(
 fn tab_button(label: &'static str, tab: NodeTab, current_tab: &UseStateHandle<NodeTab>) -> Html {
     let is_open = **current_tab == tab;
     html! {
-        <button type="button" class="segment" aria-pressed={is_open.to_string()} onclick={store_on_click(current_tab, tab)}>
+        <button
+            type="button"
+            class="segment"
+            aria-pressed={is_open.to_string()}
+            onclick={store_on_click(current_tab, tab)}
+        >
             { label }
         </button>
     }
