@@ -238,7 +238,7 @@ impl Node {
             return;
         }
 
-        // Unless the protocol has made a report of its own.
+        // The log needs a line for this arrival, unless the protocol has reported it as heard, answered or introduced.
         if !cx.is_reported {
             step.out.push(Output::Report(Report::Read));
         }

@@ -74,7 +74,7 @@ pub use crate::compat::renamed::simulation::*;
 /// The number of ports in ranges of a command that cost a unit of work.
 const PORTS_PER_UNIT: u64 = 64;
 
-/// The number of events, or of steps of a command, between two calls of [`keep_headroom`](crate::base::heap::keep_headroom).
+/// The number of events, or of steps of a command, between two calls of [`keep_heap_headroom`](crate::base::heap::keep_heap_headroom).
 const STEPS_PER_HEADROOM: u64 = 1_024;
 
 /// The state of a node.
@@ -208,7 +208,7 @@ pub struct Simulation {
     events_of_instant: u64,
     /// Whether time has passed since the last step. Then the clock may be later than the last event, and void timers
     /// may have been removed.
-    has_passed: bool,
+    has_time_passed_since_step: bool,
     /// Reused between events, which avoids allocations.
     outputs: Outbox,
     /// The rules that were applied, if this is a replay that asks for them.
@@ -292,7 +292,7 @@ impl Simulation {
             is_recounting: false,
             work: 0,
             events_of_instant: 0,
-            has_passed: false,
+            has_time_passed_since_step: false,
             outputs: Outbox::default(),
             trail: None,
         }
@@ -467,18 +467,18 @@ impl Simulation {
         if instant > self.now() {
             self.events_of_instant = 0;
         }
-        self.has_passed = true;
+        self.has_time_passed_since_step = true;
         self.network.advance_past(instant);
-        self.watch_answers();
+        self.poll_answers_if_due();
     }
 
     /// Moves the clock to an instant before which no event is due.
     fn pass_to(&mut self, instant: SimTime) {
         if instant > self.now() {
             self.events_of_instant = 0;
-            self.has_passed = true;
+            self.has_time_passed_since_step = true;
             self.network.advance_to(instant);
-            self.watch_answers();
+            self.poll_answers_if_due();
         }
     }
 
@@ -568,7 +568,7 @@ impl Simulation {
         self.commands_bytes += given.recorded_bytes();
         Rc::make_mut(&mut self.commands).push(given);
         Rc::make_mut(&mut self.given_after).push(self.events);
-        self.has_passed = false;
+        self.has_time_passed_since_step = false;
     }
 }
 

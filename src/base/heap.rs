@@ -37,7 +37,7 @@ pub(crate) fn unshare<T: Clone>(shared: &mut Rc<T>) -> &mut T {
 
 /// Makes sure that the allocator has a few free megabytes. In WebAssembly it otherwise grows the memory by 64 kB at a time, and each
 /// time the browser may collect garbage.
-pub(crate) fn keep_headroom() {
+pub(crate) fn keep_heap_headroom() {
     if cfg!(target_arch = "wasm32") {
         let mut block = Vec::<u8>::new();
         // Nothing depends on success.

@@ -142,7 +142,7 @@ fn why_stranger(line: &str, names: &[&str]) -> Option<String> {
 
 /// A title without quotes that `;` seems to cut.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct CutTitle {
+pub(crate) struct SplitTitle {
     /// The number of its line.
     pub(crate) line: usize,
     pub(crate) advice: String,
@@ -151,7 +151,7 @@ pub(crate) struct CutTitle {
 }
 
 /// Returns the cut titles of a text. `is_prompt_word` recognises the words of a prompt that are no commands.
-pub(crate) fn cut_titles(text: &str, is_prompt_word: impl Fn(&str) -> bool) -> Vec<CutTitle> {
+pub(crate) fn cut_titles(text: &str, is_prompt_word: impl Fn(&str) -> bool) -> Vec<SplitTitle> {
     let ends_title = |text: &str| {
         let word = text.split_whitespace().next().unwrap_or("#");
         word.starts_with('#')
@@ -175,7 +175,7 @@ pub(crate) fn cut_titles(text: &str, is_prompt_word: impl Fn(&str) -> bool) -> V
             typed.strip_suffix(&title)?,
             &format!("{title}; {}", rest.join("; ")),
         );
-        Some(CutTitle {
+        Some(SplitTitle {
             line: pieces[0].line,
             advice: format!(
                 "a semicolon ends a command; if it belongs to the title, write {whole}"

@@ -299,16 +299,17 @@ impl Session {
         self.finish_command("Finishing the command".to_owned());
     }
 
-    /// Starts finishing the command in progress, if there is one and nothing else will finish it first:
-    /// the user never stays in the middle of a command.
-    fn finish_command(&mut self, what: String) {
+    /// Makes sure that a command that is half done gets finished, because the user must never see the middle of a command. Time that
+    /// passes finishes it anyway; otherwise this starts a seek, which shows `progress_label` while it runs.
+    fn finish_command(&mut self, progress_label: String) {
         if !self.run().is_amid_command() || self.is_moving() {
             return;
         }
         if self.asks() {
+            // A seek is waiting for the user's consent to go on. A new seek would replace it, so finish the command at once.
             self.history.advance_command(u64::MAX);
         } else {
-            self.start_seek(SeekGoal::Command, what, self.run().now());
+            self.start_seek(SeekGoal::Command, progress_label, self.run().now());
         }
     }
 

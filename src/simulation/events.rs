@@ -5,7 +5,7 @@ use super::trail::Trigger;
 use super::{
     Cause, FaultSet, Goal, NodeEntry, RunMode, STEPS_PER_HEADROOM, Simulation, traffic_of,
 };
-use crate::base::heap::{keep_headroom, unshare};
+use crate::base::heap::{keep_heap_headroom, unshare};
 use crate::base::ratio::ClockDrift;
 use crate::base::time::{SimTime, Span};
 use crate::command::Lie;
@@ -65,7 +65,8 @@ impl Simulation {
         deadline: SimTime,
         enough: u64,
     ) -> bool {
-        // The short cut stops at the first event that is not plain. That one event then takes the usual way.
+        // The fast path returns `true` once a goal is reached or the work is enough. Otherwise it has stopped at an event that it
+        // cannot handle, which `process_next` then takes.
         while !self.process_fast_events(goals, deadline, enough) {
             if !self.process_next(deadline) {
                 return false;
@@ -91,11 +92,13 @@ impl Simulation {
                 return false;
             };
             sample_traffic(&mut self.traffic, &self.network, fault_at);
+            // Clear the idle timers before the fault. Then move the clock to its instant, whose other events stay queued.
             self.network.advance_past(network_deadline);
             self.network.advance_to(fault_at);
         }
 
-        self.watch_answers();
+        // A poll sees the new time, but not yet the effect of this event.
+        self.poll_answers_if_due();
         self.begin_event(before);
         match &event {
             Some(event) => self.process(event),
@@ -123,10 +126,11 @@ impl Simulation {
             });
         self.events += 1;
         if self.events.is_multiple_of(STEPS_PER_HEADROOM) {
-            keep_headroom();
+            // Grows the memory of WebAssembly in advance, now and then.
+            keep_heap_headroom();
         }
         self.work += 1;
-        self.has_passed = false;
+        self.has_time_passed_since_step = false;
     }
 
     /// Updates what an event may have changed.

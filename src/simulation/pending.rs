@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use super::work::NODE_COST;
 use super::{Cause, STEPS_PER_HEADROOM, Simulation};
-use crate::base::heap::keep_headroom;
+use crate::base::heap::keep_heap_headroom;
 use crate::base::rng::{Purpose, Stream};
 use crate::command::Command;
 use crate::message::{Kind, Message, NodeId, Packet};
@@ -145,7 +145,7 @@ impl Simulation {
             if count as u64 > STEPS_PER_HEADROOM
                 && (*done as u64).is_multiple_of(STEPS_PER_HEADROOM)
             {
-                keep_headroom();
+                keep_heap_headroom();
             }
             self.perform_step(steps, *done);
             *done += 1;

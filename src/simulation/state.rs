@@ -66,7 +66,7 @@ impl Simulation {
     /// steps.
     #[must_use]
     pub fn is_at_last_step(&self) -> bool {
-        !self.has_passed && !self.is_amid_command()
+        !self.has_time_passed_since_step && !self.is_amid_command()
     }
 
     /// Returns the memory in bytes of a snapshot without its messages in flight. Data shared with `other` is not

@@ -10,7 +10,7 @@ use super::run::{about_broken, about_caveat, about_mistake, about_warning};
 use crate::base::text::{printable, quoted};
 use crate::base::time::SimTime;
 use crate::command::{
-    Command, CutTitle, Moment, Parsed, Piece, Statement, Until, Vocabulary, cut_titles, help,
+    Command, Moment, Parsed, Piece, SplitTitle, Statement, Until, Vocabulary, cut_titles, help,
     parse, statements,
 };
 use crate::display::caption::{YOU, paused_caption};
@@ -167,7 +167,7 @@ impl InteractiveRun {
     /// The same advice, if a line is refused.
     pub(super) fn weigh_cuts<'a>(
         &self,
-        cuts: impl IntoIterator<Item = &'a CutTitle>,
+        cuts: impl IntoIterator<Item = &'a SplitTitle>,
     ) -> Result<(), String> {
         for cut in cuts {
             if cut.is_refused {

@@ -93,7 +93,7 @@ pub(crate) struct TableRow {
     pub book: Option<(Rc<str>, u64)>,
     pub state: RowState,
     /// It is wrong only by its version: the title is the person's favourite.
-    pub is_too_new: bool,
+    pub has_only_wrong_version: bool,
     /// The followed book is this person's.
     pub is_followed: bool,
     /// What the node's failure detector thinks of the person.
@@ -207,7 +207,8 @@ impl CardView {
         }
     }
 
-    /// Adds what a snapshot does not have: beliefs, the answer, and the roles of peers.
+    /// Adds what a snapshot does not have: the failure detector's opinions, the answer, the facts and the roles of peers. In a room
+    /// without books, it also removes the empty rows of the table.
     fn complete(
         &mut self,
         run: &Simulation,
@@ -217,7 +218,7 @@ impl CardView {
     ) {
         for row in Rc::make_mut(&mut self.table) {
             row.seems = Seems::of(run, node, row.person.id);
-            row.is_too_new = row.state == RowState::Wrong && has_true_title(run, row);
+            row.has_only_wrong_version = row.state == RowState::Wrong && has_true_title(run, row);
         }
         self.has_books = run.tells_favourites();
         self.keeps_watch = node.membership().members().is_some();
@@ -229,7 +230,7 @@ impl CardView {
         } else {
             Rc::make_mut(&mut self.table).retain(|row| row.book.is_some());
         }
-        // A table that is whole says the same.
+        // In such a room the table is cut short, so the line of peers lists who seems suspect, dead and alive.
         if self.keeps_watch && room.len() > WHOLE_TABLES_MAX {
             groups.splice(..0, self.opinions());
         }
@@ -366,7 +367,7 @@ impl TableRow {
             person,
             book: book.map(|book| (Rc::clone(&book.title), book.version)),
             state: book.map_or(RowState::Missing, |book| RowState::of(book, fresh_since)),
-            is_too_new: false,
+            has_only_wrong_version: false,
             is_followed: false,
             seems: None,
         }

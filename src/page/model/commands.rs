@@ -9,7 +9,7 @@ use crate::base::english::plural;
 use crate::base::text::printable;
 use crate::base::time::{SimTime, tenths};
 use crate::command::{
-    Command, Completion, CutTitle, Moment, NodeRef, ParseError, Parsed, Statement, Target, Until,
+    Command, Completion, Moment, NodeRef, ParseError, Parsed, SplitTitle, Statement, Target, Until,
     UsualLine, complete, cut_titles, parse, statements,
 };
 use crate::display::geometry::FULL_CARDS_MAX;
@@ -26,7 +26,7 @@ use crate::page::story::rehearsal::ttl_after_growing;
 const HISTORY_MAX: usize = 200;
 
 /// Returns the first title of a text that `;` cuts.
-fn cut_title(text: &str) -> Option<CutTitle> {
+fn title_split_by_semicolon(text: &str) -> Option<SplitTitle> {
     cut_titles(text, |word| TimeWord::of(word).is_some())
         .into_iter()
         .next()
@@ -109,12 +109,14 @@ impl Model {
 
     /// Gives several commands in order; those after a `run` wait until it is over.
     pub(super) fn apply_all(&mut self, text: &str) {
-        let cut = cut_title(text);
-        if let Some(CutTitle {
+        // A semicolon may belong to a book's title that has no quotation marks. If the words after it are no command, the line is
+        // refused. Otherwise the commands are given, with a note.
+        let split_title = title_split_by_semicolon(text);
+        if let Some(SplitTitle {
             advice,
             is_refused: true,
             ..
-        }) = cut
+        }) = split_title
         {
             self.bar.history.push(text.to_owned());
             self.bar.at = self.bar.history.len();
@@ -136,7 +138,9 @@ impl Model {
             None => self.apply(text),
         }
         self.apply_next();
-        self.texts.notes.extend(cut.map(|cut| cut.advice));
+        self.texts
+            .notes
+            .extend(split_title.map(|title| title.advice));
     }
 
     /// Gives the waiting commands up to one that lets time pass; an error drops the rest.
@@ -333,7 +337,7 @@ impl Model {
 
     /// Describes the effect of a line without running it.
     pub(super) fn preview_line(&self, text: &str) -> Echo {
-        if let Some(cut) = cut_title(text) {
+        if let Some(cut) = title_split_by_semicolon(text) {
             return trouble(cut.advice);
         }
         let count = statements(text)

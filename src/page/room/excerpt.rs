@@ -152,7 +152,7 @@ mod tests {
     /// Returns the excerpt of a table with a letter for each row: current, new, old, missing, false, suspected, or x for a stranger.
     fn excerpt(states: &str, holder: u32, shared: [u32; 4]) -> (Vec<u32>, String) {
         let row = |(id, state)| TableRow {
-            is_too_new: false,
+            has_only_wrong_version: false,
             is_followed: false,
             person: Person {
                 colour: (state != 'x').then_some(0),

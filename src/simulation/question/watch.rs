@@ -141,7 +141,7 @@ impl Simulation {
 
     /// Takes the polls that are due. The clock has moved, and no node has acted since.
     #[inline(always)]
-    pub(in crate::simulation) fn watch_answers(&mut self) {
+    pub(in crate::simulation) fn poll_answers_if_due(&mut self) {
         if self.watch.next_at <= self.now() {
             self.take_due_polls();
         }

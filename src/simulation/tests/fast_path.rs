@@ -58,7 +58,7 @@ fn compare(room: &str, (trouble, end): (&str, &str), each: Span) {
             if is_over {
                 usual.pass(deadline);
             }
-            let place = |run: &Simulation| (run.work, run.moment(), run.has_passed);
+            let place = |run: &Simulation| (run.work, run.moment(), run.has_time_passed_since_step);
             for short in &mut *shorts {
                 let ran = short.run_at_most(work, deadline);
                 assert_eq!(

@@ -95,9 +95,13 @@ fn a_row_is_just_learnt_then_current_then_old() {
 
 #[test]
 fn a_forged_version_of_the_true_title_is_too_new() {
-    let is_too_new =
-        |title| card(&format!("{LINE}\n{}", hand("a", 9, title)), 82).table[1].is_too_new;
-    assert_eq!(["Dune", "Forgery"].map(is_too_new), [true, false]);
+    let has_only_wrong_version = |title| {
+        card(&format!("{LINE}\n{}", hand("a", 9, title)), 82).table[1].has_only_wrong_version
+    };
+    assert_eq!(
+        ["Dune", "Forgery"].map(has_only_wrong_version),
+        [true, false]
+    );
 }
 
 #[test]
