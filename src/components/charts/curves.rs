@@ -161,14 +161,15 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
                     if curves.alarms.is_some() { { time_chart(Chart::Alarms, SHORT_CHART_PX) } }
                     if curves.aftermath.is_some() { { time_chart(Chart::Aftermath, TALL_CHART_PX) } }
                     if spreads_books { { time_chart(Chart::Share, TALL_CHART_PX) } }
-                    if !is_about_answers { { time_chart(Chart::Messages, SHORT_CHART_PX) } }
+                    // That chart sorts messages by their books. Without books, the load takes its place.
+                    if is_about_answers { { node_chart(Chart::Load) } } else { { time_chart(Chart::Messages, SHORT_CHART_PX) } }
                     if !curves.costs.is_empty() { { time_chart(Chart::Costs, SHORT_CHART_PX) } }
                 </div>
                 <div class="charts-side">
                     if let Some(theory_note) = theory_note { <p class="why-theory">{ theory_note }</p> }
                     if !curves.accusers.nodes.is_empty() { { node_chart(Chart::Accusers) } }
                     if !curves.known_by.nodes.is_empty() { { node_chart(Chart::InDegree) } }
-                    { node_chart(Chart::Load) }
+                    if !is_about_answers { { node_chart(Chart::Load) } }
                     if let Some(measures) = curves.measures.filter(|_| spreads_books) {
                         <figure class="chart">
                             <figcaption><h2>{ "Measures" }</h2></figcaption>
