@@ -328,6 +328,18 @@ pub const GLOSSARY: &[GlossaryEntry] = &[
             steps, and teachers can add exercises of their own.",
         slug: Some("the-exercise"),
     },
+    GlossaryEntry {
+        word: "Gossip",
+        meaning: "In a gossip protocol, each node regularly tells a few other nodes what it knows, and they do the same. So news reaches \
+            everyone although no node is in charge, and although some nodes crash and some messages are lost.",
+        slug: Some("fifty-people"),
+    },
+    GlossaryEntry {
+        word: "Eventual consistency",
+        meaning: "Nodes are eventually consistent if they all come to agree once the changes stop and their messages get through. \
+            Until then, two nodes can give different answers, and neither knows which is out of date.",
+        slug: Some("a-rumor-at-a-wall"),
+    },
 ];
 
 #[cfg(test)]

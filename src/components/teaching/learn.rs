@@ -89,6 +89,7 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
                 <div class="learn-actions">
                     <PrintControls series={Series::default()} />
                     { button(dispatch, "", "Open a file…", Action::AskForFile) }
+                    { manual_link("manual-gossip.html", "How gossip works") }
                     { manual_link("manual-teachers.html", "For teachers") }
                     { for resume_button }
                 </div>

@@ -10,6 +10,7 @@ pub(crate) mod browser;
 mod captions;
 mod figures;
 mod first_minute;
+mod gossip_page;
 mod keys;
 mod lessons;
 mod navigation;
