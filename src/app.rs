@@ -118,7 +118,7 @@ impl Component for App {
 }
 
 impl App {
-    /// Takes a message from the browser, and returns the event for the model if there is one.
+    /// Turns a message from the browser into an event for the model, if there is one. A chosen file only starts to be read.
     fn take_message(&mut self, ctx: &Context<Self>, msg: Msg) -> Option<Event> {
         match msg {
             Msg::Act(action) => Some(Event::Act(action)),
@@ -135,13 +135,14 @@ impl App {
             },
             Msg::Read(name, bytes) => Some(Event::Read(name, bytes)),
             Msg::Saved(name, outcome) => Some(Event::Saved(name, outcome)),
-            Msg::Copied(is_done) => Some(Event::Copied(is_done)),
+            Msg::Copied(is_copied) => Some(Event::Copied(is_copied)),
             Msg::Address(hash) => Some(Event::Address(hash)),
             Msg::Settle => Some(Event::Settle),
         }
     }
 
-    /// Carries out the model's effects, and brings the browser in line with its state.
+    /// Carries out the model's effects, and brings the browser in line with its state: workers, the next frame and the busy mark, and
+    /// if the model `has_changed` also the title and the question before leaving.
     fn follow_model(&mut self, ctx: &Context<Self>, has_changed: bool) {
         for effect in self.model.take_effects() {
             self.carry_out(ctx, effect);
@@ -214,8 +215,8 @@ impl App {
                     link.send_message(Msg::Saved(name, outcome));
                 });
             }
-            Effect::Copy(text) => browser::copy(&text, move |is_done| {
-                link.send_message(Msg::Copied(is_done));
+            Effect::Copy(text) => browser::copy(&text, move |is_copied| {
+                link.send_message(Msg::Copied(is_copied));
             }),
             Effect::AskForFile => browser::click("open-file"),
             Effect::LoadEditor => browser::load_editor(),
@@ -228,7 +229,8 @@ impl App {
         }
     }
 
-    /// Returns the action of a key press, and keeps the key from the browser if it has one.
+    /// Returns the action of a key press, and then prevents the browser's default. A key that starts a command moves the focus to the
+    /// command bar instead, if it can.
     fn take_key(&self, event: &KeyboardEvent) -> Option<Action> {
         let action = match self.model.key(&browser::key_press(event))? {
             KeyMeaning::Act(action) => action,

@@ -83,7 +83,7 @@ impl Journal {
         event_kind.is_about_failures() && !is_founder
     }
 
-    /// Adds an entry and returns its number; `None` if it is not kept.
+    /// Adds an entry, and drops old ones beyond the bound. Returns its number; `None` if a brief journal leaves it out.
     pub fn add(&mut self, entry: Entry) -> Option<u64> {
         if !self.keeps(entry.at, &entry.what) {
             return None;

@@ -57,7 +57,7 @@ struct Seek {
     /// The goal that the script makes a further mistake, if that ends it.
     mistake: Goal,
     /// A description, as the beginning of a sentence.
-    what: String,
+    progress_label: String,
     /// The message for when it is done; `None` for the default.
     done: Option<String>,
     /// The simulated time at which it started, and the one at which it is done or gives up.
@@ -126,6 +126,7 @@ impl Session {
         Self::of_script(script, None)
     }
 
+    /// Returns a scenario file at its first instant, with its room set up. A given `seed` replaces the file's own.
     fn of_script(script: ScenarioFile, seed: Option<Seed>) -> Result<Self, String> {
         let begun = script.begin(seed, &[]).and_then(|mut room| {
             room.set_up()?;
@@ -135,6 +136,7 @@ impl Session {
         Ok(Self::new(begun, script.title, script.story))
     }
 
+    /// Returns a session with one run, no notes and no seek.
     fn new(live: ScheduledRun, title: String, story: Vec<String>) -> Self {
         Self {
             history: History::new(live),
@@ -158,12 +160,12 @@ impl Session {
             ..Self::new(opened.beginning, opened.title, opened.story)
         };
         if let Some(moment) = opened.moment {
-            let what = format!("Running {} to {moment}", session.title);
+            let progress_label = format!("Running {} to {moment}", session.title);
             let notes = session.notes.join("; ");
             let done = (!notes.is_empty()).then(|| format!("{}: {notes}", session.title));
             let goal = SeekGoal::Condition(StopCondition::At(moment));
-            let seek = session.start_seek(goal, what, moment.at);
-            // Merely showing a moment has not cost anything yet.
+            let seek = session.start_seek(goal, progress_label, moment.at);
+            // At least 1, because a seek with no work left would ask the user before it has begun.
             seek.work_left = opened.patience.max(1);
             seek.given = opened.given;
             seek.failures_left = FAILURES_SKIPPED_MAX;
@@ -202,13 +204,13 @@ impl Session {
     #[must_use]
     pub fn progress(&self) -> Option<(&str, Option<u64>)> {
         let seek = self.seek.as_ref()?;
-        let (from, by) = seek.span;
-        let whole = by.since(from).as_micros();
+        let (from, deadline) = seek.span;
+        let whole = deadline.since(from).as_micros();
         let is_known =
             !matches!(seek.goal, SeekGoal::Condition(StopCondition::When(_))) && whole > 0;
         let passed = self.run().now().since(from).as_micros();
         let percent = is_known.then(|| (passed.min(whole) as f64 * 100.0 / whole as f64) as u64);
-        Some((&seek.what, percent))
+        Some((&seek.progress_label, percent))
     }
 
     /// Returns the message for when the seek is done, if it has one of its own.
@@ -217,9 +219,15 @@ impl Session {
         self.seek.as_ref()?.done.as_deref()
     }
 
-    fn start_seek(&mut self, goal: SeekGoal, what: String, by: SimTime) -> &mut Seek {
+    /// Pauses playback, and starts a seek that replaces any other. Returns the seek, so that the caller can change its defaults.
+    fn start_seek(
+        &mut self,
+        goal: SeekGoal,
+        progress_label: String,
+        deadline: SimTime,
+    ) -> &mut Seek {
         self.playback.pause();
-        let span = (self.run().now(), by);
+        let span = (self.run().now(), deadline);
         self.seek.insert(Seek {
             goal,
             given: None,
@@ -227,7 +235,7 @@ impl Session {
             is_opening: false,
             plays_on: false,
             mistake: Goal::Nothing,
-            what,
+            progress_label,
             done: None,
             span,
             work_left: u64::MAX,
@@ -235,9 +243,10 @@ impl Session {
     }
 
     /// Starts the seek that the history has prepared; `done` is the message for when it arrives.
-    pub fn start_history_seek(&mut self, what: String, done: Option<String>) {
-        let by = self.history.destination().unwrap_or(self.run().now());
-        self.start_seek(SeekGoal::Position, what, by).done = done;
+    pub fn start_history_seek(&mut self, progress_label: String, done: Option<String>) {
+        let deadline = self.history.destination().unwrap_or(self.run().now());
+        self.start_seek(SeekGoal::Position, progress_label, deadline)
+            .done = done;
     }
 
     /// Lets playback start when the seek in progress has arrived.
@@ -276,24 +285,25 @@ impl Session {
 
     /// Starts playback with the next frame.
     pub fn play(&mut self) {
-        self.give_up();
+        self.cancel_seek();
         self.playback.play();
     }
 
     /// Pauses playback.
     pub fn pause(&mut self) {
-        self.give_up();
+        self.cancel_seek();
         self.playback.pause();
     }
 
     /// Stops a seek at the current position, because something is done here.
     fn cancel_position_seek(&mut self) {
         if self.history.is_seeking() {
-            self.give_up();
+            self.cancel_seek();
         }
     }
 
-    fn give_up(&mut self) {
+    /// Drops the seek in progress. A command that is half done still gets finished.
+    fn cancel_seek(&mut self) {
         self.seek = None;
         self.history.cancel_seek();
         self.finish_command("Finishing the command".to_owned());
@@ -313,7 +323,8 @@ impl Session {
         }
     }
 
-    /// Advances the run by the time due at the frame of `now_ms`, until `is_late` returns true or `goal` is reached.
+    /// Advances the run by the time due at the frame of `now_ms`, until `is_late` returns true or `goal` is reached. It also stops at
+    /// `stop_at`, and where an opened run ended.
     pub fn play_on(&mut self, now_ms: f64, goal: Goal, is_late: &dyn Fn() -> bool) -> Progress {
         let before = self.run().now();
         let due = self.playback.due(now_ms);
@@ -329,16 +340,22 @@ impl Session {
             Goal::Nothing => Goal::Mistake { beyond },
             goal => goal,
         };
-        let passing = match self.pass(until, goal, is_late) {
+        let progress = match self.run_until(until, goal, is_late) {
             Progress::Over if end.is_some() => Progress::Ended,
             other => other,
         };
         self.playback.passed(self.run().now().since(before));
-        passing
+        progress
     }
 
-    fn pass(&mut self, deadline: SimTime, awaited: Goal, is_late: &dyn Fn() -> bool) -> Progress {
-        let refused = self.failures();
+    /// Runs in time slices until the `deadline`, the `awaited` goal or an error, or until `is_late` returns true.
+    fn run_until(
+        &mut self,
+        deadline: SimTime,
+        awaited: Goal,
+        is_late: &dyn Fn() -> bool,
+    ) -> Progress {
+        let failures_before = self.failure_count();
         let slice = || {
             // At full speed there is no deadline.
             let stop_at = if deadline == SimTime::MAX {
@@ -353,21 +370,20 @@ impl Session {
                 Ok(StopReason::GoalReached) => Some(Progress::GoalReached),
                 Ok(StopReason::Deadline) if stop_at == deadline => Some(Progress::Over),
                 Ok(StopReason::Deadline | StopReason::Work) => None,
-                Err(e) => Some(Progress::Stuck(self.with_advice(&e, refused))),
+                Err(e) => Some(Progress::Stuck(self.with_advice(&e, failures_before))),
             }
         };
         in_slices(is_late, slice).unwrap_or(Progress::GoesOn)
     }
 
     /// Returns the number of planned commands that have failed in the current run.
-    fn failures(&self) -> usize {
+    fn failure_count(&self) -> usize {
         self.history.current().refused().len()
     }
 
-    /// Formats an error, with advice if a command has failed since there were `refused` of
-    /// them.
-    fn with_advice(&self, e: &ScenarioError, refused: usize) -> String {
-        if self.failures() > refused {
+    /// Formats an error, with advice if more planned commands have failed by now than `failures_before`.
+    fn with_advice(&self, e: &ScenarioError, failures_before: usize) -> String {
+        if self.failure_count() > failures_before {
             // The sentence names the command and its time. Its line may be in a file that the user has never seen.
             format!("{}{GO_ON_OR_UNDO}", e.sentence)
         } else {
@@ -382,7 +398,9 @@ impl Session {
     pub fn begin_seek(&mut self, until: &Until) -> Result<(), String> {
         let ending = self.run().ending(until)?;
         match ending {
-            StopCondition::At(moment) if moment.at <= self.run().now() && self.is_over(moment) => {
+            StopCondition::At(moment)
+                if moment.at <= self.run().now() && self.has_nothing_left_before(moment) =>
+            {
                 let now = self.run().now();
                 return Err(format!("the run is already at {now}; try run 5s"));
             }
@@ -394,13 +412,13 @@ impl Session {
         if let Some(why) = ending.obstacle(self.run(), self.history.has_more()) {
             return Err(why);
         }
-        let by = ending.deadline(self.run());
+        let deadline = ending.deadline(self.run());
         self.history.cancel_seek();
-        self.start_seek(SeekGoal::Condition(ending), "Running".to_owned(), by);
+        self.start_seek(SeekGoal::Condition(ending), "Running".to_owned(), deadline);
         Ok(())
     }
 
-    /// Makes the seek end when the script makes a mistake, as playback does. One that waits for a goal ends after that slice of time.
+    /// Makes the seek end when the script makes a mistake, as playback does. A seek with a goal ends after that time slice.
     pub(crate) fn stop_seek_at_mistake(&mut self) {
         let beyond = self.run().mistakes();
         if let Some(seek) = &mut self.seek {
@@ -408,7 +426,7 @@ impl Session {
         }
     }
 
-    /// Returns the sentence about the script's mistake, if the run has reached the goal of one.
+    /// Returns the sentence about the script's mistake, if the run has reached the goal `mistake`.
     fn why_stopped(&self, mistake: Goal) -> Option<String> {
         let run = self.run();
         let error = run.latest_error().filter(|_| run.is_reached(mistake))?;
@@ -419,13 +437,15 @@ impl Session {
     }
 
     /// Returns whether nothing is left to happen before a moment of the present instant.
-    fn is_over(&self, moment: Moment) -> bool {
-        let is_behind = |events| self.run().events_at(moment.at) >= events;
-        moment.events.is_some_and(is_behind) || self.history.next_at() != Some(moment.at)
+    fn has_nothing_left_before(&self, moment: Moment) -> bool {
+        let are_events_done = |events| self.run().events_at(moment.at) >= events;
+        moment.events.is_some_and(are_events_done) || self.history.next_at() != Some(moment.at)
     }
 
-    /// Advances the seek until it is done or `is_late` returns true.
+    /// Advances the seek until it is done, its work limit is used up, or `is_late` returns true. A seek that opens a file or link skips
+    /// failing commands, and reports them when it arrives.
     pub fn advance(&mut self, is_late: &dyn Fn() -> bool) -> Progress {
+        // The seek is put back below only if it goes on. A seek that waits for the user's consent is not taken.
         let Some(mut seek) = self.seek.take_if(|seek| seek.work_left > 0) else {
             return if self.asks() {
                 Progress::Asks
@@ -433,55 +453,61 @@ impl Session {
                 Progress::Over
             };
         };
-        let enough = self.run().work().saturating_add(seek.work_left);
+        let work_limit = self.run().work().saturating_add(seek.work_left);
         let slice = || {
-            let refused = self.failures();
-            let mut passing = self.slice(seek.goal, seek.span.1, seek.mistake);
+            let failures_before = self.failure_count();
+            let mut progress = self.advance_one_slice(seek.goal, seek.span.1, seek.mistake);
             if let Some(why) = self.why_stopped(seek.mistake) {
                 return Some(Progress::Stuck(why));
             }
-            if matches!(passing, Progress::Stuck(_))
+            if matches!(progress, Progress::Stuck(_))
                 && seek.failures_left > 0
-                && self.failures() > refused
+                && self.failure_count() > failures_before
             {
                 seek.failures_left -= 1;
-                passing = Progress::GoesOn;
+                progress = Progress::GoesOn;
             }
             // The target may lie between two commands of one instant.
-            if passing == Progress::Over
+            if progress == Progress::Over
                 && let Some(given) = seek.given.take()
                 && self.history.begin_seek_before_command(given)
             {
                 seek.goal = SeekGoal::Position;
-                passing = Progress::GoesOn;
+                progress = Progress::GoesOn;
             }
-            (passing != Progress::GoesOn || self.run().work() >= enough).then_some(passing)
+            (progress != Progress::GoesOn || self.run().work() >= work_limit).then_some(progress)
         };
-        let passing = in_slices(is_late, slice).unwrap_or(Progress::GoesOn);
-        match passing {
+        let progress = in_slices(is_late, slice).unwrap_or(Progress::GoesOn);
+        match progress {
             Progress::Over => {
                 if seek.plays_on {
                     self.playback.play();
                 }
                 let skipped_failures = self.skipped_failures(seek.failures_left);
-                skipped_failures.map_or(Progress::Over, |why| self.opened_with(why, seek.done))
+                skipped_failures.map_or(Progress::Over, |why| {
+                    self.report_opening_problem(why, seek.done)
+                })
             }
-            Progress::Stuck(why) if seek.is_opening => self.opened_with(why, seek.done),
+            Progress::Stuck(why) if seek.is_opening => self.report_opening_problem(why, seek.done),
             Progress::GoesOn => {
                 if seek.work_left < u64::MAX {
                     // Going back reduces the work done so far.
-                    let left = enough.saturating_sub(self.run().work());
+                    let left = work_limit.saturating_sub(self.run().work());
                     seek.work_left = left.min(seek.work_left);
                 }
                 self.seek = Some(seek);
-                if self.asks() { Progress::Asks } else { passing }
+                if self.asks() {
+                    Progress::Asks
+                } else {
+                    progress
+                }
             }
-            _ => passing,
+            _ => progress,
         }
     }
 
     /// Adds what went wrong on the way to an opened run's moment to its notes, and reports it with the message for the arrival.
-    fn opened_with(&mut self, why: String, done: Option<String>) -> Progress {
+    fn report_opening_problem(&mut self, why: String, done: Option<String>) -> Progress {
         self.notes.push(why.clone());
         Progress::Stuck(match done {
             Some(done) => format!("{why}; {done}"),
@@ -489,36 +515,37 @@ impl Session {
         })
     }
 
-    /// Advances a seek by one time slice.
-    fn slice(&mut self, goal: SeekGoal, by: SimTime, mistake: Goal) -> Progress {
-        let went = |there: Result<bool, String>| match there {
+    /// Advances a seek by one time slice. `run_until` is told that it is late already, so that it returns after its first slice.
+    fn advance_one_slice(&mut self, goal: SeekGoal, deadline: SimTime, mistake: Goal) -> Progress {
+        let progress_of = |has_arrived: Result<bool, String>| match has_arrived {
             Ok(true) => Progress::Over,
             Ok(false) => Progress::GoesOn,
             Err(why) => Progress::Stuck(why),
         };
         match goal {
-            SeekGoal::Command => went(Ok(self.history.advance_command(WORK_PER_LOOK))),
-            SeekGoal::Position => went(self.history.advance(WORK_PER_LOOK)),
+            SeekGoal::Command => progress_of(Ok(self.history.advance_command(WORK_PER_LOOK))),
+            SeekGoal::Position => progress_of(self.history.advance(WORK_PER_LOOK)),
             SeekGoal::CatchUp => {
                 let caught_up = self.history.catch_up_in(WORK_PER_LOOK);
-                went(caught_up.map_err(|e| e.to_string()))
+                progress_of(caught_up.map_err(|e| e.to_string()))
             }
             SeekGoal::Condition(StopCondition::At(moment)) if moment.events.is_none() => {
-                self.pass(by, mistake, &|| true)
+                self.run_until(deadline, mistake, &|| true)
             }
-            // There is no time before the first instant.
+            // The moment is not in the future, so there is no time to pass first.
             SeekGoal::Condition(StopCondition::At(moment)) if moment.at <= self.run().now() => {
-                went(self.run_to(moment))
+                progress_of(self.run_to(moment))
             }
             SeekGoal::Condition(StopCondition::At(moment)) => {
-                let before = by - Span::from_micros(1);
-                match self.pass(before, mistake, &|| true) {
-                    Progress::Over => went(self.run_to(moment)),
+                // Passes the time up to just before the instant, and then runs only as many of its events as the moment counts.
+                let before = deadline - Span::from_micros(1);
+                match self.run_until(before, mistake, &|| true) {
+                    Progress::Over => progress_of(self.run_to(moment)),
                     other => other,
                 }
             }
             SeekGoal::Condition(StopCondition::When(awaited)) => {
-                match self.pass(by, awaited, &|| true) {
+                match self.run_until(deadline, awaited, &|| true) {
                     Progress::Over => Progress::Stuck(self.why_given_up(awaited)),
                     other => other,
                 }
@@ -528,6 +555,7 @@ impl Session {
 
     /// Describes the commands that failed while a file or link was being opened, if any did.
     fn skipped_failures(&self, failures_left: usize) -> Option<String> {
+        // The full allowance means that no command failed. With 0, the seek was not an opening, or has used its allowance up.
         if !(1..FAILURES_SKIPPED_MAX).contains(&failures_left) {
             return None;
         }
@@ -544,10 +572,11 @@ impl Session {
         ))
     }
 
+    /// Runs towards a moment for one time slice. Returns whether the moment is reached.
     fn run_to(&mut self, moment: Moment) -> Result<bool, String> {
-        let refused = self.failures();
-        let there = self.history.run_to_in(moment, WORK_PER_LOOK);
-        there.map_err(|e| self.with_advice(&e, refused))
+        let failures_before = self.failure_count();
+        let has_arrived = self.history.run_to_in(moment, WORK_PER_LOOK);
+        has_arrived.map_err(|e| self.with_advice(&e, failures_before))
     }
 
     /// Says that the seek gave up after a simulated day, how far it got, and the obstacle if it is known,
@@ -555,7 +584,7 @@ impl Session {
     fn why_given_up(&self, awaited: Goal) -> String {
         let run = self.run();
         let panel = || {
-            let node = run.directory().label(self.uninformed(awaited)?);
+            let node = run.directory().label(self.uninformed_node(awaited)?);
             Some(format!("{node}'s panel says why"))
         };
         let why = causes(run, awaited).or_else(panel);
@@ -564,7 +593,7 @@ impl Session {
     }
 
     /// Returns a node that lacks the awaited news, if the goal is news.
-    fn uninformed(&self, awaited: Goal) -> Option<NodeId> {
+    fn uninformed_node(&self, awaited: Goal) -> Option<NodeId> {
         let run = self.run();
         let up = || {
             let all = run.members().iter();
@@ -605,9 +634,9 @@ impl Session {
     /// The reason, if the step was a planned command that failed.
     pub fn step(&mut self) -> Result<bool, String> {
         self.pause();
-        let refused = self.failures();
+        let failures_before = self.failure_count();
         let stepped = self.history.begin_step();
-        let stepped = stepped.map_err(|e| self.with_advice(&e, refused))?;
+        let stepped = stepped.map_err(|e| self.with_advice(&e, failures_before))?;
         if !self.history.advance_command(WORK_PER_LOOK) {
             self.finish_command("Running the next command".to_owned());
         }
@@ -621,11 +650,11 @@ impl Session {
     /// One sentence if that time has passed.
     pub fn schedule(&mut self, moment: Moment, command: Command) -> Result<Option<String>, String> {
         self.cancel_position_seek();
-        let what = format!("Running to {command}");
+        let progress_label = format!("Running to {command}");
         let scheduled = self.history.schedule(moment, command);
         let forked = scheduled.map_err(|e| e.sentence)?;
         if moment.at == self.run().now() && self.seek.is_none() {
-            self.start_seek(SeekGoal::CatchUp, what, moment.at);
+            self.start_seek(SeekGoal::CatchUp, progress_label, moment.at);
         }
         Ok(forked)
     }

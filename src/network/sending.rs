@@ -60,7 +60,8 @@ impl<W: Clone> Network<W> {
         }
     }
 
-    /// Sends a message that may be duplicated, wait for the link, be held or be dropped.
+    /// Sends a message that may be duplicated, wait for the link, be held or be dropped. Adds each duplicate and each drop to
+    /// `outcomes`, for the caller to log.
     #[inline(never)]
     pub(crate) fn send_with_effects(
         &mut self,
@@ -151,13 +152,14 @@ impl<W: Clone> Network<W> {
         true
     }
 
-    /// Schedules the end of a message, unless its link is held.
+    /// Stores a message, and schedules its arrival or loss. If its link is held, the message is held instead.
     fn launch(&mut self, flight: Flight, from: NodeId) {
         let to = flight.to;
         let ends_at = flight.ends_at();
         let slot = self.put(|| Pending::Flight(flight));
         let due = self.due(ends_at, slot);
         if self.is_holding(from, to) {
+            // `false`: the whole link is held, not this message individually.
             self.hold_entry(due, false);
         } else {
             self.queue.push(due);

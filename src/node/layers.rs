@@ -104,7 +104,8 @@ impl Node {
         self.membership = Layer::membership(membership, start_count);
     }
 
-    /// Switches protocols and keeps everything else. Dissemination is started by a timer, which waits while the node is frozen.
+    /// Switches to the run's protocols, and keeps everything else but a script's table of books. Dissemination is started by a timer,
+    /// which waits while the node is frozen.
     #[inline(never)]
     pub(super) fn change_protocols(&mut self, step: &mut Step<'_>) {
         self.drop_script_books(step);
@@ -117,6 +118,7 @@ impl Node {
             self.membership = Layer::membership(membership, start_count);
         }
 
+        // Each switch has its own token, which tells its timer from that of an earlier switch.
         self.protocol_token += 1;
         self.is_about_to_start = true;
         step.out.push(Output::Wake {
@@ -199,13 +201,13 @@ impl Node {
 
     /// Returns a timer of its current membership protocol, with its purpose and the node it is about.
     #[must_use]
-    pub fn membership_timer(&self, what: u8, about: NodeId) -> ProtocolTimer {
-        self.membership.timer(what, about, 0)
+    pub fn membership_timer(&self, purpose: u8, about: NodeId) -> ProtocolTimer {
+        self.membership.timer(purpose, about, 0)
     }
 
     /// Returns a timer of its current dissemination protocol, with its purpose and the node it is about.
-    pub(crate) fn dissemination_timer(&self, what: u8, about: NodeId) -> ProtocolTimer {
-        self.dissemination.timer(what, about, 0)
+    pub(crate) fn dissemination_timer(&self, purpose: u8, about: NodeId) -> ProtocolTimer {
+        self.dissemination.timer(purpose, about, 0)
     }
 
     /// Returns the timer that gives its script a request.

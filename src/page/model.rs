@@ -207,11 +207,12 @@ impl Model {
         self.open_waiting_link();
     }
 
-    /// Opens what the address names at the start, and plays the room if it is to play.
+    /// Opens what the address names at the start, and plays the room if it is to play. At the bare address it also offers the last
+    /// run and the first minute's path. A clean start, after a crash, recalls no earlier run.
     fn open_first_address(&mut self, address: Address, hash: &str) {
         let mode = self.mode;
-        let is_clean = self.env.visit() == Visit::Clean;
-        if !is_clean {
+        let is_clean_start = self.env.visit() == Visit::Clean;
+        if !is_clean_start {
             self.recall_waiting_link(&address.route, hash);
         }
 
@@ -219,27 +220,27 @@ impl Model {
         if !mode.is_embedded
             && hash.is_empty()
             && address.scenario.is_none()
-            && !is_clean
+            && !is_clean_start
             && self.navigation.waiting_link.is_none()
         {
             self.offer_last_run();
             self.refresh_words();
         }
 
-        // First, because leaving the room would stop a link on the way to its moment.
+        // The screen changes before the link is opened, because leaving the room would stop the link's seek to its moment.
         let place = address.route.place();
         if !place.has_room() {
             self.go(place);
         }
-        // Any other link is played once it has been opened.
+        // This is asked before a link is opened. Only the first run is played below; any other is played once its link has been opened.
         let is_first_run = self.leads_to_first_run(hash.trim_start_matches('#'));
         self.open_link_and_route(address, hash);
 
         self.apply_display();
-        let is_waiting = self.navigation.waiting_link.is_some();
-        self.is_greeting = hash.is_empty() && !mode.is_set && !is_clean && !is_waiting;
+        let has_waiting_link = self.navigation.waiting_link.is_some();
+        self.is_greeting = hash.is_empty() && !mode.is_set && !is_clean_start && !has_waiting_link;
         self.offer_path();
-        if is_first_run && !is_clean && !is_waiting && !self.route.is_guided() {
+        if is_first_run && !is_clean_start && !has_waiting_link && !self.route.is_guided() {
             self.recall_fresh_run();
         }
         if self.story.path.is_some() {
@@ -252,15 +253,16 @@ impl Model {
     /// Takes the link to the playground's run from the tab's notes, if the first address has none. The address of a lesson has no such
     /// link, and neither has that of a very long run. [`open_waiting_link`](Self::open_waiting_link) opens it later.
     fn recall_waiting_link(&mut self, route: &Route, hash: &str) {
-        let is_of_file = is_link_to_lessons(hash.trim_start_matches('#'));
-        if !hash.is_empty() && !is_of_file {
+        let is_link_to_lesson_file = is_link_to_lessons(hash.trim_start_matches('#'));
+        if !hash.is_empty() && !is_link_to_lesson_file {
             return;
         }
 
         let note = self.run_notes.of_room(self.navigation.room);
         let link = note.map(|note| note.link);
-        self.navigation.waiting_link =
-            link.filter(|link| is_of_file || route.is_guided() || !self.leads_to_first_run(link));
+        self.navigation.waiting_link = link.filter(|link| {
+            is_link_to_lesson_file || route.is_guided() || !self.leads_to_first_run(link)
+        });
     }
 
     /// Returns whether a link leads to the run that the page begins with. That holds only until another link is opened.
@@ -296,10 +298,11 @@ impl Model {
         }
     }
 
-    /// Takes an event, and returns whether to render.
+    /// Handles an event, and then updates the browser's history and schedules [`Event::Settle`] if needed. Returns whether to render.
     pub(crate) fn update(&mut self, event: Event) -> bool {
-        let is_timed = matches!(event, Event::Frame(_) | Event::Settle);
-        if !is_timed {
+        let is_from_clock = matches!(event, Event::Frame(_) | Event::Settle);
+        if !is_from_clock {
+            // This measures the time since the user's last action.
             self.pace.asked = Stopwatch::start(&self.env);
         }
 
@@ -313,7 +316,7 @@ impl Model {
         self.note_presenting();
         self.open_waiting_link();
 
-        let is_mere_playback = is_timed && self.session.is_moving();
+        let is_mere_playback = is_from_clock && self.session.is_moving();
         if has_changed && !is_mere_playback {
             self.schedule_settling();
         }
@@ -337,7 +340,7 @@ impl Model {
             Event::Act(Action::Time(TimeAction::Undo)) if self.screens.lesson.puzzle.is_some() => {
                 self.act_on_lesson(&LessonAction::Back);
             }
-            // The pointer often moves within one thing.
+            // The pointer often moves without leaving the thing that it points at, and then nothing changes.
             Event::Act(Action::Point(pointed)) if pointed == self.selection.pointed => {
                 return false;
             }
@@ -345,16 +348,16 @@ impl Model {
             Event::System => self.apply_display(),
             Event::Read(name, bytes) => self.open_file(&name, &bytes),
             Event::Saved(name, outcome) => self.saved(&name, outcome),
-            Event::Copied(is_done) => self.report_copied(is_done),
+            Event::Copied(is_copied) => self.report_copied(is_copied),
             Event::Address(hash) => self.follow_address(&hash),
         }
         true
     }
 
     /// Tells the user whether a text has reached the clipboard.
-    fn report_copied(&mut self, is_done: bool) {
-        self.overlays.shared.copied = Some(if is_done { Ok(()) } else { Err(()) });
-        self.with_screens(|screens, cx| screens.write.note_copied(is_done, cx));
+    fn report_copied(&mut self, is_copied: bool) {
+        self.overlays.shared.copied = Some(if is_copied { Ok(()) } else { Err(()) });
+        self.with_screens(|screens, cx| screens.write.note_copied(is_copied, cx));
     }
 
     /// Lets the editor and screen readers follow what has changed.

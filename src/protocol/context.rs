@@ -259,11 +259,11 @@ impl Context<'_> {
         self.out.push(Output::Send { to, packet, hops });
     }
 
-    /// Sets a timer: calls [`Protocol::wake`](super::Protocol::wake) with the same arguments after that time.
-    pub fn wake(&mut self, after: Span, what: u8, about: NodeId, nth: u32) {
+    /// Sets a timer: calls [`Protocol::wake`](super::Protocol::wake) after that time, with the same `purpose`, `about` and `nth`.
+    pub fn wake(&mut self, after: Span, purpose: u8, about: NodeId, nth: u32) {
         let timer = Timer::Own(ProtocolTimer {
             protocol: self.protocol,
-            what,
+            what: purpose,
             about,
             nth,
             begun: self.begun,
@@ -284,7 +284,7 @@ impl Context<'_> {
             Liveness::Dead => self.me.remove_peer(said.about),
             Liveness::Alive | Liveness::Suspect => self.me.add_peer(said.about),
         };
-        // Initial peers are no news.
+        // A peer that the node was given is no news, so it is not reported.
         if before != Some(said.is) && because != Reason::Given {
             self.report(Report::Believes {
                 about: said.about,
@@ -306,16 +306,16 @@ impl Context<'_> {
     /// itself as the origin, the node responds with a newer version of its true favourite. The papers call this a merge.
     #[inline(always)]
     pub fn take(&mut self, message: &Message) -> Verdict {
-        let round = self.round_began();
+        let round_start = self.round_began();
         if message.origin == self.me.id {
-            return self.take_rumor_about_self(round, message);
+            return self.take_rumor_about_self(round_start, message);
         }
 
         match self.me.books().version(message.origin) {
             Some(known) if known >= message.version => Verdict::Stale { known },
             before => {
                 let row = self.row_of_arrived(message);
-                self.me.put(round, message.origin, row);
+                self.me.put(round_start, message.origin, row);
                 Verdict::New { before }
             }
         }
@@ -324,13 +324,17 @@ impl Context<'_> {
     /// Handles a rumor that names the node itself as the origin. A version that the node has not reached is forged, and the node
     /// moves its own version past it if the settings allow that.
     #[inline(always)]
-    fn take_rumor_about_self(&mut self, round: Option<SimTime>, message: &Message) -> Verdict {
+    fn take_rumor_about_self(
+        &mut self,
+        round_start: Option<SimTime>,
+        message: &Message,
+    ) -> Verdict {
         let known = self.me.version();
         if message.version <= known || !self.rules().refutes() {
             return Verdict::Stale { known };
         }
 
-        self.me.bump_version_past(round, message.version);
+        self.me.bump_version_past(round_start, message.version);
         let version = self.me.version();
         Verdict::Forged { version }
     }
@@ -375,9 +379,10 @@ impl Context<'_> {
 
     /// Resets the known version of an origin whose favourite was deleted, so that any later rumor about it is news.
     pub fn forget(&mut self, origin: NodeId) {
-        let round = self.round_began();
+        let round_start = self.round_began();
         if let Some(&row) = self.me.books().get(origin) {
-            self.me.put(round, origin, KnownBook { version: 0, ..row });
+            self.me
+                .put(round_start, origin, KnownBook { version: 0, ..row });
             self.report(Report::Stopped(self.rumor(origin, row)));
         }
     }

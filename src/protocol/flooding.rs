@@ -75,11 +75,12 @@ impl Protocol for State {
             message,
             to: Rc::clone(&to),
         });
-        // On arrival it will have crossed one link.
+        // The last argument is the hop count: on arrival the rumor will have crossed one link.
         cx.tell(&to, message, 1);
     }
 
-    /// Stores a rumor if it is newer, and forwards it at its first arrival if its TTL allows.
+    /// Stores a rumor if it is newer, and forwards it at its first arrival if its TTL allows. The rumor's origin may become a peer. A
+    /// rumor about the node itself is never forwarded.
     fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         let Some(&message) = packet.rumor() else {
             return;

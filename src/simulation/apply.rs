@@ -47,12 +47,14 @@ impl Simulation {
             .err()
     }
 
-    /// Checks, records and performs a command for the current origin. Returns the steps that are still to be done.
+    /// Checks, records and performs a command for the current `command_origin`. Returns the steps that are still to be done.
     pub(super) fn perform(&mut self, command: &Command) -> Result<Steps, Refusal> {
         let change = self.check(command)?;
         match command {
             // The recording names the options that the nodes really use.
-            Command::Protocol(choice) => self.record(&Command::Protocol(self.settled(choice)?)),
+            Command::Protocol(choice) => {
+                self.record(&Command::Protocol(self.with_effective_options(choice)?))
+            }
             _ => self.record(command),
         }
         Ok(change(self))
@@ -101,14 +103,14 @@ impl Simulation {
             Command::Request { target, value } => self.request(target, *value),
             Command::Script { name, text } => self.run_script(name, text),
             Command::Protocol(choice) => {
-                let choice = self.settled(choice)?;
+                let choice = self.with_effective_options(choice)?;
                 effect(move |run| run.run_protocols(choice))
             }
         }
     }
 
     /// Returns protocols with the options that the nodes really use.
-    fn settled(&self, choice: &ProtocolConfig) -> Result<ProtocolConfig, Refusal> {
+    fn with_effective_options(&self, choice: &ProtocolConfig) -> Result<ProtocolConfig, Refusal> {
         Ok(choice.with_custom(self.custom.as_deref())?.settled().0)
     }
 
@@ -143,7 +145,7 @@ impl Simulation {
         self.run_protocols(choice);
     }
 
-    /// Returns a command as it is recorded: of a range of ports, those that have nodes now. A schedule keeps its ranges.
+    /// Returns a command as it is recorded: a range of ports is narrowed to those that have nodes now. A schedule keeps its ranges.
     pub(super) fn as_recorded(&self, command: &Command) -> Command {
         let is_schedule = matches!(command, Command::Nemesis(_));
         if is_schedule || !command.nodes().iter().any(|node| node.count() > 1) {
@@ -175,7 +177,8 @@ impl Simulation {
         NodeRef::Several(ranges.collect())
     }
 
-    /// Changes the protocols of all nodes. Dead nodes adopt them on restart.
+    /// Changes the protocols of all nodes, and forgets the requests and polls so far. Dead nodes adopt the protocols on restart. The
+    /// length of a round follows the protocols, unless it was set explicitly.
     fn run_protocols(&mut self, choice: ProtocolConfig) {
         self.choice = choice;
         self.requests = Rc::default();

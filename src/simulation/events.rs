@@ -75,10 +75,11 @@ impl Simulation {
         true
     }
 
-    /// Processes the next event or scheduled fault, whatever its kind. Returns whether one was due at `deadline` or before.
+    /// Processes the next event or scheduled fault, whatever its kind, and takes the samples and polls that are due. Returns whether an
+    /// event or fault was due at `deadline` or before.
     #[inline(never)]
     fn process_next(&mut self, deadline: SimTime) -> bool {
-        let before = self.now();
+        let time_before = self.now();
 
         // Scheduled faults come before all other events of their instant.
         let fault_at = self.schedules.next_at().filter(|at| *at <= deadline);
@@ -99,7 +100,7 @@ impl Simulation {
 
         // A poll sees the new time, but not yet the effect of this event.
         self.poll_answers_if_due();
-        self.begin_event(before);
+        self.begin_event(time_before);
         match &event {
             Some(event) => self.process(event),
             None => self.process_scheduled(),
@@ -139,7 +140,8 @@ impl Simulation {
         self.settle_coverage();
     }
 
-    /// Gives an event of the network to its node, or logs why a message has not reached its node.
+    /// Gives an event of the network to its node, or logs why a message has not reached its node. A message that meets a cut or a dead
+    /// node may also break a connection.
     pub(super) fn process(&mut self, event: &NetworkEvent<Timer>) {
         let mut outputs = std::mem::take(&mut self.outputs);
         match event {
@@ -215,6 +217,7 @@ impl Simulation {
         let trigger = trigger_of(&input, cause);
         outputs.keeps_citations = self.trail.is_some();
 
+        // A custom protocol, such as a script, gets the run's budget for the length of the call.
         if self.custom.is_some() {
             self.lend_budget(outputs);
         }
@@ -239,7 +242,7 @@ impl Simulation {
             drift: handled.drift,
         };
         if outputs.keeps_citations {
-            // This leaves no outputs for the call below.
+            // A trail is being kept. This call empties `outputs`, so `carry_out_all` below has nothing left to do.
             self.carry_out_with_trail(actor, trigger, outputs);
         }
         self.carry_out_all(actor, outputs);
@@ -309,16 +312,16 @@ impl Simulation {
     /// Carries out a node's outputs in order, and removes them.
     #[inline(always)]
     fn carry_out_all(&mut self, actor: Actor<'_>, outputs: &mut Outbox) {
-        let mut is_counted = false;
+        let mut is_usefulness_counted = false;
         // By reference: copying an output that was just written stalls the processor.
         for (index, output) in outputs.iter().enumerate() {
-            self.carry_out(actor, outputs, index, output, &mut is_counted);
+            self.carry_out(actor, outputs, index, output, &mut is_usefulness_counted);
         }
         outputs.clear();
     }
 
     /// Carries out `output`, which is at `index` in `outputs`. The outbox knows the receivers of a rumor that goes to several nodes.
-    /// `is_counted` is for [`report`](Self::report).
+    /// `is_usefulness_counted` is for [`report`](Self::report).
     #[inline(always)]
     fn carry_out(
         &mut self,
@@ -326,11 +329,11 @@ impl Simulation {
         outputs: &Outbox,
         index: usize,
         output: &Output,
-        is_counted: &mut bool,
+        is_usefulness_counted: &mut bool,
     ) {
         let Actor { id, cause, drift } = actor;
         match *output {
-            Output::Report(ref report) => self.report(id, report, cause, is_counted),
+            Output::Report(ref report) => self.report(id, report, cause, is_usefulness_counted),
             Output::Send {
                 ref to,
                 ref packet,
@@ -353,13 +356,13 @@ impl Simulation {
 
         outputs.expand_multicast();
         let mut message_numbers = Vec::new();
-        let mut is_counted = false;
+        let mut is_usefulness_counted = false;
         for (index, output) in outputs.iter().enumerate() {
             if matches!(output, Output::Send { .. }) {
                 // The network is about to give the message this number.
                 message_numbers.push(self.network.last_number() + 1);
             }
-            self.carry_out(actor, outputs, index, output, &mut is_counted);
+            self.carry_out(actor, outputs, index, output, &mut is_usefulness_counted);
         }
 
         self.extend_trail(
@@ -457,7 +460,7 @@ impl Simulation {
         event_kind: impl FnOnce(Transit, Packet) -> EventKind,
     ) {
         if self.mode.is_only_measured() {
-            // Such a run needs no entry, but counts the same work as `log` does.
+            // A run that is only measured needs no entry, but counts the same work as `log` does.
             self.work += 1;
             return;
         }

@@ -41,7 +41,7 @@ impl Simulation {
         })
     }
 
-    /// Kills a running or frozen node. The messages that wait at its port are lost.
+    /// Kills a running or frozen node, and tells its peers. The messages that wait at its port are lost.
     fn kill_node(&mut self, id: NodeId) {
         // When many nodes die at once, the coverage is recomputed at the end instead.
         if !self.is_recounting {
@@ -128,13 +128,13 @@ impl Simulation {
         })
     }
 
-    /// Restarts a dead node as a new incarnation.
+    /// Restarts a dead node as a new incarnation, and tells its peers. `memory` says what the node remembers.
     pub(super) fn restart_node(&mut self, id: NodeId, memory: Memory) {
         if let Some(member) = self.members.get_mut(id) {
             Rc::make_mut(&mut member.node).reincarnate(memory);
         }
         if memory == Memory::Amnesia {
-            // The node no longer knows what it said before, but others still pass it on.
+            // The node no longer knows what it said before, but others still pass that on. So it counts as a source of forgeries.
             self.forger.get_or_insert(Forger::Amnesiac(id));
         }
         self.set_status(id, Status::Up);
@@ -200,7 +200,7 @@ impl Simulation {
         })
     }
 
-    /// Thaws a frozen node.
+    /// Thaws a frozen node and resumes its port. If its protocol has connections, the node learns which of its peers are running.
     pub(super) fn thaw_node(&mut self, id: NodeId) {
         let waiting = count_for_log(self.network.waiting(id));
         self.set_status(id, Status::Up);

@@ -147,7 +147,8 @@ fn card_classes(props: &RoomCardProps) -> Classes {
     )
 }
 
-/// The head of a card: the name, which selects the node, and the buttons that freeze it, kill it and open its menu.
+/// The head of a card: the name, which selects the node, and the buttons that freeze it, kill it and open its menu. A full card's
+/// head also has the bar of the node's round.
 fn head(props: &RoomCardProps) -> Html {
     let node = &props.node;
     let id = node.id;
@@ -255,6 +256,7 @@ fn name_button_content(
     density: Density,
     lines: CardLines,
 ) -> Html {
+    // Without a line about the table's other rows, the head says how many favourites the node knows, in place of its port.
     let beside_name = if lines.has_line_for_rest {
         format!(":{}", node.port)
     } else {

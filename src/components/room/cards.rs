@@ -136,7 +136,7 @@ pub fn Cards(props: &CardsProps) -> Html {
     let selected_index = rendered_range
         .clone()
         .find(|index| Some(nodes[*index].id) == props.selected);
-    let full_count = if density == Density::Full {
+    let listed_full_card_count = if density == Density::Full {
         rendered_range.len()
     } else {
         0
@@ -148,7 +148,13 @@ pub fn Cards(props: &CardsProps) -> Html {
     use_scroll_to_top_at_start(&container, props.snapshot.now);
     use_scroll_to_named(&container, context.named_card, &props.snapshot);
     let onclick = use_keep_pressed_card(&container, context.has_unfolded_tables);
-    let in_sight = use_cards_in_sight(&container, &props.dispatch, full_count, &grid, height);
+    let in_sight = use_cards_in_sight(
+        &container,
+        &props.dispatch,
+        listed_full_card_count,
+        &grid,
+        height,
+    );
 
     let style = style_of(&grid, tiles, props.text, context.news_colour());
     let is_following = context.followed_news.is_some();
@@ -173,8 +179,8 @@ pub fn Cards(props: &CardsProps) -> Html {
                 if density == Density::Cell { { cells_legend() } }
                 if has_tiles { { builder.full_cards(tiles.full_card_count, grid.columns) } }
                 if tiles.rows > 0 { { builder.list(density, columns, onscroll) } }
-                if full_count > 0 && grid.scrolls && pane.screen != Screen::Phone {
-                    <OutOfSight {container} above={in_sight.start} below={full_count.saturating_sub(in_sight.end)} />
+                if listed_full_card_count > 0 && grid.scrolls && pane.screen != Screen::Phone {
+                    <OutOfSight {container} above={in_sight.start} below={listed_full_card_count.saturating_sub(in_sight.end)} />
                 }
             }
         </div>
@@ -213,6 +219,7 @@ fn use_screen(container: &NodeRef, size: Size, is_presenting: bool) -> Screen {
 
 /// Returns whether full cards or tiles get the space first, where both do not fit.
 fn priority(context: &RoomContext) -> Priority {
+    // A puzzle limits the actions. `is_bare` means the stage of *Present* with only its few controls.
     if context.allowed_actions.is_some() {
         Priority::Tiles
     } else if context.is_bare && context.shows_rules {
@@ -283,7 +290,7 @@ fn needs_of(snapshot: &Snapshot, cards: &CardViews, context: &RoomContext) -> Ca
     }
 }
 
-/// Returns the greatest length that any full card has.
+/// Returns the greatest value of `length` among the full cards; 0 if there are none.
 fn longest(cards: &CardViews, length: fn(&CardView) -> usize) -> usize {
     let lengths = cards.contents().map(|content| length(content));
     lengths.max().unwrap_or(0)

@@ -50,11 +50,12 @@ pub struct Snapshotter {
     faults: Rc<Vec<Fault>>,
     schedules: Rc<Vec<ScheduleView>>,
     flapping: Vec<(NodeId, u32)>,
-    gone: usize,
+    /// The number of nodes that had left at the last snapshot.
+    gone_count: usize,
     commands: Rc<Vec<(SimTime, String)>>,
     book_rows: usize,
     /// The city of the first node, if latencies depend on cities. If this changes, all nodes are read again.
-    whereabouts: Option<&'static str>,
+    first_city: Option<&'static str>,
     pub(super) cards: CardViews,
     pub(super) logs: Logs,
 }
@@ -62,7 +63,7 @@ pub struct Snapshotter {
 #[derive(Clone, Debug)]
 struct KeptView {
     revision: u64,
-    /// The time at which the row is no longer fresh.
+    /// The time at which the first of the view's fresh rows stops being fresh.
     fresh_until: SimTime,
     view: Rc<NodeView>,
 }
@@ -70,7 +71,8 @@ struct KeptView {
 /// The most nodes whose opinions are counted.
 const DOUBTERS_MAX: usize = 100;
 
-/// Counts, for each node, the others that suspect it and those that think it is dead.
+/// Counts, for each node, the others that suspect it and those that think it is dead. Returns an empty list if no failure detector
+/// runs, or if the room has more than [`DOUBTERS_MAX`] nodes.
 pub(super) fn doubts(run: &Simulation) -> Vec<[u32; 2]> {
     let members = run.members();
     if !run.choice().about_membership().keeps_watch || members.len() > DOUBTERS_MAX {
@@ -85,20 +87,20 @@ pub(super) fn doubts(run: &Simulation) -> Vec<[u32; 2]> {
         .flat_map(MemberView::iter)
         .map(|belief| belief.said)
     {
-        let which = match said.is {
+        let column = match said.is {
             Liveness::Alive => continue,
             Liveness::Suspect => 0,
             Liveness::Dead => 1,
         };
         if let Some(place) = members.place(said.about) {
-            doubts[place][which] += 1;
+            doubts[place][column] += 1;
         }
     }
     doubts
 }
 
 impl Snapshotter {
-    /// Returns one for the details of single nodes, without a snapshot of all.
+    /// Returns a snapshotter for the details of single nodes, without a snapshot of the whole room.
     pub(super) fn for_details(simulation: &Simulation) -> Self {
         Self {
             newest: newest(simulation),
@@ -122,15 +124,16 @@ impl Snapshotter {
         let newest = newest(simulation);
         let flapping = nemesis::flapping(simulation);
         let first = simulation.members().ids().first();
-        let whereabouts = first.and_then(|id| simulation.network().links.place_name(*id));
+        let first_city = first.and_then(|id| simulation.network().links.place_name(*id));
+        // A node's view also depends on these values, which can change while the node's revision stays the same.
         let is_stale = newest != self.newest
             || book_rows != self.book_rows
             || flapping != self.flapping
-            || simulation.gone().len() != self.gone
-            || whereabouts != self.whereabouts;
-        self.whereabouts = whereabouts;
-        self.gone = simulation.gone().len();
-        let had = self.nodes.len();
+            || simulation.gone().len() != self.gone_count
+            || first_city != self.first_city;
+        self.first_city = first_city;
+        self.gone_count = simulation.gone().len();
+        let node_count_before = self.nodes.len();
         if is_stale || self.nodes.len() > simulation.members().len() {
             self.nodes.clear();
         }
@@ -138,23 +141,24 @@ impl Snapshotter {
         self.newest_by_place = newest_by_place(simulation);
         self.flapping = flapping;
         self.book_rows = book_rows;
-        let mut has_changed = had != simulation.members().len();
+        let mut has_node_changed = node_count_before != simulation.members().len();
         for (place, (id, member)) in simulation.members().iter().enumerate() {
             let waiting = simulation.network().waiting(id);
-            let kept = self.nodes.get(place).is_some_and(|kept| {
+            let is_up_to_date = self.nodes.get(place).is_some_and(|kept| {
                 kept.revision == member.revision
                     && kept.view.id == id
                     && kept.view.waiting == waiting
                     && kept.view.health.in_line == simulation.network().in_line(id)
                     && simulation.now() < kept.fresh_until
             });
-            if kept {
+            if is_up_to_date {
                 continue;
             }
-            has_changed = true;
+            has_node_changed = true;
             let mut kept = self.capture(simulation, id, member, book_rows);
             match self.nodes.get_mut(place) {
                 Some(old) => {
+                    // An equal view keeps its `Rc`, so that the page sees at once that the node has not changed.
                     if old.view == kept.view {
                         kept.view = Rc::clone(&old.view);
                     }
@@ -169,14 +173,14 @@ impl Snapshotter {
         keep_if_equal(&mut self.marks, links::marks(simulation, &self.links));
         keep_if_equal(&mut self.sides, links::sides(simulation));
         keep_if_equal(&mut self.doubts, doubts(simulation));
-        let faults = Rc::clone(&self.faults);
+        let faults_before = Rc::clone(&self.faults);
         keep_if_equal(&mut self.faults, faults::faults(simulation));
-        let schedules = Rc::clone(&self.schedules);
+        let schedules_before = Rc::clone(&self.schedules);
         keep_if_equal(&mut self.schedules, nemesis::schedules(simulation));
-        // While there are schedules, dead nodes may be restarted.
-        if has_changed
-            || !Rc::ptr_eq(&faults, &self.faults)
-            || schedules.is_empty() != self.schedules.is_empty()
+        // The islands depend on nodes and faults, and on whether there are schedules, because a schedule may restart dead nodes.
+        if has_node_changed
+            || !Rc::ptr_eq(&faults_before, &self.faults)
+            || schedules_before.is_empty() != self.schedules.is_empty()
         {
             keep_if_equal(&mut self.islands, simulation.islands());
         }
@@ -234,6 +238,8 @@ impl Snapshotter {
         !are_same
     }
 
+    /// Builds the view of one node, with at most `rows` books. With 0 rows it also lists no peers and no recent events. With `usize::MAX`
+    /// it adds the details: who doubts the node, and its protocol's variables.
     fn capture(
         &self,
         simulation: &Simulation,
@@ -248,23 +254,23 @@ impl Snapshotter {
         let segments = if is_small {
             let ids = simulation.members().ids();
             ids.iter()
-                .map(|&origin| self.knowledge(member, origin))
+                .map(|&origin| self.knowledge_of(member, origin))
                 .collect()
         } else {
             Vec::new()
         };
         let (books, more_books, fresh_until) = self.book_rows(simulation, member, rows);
         let tally = simulation.network().port_tally(id);
-        let last = if rows == 0 { 0 } else { LAST };
+        let recent_event_count = if rows == 0 { 0 } else { LAST };
         // If all of a thousand nodes know each other, their lists have a million entries.
-        let listed = if rows == 0 { &[][..] } else { node.peers() };
+        let listed_peers = if rows == 0 { &[][..] } else { node.peers() };
         let view = NodeView {
             id,
             name: directory.label(id),
             port: id.port().unwrap_or_default(),
             status: member.status,
             city: self
-                .whereabouts
+                .first_city
                 .and_then(|_| simulation.network().links.place_name(id)),
             incarnation: node.incarnation(),
             favourite: Rc::clone(directory.title(node.favourite())),
@@ -274,8 +280,8 @@ impl Snapshotter {
             segments,
             books,
             more_books,
-            more_peers: node.peers().len() - listed.len(),
-            peers: listed
+            more_peers: node.peers().len() - listed_peers.len(),
+            peers: listed_peers
                 .iter()
                 .map(|&peer| PeerView {
                     id: peer,
@@ -293,7 +299,7 @@ impl Snapshotter {
             last: simulation
                 .journal()
                 .of_node(member.last_entry)
-                .take(last)
+                .take(recent_event_count)
                 .map(|(number, entry)| Rc::new(row_of(simulation, number, entry)))
                 .collect(),
             doubted: (rows == usize::MAX)
@@ -312,11 +318,12 @@ impl Snapshotter {
         }
     }
 
-    fn knowledge(&self, member: &NodeEntry, origin: NodeId) -> Knowledge {
+    /// Returns whether a node knows the newest favourite of `origin`, an older one, or none.
+    fn knowledge_of(&self, member: &NodeEntry, origin: NodeId) -> Knowledge {
         let newest = self.newest.iter().find(|newest| newest.origin == origin);
         match (newest, member.node.known_version(origin)) {
             (_, None) => Knowledge::Nothing,
-            (Some(newest), Some(_)) if knows(member, newest) => Knowledge::Newest,
+            (Some(newest), Some(_)) if holds_newest(member, newest) => Knowledge::Newest,
             // A dead origin will have no newer favourite.
             (None, Some(_)) => Knowledge::Newest,
             (Some(_), Some(_)) => Knowledge::Older,
@@ -431,14 +438,16 @@ fn known_newest(
 ) -> usize {
     let node = &member.node;
     // `newest` is empty before the first snapshot.
-    let of = |origin| *newest.get(simulation.members().place(origin)?)?;
+    let newest_of = |origin| *newest.get(simulation.members().place(origin)?)?;
     let is_newest = |&(origin, row): &(NodeId, &KnownBook)| {
-        origin != node.id() && of(origin).is_some_and(|(version, book)| row.is(version, book))
+        origin != node.id()
+            && newest_of(origin).is_some_and(|(version, book)| row.is(version, book))
     };
-    node.books().iter().filter(is_newest).count() + usize::from(of(node.id()).is_some())
+    node.books().iter().filter(is_newest).count() + usize::from(newest_of(node.id()).is_some())
 }
 
-fn knows(member: &NodeEntry, newest: &Newest) -> bool {
+/// Returns whether a node has this newest favourite, as its own or in its table.
+fn holds_newest(member: &NodeEntry, newest: &Newest) -> bool {
     let node = &member.node;
     newest.origin == node.id()
         || node
@@ -447,6 +456,7 @@ fn knows(member: &NodeEntry, newest: &Newest) -> bool {
             .is_some_and(|row| row.is(newest.version, newest.book))
 }
 
+/// Returns the settings of the run and of its links as names and values. Duplication, bandwidth and order are listed only if in use.
 pub(super) fn settings(simulation: &Simulation) -> Vec<(&'static str, String)> {
     let links = &simulation.network().links;
     let mut settings = simulation.settings().listed();
@@ -467,6 +477,7 @@ pub(super) fn settings(simulation: &Simulation) -> Vec<(&'static str, String)> {
     settings
 }
 
+/// Returns the latest [`COMMANDS_MAX`] commands with their times, latest first.
 pub(super) fn commands(simulation: &Simulation) -> Vec<(SimTime, String)> {
     let latest = simulation.commands().iter().rev().take(COMMANDS_MAX);
     latest

@@ -127,14 +127,14 @@ impl Seems {
         if status(holder.id()) == Status::Dead {
             return None;
         }
-        let is_watching = status(holder.id()) == Status::Up;
+        let is_holder_running = status(holder.id()) == Status::Up;
         let is_wrong =
             is != Liveness::Suspect && (is == Liveness::Dead) != (status(about) == Status::Dead);
         let evidence = || detector.evidence(about, run.now(), run.choice(), run.round());
         Some(Self {
             is,
-            is_mistaken: is_watching && is_wrong,
-            evidence: is_watching.then(evidence).flatten(),
+            is_mistaken: is_holder_running && is_wrong,
+            evidence: is_holder_running.then(evidence).flatten(),
             suspected_for: (is == Liveness::Suspect)
                 .then(|| run.now().since(belief.since).as_micros() / 1_000_000),
         })
@@ -187,7 +187,7 @@ impl CardView {
         let peers = node.peers.iter().take(PEERS_MAX);
         let peers = peers.map(|peer| Person::find(room, peer.id, &peer.label, peer.has_left));
         let people: Vec<Person> = peers.collect();
-        let line = |row: &Rc<_>| Rc::new(LogLine::of(row, &node.name));
+        let log_line = |row: &Rc<_>| Rc::new(LogLine::of(row, &node.name));
         Self {
             id: node.id,
             table: Rc::new(table),
@@ -202,13 +202,13 @@ impl CardView {
                 people,
             }],
             facts: node.facts.iter().map(phrase).collect(),
-            log: node.last.iter().map(line).collect(),
+            log: node.last.iter().map(log_line).collect(),
             news_line: None,
         }
     }
 
-    /// Adds what a snapshot does not have: the failure detector's opinions, the answer, the facts and the roles of peers. In a room
-    /// without books, it also removes the empty rows of the table.
+    /// Adds what a snapshot does not have: the failure detector's opinions, the answer, the facts, the roles of peers, and
+    /// the node's own row if a script has overwritten it. In a room without books, it also removes the empty rows of the table.
     fn complete(
         &mut self,
         run: &Simulation,
@@ -225,12 +225,13 @@ impl CardView {
         self.answer = answer;
         let mut groups = peer_groups(run, node, room);
         self.facts = self.facts_of(run, node, !groups.is_empty());
+        // This comes after `facts_of`, because a script's own row adds a fact.
         if self.has_books {
             self.show_own_row_of_script(node);
         } else {
             Rc::make_mut(&mut self.table).retain(|row| row.book.is_some());
         }
-        // In such a room the table is cut short, so the line of peers lists who seems suspect, dead and alive.
+        // In a room this large the table is cut short, so the line of peers lists who seems suspect, dead and alive.
         if self.keeps_watch && room.len() > WHOLE_TABLES_MAX {
             groups.splice(..0, self.opinions());
         }
@@ -271,7 +272,7 @@ impl CardView {
         facts
     }
 
-    /// Marks the row of the node whose book the room follows.
+    /// Marks the row of the node whose book the room follows. That row counts as old if it is behind, even if its node is dead.
     fn mark_followed_row(&mut self, run: &Simulation, origin: NodeId) {
         for row in Rc::make_mut(&mut self.table) {
             row.is_followed = row.person.id == origin;
@@ -320,7 +321,7 @@ impl CardView {
         }
     }
 
-    /// Returns the others by how they seem, the most telling group first.
+    /// Returns the other nodes, grouped by how they seem to the failure detector, the most telling group first.
     fn opinions(&self) -> impl Iterator<Item = PeerGroup> {
         let group = |is: Liveness| {
             let rows = self
@@ -431,6 +432,7 @@ fn peer_groups(run: &Simulation, node: &Node, room: &[Person]) -> Vec<PeerGroup>
         let label = if role == "eager" { "Tree" } else { role };
         match roles.iter_mut().find(|(other, _)| *other == label) {
             Some((_, peers)) => peers.push(peer),
+            // Spare peers tell the least, so their group goes last.
             None if role == crate::simulation::trail::SPARE => roles.push((label, vec![peer])),
             None => roles.insert(0, (label, vec![peer])),
         }
@@ -542,7 +544,7 @@ impl CardUpdate<'_> {
 }
 
 impl Snapshotter {
-    /// Updates the cards for the latest snapshot: all in a room that has full cards, otherwise those that are `open`.
+    /// Updates the room's question and the cards for the latest snapshot: all in a room that has full cards, otherwise the `open` ones.
     ///
     /// With a `viewer`, cards out of sight stay as they are, and a log stays for as long as its new lines take to read. Without one, and
     /// after a command, all cards are exact.

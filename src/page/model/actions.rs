@@ -48,9 +48,9 @@ impl Model {
             Action::Catch(Some(number)) => self.open_message_by_number(number),
             Action::Catch(None) => drop(self.close_message()),
             Action::Range(range) => self.select_range(range),
-            Action::AllNews(is_all) => self.all_news(is_all),
-            Action::Seeds(on) => self.seeds(on),
-            Action::Across(across) => self.across(across),
+            Action::AllNews(shows_all_news) => self.all_news(shows_all_news),
+            Action::Seeds(runs_other_seeds) => self.seeds(runs_other_seeds),
+            Action::Across(tree_axis) => self.across(tree_axis),
             Action::Follow(rumor) => {
                 self.choose_rumor(rumor);
             }
@@ -110,7 +110,7 @@ impl Model {
 
     /// Enters or leaves *Present*.
     fn toggle_presenting(&mut self) {
-        // The stage has no first minute, whose caption has chosen the book so far.
+        // *Present* hides the first minute's path, whose caption has chosen the book so far. The picture keeps that book.
         if self.path_in_sight().is_some() {
             self.story.teller.keep_pictured();
         }
@@ -119,7 +119,7 @@ impl Model {
         if self.mode.is_presenting {
             self.inspector.is_open = false;
             self.bar.is_open = false;
-            // Space pauses there, and would press any button.
+            // With the focus on the stage, Space pauses. With the focus on a button, Space would press that button.
             self.effects.push(Effect::Focus("stage".to_owned()));
         }
 
@@ -172,6 +172,7 @@ impl Model {
         let answer = self.inspector.panel.answer.as_ref();
         let sentence = answer.map(|answer| answer.sentence.clone());
         self.say(sentence.unwrap_or_default());
+        // If the editor is open, it marks the lines that ran for this cell.
         self.trace(Some(Pointed::Cell(node, origin)));
     }
 
@@ -198,7 +199,7 @@ impl Model {
 
     /// Sets how much time the space-time diagram shows, by an index of [`SPANS`].
     fn set_lane_span(&mut self, span: usize) {
-        // The choice after those is the selected part of the run, which is set already.
+        // The index after the last of `SPANS` stands for the selected part of the run, which is set already.
         if span < SPANS.len() {
             self.lanes.span = span;
             self.select_range(None);
@@ -274,6 +275,7 @@ impl Model {
 
     /// Opens a dialog, or closes the open one.
     fn set_dialog(&mut self, dialog: Option<Dialog>) {
+        // A dialog may ask to pause or resume playback, or to go to a screen.
         if let Some(request) = self.overlays.update(dialog, self.session.is_moving()) {
             self.grant(request);
         }
@@ -296,7 +298,7 @@ impl Model {
             BarAction::Type(text) => self.typed(text),
             BarAction::Submit => self.submit(),
             BarAction::Paste(text) => self.apply_all(&text),
-            BarAction::Recall(back) => self.recall(back),
+            BarAction::Recall(is_backwards) => self.recall(is_backwards),
             BarAction::Complete => {
                 if let Some(first) = self.bar.completions.first() {
                     let line = first.line.clone();
@@ -318,6 +320,7 @@ impl Model {
             }
             TimeAction::Toggle | TimeAction::Play => self.play(),
             TimeAction::Pause => self.pause(),
+            // While an exchange is followed, a step goes to its next or previous step. If it has none, the step is an ordinary one.
             TimeAction::StepEvent => {
                 if !self.step_in_exchange(Travel::On) {
                     self.step_event();
@@ -379,7 +382,8 @@ impl Model {
         let log = &mut self.inspector.log;
         match action {
             LogAction::Filter(text) => log.filter.text = text,
-            LogAction::OfSelected(only) => log.is_of_selected = only,
+            LogAction::OfSelected(is_of_selected) => log.is_of_selected = is_of_selected,
+            // A held log shows only the entries so far, so that it stands still while the run goes on.
             LogAction::Hold(true) => {
                 log.filter.before = Some(self.session.run().journal().length());
             }

@@ -33,7 +33,8 @@ fn title_split_by_semicolon(text: &str) -> Option<SplitTitle> {
 }
 
 impl Model {
-    /// Gives the line in the command bar. A line that is refused and has changed nothing stays there, to be corrected.
+    /// Gives the line in the command bar, or the offered line if the bar is empty. A line that is refused and has changed nothing stays
+    /// there, to be corrected. After one new node it may offer a `join`, and on the stage of *Present* it closes the bar.
     pub(super) fn submit(&mut self) {
         let typed = std::mem::take(&mut self.bar.text);
         self.bar.completions.clear();
@@ -61,7 +62,7 @@ impl Model {
             self.offer_join();
         }
 
-        // The room needs the space, and the presenter the keys.
+        // On the stage the bar closes, because the room needs its space and the presenter needs the keys.
         if !is_refused
             && self.offered_line().is_none()
             && self.is_on_stage()
@@ -128,7 +129,7 @@ impl Model {
             .map(|piece| piece.text.trim().to_owned())
             .filter(|line| !line.is_empty() && !line.starts_with('#'))
             .collect();
-        // A typed `undo` needs to know what was entered together.
+        // New input ends the batch of commands that were entered together. A word such as `undo` keeps the batch, which it needs.
         if TimeWord::of(text).is_none() {
             self.bar.together = None;
         }
@@ -199,6 +200,7 @@ impl Model {
             return;
         }
 
+        // This mends a loosely typed line, for example by putting a title in quotation marks.
         let UsualLine { line, advice } = match self.session.run().usual_line(line) {
             Ok(usual) => usual,
             Err(why) => {
@@ -291,8 +293,8 @@ impl Model {
             self.advance_at_once()?;
         }
 
-        self.name_card(command, node_count);
-        Ok(with_new_run(effect(command), new_run, given_at))
+        self.bring_card_into_view(command, node_count);
+        Ok(with_new_run(describe_effect(command), new_run, given_at))
     }
 
     /// Plans a command for a moment of the run. Returns a description of its effect, or the reason for its refusal.
@@ -304,16 +306,16 @@ impl Model {
         self.advance_at_once()?;
 
         let meaning = if moment.at > self.session.run().now() {
-            planned(moment, command)
+            describe_planned(moment, command)
         } else {
-            effect(command)
+            describe_effect(command)
         };
         Ok(with_new_run(meaning, new_run, given_at))
     }
 
     /// Brings the card into view that a command is about: that of its first new node, or of the first that it names. The room had
     /// `node_count` nodes before. A large room that gains many nodes keeps its cards.
-    fn name_card(&mut self, command: &Command, node_count: usize) {
+    fn bring_card_into_view(&mut self, command: &Command, node_count: usize) {
         let run = self.session.run();
         let new_nodes = run.members().ids().get(node_count..).unwrap_or_default();
         let node = match new_nodes {
@@ -337,8 +339,8 @@ impl Model {
 
     /// Describes the effect of a line without running it.
     pub(super) fn preview_line(&self, text: &str) -> Echo {
-        if let Some(cut) = title_split_by_semicolon(text) {
-            return trouble(cut.advice);
+        if let Some(split_title) = title_split_by_semicolon(text) {
+            return whole_line_error(split_title.advice);
         }
         let count = statements(text)
             .filter(|piece| !piece.text.trim().is_empty())
@@ -354,7 +356,7 @@ impl Model {
 
         let UsualLine { line, advice } = match self.session.run().usual_line(text) {
             Ok(usual) => usual,
-            Err(why) => return trouble(why),
+            Err(why) => return whole_line_error(why),
         };
         match parse(&line) {
             Ok(None) => Echo::Idle,
@@ -372,7 +374,7 @@ impl Model {
         if error.end >= line.trim_end().len()
             && let Some(first) = self.bar.completions.first()
         {
-            return completes(first);
+            return completion_hint(first);
         }
 
         let wrong_words = line.get(error.start..error.end).unwrap_or_default();
@@ -387,20 +389,21 @@ impl Model {
         if let (Statement::Do(command), None) = (&parsed.line.statement, parsed.line.at)
             && let Some(why) = self.session.run().why_not(command)
         {
+            // The last word may be unfinished, so a completion comes before the refusal.
             return match self.bar.completions.first() {
-                Some(first) => completes(first),
-                None => trouble(why),
+                Some(first) => completion_hint(first),
+                None => whole_line_error(why),
             };
         }
 
         let now = self.session.run().now();
         let meaning = match (&parsed.line.statement, parsed.line.at) {
             (Statement::Do(_), Some(moment)) if moment.at < now => {
-                return trouble(format!("{moment} has passed: the run has reached {now}"));
+                return whole_line_error(format!("{moment} has passed: the run has reached {now}"));
             }
-            (Statement::Do(command), Some(moment)) => planned(moment, command),
-            (_, Some(_)) => return trouble(NOT_PLANNABLE.to_owned()),
-            (Statement::Do(command), None) => format!("this {}", effect(command)),
+            (Statement::Do(command), Some(moment)) => describe_planned(moment, command),
+            (_, Some(_)) => return whole_line_error(NOT_PLANNABLE.to_owned()),
+            (Statement::Do(command), None) => format!("this {}", describe_effect(command)),
             (statement, None) => format!("this {}", statement.meaning()),
         };
 
@@ -416,11 +419,11 @@ impl Model {
         Echo::Meaning(clauses.join("; ").into())
     }
 
-    /// Puts the previous (`back`) or the next line of the history into the command bar. After the last comes the unfinished line.
-    pub(super) fn recall(&mut self, back: bool) {
+    /// Puts the previous (`is_backwards`) or the next line of the history into the command bar. After the last comes the unfinished line.
+    pub(super) fn recall(&mut self, is_backwards: bool) {
         let bar = &mut self.bar;
         let length = bar.history.len();
-        let at = if back {
+        let at = if is_backwards {
             bar.at.saturating_sub(1)
         } else {
             (bar.at + 1).min(length)
@@ -429,6 +432,7 @@ impl Model {
             bar.unfinished.clone_from(&bar.text);
         }
         let text = bar.history.get(at).unwrap_or(&bar.unfinished).clone();
+        // `typed` moves the position to the end of the history, so the position is set after it.
         self.typed(text);
         self.bar.at = at;
     }
@@ -477,14 +481,14 @@ fn with_new_run(meaning: String, new_run: Option<String>, given_at: SimTime) -> 
 }
 
 /// Returns an error that concerns the whole line.
-fn trouble(sentence: String) -> Echo {
+fn whole_line_error(sentence: String) -> Echo {
     let marked = Rc::default();
     let sentence = sentence.into();
     Echo::Trouble { marked, sentence }
 }
 
 /// Returns the hint that Tab completes the last word.
-fn completes(first: &Completion) -> Echo {
+fn completion_hint(first: &Completion) -> Echo {
     Echo::Unfinished(format!("Tab completes it: {}", first.label).into())
 }
 
@@ -493,15 +497,15 @@ const NOT_PLANNABLE: &str =
     "only commands that change the room can be planned, like at 5s kill ada; remove the at";
 
 /// Describes the effect of a planned command.
-fn planned(moment: Moment, command: &Command) -> String {
+fn describe_planned(moment: Moment, command: &Command) -> String {
     match command {
-        Command::Protocol(_) => format!("at {moment} this {}", effect(command)),
+        Command::Protocol(_) => format!("at {moment} this {}", describe_effect(command)),
         _ => format!("at {moment} this {}", command.planned_meaning()),
     }
 }
 
 /// Describes the effect of a command. The options of a protocol are left out: the line itself has those that were chosen.
-fn effect(command: &Command) -> String {
+fn describe_effect(command: &Command) -> String {
     match command {
         Command::Protocol(config) if !config.about().is_custom => {
             let news = config.about().name;

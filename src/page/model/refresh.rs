@@ -112,7 +112,8 @@ impl Model {
         matrix(self.session.run(), knowledge.order, knowledge.topic)
     }
 
-    /// Updates what depends on the selected node: the full cards, and the open panel if there is one.
+    /// Updates what depends on the selected node: the full cards, and the open panel if there is one. In Compare it also updates the
+    /// lists of runs.
     pub(super) fn refresh_panel(&mut self) {
         let is_writing = self.place() == Place::Write;
         let selected = self.node_for_panel(is_writing);
@@ -134,8 +135,8 @@ impl Model {
     /// Returns the node that the open panel is about. Without a selection, the panel of the user's protocol shows the first node.
     fn node_for_panel(&self, is_writing: bool) -> Option<NodeId> {
         // Beside a judge's sentence, the first node would look like the culprit.
-        let shows_any = is_writing && self.ruling().is_none();
-        if shows_any && self.selection.node.is_none() {
+        let may_show_first_node = is_writing && self.ruling().is_none();
+        if may_show_first_node && self.selection.node.is_none() {
             return self.snapshot.nodes.first().map(|node| node.id);
         }
         self.selection.node
@@ -194,7 +195,8 @@ impl Model {
         panel.log_dropped = run.journal().dropped();
     }
 
-    /// Updates the full cards: all of them, or during playback those in sight and that of the selected node.
+    /// Updates the full cards: all of them, or during playback those in sight and that of the selected node. Also updates the room's
+    /// verdicts and the cards' round bars.
     fn refresh_cards(&mut self, selected: Option<NodeId>) {
         let run = self.session.run();
         if run.is_amid_command() {
@@ -267,10 +269,10 @@ impl Model {
     fn refresh_draft(&mut self) {
         let command = self.send_command();
         let delivered = self.delivery_in_sight();
-        let read = WireMessage::read(&self.send_panel.draft.text).ok();
-        let about = read
+        let parsed = WireMessage::read(&self.send_panel.draft.text).ok();
+        let about = parsed
             .as_ref()
-            .and_then(|read| self.origin_in_room(&read.message));
+            .and_then(|parsed| self.origin_in_room(&parsed.message));
 
         let run = self.session.run();
         let draft = &mut self.send_panel.draft;
@@ -278,7 +280,7 @@ impl Model {
         draft.about = about;
         let outcome = match command {
             Ok((receiver, command)) => {
-                draft.notes = Rc::new(read.map(|read| read.notes).unwrap_or_default());
+                draft.notes = Rc::new(parsed.map(|parsed| parsed.notes).unwrap_or_default());
                 snapshot::Preview::of(run, receiver, &command, draft.delivered.is_some())
             }
             Err(why) => Err(why),
@@ -334,13 +336,13 @@ impl Model {
             Highlights::default()
         };
         if self.mode.is_presenting {
-            lit.named = self.named_first(&lit);
+            lit.named = self.nodes_to_name_first(&lit);
         }
         keep_if_equal(&mut self.selection.lit, lit);
     }
 
     /// Returns the nodes under the pointer, or else those in the caption. While time passes they stay the same, so that no name moves.
-    fn named_first(&self, lit: &Highlights) -> Vec<NodeId> {
+    fn nodes_to_name_first(&self, lit: &Highlights) -> Vec<NodeId> {
         if self.selection.pointed.is_some() && !self.route.has_lesson() {
             return lit.nodes.clone();
         }
@@ -348,7 +350,7 @@ impl Model {
             return self.selection.lit.named.clone();
         }
 
-        // At a command or a suspicion the caption tells of that event.
+        // Right after a command or a suspicion the caption tells of that event, so the event's nodes come first.
         let mut named = nodes_of_present_entry(self.session.run());
         let shown = self.story.teller.shown();
         named.extend(shown.iter().flat_map(|story| &story.named));

@@ -106,6 +106,7 @@ impl Simulation {
         packet: &Packet,
         cause: Cause<'_>,
     ) -> Option<NodeId> {
+        // A shortcut for the usual case. `everybody` is set only if every node knows all others.
         if self.everybody.is_none() && are_peers_in_order(receivers, self.member(from).node.peers())
         {
             return None;
@@ -116,7 +117,8 @@ impl Simulation {
         })
     }
 
-    /// Checks `count` equal packets that a node sends because `flight` has arrived.
+    /// Checks `count` equal packets that a node sends because `flight` has arrived: now and then the total of all messages, and for a
+    /// rumor that is passed on, that this happens only once and with a TTL that is one lower.
     #[inline(always)]
     fn check_reaction(
         &mut self,
@@ -138,6 +140,7 @@ impl Simulation {
         if parent.uuid != child.uuid {
             return;
         }
+        // A node forwards a rumor to several peers at once, so only the first packet after an arrival counts as passing it on.
         if self.floods.is_first(flight.number) {
             self.check_passed_on(from, parent);
         }
@@ -164,9 +167,10 @@ impl Simulation {
         let sender = u64::from(id.0) << 32 | u64::from(member.node.begun());
         let (high, low) = message.uuid.as_u64_pair();
         let forwarding = [sender, message.origin.0.into(), message.version, high, low];
-        let is_new = self.floods.pass_on(forwarding);
+        let is_first_forwarding = self.floods.pass_on(forwarding);
 
-        if !is_new && (has_forgotten_messages(member) || self.protocol_status.has_dropped_seen_ids)
+        if !is_first_forwarding
+            && (has_forgotten_messages(member) || self.protocol_status.has_dropped_seen_ids)
         {
             let because = format!("{} has forgotten messages that it had seen", self.name(id));
             self.invariants.excuse(Invariant::Floods, now, || because);
@@ -179,12 +183,16 @@ impl Simulation {
             } = message;
             format!("node {id} passed version {version} of {origin} on twice")
         };
-        if !is_new && !self.claims_flooding() {
+        if !is_first_forwarding && !self.claims_flooding() {
             self.excuse_script(Invariant::Floods, describe_failure);
             return;
         }
-        self.invariants
-            .check(Invariant::Floods, is_new, now, describe_failure);
+        self.invariants.check(
+            Invariant::Floods,
+            is_first_forwarding,
+            now,
+            describe_failure,
+        );
     }
 
     /// Checks that there are not far more messages than the nodes' own actions explain. Nodes whose memory of seen
@@ -194,8 +202,8 @@ impl Simulation {
     fn check_amount(&mut self, about_to_be_sent: u64) {
         let tally = self.network.tally();
         let nodes = self.members.len() + self.gone.len();
-        let all = tally.sent + tally.duplicated + about_to_be_sent;
-        let is_explained = self.floods.is_explained(all, nodes as u64);
+        let message_count = tally.sent + tally.duplicated + about_to_be_sent;
+        let is_explained = self.floods.is_explained(message_count, nodes as u64);
         let now = self.now();
 
         if !is_explained
@@ -209,7 +217,7 @@ impl Simulation {
         self.invariants
             .check(Invariant::Floods, is_explained, now, move || {
                 format!(
-                    "{all} messages are far more than {nodes} nodes can have had reason to send"
+                    "{message_count} messages are far more than {nodes} nodes can have had reason to send"
                 )
             });
     }
@@ -303,7 +311,7 @@ impl Simulation {
         before: Option<u64>,
         version: u64,
     ) {
-        // The coverage follows what a script believes.
+        // If the node's script has its own table of books, the coverage follows that table instead.
         if self.script.is_some() && self.member(id).node.script_books.is_some() {
             return;
         }

@@ -12,8 +12,8 @@ use crate::simulation::fingerprint::fingerprint_heard;
 use crate::simulation::{Cause, Simulation, Status};
 
 impl Simulation {
-    /// Counts, checks and logs a node's report. `is_counted` tells whether the usefulness of the current message has been counted; one
-    /// message may bring several rumors.
+    /// Counts, checks and logs a node's report. `is_usefulness_counted` is set once the usefulness of the current message has been
+    /// counted, because one message may bring several rumors.
     ///
     /// In WebAssembly it is not inlined, so that the page is smaller.
     #[cfg_attr(target_arch = "wasm32", inline(never))]
@@ -23,7 +23,7 @@ impl Simulation {
         id: NodeId,
         report: &Report,
         cause: Cause<'_>,
-        is_counted: &mut bool,
+        is_usefulness_counted: &mut bool,
     ) {
         match (report, cause) {
             (
@@ -35,8 +35,8 @@ impl Simulation {
                 },
                 _,
             ) => {
-                if !*is_counted {
-                    *is_counted = true;
+                if !*is_usefulness_counted {
+                    *is_usefulness_counted = true;
                     self.usefulness.count(*verdict, onward);
                 }
                 self.check_verdict(id, message.origin, message.version, *verdict);
@@ -152,7 +152,8 @@ impl Simulation {
         }
     }
 
-    /// Notes what the log of a card needs to know about the arrival that was just logged.
+    /// Adds a note for the cards' logs to the arrival that was just logged: the receiver's new guess after a `Mass` packet, or else an
+    /// outline of the packet.
     fn annotate_arrival(&mut self, flight: &Flight) {
         let note = match flight.packet {
             Packet::Mass(..) => self
@@ -163,8 +164,8 @@ impl Simulation {
         self.journal.annotate(note);
     }
 
-    /// Counts a node's own suspicions, and whether they are right. A frozen node counts as dead, because it is as
-    /// silent.
+    /// Counts a suspicion or a verdict of death that a node has reached itself, and whether it is right. A frozen node counts as dead,
+    /// because it is as silent.
     fn count_accusation(&mut self, id: NodeId, about: NodeId, is: Liveness, because: Reason) {
         let is_own_evidence = because == Reason::Silence;
         if is == Liveness::Alive || !is_own_evidence {

@@ -36,7 +36,7 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
     let has_status = node.status != Status::Up || !node.health.signs.is_empty();
     let status_place = has_status.then(|| lines.status_place());
     let mut log_lines = lines.log - usize::from(status_place == Some(StatusPlace::Log));
-    // A dead node has no answer.
+    // Without an answer, as on a dead node's card, the log gets the answer's lines.
     if content.answer.is_none() {
         log_lines += lines.answer;
     }
@@ -71,7 +71,7 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
                     rows={&content.table}
                     unlisted_count={content.more_books}
                     lines_max={lines.table}
-                    // A puzzle has no other way to the rows.
+                    // In a puzzle, this line is the only way to see the other rows.
                     has_line_for_rest={lines.has_line_for_rest || props.is_in_puzzle}
                     is_unfolded={lines.is_unfolded}
                     columns={lines.columns}
@@ -104,7 +104,7 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
     }
 }
 
-/// The line of peers, or the command that gives the node its first. It may end with the node's status.
+/// The line of peers, or the command that gives the node its first peer. With `has_status`, the peers are followed by the node's status.
 fn peers_line(
     props: &RoomCardProps,
     content: &CardView,
@@ -266,7 +266,7 @@ fn Peers(props: &PeersProps) -> Html {
         .collect()
 }
 
-/// A group of peers with its label. Only the first group of a line has names; the peers without one are counted.
+/// A group of peers with its label. Only the first group of a line has names; the peers that are not named are counted.
 fn peer_group(props: &PeersProps, group: &PeerGroup, is_first: bool) -> Html {
     let named_count = if is_first {
         named_peer_count(&props.groups, props.width)
@@ -275,9 +275,9 @@ fn peer_group(props: &PeersProps, group: &PeerGroup, is_first: bool) -> Html {
     };
     let (named, unnamed) = group.people.split_at(named_count);
     let rest_count = unnamed.len() + group.more;
-    let mut rest: Vec<String> = unnamed.iter().map(name_and_port).collect();
+    let mut tooltip_names: Vec<String> = unnamed.iter().map(name_and_port).collect();
     if group.more > 0 {
-        rest.push("…".to_owned());
+        tooltip_names.push("…".to_owned());
     }
 
     html! {
@@ -290,7 +290,7 @@ fn peer_group(props: &PeersProps, group: &PeerGroup, is_first: bool) -> Html {
             } else {
                 { for named.iter().map(peer_name) }
                 if rest_count > 0 {
-                    <span class="other-peers" title={rest.join(", ")}>
+                    <span class="other-peers" title={tooltip_names.join(", ")}>
                         { format!("{}{rest_count}", if named.is_empty() { "" } else { "+" }) }
                     </span>
                 }

@@ -47,9 +47,9 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
     let has_focus = use_state_eq(|| false);
     let is_scrolled = use_state_eq(|| false);
     let is_pointed_at = use_state_eq(|| false);
-    let is_on_line = use_state_eq(|| false);
+    let is_focus_on_line = use_state_eq(|| false);
     let is_in_use = props.is_hovered || *has_focus;
-    let is_held = props.is_playing && (*is_scrolled || *is_pointed_at || *is_on_line);
+    let is_held = props.is_playing && (*is_scrolled || *is_pointed_at || *is_focus_on_line);
 
     let shown = use_shown_lines(props, is_held);
     use_scroll_reset(&list, props.is_playing && *is_scrolled && !is_in_use);
@@ -60,7 +60,7 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
     } else {
         props.visible_count
     };
-    // An open fold stays with its lines, and the keyboard goes through the log in its order.
+    // The news line is not moved into sight while that would part an open fold from its lines, or upset the keyboard's order.
     let keeps_order = *has_focus || has_open_fold(&props.lines, props.visible_count);
     let news_line = if keeps_order { None } else { props.news_line };
 
@@ -70,15 +70,15 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
     };
     let onfocusin = {
         let has_focus = has_focus.setter();
-        let is_on_line = is_on_line.setter();
+        let is_focus_on_line = is_focus_on_line.setter();
         move |event: FocusEvent| {
             has_focus.set(true);
-            is_on_line.set(is_within(&event, ".card-log li"));
+            is_focus_on_line.set(is_within(&event, ".card-log li"));
         }
     };
     let onfocusout = move |_| {
         has_focus.set(false);
-        is_on_line.set(false);
+        is_focus_on_line.set(false);
     };
 
     let shown = shown.borrow();
@@ -102,7 +102,7 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
                 {onfocusout}
                 // A click gives no line the focus, which would keep the log still after the pointer has left.
                 onmousedown={|event: MouseEvent| if is_within(&event, ".card-log li") { event.prevent_default() }}
-                // Not on entering: a new card can appear under a pointer that rests.
+                // Only a move or a press counts as pointing, not entering: a new card can appear under a pointer that rests.
                 onpointermove={state_setter(&is_pointed_at).reform(|_| true)}
                 onpointerdown={state_setter(&is_pointed_at).reform(|_| true)}
                 onpointerleave={state_setter(&is_pointed_at).reform(|_| false)}
@@ -180,15 +180,16 @@ fn keyed_item(props: &CardLogProps, line: &Rc<LogLine>) -> Html {
     html! { <LogItem key={key_of(line.id())} dispatch={&props.dispatch} holder={props.holder} {line} {is_open} /> }
 }
 
-/// Moves the focus among the lines that have messages. From the list itself, the arrow keys and Enter lead to the latest.
+/// Moves the focus among the lines that have messages. From the list itself, the arrow keys and Enter lead to the latest line.
+/// Other keys that scroll are kept from the rest of the page.
 fn navigate_lines(list: &NodeRef, event: KeyboardEvent) {
-    let is_on_line = is_within(&event, ".card-log li");
+    let is_focus_on_line = is_within(&event, ".card-log li");
     match &*event.key() {
-        key @ ("ArrowDown" | "ArrowUp") if is_on_line => {
+        key @ ("ArrowDown" | "ArrowUp") if is_focus_on_line => {
             move_focus(list, &event, key == "ArrowUp");
             consume_event(&event);
         }
-        key @ ("ArrowDown" | "ArrowUp" | "Enter") if !is_on_line => {
+        key @ ("ArrowDown" | "ArrowUp" | "Enter") if !is_focus_on_line => {
             focus_first(list, "button");
             // Enter goes on to press the line that has the focus now.
             if key != "Enter" {
@@ -294,10 +295,10 @@ fn fold_tooltip(sentence: &str, is_open: bool, unlisted: usize) -> String {
 fn event_item(props: &LogItemProps) -> Html {
     let line = &props.line;
     let columns = line_columns(line);
-    let pressed = Rc::clone(line);
-    let onclick = props
-        .dispatch
-        .reform(move |event: MouseEvent| open_message_action(&event, pressed.messages.clone()));
+    let clicked_line = Rc::clone(line);
+    let onclick = props.dispatch.reform(move |event: MouseEvent| {
+        open_message_action(&event, clicked_line.messages.clone())
+    });
     html! {
         <li
             class={classes!(format!("tone-{}", line.tone.name()), props.is_open.then_some("open"))}

@@ -91,7 +91,7 @@ fn book_row(props: &BooksTableProps, row: &TableRow) -> Html {
     let title = shown_title(row);
 
     let mut columns = props.columns.with_name(&origin.name);
-    // A title does not shrink for the pencil.
+    // The node's own row gets a pencil only if the title fits beside it without shrinking.
     let has_pencil = is_own && columns.of_own_row().title_scale(&title, "").is_none();
     if has_pencil {
         columns = columns.of_own_row();
@@ -259,6 +259,7 @@ fn note_without_opinion(
     title: &str,
     columns: TableColumns,
 ) -> &'static str {
+    // A dead node has no opinions, so no row needs a reason.
     let word = if props.holder_status == Some(Status::Dead) {
         ""
     } else if row.person.id == props.holder {
@@ -313,6 +314,7 @@ fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
         .dispatch
         .reform(move |title| Action::Room(RoomAction::TypeFavourite(holder, title)));
     let dispatch = props.dispatch.clone();
+    // The handlers below return the new value of `is_editing`.
     let set_editing = state_setter(&is_editing);
 
     // The selected node keeps its card, even in a large room.
@@ -320,6 +322,7 @@ fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
         dispatch.emit(Action::Select(Some(holder)));
         true
     });
+    // Closing the field drops the typed text. If the field had the focus, the cell's button gets it.
     let on_cancel = set_editing.reform({
         let cell = cell.clone();
         let on_type = on_type.clone();

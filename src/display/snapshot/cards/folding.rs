@@ -65,13 +65,14 @@ pub(in crate::display::snapshot) struct Logs {
 }
 
 impl Logs {
-    /// Lets the ledgers of the nodes that are `due` read the new entries, and forgets those of nodes without `cards`.
+    /// Lets the ledgers of the nodes that are `due` read the new entries, and forgets those of nodes without `cards`. A
+    /// ledger that no longer fits the journal, as after a seek, is begun anew.
     pub(super) fn catch_up(&mut self, run: &Simulation, cards: &[NodeId], due: &[NodeId]) {
         let journal = run.journal();
         // A seek passes through a checkpoint, whose journal is short, and gets the earlier entries back when it arrives.
         self.ledgers.retain(|ledger| {
-            let is_whole = ledger.first_read <= journal.dropped();
-            cards.contains(&ledger.node) && is_whole && ledger.read <= journal.length()
+            let has_read_from_oldest = ledger.first_read <= journal.dropped();
+            cards.contains(&ledger.node) && has_read_from_oldest && ledger.read <= journal.length()
         });
         for &node in due {
             if self.ledger_of(node).is_none() {
@@ -96,7 +97,7 @@ impl Logs {
         self.ledger_of(node)?.arrival(self.focus.book?)
     }
 
-    /// Returns the lines of a node's log, latest first. Those in `known` are not worded again.
+    /// Returns the lines of a node's log, latest first. Lines that are in `known` are reused.
     pub(super) fn lines(
         &self,
         run: &Simulation,
@@ -118,7 +119,7 @@ impl Logs {
             lines.extend(writer.logged(number));
         }
 
-        // The lines of an open fold go between the others.
+        // Sorted by time, the lines of an open fold go between the other lines.
         sort::sort_by_key(&mut lines, |line| Reverse(line.at));
         lines
     }

@@ -74,7 +74,7 @@ pub(super) struct Traffic {
 impl Traffic {
     /// Inserts an event in order, unless it is there already. If there are too many then, an old one is dropped.
     fn add(&mut self, event: Event) {
-        // A message has an entry for each piece of news in it, and one if it has to wait.
+        // A message can come here twice: it has an entry for each piece of news in it, and another if it has to wait.
         let Err(index) = self
             .latest
             .binary_search_by_key(&event.order(), Event::order)
@@ -162,7 +162,8 @@ impl Ledger {
         (latest == version).then_some(number)
     }
 
-    /// Reads an entry of the ledger's own node. A change begins a new stretch, and other events count as traffic.
+    /// Reads an entry of the ledger's own node. A change begins a new stretch, and other events count as traffic. It also notes
+    /// the arrival of a new book.
     pub(super) fn add_own(&mut self, number: u64, entry: &Entry, note: Option<Note>) {
         let event = Event {
             at: entry.at,
@@ -184,7 +185,7 @@ impl Ledger {
         }
 
         match &entry.what {
-            // The messages that it sent say the same.
+            // These two events get no line, because the lines of the messages that the node sent say the same.
             EventKind::Gossiped { to, .. } if !to.is_empty() => {}
             EventKind::Asked { .. } => {}
             kind if is_change(kind, note) => self.begin_stretch(event),
@@ -225,7 +226,7 @@ impl Ledger {
             return;
         };
 
-        // A message that had to wait was counted then, and may be among the earlier ones by now.
+        // A message that had to wait was counted then, and may have been dropped since. `add` would then count it twice.
         let has_waited = entry.at > transit.arrives_at;
         if !has_waited || traffic.earlier == 0 {
             traffic.add(event);

@@ -137,6 +137,7 @@ impl LogLine {
         let wording = Narrator::of(run).wording(entry);
         let mut content = content_of_entry(run, entry, &wording);
         let (mut outcome, tone) = outcome_of_entry(run, number, entry, &wording);
+        // A line without content shows its outcome in the content's column.
         if content.is_empty() {
             content = std::mem::take(&mut outcome);
         }
@@ -203,7 +204,7 @@ fn content_of_entry(run: &Simulation, entry: &Entry, wording: &Wording) -> Strin
     }
 }
 
-/// Returns the outcome of an entry in a word or two, for cards and inspector alike.
+/// Returns the outcome of an entry in a word or two, with its tone, for cards and inspector alike.
 pub(in crate::display::snapshot) fn outcome_of_entry(
     run: &Simulation,
     number: u64,
