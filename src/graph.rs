@@ -94,10 +94,6 @@ const UNREAD: [Unread; 13] = [
     ("METIS's format", &[], &["graph", "metis"]),
 ];
 
-/// The file extensions that can be opened, for file pickers.
-pub const ENDINGS: &str = ".json,.txt,.csv,.tsv,.tab,.edges,.edgelist,.el,.ncol,.adjlist,\
-    .mtx,.sif,.dot,.gv,.graphml,.xml,.gexf,.gml,.net,.paj";
-
 /// The reason why a graph cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImportError {

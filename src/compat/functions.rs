@@ -1,8 +1,10 @@
 //! Released functions and constants that have no direct successor.
 
 use crate::analysis::measures;
-use crate::display::geometry::{Density, GAP, Seating, columns};
+use crate::base::time::SimTime;
+use crate::display::geometry::{Density, FULL_CARDS_MAX, GAP, Seating, columns};
 use crate::display::layout::circular;
+use crate::metrics::Point;
 
 /// Returns the seats of `n` nodes on a circle.
 pub fn circle(n: usize, size: (f64, f64)) -> Seating {
@@ -19,6 +21,52 @@ pub const MEASURES: [(&str, &str); 4] = {
         (d.name, d.is),
     ]
 };
+
+/// Returns the size of `count` cards, at the given text size (1 is the default). Up to 24 nodes get full cards and up to 60 get tiles,
+/// even if their list has to scroll. More get tiles if they all fit.
+#[must_use]
+pub fn density(count: usize, width: f64, height: f64, text: f64) -> Density {
+    let rows = count.div_ceil(columns(width / text, Density::Tile)) as f64;
+    let (_, tile) = Density::Tile.size();
+    match count {
+        0..=FULL_CARDS_MAX => Density::Full,
+        _ if count <= 60 || rows * (tile + GAP) - GAP <= height / text => Density::Tile,
+        _ => Density::Cell,
+    }
+}
+
+/// Returns the label of a group: A to Z, then AA and so on.
+#[must_use]
+pub fn letters(number: usize) -> String {
+    let last = char::from(b'A' + (number % 26) as u8);
+    match number / 26 {
+        0 => last.to_string(),
+        before => format!("{}{last}", letters(before - 1)),
+    }
+}
+
+/// Returns a run's coverage as the points of an SVG polyline in a square of 1,000 by 1,000, whose origin is at the top left. The run
+/// has reached `live_at`, and the square ends at `until`.
+#[must_use]
+pub fn curve(points: &[Point], live_at: SimTime, until: SimTime) -> String {
+    let whole = until.as_micros().max(1);
+    let mut line = String::new();
+    let mut last = 1_000;
+    for point in points.iter().filter(|point| point.at <= until) {
+        let x = point.at.as_micros() * 1_000 / whole;
+        let y = 1_000 - u64::from(point.coverage_ppm) / 1_000;
+        // Coverage is constant between two points, so the line has steps and no slopes.
+        line.push_str(&format!("{x},{last} {x},{y} "));
+        last = y;
+    }
+    let end = (live_at.as_micros() * 1_000).checked_div(until.as_micros());
+    line.push_str(&format!("{},{last}", end.unwrap_or(1_000).min(1_000)));
+    line
+}
+
+/// The file extensions that can be opened, for file pickers.
+pub const ENDINGS: &str = ".json,.txt,.csv,.tsv,.tab,.edges,.edgelist,.el,.ncol,.adjlist,\
+    .mtx,.sif,.dot,.gv,.graphml,.xml,.gexf,.gml,.net,.paj";
 
 /// The smallest height of a tile without its port, in CSS pixels at the default text size.
 const TIGHT: f64 = 45.0;
@@ -40,6 +88,53 @@ pub fn tight_rows(count: usize, width: f64, height: f64, text: f64) -> Option<f6
 mod tests {
     use super::*;
     use crate::display::geometry::px;
+    use crate::test_support::sessions::ms;
+
+    #[test]
+    fn cards_are_full_up_to_24_nodes_at_every_size() {
+        for (count, width, height, shown) in [
+            (1, 900.0, 472.0, Density::Full),
+            (12, 340.0, 100.0, Density::Full),
+            (24, 590.0, 472.0, Density::Full),
+            (25, 3_000.0, 2_000.0, Density::Tile),
+            (50, 1_256.0, 472.0, Density::Tile),
+            (50, 940.0, 480.0, Density::Tile),
+            (200, 900.0, 540.0, Density::Cell),
+            (2_000, 900.0, 540.0, Density::Cell),
+            (50, 300.0, 400.0, Density::Tile),
+        ] {
+            assert_eq!(
+                density(count, width, height, 1.0),
+                shown,
+                "{count} in {width} x {height}"
+            );
+        }
+    }
+
+    #[test]
+    fn larger_text_shows_less_only_in_large_rooms() {
+        assert_eq!(density(24, 900.0, 472.0, 1.75), Density::Full);
+        assert_eq!(density(70, 1_256.0, 600.0, 1.0), Density::Tile);
+        assert_eq!(density(70, 1_256.0, 600.0, 1.75), Density::Cell);
+    }
+
+    #[test]
+    fn a_curve_has_steps_from_zero_to_the_live_edge() {
+        let point = |millis: u64, coverage_ppm| Point {
+            at: ms(millis),
+            coverage_ppm,
+            sent: 0,
+            new: 0,
+            repeats: 0,
+            lost: 0,
+        };
+        let points = [point(0, 200_000), point(500, 1_000_000), point(2_000, 0)];
+        assert_eq!(
+            curve(&points, ms(1_000), ms(1_000)),
+            "0,1000 0,800 500,800 500,0 1000,0"
+        );
+        assert_eq!(curve(&[], SimTime::ZERO, SimTime::ZERO), "1000,1000");
+    }
 
     #[test]
     fn on_a_projector_as_many_whole_tiles_as_possible_are_visible() {

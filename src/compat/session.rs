@@ -63,9 +63,10 @@ pub mod history {
     };
 }
 pub mod import {
+    pub use crate::compat::functions::ENDINGS;
     pub use crate::graph::{
-        EDGES_MAX, ENDINGS, Graph, GraphForm, ImportError, LINKS_MAX, NODES_MAX, form_of, notes,
-        read, to_script,
+        EDGES_MAX, Graph, GraphForm, ImportError, LINKS_MAX, NODES_MAX, form_of, notes, read,
+        to_script,
     };
 }
 pub mod keeping {
@@ -143,9 +144,9 @@ pub mod sweep {
     };
 }
 pub mod timeline {
+    pub use crate::compat::functions::curve;
     pub use crate::history::timeline::{
-        MarkGroup, RunRow, Strip, TO_COME_MAX, curve, neighbour, next_of, runs, stops, stretch,
-        strip,
+        MarkGroup, RunRow, Strip, TO_COME_MAX, neighbour, next_of, runs, stops, stretch, strip,
     };
 }
 pub mod tracing {

@@ -54,12 +54,11 @@ pub mod figures {
     pub use crate::analysis::rumor_metrics::{RumorMetrics as Figures, RumorTracker as Telling};
 }
 pub mod geometry {
-    pub use crate::compat::functions::tight_rows;
+    pub use crate::compat::functions::{density, tight_rows};
     pub use crate::display::geometry::{
         Area, Cluster, DISC, Density, Direction, GAP, HALO, LevelName, NAME_BELOW, NAMES_BELOW_MAX,
         RIM, Seat, Seating, Size, Spot, Viewport as Lens, ZOOM_MAX, away_from_line, between_discs,
-        columns, cross, density, distance, nearest_gap, on_circle, oval, put_place, put_px, px,
-        ring, side,
+        columns, cross, distance, nearest_gap, on_circle, oval, put_place, put_px, px, ring, side,
     };
 }
 pub mod ink {
@@ -74,10 +73,10 @@ pub mod lanes {
     };
 }
 pub mod layout {
-    pub use crate::compat::functions::circle;
+    pub use crate::compat::functions::{circle, letters};
     pub use crate::display::layout::{
         CIRCLE_MAX, Force, LARGE_TEXT, LEVEL_NAMES_MAX, Layout, SLICE, circular, components, grid,
-        groups, letters, settled,
+        groups, settled,
     };
 }
 pub mod matrix {

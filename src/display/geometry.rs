@@ -4,7 +4,7 @@
 
 use crate::base::sort;
 
-pub use self::cards::{Density, GAP, columns, density};
+pub use self::cards::{Density, GAP, columns};
 #[cfg_attr(
     not(all(target_arch = "wasm32", feature = "ui")),
     allow(unused_imports)
@@ -351,34 +351,6 @@ pub fn between_discs(from: Spot, to: Spot, radius: f64) -> (Spot, Spot) {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn cards_are_full_up_to_24_nodes_at_every_size() {
-        for (count, width, height, shown) in [
-            (1, 900.0, 472.0, Density::Full),
-            (12, 340.0, 100.0, Density::Full),
-            (24, 590.0, 472.0, Density::Full),
-            (25, 3_000.0, 2_000.0, Density::Tile),
-            (50, 1_256.0, 472.0, Density::Tile),
-            (50, 940.0, 480.0, Density::Tile),
-            (200, 900.0, 540.0, Density::Cell),
-            (2_000, 900.0, 540.0, Density::Cell),
-            (50, 300.0, 400.0, Density::Tile),
-        ] {
-            assert_eq!(
-                density(count, width, height, 1.0),
-                shown,
-                "{count} in {width} x {height}"
-            );
-        }
-    }
-
-    #[test]
-    fn larger_text_shows_less_only_in_large_rooms() {
-        assert_eq!(density(24, 900.0, 472.0, 1.75), Density::Full);
-        assert_eq!(density(70, 1_256.0, 600.0, 1.0), Density::Tile);
-        assert_eq!(density(70, 1_256.0, 600.0, 1.75), Density::Cell);
-    }
 
     #[test]
     fn a_ring_starts_at_the_top_and_goes_clockwise() {

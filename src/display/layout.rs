@@ -339,16 +339,6 @@ fn divide(weights: &[f64], area: Area) -> Vec<Area> {
     }
 }
 
-/// Returns the label of a group: A to Z, then AA and so on.
-#[must_use]
-pub fn letters(number: usize) -> String {
-    let last = char::from(b'A' + (number % 26) as u8);
-    match number / 26 {
-        0 => last.to_string(),
-        before => format!("{}{last}", letters(before - 1)),
-    }
-}
-
 /// Returns the connected component of each of `n` nodes, numbered in the order of their first nodes.
 #[must_use]
 pub fn components(n: usize, links: impl Iterator<Item = (usize, usize)>) -> Vec<u32> {

@@ -174,25 +174,6 @@ pub fn next_of(stop: &MarkGroup, now: SimTime) -> SimTime {
         .unwrap_or(&stop.ats[0])
 }
 
-/// Returns a run's coverage as the points of an SVG polyline in a square of 1,000 by 1,000, whose origin is at the top left. The run
-/// has reached `live_at`, and the square ends at `until`.
-#[must_use]
-pub fn curve(points: &[Point], live_at: SimTime, until: SimTime) -> String {
-    let whole = until.as_micros().max(1);
-    let mut line = String::new();
-    let mut last = 1_000;
-    for point in points.iter().filter(|point| point.at <= until) {
-        let x = point.at.as_micros() * 1_000 / whole;
-        let y = 1_000 - u64::from(point.coverage_ppm) / 1_000;
-        // Coverage is constant between two points, so the line has steps and no slopes.
-        line.push_str(&format!("{x},{last} {x},{y} "));
-        last = y;
-    }
-    let end = (live_at.as_micros() * 1_000).checked_div(until.as_micros());
-    line.push_str(&format!("{},{last}", end.unwrap_or(1_000).min(1_000)));
-    line
-}
-
 /// A row in the tree of runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RunRow {

@@ -64,16 +64,3 @@ pub fn columns(width: f64, density: Density) -> usize {
     let (card, _) = density.size();
     (((width + GAP) / (card + GAP)) as usize).max(1)
 }
-
-/// Returns the size of `count` cards, at the given text size (1 is the default). Up to 24 nodes get full cards and up to 60 get tiles,
-/// even if their list has to scroll. More get tiles if they all fit.
-#[must_use]
-pub fn density(count: usize, width: f64, height: f64, text: f64) -> Density {
-    let rows = count.div_ceil(columns(width / text, Density::Tile)) as f64;
-    let (_, tile) = Density::Tile.size();
-    match count {
-        0..=FULL_CARDS_MAX => Density::Full,
-        _ if count <= 60 || rows * (tile + GAP) - GAP <= height / text => Density::Tile,
-        _ => Density::Cell,
-    }
-}

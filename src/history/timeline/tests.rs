@@ -76,24 +76,6 @@ fn a_group_cycles_through_its_instants() {
 }
 
 #[test]
-fn a_curve_has_steps_from_zero_to_the_live_edge() {
-    let point = |millis: u64, coverage_ppm| Point {
-        at: ms(millis),
-        coverage_ppm,
-        sent: 0,
-        new: 0,
-        repeats: 0,
-        lost: 0,
-    };
-    let points = [point(0, 200_000), point(500, 1_000_000), point(2_000, 0)];
-    assert_eq!(
-        curve(&points, ms(1_000), ms(1_000)),
-        "0,1000 0,800 500,800 500,0 1000,0"
-    );
-    assert_eq!(curve(&[], SimTime::ZERO, SimTime::ZERO), "1000,1000");
-}
-
-#[test]
 fn runs_are_listed_below_their_parents() {
     let mut history = history("new 3");
     run_to(&mut history, 4_000);
