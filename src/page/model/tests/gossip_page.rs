@@ -47,10 +47,10 @@ fn figure(tab: &Tab, heading: &str, sent_before: u64) -> String {
             )
         }
         "messages" => room.followed_messages.expect("a count").to_string(),
-        "first verdict after" => {
+        "one node declares Alba dead after" => {
             seconds(Span::from_micros(measure(tab, MeasureId::FirstDetection)))
         }
-        "all know after" => seconds(Span::from_micros(measure(tab, MeasureId::AllDetected))),
+        "all do after" => seconds(Span::from_micros(measure(tab, MeasureId::AllDetected))),
         "messages per node and second" => {
             let run = tab.model.session.run();
             let sent = run.network().tally().sent - sent_before;
