@@ -15,13 +15,14 @@
 //!
 //! # Differences
 //!
-//! - A rumor has no timestamp. So each node counts the age of an update or of a death certificate from its arrival. In the paper
-//!   both count from the time of the update.
-//! - For the same reason each node draws by itself whether it keeps a dormant certificate. The paper draws the keepers at the
-//!   deletion, and sends their list along.
-//! - Dormant certificates stay for good, because there is at most one for each deletion. The paper drops them after a second,
-//!   longer time.
-//! - If checksums differ, the nodes compare digests, which are smaller. In the paper they compare whole databases.
+//! - In the paper, the age of an update or a death certificate counts from the time of the update. Here a rumor has no timestamp, so
+//!   each node counts the age from the moment when the rumor reached it.
+//! - In the paper, the nodes that keep a dormant certificate are picked at the deletion, and the certificate lists them. Here each node
+//!   decides at random whether to keep the certificate.
+//! - A node keeps its dormant certificates forever, because there is at most one for each deletion. In the paper, dormant certificates
+//!   expire too, but later than ordinary ones.
+//! - If the checksums of two nodes differ, the nodes compare digests (lists of versions). In the paper they compare their whole
+//!   databases, which are larger.
 
 use std::rc::Rc;
 

@@ -15,8 +15,8 @@
 //!
 //! # Differences
 //!
-//! - An exchange is two messages, which take time and can be lost. In the authors' simulator, PeerSim, it is one step, so the sum
-//!   never changes there.
+//! - Here an exchange is two messages, which take time and can be lost. In the authors' simulator, PeerSim, an exchange is a single
+//!   step, so the sum of all nodes' numbers never changes there.
 
 use super::books::number_of_books;
 use super::guide::{Guide, Options, Purpose};

@@ -21,11 +21,14 @@
 //!
 //! # Differences
 //!
-//! - The paper's operations need a broadcast that loses nothing, and its or-set needs causal order. `op` has no such broadcast, to
-//!   show what loss does. A removal contains the additions that it removes, so order does not matter.
-//! - The paper's last writer has a timestamp that respects causality. `lww` uses the node's clock, as Cassandra does, to show what
-//!   a wrong clock does.
-//! - The paper's delta is one message. Here the additions and the removals of an or-set are two, each with its acknowledgement.
+//! - The paper's operation-based types need a broadcast that loses no message. `op` deliberately has no such broadcast, so that you can
+//!   see what message loss does.
+//! - The paper's or-set needs operations to arrive in causal order. Here the order does not matter, because a removal lists the
+//!   additions that it removes.
+//! - In the paper, the last writer is decided by timestamps that respect causality. `lww` uses each node's own clock, as Cassandra
+//!   does, so that you can see what a wrong clock does.
+//! - In the paper, a delta is one message. Here an or-set sends its additions and its removals in two messages, and each message is
+//!   acknowledged separately.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

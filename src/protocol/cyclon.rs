@@ -10,12 +10,12 @@
 //!
 //! # Differences
 //!
-//! - In the paper a newcomer is also announced on random walks, after which it is in as many views as other nodes. Here its first
-//!   shuffles achieve that, more slowly, with no further kind of message.
-//! - A node starts with all the peers that the topology gives it, even if they are more than `view`. It then has one fewer each
-//!   round.
-//! - A node gives up its partner's entry in each shuffle, as in the paper. In a very small room the answer may bring no other, and
-//!   the node is without a peer until it is offered one.
+//! - In the paper, random walks announce a newcomer, so that it appears in as many views as any other node. Here the newcomer's first
+//!   shuffles have the same effect. That is slower, but needs no extra kind of message.
+//! - A node starts with all the peers that the topology gives it, even if that is more than the option `view` allows. Such a node then
+//!   drops one peer in each round until its view fits.
+//! - In each shuffle, a node removes its partner from its view, as in the paper. In a very small room, the partner's answer may name no
+//!   other node. The node then has no peer until another node offers it one.
 
 use super::guide::{Guide, Purpose};
 use super::members::begin_with_peers;

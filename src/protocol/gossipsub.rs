@@ -21,23 +21,29 @@
 //!
 //! # Differences
 //!
-//! - A crash closes its connections at once, as when a process dies and its host says so. A node that starts later learns of it
-//!   from its first message to the dead peer. Cuts and pauses close no connection; the libraries give up after a timeout.
-//! - `outbound` is not Go's D_out. Go counts the mesh peers whose connection the node dialled, grafts only those to reach the
-//!   minimum, and accepts their grafts into a full mesh. Links have no direction here, so `outbound` counts the links that the node
-//!   grafted itself. It says nothing about safety from an attacker's connections.
-//! - Peer scores are left out, because they depend on the application. So are opportunistic grafting and peer exchange, which need
-//!   them, and the limits on IHAVE and IWANT messages, which guard against spam.
-//! - The only topic is favourite books, and all nodes subscribe to it, so gossipsub's fanout peers, which serve other topics, are not
-//!   needed. The id of a message is its origin and version. Ids are never forgotten; the libraries keep them for minutes.
-//! - A profile sets options, and the steps stay those of Go. So with `publish mesh` a small mesh is not topped up with random
-//!   peers, as it is in rust-libp2p. And a mesh is pruned at D_high, in js-libp2p only above it.
-//! - `idontwant` is off in every profile. The libraries have it on, but only for messages of 512 bytes and more, and most
-//!   favourites are smaller.
-//! - A node grafts again two heartbeats after a backoff. Go looks at its backoffs only every 15 heartbeats, to save work.
-//! - Early news can be lost without any fault, and Go's steps lose it too. In a star of three, the middle node may get a message
-//!   before the third node is in its mesh. It does not forward the message, and later it announces it only to peers outside the
-//!   mesh. The profiles `rust` and `js` avoid that with `graft subscribe`.
+//! - When a node crashes, its connections close at once, as they do when a process dies and its host keeps running. A node that starts
+//!   later learns of the crash when it first sends a message to the dead peer. A cut link or a frozen node never closes a connection
+//!   here, but the libp2p libraries close it after a timeout.
+//! - The option `outbound` differs from D_out in the Go library, go-libp2p-pubsub. D_out is the minimum number of mesh peers that the
+//!   node itself dialled. Go grafts only such peers to reach that minimum, and accepts their grafts even if the mesh is full. Here
+//!   links have no direction, so `outbound` counts the links that the node grafted itself. It therefore says nothing about safety from
+//!   an attacker's connections.
+//! - Peer scores are left out, because they depend on the application. Opportunistic grafting and peer exchange need those scores, so
+//!   they are left out too. There are also no limits on IHAVE and IWANT messages, which the libraries use against spam.
+//! - There is only one topic, favourite books, and all nodes subscribe to it. So there are no fanout peers, which gossipsub uses to
+//!   publish to a topic without subscribing.
+//! - The id of a message is its origin and version. A node never forgets an id, whereas the libraries keep ids for some minutes.
+//! - A library's profile only sets options; the algorithm is always that of the Go library. For example, with `publish mesh`,
+//!   rust-libp2p adds random peers if the mesh is small, but our nodes do not. Our nodes also prune a mesh when it reaches D_high
+//!   peers, whereas js-libp2p prunes only above D_high.
+//! - `idontwant` is off in every profile. The libraries turn it on, but only for messages of at least 512 bytes, and most favourites
+//!   are smaller.
+//! - A node may graft a pruned peer again two heartbeats after the backoff has ended. The Go library checks for ended backoffs only
+//!   every 15 heartbeats, to save work.
+//! - News that is published early can be lost without any fault, here and in the Go library. For example, in a star of three nodes, the
+//!   middle node may get a message before the third node is in its mesh, so it does not forward the message. Later it announces the
+//!   message only to peers outside the mesh, but by then the third node is inside. The profiles `rust` and `js` avoid this loss with
+//!   `graft subscribe`.
 
 use std::collections::BTreeSet;
 

@@ -16,10 +16,12 @@
 //!
 //! # Differences
 //!
-//! - The paper's broadcasts after a partition, and its gossip by subnets, are left out: the network has neither broadcasts nor
-//!   subnets. `dead chance` and `dead always` contact the other side instead.
-//! - Unlike Cassandra's, these heartbeats have no generation number. A node that restarts counts from 1, so the others think it dead
-//!   until it has passed its old heartbeat or they have forgotten it.
+//! - The paper uses broadcasts to recover from a partition, and adapts its gossip to subnets. Both are left out, because the simulated
+//!   network has no broadcasts and no subnets. Instead, the options `dead chance` and `dead always` make a node contact members that it
+//!   thinks are dead.
+//! - Cassandra's heartbeats have a generation number that rises at each restart, but these heartbeats do not. A restarted node counts
+//!   from 1 again. So the others think that it is dead until its counter has passed the old value, or until they have forgotten the
+//!   node.
 
 use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::members::begin_with_peers;

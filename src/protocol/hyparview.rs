@@ -16,15 +16,17 @@
 //!
 //! # Differences
 //!
-//! - The paper does not say how often to shuffle: here once a round, so that it can be watched, and in iroh-gossip once a minute.
-//! - A broken connection is noticed only when it is used. So each round a node also sends a keep-alive to one of its peers in turn.
-//! - Each broken connection leads to a request at once, as in iroh-gossip. A peer that disconnects is replaced in the next round, in
-//!   iroh-gossip at once. A request without an answer is given up with the round, in iroh-gossip after 500 ms. Rounds take the place
-//!   of these timers.
-//! - In iroh-gossip some slots of the active views stay empty: a node counts peers whose answer it awaits, and some answers never
-//!   come. Here the views fill up. So after a partition they have no room for nodes of the other side, and the room stays split. With
-//!   iroh-gossip it sometimes reconnects.
-//! - `passive 0` remembers no node. iroh-gossip keeps one even then.
+//! - The paper does not say how often a node shuffles. Here a node shuffles once a round, so that you can watch it. In iroh-gossip it
+//!   shuffles once a minute.
+//! - A node notices a broken connection only when it uses that connection. So in each round it also sends a keep-alive message to one
+//!   of its peers, taking the peers in turn.
+//! - When a connection breaks, the node asks for a replacement peer at once, as in iroh-gossip. When a peer disconnects on purpose, the
+//!   node replaces it in the next round, whereas iroh-gossip does so at once. The node gives up an unanswered request at the end of the
+//!   round, whereas iroh-gossip gives up after 500 ms.
+//! - Here the active views fill up, so after a partition they have no space for nodes of the other side, and the room stays split. With
+//!   iroh-gossip the room sometimes reconnects, because some slots stay empty: a node reserves a slot for each peer that it has asked,
+//!   and some of those peers never answer.
+//! - With `passive 0`, a node's passive view stays empty. iroh-gossip keeps one node in the passive view even with that setting.
 
 use super::guide::{Guide, NO_RULE, Options, Purpose};
 use super::{

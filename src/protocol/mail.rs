@@ -5,8 +5,8 @@
 //!
 //! # Differences
 //!
-//! - The paper's mail server keeps a message until its receiver is back. A room has no such server, so a message to a dead node is
-//!   lost.
+//! - In the paper, a mail server keeps a message until its receiver is running again. A room has no such server, so a message to a dead
+//!   node is lost.
 
 use super::guide::{Guide, Purpose};
 use super::{

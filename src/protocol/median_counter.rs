@@ -16,10 +16,10 @@
 //!
 //! # Differences
 //!
-//! - The limits are options, because a node does not know the size of the room. The crate safe_gossip computes them from its number of
-//!   peers.
-//! - A partner that lacks the rumor says so in a message, which can be lost. One that has stopped telling it is not counted.
-//!   safe_gossip treats both as having a lower counter.
+//! - The limits on the counter and on the rounds are options, because a node does not know the size of the room. The Rust crate
+//!   safe_gossip computes these limits from a node's number of peers.
+//! - A node counts a partner that lacks the rumor only if the partner says so in a message, and that message can be lost. It does not
+//!   count a partner that has stopped spreading the rumor. safe_gossip counts both kinds of partner as having a lower counter.
 
 use super::guide::{Guide, NO_RULE, Purpose};
 use super::{

@@ -18,14 +18,16 @@
 //!
 //! # Differences
 //!
-//! - What TCP carries is a message like any other, because the network has no connections. A lost list is not repeated, and an ack
-//!   over TCP ends a probe like any other. TCP would repeat a lost ping only after a second, which is too late.
-//! - If not all news fits into a message, the least often sent goes first, as in memberlist. Among equals the oldest goes first, as in
-//!   `swim`; memberlist takes the longest, and then the newest.
-//! - The lists have no news of the application. Serf adds its recent events, so that a node that gossip has missed gets them later.
-//! - Nodes that leave on purpose are removed, not announced: the room has no farewell.
-//! - A node ignores an accusation that it has already refuted, as in memberlist. An accuser that missed the refutation learns of it
-//!   only from an exchange of lists.
+//! - The simulated network has no connections, so data that memberlist sends over TCP travels as an ordinary message, and can be lost.
+//!   A lost member list is not sent again. Neither is a lost TCP ping: real TCP would resend it only after a second, which is too late
+//!   for the probe. An ack over TCP ends a probe like any other ack.
+//! - If a message has no space for all news, the news that was sent least often goes first, as in memberlist. In a tie, the oldest news
+//!   goes first, as in `swim`. The real memberlist prefers the longest news, and then the newest.
+//! - The member lists that nodes exchange carry no news of the application. Serf adds its recent events to those lists, so a node that
+//!   missed an event in the gossip gets it later.
+//! - A node cannot announce that it is leaving. A node that leaves on purpose is simply removed from the room.
+//! - A node ignores an accusation that it has already refuted, as in memberlist. So an accuser that missed the refutation learns of it
+//!   only when it exchanges member lists with another node.
 
 use super::guide::{Guide, NewsGossip, Options, Purpose};
 use super::probing::{

@@ -16,13 +16,15 @@
 //!
 //! # Differences
 //!
-//! - Every node sends heartbeats to all members, so that each has a window of its own. In Cassandra and chitchat they travel by
-//!   gossip, and come less regularly.
-//! - The window starts empty, and its mean is one round until the first interval. Akka starts with two made-up intervals, a quarter
-//!   shorter and longer than expected, and chitchat with five of 5 s. So both are more patient with a new member.
-//! - Phi uses the exact normal distribution, and reaches 8 after 5.6 standard deviations. Akka's approximation reaches it after
-//!   5.2.
-//! - chitchat does not divide by ln 10: its phi of 8 is a deadline of eight mean intervals, and `exponential` waits for 18.
+//! - Every node sends its heartbeats directly to all members, so each member measures the intervals between them itself. In Cassandra
+//!   and chitchat, heartbeats travel by gossip, and arrive less regularly.
+//! - A node starts with no measured intervals for a new member, and assumes a mean of one round until it has measured one. Akka starts
+//!   with two made-up intervals, one a quarter shorter than expected and one a quarter longer. chitchat starts with five intervals of 5
+//!   s. So both are more patient with a new member.
+//! - Phi is computed from the exact normal distribution, so it reaches 8 when a heartbeat is 5.6 standard deviations late. Akka uses an
+//!   approximation, which reaches 8 at 5.2 standard deviations.
+//! - With `exponential`, phi reaches 8 after a silence of 18 mean intervals. In chitchat it reaches 8 after eight mean intervals,
+//!   because chitchat does not divide phi by ln 10.
 
 use std::collections::VecDeque;
 

@@ -11,10 +11,13 @@
 //!
 //! # Differences
 //!
-//! - A piggybacked favourite is a separate message sent at the same moment, so that it can be seen, and lost, by itself.
-//! - Without `news gossip`, news never causes a message, so in a quiet room it is several times slower than Serf's events.
-//! - A favourite that does not fit waits, and smaller ones pass it, as in memberlist's queue. One that is larger than `budget` is
-//!   never sent. Among those sent equally often the oldest goes first; memberlist takes the longest.
+//! - A piggybacked favourite is a separate message, sent at the same moment as the packet that it rides on. So you can see it on its
+//!   own, and it can be lost on its own.
+//! - Unless you choose `over memberlist news gossip`, a node never sends a packet just to carry news. So in a quiet room, news spreads
+//!   several times more slowly than Serf's events.
+//! - A favourite that does not fit into a packet waits, and smaller favourites overtake it, as in memberlist's queue. A favourite that
+//!   is larger than `budget` is never sent. If several favourites have been sent equally often, the oldest goes first, whereas
+//!   memberlist prefers the longest.
 
 use super::guide::{Guide, Options, Purpose, gossip_retransmit_mult};
 use super::{

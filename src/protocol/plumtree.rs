@@ -15,12 +15,15 @@
 //!
 //! # Differences
 //!
-//! - The paper never forgets a message. To bound its memory, a node keeps the last 8 favourites of each origin, and the ids of all.
-//!   iroh-gossip keeps payloads for 30 s and ids for 90 s, so a copy from a node that was frozen for minutes is news again there.
-//! - Announcements wait for half of `wait`, so that one IHAVE message covers several pieces of news. The paper allows any delay and
-//!   measures without one; iroh-gossip waits 5 ms.
-//! - `wait` is 500 ms, because the links of a room are slow. The paper gives no number, and iroh-gossip has 80 ms.
-//! - A node does not send news to a peer that has announced it, which saves a payload and a prune.
+//! - In the paper, a node never forgets a message. Here a node keeps the ids of all messages, but only the last 8 favourites of each
+//!   origin, to limit its memory. iroh-gossip keeps payloads for 30 s and ids for 90 s. So iroh-gossip takes an old message for news if
+//!   it comes from a node that was frozen for minutes.
+//! - A node delays its announcements, so that one IHAVE message can cover several pieces of news. The delay is half of the option
+//!   `wait`, so 250 ms by default; in iroh-gossip it is 5 ms. The paper permits such a delay, but its experiments use none.
+//! - By default, a node waits 500 ms for announced news before it requests that news (the option `wait`), because the links in a room
+//!   are slow. iroh-gossip waits 80 ms, and the paper gives no number.
+//! - A node does not send news to a peer that has already announced the same news. That saves one copy of the news, and the prune that
+//!   the peer would send back.
 
 use std::rc::Rc;
 

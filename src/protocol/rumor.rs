@@ -18,9 +18,10 @@
 //!
 //! # Differences
 //!
-//! - A node accepts any number of calls in a round, as in the paper's tables 1 to 3. The paper's connection limits, its retries with
-//!   another partner (hunting) and its choice of partners by distance are left out.
-//! - Feedback is a message that takes time and can be lost. So a node judges its contacts once a round, at the start of the next.
+//! - Any number of nodes can contact the same node in one round, as in the paper's tables 1 to 3. Three of the paper's variants are
+//!   left out: a limit on a node's connections, retries with another partner (hunting), and choosing partners by distance.
+//! - Feedback is a message, which takes time and can be lost. So a node evaluates all the feedback of a round at the start of the next
+//!   round, and decides then whether it loses interest.
 
 use super::guide::{Guide, NO_RULE, Options, Purpose, TeachingScript};
 use super::{

@@ -15,10 +15,11 @@
 //!
 //! # Differences
 //!
-//! - The paper's flow control is left out, because people and timers decide when a node has news.
-//! - A node talks to one other a round. chitchat talks to three, and gives priority to data about nodes that the partner has never
-//!   heard of.
-//! - Digests do not count towards `budget`, so that it limits the deltas alone.
+//! - The paper's flow control, which limits how often a node may update its data, is left out. Here your commands and the room's timers
+//!   decide when a node has news.
+//! - A node contacts one other node in each round. In chitchat a node contacts three, and first sends the data about nodes that its
+//!   partner has never heard of.
+//! - The option `budget` limits only the bytes of the changes (deltas) in a message. Digests do not count towards it.
 
 use super::guide::{Guide, Options, Purpose, TeachingScript};
 use super::{

@@ -18,24 +18,26 @@
 //!
 //! # Differences
 //!
-//! - The papers do not say how a node joins, and their dead stay dead. So that nodes can restart, a node asks its introducer for
-//!   all it knows, and a new incarnation brings a dead node back, as in memberlist. The death of an earlier incarnation is ignored;
-//!   in the paper and in foca it counts.
-//! - If a message comes from a node that is thought dead, the receiver tells it so, as foca can. A node that hears an accusation again
-//!   after refuting it replies with its current incarnation. memberlist ignores such an accusation, and repairs the accuser's list by
-//!   exchanging full lists.
-//! - A node believes the deaths in a list of members that it is sent. So a node that was cut off can bring its verdicts back. memberlist
-//!   takes such a death only as a suspicion, which the member can refute.
-//! - Two nodes that think each other dead never talk again, in the paper too. `retry` changes that.
-//! - memberlist's gossip every 200 ms, its exchange of lists and its pings over TCP are left out: the protocol `memberlist` has
-//!   them.
-//! - Where memberlist differs from the Lifeguard paper, `lifeguard` follows the paper. It expects 3 confirmations, and memberlist 2. A
-//!   helper reports a missing ack (a nack) after 80% of the timeout, and in memberlist after all of it. A failed probe worsens the
-//!   prober's health score even if all nacks arrived; in memberlist it does not. The worst score is 8, and in memberlist 7.
-//! - A suspicion expires at every node that hears of it, in foca only at the accuser. So all nodes learn of a death a little
-//!   sooner.
-//! - A message contains at most `riders` pieces of news, in foca as many as fit into a datagram. If many nodes join at once, it takes
-//!   longer until all are known.
+//! - The papers do not say how a node joins. Here a new node asks its introducer for the whole member list.
+//! - In the papers, a dead node stays dead. Here nodes can restart, so a higher incarnation number brings a dead node back, as in
+//!   memberlist. A report that an earlier incarnation has died is ignored, whereas the paper and foca accept it.
+//! - If a node gets a message from a member that it thinks is dead, it tells that member about the verdict. foca can do the same.
+//! - If a node hears an accusation that it has already refuted, it replies with its current incarnation number. memberlist ignores such
+//!   an accusation, and corrects the accuser later, when nodes exchange their full member lists.
+//! - When a node receives a member list, it believes the deaths in that list. So a node that was cut off can spread its wrong verdicts
+//!   when it returns. memberlist treats a death in such a list only as a suspicion, which the member can refute.
+//! - Two nodes that each think the other is dead never talk again, as in the paper. With the option `retry`, nodes do contact dead
+//!   members.
+//! - The library memberlist also gossips every 200 ms, exchanges member lists, and pings over TCP. `swim` does none of that; use the
+//!   protocol `memberlist` for it.
+//! - Where memberlist differs from the Lifeguard paper, the option `lifeguard` follows the paper. A node expects 3 confirmations of a
+//!   suspicion (memberlist: 2). A helper reports a missing ack after 80% of the timeout (memberlist: 100%); this report is called a
+//!   nack. A failed probe worsens the prober's health score even if all nacks arrived (memberlist: only if a nack is missing). The
+//!   worst health score is 8 (memberlist: 7).
+//! - Every node that hears of a suspicion starts its own timeout for it. In foca, only the accuser does. So here all nodes learn of a
+//!   death a little sooner.
+//! - The option `riders` limits the pieces of news in one message, whereas foca sends as many as fit into a datagram. So if many nodes
+//!   join at once, it takes longer here until every node knows them all.
 
 use std::rc::Rc;
 

@@ -34,6 +34,12 @@ fn section(failure: &BuiltInLesson) -> String {
         results.push(format!("- {stars}{}{stars}: {number}", fix.order.label));
     }
 
+    let introduction = match lesson.tries.len() {
+        1 => "The lesson offers one fix. The run ends with these results:",
+        3 => "The lesson offers three fixes. The run ends with these results:",
+        count => panic!("{}: no sentence introduces {count} fixes", failure.slug),
+    };
+
     let account = lesson.account.expect(failure.slug);
     let sources: Vec<String> = account
         .sources
@@ -41,7 +47,7 @@ fn section(failure: &BuiltInLesson) -> String {
         .map(|(address, name)| format!("[{name}]({address})"))
         .collect();
     format!(
-        "## {}\n\n{} [Play it]({APP}?lesson={}).\n\n{}\n\n{}\n\nSources: {}.\n",
+        "## {}\n\n{} [Play it]({APP}?lesson={}).\n\n{introduction}\n\n{}\n\n{}\n\nSources: {}.\n",
         lesson.title,
         lesson.why,
         failure.slug,
@@ -57,8 +63,7 @@ fn the_page_of_real_failures_is_current() {
     let text = format!(
         "# Real failures of gossip\n\nFailures that operators and developers of real systems have reported, with their sources. \
          Each is a [lesson](lessons.md#real-failures) in *Learn*. Play it first: this page shows the working fix in bold. \
-         A fix is called ours if we made it up for the lesson. \
-         The numbers are from the end of each run; a lesson may stop earlier, and show others. \
+         The numbers are from the end of each run; a lesson may stop earlier, and so show other numbers. \
          The commands are in `scenarios/incidents/`.\n\n<!-- Generated from scenarios/incidents/: see CONTRIBUTING.md. -->\n\n{}",
         sections.join("\n")
     );
