@@ -37,7 +37,7 @@ impl<W: Clone> Network<W> {
 
     /// Fetches what sending a message needs.
     #[inline(always)]
-    pub(crate) fn prepare(&self, from: NodeId, receivers: &[NodeId]) {
+    pub(crate) fn prefetch_for_send(&self, from: NodeId, receivers: &[NodeId]) {
         let sender = self.ports.place(from).unwrap_or_default();
         self.ledger.index().fetch_further(sender, from, receivers);
     }

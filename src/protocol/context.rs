@@ -80,10 +80,12 @@ pub struct Context<'a> {
 
 impl<'a> Context<'a> {
     /// Returns the context for one call of a protocol. If the call handles a packet, the caller then sets `arrival`.
+    ///
+    /// `start_count` is how often the node's protocols have started. Timers carry it, so that those of an earlier start are ignored.
     pub(crate) fn new(
         me: &'a mut NodeState,
-        protocol: u8,
-        begun: u32,
+        protocol_number: u8,
+        start_count: u32,
         now: SimTime,
         env: &'a NodeEnv<'a>,
         out: &'a mut Outbox,
@@ -94,8 +96,8 @@ impl<'a> Context<'a> {
             env,
             arrival: None,
             is_reported: false,
-            protocol,
-            begun,
+            protocol: protocol_number,
+            begun: start_count,
             out,
         }
     }

@@ -51,7 +51,7 @@ impl Simulation {
     /// changes.
     pub fn step_until(&mut self, deadline: SimTime) -> bool {
         self.finish_command();
-        if self.is_large() {
+        if self.should_prefetch() {
             self.look_far_ahead();
         }
         self.process_next(deadline)
@@ -390,8 +390,8 @@ impl Simulation {
         cause: Cause<'_>,
     ) {
         self.work += receivers.len() as u64;
-        if self.is_large() {
-            self.network.prepare(from, receivers);
+        if self.should_prefetch() {
+            self.network.prefetch_for_send(from, receivers);
         }
         if self.mode.is_checked() {
             self.check_sending(from, receivers, packet, hops, cause);

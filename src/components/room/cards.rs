@@ -217,13 +217,14 @@ fn use_screen(container: &NodeRef, size: Size, is_presenting: bool) -> Screen {
     }
 }
 
-/// Returns whether full cards or tiles get the space first, where both do not fit.
+/// Returns whether full cards or tiles get the space first where both do not fit, or whether there are no tiles at all.
 fn priority(context: &RoomContext) -> Priority {
-    // A puzzle limits the actions. `is_bare` means the stage of *Present* with only its few controls.
-    if context.allowed_actions.is_some() {
+    let is_puzzle = context.allowed_actions.is_some();
+    if is_puzzle {
+        // A puzzle has to fit the window, so its cards shrink and its tiles stay in sight.
         Priority::Tiles
     } else if context.is_bare && context.shows_rules {
-        // Below the rules there is room for one card, and the picture has everyone.
+        // On the bare stage of *Present*, below the rules, there is room for one card, and the picture has everyone.
         Priority::OnlyCards
     } else {
         Priority::Cards

@@ -429,8 +429,9 @@ fn newest_by_place(simulation: &Simulation) -> Vec<Option<(u64, BookId)>> {
     simulation.members().values().map(newest).collect()
 }
 
-/// Returns the number of newest favourites that a node knows, its own included. Goes through the node's own table only: in a large room
-/// this is most of a snapshot's work.
+/// Returns the number of newest favourites that a node knows, its own included. The favourites of dead nodes do not count, not even a dead
+/// node's own: `newest` has `None` for them. Goes through the node's own table only, because in a large room this is most of a snapshot's
+/// work.
 fn known_newest(
     simulation: &Simulation,
     member: &NodeEntry,

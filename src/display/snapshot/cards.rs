@@ -253,7 +253,8 @@ impl CardView {
             }
         }
 
-        // Beside an answer or groups of peers, these facts would only count what the card shows. A dead node tells nothing.
+        // Beside an answer or groups of peers, the facts about news would only count what the card shows. They are also left out for a
+        // dead node, because they say what it still tells.
         let member = run.members().get(self.id);
         let is_dead = member.is_some_and(|it| it.status == Status::Dead);
         if self.answer.is_none() && !has_peer_groups && !is_dead {

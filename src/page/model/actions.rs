@@ -306,6 +306,7 @@ impl Model {
                 }
             }
             BarAction::OpenOrClose if self.bar.is_open => self.bar.is_open = false,
+            // Focusing the field opens the bar.
             BarAction::OpenOrClose => self.focus_element("command-input"),
         }
     }

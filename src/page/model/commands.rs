@@ -288,13 +288,15 @@ impl Model {
         let given_at = self.session.run().now();
         let node_count = self.session.run().members().len();
 
-        let new_run = self.session.apply(command)?;
+        // A command that is given in the past forks a new run.
+        let fork_name = self.session.apply(command)?;
+        // A long command, such as `new 5000`, gets one short time slice now. Later frames finish it.
         if self.session.run().is_amid_command() {
-            self.advance_at_once()?;
+            self.advance_briefly()?;
         }
 
         self.bring_card_into_view(command, node_count);
-        Ok(with_new_run(describe_effect(command), new_run, given_at))
+        Ok(with_new_run(describe_effect(command), fork_name, given_at))
     }
 
     /// Plans a command for a moment of the run. Returns a description of its effect, or the reason for its refusal.
@@ -303,7 +305,7 @@ impl Model {
 
         let new_run = self.session.schedule(moment, command.clone())?;
         // A command for the present instant is given at once.
-        self.advance_at_once()?;
+        self.advance_briefly()?;
 
         let meaning = if moment.at > self.session.run().now() {
             describe_planned(moment, command)

@@ -162,13 +162,13 @@ impl Model {
         self.session.begin_seek(until)?;
         self.session.stop_seek_at_mistake();
         // Short seeks end before anything is drawn.
-        let outcome = self.advance_at_once();
+        let outcome = self.advance_briefly();
         self.refresh();
         outcome
     }
 
     /// Advances a seek for a time too short to notice.
-    pub(super) fn advance_at_once(&mut self) -> Result<(), String> {
+    pub(super) fn advance_briefly(&mut self) -> Result<(), String> {
         let asked = self.pace.asked.clone();
         self.advance(&asked, AT_ONCE_BUDGET_MS)
     }

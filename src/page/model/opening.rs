@@ -341,7 +341,7 @@ impl Model {
             // Only the caption of the run's start has them.
             self.texts.notes.extend_from_slice(&self.session.notes);
             // If it fails, the command bar says why.
-            let _ = self.advance_at_once();
+            let _ = self.advance_briefly();
         }
         self.refresh();
         let run = self.session.run();

@@ -323,7 +323,8 @@ impl Model {
         self.refresh_lit();
     }
 
-    /// Updates the highlights: those of the open message or the thing under the pointer, or else of the answer. A lesson has its own.
+    /// Updates the highlights: those of the open message or the thing under the pointer, or else those of the inspector's answer
+    /// to *Why?* A lesson has its own highlights.
     pub(super) fn refresh_lit(&mut self) {
         let open_message = self.story.room.open_message.map(Pointed::Message);
         let mut lit = if self.route.has_lesson() {

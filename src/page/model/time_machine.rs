@@ -59,7 +59,7 @@ impl Model {
     /// Completes the history's seek, at once if it is short. The command bar shows the result.
     pub(super) fn finish_seek(&mut self, what: &str, done: Option<String>) {
         self.session.start_history_seek(what.to_owned(), done);
-        let _ = self.advance_at_once();
+        let _ = self.advance_briefly();
         self.jumped();
     }
 
@@ -188,7 +188,7 @@ impl Model {
             self.session.play_after_seek();
         }
         // If it fails, the command bar says why.
-        let _ = self.advance_at_once();
+        let _ = self.advance_briefly();
         self.jumped();
     }
 

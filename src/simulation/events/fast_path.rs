@@ -35,13 +35,13 @@ impl Simulation {
         let ignores_seen = self.may_ignore_seen();
         let is_whole = self.network.links.is_whole();
         // This only decides what is prefetched, so it may get out of date.
-        let is_large = self.is_large();
+        let should_prefetch = self.should_prefetch();
 
         let mut lost = 0;
         let mut duplicates = 0;
         let mut is_reached = self.is_either_reached(goals);
         while self.work < enough && !is_reached {
-            if is_large {
+            if should_prefetch {
                 self.look_far_ahead();
             } else if CAN_PREFETCH {
                 self.look_ahead(ignores_seen);

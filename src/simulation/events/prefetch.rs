@@ -7,9 +7,9 @@ use crate::simulation::Simulation;
 const LARGE: u64 = 16_000;
 
 impl Simulation {
-    /// Returns whether it pays to [look far ahead](Self::look_far_ahead).
+    /// Returns whether the run is so large that it pays to [look far ahead](Self::look_far_ahead).
     #[inline(always)]
-    pub(super) fn is_large(&self) -> bool {
+    pub(super) fn should_prefetch(&self) -> bool {
         CAN_PREFETCH && self.coverage.pairs().0 + 4 * self.members.len() as u64 >= LARGE
     }
 

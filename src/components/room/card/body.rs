@@ -181,6 +181,7 @@ struct ShortenedTableProps {
     /// The Tab key may stop in it.
     has_tab_stops: bool,
     is_own_book_tab_stop: bool,
+    /// The status of the table's node; `None` where its favourite cannot be edited.
     holder_status: Option<Status>,
     /// A failure detector runs.
     has_failure_detector: bool,
@@ -209,7 +210,8 @@ fn ShortenedTable(props: &ShortenedTableProps) -> Html {
     };
     let unlisted_count = props.unlisted_count + truncated_row_count;
     let can_scroll = rows.len() > row_lines || unlisted_count > 0;
-    // A button for the favourite would be too close to the toggle. The node's menu has the same action.
+    // With a single row, a button that edits the favourite would be too close to the toggle, so there is none.
+    // The node's menu has the same action.
     let holder_status = props.holder_status.filter(|_| row_lines > 1 || !has_toggle);
     let toggle = Action::Room(RoomAction::UnfoldTables(!is_unfolded));
     html! {
