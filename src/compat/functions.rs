@@ -91,6 +91,14 @@ mod tests {
     use crate::test_support::sessions::ms;
 
     #[test]
+    fn group_labels_continue_after_z() {
+        assert_eq!(
+            [0, 25, 26, 51, 52, 701, 702].map(letters),
+            ["A", "Z", "AA", "AZ", "BA", "ZZ", "AAA"]
+        );
+    }
+
+    #[test]
     fn cards_are_full_up_to_24_nodes_at_every_size() {
         for (count, width, height, shown) in [
             (1, 900.0, 472.0, Density::Full),

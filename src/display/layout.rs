@@ -514,14 +514,6 @@ mod tests {
     }
 
     #[test]
-    fn group_labels_continue_after_z() {
-        assert_eq!(
-            [0, 25, 26, 51, 52, 701, 702].map(letters),
-            ["A", "Z", "AA", "AZ", "BA", "ZZ", "AAA"]
-        );
-    }
-
-    #[test]
     fn the_automatic_layout_depends_on_the_number_of_nodes() {
         assert_eq!(
             [0, 5, 90, 91, 600, 601].map(Layout::automatic),

@@ -1,5 +1,5 @@
 use super::*;
-use crate::simulation::Simulation;
+use crate::simulation::{FaultSet, Simulation};
 use crate::test_support::{at, give, played};
 
 fn see(run: &Simulation) -> Rc<Snapshot> {
@@ -136,6 +136,26 @@ fn a_log_file_has_the_sentences_in_order_of_time() {
         story(&run, "Two", Some(range)),
         "Two, seed 1: what happened from 1.500 s to 2.000 s.\n\nAt 2.000 s ada was thawed.\n"
     );
+}
+
+#[test]
+fn the_users_faults_are_the_same_from_the_run_and_from_a_view_alone() {
+    let run = played(
+        "new ada\nnew tod\nslow tod 300ms\ndrift tod -50%\nlie tod ttl\nevery 1s for 500ms slow ada 2s\nrun 1.2s",
+    );
+    let snapshot = see(&run);
+
+    for faults in [ManualFaults::of(&run), ManualFaults::default()] {
+        assert_eq!(
+            faults.of_node(&snapshot.nodes[0]),
+            FaultSet::default(),
+            "a schedule is not the user"
+        );
+        let tod = faults.of_node(&snapshot.nodes[1]);
+        assert_eq!(tod.slow.to_string(), "300ms");
+        assert_eq!(tod.drift.to_string(), "-50%");
+        assert_eq!(tod.lie, Some(crate::command::Lie::Ttl));
+    }
 }
 
 #[test]

@@ -678,3 +678,31 @@ fn a_report_that_quotes_code_is_no_submission_beside_a_single_script() {
         json!(["ada/report.md", "ada/story.txt"])
     );
 }
+
+#[test]
+fn a_doubtful_judge_is_named_once_beside_the_points() {
+    let script = b"const QUESTION = \"same\"; fn on_timer() { } fn answer() { 4 }".as_slice();
+    folder("doubtful", &[("ada.rhai", script), ("bob.rhai", script)]);
+    write(
+        "doubtful.txt",
+        "# T\n# script question: same\nnew 2\n\
+         # room judge: fn judge(room) { let status = room.nodes[0].status; if status == \"crashed\" { wrong(\"No.\") } right() }\n\
+         # step: S\n# room: R, within 1 s\n# room seeds: 1\n",
+    );
+
+    for line in [
+        "grade doubtful",
+        "run doubtful/ada.rhai",
+        "run doubtful/ada.rhai --json",
+    ] {
+        let output = fed(&arguments(&format!("{line} --exercise doubtful.txt")), "");
+        let all = format!("{}{}", text(&output.stdout), text(&output.stderr));
+        assert_eq!(output.status.code(), Some(0), "{all}");
+        assert_eq!(
+            all.matches("line 4 of the exercise can never be true")
+                .count(),
+            1,
+            "{all}"
+        );
+    }
+}
