@@ -65,6 +65,11 @@ test("manual: its pages are accessible, also dark and on a phone", async ({ newP
       await page.goto(`${site.url}${name}.html`);
       assert.deepEqual((await axe(page)).violations, [], name);
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), name);
+      if (name === "manual") continue;
+      const text = await page.locator("main").boundingBox();
+      const contents = await page.locator("nav.contents").boundingBox();
+      const isBesideText = contents.x + contents.width <= text.x && text.y < 200;
+      assert.ok(isBesideText || contents.y >= text.y + text.height - 1, `the contents are in the way of ${name}`);
     }
   }
 });
