@@ -53,7 +53,7 @@ impl Simulation {
         match command {
             // The recording names the options that the nodes really use.
             Command::Protocol(choice) => {
-                self.record(&Command::Protocol(self.with_effective_options(choice)?))
+                self.record(&Command::Protocol(self.with_effective_options(choice)?));
             }
             _ => self.record(command),
         }

@@ -162,8 +162,14 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
                     if curves.aftermath.is_some() { { time_chart(Chart::Aftermath, TALL_CHART_PX) } }
                     if spreads_books { { time_chart(Chart::Share, TALL_CHART_PX) } }
                     // That chart sorts messages by their books. Without books, the load takes its place.
-                    if is_about_answers { { node_chart(Chart::Load) } } else { { time_chart(Chart::Messages, SHORT_CHART_PX) } }
-                    if !curves.costs.is_empty() { { time_chart(Chart::Costs, SHORT_CHART_PX) } }
+                    if is_about_answers {
+                        { node_chart(Chart::Load) }
+                    } else {
+                        { time_chart(Chart::Messages, SHORT_CHART_PX) }
+                    }
+                    if !curves.costs.is_empty() {
+                        { time_chart(Chart::Costs, SHORT_CHART_PX) }
+                    }
                 </div>
                 <div class="charts-side">
                     if let Some(theory_note) = theory_note { <p class="why-theory">{ theory_note }</p> }

@@ -180,7 +180,11 @@ pub fn Cards(props: &CardsProps) -> Html {
                 if has_tiles { { builder.full_cards(tiles.full_card_count, grid.columns) } }
                 if tiles.rows > 0 { { builder.list(density, columns, onscroll) } }
                 if listed_full_card_count > 0 && grid.scrolls && pane.screen != Screen::Phone {
-                    <OutOfSight {container} above={in_sight.start} below={listed_full_card_count.saturating_sub(in_sight.end)} />
+                    <OutOfSight
+                        {container}
+                        above={in_sight.start}
+                        below={listed_full_card_count.saturating_sub(in_sight.end)}
+                    />
                 }
             }
         </div>
