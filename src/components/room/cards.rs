@@ -107,14 +107,7 @@ pub fn Cards(props: &CardsProps) -> Html {
     } else {
         Density::Full
     });
-    let (grid, tiles) = if has_tiles {
-        pane.cards_above_tiles(needs, priority(&context))
-    } else {
-        (
-            pane.grid(nodes.len().min(CARDS_MAX), needs),
-            pane.tiles(needs),
-        )
-    };
+    let (grid, tiles) = arrange(pane, needs, has_tiles, &context);
     let columns = match density {
         Density::Full => grid.columns,
         Density::Tile => tiles.columns,
@@ -219,6 +212,15 @@ fn use_screen(container: &NodeRef, size: Size, is_presenting: bool) -> Screen {
     } else {
         Screen::Desk
     }
+}
+
+/// Returns the grid of the full cards, and the list of tiles. With `has_tiles` both share the pane; otherwise only one of them is shown.
+fn arrange(pane: Pane, needs: CardNeeds, has_tiles: bool, context: &RoomContext) -> (Grid, Tiles) {
+    if has_tiles {
+        return pane.cards_above_tiles(needs, priority(context));
+    }
+    let grid = pane.grid(needs.node_count.min(CARDS_MAX), needs);
+    (grid, pane.tiles(needs))
 }
 
 /// Returns whether full cards or tiles get the space first where both do not fit, or whether there are no tiles at all.

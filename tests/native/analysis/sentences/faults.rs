@@ -146,7 +146,7 @@ fn check_schedule(
         }
         match scheduled.how {
             ScheduleResult::Done => {
-                done = done + 1;
+                done += 1;
                 last = Some(entry.at);
             }
             ScheduleResult::Refused(_) => refused += 1,
