@@ -259,7 +259,7 @@ test("editor: completes the names that fit, and leaves the Enter key alone after
     await page.keyboard.type(typed);
     await becomes(offered, names, typed);
   }
-  await page.getByText("sends a message").waitFor();
+  await page.getByText("sends the message").waitFor();
   await shot(page, "editor-words");
   assert.deepEqual((await axe(page)).violations, []);
   await page.getByRole("option", { name: "sender" }).click();

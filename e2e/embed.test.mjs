@@ -98,15 +98,11 @@ test("embed: it works in a small sandboxed frame", async ({ newPage, serve }) =>
 test("embed: the module runs a room from a site that is given by its path", async ({ newPage, serve }) => {
   const module = readFileSync(new URL("../package/run.mjs", import.meta.url), "utf8");
   const site = await serve([
-    {
-      match: /licenses\.txt$/,
-      body: "<!doctype html><title>x</title><link rel='icon' href='data:,' />",
-      headers: { "content-type": "text/html" },
-    },
+    { match: /manual\.html$/, body: "<!doctype html><title>x</title><link rel='icon' href='data:,' />" },
     { match: /boot\.js$/, body: module },
   ]);
   const page = await newPage({ site, path: null });
-  await page.goto(`${site.url}licenses.txt`);
+  await page.goto(`${site.url}manual.html`);
   const { pathname } = new URL(site.url);
   for (const path of [pathname, pathname.slice(0, -1), "./", site.url]) {
     const nodes = await page.evaluate(async (site) => {
