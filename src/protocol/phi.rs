@@ -21,8 +21,8 @@
 //! - A node starts with no measured intervals for a new member, and assumes a mean of one round until it has measured one. Akka starts
 //!   with two made-up intervals, one a quarter shorter than expected and one a quarter longer. chitchat starts with five intervals of 5
 //!   s. So both are more patient with a new member.
-//! - Phi is computed from the exact normal distribution, so it reaches 8 when a heartbeat is 5.6 standard deviations late. Akka uses an
-//!   approximation, which reaches 8 at 5.2 standard deviations.
+//! - With `normal`, phi is computed from the exact normal distribution. So it reaches 8 when a silence exceeds the mean interval
+//!   plus the acceptable pause by 5.6 standard deviations. Akka uses an approximation, which reaches 8 at 5.2 standard deviations.
 //! - With `exponential`, phi reaches 8 after a silence of 18 mean intervals. In chitchat it reaches 8 after eight mean intervals,
 //!   because chitchat does not divide phi by ln 10.
 

@@ -28,12 +28,12 @@
 //!   when it returns. memberlist treats a death in such a list only as a suspicion, which the member can refute.
 //! - Two nodes that each think the other is dead never talk again, as in the paper. With the option `retry`, nodes do contact dead
 //!   members.
-//! - The library memberlist also gossips every 200 ms, exchanges member lists, and pings over TCP. `swim` does none of that; use the
-//!   protocol `memberlist` for it.
-//! - Where memberlist differs from the Lifeguard paper, the option `lifeguard` follows the paper. A node expects 3 confirmations of a
-//!   suspicion (memberlist: 2). A helper reports a missing ack after 80% of the timeout (memberlist: 100%); this report is called a
-//!   nack. A failed probe worsens the prober's health score even if all nacks arrived (memberlist: only if a nack is missing). The
-//!   worst health score is 8 (memberlist: 7).
+//! - The library memberlist also gossips every 200 ms, exchanges member lists at regular intervals, and pings over TCP. `swim` does
+//!   none of that; use the protocol `memberlist` for it.
+//! - Where memberlist differs from the Lifeguard paper, the option `lifeguard` follows the paper. A node expects 3 confirmations of
+//!   a suspicion (memberlist: 2). A helper reports a missing ack after 80% of the timeout (memberlist: 100%); this report is called
+//!   a nack. A failed probe worsens the prober's health score even if all nacks arrived (memberlist: not in that case). The worst
+//!   health score is 8 (memberlist: 7).
 //! - Every node that hears of a suspicion starts its own timeout for it. In foca, only the accuser does. So here all nodes learn of a
 //!   death a little sooner.
 //! - The option `riders` limits the pieces of news in one message, whereas foca sends as many as fit into a datagram. So if many nodes
