@@ -7,7 +7,11 @@ const KEYWORDS: &str = "for if else switch select func";
 /// The words that leave a loop or end the program.
 const EXITS: &str = "break goto return panic Exit Goexit Fatal Fatalf Fatalln";
 /// The parts of the names of channels that announce a shutdown.
-const OF_SHUTDOWN: [&str; 6] = ["done", "stop", "quit", "shutdown", "clos", "exit"];
+const OF_SHUTDOWN: [&str; 8] = [
+    "done", "stop", "quit", "shutdown", "clos", "exit", "sigc", "sigs",
+];
+/// The standard packages whose function `Join` joins texts or errors.
+const STANDARD_PACKAGES: &str = "strings bytes path filepath errors";
 /// The most tokens before a brace that are read as its head, the most blocks around a call, and the most calls.
 const HEAD_MAX: usize = 200;
 const DEPTH_MAX: usize = 16;
@@ -16,11 +20,20 @@ const CALLS_MAX: usize = 20;
 /// Returns the lines that call a method in each turn of a loop that only a shutdown ends.
 pub(crate) fn plain_loops(code: &str, method: &str) -> Vec<usize> {
     let code = Tokens::of(code);
-    let is_call =
-        |at: &usize| code.text(*at) == method && code.is(at - 1, ".") && code.is(at + 1, "(");
-    let calls = code.inside(0).filter(is_call).take(CALLS_MAX);
+    let calls = code
+        .inside(0)
+        .filter(|at| is_call(&code, *at, method))
+        .take(CALLS_MAX);
     let plain = calls.filter(|call| is_repeated(&code, *call));
     plain.map(|call| code.get(call).line).collect()
+}
+
+/// Returns whether a place calls a method, and not a standard function of the same name.
+fn is_call(code: &Tokens<'_>, at: usize, method: &str) -> bool {
+    code.text(at) == method
+        && code.is(at - 1, ".")
+        && code.is(at + 1, "(")
+        && !code.is(at - 2, STANDARD_PACKAGES)
 }
 
 fn is_repeated(code: &Tokens<'_>, call: usize) -> bool {
@@ -131,7 +144,9 @@ fn interrupts(code: &Tokens<'_>, at: usize, call: usize) -> bool {
     let has_label = code.get(at + 1).line == code.get(at).line && !code.is(at + 1, "} ;");
     let skips = code.is(at, "continue") && (at < call || has_label);
     let stops_ticker = code.is(at, "Stop Reset") && code.is(at - 1, ".");
-    (skips || stops_ticker || code.is(at, EXITS)) && !is_at_shutdown(code, at)
+    // The loop may itself cause what looks like a shutdown.
+    let announces_shutdown = code.is(at, "cancel close") && code.is(at + 1, "(");
+    (skips || stops_ticker || announces_shutdown || code.is(at, EXITS)) && !is_at_shutdown(code, at)
 }
 
 /// Returns whether the rest of a function can keep its loop from starting or going on.
@@ -153,9 +168,15 @@ fn is_cut_short(code: &Tokens<'_>, function: usize, body: usize) -> bool {
             is_on_way(at) && Some(&code.get(at).parent) != around_loop.first()
         }
         // Such a context is done by itself, without a shutdown.
-        "WithTimeout" | "WithDeadline" => at < body,
+        "WithTimeout" | "WithDeadline" => at < body && may_watch_context(code, body),
         _ => false,
     })
+}
+
+/// Returns whether a loop may end when a context is done.
+fn may_watch_context(code: &Tokens<'_>, body: usize) -> bool {
+    let names_context = |word: &&str| word.to_lowercase().contains("ctx");
+    head(code, body).iter().any(names_context) || code.inside(body).any(|at| code.is(at, "select"))
 }
 
 #[cfg(test)]
@@ -180,6 +201,8 @@ mod tests {
             "defer t.Stop()¶for range t.C {¶if _, err := JOIN; err != nil {¶log.Print(err)¶continue¶}¶}",
             "for {¶select {¶case <-ctx.Done():¶t.Stop()¶return nil¶case <-t.C:¶n, err := JOIN¶}¶}",
             "if err != nil { return err }¶q.NumNodes = func() int { return 3 }¶for ; ; <-t.C { JOIN }",
+            "ctx, _ := context.WithTimeout(ctx, d)¶go func() { for range time.Tick(d) { JOIN } }()",
+            "for {¶select {¶case <-sigCh:¶cancel()¶return nil¶case <-t.C:¶JOIN¶}¶}",
         ] {
             assert!(is_plain(body), "{body}");
         }
@@ -204,6 +227,10 @@ mod tests {
             "for {¶select {¶case <-time.After(d):¶return nil¶case <-t.C:¶JOIN¶}¶}",
             "for {¶select {¶case <-lonely:¶JOIN¶case <-t.C:¶}¶}",
             "ctx, _ := context.WithTimeout(ctx, d)¶for {¶select {¶case <-ctx.Done():¶return nil¶case <-t.C:¶JOIN¶}¶}",
+            "ctx, _ := context.WithTimeout(ctx, d)¶for ctx.Err() == nil {¶<-t.C¶JOIN¶}",
+            "for range t.C {¶log.Print(strings.Join(peers, sep))¶if alone() {¶JOIN¶}¶}",
+            "for {¶select {¶case <-ctx.Done():¶return nil¶case <-t.C:¶if n, _ := JOIN; n > 0 { cancel() }¶}¶}",
+            "for {¶select {¶case <-done:¶return nil¶case <-t.C:¶if n, _ := JOIN; n > 0 { close(done) }¶}¶}",
             "if first {¶for range t.C { JOIN }¶}",
             "if joined { return nil }¶for range t.C { JOIN }",
             "defer t.Stop()¶go func() { for range t.C { JOIN } }()",
