@@ -29,11 +29,18 @@ impl Section {
         self.is_titled || self.text.lines().any(counts)
     }
 
+    fn lacks_title(&self) -> bool {
+        // A scenario takes its first comment as its title, even if that is a lesson's line such as `# question:`.
+        let first_line = self.text.lines().find(|line| !line.chars().all(is_blank));
+        first_line.and_then(KeyedLine::parse).is_some()
+            || ScenarioFile::parse(&self.text).is_ok_and(|file| file.title.is_empty())
+    }
+
     /// Makes its number its title, if its lesson has no other. Earlier releases only counted lessons with that number.
     fn take_number_as_title(&mut self) {
         if let Some(number) = self.number.take()
             && self.has_lesson()
-            && ScenarioFile::parse(&self.text).is_ok_and(|file| file.title.is_empty())
+            && self.lacks_title()
         {
             self.text.insert_str(0, &format!("# {number}\n"));
             self.lines_before -= 1;

@@ -25,6 +25,10 @@ fn parts_come_in_the_order_of_the_file() {
         ),
         ("# lesson: A|# It matters.|…", "A"),
         ("# part: ttl|# lesson: 1984||…", "ttl 1984"),
+        (
+            "# lesson: 1984|# question: Who?|new 2|# at 1s: One.|# answer: One.",
+            "1984",
+        ),
         // As earlier releases read them.
         ("# A|…|# lesson: the second|# B|#|# It matters.|…", "A B"),
         ("# A|# part: two|…", "A"),
