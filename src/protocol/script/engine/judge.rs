@@ -69,6 +69,7 @@ impl JudgeProgram {
         let mut program = Program::compile_without_prechecks(FUNCTION, source, None, None, maps)?;
         let tokens = Tokens::new(program.source());
         check_text(&tokens, &program)?;
+        comparisons::check_picked_nodes(&tokens)?;
         let reads_time = tokens
             .all
             .iter()

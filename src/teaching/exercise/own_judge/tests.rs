@@ -144,7 +144,7 @@ fn an_error_gives_no_grade_and_shows_the_answer() {
         ("wrong(\"no\", \"ivo\")", "one of room.nodes"),
         ("[1] < [2]; right()", "no order: [1] < [2]"),
         (
-            "if room.nodes[0].status == \"up\" { wrong(\"no\") } right()",
+            "let node = room.nodes[0]; if node.status == \"up\" { wrong(\"no\") } right()",
             "never \"up\"",
         ),
     ] {
@@ -186,6 +186,41 @@ fn a_comparison_that_is_never_true_gets_a_warning_and_changes_no_grade() {
             "{warning}"
         );
         assert!(grading.passes_step(0), "{test}");
+    }
+}
+
+#[test]
+fn a_placeholder_for_a_port_or_a_status_gets_no_warning() {
+    for body in [
+        "let first = 0; for node in room.nodes { if first == 0 { first = node.port; } } right()",
+        "let old = this.old ?? \"none\"; if old == \"none\" { } this.old = room.nodes[0].status; right()",
+    ] {
+        let grading = graded(&file(body, "at 1s request 8002 7"), LOG, u64::MAX);
+        assert_eq!(grading.judge_warning(), None, "{body}");
+    }
+}
+
+#[test]
+fn an_impossible_value_is_refused_however_the_node_is_picked() {
+    for (test, words) in [
+        ("room.nodes[i + 1].port == 8002", Some("are strings")),
+        ("room.nodes[i + 1].status != \"up\"", Some("never \"up\"")),
+        (
+            "room.nodes.find(|n| n.side == i).status == \"up\"",
+            Some("never \"up\""),
+        ),
+        ("room.nodes[i + 1].port == \"8002\"", None),
+        ("room.nodes[i + 1].status == \"dead\"", None),
+        ("room.nodes[i + 1].answer.status == \"up\"", None),
+    ] {
+        let body = format!("let i = 0; if {test} {{ wrong(\"no\") }} right()");
+        let refusal = Exercise::read(&file(&body, "at 1s request 8002 7"))
+            .err()
+            .map(|it| it.to_string());
+        match words {
+            Some(words) => assert!(refusal.expect(test).contains(words), "{test}"),
+            None => assert_eq!(refusal, None, "{test}"),
+        }
     }
 }
 

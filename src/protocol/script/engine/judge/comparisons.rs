@@ -9,7 +9,9 @@ use std::rc::Rc;
 use rhai::{Dynamic, ImmutableString};
 
 use crate::base::text::{joined, quoted};
-use crate::protocol::script::engine::{Program, RhaiResult};
+use crate::protocol::script::engine::{Diagnostic, Program, RhaiResult};
+use crate::protocol::script::tokens::Tokens;
+use crate::protocol::script::tutor::LIKELY_PORT_MIN;
 use crate::protocol::script::values::{brief, compare_numbers, to_json};
 
 /// The words for the statuses of a node.
@@ -85,6 +87,54 @@ pub(in crate::protocol::script::engine) fn why_never_equal(
     why_never(left, right).or_else(|| why_never(right, left))
 }
 
+fn no_such_status(value: &str) -> String {
+    let known = joined(&STATUS_WORDS.map(quoted), "or");
+    format!("the status of a node is {known}, never {value}")
+}
+
+fn port_as_number(number: &str) -> String {
+    format!("ports are strings: write \"{number}\" instead of {number}")
+}
+
+/// Refuses an impossible status or port of a node that is picked from `room.nodes` on the spot, as in `room.nodes[i + 1].port == 8002`.
+///
+/// No probe can follow a computed index or a method, but what comes straight from that list is a node, and no student's answer.
+pub(super) fn check_picked_nodes(tokens: &Tokens<'_>) -> Result<(), Diagnostic> {
+    let mut lists = tokens.find_all(&["room", ".", "nodes"]);
+    lists
+        .find_map(|start| impossible_field(tokens, start + 3))
+        .map_or(Ok(()), Err)
+}
+
+/// Returns the mistake in the tokens that follow `room.nodes`, if they pick a node and compare its status or port with an impossible value.
+fn impossible_field(tokens: &Tokens<'_>, after_list: usize) -> Option<Diagnostic> {
+    let bracket = match [tokens.text(after_list), tokens.text(after_list + 1)] {
+        ["[", _] => after_list,
+        [".", "find"] => after_list + 2,
+        _ => return None,
+    };
+    let after_node = tokens.index_after_group(bracket)?;
+    let [dot, field, operator, value, ..] = tokens.all.get(after_node..)? else {
+        return None;
+    };
+    if dot.text != "." || !["==", "!="].contains(&operator.text) {
+        return None;
+    }
+
+    let is_unknown_word =
+        value.text.starts_with('"') && !STATUS_WORDS.contains(&value.text.trim_matches('"'));
+    let is_port_number = value
+        .text
+        .parse()
+        .is_ok_and(|number: u16| number >= LIKELY_PORT_MIN);
+    let sentence = match field.text {
+        "status" if is_unknown_word => no_such_status(value.text),
+        "port" if is_port_number => port_as_number(value.text),
+        _ => return None,
+    };
+    Some(Diagnostic::new(value.place, &sentence))
+}
+
 fn why_never(operand: &Operand, other: &Operand) -> Option<String> {
     let mut constants = other
         .values
@@ -104,14 +154,11 @@ fn why_never(operand: &Operand, other: &Operand) -> Option<String> {
     match Fact::of(operand.values.first()?)? {
         Fact::Status => {
             let unknown = shown(constants.find(|it| !STATUS_WORDS.contains(&&*it.to_string()))?);
-            let known = joined(&STATUS_WORDS.map(quoted), "or");
-            Some(format!("the status of a node is {known}, never {unknown}"))
+            Some(no_such_status(&unknown))
         }
         Fact::Port => {
             let number = constants.find(|it| it.is_int())?;
-            Some(format!(
-                "ports are strings: write \"{number}\" instead of {number}"
-            ))
+            Some(port_as_number(&number.to_string()))
         }
         Fact::Name => {
             let is_port = Fact::of(other.values.first()?) == Some(Fact::Port);

@@ -1,5 +1,7 @@
 //! A judge's test for equality, whose two sides a probe looks at before it runs.
 
+use std::cell::Cell;
+
 use rhai::{Array, Dynamic, EvalContext, Expr, FnCallExpr, Map};
 
 use super::path::{ChainLink, Path, PathEnd, split_chain};
@@ -13,6 +15,8 @@ pub(super) struct Comparison {
     right: Side,
     /// The left side is a list that is searched for the right one.
     is_search: bool,
+    /// Its sides have been equal. A variable may begin with a placeholder, such as 0 or "none", and hold a port or a status later.
+    has_been_equal: Cell<bool>,
 }
 
 enum Side {
@@ -50,6 +54,7 @@ impl Comparison {
             left,
             right,
             is_search,
+            has_been_equal: Cell::new(false),
         })
     }
 
@@ -67,6 +72,15 @@ impl Comparison {
     ) -> Option<String> {
         let left = self.left.operand(self.is_search, closed_maps, context)?;
         let right = self.right.operand(false, closed_maps, context)?;
+        if let ([one], [other]) = (&left.values[..], &right.values[..])
+            && one.type_id() == other.type_id()
+            && one.to_string() == other.to_string()
+        {
+            self.has_been_equal.set(true);
+        }
+        if self.has_been_equal.get() {
+            return None;
+        }
         why_never_equal(&left, &right)
     }
 
