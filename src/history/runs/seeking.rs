@@ -1,6 +1,6 @@
 //! Moving within a run: to an instant, to a step, by steps and by rounds, in time slices.
 
-use super::{History, Occasion, SeekPlan, SeekStep, is_before, run_name};
+use super::{History, SeekPlan, SeekStep, is_before, run_name};
 use crate::base::time::SimTime;
 use crate::scenario::scheduled_run::{ScenarioError, StopReason};
 use crate::simulation::{Goal, Simulation};
@@ -123,8 +123,8 @@ impl History {
                 let place = (here.now(), here.steps());
                 let mut live = self.current().live.resumed_with(here, given, *count);
                 live.loosen(place.0);
-                self.add(live, format!("without {command}"), place);
-                self.current_mut().occasion = Occasion::Undo;
+                let end = self.destination().unwrap_or(place.0);
+                self.add_without(live, command, place, end);
                 Ok(true)
             }
             SeekStep::ClearRedo => {

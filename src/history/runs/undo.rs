@@ -1,7 +1,17 @@
 //! Undo and redo.
 
 use super::{History, Occasion, SeekStep};
+use crate::base::time::SimTime;
 use crate::recording::TimedCommand;
+use crate::scenario::scheduled_run::ScheduledRun;
+
+/// Returns the words for commands that are undone together.
+fn undone_in_words(first: String, count: usize) -> String {
+    match count {
+        1 => first,
+        _ => format!("{count} commands, starting with {first}"),
+    }
+}
 
 impl History {
     /// Returns whether there is a command to undo.
@@ -44,8 +54,7 @@ impl History {
             let what = format!("at {} {}", plan.moment, plan.command);
             let place = (live.simulation.now(), live.simulation.steps());
             let left = self.current;
-            self.add(live, format!("without {what}"), place);
-            self.current_mut().occasion = Occasion::Undo;
+            self.add_without(live, &what, place, SimTime::MAX);
             self.undone.push(left);
             self.begin_seek(now);
             return Ok(what);
@@ -53,10 +62,7 @@ impl History {
         let Some((steps, given)) = last.last().cloned() else {
             return Err("there is nothing to undo".to_owned());
         };
-        let given = match last.len() {
-            1 => given,
-            count => format!("{count} commands, starting with {given}"),
-        };
+        let given = undone_in_words(given, last.len());
         let past = self.past.clone();
         self.begin_seek_to_step(steps);
         self.seek_plan.past = past;
@@ -67,8 +73,25 @@ impl History {
         Ok(given)
     }
 
+    /// Adds the run that an undo makes, which is to go as far as `end`. To the user it is the same run, so it keeps the bookmarks.
+    pub(super) fn add_without(
+        &mut self,
+        live: ScheduledRun,
+        undone: &str,
+        place: (SimTime, u64),
+        end: SimTime,
+    ) {
+        let mut bookmarks = self.current().bookmarks.clone();
+        bookmarks.retain(|(at, _)| *at <= end);
+        self.add(live, format!("without {undone}"), place);
+
+        let run = self.current_mut();
+        run.occasion = Occasion::Undo;
+        run.bookmarks = bookmarks;
+    }
+
     /// Starts to undo the `count` commands with which the user has forked the current run, if it has had no others: goes back to the run
-    /// that was left, which still has its later time. Returns the first of them in words.
+    /// that was left, which still has its later time. Returns them in words.
     pub(crate) fn begin_undo_of_fork(&mut self, count: usize) -> Option<String> {
         // The runs that later undos have made are the same run to the user.
         let run = self.current();
@@ -96,7 +119,7 @@ impl History {
             return None;
         }
 
-        let why = fork.why.clone();
+        let why = undone_in_words(fork.why.clone(), count);
         let parent = fork.parent;
         let now = self.simulation().now();
         self.undone.push(self.current);

@@ -104,10 +104,13 @@ pub(super) fn standstill(situation: Situation<'_>) -> Option<Story> {
     })
 }
 
-/// Returns the story of nodes that know nobody. It offers to introduce them all.
+/// Returns the story of nodes that know nobody. It offers to introduce them.
 pub(super) fn loners(situation: Situation<'_>) -> Option<Story> {
+    /// The most nodes that one press introduces. Each takes a command of its own, and the page waits for all of them.
+    const INTRODUCED_MAX: usize = 20;
+
     let joining = Joining::of(situation.snapshot)?;
-    let (people, lines): (Vec<NodeId>, Vec<String>) = joining
+    let (people, mut lines): (Vec<NodeId>, Vec<String>) = joining
         .newcomers
         .iter()
         .filter_map(|node| Some((node.id, joining.command(node)?)))
@@ -115,8 +118,10 @@ pub(super) fn loners(situation: Situation<'_>) -> Option<Story> {
     let who = match people[..] {
         [] => return None,
         [only] => situation.name(only),
+        _ if people.len() > INTRODUCED_MAX => format!("{INTRODUCED_MAX} of them"),
         _ => "them".to_owned(),
     };
+    lines.truncate(INTRODUCED_MAX);
 
     Some(Story {
         lead: situation.deed().unwrap_or_default(),

@@ -327,6 +327,55 @@ fn undo_lets_the_room_play_on_and_shows_no_other_run() {
 }
 
 #[test]
+fn undo_keeps_the_bookmarks() {
+    for command in ["kill grace", "at 20s kill grace"] {
+        let mut tab = open("?explore");
+        tab.give("run 9s");
+        tab.act(Action::Time(TimeAction::Bookmark));
+        tab.give(command);
+        tab.act(UNDO);
+
+        let marks = tab.model.strip.marks.iter();
+        assert_eq!(
+            marks.filter(|mark| mark.kind == MarkKind::Bookmark).count(),
+            1,
+            "{command}"
+        );
+    }
+}
+
+#[test]
+fn undo_of_several_commands_in_the_past_counts_them() {
+    let mut tab = open("?explore");
+    tab.give("run 9s");
+    tab.act(Action::Time(TimeAction::Seek(SimTime::from_micros(
+        4_000_000,
+    ))));
+    tab.give("kill ada; kill grace");
+    tab.act(UNDO);
+
+    assert!(
+        echo(&tab).contains("2 commands, starting with kill ada"),
+        "{}",
+        echo(&tab)
+    );
+}
+
+#[test]
+fn one_press_introduces_at_most_twenty_nodes() {
+    let mut tab = open("?scenario=empty-room");
+    for port in 81..=110 {
+        tab.give(&format!("new n{port}:{port}"));
+    }
+
+    let story = tab.model.story.teller.shown().expect("a story");
+    let offer = story.offer.clone().expect("a button");
+    assert_eq!(offer.label, "Introduce 20 of them to N81");
+    tab.act(offer.action);
+    assert_eq!(tab.model.snapshot.links.len(), 20);
+}
+
+#[test]
 fn undo_of_a_command_in_the_past_returns_to_the_run_that_was_left() {
     let mut tab = open("?explore");
     tab.give("run 80s");
