@@ -98,10 +98,7 @@ impl Simulation {
             });
         }
         // After a switch the nodes begin one by one, all at the same instant. In between, the truth would be that of the first few.
-        let last = self.commands().last();
-        if last.is_some_and(|it| {
-            matches!(it.command, Command::Protocol(_)) && it.moment.at == self.now()
-        }) {
+        if self.has_just_switched_protocol() {
             return;
         }
         let is_too_large = question == Question::Value && self.members.len() > REPLICAS_MAX;
@@ -110,5 +107,22 @@ impl Simulation {
             let round = self.round();
             Rc::make_mut(&mut self.answers).add(sample, round);
         }
+    }
+
+    /// Returns whether nodes that existed already have got another protocol at this instant.
+    fn has_just_switched_protocol(&self) -> bool {
+        let commands = self.commands();
+        let first_of_instant = commands.partition_point(|given| given.moment.at < self.now());
+        let mut of_instant = commands[first_of_instant..].iter();
+        let Some(switch) =
+            of_instant.rposition(|given| matches!(given.command, Command::Protocol(_)))
+        else {
+            return false;
+        };
+
+        let before = &commands[..first_of_instant + switch];
+        before
+            .iter()
+            .any(|given| matches!(given.command, Command::New { .. } | Command::NewMany { .. }))
     }
 }

@@ -150,3 +150,24 @@ fn the_history_of_answers_is_bounded_and_only_kept_with_a_log() {
     run.run_until(crate::test_support::at(10_000), u64::MAX);
     assert_eq!(run.answer_history().len(), 0);
 }
+
+#[test]
+fn the_true_average_is_the_same_from_the_switch_to_push_sum_on() {
+    for before in ["", "run 0.7s", "run 3s", "run 11.9s"] {
+        for after in ["", "loss 1%", "set gossip 2s; loss 1%"] {
+            let run = room(
+                "flooding",
+                &format!("{before}\nprotocol push-sum\n{after}\nrun 3s"),
+            );
+            let history = run.answer_history();
+
+            assert!(history.len() > 1, "{before}; {after}");
+            assert!(
+                history
+                    .iter()
+                    .all(|sample| sample.truth == history[0].truth),
+                "{before}; {after}"
+            );
+        }
+    }
+}
