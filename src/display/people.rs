@@ -128,6 +128,16 @@ pub(crate) fn name_in_picture(name: &str) -> String {
     if count <= NAME_CHARS_MAX {
         return name.to_owned();
     }
+    // A number that the end would push out tells more than a common suffix, as in `consul-01-dc1`.
+    let mut pushed_out = name
+        .chars()
+        .skip(NAME_CHARS_MAX - END_LETTERS - 1)
+        .take(END_LETTERS);
+    let ends_in_number = name.chars().rev().take(2).all(|c| c.is_ascii_digit());
+    if pushed_out.any(|c| c.is_ascii_digit()) && !ends_in_number {
+        return shortened(name, NAME_CHARS_MAX);
+    }
+
     let end: String = name.chars().skip(count - END_LETTERS).collect();
     shortened(name, NAME_CHARS_MAX - END_LETTERS) + &end
 }
@@ -205,6 +215,14 @@ mod tests {
         assert_eq!(
             ["Maximiliana-Rose", "Maximiliana-Jane", "rabindranath"].map(name_in_picture),
             ["Maximili…ose", "Maximili…ane", "rabindranath"]
+        );
+    }
+
+    #[test]
+    fn long_names_keep_their_numbers_in_the_picture() {
+        assert_eq!(
+            ["consul-01-dc1", "server-101-east", "ip-10-0-12-101"].map(name_in_picture),
+            ["consul-01-d…", "server-101-…", "ip-10-0-…101"]
         );
     }
 }

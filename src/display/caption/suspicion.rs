@@ -59,7 +59,7 @@ impl Captioner<'_> {
         if suspect.is_empty() && dead.is_empty() {
             return Some(match command {
                 Command::Thaw(_) | Command::Restart { .. } => {
-                    format!("{name} is back, and no longer under suspicion.")
+                    format!("{name} is back, and nobody suspects it.")
                 }
                 _ => format!("{name} {is}, but nobody has noticed yet."),
             });

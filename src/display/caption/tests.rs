@@ -243,7 +243,11 @@ fn under_a_failure_detector_a_silent_node_is_a_matter_of_suspicion() {
         ),
         (
             "freeze 8005\nrun 2s\nthaw 8005\nrun 9s",
-            " is back, and no longer under suspicion.",
+            " is back, and nobody suspects it.",
+        ),
+        (
+            "freeze 8005\nthaw 8005\nrun 1s",
+            " is back, and nobody suspects it.",
         ),
         (
             "kill 8005\nrun 30s\nbook 8001 Kim\nrun 9s",

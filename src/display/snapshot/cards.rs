@@ -240,24 +240,18 @@ impl CardView {
         }
     }
 
-    /// Returns the card's small print: the node's answer, then the facts from its two protocols.
+    /// Returns the card's small print: the facts from its two protocols. Beside an answer there are none, because they would repeat it.
     fn facts_of(&self, run: &Simulation, node: &Node, has_peer_groups: bool) -> Vec<String> {
         let mut facts = Vec::new();
-        if let Some(answer) = &self.answer {
-            facts.push(match &*answer.verdict {
-                "" => answer.value.clone(),
-                verdict => format!("{}: {verdict}", answer.value),
-            });
-            if !self.has_books {
-                facts.push(answer.detail.clone());
-            }
+        if self.answer.is_some() {
+            return facts;
         }
 
-        // Beside an answer or groups of peers, the facts about news would only count what the card shows. They are also left out for a
-        // dead node, because they say what it still tells.
+        // Beside groups of peers, the facts about news would only count what the card shows. They are also left out for a dead node,
+        // because they say what it still tells.
         let member = run.members().get(self.id);
         let is_dead = member.is_some_and(|it| it.status == Status::Dead);
-        if self.answer.is_none() && !has_peer_groups && !is_dead {
+        if !has_peer_groups && !is_dead {
             facts.extend(node.dissemination().facts(node).iter().map(phrase));
         }
 

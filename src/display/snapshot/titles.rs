@@ -65,7 +65,7 @@ pub(crate) fn ttl_matters(run: &Simulation) -> bool {
             .members()
             .values()
             .any(|member| is_thin(member.node.peers().len()));
-    // In a small room it is cheap to know for certain.
+    // In a small room the shortest ways decide. With unequal latencies or losses, a rumor may take a longer way and end all the same.
     may_matter && (count > PLANNED_MAX || Ways::to_peers(run).diameter(0) as usize >= reach)
 }
 

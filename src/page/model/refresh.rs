@@ -246,6 +246,7 @@ impl Model {
 
         LogFocus {
             book: news.map(|news| (news.origin, news.version)),
+            title: news.map(|news| news.book),
             is_about_book: self.story.teller.is_about_book(),
             is_under_judge: self.is_under_judge(),
             exchange: arrows

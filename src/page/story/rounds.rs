@@ -27,11 +27,16 @@ pub(super) fn aside(situation: Situation<'_>, audience: &Audience) -> Option<&'s
     }
 }
 
-/// Returns the time for which news has waited for a round before it left its origin; `None` if it left at once, or has not left.
+/// Returns the time for which news has waited for a round before it left its origin; `None` if it left at once, has not left,
+/// or has waited for something else.
 pub(super) fn wait(run: &Simulation, audience: &Audience) -> Option<Span> {
     let born = audience.hearings[audience.origin]?.at;
     let wait = audience.news.first_sent_at(run)?.since(born);
-    (wait >= Span::from_millis(1) && working_round(run).is_some()).then_some(wait)
+    let round = working_round(run)?;
+    // A round with jitter can outlast its period. A still longer wait has another cause, such as a freeze or a lack of peers.
+    (Span::from_millis(1)..=round + round)
+        .contains(&wait)
+        .then_some(wait)
 }
 
 /// Returns whether nodes have work in their rounds, and have sent something in the last one.

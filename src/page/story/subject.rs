@@ -44,6 +44,16 @@ impl Subjects {
         self.set_by_commands.clear();
     }
 
+    /// Forgets the subjects of undone commands whose place in the run a scenario's command has taken.
+    pub(super) fn forget_replaced(
+        &mut self,
+        command_count: usize,
+        is_by_visitor: impl Fn(usize) -> bool,
+    ) {
+        self.set_by_commands
+            .retain(|(since, _)| *since > command_count || is_by_visitor(since - 1));
+    }
+
     /// Takes note of the visitor's command, which is the run's last.
     pub(super) fn note(
         &mut self,

@@ -197,6 +197,10 @@ impl Storyteller {
             self.subjects
                 .note(run, &given.command, self.circumstances(situation));
         }
+        if is_new {
+            self.subjects
+                .forget_replaced(commands, |index| (situation.giver)(index) == YOU);
+        }
         self.follower.choice = self.subjects.at(commands);
         let topic = |teller: &Self| teller.followed().map(|it| it.audience.news.origin);
         let before = topic(self);

@@ -9,7 +9,7 @@ use super::log::{Fold, LogLine};
 use super::sent::{Burst, Sent, bursts};
 use crate::base::sort;
 use crate::journal::{Journal, Transit};
-use crate::message::NodeId;
+use crate::message::{BookId, NodeId};
 use crate::network::Flight;
 use crate::simulation::Simulation;
 
@@ -21,6 +21,8 @@ type Block = Vec<Rc<LogLine>>;
 pub(crate) struct LogFocus {
     /// The followed book, in its first round.
     pub book: Option<Topic>,
+    /// The title of that book. After amnesia or a forgery, one version can have two titles.
+    pub title: Option<BookId>,
     /// The visitor has made that book the subject, so the room does not ask who is alive.
     pub is_about_book: bool,
     /// An exercise's own judge rules on the answers, so the cards do not.
@@ -94,7 +96,8 @@ impl Logs {
 
     /// Returns the number of the entry in which the followed book arrived at a node.
     pub(super) fn arrival(&self, node: NodeId) -> Option<u64> {
-        self.ledger_of(node)?.arrival(self.focus.book?)
+        self.ledger_of(node)?
+            .arrival(self.focus.book?, self.focus.title?)
     }
 
     /// Returns the lines of a node's log, latest first. Lines that are in `known` are reused.

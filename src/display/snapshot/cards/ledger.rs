@@ -10,7 +10,7 @@ use uuid::Uuid;
 use crate::base::time::SimTime;
 use crate::journal::note::Note;
 use crate::journal::{Entry, EventKind, Transit};
-use crate::message::{Message, NodeId};
+use crate::message::{BookId, Message, NodeId};
 use crate::protocol::Verdict;
 
 /// The most lines in the log of a card, and in an open fold. A ledger keeps as many stretches.
@@ -127,6 +127,14 @@ struct FirstRound {
     count: usize,
 }
 
+/// A book that was new to a node, and the number of the entry that says so.
+#[derive(Clone, Copy, Debug)]
+struct Arrival {
+    version: u64,
+    title: BookId,
+    entry: u64,
+}
+
 /// The events of one node, as far as the journal has been read for it.
 #[derive(Clone, Debug)]
 pub(super) struct Ledger {
@@ -139,8 +147,8 @@ pub(super) struct Ledger {
     pub stretches: VecDeque<Stretch>,
     /// For each origin, the first round of its latest version.
     first_rounds: BTreeMap<NodeId, FirstRound>,
-    /// For each origin, the latest version that was new to the node, and the number of that entry.
-    arrivals: BTreeMap<NodeId, (u64, u64)>,
+    /// For each origin, the latest book that was new to the node.
+    arrivals: BTreeMap<NodeId, Arrival>,
 }
 
 impl Ledger {
@@ -157,9 +165,9 @@ impl Ledger {
     }
 
     /// Returns the number of the entry in which a book arrived, unless a newer one has replaced it.
-    pub(super) fn arrival(&self, (origin, version): Topic) -> Option<u64> {
-        let &(latest, number) = self.arrivals.get(&origin)?;
-        (latest == version).then_some(number)
+    pub(super) fn arrival(&self, (origin, version): Topic, title: BookId) -> Option<u64> {
+        let latest = self.arrivals.get(&origin)?;
+        (latest.version == version && latest.title == title).then_some(latest.entry)
     }
 
     /// Reads an entry of the ledger's own node. A change begins a new stretch, and other events count as traffic. It also notes
@@ -180,8 +188,12 @@ impl Ledger {
             ..
         } = &entry.what
         {
-            self.arrivals
-                .insert(message.origin, (message.version, number));
+            let arrival = Arrival {
+                version: message.version,
+                title: message.book,
+                entry: number,
+            };
+            self.arrivals.insert(message.origin, arrival);
         }
 
         match &entry.what {

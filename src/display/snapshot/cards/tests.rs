@@ -337,11 +337,7 @@ fn a_card_has_its_answer_and_a_table_only_where_books_are_spread() {
         let card = card(&format!("protocol {protocol}\nnew 3\nrun 1s"), 8001);
         assert_eq!(
             (card.has_books, card.answer.is_some(), card.facts.len()),
-            (
-                has_books,
-                has_answer,
-                usize::from(has_answer) + usize::from(!has_books)
-            ),
+            (has_books, has_answer, 0),
             "{protocol}"
         );
     }
@@ -541,11 +537,13 @@ fn a_dead_node_does_not_still_tell_rumors() {
 fn the_log_keeps_the_line_in_which_the_followed_book_arrived() {
     let changes = "book flo Emma\nrun 2s\n".repeat(ledger::LINES_MAX);
     for protocol in ["flooding", "anti-entropy", "scuttlebutt"] {
+        let lines = format!("protocol {protocol}\n{TRIANGLE}\nbook ada Kim\nrun 9s\n{changes}");
+        let news = crate::display::news::News::newest(&played(&lines), NodeId(81));
         let focus = LogFocus {
             book: Some((NodeId(81), 2)),
+            title: news.map(|news| news.book),
             ..LogFocus::default()
         };
-        let lines = format!("protocol {protocol}\n{TRIANGLE}\nbook ada Kim\nrun 9s\n{changes}");
         let cards = focused(&lines, None, focus);
         let news_of = |port| {
             let card = cards.get(NodeId(port)).expect("it is there");

@@ -307,6 +307,65 @@ fn the_result_tells_waiting_from_spreading_and_why_messages_still_fly() {
 }
 
 #[test]
+fn a_long_wait_for_a_peer_is_not_blamed_on_a_round() {
+    let mut tab = open("?scenario=empty-room");
+    for line in [
+        "new jimmy:81",
+        "run 60s",
+        "new tod:82",
+        "link tod jimmy",
+        "run 30s",
+    ] {
+        tab.give(line);
+    }
+    tab.act(Action::Room(RoomAction::Follow {
+        holder: NodeId(82),
+        origin: NodeId(81),
+    }));
+
+    assert!(
+        caption(&tab).contains("Everyone has heard. It took"),
+        "{}",
+        caption(&tab)
+    );
+}
+
+#[test]
+fn an_undone_subject_does_not_return_with_the_scenarios_next_command() {
+    let mut tab = open("?scenario=a-false-alarm");
+    tab.give("book 8001 Kim");
+    assert!(tab.model.story.teller.is_about_book());
+
+    tab.act(UNDO);
+    tab.give("run to 16s");
+    assert!(!tab.model.story.teller.is_about_book());
+    assert!(
+        caption(&tab).contains("Edsger is back"),
+        "{}",
+        caption(&tab)
+    );
+}
+
+#[test]
+fn another_title_with_the_same_version_is_not_the_arrival_of_the_followed_book() {
+    let mut tab = open("?scenario=empty-room");
+    tab.give("set gossip 1s; new ada:81; new tod:82; link ada tod; book ada Emma; run 3s");
+    let arrival = |tab: &Tab| {
+        tab.model
+            .snapshotter
+            .cards()
+            .get(NodeId(82))
+            .expect("a card")
+            .news_line
+    };
+    assert!(arrival(&tab).is_some());
+
+    tab.give("kill ada; restart ada amnesia; book ada Kim");
+    assert_eq!(subject(&tab), Some(81));
+    assert!(arrival(&tab).is_none());
+}
+
+#[test]
 fn a_quick_spread_is_told_in_milliseconds() {
     let mut tab = open("?explore#latency 5ms; set gossip 20ms; new 5");
     tab.give("run 1s");
