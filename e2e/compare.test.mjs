@@ -16,6 +16,7 @@ import {
   seek,
   shortcut,
   tab,
+  view,
 } from "./page.mjs";
 import { sideways } from "./judge.mjs";
 
@@ -134,3 +135,17 @@ test("compare: it fits a desktop with the inspector and a phone", async ({ newPa
     await shot(page, `compare-${name}`);
   }
 });
+
+for (const [current, other] of [
+  ["push-sum", "flooding"],
+  ["flooding", "push-sum"],
+]) {
+  test(`compare: only the run that spreads books counts them, with ${current} on the left`, async ({ newPage }) => {
+    const page = await open(newPage, { path: `?explore#protocol ${current}; new 5; run 1s` });
+    await view(page, "Compare");
+    await under(page, "other", `protocol ${other}`);
+    const countsBooks = () =>
+      page.locator(".compare-picture").evaluateAll((all) => all.map((one) => /knows \d+ of/.test(one.innerHTML)));
+    await becomes(countsBooks, [current === "flooding", other === "flooding"]);
+  });
+}

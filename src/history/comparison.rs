@@ -265,34 +265,50 @@ pub fn first_difference([a, b]: [&str; 2], difference: &Difference) -> String {
     }
 }
 
-/// The name and the meaning of each of the [`message_counts`].
-#[cfg(all(target_arch = "wasm32", feature = "ui"))]
-pub(crate) const MESSAGE_COLUMNS: [(&str, &str); 5] = [
-    (
-        "sent",
-        "All messages, with the duplicates that the network made",
-    ),
-    ("news", "They told the receiver something new"),
-    ("repeats", "They carried only books that the receiver knew"),
-    ("lost", "Lost, cut off, dropped, or sent to a dead node"),
-    ("other", "Without a book, or still in flight"),
-];
+/// One column of the table of a run's messages.
+#[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
+pub(crate) struct MessageCount {
+    pub name: &'static str,
+    pub meaning: &'static str,
+    pub count: u64,
+}
 
 /// Returns the number of all messages, and of its parts: news, repeats and losses as the charts count them, and the rest.
+///
+/// News and repeats are about books, so a room about answers has only the total and the losses.
 #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
-pub(crate) fn message_counts(snapshot: &Snapshot) -> [u64; 5] {
+pub(crate) fn message_counts(snapshot: &Snapshot, is_about_answers: bool) -> Vec<MessageCount> {
+    let column = |name, count, meaning| MessageCount {
+        name,
+        meaning,
+        count,
+    };
     let all = &snapshot.summary;
-    let sent = all.sent + all.duplicated;
-    let repeats = all.stale + all.duplicates + all.forged;
-    let lost = all.lost + all.cut + all.dead + all.dropped;
+    let sent = column(
+        "sent",
+        all.sent + all.duplicated,
+        "All messages, with the duplicates that the network made",
+    );
+    let lost = column(
+        "lost",
+        all.lost + all.cut + all.dead + all.dropped,
+        "Lost, cut off, dropped, or sent to a dead node",
+    );
+    if is_about_answers {
+        return vec![sent, lost];
+    }
 
-    [
-        sent,
-        all.new,
-        repeats,
-        lost,
-        sent.saturating_sub(all.new + repeats + lost),
-    ]
+    let news = column("news", all.new, "They told the receiver something new");
+    let repeats = column(
+        "repeats",
+        all.stale + all.duplicates + all.forged,
+        "They carried only books that the receiver knew",
+    );
+    let other_count = sent
+        .count
+        .saturating_sub(news.count + repeats.count + lost.count);
+    let other = column("other", other_count, "Without a book, or still in flight");
+    vec![sent, news, repeats, lost, other]
 }
 
 /// Compares two runs at one instant: coverage, and the time of convergence.

@@ -195,6 +195,12 @@ impl RoomContext {
         !self.has_books && !self.verdicts.is_empty()
     }
 
+    /// Returns the same of either run in a comparison, whose protocols may differ. A script is the same in both.
+    pub(crate) fn is_run_about_answers(&self, snapshot: &Snapshot) -> bool {
+        let protocol = snapshot.choice.about();
+        !protocol.tells_favourites || protocol.is_custom && self.is_about_answers()
+    }
+
     /// Returns whether the picture shows what people know. An exchange has its own labels, and some rooms are about their members.
     pub(crate) fn shows_knowledge(&self) -> bool {
         let is_puzzle_of_members = self.allowed_actions.is_some() && !self.has_books;

@@ -22,7 +22,7 @@ use crate::display::geometry::px;
 use crate::display::highlight::Highlights;
 use crate::display::layout::Layout;
 use crate::display::snapshot::Snapshot;
-use crate::history::comparison::{Comparison, MESSAGE_COLUMNS, message_counts};
+use crate::history::comparison::{Comparison, message_counts};
 use crate::history::runs::RunId;
 use crate::message::NodeId;
 use crate::page::action::{Action, RunAction, Side, TimeAction};
@@ -141,7 +141,7 @@ fn picture(picture_props: PictureProps, playground: &RoomContext, race: Option<&
     }
 
     // With a verdict for each node, even an empty one, the picture counts no books.
-    let answer_count = if playground.is_about_answers() {
+    let answer_count = if playground.is_run_about_answers(&picture_props.snapshot) {
         picture_props.snapshot.nodes.len()
     } else {
         0
@@ -177,7 +177,7 @@ fn differences(
     let messages_table = props
         .other
         .as_ref()
-        .map(|(other, _)| messages_table(&names, [&props.current.0, other]));
+        .map(|(other, _)| messages_table(&names, [&props.current.0, other], playground));
 
     html! {
         <div class="compare-below">
@@ -208,13 +208,20 @@ fn differences(
 }
 
 /// The messages of both runs, by what became of them.
-fn messages_table(names: &[String], snapshots: [&Snapshot; 2]) -> Html {
-    let headers = MESSAGE_COLUMNS
-        .map(|(name, meaning)| html! { <th scope="col" title={meaning}>{ name }</th> });
-    let rows = names
+fn messages_table(names: &[String], snapshots: [&Snapshot; 2], playground: &RoomContext) -> Html {
+    let is_about_answers = snapshots
         .iter()
-        .zip(snapshots)
-        .map(|(name, snapshot)| number_row(name.clone(), message_counts(snapshot).map(grouped)));
+        .all(|snapshot| playground.is_run_about_answers(snapshot));
+    let runs = snapshots.map(|snapshot| message_counts(snapshot, is_about_answers));
+    let headers = runs[0]
+        .iter()
+        .map(|column| html! { <th scope="col" title={column.meaning}>{ column.name }</th> });
+    let rows = names.iter().zip(&runs).map(|(name, columns)| {
+        number_row(
+            name.clone(),
+            columns.iter().map(|column| grouped(column.count)),
+        )
+    });
 
     html! {
         <table class="numbers compare-messages">

@@ -322,9 +322,22 @@ fn the_differences_of_two_runs_are_described() {
     assert!(lost > 0 && sent != x.summary.sent, "{said}");
     assert!(said.starts_with("At 9.0 s: "), "{said}");
     let charted = b.live().point();
+    let counts = Vec::from_iter(message_counts(&y, false).iter().map(|column| column.count));
     assert_eq!(
-        message_counts(&y)[..4],
+        counts[..4],
         [sent, charted.new, charted.repeats, charted.lost]
+    );
+    let about_answers = message_counts(&y, true);
+    let columns = Vec::from_iter(
+        about_answers
+            .iter()
+            .map(|column| (column.name, column.count)),
+    );
+    assert_eq!(columns, [("sent", sent), ("lost", charted.lost)]);
+    assert!(
+        about_answers
+            .iter()
+            .all(|column| !column.meaning.contains("book"))
     );
     let both = current_difference(names, [&x, &x]);
     assert!(both.starts_with("At 9.0 s: in both "), "{both}");
