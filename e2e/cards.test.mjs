@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { axe, test } from "./harness.mjs";
-import { becomes, button, caption, card, cards, must, open, patches, playButton, run, view } from "./page.mjs";
+import { becomes, button, caption, card, cards, header, must, open, patches, playButton, run, view } from "./page.mjs";
 
 const texts = async (locator) => (await locator.allInnerTexts()).map((text) => text.replace(/\s+/g, " ").trim());
 const rows = (page, name) => texts(card(page, name).locator("tbody tr"));
@@ -293,4 +293,27 @@ test("cards: on a phone the legend of a crowd stays below the picture", async ({
 
   const tops = await page.locator(".legend .key").evaluateAll((all) => all.map((one) => one.offsetTop));
   assert.equal(tops[0], tops[1]);
+});
+
+/** Opens a room of thirty nodes with full cards, which it would not get by itself. */
+async function thirtyFullCards(newPage, protocol) {
+  const page = await open(newPage, { path: `?explore#protocol ${protocol}; new 30; run 30s` });
+  await header(page, "Display");
+  await page.locator("#density").selectOption("full");
+  await button(page, "Close").click();
+  await becomes(() => page.locator(".card.full").count(), 30);
+  return page;
+}
+
+test("cards: among many full cards, none has a table if the room spreads no books", async ({ newPage }) => {
+  const page = await thirtyFullCards(newPage, "push-sum");
+  assert.equal(await page.locator(".card-table, .other-rows").count(), 0);
+});
+
+test("cards: on a projector, a long table that is unfolded scrolls on every card", async ({ newPage }) => {
+  const page = await thirtyFullCards(newPage, "flooding");
+  await page.locator("html").evaluate((root) => (root.dataset.room = "projector"));
+  await page.locator(".other-rows").first().click();
+  const table = page.locator('.card-table.long:not([tabindex="0"])').first();
+  await becomes(() => table.evaluate((element) => getComputedStyle(element).overflowY), /auto|scroll/);
 });

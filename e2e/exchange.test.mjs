@@ -15,6 +15,9 @@ test("exchange: Step goes through a ping, and Try follows the failure", async ({
   }
   await becomes(() => page.locator(".rules [aria-current]").innerText(), /^2\s+No ack in time/);
   await becomes(() => labels(page), /waits for Edsger.*2 ping Edsger for me.*1 ping/);
+  const ring = await page.locator(".exchange.layer > g > .scale").boundingBox();
+  const ada = await page.locator("#disc-8001 .disc").boundingBox();
+  assert.ok(Math.abs(ring.x + ring.width / 2 - ada.x - ada.width / 2) < 2, "the ring of her timer is around Ada");
   assert.deepEqual((await axe(page)).violations, []);
   await page.keyboard.press(",");
   await becomes(() => caption(page), /the link is cut/);

@@ -290,9 +290,7 @@ fn needs_of(snapshot: &Snapshot, cards: &CardViews, context: &RoomContext) -> Ca
         table: TableNeeds::of(nodes, has_opinions),
         answer_lines: longest(cards, CardView::answer_lines),
         has_subject_row: context.followed_news.is_some() || has_opinions,
-        has_facts: cards
-            .contents()
-            .any(|content| content.answer.is_none() && !content.facts.is_empty()),
+        has_facts: cards.contents().any(|content| !content.facts.is_empty()),
         is_unfolded: context.has_unfolded_tables,
     }
 }

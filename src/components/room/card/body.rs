@@ -40,14 +40,14 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
     if content.answer.is_none() {
         log_lines += lines.answer;
     }
-    // The facts would repeat an answer.
-    let has_facts = content.answer.is_none()
-        && !content.facts.is_empty()
-        && CardLines::has_room_for_facts(log_lines, props.has_tile);
+    let has_facts =
+        !content.facts.is_empty() && CardLines::has_room_for_facts(log_lines, props.has_tile);
     log_lines -= usize::from(has_facts);
 
+    // A card that is made from the snapshot alone cannot tell that the room spreads no books. The table then has no lines.
+    let has_table = content.has_books && lines.table > 0;
     // While a fold is open, a short log borrows the lines of the table.
-    let is_table_hidden = content.has_books
+    let is_table_hidden = has_table
         && log_lines < FOLD_LINES_MIN
         && has_open_fold(&content.log, log_lines + lines.table);
     if is_table_hidden {
@@ -63,7 +63,7 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
             if status_place == Some(StatusPlace::Headings) {
                 { status_line(node) }
             }
-            if content.has_books && !is_table_hidden {
+            if has_table && !is_table_hidden {
                 <ShortenedTable
                     {dispatch}
                     holder={node.id}
@@ -78,7 +78,8 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
                     shared_rows={props.shared_rows.clone().unwrap_or_default()}
                     {has_tab_stops}
                     is_own_book_tab_stop={props.is_tab_stop}
-                    holder_status={(!props.is_in_puzzle).then_some(node.status)}
+                    holder_status={node.status}
+                    can_edit={!props.is_in_puzzle}
                     has_failure_detector={content.keeps_watch}
                 />
             }
@@ -181,8 +182,9 @@ struct ShortenedTableProps {
     /// The Tab key may stop in it.
     has_tab_stops: bool,
     is_own_book_tab_stop: bool,
-    /// The status of the table's node; `None` where its favourite cannot be edited.
-    holder_status: Option<Status>,
+    holder_status: Status,
+    /// A click on the node's own favourite edits it.
+    can_edit: bool,
     /// A failure detector runs.
     has_failure_detector: bool,
 }
@@ -212,7 +214,7 @@ fn ShortenedTable(props: &ShortenedTableProps) -> Html {
     let can_scroll = rows.len() > row_lines || unlisted_count > 0;
     // With a single row, a button that edits the favourite would be too close to the toggle, so there is none.
     // The node's menu has the same action.
-    let holder_status = props.holder_status.filter(|_| row_lines > 1 || !has_toggle);
+    let can_edit = props.can_edit && (row_lines > 1 || !has_toggle);
     let toggle = Action::Room(RoomAction::UnfoldTables(!is_unfolded));
     html! {
         <>
@@ -230,7 +232,8 @@ fn ShortenedTable(props: &ShortenedTableProps) -> Html {
                     {rows}
                     columns={props.columns}
                     has_tab_stop={props.is_own_book_tab_stop}
-                    {holder_status}
+                    holder_status={props.holder_status}
+                    {can_edit}
                     has_failure_detector={props.has_failure_detector}
                 />
                 if unlisted_count > 0 { <p class="more">{ format!("and {unlisted_count} more") }</p> }

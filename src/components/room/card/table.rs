@@ -39,8 +39,10 @@ pub(crate) struct BooksTableProps {
     /// The Tab key stops at the node's own book.
     #[prop_or_default]
     pub has_tab_stop: bool,
-    /// The node's status; `None` where its favourite cannot be edited.
-    pub holder_status: Option<Status>,
+    pub holder_status: Status,
+    /// A click on the node's own favourite edits it.
+    #[prop_or(true)]
+    pub can_edit: bool,
 }
 
 /// The table. It is a component because it changes far less often than the log beside it.
@@ -121,13 +123,13 @@ fn book_row(props: &BooksTableProps, row: &TableRow) -> Html {
         <tr key={key_of(origin.id)} {style} {class}>
             <th scope="row" class="origin who" translate="no" title={origin_name.clone()}>{ origin_name }</th>
             <td class="port" translate="no">{ for origin.port }</td>
-            if let Some(status) = props.holder_status.filter(|_| is_own) {
+            if is_own && props.can_edit {
                 <OwnFavourite
                     dispatch={&props.dispatch}
                     holder={props.holder}
                     holder_name={Rc::clone(&props.holder_name)}
                     {title}
-                    {status}
+                    status={props.holder_status}
                     {has_pencil}
                     is_tab_stop={props.has_tab_stop}
                 />
@@ -260,7 +262,7 @@ fn note_without_opinion(
     columns: TableColumns,
 ) -> &'static str {
     // A dead node has no opinions, so no row needs a reason.
-    let word = if props.holder_status == Some(Status::Dead) {
+    let word = if props.holder_status == Status::Dead {
         ""
     } else if row.person.id == props.holder {
         "itself"

@@ -98,11 +98,13 @@ pub(super) fn ExchangeLayer(props: &ExchangeLayerProps) -> Html {
     );
     let rings = exchange.gauges.iter().filter_map(|gauge| {
         let seat = seating.seats.get(gauge.node)?;
-let Dial::Ring(share) = gauge.dial else { return None };
+        let Dial::Ring(share) = gauge.dial else {
+            return None;
+        };
         let size @ (width, height) = seating.size(gauge.node);
         let length = 2.0 * (width - height) + std::f64::consts::PI * (height + 2.0 * OUTLINE_PX);
         Some(html! {
-            <g class="countdown" transform={format!("translate({} {})", px(seat.place.x), px(seat.place.y))}>
+            <g class="gauge-ring" transform={format!("translate({} {})", px(seat.place.x), px(seat.place.y))}>
                 { outline("scale", size, OUTLINE_PX) }
                 <g stroke-dasharray={format!("{} {}", px(share * length), px(length))}>
                     { outline("", size, OUTLINE_PX) }
