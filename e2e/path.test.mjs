@@ -179,3 +179,12 @@ test("stage: five people sit in a round ring, beside two rows of cards", async (
     await page.close();
   }
 });
+
+test("path: a guest's own book spreads through the crowd from the start", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?crowd&book=Emma" });
+  const sentence = () => page.locator(".crowd-path strong").innerText();
+  await becomes(sentence, /have heard of Emma/);
+  await title(page).fill("Kim");
+  await button(page, "Spread it").click();
+  await becomes(sentence, "Ada tells 3 others about Kim.");
+});

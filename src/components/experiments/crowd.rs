@@ -14,6 +14,7 @@ use crate::components::widgets::controls::{
     button, checkbox, index_or_zero, labelled_select, named_table_head, send_on_click,
 };
 use crate::components::widgets::handlers::{state_setter, store_on_click, target_value};
+use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::shapes::shape_elements;
 use crate::display::crowd::{CHART, curves};
 use crate::experiments::crowd::{CrowdConditions, CrowdSpread, DEAD, NEVER, SIZES};
@@ -66,11 +67,12 @@ pub(crate) fn crowd_page(
     let finished_job = job.filter(|job| job.is_over());
     let spreads = finished_job.map_or_else(Vec::new, |job| job.work.outcomes.clone());
     let conditions = job.map(|job| job.work.given);
-    html! {
-        <div class="crowds">
-            <CrowdExperiment {dispatch} {conditions} {spreads} {title} {is_by_link} {is_dark} {skips_animation} />
-        </div>
-    }
+    // Another title is another rumor, which has not been watched to its end.
+    let subject = title.clone().unwrap_or_default();
+    let experiment = html! {
+        <CrowdExperiment {dispatch} {conditions} {spreads} {title} {is_by_link} {is_dark} {skips_animation} />
+    };
+    html! { <div class="crowds">{ renewed_with(&subject, experiment) }</div> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -81,7 +83,7 @@ struct CrowdExperimentProps {
     /// The results, once there are all three.
     spreads: Vec<Rc<CrowdSpread>>,
     title: Option<String>,
-    /// The title is somebody else's.
+    /// The visitor has not come by the path of the first minute, and so gets a field for a book.
     is_by_link: bool,
     is_dark: bool,
     skips_animation: bool,
