@@ -40,6 +40,10 @@ class Note extends WidgetType {
   toDOM() {
     return Object.assign(document.createElement("span"), { className: "line-note", textContent: this.text });
   }
+  // The editor handles a click on it. The browser would put the cursor at the start of the script, because the note floats.
+  ignoreEvent() {
+    return false;
+  }
 }
 
 /** Returns a line by its number, or undefined if there is none. */
