@@ -24,11 +24,15 @@ fn seconds(span: Span) -> String {
     format!("{:.1} s", span.as_secs_f64())
 }
 
-fn measure(tab: &Tab, id: MeasureId) -> u64 {
-    let run = tab.model.session.run();
+fn absences(tab: &Tab) -> Absences {
     let mut absences = Absences::default();
-    absences.read(run);
-    Values::of(run, &absences, None).value(id).unwrap_or(0)
+    absences.read(tab.model.session.run());
+    absences
+}
+
+fn measure(tab: &Tab, id: MeasureId) -> u64 {
+    let values = Values::of(tab.model.session.run(), &absences(tab), None);
+    values.value(id).unwrap_or(0)
 }
 
 /// Returns the figure that belongs under a heading. Those about a book are about the one that the page follows.
@@ -51,6 +55,7 @@ fn figure(tab: &Tab, heading: &str, sent_before: u64) -> String {
             seconds(Span::from_micros(measure(tab, MeasureId::FirstDetection)))
         }
         "all do after" => seconds(Span::from_micros(measure(tab, MeasureId::AllDetected))),
+        "false alarms" => absences(tab).false_deaths().len().to_string(),
         "messages per node and second" => {
             let run = tab.model.session.run();
             let sent = run.network().tally().sent - sent_before;
