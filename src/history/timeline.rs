@@ -56,10 +56,13 @@ pub struct MarkGroup {
 /// Returns the strip of the current run.
 #[must_use]
 pub fn strip(history: &History) -> Strip {
-    strip_with_marks(history, history.marks())
+    Strip {
+        points: history.current().live().series().points(),
+        ..strip_with_marks(history, history.marks())
+    }
 }
 
-/// Returns the strip of the current run, with a choice of its marks.
+/// Returns the strip of the current run, with a choice of its marks. It has no points, because the page draws no curve.
 pub(crate) fn strip_with_marks(history: &History, marks: Vec<Mark>) -> Strip {
     let run = history.current();
     let now = history.simulation().now();
@@ -71,7 +74,7 @@ pub(crate) fn strip_with_marks(history: &History, marks: Vec<Mark>) -> Strip {
         marks,
         to_come: to_come(history),
         refused: refused(history),
-        points: run.live().series().points(),
+        points: Rc::default(),
         can_undo: history.can_undo(),
         before: None,
         can_redo: history.can_redo(),
