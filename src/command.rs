@@ -28,7 +28,7 @@ pub use parse::{ParseError, Parsed, begins_like_a_command, parse, parse_recorded
 
 pub use parse::sweep::variation;
 pub use sweep::{Axis, Sweep, Variation, between};
-pub(crate) use typed::{SplitTitle, UsualLine, cut_titles, usual_line};
+pub(crate) use typed::{SplitTitle, UsualLine, split_titles, usual_line};
 
 use parse::grammar::TOPOLOGY;
 

@@ -10,7 +10,7 @@ use crate::simulation::Simulation;
 pub(crate) mod rooms;
 pub(crate) mod sessions;
 
-/// Returns the number of cases of a slow property test: `few`, or with `CASES=all` as many as CI tries. `CASES=N` asks for N.
+/// Returns the number of cases of a slow property test: `few` by default, and `all` with `CASES=all`. `CASES=N` asks for N.
 pub(crate) fn cases(few: u64, all: u64) -> u64 {
     match std::env::var("CASES").as_deref() {
         Err(_) | Ok("") => few,

@@ -251,8 +251,8 @@ impl Command {
                 )
             }
             Self::Restart { target, memory } => restart_meaning(target, *memory),
-            Self::Freeze(target) => format!("freezes {}; what arrives waits", who(target)),
-            Self::Thaw(target) => format!("thaws {}; what has waited arrives now", who(target)),
+            Self::Freeze(target) => format!("freezes {}; arriving messages wait", who(target)),
+            Self::Thaw(target) => format!("thaws {}; the waiting messages arrive now", who(target)),
             Self::Book { target, title } => {
                 format!(
                     "makes {} the favourite of {}",

@@ -150,8 +150,8 @@ pub(crate) struct SplitTitle {
     pub(crate) is_refused: bool,
 }
 
-/// Returns the cut titles of a text. `is_prompt_word` recognises the words of a prompt that are no commands.
-pub(crate) fn cut_titles(text: &str, is_prompt_word: impl Fn(&str) -> bool) -> Vec<SplitTitle> {
+/// Returns the titles in a text that a semicolon splits. `is_prompt_word` recognises the words of a prompt that are no commands.
+pub(crate) fn split_titles(text: &str, is_prompt_word: impl Fn(&str) -> bool) -> Vec<SplitTitle> {
     let ends_title = |text: &str| {
         let word = text.split_whitespace().next().unwrap_or("#");
         word.starts_with('#')
@@ -557,7 +557,7 @@ mod tests {
 
     #[test]
     fn a_semicolon_in_a_title_gets_the_advice_to_use_quotes() {
-        let cuts = |text| cut_titles(text, |word| word.eq_ignore_ascii_case("show"));
+        let cuts = |text| split_titles(text, |word| word.eq_ignore_ascii_case("show"));
         for (text, is_refused, whole) in [
             (
                 "new ada\nbook ada Catch; Show",

@@ -86,7 +86,7 @@ impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "plumtree",
         version: 2,
-        is: "A flood prunes itself to a tree that heals. News then crosses each link of the tree once.",
+        is: "Nodes flood, and drop the links that bring duplicates. A tree is left, which they repair after failures.",
         paper: "Leitão, Pereira, Rodrigues 2007, algorithms 1 and 2",
         kinds: &[
             PacketKind::news("{}", "{}"),

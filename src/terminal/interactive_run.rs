@@ -10,8 +10,8 @@ use super::run::{about_broken, about_caveat, about_mistake, about_warning};
 use crate::base::text::{printable, quoted};
 use crate::base::time::SimTime;
 use crate::command::{
-    Command, Moment, Parsed, Piece, SplitTitle, Statement, Until, Vocabulary, cut_titles, help,
-    parse, statements,
+    Command, Moment, Parsed, Piece, SplitTitle, Statement, Until, Vocabulary, help, parse,
+    split_titles, statements,
 };
 use crate::display::caption::{YOU, paused_caption};
 use crate::display::snapshot::Snapshotter;
@@ -131,7 +131,7 @@ impl InteractiveRun {
             self.run = self.earlier.pop().ok_or("there is nothing to undo")?;
             return Ok(Answer::Room);
         }
-        self.weigh_cuts(&cut_titles(line, is_prompt_word))?;
+        self.advise_quotes(&split_titles(line, is_prompt_word))?;
 
         let before = self.run.clone();
         let mut answer = Answer::Nothing;
@@ -161,19 +161,19 @@ impl InteractiveRun {
         Ok(answer)
     }
 
-    /// Advises quotes for titles that are cut.
+    /// Advises quotes for titles that a semicolon splits.
     ///
     /// # Errors
     /// The same advice, if a line is refused.
-    pub(super) fn weigh_cuts<'a>(
+    pub(super) fn advise_quotes<'a>(
         &self,
-        cuts: impl IntoIterator<Item = &'a SplitTitle>,
+        titles: impl IntoIterator<Item = &'a SplitTitle>,
     ) -> Result<(), String> {
-        for cut in cuts {
-            if cut.is_refused {
-                return Err(cut.advice.clone());
+        for title in titles {
+            if title.is_refused {
+                return Err(title.advice.clone());
             }
-            say(self.program, &cut.advice);
+            say(self.program, &title.advice);
         }
         Ok(())
     }

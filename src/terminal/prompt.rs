@@ -19,7 +19,7 @@ use super::knowledge_table::{Screen, wrapped};
 use super::output::{VERSION, print, print_coloured, say};
 use super::run::about_loners;
 use crate::base::text::printable;
-use crate::command::{Vocabulary, complete, cut_titles, parse, statements};
+use crate::command::{Vocabulary, complete, parse, split_titles, statements};
 
 /// Opens a room: with a first line, if there is one, and then with the lines from the terminal or the pipe.
 ///
@@ -76,12 +76,14 @@ pub(super) fn open(program: &'static str, first: &[String]) -> Result<bool, Stri
     if first.is_empty() && script.trim().is_empty() {
         return explain(None);
     }
-    let cuts = cut_titles(&script, is_prompt_word);
+    let titles = split_titles(&script, is_prompt_word);
     for piece in statements(&script) {
-        let here = cuts
+        let here = titles
             .iter()
-            .filter(|cut| cut.line == piece.line && piece.column == 0);
-        let answer = room.weigh_cuts(here).and_then(|()| room.follow(piece.text));
+            .filter(|title| title.line == piece.line && piece.column == 0);
+        let answer = room
+            .advise_quotes(here)
+            .and_then(|()| room.follow(piece.text));
         match answer.map_err(|why| format!("line {}: {why}", piece.line))? {
             Answer::Text(text) => {
                 print(&text);

@@ -10,7 +10,7 @@ use crate::base::text::printable;
 use crate::base::time::{SimTime, tenths};
 use crate::command::{
     Command, Completion, Moment, NodeRef, ParseError, Parsed, SplitTitle, Statement, Target, Until,
-    UsualLine, complete, cut_titles, parse, statements,
+    UsualLine, complete, parse, split_titles, statements,
 };
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::snapshot;
@@ -27,7 +27,7 @@ const HISTORY_MAX: usize = 200;
 
 /// Returns the first title of a text that `;` cuts.
 fn title_split_by_semicolon(text: &str) -> Option<SplitTitle> {
-    cut_titles(text, |word| TimeWord::of(word).is_some())
+    split_titles(text, |word| TimeWord::of(word).is_some())
         .into_iter()
         .next()
 }
