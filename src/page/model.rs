@@ -243,8 +243,9 @@ impl Model {
         if is_first_run && !is_clean_start && !has_waiting_link && !self.route.is_guided() {
             self.recall_fresh_run();
         }
+        // The path brings its own caption and picture, and a paused room has no next frame to show them.
         if self.story.path.is_some() {
-            self.refresh_words();
+            self.refresh();
         }
 
         self.play_at_start(mode.is_playing && is_first_run);

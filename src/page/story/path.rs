@@ -296,6 +296,14 @@ impl Path {
         let Some(mut story) = attempt else {
             return self.invitation(situation, followed, of_room);
         };
+        // The dare is always about its own book, but the visitor can choose another one for the picture.
+        if story
+            .topic
+            .zip(followed)
+            .is_some_and(|(topic, origin)| topic.origin != origin)
+        {
+            return self.detour(of_room());
+        }
 
         let last_change = run.commands().last().map(|given| given.moment.at);
         if story.offer.is_none() && last_change.is_some_and(|at| run.now().since(at) > PATIENCE) {

@@ -11,8 +11,10 @@ use super::{UNDO, scenario};
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::sort;
 use crate::base::time::SimTime;
+use crate::message::NodeId;
 use crate::page::action::{
-    Action, BarAction, HomeworkAction, LessonAction, Place, RoomAction, TimeAction,
+    Action, BarAction, Dialog, Display, HomeworkAction, LessonAction, PathAction, Place,
+    RoomAction, TimeAction,
 };
 use crate::test_support::cases;
 
@@ -239,6 +241,25 @@ fn visits_that_once_failed_keep_every_promise() {
             go(Place::Write),
             to_start(),
             BackAndForward,
+        ],
+        vec![
+            Open("?explore"),
+            Press(Action::Dialog(Some(Dialog::Display))),
+            Press(Action::Display(Display {
+                still: true,
+                ..Display::default()
+            })),
+            Open(""),
+            Press(Action::Dialog(Some(Dialog::Display))),
+        ],
+        vec![
+            Open(""),
+            Press(Action::Room(RoomAction::Path(PathAction::Step(1)))),
+            Press(Action::Room(RoomAction::NewFavourite(NodeId(8001)))),
+            Press(Action::Room(RoomAction::Follow {
+                holder: NodeId(8005),
+                origin: NodeId(8005),
+            })),
         ],
     ];
 
