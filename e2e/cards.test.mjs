@@ -310,10 +310,10 @@ test("cards: among many full cards, none has a table if the room spreads no book
   assert.equal(await page.locator(".card-table, .other-rows").count(), 0);
 });
 
-test("cards: on a projector, a long table that is unfolded scrolls on every card", async ({ newPage }) => {
+test("cards: on a projector, a long table that is unfolded does not cover the log", async ({ newPage }) => {
   const page = await thirtyFullCards(newPage, "flooding");
   await page.locator("html").evaluate((root) => (root.dataset.room = "projector"));
   await page.locator(".other-rows").first().click();
   const table = page.locator('.card-table.long:not([tabindex="0"])').first();
-  await becomes(() => table.evaluate((element) => getComputedStyle(element).overflowY), /auto|scroll/);
+  await becomes(() => table.evaluate((element) => getComputedStyle(element).overflowY), "hidden");
 });

@@ -409,14 +409,14 @@ test("writing: the optional step's bug is found, explained and mended", async ({
   assert.deepEqual((await axe(page)).violations, []);
 
   const noted = page.locator("code-editor .cm-line.suspect", { has: page.locator(".line-note") }).first();
-  const code = await noted.evaluate((line) =>
+  const lineText = await noted.evaluate((line) =>
     line.textContent.replace(line.querySelector(".line-note").textContent, ""),
   );
   await noted.locator(".line-note").click();
   await page.keyboard.type("@");
   const typedIn = await page.locator("code-editor .cm-line", { hasText: "@" }).textContent();
   assert.ok(
-    typedIn.replace("@", "").startsWith(code),
+    typedIn.replace("@", "").startsWith(lineText),
     `a click on a note puts the cursor in its line, not in ${typedIn}`,
   );
 
