@@ -99,7 +99,7 @@ impl News {
         Some(at.since(run.now()))
     }
 
-    /// Returns the number of messages that have carried it; `None` if it is outdated.
+    /// Returns the number of messages that have carried it; `None` if it is outdated, or if they cannot be counted.
     pub(crate) fn messages(self, run: &Simulation) -> Option<u64> {
         Some(run.book_cost(self.origin, self.version, false)?.copies)
     }

@@ -26,6 +26,8 @@ pub(super) struct BookCosts {
     accounts: NodeMap<Account>,
     /// The number of questions that were about no particular favourite.
     open_questions: u64,
+    /// The number of packets in a script's own format, in which the simulation cannot see the favourites.
+    opaque_packets: u64,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -33,6 +35,8 @@ struct Account {
     version: u64,
     /// The open questions that came before it, or that count as its copies.
     uncounted_questions: u64,
+    /// The opaque packets that came before it. Any later one may have carried it.
+    earlier_opaque_packets: u64,
     /// The messages that carried or named it.
     own: BookCost,
     /// The whole cost when a node last learned it.
@@ -71,7 +75,9 @@ impl BookCosts {
 }
 
 impl Simulation {
-    /// Returns the cost of a favourite until the last node had heard it, or so far if some have not; `None` unless it is the newest.
+    /// Returns the cost of a favourite until the last node had heard it, or so far if some have not.
+    ///
+    /// `None` unless it is the newest, or if a script may have sent it in a format of its own.
     pub(crate) fn book_cost(
         &self,
         origin: NodeId,
@@ -83,6 +89,9 @@ impl Simulation {
             .accounts
             .get(origin)
             .filter(|account| account.version == version)?;
+        if costs.opaque_packets > account.earlier_opaque_packets {
+            return None;
+        }
 
         Some(if have_all_heard {
             account.at_last_hearing
@@ -108,6 +117,7 @@ impl Simulation {
         let account = Account {
             version,
             uncounted_questions: costs.open_questions,
+            earlier_opaque_packets: costs.opaque_packets,
             ..Account::default()
         };
         match costs.accounts.get_mut(origin) {
@@ -133,6 +143,9 @@ impl Simulation {
         let sent_at = Some(self.now()).filter(|_| receivers > 0);
         let costs = &mut self.book_costs;
         costs.open_questions += open_questions;
+        if matches!(packet, Packet::Custom(_, custom) if custom.rumors.is_empty()) {
+            costs.opaque_packets += receivers;
+        }
         for rumor in packet.rumors() {
             if let Some(account) = costs.account(rumor.origin, rumor.version) {
                 account.own.copies += receivers;
@@ -177,6 +190,22 @@ mod tests {
             (copies.new + copies.duplicates, 0)
         );
         assert_eq!(run.book_cost(NodeId(8001), 1, false), None);
+    }
+
+    #[test]
+    fn the_cost_is_unknown_while_a_script_sends_its_own_format() {
+        let code = "fn on_timer() { for peer in this.peers { send(peer, #{ books: this.books }); } }\nfn on_message(m, from) { }";
+        let room =
+            format!("set gossip 1s\nscript mine\n```\n{code}\n```\nnew 3\nrun 3s\nbook 8001 Kim");
+        let copies = |then: &str| {
+            let run = played(&format!("{room}\n{then}"));
+            run.book_cost(NodeId(8001), 2, false)
+                .map(|cost| cost.copies)
+        };
+
+        assert_eq!(copies(""), Some(0));
+        assert_eq!(copies("run 3s"), None);
+        assert!(copies("protocol flooding\nrun 3s") > Some(0));
     }
 
     #[test]
