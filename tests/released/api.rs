@@ -145,3 +145,7 @@ mod v1_1_0;
 #[rustfmt::skip]
 #[path = "api/f7b1473.rs"]
 mod v1_2_0;
+
+#[rustfmt::skip]
+#[path = "api/fd3ae1c.rs"]
+mod v1_3_0;

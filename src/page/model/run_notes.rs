@@ -159,6 +159,7 @@ impl Model {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::message::NodeId;
     use crate::page::model::tests::browser::Browser;
     use crate::scenario::storage::backend::Refusal;
     use crate::scenario::storage::backend::tests::Memory;
@@ -175,6 +176,16 @@ mod tests {
             ("Five friends", Some((3, 2)), View::Compare)
         );
         assert_eq!(note.path.expect("the first minute").title(), "Kim");
+    }
+
+    #[test]
+    fn released_notes_that_follow_a_nodes_book_are_read() {
+        let storage = Memory::default();
+        let json = include_str!("../../../tests/released/fd3ae1c/run-notes.json");
+        storage.set("watercooler.run-notes.1", json).expect("room");
+
+        let note = RunNotes::read(&storage).of_link("w2.a").expect("a note");
+        assert_eq!(note.followed, Choice::BookOf(NodeId(8003)));
     }
 
     #[test]
