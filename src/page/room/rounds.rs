@@ -97,7 +97,8 @@ pub(crate) fn watchable_round(run: &Simulation, speed: Speed) -> Option<Span> {
 /// Returns the words beside the owner of a book that has not left yet, with the seconds to the owner's next round.
 pub(crate) fn countdown(run: &Simulation, audience: &Audience, speed: Speed) -> Option<String> {
     let news = audience.news;
-    let is_unsent = news.is_newest(run) && news.first_sent_at(run).is_none();
+    // A script can send a book in a format of its own, and then only its hearers show that it has left.
+    let is_unsent = news.is_newest(run) && news.first_sent_at(run).is_none() && audience.heard <= 1;
     if !is_unsent || watchable_round(run, speed).is_none() {
         return None;
     }

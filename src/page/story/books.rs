@@ -337,6 +337,12 @@ fn everyone_heard(run: &Simulation, audience: &Audience) -> String {
         return "Everyone has heard.".to_owned();
     }
 
+    // In a script's own format, the simulation sees neither when the news left nor how far it has come.
+    if run.choice().about().is_custom && audience.news.messages(run).is_none() {
+        let time = elapsed(audience.last_heard_at().since(born));
+        return format!("Everyone has heard. It took {time}.");
+    }
+
     let hops = audience
         .hearers()
         .map(|(_, hearing)| hearing.hops)

@@ -366,6 +366,24 @@ fn another_title_with_the_same_version_is_not_the_arrival_of_the_followed_book()
 }
 
 #[test]
+fn a_book_in_a_scripts_own_format_gets_no_count_of_hops_and_no_endless_countdown() {
+    let code = "fn on_timer() { for peer in this.peers { send(peer, #{ row: this.books[\"8001\"] }); } }\n\
+        fn on_message(m, from) { if m.row?.version == 2 { this.books[\"8001\"] = m.row; } }";
+    let room = format!("set gossip 4s; set topology line\nscript mine\n```\n{code}\n```\nnew 4");
+    let mut tab = Tab::with_room(played(&room));
+    tab.give("book 8001 Kim");
+    assert!(tab.model.story.room.countdown.is_some());
+
+    tab.give("run 30s");
+    let text = caption(&tab);
+    assert!(
+        text.contains("Everyone has heard. It took") && !text.contains("hop"),
+        "{text}"
+    );
+    assert_eq!(tab.model.story.room.countdown, None);
+}
+
+#[test]
 fn a_quick_spread_is_told_in_milliseconds() {
     let mut tab = open("?explore#latency 5ms; set gossip 20ms; new 5");
     tab.give("run 1s");
