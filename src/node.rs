@@ -20,6 +20,7 @@
 //! | module | job |
 //! |---|---|
 //! | `layers` | starts, calls and replaces the two protocols |
+//! | `joining` | waits for the introducer's answer, and asks again |
 //! | `timers` | schedules rounds and new favourites |
 //! | `idle` | recognises inputs that change nothing, so that large runs can skip them |
 
@@ -38,6 +39,7 @@ pub use crate::protocol::{
 use layers::Layer;
 
 mod idle;
+mod joining;
 mod layers;
 mod timers;
 
@@ -55,6 +57,8 @@ pub struct Node {
     gossip_token: u32,
     /// Whether the run has switched to a protocol that has not started here yet.
     is_about_to_start: bool,
+    /// Whether its request to join has had no answer yet.
+    is_joining: bool,
     /// What the node knows, whichever protocols it runs.
     state: NodeState,
     /// The token of the timer that starts a protocol after a switch.
@@ -63,6 +67,8 @@ pub struct Node {
     repick_token: u32,
     /// The number of favourites that it has picked at random, in all its incarnations.
     repicks_drawn: u64,
+    /// The time of its request to join, not counting repeats.
+    asked_to_join_at: SimTime,
 }
 
 /// An input of a node.
@@ -121,10 +127,12 @@ impl Node {
             membership: Layer::membership(0, 0),
             gossip_token: 0,
             is_about_to_start: false,
+            is_joining: false,
             state: NodeState::new(id, favourite),
             protocol_token: 0,
             repick_token: 0,
             repicks_drawn: 0,
+            asked_to_join_at: SimTime::ZERO,
         }
     }
 
@@ -194,6 +202,8 @@ impl Node {
         self.schedule_first_round(step);
         self.schedule_first_repick(step);
 
+        // After a restart, membership joins through the introducer again.
+        self.await_introducer(step.now);
         self.call_membership(step, Membership::start);
         self.start_dissemination(step);
     }
@@ -227,6 +237,9 @@ impl Node {
                 .protocol
                 .receive(arrival.from, packet, &mut cx);
         } else if kind.protocol == self.membership.number {
+            if self.is_joining {
+                self.note_join_answer(arrival.from, kind);
+            }
             cx = self.membership.context(&mut self.state, step);
             cx.arrival = Some(arrival);
             self.membership
@@ -273,19 +286,16 @@ impl Node {
     #[inline(always)]
     fn round(&mut self, step: &mut Step<'_>) {
         self.state.begin_round();
+        if self.is_joining {
+            self.repeat_join(step);
+        }
         self.call_membership(step, Membership::round);
         self.report_lost_peers(step);
         self.call_dissemination(step, Dissemination::round);
     }
 
-    fn join(&mut self, introducer: NodeId, step: &mut Step<'_>) {
-        self.state.set_introducer(introducer);
-
-        self.call_membership(step, |protocol, cx| protocol.join(introducer, cx));
-        self.call_dissemination(step, |protocol, cx| protocol.join(introducer, cx));
-    }
-
     fn link(&mut self, peer: NodeId, step: &mut Step<'_>) {
+        self.stop_awaiting(peer);
         if self.state.add_peer(peer) {
             step.out.push(Output::Report(Report::Linked(peer)));
         }
@@ -295,6 +305,7 @@ impl Node {
     }
 
     fn unlink(&mut self, peer: NodeId, step: &mut Step<'_>) {
+        self.stop_awaiting(peer);
         if self.state.remove_peer(peer) {
             step.out.push(Output::Report(Report::Unlinked(peer)));
         }

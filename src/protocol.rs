@@ -533,6 +533,21 @@ macro_rules! protocols {
                     match self { $(Self::$name(state) => state.contacts(at)),+ }
                 }
 
+                #[allow(dead_code, reason = "only one layer is asked")]
+                pub(crate) fn join_answer(&self) -> Option<Kind> {
+                    match self { $(Self::$name(state) => state.join_answer()),+ }
+                }
+
+                #[allow(dead_code, reason = "only one layer is asked")]
+                pub(crate) fn repeat_join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
+                    match self { $(Self::$name(state) => state.repeat_join(introducer, cx)),+ }
+                }
+
+                #[allow(dead_code, reason = "only one layer is asked")]
+                pub(crate) fn has_stopped_introducing(&self) -> bool {
+                    match self { $(Self::$name(state) => state.has_stopped_introducing()),+ }
+                }
+
                 /// Lets the protocol piggyback news on a packet of `used` bytes that the membership protocol has sent to a peer.
                 pub fn ride(&mut self, to: NodeId, used: u32, cx: &mut Context<'_>) {
                     match self { $(Self::$name(state) => state.ride(to, used, cx)),+ }

@@ -215,6 +215,24 @@ pub const SETTINGS: &[SettingInfo] = &[
         is_carried: false,
         is_basic: false,
     },
+    SettingInfo {
+        name: "retry-join",
+        values: Values::Words(&["off", "on"]),
+        usual: 0,
+        what: "whether a newcomer asks its introducer again until it has an answer",
+        does: &[
+            ("off", "lets a newcomer ask its introducer only once"),
+            (
+                "on",
+                "lets a newcomer ask its introducer in each round, until it has an answer",
+            ),
+        ],
+        extremes: "If it is off, one lost message can keep a newcomer out forever. If it is on, a newcomer keeps asking \
+                   even a dead introducer.",
+        source: None,
+        is_carried: false,
+        is_basic: false,
+    },
 ];
 
 impl SettingInfo {
@@ -300,6 +318,8 @@ pub const ROUNDS: SettingId = SettingId::of("rounds");
 pub const FORGET: SettingId = SettingId::of("forget");
 /// The setting `refute`.
 pub const REFUTE: SettingId = SettingId::of("refute");
+/// The setting `retry-join`.
+pub(crate) const RETRY_JOIN: SettingId = SettingId::of("retry-join");
 
 /// The timing of rounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -491,6 +511,11 @@ impl Settings {
     #[must_use]
     pub fn refutes(&self) -> bool {
         self[REFUTE] == 0
+    }
+
+    /// Returns whether a newcomer repeats its request to join until it has an answer.
+    pub(crate) fn retries_join(&self) -> bool {
+        self[RETRY_JOIN] == 1
     }
 
     /// Returns the number of peers up to which a node adds the nodes that it hears of.

@@ -32,7 +32,7 @@ use mode::RunMode;
 pub(crate) use node_faults::FaultSet;
 pub use node_faults::{Forger, Health};
 pub use reachability::Islands;
-pub(crate) use reachability::{Barrier, Block, Obstacle, Tellers, Ways};
+pub(crate) use reachability::{Barrier, Block, Obstacle, PendingJoin, Tellers, Ways};
 pub(crate) use replay::Replayer;
 pub(crate) use resolve::EMPTY_ROOM;
 pub use schedules::{Schedule, Schedules};

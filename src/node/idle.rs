@@ -9,6 +9,7 @@ impl Node {
     #[inline(always)]
     pub(crate) fn is_idle(&self, timer: Timer, choice: &ProtocolConfig) -> bool {
         timer == Timer::Gossip(self.gossip_token)
+            && !self.is_joining
             && !self.state.has_lost()
             && self.membership.protocol.is_idle(choice)
             && self.dissemination.protocol.is_idle(choice)

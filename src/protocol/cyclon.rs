@@ -164,6 +164,17 @@ impl Protocol for State {
 }
 
 impl Reach for State {
+    fn join_answer(&self) -> Option<Kind> {
+        Some(SHUFFLE_REPLY)
+    }
+
+    /// Puts the introducer back into the view. An entry that is still there has to keep its age, or its turn would never come.
+    fn repeat_join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
+        if !self.view.iter().any(|(id, _)| *id == introducer) {
+            self.join(introducer, cx);
+        }
+    }
+
     fn peering(&self) -> Peering {
         Peering::Swapping
     }

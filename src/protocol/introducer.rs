@@ -88,6 +88,10 @@ impl Protocol for State {
 }
 
 impl Reach for State {
+    fn join_answer(&self) -> Option<Kind> {
+        Some(PEERS)
+    }
+
     fn peering(&self) -> Peering {
         Peering::Fixed
     }

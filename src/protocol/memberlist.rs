@@ -273,8 +273,7 @@ impl Protocol for State {
 
     fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
         self.linked(introducer, true, cx);
-        cx.report(Report::Asked { introducer });
-        self.push_pull(introducer, cx);
+        self.repeat_join(introducer, cx);
     }
 
     fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
@@ -404,6 +403,16 @@ impl Protocol for State {
 }
 
 impl Reach for State {
+    fn join_answer(&self) -> Option<Kind> {
+        Some(PUSH_PULL_REPLY)
+    }
+
+    /// Sends the request, and leaves the node's opinion of the introducer as it is.
+    fn repeat_join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
+        cx.report(Report::Asked { introducer });
+        self.push_pull(introducer, cx);
+    }
+
     fn take_gossip_targets(&mut self) -> Vec<NodeId> {
         std::mem::take(&mut self.offered)
     }

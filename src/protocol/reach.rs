@@ -3,7 +3,7 @@
 //! A membership protocol also offers its own packets as such a way here. That stays out of the public trait.
 
 use super::{Circumstances, Context, Protocol, ProtocolConfig};
-use crate::message::{NodeId, Packet};
+use crate::message::{Kind, NodeId, Packet};
 
 /// The questions that each built-in protocol answers. The default answers rule no way out.
 pub(crate) trait Reach: Protocol {
@@ -54,6 +54,21 @@ pub(crate) trait Reach: Protocol {
 
     /// Membership: handles piggybacked news that is still waiting after an input.
     fn on_pending_broadcasts(&mut self, _: &mut Context<'_>) {}
+
+    /// Membership: returns the kind of packet with which an introducer answers a newcomer; `None` if a newcomer waits for no answer.
+    fn join_answer(&self) -> Option<Kind> {
+        None
+    }
+
+    /// Membership: repeats a request to join that has had no answer.
+    fn repeat_join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
+        self.join(introducer, cx);
+    }
+
+    /// Membership: returns whether the node is meant to know all members, but will name none to others until a member changes.
+    fn has_stopped_introducing(&self) -> bool {
+        false
+    }
 
     /// Membership: returns which nodes may become peers without a command.
     fn peering(&self) -> Peering {

@@ -198,9 +198,7 @@ impl Protocol for State {
 
     fn join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
         self.linked(introducer, true, cx);
-        cx.sending_rule(NO_RULE, "asks {to} to join");
-        cx.report(Report::Asked { introducer });
-        cx.send(introducer, Packet::Opinions(JOIN, 0, self.all(cx)));
+        self.repeat_join(introducer, cx);
     }
 
     fn linked(&mut self, peer: NodeId, is_peer: bool, cx: &mut Context<'_>) {
@@ -339,6 +337,21 @@ impl Protocol for State {
 }
 
 impl Reach for State {
+    fn join_answer(&self) -> Option<Kind> {
+        Some(LIST)
+    }
+
+    /// Sends the request, and leaves the node's opinion of the introducer as it is.
+    fn repeat_join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
+        cx.sending_rule(NO_RULE, "asks {to} to join");
+        cx.report(Report::Asked { introducer });
+        cx.send(introducer, Packet::Opinions(JOIN, 0, self.all(cx)));
+    }
+
+    fn has_stopped_introducing(&self) -> bool {
+        self.has_begun && self.news.is_empty()
+    }
+
     fn contacts(&self, at: Circumstances<'_>) -> Vec<NodeId> {
         let (_, retry_every) = at.config.option(Layer::Membership, RETRY);
         let mut contacts = Vec::from_iter(self.probe.as_ref().map(|probe| probe.target));

@@ -10,11 +10,13 @@ use crate::network::{LinkSetting, Loss};
 use crate::protocol::Retransmission;
 pub(crate) use barriers::Barrier;
 pub use islands::Islands;
+pub(crate) use joins::PendingJoin;
 pub(crate) use tellers::Tellers;
 pub(crate) use ways::{Block, Ways};
 
 mod barriers;
 mod islands;
+mod joins;
 mod tellers;
 mod ways;
 
@@ -110,6 +112,7 @@ impl Simulation {
 
         self.settings().repick().is_none()
             && !self.members.iter().any(may_tell)
+            && self.hopeful_joins().next().is_none()
             && self
                 .network
                 .flights_unsorted()

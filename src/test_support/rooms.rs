@@ -86,6 +86,9 @@ impl Room {
                 room.give(setting);
             }
         }
+        if dice.0.is_multiple_of(2) {
+            room.give("set retry-join on");
+        }
         if !room.give(&format!("new {nodes}")) {
             room.give("set topology line");
             room.give(&format!("new {nodes}"));

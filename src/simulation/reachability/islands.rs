@@ -147,10 +147,14 @@ impl Simulation {
         if member.status == Status::Dead {
             return Vec::new();
         }
-        member
+        let mut contacts = member
             .node
             .membership()
-            .contacts(self.circumstances(member))
+            .contacts(self.circumstances(member));
+        if self.repeats_joins() {
+            contacts.extend(member.node.awaited_introducer());
+        }
+        contacts
     }
 
     pub(super) fn circumstances<'a>(&'a self, member: &'a NodeEntry) -> Circumstances<'a> {

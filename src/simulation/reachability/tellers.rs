@@ -136,8 +136,16 @@ impl Tellers {
         let fetching = run.ids_where(|member| {
             member.status == Status::Up && member.node.dissemination().is_fetching(origin)
         });
+        // An introducer may hand over its books, even those that it no longer tells.
+        let welcomed = run.hopeful_joins().filter(|join| {
+            let is_known = members
+                .place(join.introducer)
+                .is_some_and(|at| may_know[at]);
+            is_known && run.can_cross(join.introducer, join.newcomer)
+        });
         self.copies.extend(
             ends.chain(fetching)
+                .chain(welcomed.map(|join| join.newcomer))
                 .filter_map(|id| Some((members.place(id)?, None))),
         );
         self

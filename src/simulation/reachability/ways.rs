@@ -489,11 +489,17 @@ impl Simulation {
         let is_introducing = || {
             self.arriving()
                 .any(|flight| flight.packet.kind().protocol >= Membership::FIRST)
+                || self.hopeful_joins().next().is_some()
         };
         match Membership::new(self.choice.numbers().1).peering() {
             Peering::Fixed if is_introducing() => Peering::Transitive,
             peering => peering,
         }
+    }
+
+    /// Returns whether a newcomer's request waits for its first round, in which it offers its introducer a swap.
+    pub(crate) fn asks_to_join_in_rounds(&self) -> bool {
+        self.peering() == Peering::Swapping
     }
 
     /// Returns whether a lost message would soon end a link.
