@@ -2,6 +2,7 @@
 
 pub(crate) mod controls;
 pub(crate) mod copy;
+pub(crate) mod deferred;
 pub(crate) mod dialogs;
 pub(crate) mod disclosure;
 pub(crate) mod fitted;

@@ -6,6 +6,7 @@ use super::homework::SetHomework;
 use super::thumbnail::{ProtocolThumbnail, PuzzleThumbnail, Thumbnail, crowd_thumbnail};
 use super::worksheet::PrintControls;
 use crate::components::widgets::controls::{button, send_on_click};
+use crate::components::widgets::deferred::use_deferred;
 use crate::components::widgets::help::manual_link;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
@@ -118,6 +119,11 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
 /// The button that prints the puzzles that suit a pencil.
 #[component]
 fn PrintPuzzles() -> Html {
+    // Each puzzle has to be set up to tell.
+    use_deferred(("button", "print puzzles"), print_puzzles_button).unwrap_or_default()
+}
+
+fn print_puzzles_button() -> Html {
     let puzzles = PUZZLES
         .iter()
         .filter(|puzzle| suits_paper(&puzzle.lesson()));

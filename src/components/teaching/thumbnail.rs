@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::figure::colour_style;
+use crate::components::widgets::deferred::use_deferred;
 use crate::display::geometry::{Seat, Spot, distance, px, segment};
 use crate::display::layout::figure::{Widths, place};
 use crate::display::people::{colour_class, colours};
@@ -29,11 +30,20 @@ pub(super) struct ThumbnailProps {
     pub slug: &'static str,
 }
 
-/// The picture. Making it simulates the lesson, so it is a component, which does that only once.
+/// The picture of a lesson.
 #[component]
 pub(super) fn Thumbnail(props: &ThumbnailProps) -> Html {
-    let figure =
-        find_built_in(props.slug).and_then(|(series, index)| thumbnail(&series[index].lesson()));
+    let slug = props.slug;
+    use_deferred(("lesson", slug), move || lesson_svg(slug)).unwrap_or_else(placeholder)
+}
+
+/// An empty picture, which keeps the tile's size until its own has been simulated.
+fn placeholder() -> Html {
+    html! { <svg class="thumbnail" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} aria-hidden="true" /> }
+}
+
+fn lesson_svg(slug: &str) -> Html {
+    let figure = find_built_in(slug).and_then(|(series, index)| thumbnail(&series[index].lesson()));
     figure.as_ref().map(thumbnail_svg).unwrap_or_default()
 }
 
@@ -112,7 +122,15 @@ pub(super) struct ProtocolThumbnailProps {
 /// The still of a protocol's scenario, with the arrows of its exchange. The people who take part have their colours.
 #[component]
 pub(super) fn ProtocolThumbnail(props: &ProtocolThumbnailProps) -> Html {
-    let Some((snapshot, exchange, plan)) = still(props.showcase) else {
+    let showcase = props.showcase;
+    use_deferred(("protocol", showcase.scenario().slug), move || {
+        protocol_svg(showcase)
+    })
+    .unwrap_or_else(placeholder)
+}
+
+fn protocol_svg(showcase: Showcase) -> Html {
+    let Some((snapshot, exchange, plan)) = still(showcase) else {
         return Html::default();
     };
     let links: Vec<_> = snapshot.links.iter().map(|&(a, b, _)| (a, b)).collect();
@@ -137,7 +155,13 @@ pub(super) struct PuzzleThumbnailProps {
 /// The room of a puzzle at its first turn. The people of its task have their colours.
 #[component]
 pub(super) fn PuzzleThumbnail(props: &PuzzleThumbnailProps) -> Html {
-    let Some(still) = PuzzleStill::of(&PUZZLES[props.index].lesson()) else {
+    let index = props.index;
+    use_deferred(("puzzle", PUZZLES[index].slug), move || puzzle_svg(index))
+        .unwrap_or_else(placeholder)
+}
+
+fn puzzle_svg(index: usize) -> Html {
+    let Some(still) = PuzzleStill::of(&PUZZLES[index].lesson()) else {
         return Html::default();
     };
     let arrows = still.messages.iter().map(|ends| (*ends, None));
