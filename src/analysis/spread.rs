@@ -56,8 +56,44 @@ pub struct Rumors {
 impl Rumors {
     /// Reads the new entries of a journal.
     pub fn read(&mut self, journal: &Journal) {
+        self.read_with(journal, |_| {});
+    }
+
+    /// Does the same, but makes room by forgetting mere repeats. A flood has thousands of those for each new book.
+    pub(crate) fn read_sparing_news(&mut self, journal: &Journal) {
+        // If there is little to forget, it is not tried again for each entry.
+        let mut is_worthwhile = true;
+        self.read_with(journal, |rumors| {
+            if is_worthwhile && rumors.by_entry.len() == RUMORS_MAX {
+                rumors.forget_old_repeats();
+                is_worthwhile = rumors.by_entry.len() < RUMORS_MAX * 7 / 8;
+            }
+        });
+    }
+
+    /// Forgets the rumors of the older half that were news to nobody, except for the first about each book.
+    fn forget_old_repeats(&mut self) {
+        let mut books = BTreeSet::new();
+        let older_half = Vec::from_iter(self.by_entry.values().take(RUMORS_MAX / 2).copied());
+        for key in older_half {
+            let BegunRumor {
+                message,
+                entry,
+                news,
+                ..
+            } = self.by_id[&key];
+            let is_first = books.insert((message.origin, message.version));
+            if news == 0 && !is_first {
+                self.by_id.remove(&key);
+                self.by_entry.remove(&entry);
+            }
+        }
+    }
+
+    fn read_with(&mut self, journal: &Journal, mut before_entry: impl FnMut(&mut Self)) {
         self.next = self.next.max(journal.dropped());
         while let Some(entry) = journal.get(self.next) {
+            before_entry(self);
             match &entry.what {
                 EventKind::Gossiped { message, to } if !to.is_empty() => {
                     self.add(message, true, entry.at);
@@ -257,6 +293,10 @@ impl Spread {
             repeats: Vec::new(),
             next: 0,
         }
+    }
+
+    pub(crate) fn set_repeats(&mut self, repeats: &[u64]) {
+        self.repeats = repeats.to_vec();
     }
 
     /// Removes everything before the rumor's beginning from a spread that was created by `awaited`. Without a beginning, the first

@@ -43,6 +43,12 @@ impl RumorReplay {
         })
     }
 
+    /// Lets the story include later rumors with the same news.
+    pub(crate) fn with_repeats(mut self, repeats: &[u64]) -> Self {
+        self.spread.set_repeats(repeats);
+        self
+    }
+
     /// Returns the run and the rumor.
     #[must_use]
     pub fn of(&self) -> (RunId, u64) {

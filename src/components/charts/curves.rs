@@ -193,7 +193,7 @@ pub fn replay_progress(replay_percent: Option<u64>) -> Html {
     match replay_percent {
         None => Html::default(),
         Some(percent) => html! {
-            <span class="note retelling" title="The log no longer has it, so the run is replayed while it is paused.">
+            <span class="note retelling" title="The log no longer has it, so the run is replayed.">
                 { format!("Finding the rumor's beginning: {percent}%") }
             </span>
         },

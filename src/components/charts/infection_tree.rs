@@ -74,8 +74,8 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
     if tree.nodes.is_empty() {
         return html! {
             <div class="matrix-room">
-                <div class="matrix-top">{ tree_rumor_select(props) }</div>
-                <p class="lanes-note">{ tree.in_words() }</p>
+                <div class="matrix-top">{ tree_rumor_select(props) }{ replay_progress(props.retold) }</div>
+                if props.retold.is_none() { <p class="lanes-note">{ tree.in_words() }</p> }
             </div>
         };
     }

@@ -616,7 +616,7 @@ impl Snapshotter {
         } else {
             content.log = shown_log.to_vec();
         }
-        content.news_line = self.logs.arrival(id).map(LogLine::id_of_entry);
+        content.news_line = self.logs.arrival_line(id, &content.log);
 
         // Equal content keeps its pointer, so that the page sees at once that the card has not changed.
         let content = match before {

@@ -4,11 +4,11 @@
 use std::rc::Rc;
 
 use super::Model;
-use crate::analysis::detection::{Absences, Detection};
+use crate::analysis::detection::Detection;
 use crate::analysis::measures::Values;
 use crate::analysis::narration::{Narrator, told_apart};
 use crate::analysis::prediction::{Prediction, predict};
-use crate::analysis::spread::{Rumors, Spread};
+use crate::analysis::spread::Spread;
 use crate::base::english::capital;
 use crate::base::time::{SimTime, Span};
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
@@ -22,6 +22,7 @@ use crate::display::snapshot::keep_if_equal;
 use crate::experiments::job::Job;
 use crate::experiments::resilience::Resilience;
 use crate::experiments::seeds::{BandJob, SeedsKey};
+use crate::history::log_replay::{LogDigest, LogReplay};
 use crate::history::rumor_replay::RumorReplay;
 use crate::history::runs::{History, PastView, RunId};
 use crate::message::NodeId;
@@ -57,11 +58,14 @@ pub(crate) struct ChartState {
     shows_latest: bool,
     /// The run that the rest belongs to.
     run: Option<RunId>,
-    rumors: Rumors,
-    absences: Absences,
+    digest: LogDigest,
+    /// The replay that closes a gap in the digest.
+    pub(super) log_replay: Option<LogReplay>,
     /// The detection statistics, with the revision they were computed for.
     detected: Option<(u64, Option<Rc<Detection>>)>,
     spread: Option<Spread>,
+    /// The log has dropped its beginning, and no replay has brought that back so far.
+    is_spread_cut: bool,
     /// The later rumors with the same news that are part of it.
     repeats: Vec<u64>,
     /// The replay of that rumor from its beginning.
@@ -116,16 +120,14 @@ impl ChartState {
 
     /// Updates the selection list: the latest rumors with news, and the `followed` one.
     fn refresh_offered(&mut self, live: &Simulation, followed: Option<u64>) {
-        let followed = followed.and_then(|rumor| Some((rumor, self.rumors.get(rumor)?)));
-        let mut latest: Vec<_> = self.rumors.with_news().take(OFFERED_MAX).collect();
+        let followed = followed.and_then(|rumor| Some((rumor, self.digest.rumors.get(rumor)?)));
+        let mut latest: Vec<_> = self.digest.rumors.with_news().take(OFFERED_MAX).collect();
         latest.extend(followed.filter(|followed| !latest.contains(followed)));
 
         let narrator = Narrator::of(live);
-        let began = |entry| live.journal().get(entry).map(|entry| entry.at);
-        let latest = latest.into_iter().map(|(rumor, heading)| {
-            let since = began(heading.entry).unwrap_or(SimTime::ZERO);
-            (rumor, narrator.rumor(&heading.message), since)
-        });
+        let latest = latest
+            .into_iter()
+            .map(|(rumor, heading)| (rumor, narrator.rumor(&heading.message), heading.cost.since));
         let offered = told_apart(latest.collect());
         keep_if_equal(&mut self.offered, offered);
     }
@@ -143,30 +145,29 @@ impl ChartState {
 
     /// Adds the measures of the whole run to the curves, and the charts that only some protocols have.
     fn add_measures(&mut self, curves: &mut Curves, live: &Simulation, selected: Option<NodeId>) {
-        self.absences.read(live);
-        curves.measures = Some(Values::of(live, &self.absences, None));
+        curves.measures = Some(Values::of(live, &self.digest.absences, None));
         if live.choice().about_membership().keeps_watch {
             self.add_detection(curves, live, selected);
         }
         if live.choice().about().chooses_links {
             let (per, _) = stretch(curves.from, curves.until, live.round());
-            curves.costs = costs(&self.rumors, per);
+            curves.costs = costs(&self.digest.rumors, per);
         }
     }
 
     /// Adds the charts of failure detection to the curves. The statistics are cached until the absences change.
     fn add_detection(&mut self, curves: &mut Curves, live: &Simulation, selected: Option<NodeId>) {
-        let revision = self.absences.revision();
+        let revision = self.digest.absences.revision();
         let detected = match self.detected.take() {
             Some((of, detected)) if of == revision => detected,
-            _ => self.absences.detection(live).map(Rc::new),
+            _ => self.digest.absences.detection(live).map(Rc::new),
         };
         curves.detection.clone_from(&detected);
         self.detected = Some((revision, detected));
-        let doubted = self.absences.doubted(live, selected);
+        let doubted = self.digest.absences.doubted(live, selected);
         curves.doubt = doubted.map(Rc::new);
         let window = (curves.from, curves.until);
-        curves.alarms = FalseAlarms::new(self.absences.alarms(), window, live);
+        curves.alarms = FalseAlarms::new(self.digest.absences.alarms(), window, live);
     }
 
     /// Starts to try failures in copies of the run, unless that has been started at this step already.
@@ -221,7 +222,9 @@ impl ChartState {
 impl Model {
     fn shows_all_news(&self) -> bool {
         let is_one_rumor = self.charts.shows_latest || self.selection.rumor.is_some();
-        self.stage.view == View::Curves && !is_one_rumor
+        // A curve without its beginning would show a spread that never happened.
+        let is_unknown = self.charts.digest.has_gap || self.charts.is_spread_cut;
+        self.stage.view == View::Curves && (!is_one_rumor || is_unknown)
     }
 
     /// Reads the rumors for the views that show one, and lets them follow the room's news unless the user has chosen otherwise.
@@ -234,7 +237,15 @@ impl Model {
             self.charts.forget();
             self.charts.run = Some(run.id);
         }
-        self.charts.rumors.read(run.live().journal());
+        self.charts.digest.read(run.live());
+        // The diagram shows only what the log still has.
+        if self.charts.digest.has_gap
+            && self.stage.view != View::Lanes
+            && self.charts.log_replay.is_none()
+        {
+            self.charts.log_replay = Some(LogReplay::of(run.live()));
+            self.charts.retold = Some(0);
+        }
         let room_choice = self.story.room.follow_choice;
         self.selection
             .rumor_chosen_under
@@ -248,7 +259,7 @@ impl Model {
                 .charted_news()
                 .filter(|_| is_about_news)
                 .and_then(|news| {
-                    let mut rumors = self.charts.rumors.about(news.origin, news.version);
+                    let mut rumors = self.charts.digest.rumors.about(news.origin, news.version);
                     let rumor = if self.stage.view == View::Lanes {
                         rumors.next_back()
                     } else {
@@ -280,7 +291,7 @@ impl Model {
 
     /// Lets the diagram follow its book under all ids, unless the user has chosen one rumor. A book that is out of view fades nothing.
     pub(super) fn follow_book_in(&mut self, lanes: &mut Lanes) {
-        let rumors = &self.charts.rumors;
+        let rumors = &self.charts.digest.rumors;
         let followed = self
             .selection
             .rumor
@@ -350,6 +361,7 @@ impl Model {
         let tree = charts
             .spread
             .as_ref()
+            .filter(|_| charts.rumor_replay.is_none())
             .map_or_else(Tree::default, |spread| Tree::in_run(spread, live));
         keep_if_equal(&mut charts.tree, tree);
     }
@@ -400,18 +412,32 @@ impl Model {
     fn find_rumor(&mut self) {
         let live = self.session.history.current().live();
         let charts = &mut self.charts;
+        if charts.digest.has_gap {
+            charts.rumor_replay = None;
+            return charts.follow(None);
+        }
+
         let followed = self.selection.rumor;
-        let followed = followed.filter(|rumor| charts.rumors.get(*rumor).is_some());
+        let followed = followed.filter(|rumor| charts.digest.rumors.get(*rumor).is_some());
         let shown = charts.spread.as_ref().map(|spread| spread.rumor);
         let stays = shown.filter(|_| self.session.is_moving());
-        let latest = || charts.rumors.with_news().next().map(|(rumor, _)| rumor);
+        let latest = || {
+            charts
+                .digest
+                .rumors
+                .with_news()
+                .next()
+                .map(|(rumor, _)| rumor)
+        };
         let wanted = followed.or(stays).or_else(latest);
-        let heading = wanted.and_then(|rumor| charts.rumors.get(rumor));
+        let heading = wanted.and_then(|rumor| charts.digest.rumors.get(rumor));
         // The room counts who has heard the news, under whichever id.
         let is_of_room = followed.is_some() && self.selection.rumor_chosen_under.is_none();
         let repeats = heading
             .filter(|_| is_of_room)
-            .map_or(Vec::new(), |heading| charts.rumors.useful_repeats(heading));
+            .map_or(Vec::new(), |heading| {
+                charts.digest.rumors.useful_repeats(heading)
+            });
         match charts
             .spread
             .as_mut()
@@ -423,6 +449,8 @@ impl Model {
                     .and_then(|heading| Spread::with_repeats(heading, &repeats, live.journal()));
                 charts.follow(spread);
                 charts.repeats = repeats;
+                charts.rumor_replay = None;
+                charts.retold = None;
             }
         }
         self.begin_rumor_replay();
@@ -439,14 +467,39 @@ impl Model {
         let of = cut.map(|spread| (run.id, spread.rumor));
         // Such a rumor has no beginning: a message was edited.
         let of = of.filter(|of| charts.without_beginning != Some(*of));
+        charts.is_spread_cut = of.is_some();
         if charts.rumor_replay.as_ref().map(RumorReplay::of) == of {
             return;
         }
-        let heading = of.and_then(|(_, rumor)| charts.rumors.get(rumor));
+        let heading = of.and_then(|(_, rumor)| charts.digest.rumors.get(rumor));
         charts.rumor_replay = heading.and_then(|heading| {
-            RumorReplay::new(run.id, history.beginning().clone(), run.live(), heading)
+            let replay = RumorReplay::new(
+                run.id,
+                history.before(heading.cost.since),
+                run.live(),
+                heading,
+            )?;
+            Some(replay.with_repeats(&charts.repeats))
         });
         charts.retold = charts.rumor_replay.as_ref().map(|_| 0);
+    }
+
+    /// Shows the progress of the replay of the log, or the charts with its result.
+    pub(super) fn show_log_replay(&mut self, is_over: bool) {
+        let live = self.session.history.current().live();
+        let charts = &mut self.charts;
+        let finished = charts.log_replay.take_if(|_| is_over);
+        charts.retold = charts
+            .log_replay
+            .as_ref()
+            .map(|replay| replay.percent(live));
+
+        if let Some(replay) = finished {
+            charts.digest = replay.into_digest();
+            charts.detected = None;
+            charts.tree_of = None;
+            self.refresh_charts();
+        }
     }
 
     /// Shows the progress of the replay of a rumor, or its result.
@@ -463,6 +516,7 @@ impl Model {
             let spread = rumor_replay.told();
             charts.without_beginning = (!spread.is_whole).then_some(of);
             charts.follow(Some(spread));
+            charts.tree_of = None;
             self.refresh_charts();
         }
     }

@@ -79,6 +79,7 @@ impl Model {
             && self.overlays.message.is_none()
         {
             self.play_on(now_ms, &stopwatch);
+            self.work_for_chart(now_ms);
             if self.session.run().mistakes() != self.screens.write.mistakes {
                 self.stop_at_mistake();
             }

@@ -16,6 +16,8 @@ enum Work {
     Experiment,
     /// The other run of a comparison, and the search for the first difference.
     Comparison,
+    /// The replay of what the log has dropped.
+    LogReplay,
     /// The replay of a rumor.
     RumorReplay,
     /// The state of the run in which a rumor began.
@@ -37,7 +39,7 @@ impl Work {
     fn budget_ms(self) -> f64 {
         match self {
             Self::Comparison => super::comparison::PAUSED_BUDGET_MS,
-            Self::RumorReplay | Self::Rooms => 12.0,
+            Self::LogReplay | Self::RumorReplay | Self::Rooms => 12.0,
             Self::Experiment | Self::Bugs | Self::Puzzle => 9.0,
             Self::Beginning | Self::Failures | Self::Seeds => 5.0,
         }
@@ -69,6 +71,7 @@ impl Model {
                 Work::Puzzle,
             ),
             (self.screens.write.is_trying(), Work::Rooms),
+            (has_rumor && charts.log_replay.is_some(), Work::LogReplay),
             (
                 has_rumor && charts.rumor_replay.is_some(),
                 Work::RumorReplay,
@@ -87,6 +90,15 @@ impl Model {
     /// Returns whether there is long work to do.
     pub(crate) fn is_working(&mut self) -> bool {
         self.next_work().is_some()
+    }
+
+    /// Advances a replay that the open chart waits for. Unlike other long work, it goes on while the room plays.
+    pub(super) fn work_for_chart(&mut self, now_ms: f64) {
+        if self.charts.retold.is_some()
+            && matches!(self.next_work(), Some(Work::LogReplay | Work::RumorReplay))
+        {
+            self.work(now_ms, &Stopwatch::start(&self.env));
+        }
     }
 
     /// Advances the long work; returns whether to render.
@@ -108,6 +120,13 @@ impl Model {
                 })
             }
             Work::Comparison => self.comparison.work(history, &is_late),
+            Work::LogReplay => {
+                let live = history.current().live();
+                charts
+                    .log_replay
+                    .as_mut()
+                    .is_none_or(|replay| replay.work(live, &is_late))
+            }
             Work::RumorReplay => {
                 let live = history.current().live();
                 let rumor_replay = charts.rumor_replay.as_mut();
@@ -151,6 +170,7 @@ impl Model {
             Work::Puzzle => self.refresh(),
             Work::Beginning => self.refresh_charts(),
             Work::Comparison => self.refresh_comparison(),
+            Work::LogReplay => self.show_log_replay(is_done),
             Work::RumorReplay => self.show_rumor_replay(is_done),
             Work::Failures => self.show_failures(is_done),
             Work::Seeds => self.show_seeds(is_done),

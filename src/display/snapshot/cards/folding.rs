@@ -94,8 +94,30 @@ impl Logs {
         self.ledgers.iter().find(|ledger| ledger.node == node)
     }
 
+    /// Returns the id of the line, among those of a node's log, in which the followed book arrived.
+    pub(super) fn arrival_line(&self, node: NodeId, lines: &[Rc<LogLine>]) -> Option<u64> {
+        let is_from_table = lines.iter().any(|line| line.number == LogLine::FROM_TABLE);
+        let number = if is_from_table {
+            LogLine::FROM_TABLE
+        } else {
+            self.arrival(node)?
+        };
+        Some(LogLine::id_of_entry(number))
+    }
+
+    /// Returns the line for the arrival of the followed book as the node's table has it, if the journal no longer does.
+    fn forgotten_arrival(&self, run: &Simulation, node: NodeId) -> Option<Rc<LogLine>> {
+        let (origin, version) = self.focus.book?;
+        let row = run.members().get(node)?.node.books().get(origin)?;
+        let journal = run.journal();
+        let is_forgotten =
+            journal.dropped() > 0 && row.heard_at <= journal.get(journal.dropped())?.at;
+        (is_forgotten && row.is(version, self.focus.title?))
+            .then(|| Rc::new(LogLine::of_row(run, node, row)))
+    }
+
     /// Returns the number of the entry in which the followed book arrived at a node.
-    pub(super) fn arrival(&self, node: NodeId) -> Option<u64> {
+    fn arrival(&self, node: NodeId) -> Option<u64> {
         self.ledger_of(node)?
             .arrival(self.focus.book?, self.focus.title?)
     }
@@ -114,12 +136,11 @@ impl Logs {
         let mut lines = self.latest_lines(&writer, ledger);
 
         // The arrival of the followed book stays, however much has happened since.
-        if let Some(number) = self.arrival(node)
-            && !lines
-                .iter()
-                .any(|line| line.id() == LogLine::id_of_entry(number))
+        let logged = self.arrival(node).and_then(|number| writer.logged(number));
+        if let Some(arrival) = logged.or_else(|| self.forgotten_arrival(run, node))
+            && !lines.iter().any(|line| line.id() == arrival.id())
         {
-            lines.extend(writer.logged(number));
+            lines.push(arrival);
         }
 
         // Sorted by time, the lines of an open fold go between the other lines.

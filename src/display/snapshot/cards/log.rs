@@ -9,7 +9,7 @@ use crate::base::time::{SimTime, seconds};
 use crate::journal::note::Note;
 use crate::journal::{Entry, EventKind};
 use crate::message::{BookId, Message, NodeId};
-use crate::protocol::{Reason, Verdict};
+use crate::protocol::{KnownBook, Reason, Source, Verdict};
 use crate::simulation::Simulation;
 
 /// The most receivers that a line names.
@@ -61,6 +61,35 @@ pub(crate) struct Fold {
 }
 
 impl LogLine {
+    /// The number of a line that has no entry. No run gets that far.
+    pub(super) const FROM_TABLE: u64 = 1 << 52;
+
+    /// Returns the line for the arrival of a book in a node's table.
+    pub(super) fn of_row(run: &Simulation, node: NodeId, row: &KnownBook) -> Self {
+        let partner = match row.source {
+            Source::Node(teller) => name_of(run, teller),
+            Source::Hand => "you".to_owned(),
+        };
+        let content = title_of(run, row.book);
+        Self {
+            number: Self::FROM_TABLE,
+            messages: Vec::new(),
+            at: row.heard_at,
+            is_outgoing: false,
+            sentence: format!(
+                "At {} {} heard of {content} from {partner}. The message is no longer kept.",
+                seconds(row.heard_at),
+                name_of(run, node)
+            ),
+            partner,
+            content,
+            outcome: "new".to_owned(),
+            tone: Tone::New,
+            is_print: false,
+            fold: None,
+        }
+    }
+
     /// Returns a number that no other line of its log has. One entry can have an incoming and an outgoing line.
     ///
     /// The three kinds of lines take turns: entry `n` has `3n` for its incoming line and `3n + 1` for its outgoing one, and the fold with
