@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { axe, shot, test } from "./harness.mjs";
-import { allKnow, becomes, button, caption, card, echo, must, open, run } from "./page.mjs";
+import { allKnow, becomes, button, caption, echo, must, open, run } from "./page.mjs";
 
-test("joining: a newcomer is one press from the room, on its card and in the caption", async ({ newPage }) => {
+test("joining: a newcomer is one press from the room", async ({ newPage }) => {
   const page = await open(newPage);
   await must(page, "watercooler new jimmy:81");
   await must(page, "watercooler new tod:82");
@@ -14,8 +14,8 @@ test("joining: a newcomer is one press from the room, on its card and in the cap
 
   await button(page, "Add node").click();
   await becomes(() => echo(page), /new 1 join ada: creates a node,/);
-  await button(card(page, "tod"), "link tod ada").click();
-  await button(page.locator(".caption"), "Introduce Jimmy to Ada").click();
+
+  await button(page.locator(".caption"), "Let them join through Ada").click();
   await run(page, "until converged");
   await becomes(() => allKnow(page, 8), true);
 });

@@ -12,12 +12,13 @@ use web_sys::{File, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::base::text::printable;
-use crate::page::action::Action;
+use crate::page::action::{Action, PageAction};
 use crate::page::env::Effect;
 use crate::page::model::keyboard::KeyMeaning;
 use crate::page::model::{Event, Model};
 use crate::scenario::loader::check_size;
 
+pub use crate::compat::renamed::app::*;
 use browser::document;
 use env::BrowserEnv;
 
@@ -38,38 +39,43 @@ pub fn mount() {
     let root = document()
         .get_element_by_id("app")
         .expect("index.html has a place for the app");
-    yew::Renderer::<App>::with_root(root).render();
+    yew::Renderer::<Page>::with_root(root).render();
 }
 
-/// The messages of the app component.
-#[derive(Debug)]
-pub enum Msg {
-    /// A user's action.
-    Act(Action),
-    /// An animation frame, with its time in milliseconds.
-    Frame(f64),
-    /// A key was pressed while the app was busy.
+/// The messages of the root component.
+pub(crate) enum PageMsg {
+    /// An event that the model takes as it is.
+    Model(Event),
+    /// A key was pressed while the page was busy.
     Key(KeyboardEvent),
-    /// The window's size, the system's theme or its reduced-motion setting changed, or another tab has stored a win.
-    System,
     /// A file was chosen.
     Picked(File),
-    /// A file of that name was read, or the reason why not.
-    Read(String, Result<Vec<u8>, String>),
-    /// A file of that name was saved, or the reason why not.
-    Saved(String, Result<(), String>),
-    /// Whether copying to the clipboard succeeded.
-    Copied(bool),
-    /// The address changed: its part from `#` on, or nothing if the browser went to another entry of its history.
-    Address(String),
-    /// Nothing has changed for a while.
-    Settle,
+}
+
+impl From<Event> for PageMsg {
+    fn from(event: Event) -> Self {
+        Self::Model(event)
+    }
+}
+
+impl From<Action> for PageMsg {
+    fn from(action: Action) -> Self {
+        Self::Model(Event::Act(action.into()))
+    }
+}
+
+#[derive(Default, PartialEq, Properties)]
+pub(crate) struct PageProps {
+    /// Gets a callback for messages from outside, once.
+    pub on_mount: Callback<Callback<PageMsg>>,
 }
 
 /// The root component.
-pub struct App {
+pub(crate) struct Page {
     model: Model,
     env: Rc<BrowserEnv>,
+    act: Callback<PageAction>,
+    /// The same for components that send only released actions.
     dispatch: Callback<Action>,
     focus: focus::FocusKeeper,
     // These end when they are dropped.
@@ -80,28 +86,32 @@ pub struct App {
     _listeners: Vec<EventListener>,
 }
 
-impl Component for App {
-    type Message = Msg;
-    type Properties = ();
+impl Component for Page {
+    type Message = PageMsg;
+    type Properties = PageProps;
 
     fn create(ctx: &Context<Self>) -> Self {
         let env = Rc::new(BrowserEnv::new());
         let model = Model::new(env.clone());
-        let mut app = Self {
+        let mut page = Self {
             _listeners: listeners::listen(ctx, model.mode.is_embedded),
             model,
             env,
-            dispatch: ctx.link().callback(Msg::Act),
+            dispatch: ctx.link().callback(PageMsg::from),
+            act: ctx.link().callback(Event::Act),
             focus: focus::FocusKeeper::new(),
             next_frame: None,
             settling: None,
             leave_guard: None,
         };
-        app.follow_model(ctx, true);
-        app
+        page.follow_model(ctx, true);
+        ctx.props()
+            .on_mount
+            .emit(ctx.link().callback(|msg: PageMsg| msg));
+        page
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: PageMsg) -> bool {
         let event = self.take_message(ctx, msg);
         let has_changed = event.is_some_and(|event| self.model.update(event));
         self.follow_model(ctx, has_changed);
@@ -117,27 +127,23 @@ impl Component for App {
     }
 }
 
-impl App {
+impl Page {
     /// Turns a message from the browser into an event for the model, if there is one. A chosen file only starts to be read.
-    fn take_message(&mut self, ctx: &Context<Self>, msg: Msg) -> Option<Event> {
+    fn take_message(&mut self, ctx: &Context<Self>, msg: PageMsg) -> Option<Event> {
         match msg {
-            Msg::Act(action) => Some(Event::Act(action)),
-            Msg::Frame(now_ms) => {
-                self.next_frame = None;
-                Some(Event::Frame(now_ms))
+            PageMsg::Model(event) => {
+                if matches!(event, Event::Frame(_)) {
+                    self.next_frame = None;
+                }
+                Some(event)
             }
-            Msg::Key(event) => self.take_key(&event).map(Event::Act),
-            Msg::System => Some(Event::System),
-            Msg::Picked(file) => match read_file(ctx, &file) {
-                // The content comes later, as `Msg::Read`.
-                Ok(()) => None,
-                Err(why) => Some(Event::Act(Action::Refuse(why))),
-            },
-            Msg::Read(name, bytes) => Some(Event::Read(name, bytes)),
-            Msg::Saved(name, outcome) => Some(Event::Saved(name, outcome)),
-            Msg::Copied(is_copied) => Some(Event::Copied(is_copied)),
-            Msg::Address(hash) => Some(Event::Address(hash)),
-            Msg::Settle => Some(Event::Settle),
+            PageMsg::Key(event) => self
+                .take_key(&event)
+                .map(|action| Event::Act(action.into())),
+            // The content comes later, as `Event::Read`.
+            PageMsg::Picked(file) => read_file(ctx, &file)
+                .err()
+                .map(|why| Event::Act(Action::Refuse(why).into())),
         }
     }
 
@@ -174,15 +180,15 @@ impl App {
         }
     }
 
-    /// Asks the browser for one animation frame, which arrives as [`Msg::Frame`].
+    /// Asks the browser for one animation frame, which arrives as [`Event::Frame`].
     fn request_frame(&mut self, ctx: &Context<Self>) {
         let link = ctx.link().clone();
         self.next_frame = Some(request_animation_frame(move |now_ms| {
-            link.send_message(Msg::Frame(now_ms));
+            link.send_message(Event::Frame(now_ms));
         }));
     }
 
-    /// Does in the browser what one effect of the model asks for. An outcome, such as that of a download, comes back as a [`Msg`].
+    /// Does in the browser what one effect of the model asks for. An outcome, such as that of a download, comes back as a [`PageMsg`].
     fn carry_out(&mut self, ctx: &Context<Self>, effect: Effect) {
         let link = ctx.link().clone();
         match effect {
@@ -200,7 +206,7 @@ impl App {
             Effect::SettleAfter(ms) => {
                 // This drops the previous timer, which cancels it.
                 self.settling =
-                    ms.map(|ms| Timeout::new(ms, move || link.send_message(Msg::Settle)));
+                    ms.map(|ms| Timeout::new(ms, move || link.send_message(Event::Settle)));
             }
             Effect::Download {
                 name,
@@ -208,15 +214,15 @@ impl App {
                 text,
             } => {
                 let outcome = browser::download(&name, media_type, &text);
-                link.send_message(Msg::Saved(name, outcome));
+                link.send_message(Event::Saved(name, outcome));
             }
             Effect::DownloadPng { name, svg, size } => {
                 browser::download_pixels(name.clone(), &svg, size, move |outcome| {
-                    link.send_message(Msg::Saved(name, outcome));
+                    link.send_message(Event::Saved(name, outcome));
                 });
             }
             Effect::Copy(text) => browser::copy(&text, move |is_copied| {
-                link.send_message(Msg::Copied(is_copied));
+                link.send_message(Event::Copied(is_copied));
             }),
             Effect::AskForFile => browser::click("open-file"),
             Effect::LoadEditor => browser::load_editor(),
@@ -260,11 +266,13 @@ impl App {
 }
 
 /// Starts to read a file, or says why not.
-fn read_file(ctx: &Context<App>, file: &File) -> Result<(), String> {
+fn read_file(ctx: &Context<Page>, file: &File) -> Result<(), String> {
     let name = printable(&file.name()).into_owned();
     check_size(&name, file.size() as u64)?;
 
     let link = ctx.link().clone();
-    browser::read(file, move |bytes| link.send_message(Msg::Read(name, bytes)));
+    browser::read(file, move |bytes| {
+        link.send_message(Event::Read(name, bytes))
+    });
     Ok(())
 }

@@ -2,6 +2,8 @@
 //! implemented here, and nothing else in the crate uses these names. `tests/released/api.rs` checks that none is missing.
 
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
+mod app;
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
 mod card;
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 pub(crate) mod components;

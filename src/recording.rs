@@ -54,7 +54,7 @@ impl TimedCommand {
         serde_json::Value::from(line).to_string().len() + 16
     }
 
-    fn line(&self) -> CommandLine {
+    pub(crate) fn line(&self) -> CommandLine {
         CommandLine {
             at: Some(self.moment),
             statement: Statement::Do(self.command.clone()),

@@ -28,7 +28,6 @@ pub(crate) use extremes::Extreme;
 pub use faults::Faults;
 pub(crate) use notes::line_notes;
 pub(crate) use report::Detail;
-#[cfg(any(test, not(target_arch = "wasm32")))]
 pub(crate) use report::Vacuity;
 pub use report::{Bug, BugKind, Tried};
 #[cfg(not(target_arch = "wasm32"))]

@@ -17,7 +17,7 @@ use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::message::NodeId;
 use crate::simulation::question::WrongAnswer;
-use crate::simulation::{NodeEntry, Simulation, Status};
+use crate::simulation::{NodeEntry, PendingJoin, Simulation, Status};
 
 pub(crate) use crate::simulation::Barrier;
 pub(crate) use questions::{Blockage, blockage};
@@ -29,6 +29,7 @@ mod answers;
 mod blocks;
 mod false_rows;
 pub(crate) mod goals;
+pub(crate) mod joins;
 mod questions;
 mod remedy;
 mod rumors;
@@ -88,6 +89,8 @@ pub(crate) enum Cause {
     NoWay(NodeId),
     /// The same, because the membership protocol drops links. It would drop a new one too.
     NoLastingWay(NodeId),
+    /// The way needs a newcomer whose request to join has had no answer.
+    Unjoined(PendingJoin),
     /// The TTL runs out at this node, among others. `ttl` is the setting, if that is what limits it.
     TtlRanOut {
         at: NodeId,
@@ -221,6 +224,7 @@ impl Cause {
             | Self::CutOff(_)
             | Self::NoReply(_)
             | Self::Forged { .. }
+            | Self::Unjoined(_)
             | Self::Revived(_) => self == other,
             _ => discriminant(self) == discriminant(other),
         }

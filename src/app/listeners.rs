@@ -6,13 +6,13 @@ use web_sys::{DragEvent, EventTarget, HashChangeEvent, KeyboardEvent};
 use yew::prelude::*;
 
 use super::browser::window;
-use super::{App, Msg, browser};
-use crate::page::action::{Action, BarAction};
+use super::{Page, PageMsg, browser};
+use crate::page::action::PageAction;
 use crate::page::lesson::progress;
-use crate::page::model::Model;
+use crate::page::model::{self, Model};
 use crate::page::wins::is_of_win;
 
-pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener> {
+pub(super) fn listen(ctx: &Context<Page>, is_embedded: bool) -> Vec<EventListener> {
     let link = ctx.link().clone();
     let options = EventListenerOptions::enable_prevent_default();
     let keys = EventListener::new_with_options(&window(), "keydown", options, move |event| {
@@ -22,9 +22,9 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
         // Yew may put a message off until the browser has handled the key, which is too late to prevent that or to move the focus.
         let action = link.get_component().map(|app| app.take_key(event));
         match action {
-            Some(Some(action)) => link.send_message(Msg::Act(action)),
+            Some(Some(action)) => link.send_message(action),
             Some(None) => {}
-            None => link.send_message(Msg::Key(event.clone())),
+            None => link.send_message(PageMsg::Key(event.clone())),
         }
     });
     // While an input method composes a character, it gets the keys, whatever has the focus.
@@ -46,7 +46,7 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
             .filter(|event| event.key() == "Escape");
         if let Some(action) = event.and_then(|event| link.get_component()?.escape_from_stage(event))
         {
-            link.send_message(Msg::Act(action));
+            link.send_message(action);
         }
     });
     let mut listeners = vec![composing, escape, keys];
@@ -58,7 +58,7 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
         Model::forget_run_left_for_reload,
     ));
     listeners.push(listen_for_wins(ctx));
-    let mut on = |target: &EventTarget, name: &'static str, message: fn(&Event) -> Msg| {
+    let mut on = |target: &EventTarget, name: &'static str, message: fn(&Event) -> model::Event| {
         let link = ctx.link().clone();
         let send = move |event: &Event| link.send_message(message(event));
         listeners.push(EventListener::new(target, name, send));
@@ -71,34 +71,38 @@ pub(super) fn listen(ctx: &Context<App>, is_embedded: bool) -> Vec<EventListener
         let (page, hash) = new.split_at(new.find('#').unwrap_or(new.len()));
         // A step to another place keeps the run.
         let is_link = old.split('#').next() == Some(page);
-        Msg::Address(if is_link { hash } else { "" }.to_owned())
+        model::Event::Address(if is_link { hash } else { "" }.to_owned())
     });
-    on(&window(), "popstate", |_| Msg::Address(String::new()));
+    on(&window(), "popstate", |_| {
+        model::Event::Address(String::new())
+    });
     if is_embedded {
         // From static/embed.js.
         on(&window(), "told", |event| {
             let told = js_sys::Reflect::get(event, &"detail".into());
             let commands = told.ok().and_then(|told| told.as_string());
-            Msg::Act(Action::Bar(BarAction::Paste(commands.unwrap_or_default())))
+            model::Event::Act(PageAction::FrameCommands(commands.unwrap_or_default()))
         });
     }
     // The last chances to keep the run: a phone may end a hidden page without notice.
-    on(&browser::document(), "visibilitychange", |_| Msg::Settle);
-    on(&window(), "pagehide", |_| Msg::Settle);
-    on(&window(), "resize", |_| Msg::System);
+    on(&browser::document(), "visibilitychange", |_| {
+        model::Event::Settle
+    });
+    on(&window(), "pagehide", |_| model::Event::Settle);
+    on(&window(), "resize", |_| model::Event::System);
     for query in [
         "(prefers-reduced-motion: reduce)",
         "(prefers-color-scheme: dark)",
     ] {
         if let Ok(Some(list)) = window().match_media(query) {
-            on(&list, "change", |_| Msg::System);
+            on(&list, "change", |_| model::Event::System);
         }
     }
     listeners
 }
 
 /// Calls the model during an event of the window. Yew may put a message off until the page has ended.
-fn call_at_once(ctx: &Context<App>, name: &'static str, call: fn(&Model)) -> EventListener {
+fn call_at_once(ctx: &Context<Page>, name: &'static str, call: fn(&Model)) -> EventListener {
     let link = ctx.link().clone();
     EventListener::new(&window(), name, move |_| {
         if let Some(app) = link.get_component() {
@@ -108,20 +112,20 @@ fn call_at_once(ctx: &Context<App>, name: &'static str, call: fn(&Model)) -> Eve
 }
 
 /// Draws the page again when another tab has stored a win. Other keys are ignored, or two tabs would keep each other storing their runs.
-fn listen_for_wins(ctx: &Context<App>) -> EventListener {
+fn listen_for_wins(ctx: &Context<Page>) -> EventListener {
     let link = ctx.link().clone();
     EventListener::new(&window(), "storage", move |event| {
         let key = js_sys::Reflect::get(event, &"key".into())
             .ok()
             .and_then(|key| key.as_string());
         if key.is_none_or(|key| is_of_win(&key) || key == progress::KEY) {
-            link.send_message(Msg::System);
+            link.send_message(model::Event::System);
         }
     })
 }
 
 /// Accepts files dropped anywhere on the page.
-fn listen_for_files(ctx: &Context<App>) -> [EventListener; 3] {
+fn listen_for_files(ctx: &Context<Page>) -> [EventListener; 3] {
     let mark = |is_over| browser::mark_root("data-drop", is_over);
     let link = ctx.link().clone();
     let over = on_drag("dragover", move |event| {
@@ -143,7 +147,7 @@ fn listen_for_files(ctx: &Context<App>) -> [EventListener; 3] {
             && let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0))
         {
             event.prevent_default();
-            link.send_message(Msg::Picked(file));
+            link.send_message(PageMsg::Picked(file));
         }
         mark(false);
     });

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{App, Msg, browser};
+use super::{Page, PageMsg, browser};
 use crate::components::page_header::PageHeader;
 use crate::components::room::tools::{RoomToolbar, ToolbarSummary};
 use crate::components::share::invitation;
@@ -26,7 +26,7 @@ mod places;
 mod teaching;
 mod writing;
 
-impl App {
+impl Page {
     /// The whole page, inside the providers of its contexts.
     pub(super) fn view_root(&self, ctx: &Context<Self>) -> Html {
         let model = &self.model;
@@ -111,6 +111,7 @@ impl App {
                 view={model.stage.view}
                 last_room_view={model.stage.room}
                 can_compare={model.can_compare()}
+                on_start_afresh={model.can_start_afresh().then(|| self.act.clone())}
                 is_inspector_open={layout.writing.is_none().then_some(model.inspector.is_open)}
             />
         }
@@ -118,19 +119,19 @@ impl App {
 }
 
 /// Reports the thing under the pointer or the focus.
-fn pointing<E: AsRef<web_sys::Event> + 'static>(ctx: &Context<App>) -> Callback<E> {
+fn pointing<E: AsRef<web_sys::Event> + 'static>(ctx: &Context<Page>) -> Callback<E> {
     ctx.link()
-        .batch_callback(|event: E| browser::pointed(event.as_ref()).map(Msg::Act))
+        .batch_callback(|event: E| browser::pointed(event.as_ref()).map(PageMsg::from))
 }
 
 /// The hidden file input.
-fn picker(ctx: &Context<App>) -> Html {
+fn picker(ctx: &Context<Page>) -> Html {
     let onchange = ctx.link().batch_callback(|event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         let file = input.files().and_then(|files| files.get(0));
         // Allows the same file to be chosen again.
         input.set_value("");
-        file.map(Msg::Picked)
+        file.map(PageMsg::Picked)
     });
     // Without `accept`: an iPad greys out every file whose ending it does not know, such as .rhai.
     html! { <input id="open-file" type="file" hidden=true {onchange} /> }

@@ -168,6 +168,18 @@ pub fn nearest(word: &str, known: impl Iterator<Item = &'static str>) -> Option<
     .map(|(_, known)| known)
 }
 
+/// Returns a title for a plain text. If it has letters that run from right to left, it is set between Unicode's marks of isolation, and so
+/// keeps its own direction.
+pub(crate) fn isolated(title: &str) -> String {
+    let is_right_to_left =
+        |c| matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}');
+    if title.contains(is_right_to_left) {
+        format!("\u{2068}{title}\u{2069}")
+    } else {
+        title.to_owned()
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -182,6 +182,16 @@ pub(crate) fn tenths(at: SimTime) -> String {
     }
 }
 
+/// Returns an instant for the page's labels: as [`tenths`] does, and from ten minutes on like `12 min 5 s` or `5 h 20 min`.
+pub(crate) fn clock_label(at: SimTime) -> String {
+    let seconds = at.as_micros() / 1_000_000;
+    match seconds / 60 {
+        ..10 => tenths(at),
+        minutes @ 10..60 => format!("{minutes} min {} s", seconds % 60),
+        minutes => format!("{} h {} min", minutes / 60, minutes % 60),
+    }
+}
+
 /// Formats a measured time as the clock would show it, or in milliseconds if that would be none: `4.3 s`, `50 ms`.
 pub(crate) fn elapsed(span: Span) -> String {
     match span.as_micros() / 1_000 {

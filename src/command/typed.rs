@@ -201,7 +201,7 @@ fn words(line: &str) -> Vec<(usize, &str)> {
         .collect()
 }
 
-/// Replaces another tool's verb with ours, and `new --help` with `help new`.
+/// Replaces another tool's verb with ours, `cut ada grace` with `cut ada <-> grace`, and `new --help` with `help new`.
 fn with_usual_verb(line: &str, names: &[&str]) -> Option<String> {
     let words = words(line);
     let is_word = |index: usize, word: &str| {
@@ -223,6 +223,12 @@ fn with_usual_verb(line: &str, names: &[&str]) -> Option<String> {
         }
         ("add" | "spawn", "" | "node" | "a node") => "new 1".to_owned(),
         ("add" | "spawn", _) => format!("new {}", rest.strip_prefix("node ").unwrap_or(rest)),
+        ("cut" | "heal" | "hold" | "release", _)
+            if let [(_, a), (_, b)] = words[index + 1..]
+                && known_nodes(rest, names).is_some() =>
+        {
+            format!("{verb} {a} <-> {b}")
+        }
         ("unfreeze", _) => format!("thaw {rest}"),
         ("start", _) if is_word(index + 1, "all") || known_name(rest, names).is_some() => {
             format!("restart {rest}")

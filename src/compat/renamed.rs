@@ -1,5 +1,10 @@
 //! Released names in modules that are still in their place. Each of those modules exports its part of this file.
 
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+pub(crate) mod app {
+    pub use crate::compat::app::{App, Msg};
+}
+
 pub(crate) mod base {
     pub mod order {
         pub use crate::base::sort::{sort, sort_by, sort_by_key};

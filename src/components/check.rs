@@ -46,6 +46,7 @@ pub(crate) fn check_page(
                 marks={reading::marks(&mentions)}
             />
             <section class="check-answer" aria-label="Answer">
+                <span id="check-answer" tabindex="-1" />
                 if is_blank {
                     { examples::empty_state(dispatch) }
                 } else {

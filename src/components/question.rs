@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::base::time::tenths;
+use crate::base::time::clock_label;
 use crate::components::widgets::controls::{send_on_click, table_head};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::view_box;
@@ -269,9 +269,9 @@ fn answers_svg(
                 d={segment((right - 20.0, 10.0), (right, 10.0))}
             />
             <text class="answer-label" x={px(right - 26.0)} y="14" text-anchor="end">{ &answers.truth }</text>
-            <text x={px(left)} y={px(height - 4.0)} text-anchor="middle">{ tenths(plot.from) }</text>
+            <text x={px(left)} y={px(height - 4.0)} text-anchor="middle">{ clock_label(plot.from) }</text>
             if plot.until > plot.from {
-                <text x={px(right)} y={px(height - 4.0)} text-anchor="end">{ tenths(plot.until) }</text>
+                <text x={px(right)} y={px(height - 4.0)} text-anchor="end">{ clock_label(plot.until) }</text>
             }
         </svg>
     }

@@ -97,12 +97,18 @@ pub(crate) fn mentions(text: &str, names: &[&str]) -> Vec<(Range<usize>, usize)>
     found
 }
 
+/// A name or a title in a text.
+pub(crate) struct ProperName {
+    pub range: Range<usize>,
+    pub is_title: bool,
+}
+
 /// Returns where a text has names of people and titles of books, in order. Of two that overlap, the first or else the longer one counts.
 pub(crate) fn proper_names<'a>(
     text: &str,
     names: &[&str],
     titles: impl Iterator<Item = &'a str>,
-) -> Vec<Range<usize>> {
+) -> Vec<ProperName> {
     let is_whole = |range: &Range<usize>| {
         !text[..range.start].ends_with(char::is_alphanumeric)
             && !text[range.end..].starts_with(char::is_alphanumeric)
@@ -110,11 +116,22 @@ pub(crate) fn proper_names<'a>(
     let books = titles
         .flat_map(|title| text.match_indices(title))
         .map(|(start, title)| start..start + title.len());
-    let people = mentions(text, names).into_iter().map(|(range, _)| range);
+    let books = books.filter(is_whole).map(|range| ProperName {
+        range,
+        is_title: true,
+    });
+    let people = mentions(text, names)
+        .into_iter()
+        .map(|(range, _)| ProperName {
+            range,
+            is_title: false,
+        });
 
-    let mut found: Vec<_> = books.filter(is_whole).chain(people).collect();
-    sort::sort_by_key(&mut found, |range| (range.start, Reverse(range.end)));
-    found.dedup_by(|later, earlier| later.start < earlier.end);
+    let mut found: Vec<_> = people.chain(books).collect();
+    sort::sort_by_key(&mut found, |name| {
+        (name.range.start, Reverse(name.range.end))
+    });
+    found.dedup_by(|later, earlier| later.range.start < earlier.range.end);
     found
 }
 
@@ -173,8 +190,19 @@ mod tests {
             ["Dune", "Jane Eyre", "Dune"].into_iter(),
         );
 
-        let words: Vec<&str> = found.into_iter().map(|range| &text[range]).collect();
-        assert_eq!(words, ["Jane", "Jane Eyre", "Grace", "Dune"]);
+        let words: Vec<_> = found
+            .into_iter()
+            .map(|name| (&text[name.range], name.is_title))
+            .collect();
+        assert_eq!(
+            words,
+            [
+                ("Jane", false),
+                ("Jane Eyre", true),
+                ("Grace", false),
+                ("Dune", true)
+            ]
+        );
     }
 
     #[test]

@@ -19,10 +19,12 @@ pub use self::checkpoints::{
     CHECKPOINTS_BYTES_LEAST, CHECKPOINTS_BYTES_MAX, CHECKPOINTS_MAX, ENTRIES_KEPT,
 };
 pub use self::difference::{Difference, DifferenceSearch};
+pub(crate) use self::edits::Edit;
 pub use self::marks::{Mark, MarkKind};
 
 mod checkpoints;
 mod difference;
+mod edits;
 mod forking;
 mod marks;
 mod retracing;
@@ -76,20 +78,10 @@ pub struct Run {
     varied: Varied,
     /// It was opened, but its commands are those that the user has given before.
     is_own: bool,
-    occasion: Occasion,
-}
-
-/// The reason why a run was made.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Occasion {
-    /// It was opened, or is the first of a scenario.
-    Beginning,
-    /// The user gave a command in the past.
-    CommandInPast,
-    /// The user took a command back. To the user it is the same run as before.
-    Undo,
-    /// The user asked for another run, or planned a command in the past.
-    Variation,
+    /// What the visitor did to it, the latest last.
+    edits: Vec<Edit>,
+    /// What *Undo* has taken back since, the latest last.
+    undone_edits: Vec<edits::Undone>,
 }
 
 /// Commands to restart a run with, each with a time if it is not for the beginning.
@@ -127,7 +119,9 @@ pub struct History {
     current: RunId,
     /// The run at the current position, if that is not the live edge of the current run.
     past: Option<Box<Simulation>>,
+    /// The number of ids that were handed out, and the number of those that came without a new name.
     made: u32,
+    unnamed: u32,
     /// Runs that an undo has left, latest last, for redo.
     undone: Vec<RunId>,
     seek_plan: SeekPlan,
@@ -152,6 +146,8 @@ enum SeekStep {
     Steps(u64),
     /// To the end of an instant.
     Until(SimTime),
+    /// From the live edge back to the end of an instant. It is the last step.
+    Back(SimTime),
     /// Into a new run that forks here, without that command; so many commands given here are skipped.
     Without(String, usize),
     /// Clear the redo list.
@@ -359,7 +355,8 @@ impl History {
             plans: Vec::new(),
             varied: Varied::default(),
             is_own: false,
-            occasion: Occasion::Beginning,
+            edits: Vec::new(),
+            undone_edits: Vec::new(),
         };
         Self::of(run, 1)
     }
@@ -371,6 +368,7 @@ impl History {
             runs: vec![run],
             past: None,
             made,
+            unnamed: 0,
             undone: Vec::new(),
             seek_plan: SeekPlan::default(),
         }
@@ -486,17 +484,6 @@ impl History {
     /// Takes the commands of the opened run for the user's own, as after a reload.
     pub(crate) fn mark_as_own(&mut self) {
         self.current_mut().is_own = true;
-    }
-
-    /// Returns whether the current run comes from a fork that the user has made on purpose, and not only from undoing.
-    pub(crate) fn is_on_chosen_fork(&self) -> bool {
-        self.ancestry()
-            .any(|run| matches!(run.occasion, Occasion::CommandInPast | Occasion::Variation))
-    }
-
-    /// Returns the current run, the run that it branched off, and so on.
-    fn ancestry(&self) -> impl Iterator<Item = &Run> {
-        std::iter::successors(Some(self.current()), |run| self.run(run.parent()?))
     }
 
     /// Returns whether the user has given the current run no command.

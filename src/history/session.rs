@@ -150,6 +150,15 @@ impl Session {
         }
     }
 
+    /// Returns the session at its first instant, without what the visitor has done.
+    pub(crate) fn afresh(&self) -> Self {
+        Self::new(
+            self.history.unedited(),
+            self.title.clone(),
+            self.story.clone(),
+        )
+    }
+
     /// Returns what was opened, at its first instant or seeking the moment that it is to show. After a
     /// bounded amount of work the user is asked before it goes on.
     #[must_use]

@@ -58,12 +58,12 @@ pub struct MarkGroup {
 pub fn strip(history: &History) -> Strip {
     Strip {
         points: history.current().live().series().points(),
-        ..strip_with_marks(history, history.marks())
+        ..strip_without_points(history)
     }
 }
 
-/// Returns the strip of the current run, with a choice of its marks. It has no points, because the page draws no curve.
-pub(crate) fn strip_with_marks(history: &History, marks: Vec<Mark>) -> Strip {
+/// Returns the strip of the current run without its points, because the page draws no curve.
+pub(crate) fn strip_without_points(history: &History) -> Strip {
     let run = history.current();
     let now = history.simulation().now();
     Strip {
@@ -71,7 +71,7 @@ pub(crate) fn strip_with_marks(history: &History, marks: Vec<Mark>) -> Strip {
         goes_to: run.goes_to(),
         is_live: history.is_live(),
         run: run.name.clone(),
-        marks,
+        marks: history.marks(),
         to_come: to_come(history),
         refused: refused(history),
         points: Rc::default(),

@@ -575,3 +575,19 @@ pub enum Action {
     /// Acts on the open homework.
     Homework(HomeworkAction),
 }
+
+/// An action of the page. [`Action`] is released, so a new control adds its variant here.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum PageAction {
+    Released(Action),
+    /// Begins the room again without what the visitor has done.
+    StartAfresh,
+    /// Gives the commands in a message from the page around a frame.
+    FrameCommands(String),
+}
+
+impl From<Action> for PageAction {
+    fn from(action: Action) -> Self {
+        Self::Released(action)
+    }
+}

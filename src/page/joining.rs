@@ -1,6 +1,11 @@
-//! The commands that bring newcomers into the largest group of a room.
+//! The commands that bring newcomers into a room: into its largest group, onto their introducer's side, and in spite of lost messages.
 
+use crate::command::{Command, Nemesis, NodeRef, Setting};
 use crate::display::snapshot::{NodeView, Snapshot, Status};
+use crate::page::drawing::partition;
+use crate::protocol::{Membership, ProtocolConfig};
+use crate::settings::RETRY_JOIN;
+use crate::simulation::Simulation;
 
 /// A room in several groups with no link between them.
 pub(crate) struct Joining<'a> {
@@ -8,6 +13,7 @@ pub(crate) struct Joining<'a> {
     pub introducer: &'a NodeView,
     /// The nodes that know nobody, and that nobody knows.
     pub newcomers: Vec<&'a NodeView>,
+    config: &'a ProtocolConfig,
 }
 
 impl<'a> Joining<'a> {
@@ -32,6 +38,7 @@ impl<'a> Joining<'a> {
         Some(Self {
             introducer,
             newcomers,
+            config: &snapshot.choice,
         })
     }
 
@@ -40,6 +47,19 @@ impl<'a> Joining<'a> {
         let is_newcomer = self.newcomers.iter().any(|newcomer| newcomer.id == node.id);
         (is_newcomer && node.id != self.introducer.id)
             .then(|| format!("link {} {}", called(node), called(self.introducer)))
+    }
+
+    /// Returns the command that the page offers for a newcomer: a `join` where that gets it in, or else its [link](Self::command).
+    pub(crate) fn offer(&self, node: &NodeView) -> Option<String> {
+        let link = self.command(node)?;
+        let can_join = node.status == Status::Up
+            && self.introducer.status == Status::Up
+            && !is_join_one_way(self.config);
+        Some(if can_join {
+            format!("join {} {}", called(node), called(self.introducer))
+        } else {
+            link
+        })
     }
 }
 
@@ -69,12 +89,100 @@ pub(crate) fn add_node_command(snapshot: &Snapshot) -> String {
 
 /// Returns the command by which the newest node joins the others; `None` unless it knows nobody and another node runs.
 pub(crate) fn join_of_newest(snapshot: &Snapshot) -> Option<String> {
-    let newest = snapshot.nodes.last()?;
-    let joining = Joining::of(snapshot)?;
-    joining.command(newest)?;
+    let joining =
+        Joining::of(snapshot).filter(|joining| joining.introducer.status == Status::Up)?;
+    joining.offer(snapshot.nodes.last()?)
+}
 
-    let introducer = Some(joining.introducer).filter(|node| node.status == Status::Up)?;
-    Some(format!("join {} {}", called(newest), called(introducer)))
+/// Returns whether a newcomer waits for its introducer's answer.
+fn is_join_answered(config: &ProtocolConfig) -> bool {
+    let (_, membership) = config.numbers();
+    Membership::new(membership).join_answer().is_some()
+}
+
+/// Returns whether an introducer never learns of its newcomer.
+fn is_join_one_way(config: &ProtocolConfig) -> bool {
+    let (_, membership) = config.numbers();
+    Membership::new(membership).is_idle(config)
+        && !is_join_answered(config)
+        && !config.knows_everybody()
+}
+
+/// Returns the command that turns `retry-join` on before a visitor's join; `None` for other commands, and once the run has named that
+/// setting.
+pub(crate) fn retry_before(run: &Simulation, command: &Command) -> Option<Command> {
+    let mut given = run.commands().iter();
+    let is_needed = is_join(run, command)
+        && is_join_answered(run.choice())
+        && !given
+            .any(|given| matches!(given.command, Command::Set(Setting::Number(RETRY_JOIN, _))));
+    is_needed.then_some(Command::Set(Setting::Number(RETRY_JOIN, 1)))
+}
+
+/// Returns whether a command lets a node ask an introducer.
+fn is_join(run: &Simulation, command: &Command) -> bool {
+    match command {
+        Command::Join { .. } | Command::New { join: Some(_), .. } => true,
+        Command::NewMany { .. } => !run.members().is_empty(),
+        Command::Nemesis(Nemesis::Every { command, .. }) => is_join(run, command),
+        _ => false,
+    }
+}
+
+/// Returns the lines that add the same nodes as a command, and also put them on their introducer's side of a split, or link it back to
+/// them. `grown` is the room after that command. Returns `None` if the command needs no help.
+pub(crate) fn welcome(grown: &Simulation, command: &Command) -> Option<Vec<String>> {
+    let ids = grown.members().ids();
+    let count = match command {
+        Command::NewMany { count, .. } => *count as usize,
+        _ => 1,
+    };
+    let newcomers = &ids[ids.len() - count..];
+    let first = newcomers[0];
+    let introducer = grown.members().get(first)?.node.introducer()?;
+    let by_name = |id| NodeRef::Name(grown.directory().label(id).to_string());
+
+    let mut lines = vec![command.to_string()];
+    let cuts = &grown.network().links.cuts;
+    if cuts.group(first) != cuts.group(introducer) {
+        let ports: Vec<u16> = ids.iter().map(|id| id.port()).collect::<Option<_>>()?;
+        let sides = ids.iter().map(|id| {
+            cuts.group(if newcomers.contains(id) {
+                introducer
+            } else {
+                *id
+            })
+        });
+        let split = partition(&ports, &Vec::from_iter(sides)).ok()?;
+
+        // A single node asks only after it has changed sides.
+        let new = match command.clone() {
+            Command::New {
+                name, port, book, ..
+            } => Command::New {
+                name,
+                port,
+                book,
+                join: None,
+            },
+            _ if count == 1 => Command::New {
+                name: grown.directory().label(first).to_string(),
+                port: None,
+                book: None,
+                join: None,
+            },
+            many => many,
+        };
+        let join = Command::Join {
+            node: by_name(first),
+            introducer: by_name(introducer),
+        };
+        lines = vec![new.to_string(), split, join.to_string()];
+    }
+    if is_join_one_way(grown.choice()) {
+        lines.push(Command::Link(by_name(first), by_name(introducer)).to_string());
+    }
+    (lines.len() > 1).then_some(lines)
 }
 
 /// Returns what a command calls a node: its name, or its port if the name could be taken for something else.
@@ -121,7 +229,7 @@ mod tests {
             let commands: Vec<String> = snapshot
                 .nodes
                 .iter()
-                .filter_map(|node| joining.command(node))
+                .filter_map(|node| joining.offer(node))
                 .collect();
             assert_eq!(commands.len(), 2, "{membership}");
 

@@ -9,7 +9,7 @@ use crate::display::animation::Animation;
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::history::session::Session;
 use crate::history::timeline::Strip;
-use crate::page::action::{Action, LessonAction, Place, TimeAction};
+use crate::page::action::{PageAction, Place};
 use crate::page::env::{Effect, Env, Stopwatch, Visit};
 use crate::page::mode::Mode;
 use crate::page::route::{Address, Route};
@@ -63,7 +63,7 @@ const FIRST_LANE_SPAN: usize = 2;
 /// Something that has happened to the page.
 #[derive(Debug)]
 pub(crate) enum Event {
-    Act(Action),
+    Act(PageAction),
     /// An animation frame, with its time in milliseconds.
     Frame(f64),
     /// The system's theme or its reduced-motion setting changed, or another tab has stored a win.
@@ -334,18 +334,7 @@ impl Model {
         match event {
             Event::Frame(now_ms) => return self.on_frame(now_ms),
             Event::Settle => return self.settle(),
-            // In a puzzle only its moves change the room.
-            Event::Act(Action::Menu(Some(_))) if self.screens.lesson.puzzle.is_some() => {
-                return false;
-            }
-            Event::Act(Action::Time(TimeAction::Undo)) if self.screens.lesson.puzzle.is_some() => {
-                self.act_on_lesson(&LessonAction::Back);
-            }
-            // The pointer often moves without leaving the thing that it points at, and then nothing changes.
-            Event::Act(Action::Point(pointed)) if pointed == self.selection.pointed => {
-                return false;
-            }
-            Event::Act(action) => self.act(action),
+            Event::Act(action) => return self.take_action(action),
             Event::System => self.apply_display(),
             Event::Read(name, bytes) => self.open_file(&name, &bytes),
             Event::Saved(name, outcome) => self.saved(&name, outcome),

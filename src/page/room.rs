@@ -3,6 +3,7 @@
 pub(crate) mod dragged_seats;
 pub(crate) mod excerpt;
 pub(crate) mod following;
+pub(crate) mod forecast;
 pub(crate) mod implied_links;
 pub(crate) mod membership;
 pub(crate) mod node_form;

@@ -7,8 +7,8 @@ use std::rc::Rc;
 use crate::base::english::{capital, counted, listed};
 use crate::base::text::printable;
 use crate::command::{Command, NodeRef, Target};
-use crate::display::caption::CommandSource;
 use crate::display::caption::suspicion::suspicion;
+use crate::display::caption::{CommandSource, YOU};
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::news::{Audience, News};
 use crate::display::question::QuestionView;
@@ -30,6 +30,7 @@ pub(crate) use teller::Storyteller;
 
 mod activity;
 mod books;
+mod consequence;
 mod dare;
 pub(crate) mod exchange;
 pub(crate) mod favourite;
@@ -167,6 +168,8 @@ pub(crate) struct Situation<'a> {
     pub is_about_everything: bool,
     /// An exercise's own judge rules on the answers, so the story does not.
     pub is_under_judge: bool,
+    /// The editor is in sight, and says itself what a script lacks.
+    pub is_beside_editor: bool,
     pub giver: CommandSource<'a>,
     /// What the scenario asks the user to try, until that is done.
     pub task: Option<&'a Offer>,
@@ -282,6 +285,39 @@ impl<'a> Situation<'a> {
         self.run.commands().get(self.opening..)?.last()
     }
 
+    fn has_visitor_acted(self) -> bool {
+        (self.opening..self.run.commands().len()).any(|index| (self.giver)(index) == YOU)
+    }
+
+    /// Returns the number of nodes that were added last, if all commands since have only brought them into the room.
+    fn newcomer_count(self) -> Option<u32> {
+        let told = self.run.commands().get(self.opening..)?;
+        let instant = told.last()?.moment.at;
+        let of_instant = told
+            .iter()
+            .rev()
+            .take_while(|given| given.moment.at == instant);
+        let mut latest_first = of_instant.map(|given| &given.command).peekable();
+
+        // These are the commands of `joining::welcome`.
+        let newest = self.run.members().ids().last().copied();
+        latest_first.next_if(
+            |command| matches!(command, Command::Link(node, _) if self.run.meant(node) == newest),
+        );
+        if latest_first
+            .next_if(|command| matches!(command, Command::Join { .. }))
+            .is_some()
+        {
+            latest_first.next_if(|command| matches!(command, Command::Set(_)));
+            latest_first.next_if(|command| matches!(command, Command::Partition(_)))?;
+        }
+        match latest_first.next()? {
+            Command::New { .. } => Some(1),
+            Command::NewMany { count, .. } => Some(*count),
+            _ => None,
+        }
+    }
+
     /// Returns the last command as a sentence: "You froze Edsger."
     fn deed(self) -> Option<String> {
         if let Some(label) = self.tried {
@@ -300,10 +336,10 @@ impl<'a> Situation<'a> {
         let is_few = self.run.members().len() <= FULL_CARDS_MAX;
         let newcomer = || self.run.members().ids().last().map(|id| self.name(*id));
         let did = match command {
-            Command::New { .. } | Command::NewMany { count: 1, .. } => {
-                format!("added {}", newcomer()?)
+            _ if self.newcomer_count() == Some(1) => format!("added {}", newcomer()?),
+            _ if let Some(count) = self.newcomer_count() => {
+                format!("added {}", counted(count.into(), "node"))
             }
-            Command::NewMany { count, .. } => format!("added {}", counted((*count).into(), "node")),
             Command::Kill(Target::Node(nodes)) if is_few => several("killed", nodes),
             Command::Freeze(Target::Node(nodes)) if is_few => several("froze", nodes),
             Command::Thaw(Target::Node(nodes)) if is_few => several("thawed", nodes),

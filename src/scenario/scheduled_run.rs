@@ -12,10 +12,12 @@ use crate::command::{Command, Moment, Until};
 use crate::recording::{Recording, TimedCommand};
 use crate::simulation::{Simulation, StopCondition};
 
+pub(crate) use editing::Slot;
 #[cfg(any(test, not(target_arch = "wasm32")))]
 pub(crate) use waiting::Checks;
 pub(crate) use waiting::{causes, gave_up};
 
+mod editing;
 mod finishing;
 mod planning;
 mod running;
@@ -113,6 +115,8 @@ pub struct ScheduledRun {
     retried: Vec<(SimTime, Command)>,
     /// The planned commands that were typed, whose names need not have the right case.
     typed: Vec<(SimTime, Command)>,
+    /// The commands that were given directly, and wait only because the run was [rewound](Self::rewound).
+    direct: Vec<(SimTime, Command)>,
     /// The known end of the run, if what was opened has one.
     goes_to: Option<Moment>,
 }
@@ -160,6 +164,7 @@ impl ScheduledRun {
             refused: Vec::new(),
             retried: Vec::new(),
             typed: Vec::new(),
+            direct: Vec::new(),
             goes_to: None,
         }
     }
@@ -186,6 +191,8 @@ impl ScheduledRun {
     pub fn resumed_with(&self, simulation: Simulation, given: usize, without: usize) -> Self {
         let later = self.planned.iter();
         let later = later.filter(|(place, _)| *place >= given.saturating_add(without));
+        let steps_before = self.steps_before_commands();
+        let steps_of_later = Vec::from_iter(later.clone().map(|(place, _)| steps_before[*place]));
         let mut again: Vec<(usize, TimedCommand)> = later
             .map(|&(place, line)| (line, self.simulation.commands()[place].clone()))
             .collect();
@@ -195,9 +202,14 @@ impl ScheduledRun {
         };
         let (untried, refused): (Vec<_>, Vec<_>) = self.refused.iter().cloned().partition(is_later);
         let mut retried = self.retried.clone();
-        for Refused { given, line, .. } in untried {
-            let is_before = |other: &TimedCommand| in_order(other.moment) <= in_order(given.moment);
-            let place = again.partition_point(|(_, other)| is_before(other));
+        for (
+            inserted,
+            Refused {
+                given, line, steps, ..
+            },
+        ) in untried.into_iter().enumerate()
+        {
+            let place = inserted + steps_of_later.partition_point(|other| *other < steps);
             retried.push((given.moment.at, given.command.clone()));
             again.insert(place, (line, given));
         }
@@ -223,6 +235,7 @@ impl ScheduledRun {
             refused,
             retried,
             typed: self.typed.clone(),
+            direct: self.direct.clone(),
             lines: self.lines,
             steps: self.steps.clone(),
             goal: self.goal,
@@ -372,11 +385,7 @@ impl ScheduledRun {
     #[must_use]
     pub fn recording(&self) -> Recording {
         let mut recording = self.simulation.recording();
-        let steps = Vec::from_iter(
-            (0..)
-                .zip(self.simulation.commands_after())
-                .map(|(index, (events, _))| events + index),
-        );
+        let steps = self.steps_before_commands();
         for refused in self.refused.iter().rev() {
             let index = steps.partition_point(|step| *step < refused.steps);
             let moment = refused.given.moment;
@@ -393,16 +402,19 @@ impl ScheduledRun {
         recording
     }
 
+    /// Returns for each of the run's commands the number of steps that were taken before it.
+    fn steps_before_commands(&self) -> Vec<u64> {
+        let commands = (0..).zip(self.simulation.commands_after());
+        commands
+            .map(|(index, (events, _))| events + index)
+            .collect()
+    }
+
     /// Lets the file go on for longer than it says.
     pub(crate) fn extend(&mut self, until: [Until; 2]) {
         let run = |until| Step::added(ScenarioAction::Run(until));
         self.steps.extend(until.map(run));
     }
-}
-
-/// Returns the sort key of moments: one in the middle of an instant comes before its end.
-fn in_order(moment: Moment) -> (SimTime, u64) {
-    (moment.at, moment.events.unwrap_or(u64::MAX))
 }
 
 /// Returns the error for a failed command; without a line number, the sentence names the command.

@@ -7,6 +7,7 @@ use super::output::{print_notes, say};
 use super::progress::{Progress, WORK_PER_UPDATE};
 use super::puzzle::{PuzzleReport, check_puzzles};
 use crate::analysis::detection::Absences;
+use crate::analysis::diagnosis::joins;
 use crate::analysis::measures::Values;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, seconds};
@@ -169,8 +170,12 @@ pub(super) fn about_caveat(run: &Simulation, first_index: usize) -> Option<Strin
     Some(format!("warning: {caveat}"))
 }
 
-/// Names the nodes that know nobody, and the line that lets them join.
+/// Names the nodes that know nobody or have not got in, and the line that lets them join.
 pub(super) fn about_loners(run: &Simulation) -> Option<String> {
+    if let Some(advice) = joins::advice(run) {
+        return Some(advice);
+    }
+
     // The snapshot of a crowd takes time.
     let mut members = run.members().values();
     if run.choice().knows_everybody() || !members.any(|member| member.node.peers().is_empty()) {

@@ -1,6 +1,6 @@
 //! Turns what blocks the ways to nodes into causes.
 
-use super::{Cause, is_quiet, scripts};
+use super::{Cause, is_quiet, joins, scripts};
 use crate::simulation::{Block, Simulation, Tellers, Ways};
 
 impl Cause {
@@ -48,11 +48,13 @@ pub(super) fn causes(run: &Simulation, tellers: &Tellers, nodes: &[usize]) -> Ve
         }
     }
 
+    let failed_joins = joins::in_the_way(run, &ways, tellers);
     let without_way = |at: usize| {
         let (teller, block) = ways.new_link(tellers, at)?;
         let would_drop = is_acquainted[at] || run.would_lose_link(teller, run.members().ids()[at]);
         match block {
             Some(block) => Cause::of(block),
+            None if let Some(join) = failed_joins[at] => Some(Cause::Unjoined(join)),
             None if would_drop && has_membership_settled(run) => Some(Cause::NoLastingWay(teller)),
             None => Some(Cause::NoWay(teller)),
         }

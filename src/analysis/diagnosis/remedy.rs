@@ -1,11 +1,13 @@
 //! The remedy of a cause: one line of commands.
 
+use super::joins::other_introducer;
 use super::{Barrier, Cause, Finding, Outlook};
+use crate::base::sort;
 use crate::command::{Command, NodeRef, Target};
 use crate::message::{BookId, NodeId};
 use crate::network::{LinkSelector, Loss};
 use crate::protocol::{FULL_MEMBERSHIP_PROTOCOL, Question, REPAIR_PROTOCOL};
-use crate::simulation::{Simulation, Status, Ways};
+use crate::simulation::{PendingJoin, Simulation, Status, Ways};
 
 /// The most nodes for which it is harmless if all begin to gossip.
 const GOSSIPING_MAX: usize = 200;
@@ -21,6 +23,11 @@ pub(crate) enum Remedy {
     Restart(Option<NodeId>),
     Remove(Barrier),
     Link(NodeId, NodeId),
+    /// Lets the first node join through the second.
+    Join(NodeId, NodeId),
+    /// Lets all running nodes join through one of them.
+    JoinAll,
+    RetryJoin,
     RaiseTtl(u8),
     StartGossip,
     MakeHonest(NodeId),
@@ -51,6 +58,7 @@ impl Finding {
             Cause::CutOff(barrier) | Cause::NoReply(barrier) => Some(Remedy::Remove(*barrier)),
             Cause::Unanswered(dead_end) => Some(Remedy::Remove(dead_end.barrier)),
             Cause::NoWay(from) => Some(Remedy::Link(*from, self.nodes[0])),
+            Cause::Unjoined(join) => let_in(run, *join),
             Cause::NoLastingWay(_) => Some(Remedy::RepairAmongAll),
             Cause::TtlRanOut { ttl: Some(ttl), .. } => {
                 let links = Ways::present(run).diameter(run.members().place(self.nodes[0])?);
@@ -97,6 +105,37 @@ impl Finding {
             _ if run.choice().about().name == REPAIR_PROTOCOL => None,
             _ => (self.outlook != Outlook::Open).then_some(Remedy::Repair),
         }
+    }
+}
+
+/// Returns the remedy for a request to join that has had no answer; `None` if the next repeat will do.
+fn let_in(run: &Simulation, join: PendingJoin) -> Option<Remedy> {
+    let PendingJoin {
+        newcomer,
+        introducer,
+    } = join;
+    match run.status_of(introducer) {
+        None | Some(Status::Dead) => Some(Remedy::Join(newcomer, other_introducer(run, join)?)),
+        Some(Status::Frozen) => Some(Remedy::Thaw(Some(introducer))),
+        Some(Status::Up) if let Some(barrier) = run.join_barrier(join) => {
+            Some(Remedy::Remove(barrier))
+        }
+        Some(Status::Up) if run.repeats_joins() => None,
+        Some(Status::Up) if run.settings().gossip().is_none() => {
+            Some(Remedy::Link(introducer, newcomer))
+        }
+        Some(Status::Up) => Some(Remedy::RetryJoin),
+    }
+}
+
+/// Returns the command that lets all running nodes join through the one with the lowest port.
+fn join_all_line(run: &Simulation) -> String {
+    let running = run.ids_where(|member| member.status == Status::Up);
+    let mut ports = Vec::from_iter(running.into_iter().filter_map(NodeId::port));
+    sort::sort(&mut ports);
+    match ports[..] {
+        [first, second, .., last] => format!("join {second}..{last} {first}"),
+        _ => unreachable!("BUG: a cluster of two has formed as soon as each node knows one"),
     }
 }
 
@@ -174,6 +213,9 @@ impl Remedy {
                 LinkSelector::To(to) => format!("loss 0% to {}", name(to)),
             },
             Self::Link(from, to) => format!("link {} {}", name(from), name(to)),
+            Self::Join(node, introducer) => format!("join {} {}", name(node), name(introducer)),
+            Self::JoinAll => join_all_line(run),
+            Self::RetryJoin => "set retry-join on".to_owned(),
             Self::Renew {
                 origin,
                 book,
@@ -208,6 +250,9 @@ impl Remedy {
             Self::Remove(Barrier::Cut) => "repairs it",
             Self::Remove(Barrier::Loss(_)) => "lets them through",
             Self::Link(..) => "makes them peers",
+            Self::Join(..) => "asks a running node",
+            Self::JoinAll => "forms the cluster",
+            Self::RetryJoin => "lets newcomers ask again",
             Self::Renew { times: 1, .. } => "gives it a higher version",
             Self::Renew { .. } => "raises its version by one each time",
             Self::MakeHonest(_) => "ends the lies",

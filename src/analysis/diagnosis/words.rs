@@ -3,8 +3,8 @@
 use super::{Barrier, Cause, DeadEnd, Finding, Forgetting, Imbalance, LostCopy, Outlook, Silence};
 use crate::base::english::{capital, counted, grouped, listed, plural};
 use crate::base::time::{SimTime, tenths};
-use crate::message::NodeId;
-use crate::simulation::{Simulation, Status};
+use crate::message::{Liveness, NodeId};
+use crate::simulation::{PendingJoin, Simulation, Status};
 
 /// The most nodes that are named; more are counted.
 const NAMED_MAX: usize = 3;
@@ -35,6 +35,7 @@ impl Cause {
             Self::Revived(_) => "the deleted book is back",
             Self::NoLastingWay(_) => "the membership protocol keeps no chain of peers",
             Self::NoWay(_) => "no chain of peers leads",
+            Self::Unjoined(_) => "wants to join through",
             Self::TtlRanOut { .. } => "the TTL ran out",
             Self::Lost(_) => "lost",
             Self::LostInterest { .. } => "the tellers lost interest",
@@ -137,9 +138,16 @@ impl<'a> Wording<'a> {
                 "{cause}: {} still had it, and {who} had forgotten the deletion",
                 self.name(*keeper)
             ),
+            Cause::NoWay(from) if self.thinks_dead(*from, nodes) => {
+                format!(
+                    "{cause} from {0} to {who}, whom {0} has declared dead",
+                    self.name(*from)
+                )
+            }
             Cause::NoWay(from) | Cause::NoLastingWay(from) => {
                 format!("{cause} from {} to {who}", self.name(*from))
             }
+            Cause::Unjoined(join) => self.join_sentence(cause, *join),
             Cause::TtlRanOut { ttl: Some(ttl), .. } => {
                 format!(
                     "{cause} after {}, and {who_are} farther away",
@@ -193,6 +201,40 @@ impl<'a> Wording<'a> {
                 tenths(*at)
             ),
         }
+    }
+
+    fn thinks_dead(self, observer: NodeId, nodes: &[NodeId]) -> bool {
+        let view = self
+            .run
+            .members()
+            .get(observer)
+            .and_then(|member| member.node.membership().members());
+        view.is_some_and(|view| nodes.iter().all(|node| view.thinks(*node, Liveness::Dead)))
+    }
+
+    /// Returns the sentence for [`Cause::Unjoined`]. `cause` is its name.
+    fn join_sentence(self, cause: &str, join: PendingJoin) -> String {
+        let run = self.run;
+        let newcomer = self.name(join.newcomer);
+        let introducer = self.name(join.introducer);
+        let fate = match run.status_of(join.introducer) {
+            None => format!("{introducer} has left"),
+            Some(Status::Dead) => format!("{introducer} is dead"),
+            Some(Status::Frozen) => format!("{introducer} is frozen"),
+            Some(Status::Up) if run.join_barrier(join).is_some() => {
+                "messages between them cannot pass".to_owned()
+            }
+            Some(Status::Up) if run.repeats_joins() => {
+                "has had no answer, and asks again in each round".to_owned()
+            }
+            Some(Status::Up) if run.settings().gossip().is_none() => {
+                "has had no answer, and gossip is off".to_owned()
+            }
+            Some(Status::Up) => {
+                "the request or its answer was lost, and retry-join is off".to_owned()
+            }
+        };
+        format!("{newcomer} {cause} {introducer}, but {fate}")
     }
 
     /// Names the nodes that could tell the news, with their state: `ada, who is frozen`.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::layout::PageLayout;
-use crate::app::App;
+use crate::app::Page;
 use crate::components::inspector::context::PageContext;
 use crate::components::room::command_bar::OfferedLine;
 use crate::components::room::node_form::NodeFormContext;
@@ -14,7 +14,7 @@ use crate::display::snapshot::cards::CardViews;
 use crate::page::room::rounds::RoundBars;
 use crate::page::room_context::{RoomContext, TypedTitles};
 
-impl App {
+impl Page {
     /// Wraps the page in a provider for each context, from the innermost to the outermost.
     pub(super) fn provide_contexts(&self, page: Html, layout: &PageLayout<'_>) -> Html {
         let model = &self.model;

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::layout::PageLayout;
-use crate::app::App;
+use crate::app::Page;
 use crate::components::inspector::Inspector;
 use crate::components::inspector::panel::MessageDraft;
 use crate::components::room::command_bar::{CommandBar, Echo};
@@ -12,7 +12,7 @@ use crate::components::time::playback::Transport;
 use crate::page::action::View;
 use crate::page::notices::switched;
 
-impl App {
+impl Page {
     /// The dock. On a phone it stays at the bottom of the screen.
     pub(super) fn view_dock(&self, layout: &PageLayout<'_>, has_strong_caption: bool) -> Html {
         let model = &self.model;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::layout::PageLayout;
-use crate::app::App;
+use crate::app::Page;
 use crate::components::room::caption::{SecondLine, story_caption};
 use crate::components::room::node_menu::NodeMenu;
 use crate::components::room::path::PathCaption;
@@ -43,7 +43,7 @@ impl<'a> Caption<'a> {
     }
 }
 
-impl App {
+impl Page {
     /// The lesson or the room, and a node's menu if one is open.
     pub(super) fn view_main(&self, layout: &PageLayout<'_>, caption: Caption<'_>) -> Html {
         let model = &self.model;
@@ -97,6 +97,7 @@ impl App {
                     <PathCaption
                         {dispatch}
                         step={path.step}
+                        has_stepped_back={path.has_stepped_back(model.session.run())}
                         typed_title={model.stage.typed_titles.first.clone()}
                         {words}
                         {second_line}

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::App;
+use crate::app::Page;
 use crate::components::check::share_check_dialog;
 use crate::components::room::message_panel::MessagePanel;
 use crate::components::room::protocol_dialog::ProtocolDialog;
@@ -13,7 +13,7 @@ use crate::components::widgets::dialogs::display_preferences_dialog;
 use crate::components::widgets::help::{commands_dialog, help_dialog};
 use crate::page::action::{Dialog, Place};
 
-impl App {
+impl Page {
     pub(super) fn view_dialog(&self) -> Html {
         let model = &self.model;
         let dispatch = &self.dispatch;

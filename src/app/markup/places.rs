@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::App;
+use crate::app::Page;
 use crate::components::check::check_page;
 use crate::components::experiments::crowd::crowd_page;
 use crate::components::experiments::overview::Overview;
@@ -20,7 +20,7 @@ use crate::page::lesson::progress;
 use crate::page::route::Route;
 use crate::page::story::path::Step;
 
-impl App {
+impl Page {
     /// The page of a place without the room.
     pub(super) fn view_place(&self, place: Place) -> Html {
         let model = &self.model;
@@ -88,7 +88,7 @@ impl App {
                         { back.label() }
                     </button>
                     <h2>{ page.title }</h2>
-                    if is_on_path { { path_steps(dispatch, Step::Crowd, false) } }
+                    if is_on_path { { path_steps(dispatch, Some(Step::Crowd), false) } }
                 </div>
                 if let Some(why) = model.bar.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
                 if let Some(note) = all.room_note(page) { <p class="note">{ note }</p> }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::App;
+use crate::app::Page;
 use crate::app::marking::MarkingDesk;
 use crate::components::stage::{Scene, stage};
 use crate::components::teaching::homework::{HomeworkPage, homework_toolbar};
@@ -12,7 +12,7 @@ use crate::components::widgets::keys::renewed_with;
 use crate::page::route::Route;
 use crate::teaching::homework::Homework;
 
-impl App {
+impl Page {
     pub(super) fn view_lesson_tools(&self) -> Html {
         let model = &self.model;
         if let Route::Homework(homework, Some(part)) = &model.route {

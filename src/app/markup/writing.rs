@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::app::App;
+use crate::app::Page;
 use crate::components::teaching::writing::bug_hunt::built_in_search_page;
 use crate::components::teaching::writing::case_diagram::CaseDiagram;
 use crate::components::teaching::writing::node::NodePanel;
@@ -13,7 +13,7 @@ use crate::page::writing::Writing;
 use crate::page::writing::memory::Memory;
 use crate::protocol::Dissemination;
 
-impl App {
+impl Page {
     /// The task and the editor.
     pub(super) fn view_writing(&self, writing: &Writing) -> Html {
         let model = &self.model;

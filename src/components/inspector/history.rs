@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::context::PageContext;
 use super::panel::InspectorProps;
 use crate::base::english::{counted, percent};
-use crate::base::time::{SimTime, tenths};
+use crate::base::time::{SimTime, clock_label};
 use crate::components::widgets::controls::{button, paragraph, send_on_click};
 use crate::components::widgets::handlers::{field_value, send_on_submit};
 use crate::components::widgets::keys::{key_of, renewed_with};
@@ -97,7 +97,7 @@ fn session_run_item(dispatch: &Callback<Action>, run: &RunRow, can_delete: bool)
     let progress = if run.live_at == SimTime::ZERO && run.sent == 0 {
         "not started".to_owned()
     } else {
-        let time = tenths(run.live_at);
+        let time = clock_label(run.live_at);
         let coverage = percent(run.coverage);
         format!("up to {time}, {coverage} known, {} sent", run.sent)
     };

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::node_faults::FaultSelects;
 use crate::base::english::counted;
-use crate::base::time::{SimTime, tenths};
+use crate::base::time::{SimTime, clock_label};
 use crate::components::widgets::controls::{folded_section, paragraph, send_on_click};
 use crate::components::widgets::handlers::{
     field_value, send_on_submit, state_setter, store_on_input, target_selected_index,
@@ -104,10 +104,10 @@ fn schedule_item(dispatch: &Callback<Action>, schedule: &ScheduleView) -> Html {
     let command = &schedule.line;
     let next_at = schedule.next_at;
     let state = match schedule.in_force_since {
-        Some(since) => format!("active since {}", tenths(since)),
+        Some(since) => format!("active since {}", clock_label(since)),
         // It has no time, because a book's title triggers it.
         None if next_at == SimTime::MAX => "waits for a node to learn the title".to_owned(),
-        None => format!("next at {}", tenths(next_at)),
+        None => format!("next at {}", clock_label(next_at)),
     };
     let without_effect = match schedule.in_vain {
         0 => String::new(),

@@ -71,9 +71,7 @@ pub(crate) struct RoomCardProps {
     /// It is the full card of a node that also has a tile. The tile has the element id.
     #[prop_or_default]
     pub has_tile: bool,
-    /// The command that gives the node its first peer, if it knows nobody.
-    #[prop_or_default]
-    pub join_command: Option<String>,
+
     #[prop_or_default]
     pub is_in_puzzle: bool,
 }

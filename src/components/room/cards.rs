@@ -25,7 +25,6 @@ use crate::display::snapshot::Snapshot;
 use crate::display::snapshot::cards::{CardView, CardViews, Person};
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
-use crate::page::joining::Joining;
 use crate::page::room_context::RoomContext;
 use scrolling::{
     OutOfSight, use_cards_in_sight, use_keep_pressed_card, use_scroll_to_named,
@@ -370,11 +369,7 @@ impl CardBuilder<'_> {
             None => None,
         };
         let is_in_puzzle = self.context.allowed_actions.is_some();
-        let join_command = if density == Density::Full && node.peer_count() == 0 && !is_in_puzzle {
-            Joining::of(&props.snapshot).and_then(|joining| joining.command(node))
-        } else {
-            None
-        };
+
         html! {
             <RoomCard
                 key={key_of(node.id)}
@@ -394,7 +389,6 @@ impl CardBuilder<'_> {
                 shade={self.context.shade(index)}
                 has_full_card={!has_tile && self.context.full_card_nodes.contains(&node.id)}
                 {has_tile}
-                {join_command}
                 {is_in_puzzle}
             />
         }

@@ -19,7 +19,10 @@ pub(crate) struct FavouriteFieldProps {
     /// Gets the new title, or `None` for a random one.
     pub on_title: Callback<Option<String>>,
     pub on_cancel: Callback<()>,
-    /// What was typed before the field went out of sight. It then comes back without the focus.
+    /// Is called when the focus leaves a field with a new title.
+    #[prop_or_default]
+    pub on_leave: Callback<()>,
+    /// The draft that was typed earlier.
     #[prop_or_default]
     pub typed: Option<String>,
     /// Gets the text after each key, or `None` if that is no new title.
@@ -27,14 +30,14 @@ pub(crate) struct FavouriteFieldProps {
     pub on_type: Callback<Option<String>>,
 }
 
-/// The field. The browser keeps its text, so no update of the room changes it. It stays open without the focus if the text was changed.
+/// The field. The browser keeps its text, so no update of the room changes it.
 #[component]
 pub(crate) fn FavouriteField(props: &FavouriteFieldProps) -> Html {
     let form = use_node_ref();
     let input = use_title_input(props);
 
     let onsubmit = submit_title(props, &input);
-    let onfocusout = cancel_on_focus_out(&form, &input, &props.on_cancel);
+    let onfocusout = close_on_focus_out(&form, &input, props);
     let onkeydown = cancel_on_escape(&props.on_cancel);
     let on_type = props.on_type.reform({
         let input = input.clone();
@@ -96,7 +99,7 @@ impl TitleInput {
     }
 }
 
-/// Returns the input, and fills it once: with the text that was typed earlier, or else with the node's title, which it selects.
+/// Returns the input, and fills it once: with the draft, or else with the node's title, which it selects.
 #[hook]
 fn use_title_input(props: &FavouriteFieldProps) -> TitleInput {
     let element = use_node_ref();
@@ -109,9 +112,9 @@ fn use_title_input(props: &FavouriteFieldProps) -> TitleInput {
                 return;
             };
             input.set_value(earlier.as_deref().unwrap_or(title));
+            // This cannot fail for an input.
+            let _ = input.focus();
             if earlier.is_none() {
-                // This cannot fail for an input.
-                let _ = input.focus();
                 input.select();
             }
         },
@@ -146,15 +149,16 @@ fn submit_title(props: &FavouriteFieldProps, input: &TitleInput) -> Callback<Sub
     })
 }
 
-/// Returns a handler that cancels when the focus leaves the form, unless a new title was typed.
-fn cancel_on_focus_out(
+/// Returns a handler that reports when the focus leaves the form. Without a new title it cancels.
+fn close_on_focus_out(
     form: &NodeRef,
     input: &TitleInput,
-    on_cancel: &Callback<()>,
+    props: &FavouriteFieldProps,
 ) -> Callback<FocusEvent> {
     let form = form.clone();
     let input = input.clone();
-    let on_cancel = on_cancel.clone();
+    let on_cancel = props.on_cancel.clone();
+    let on_leave = props.on_leave.clone();
     Callback::from(move |event: FocusEvent| {
         let next = event
             .related_target()
@@ -162,6 +166,8 @@ fn cancel_on_focus_out(
         let has_left = form.get().is_some_and(|form| !form.contains(next.as_ref()));
         if has_left && input.new_title().is_none() {
             on_cancel.emit(());
+        } else if has_left {
+            on_leave.emit(());
         }
     })
 }

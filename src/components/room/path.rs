@@ -20,7 +20,11 @@ const HEADLINE: &str = "Nobody is in charge. Everyone finds out.";
 const EXPLANATION: &str = "Computers tell their neighbours their favourite books: a gossip protocol. Each card shows what one believes.";
 
 /// The steps, as buttons that begin them.
-pub(crate) fn path_steps(dispatch: &Callback<Action>, current: Step, can_close: bool) -> Html {
+pub(crate) fn path_steps(
+    dispatch: &Callback<Action>,
+    current: Option<Step>,
+    can_close: bool,
+) -> Html {
     let steps = Step::ALL
         .into_iter()
         .zip(1..)
@@ -29,7 +33,7 @@ pub(crate) fn path_steps(dispatch: &Callback<Action>, current: Step, can_close: 
                 <button
                     type="button"
                     class="inline"
-                    aria-current={(step == current).then_some("step")}
+                    aria-current={(Some(step) == current).then_some("step")}
                     onclick={send_on_click(dispatch, step.action())}
                 >
                     { format!("{number} {}", step.label()) }
@@ -59,6 +63,8 @@ pub(crate) fn path_steps(dispatch: &Callback<Action>, current: Step, can_close: 
 pub(crate) struct PathCaptionProps {
     pub dispatch: Callback<Action>,
     pub step: Step,
+    /// The visitor is doing something else, so the step is not marked, and there is nothing to skip.
+    pub has_stepped_back: bool,
     pub words: Words,
     pub story: Story,
     pub second_line: Option<SecondLine>,
@@ -89,7 +95,9 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
         )
     });
     let onward = props.step.next().action();
-    let is_done = props.step == Step::Crowd || offer.is_some_and(|offer| offer.action == onward);
+    let is_done = props.has_stepped_back
+        || props.step == Step::Crowd
+        || offer.is_some_and(|offer| offer.action == onward);
     let offer_class = if props.story.is_offer_early {
         ""
     } else {
@@ -132,14 +140,15 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
     let second_line = match &props.second_line {
         Some(welcome @ SecondLine::WelcomeBack(_)) => Some(welcome),
         // It explains a room that tells of a book.
-        _ => (props.step == Step::Spread && props.story.topic.is_some()).then_some(&explanation),
+        _ => (props.step == Step::Spread && !props.has_stepped_back && props.story.topic.is_some())
+            .then_some(&explanation),
     };
 
     html! {
         <>
             // A phone's header has no room for the name.
             <p class="site-name" translate="no" aria-hidden="true">{ "Watercooler" }</p>
-            { path_steps(dispatch, props.step, true) }
+            { path_steps(dispatch, (!props.has_stepped_back).then_some(props.step), true) }
             { caption_with(dispatch, &props.words, story, second_line, next_steps) }
             <form class="path-field" hidden={question.is_none()} {onsubmit}>
                 <label for="path-title">{ sentence(request) }</label>

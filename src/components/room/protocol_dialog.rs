@@ -21,8 +21,8 @@ use crate::display::highlight::Highlights;
 use crate::page::action::{Action, Place, RoomAction};
 use crate::page::lesson::thumbnail::still;
 use crate::page::room_context::RoomContext;
-use crate::protocol::ProtocolConfig;
-use crate::protocol::guide::{Entry, Purpose, entries};
+use crate::protocol::guide::{Entry, Purpose, entries, running};
+use crate::protocol::{Layer, ProtocolConfig};
 use crate::scenario::showcase::{Showcase, Timing};
 
 /// Properties of [`ProtocolDialog`].
@@ -63,6 +63,7 @@ pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
     });
     html! {
         <ModalDialog {dispatch} class="protocols" title="Protocol">
+            { running_protocols(dispatch, running_config) }
             <div class="protocol-panes">
                 <Toolbar class="protocol-list" label="Protocols">
                     { for Purpose::ALL.map(|purpose| purpose_group(purpose, running_config, &selection)) }
@@ -75,6 +76,44 @@ pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
             </div>
         </ModalDialog>
     }
+}
+
+/// The two protocols that the room runs, each with a button that puts the usual one in its place.
+fn running_protocols(dispatch: &Callback<Action>, config: ProtocolConfig) -> Html {
+    let layers = [
+        (Layer::Dissemination, "For news"),
+        (Layer::Membership, "For peers"),
+    ];
+    let choices = layers.map(|(layer, purpose)| {
+        let title = running(&config, layer).map_or("your script", |entry| entry.guide.title);
+        let usual =
+            running(&ProtocolConfig::default(), layer).expect("the usual protocols are built in");
+        // Some news can travel only on the messages of the protocol that ends.
+        let works =
+            |ended: &ProtocolConfig| ended.conflict().is_none() && !ended.about().rides_along;
+        let ended = Some(usual.applied_to(config))
+            .filter(works)
+            .unwrap_or_default();
+        let onclick = send_all_on_click(
+            dispatch,
+            [
+                Action::Dialog(None),
+                Action::Command(format!("protocol {ended}")),
+            ],
+        );
+        html! {
+            <span>
+                { format!("{purpose}: ") }
+                <strong>{ title }</strong>
+                if !usual.is_in(&config) {
+                    <button type="button" class="inline" {onclick}>
+                        { format!("End it, and use {}", usual.guide.title) }
+                    </button>
+                }
+            </span>
+        }
+    });
+    html! { <p class="running-protocols"><span>{ "Each node runs two protocols." }</span>{ for choices }</p> }
 }
 
 /// The protocols with one purpose, under its heading.
@@ -129,9 +168,10 @@ fn protocol_details(
             if !entry.about.options.is_empty() {
                 { folded_section("Options", html! { <div class="options">{ for options }</div> }) }
             }
-            if let Some(reason) = &conflict {
-                <p class="trouble" role="alert">{ format!("{}.", capital(reason)) }</p>
+            if let Some(kept) = unusual_other(entry, config) {
+                { paragraph("note", format!("In your room it runs together with {}.", kept.guide.title)) }
             }
+            if let Some(reason) = &conflict { <p class="trouble" role="alert">{ format!("{}.", capital(reason)) }</p> }
             if config != running_config && conflict.is_none() {
                 { for room_timing.and_then(|room_timing| timing_warning(dispatch, room_timing, config)) }
             }
@@ -149,6 +189,15 @@ fn protocol_details(
             </p>
         </section>
     }
+}
+
+/// Returns the other protocol of a configuration, unless that is the usual one.
+fn unusual_other(entry: Entry, config: ProtocolConfig) -> Option<Entry> {
+    entries().find(|other| {
+        other.layer != entry.layer
+            && other.is_in(&config)
+            && !other.is_in(&ProtocolConfig::default())
+    })
 }
 
 /// The reason why the room's timing does not suit a protocol, with a button that changes both; `None` if it suits.

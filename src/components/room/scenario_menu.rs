@@ -78,7 +78,6 @@ pub(crate) fn ScenarioMenu(props: &ScenarioMenuProps) -> Html {
                         { icon(lucide::DICES) }
                     </button>
                 </form>
-                if props.scenario_index.is_some() { { button(dispatch, "", "Start afresh", Action::Reset) } }
                 { button(dispatch, "", "Open a file…", Action::AskForFile) }
             </div>
         </Popover>

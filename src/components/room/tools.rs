@@ -15,7 +15,7 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::snapshot::{Fault, Snapshot, Status};
-use crate::page::action::{Action, Dialog, RoomAction, View};
+use crate::page::action::{Action, Dialog, PageAction, RoomAction, View};
 use crate::page::joining::add_node_command;
 use crate::protocol::ProtocolConfig;
 
@@ -105,6 +105,9 @@ pub(crate) struct RoomToolbarProps {
     pub(crate) last_room_view: View,
     /// There is a second run, or Compare is open.
     pub(crate) can_compare: bool,
+    /// Takes the action of *Start afresh*; `None` until the visitor has changed the room.
+    #[prop_or_default]
+    pub(crate) on_start_afresh: Option<Callback<PageAction>>,
     /// Whether the inspector is open; `None` if something else has its place.
     pub(crate) is_inspector_open: Option<bool>,
 }
@@ -213,6 +216,18 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
                     run_title={&props.run_title}
                     seed={&props.seed}
                 />
+                if let Some(act) = &props.on_start_afresh {
+                    <button
+                        type="button"
+                        class="start-afresh"
+                        aria-label="Start afresh"
+                        title="Start afresh, without your changes. Undo brings them back"
+                        onclick={act.reform(|_| PageAction::StartAfresh)}
+                    >
+                        { icon(lucide::ROTATE_CCW) }
+                        <span>{ "Start afresh" }</span>
+                    </button>
+                }
                 <button
                     type="button"
                     class="protocol off-narrow"

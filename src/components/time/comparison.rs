@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::race::{self, RaceChart};
 use crate::analysis::measures::Values;
 use crate::base::english::grouped;
-use crate::base::time::tenths;
+use crate::base::time::clock_label;
 use crate::components::charts::measure_table::measure_table;
 use crate::components::inspector::history::{RunsMenu, VARIATIONS, variation_buttons};
 use crate::components::room::picture::{PictureFrame, PictureProps};
@@ -193,7 +193,7 @@ fn differences(
             <div class="compare-words" role="group" aria-label="What differs">
                 { for sentences }
                 if let Some(time) = comparison.parted_at {
-                    { button(dispatch, "small", format!("Go to {}", tenths(time)), Action::Time(TimeAction::Seek(time))) }
+                    { button(dispatch, "small", format!("Go to {}", clock_label(time)), Action::Time(TimeAction::Seek(time))) }
                 }
                 if !playground.is_under_judge && (!has_detector || race.is_some()) {
                     <details class="chart-more">

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::timeline::Timeline;
-use crate::base::time::{SimTime, tenths};
+use crate::base::time::{SimTime, clock_label};
 use crate::components::question::QuestionMeterOrChildren;
 use crate::components::room::meter::{MessageMeter, SpreadMeter};
 use crate::components::widgets::controls::send_on_click;
@@ -255,7 +255,7 @@ fn clock(props: &TransportProps, step_unit: StepUnit) -> Html {
     let hidden_unless = |is_useful: bool| (!is_useful).then_some("unseen");
     html! {
         <div class="clock" aria-label="Clock" role="group">
-            <span class="time" title={seconds(now)}>{ tenths(now) }</span>
+            <span class="time" title={seconds(now)}>{ clock_label(now) }</span>
             <div class="which">
                 if let Some(actual_speed) = &props.keeping {
                     <span title="This machine is too slow for the chosen speed">

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::base::time::{SimTime, tenths};
+use crate::base::time::{SimTime, clock_label};
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::target_value;
 use crate::components::widgets::keys::key_of;
@@ -71,11 +71,11 @@ pub fn Timeline(props: &TimelineProps) -> Html {
             },
         );
     let spoken_time = if strip.is_live && end > now {
-        format!("{} of {}, live", tenths(now), tenths(end))
+        format!("{} of {}, live", clock_label(now), clock_label(end))
     } else if strip.is_live {
-        format!("{}, live", tenths(now))
+        format!("{}, live", clock_label(now))
     } else {
-        format!("{} of {}", tenths(now), tenths(end))
+        format!("{} of {}", clock_label(now), clock_label(end))
     };
     html! {
         <div class="timeline">

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::base::names::SHELF;
-use crate::display::people::proper_names;
+use crate::display::people::{ProperName, proper_names};
 use crate::display::snapshot::Snapshot;
 
 /// The most nodes whose names and books are looked for.
@@ -43,8 +43,12 @@ fn Sentence(props: &SentenceProps) -> Html {
 
         let mut parts = Vec::new();
         let mut end = 0;
-        for range in proper_names(text, &names, titles) {
-            parts.push(html! { <>{ &text[end..range.start] }<span translate="no">{ &text[range.clone()] }</span></> });
+        for ProperName { range, is_title } in proper_names(text, &names, titles) {
+            // In a <bdi>, a right-to-left title does not take the sentence's punctuation with it.
+            let class = is_title.then_some("book-title");
+            parts.push(html! {
+                <>{ &text[end..range.start] }<bdi {class} translate="no">{ &text[range.clone()] }</bdi></>
+            });
             end = range.end;
         }
         html! { <>{ for parts }{ &text[end..] }</> }

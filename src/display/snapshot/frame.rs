@@ -45,6 +45,26 @@ pub struct Frame {
     pub dots: Vec<Dot>,
 }
 
+impl Frame {
+    /// Keeps the messages on cut links away from their receivers. The network ends those that a cut has overtaken only when they are due.
+    pub(crate) fn stop_at_cuts(&mut self, run: &Simulation) {
+        /// The farthest that a message gets which is sent into a cut.
+        const PROGRESS_MAX: f64 = 0.75;
+
+        let links = &run.network().links;
+        if links.is_whole() {
+            return;
+        }
+        let ids = run.members().ids();
+        for dot in &mut self.dots {
+            let waits_at_port = dot.progress >= 1.0 && !dot.is_lost;
+            if !waits_at_port && links.is_cut(ids[dot.from], ids[dot.to]) {
+                dot.progress = dot.progress.min(PROGRESS_MAX);
+            }
+        }
+    }
+}
+
 /// Selects messages when there are too many. When their number grows, some disappear, but none that was hidden appears.
 struct FrameShare(u64);
 

@@ -5,8 +5,7 @@ use std::rc::Rc;
 use super::checkpoints::Checkpoint;
 use super::marks::{MarkKind, kind_of};
 use super::{
-    Checkpoints, Fork, History, Occasion, RUNS_MAX, RestartCommands, Run, RunId, SeekPlan,
-    SeekStep, Varied, run_name,
+    Checkpoints, Fork, History, RUNS_MAX, RestartCommands, Run, RunId, SeekPlan, SeekStep, Varied,
 };
 use crate::base::time::SimTime;
 use crate::command::{Command, Moment};
@@ -39,7 +38,6 @@ impl History {
                 return Err(why);
             }
             name = Some(self.branch(command.to_string()));
-            self.current_mut().occasion = Occasion::CommandInPast;
         }
         let live = &mut self.current_mut().live;
         live.simulation.begin(command)?;
@@ -288,7 +286,7 @@ impl History {
         (at, steps): (SimTime, u64),
     ) -> String {
         self.drop_oldest_run();
-        let name = run_name(self.made);
+        let name = self.next_name();
         let id = RunId(self.made);
         self.made += 1;
         // A fork from before the restart commands does not have them.
@@ -309,7 +307,8 @@ impl History {
             plans: self.current().plans.clone(),
             varied: varied.unwrap_or_default(),
             is_own: self.current().is_own,
-            occasion: Occasion::Variation,
+            edits: self.current().edits.clone(),
+            undone_edits: Vec::new(),
             live,
         };
         self.runs.push(run);
@@ -320,7 +319,7 @@ impl History {
     }
 
     /// Returns the current run's checkpoints from before a fork, which the new run shares.
-    fn checkpoints_up_to(&self, steps: u64) -> Checkpoints {
+    pub(super) fn checkpoints_up_to(&self, steps: u64) -> Checkpoints {
         let theirs = &self.current().checkpoints;
         let is_shared = |kept: &&Checkpoint| kept.copy.steps() <= steps;
         let copies: Vec<Checkpoint> = theirs.copies.iter().filter(is_shared).cloned().collect();
@@ -335,7 +334,7 @@ impl History {
     }
 
     /// Drops the oldest run without forks if the limit is reached.
-    fn drop_oldest_run(&mut self) {
+    pub(super) fn drop_oldest_run(&mut self) {
         if self.runs.len() < RUNS_MAX {
             return;
         }

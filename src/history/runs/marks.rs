@@ -1,6 +1,6 @@
 //! Marks on the timeline: commands given and planned, forks, bookmarks and violations.
 
-use super::{History, Occasion, Run};
+use super::History;
 use crate::base::time::SimTime;
 use crate::command::Command;
 
@@ -49,15 +49,6 @@ impl History {
     /// combined.
     #[must_use]
     pub fn marks(&self) -> Vec<Mark> {
-        self.marks_with_forks(|_| true)
-    }
-
-    /// Returns the marks without the forks that Undo has made: to a visitor those are the same run.
-    pub(crate) fn marks_without_undos(&self) -> Vec<Mark> {
-        self.marks_with_forks(|run| run.occasion != Occasion::Undo)
-    }
-
-    fn marks_with_forks(&self, is_marked: fn(&Run) -> bool) -> Vec<Mark> {
         let run = self.current();
         let live = run.live();
         let mut marks: Vec<Mark> = Vec::new();
@@ -108,7 +99,7 @@ impl History {
         for (at, word) in &run.bookmarks {
             insert(*at, MarkKind::Bookmark, word.clone());
         }
-        for other in self.runs.iter().filter(|other| is_marked(other)) {
+        for other in &self.runs {
             if let Some(fork) = other.fork.as_ref().filter(|fork| fork.parent == run.id) {
                 let what = format!("run {} branched off: {}", other.name, fork.why);
                 insert(fork.at, MarkKind::Fork, what);

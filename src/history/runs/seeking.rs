@@ -65,7 +65,7 @@ impl History {
     /// Returns the name that the next run will get.
     #[must_use]
     pub fn next_name(&self) -> String {
-        run_name(self.made)
+        run_name(self.made - self.unnamed)
     }
 
     /// Returns the instant that is being sought, if it is known.
@@ -73,7 +73,7 @@ impl History {
     pub fn destination(&self) -> Option<SimTime> {
         let mut latest_first = self.seek_plan.pending.iter().rev();
         latest_first.find_map(|step| match step {
-            SeekStep::Until(instant) => Some(*instant),
+            SeekStep::Until(instant) | SeekStep::Back(instant) => Some(*instant),
             SeekStep::Steps(_) | SeekStep::Without(..) | SeekStep::ClearRedo => None,
         })
     }
@@ -115,6 +115,11 @@ impl History {
                 Ok(stop != StopReason::Work)
             }
             SeekStep::Until(instant) => Ok(self.follow_to(*instant, work_max, &|_| false)),
+            SeekStep::Back(instant) => {
+                // This replaces the plan.
+                self.begin_seek(*instant);
+                Ok(!self.is_seeking())
+            }
             SeekStep::Without(command, count) => {
                 self.seek_plan.left = Some(self.current);
                 self.undone.push(self.current);

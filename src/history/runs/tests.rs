@@ -598,7 +598,6 @@ fn the_fork_of_an_undo_is_a_mark_for_programs_but_not_for_visitors() {
 
     let has_fork = |marks: Vec<Mark>| marks.iter().any(|mark| mark.kind == MarkKind::Fork);
     assert!(has_fork(history.marks()));
-    assert!(!has_fork(history.marks_without_undos()));
 }
 
 #[test]

@@ -1,12 +1,12 @@
-//! Undo and redo.
+//! The library's undo and redo, which go by simulated time and keep each run that they leave. The page uses `edits.rs`.
 
-use super::{History, Occasion, SeekStep};
+use super::{History, SeekStep};
 use crate::base::time::SimTime;
 use crate::recording::TimedCommand;
 use crate::scenario::scheduled_run::ScheduledRun;
 
 /// Returns the words for commands that are undone together.
-fn undone_in_words(first: String, count: usize) -> String {
+pub(super) fn undone_in_words(first: String, count: usize) -> String {
     match count {
         1 => first,
         _ => format!("{count} commands, starting with {first}"),
@@ -85,49 +85,7 @@ impl History {
         bookmarks.retain(|(at, _)| *at <= end);
         self.add(live, format!("without {undone}"), place);
 
-        let run = self.current_mut();
-        run.occasion = Occasion::Undo;
-        run.bookmarks = bookmarks;
-    }
-
-    /// Starts to undo the `count` commands with which the user has forked the current run, if it has had no others: goes back to the run
-    /// that was left, which still has its later time. Returns them in words.
-    pub(crate) fn begin_undo_of_fork(&mut self, count: usize) -> Option<String> {
-        // The runs that later undos have made are the same run to the user.
-        let run = self.current();
-        let forked = self.ancestry().find(|it| it.occasion != Occasion::Undo)?;
-        let fork = forked
-            .fork
-            .as_ref()
-            .filter(|fork| self.run(fork.parent).is_some())?;
-        let since_fork = run.own_commands().filter(|(steps, _)| *steps >= fork.steps);
-        let has_planned = run.last_plan().is_some_and(|(steps, _)| steps > fork.steps);
-        let has_older_undo = self
-            .ancestry()
-            .take_while(|it| it.id != forked.id)
-            .any(|it| {
-                it.fork
-                    .as_ref()
-                    .is_some_and(|undo| undo.steps <= fork.steps)
-            });
-        if forked.occasion != Occasion::CommandInPast
-            || since_fork.count() != count
-            || has_planned
-            || has_older_undo
-            || self.simulation().steps() <= fork.steps
-        {
-            return None;
-        }
-
-        let why = undone_in_words(fork.why.clone(), count);
-        let parent = fork.parent;
-        let now = self.simulation().now();
-        self.undone.push(self.current);
-        self.begin_switch(parent);
-        if now > self.live_at() {
-            self.seek_plan.pending.push_back(SeekStep::Until(now));
-        }
-        Some(why)
+        self.current_mut().bookmarks = bookmarks;
     }
 
     /// Undoes the user's last command: a new run goes as far without it. Returns the command in words.

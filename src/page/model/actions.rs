@@ -2,7 +2,7 @@
 
 use super::Model;
 use super::echo::Echo;
-use super::state::{LOG_ROWS, LOG_ROWS_MAX};
+use super::state::{Author, LOG_ROWS, LOG_ROWS_MAX};
 use crate::base::rng::Seed;
 use crate::base::text::printable;
 use crate::base::time::SimTime;
@@ -14,15 +14,40 @@ use crate::display::matrix::{RowOrder, Topic};
 use crate::history::runs::RunId;
 use crate::message::NodeId;
 use crate::page::action::{
-    Action, BarAction, Dialog, DraftAction, LogAction, MenuAt, MessageAction, RunAction, Tab,
-    TimeAction, Travel, View,
+    Action, BarAction, Dialog, DraftAction, LessonAction, LogAction, MenuAt, MessageAction,
+    PageAction, RunAction, Tab, TimeAction, Travel, View,
 };
 use crate::page::drawing::halves;
 use crate::page::env::Effect;
 use crate::page::notices::Words;
 
 impl Model {
-    /// Passes a user's action to the method or the screen that carries it out.
+    /// Carries out an action of the page. Returns whether that may have changed anything.
+    pub(super) fn take_action(&mut self, action: PageAction) -> bool {
+        let is_in_puzzle = self.screens.lesson.puzzle.is_some();
+        match action {
+            // In a puzzle only its moves change the room.
+            PageAction::Released(Action::Menu(Some(_))) if is_in_puzzle => return false,
+            PageAction::Released(Action::Time(TimeAction::Undo)) if is_in_puzzle => {
+                self.act_on_lesson(&LessonAction::Back)
+            }
+            PageAction::Released(Action::Time(TimeAction::Undo)) => {
+                // The commands that still wait for a `run` belong to the action that is taken back.
+                self.bar.queue.clear();
+                self.act_on_time(TimeAction::Undo);
+            }
+            // The pointer often moves without leaving the thing that it points at.
+            PageAction::Released(Action::Point(pointed)) if pointed == self.selection.pointed => {
+                return false;
+            }
+            PageAction::Released(action) => self.act(action),
+            PageAction::StartAfresh => self.start_afresh(),
+            PageAction::FrameCommands(text) => self.enter(&text, &text, Author::Program),
+        }
+        true
+    }
+
+    /// Passes a released action to the method or the screen that carries it out.
     pub(super) fn act(&mut self, action: Action) {
         match action {
             Action::Command(line) => self.press(&line),

@@ -4,26 +4,29 @@ use std::rc::Rc;
 
 use super::Model;
 use super::echo::Echo;
-use super::state::{Batch, Revision};
+use super::state::{Author, Input, Revision};
 use crate::base::english::plural;
 use crate::base::text::printable;
-use crate::base::time::{SimTime, tenths};
+use crate::base::time::clock_label;
 use crate::command::{
     Command, Completion, Moment, NodeRef, ParseError, Parsed, SplitTitle, Statement, Target, Until,
     UsualLine, complete, parse, split_titles, statements,
 };
 use crate::display::geometry::FULL_CARDS_MAX;
+use crate::display::people::shortened;
 use crate::display::snapshot;
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::{Action, Dialog};
 use crate::page::env::Effect;
-use crate::page::joining::{called, introducer, join_of_newest};
+use crate::page::joining::{called, introducer, join_of_newest, retry_before};
 use crate::page::keys::TimeWord;
 use crate::page::room_context::NamedCard;
-use crate::page::story::rehearsal::ttl_after_growing;
+use crate::page::story::rehearsal::{Growth, growth};
 
 /// The most lines in the command bar's history.
 const HISTORY_MAX: usize = 200;
+/// The most characters of an action's name.
+const LABEL_CHARS_MAX: usize = 80;
 
 /// Returns the first title of a text that `;` cuts.
 fn title_split_by_semicolon(text: &str) -> Option<SplitTitle> {
@@ -89,27 +92,69 @@ impl Model {
         (*revision == self.revision()).then_some(line)
     }
 
-    /// Gives the commands of a button. If one adds nodes that a flood would not reach, the TTL is raised with it.
+    /// Gives the commands of a button. If it adds nodes, it also gives what they need to hear and to be heard.
     pub(super) fn press(&mut self, line: &str) {
         if statements(line).nth(1).is_some() {
             self.apply_all(line);
             return;
         }
-        let Some(ttl) = ttl_after_growing(self.session.run(), line) else {
+        let Some(Growth { lines, ttl }) = growth(self.session.run(), line) else {
             self.apply(&format!("watercooler {line}"));
             return;
         };
 
         let old_ttl = self.session.run().settings().ttl();
-        self.apply_all(&format!("watercooler set ttl {ttl}; watercooler {line}"));
-        self.add_to_echo(&format!("with set ttl {ttl}"));
-        self.texts.notes.push(format!(
-            "a TTL of {old_ttl} would not reach everyone, so it is now {ttl}"
-        ));
+        let all = ttl
+            .map(|ttl| format!("set ttl {ttl}"))
+            .into_iter()
+            .chain(lines.clone());
+        let text = Vec::from_iter(all.map(|line| format!("watercooler {line}"))).join("; ");
+        self.enter(&text, line, Author::Visitor);
+
+        if let [earlier @ .., _] = &lines[..]
+            && !earlier.is_empty()
+        {
+            self.add_to_echo(&format!("after {}", earlier.join("; ")));
+        }
+        if let Some(ttl) = ttl {
+            self.add_to_echo(&format!("with set ttl {ttl}"));
+            self.texts.notes.push(format!(
+                "a TTL of {old_ttl} would not reach everyone, so it is now {ttl}"
+            ));
+        }
     }
 
-    /// Gives several commands in order; those after a `run` wait until it is over.
+    /// Gives the visitor's commands in order; those after a `run` wait until it is over.
     pub(super) fn apply_all(&mut self, text: &str) {
+        self.enter(text, text, Author::Visitor);
+    }
+
+    /// Gives a single line of the visitor's, which may have semicolons in it.
+    pub(super) fn apply(&mut self, line: &str) {
+        self.begin_input(line, Author::Visitor);
+        self.apply_line(line);
+    }
+
+    /// Lets the commands from now on belong to a new action, which is named after what its author meant.
+    fn begin_input(&mut self, meant: &str, author: Author) {
+        let lines = meant
+            .lines()
+            .map(|line| line.trim().trim_start_matches("watercooler "));
+        let label = shortened(
+            &printable(&Vec::from_iter(lines).join("; ")),
+            LABEL_CHARS_MAX,
+        );
+        self.bar.input = Input {
+            label,
+            author,
+            is_listed: false,
+        };
+    }
+
+    /// Gives the commands of a text as one action, which *Undo* calls by what was `meant`.
+    pub(super) fn enter(&mut self, text: &str, meant: &str, author: Author) {
+        self.begin_input(meant, author);
+
         // A semicolon may belong to a book's title that has no quotation marks. If the words after it are no command, the line is
         // refused. Otherwise the commands are given, with a note.
         let split_title = title_split_by_semicolon(text);
@@ -129,15 +174,9 @@ impl Model {
             .map(|piece| piece.text.trim().to_owned())
             .filter(|line| !line.is_empty() && !line.starts_with('#'))
             .collect();
-        // New input ends the batch of commands that were entered together. A word such as `undo` keeps the batch, which it needs.
-        if TimeWord::of(text).is_none() {
-            self.bar.together = None;
-        }
-        match self.bar.queue.pop_front() {
-            Some(first) if self.bar.queue.is_empty() => self.apply(&first),
-            Some(first) => self.apply_one_of_many(&first),
-            None => self.apply(text),
-        }
+        let first = self.bar.queue.pop_front();
+        self.apply_line(first.as_deref().unwrap_or(text));
+        self.drop_queue_if_refused();
         self.apply_next();
         self.texts
             .notes
@@ -149,7 +188,8 @@ impl Model {
         while !self.session.is_seeking()
             && let Some(line) = self.bar.queue.pop_front()
         {
-            self.apply_one_of_many(&line);
+            self.apply_line(&line);
+            self.drop_queue_if_refused();
         }
     }
 
@@ -159,23 +199,6 @@ impl Model {
             run: self.session.history.current().id,
             commands: self.session.run().commands().len(),
         }
-    }
-
-    /// Gives one of several lines that were entered together, and counts its commands into the batch that Undo takes back. If the line
-    /// is refused, the waiting ones are dropped.
-    fn apply_one_of_many(&mut self, line: &str) {
-        let commands_before = self.session.run().commands().len();
-        let batch_so_far = self
-            .bar
-            .together
-            .filter(|batch| batch.until.commands == commands_before);
-        self.apply(line);
-
-        let until = self.revision();
-        let added = until.commands.saturating_sub(commands_before);
-        let count = batch_so_far.map_or(0, |batch| batch.count) + added;
-        self.bar.together = Some(Batch { until, count });
-        self.drop_queue_if_refused();
     }
 
     /// Drops the waiting commands if the last line was refused, and adds their number to the refusal.
@@ -192,7 +215,7 @@ impl Model {
     }
 
     /// Gives a line of the command language, and shows its outcome. A word such as `undo` acts on the run's time instead.
-    pub(super) fn apply(&mut self, line: &str) {
+    fn apply_line(&mut self, line: &str) {
         self.add_to_bar_history(line);
         if let Some(word) = TimeWord::of(line) {
             self.bar.echo = Echo::Idle;
@@ -285,25 +308,64 @@ impl Model {
 
     /// Gives a command to the session at the current position. Returns a description of its effect, or the reason for its refusal.
     fn give_command_now(&mut self, command: &Command) -> Result<String, String> {
-        let given_at = self.session.run().now();
         let node_count = self.session.run().members().len();
 
-        // A command that is given in the past forks a new run.
-        let fork_name = self.session.apply(command)?;
+        let remarks = self.give(command, None)?;
         // A long command, such as `new 5000`, gets one short time slice now. Later frames finish it.
         if self.session.run().is_amid_command() {
             self.advance_briefly()?;
         }
 
         self.bring_card_into_view(command, node_count);
-        Ok(with_new_run(describe_effect(command), fork_name, given_at))
+        Ok(describe_effect(command) + &remarks)
+    }
+
+    /// Gives or plans a command, after the one that the page adds to a visitor's first join. Returns what else the command bar has to
+    /// say, as clauses that each begin with a semicolon.
+    fn give(&mut self, command: &Command, moment: Option<Moment>) -> Result<String, String> {
+        let run = self.session.run();
+        let given_at = clock_label(run.now());
+        let is_task = self
+            .showcase()
+            .is_some_and(|showcase| showcase.task().contains(command));
+        let is_free_play =
+            self.bar.input.author == Author::Visitor && !self.route.has_lesson() && !is_task;
+        // A refused command must change nothing.
+        let is_accepted = || {
+            moment.map_or_else(
+                || run.why_not(command).is_none(),
+                |moment| moment.at >= run.now(),
+            )
+        };
+        let retry = retry_before(run, command).filter(|_| is_free_play && is_accepted());
+
+        let mut remarks = retry
+            .as_ref()
+            .map(|retry| format!("; with {retry}"))
+            .unwrap_or_default();
+        for command in retry.iter().chain([command]) {
+            let edit = self
+                .session
+                .history
+                .edit_for(&self.bar.input.label, command, moment);
+            let fork_name = match moment {
+                None => self.session.apply(command)?,
+                Some(moment) => self.session.schedule(moment, command.clone())?,
+            };
+            let is_same_action = std::mem::replace(&mut self.bar.input.is_listed, true);
+            self.session.history.note_edit(edit, is_same_action);
+
+            if let Some(name) = fork_name {
+                remarks +=
+                    &format!("; this starts run {name} at {given_at}, and the old run is kept");
+            }
+        }
+        Ok(remarks)
     }
 
     /// Plans a command for a moment of the run. Returns a description of its effect, or the reason for its refusal.
     fn plan_command(&mut self, moment: Moment, command: &Command) -> Result<String, String> {
-        let given_at = self.session.run().now();
-
-        let new_run = self.session.schedule(moment, command.clone())?;
+        let remarks = self.give(command, Some(moment))?;
         // A command for the present instant is given at once.
         self.advance_briefly()?;
 
@@ -312,7 +374,7 @@ impl Model {
         } else {
             describe_effect(command)
         };
-        Ok(with_new_run(meaning, new_run, given_at))
+        Ok(meaning + &remarks)
     }
 
     /// Brings the card into view that a command is about: that of its first new node, or of the first that it names. The room had
@@ -471,15 +533,6 @@ impl Model {
 fn verb_of(line: &str) -> String {
     let line = line.trim_start_matches("watercooler ");
     line.split(' ').next().unwrap_or_default().to_lowercase()
-}
-
-/// Adds to the description of a command that it starts a new run, if it does. A command that is given in the past starts one.
-fn with_new_run(meaning: String, new_run: Option<String>, given_at: SimTime) -> String {
-    let Some(name) = new_run else {
-        return meaning;
-    };
-    let at = tenths(given_at);
-    format!("{meaning}; this starts run {name} at {at}, and the old run is kept")
 }
 
 /// Returns an error that concerns the whole line.

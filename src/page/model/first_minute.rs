@@ -100,6 +100,10 @@ impl Model {
         };
         let commands = path.act(action, self.session.run());
         let lines = commands.join("; ");
+        let meant = match &commands[..] {
+            [only] => only.clone(),
+            _ => format!("“{}”", path.step.label()),
+        };
 
         if *action == PathAction::Step(Step::Crowd as usize) {
             let title = path.title().to_owned();
@@ -112,7 +116,7 @@ impl Model {
         self.story.teller.tracker.stop();
         let before = self.session.run().commands().len();
         if !lines.is_empty() {
-            self.try_line(&lines);
+            self.try_line_as(&lines, &meant);
         }
         if self.bar.echo.refused().is_none() && commands.len() > 1 {
             self.bar.echo = Echo::Done(echo_of(&commands).into());

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::Model;
-use super::state::ParkedRun;
+use super::state::{Author, ParkedRun};
 use crate::base::text::printable;
 use crate::command::statements;
 use crate::display::highlight::Highlights;
@@ -154,7 +154,7 @@ impl Model {
                     let lines = statements(&commands).map(|piece| piece.text.trim().to_owned());
                     self.bar.queue.extend(lines);
                 }
-                Cue::Give(commands) => self.apply_all(&commands),
+                Cue::Give(commands) => self.enter(&commands, &commands, Author::Program),
                 Cue::PlayTo(at) => self.screens.lesson.plays_to = Some(at),
                 Cue::Leave => {
                     if self.screens.lesson.puzzle.is_none() {

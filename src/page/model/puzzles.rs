@@ -218,6 +218,9 @@ impl Model {
             SHARE_SOLUTION
         } else if self.route.has_lesson() {
             Dialog::Code
+        } else if self.place().has_room() && !self.is_only_greeting() {
+            // Otherwise the link would open before all that the visitor has built.
+            Dialog::Share(Extent::Moment)
         } else {
             Dialog::Share(Extent::default())
         }

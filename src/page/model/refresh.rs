@@ -83,14 +83,10 @@ impl Model {
     /// Updates the timeline's strip, with its marks and the name of the run.
     fn refresh_strip(&mut self) {
         let history = &self.session.history;
-        let mut strip = timeline::strip_with_marks(history, history.marks_without_undos());
+        let mut strip = timeline::strip_without_points(history);
         strip.before = self.stored_runs.before().map(str::to_owned);
-
-        // Undo makes a new run too, but the user need not know that.
-        let is_by_undo_alone = history.current().fork.is_some() && !history.is_on_chosen_fork();
-        if is_by_undo_alone && self.stage.view != View::Compare {
-            strip.run.clear();
-        }
+        strip.can_undo = history.next_to_undo().is_some();
+        strip.can_redo = history.can_redo_edit();
         keep_if_equal(&mut self.strip, strip);
     }
 
@@ -373,7 +369,9 @@ impl Model {
             self.animation.show(frame);
         } else if matches!(self.stage.view, View::Both | View::Picture | View::Compare) {
             self.refresh_message_titles(run);
-            self.animation.show(self.frame_of(run));
+            let mut frame = self.frame_of(run);
+            frame.stop_at_cuts(run);
+            self.animation.show(frame);
         } else {
             // In views without a picture only the clock moves.
             self.animation.show(Frame {

@@ -7,7 +7,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::Model;
-use super::state::{Batch, Revision, StoredAt};
+use super::state::StoredAt;
+use crate::history::runs::Edit;
 use crate::page::action::{Place, View};
 use crate::page::room::following::Choice;
 use crate::page::story::path::Path;
@@ -16,9 +17,9 @@ use crate::scenario::storage::backend::Storage;
 
 /// The key in the tab's storage, with the version of the format.
 const KEY: &str = "watercooler.run-notes.1";
-/// The most notes, and the most bytes of their links. The latest note is always kept.
+/// The most notes, and the most bytes of them all. The latest note is always kept.
 const NOTES_MAX: usize = 30;
-const LINK_BYTES_MAX: usize = 500_000;
+const BYTES_MAX: usize = 1_500_000;
 
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub(super) struct RunNote {
@@ -33,7 +34,12 @@ pub(super) struct RunNote {
     pub stored_at: Option<StoredAt>,
     /// The number of commands that have set the room up. *Undo* takes only later ones back.
     pub set_up: usize,
-    /// The number of commands up to the end of those that were last entered together, and the number of those.
+    /// The visitor's latest actions, for *Undo*.
+    #[serde(default)]
+    edits: Vec<Edit>,
+    /// What notes up to 1.3.0 have instead: the number of commands up to the end of those that were last entered together, and the
+    /// number of those.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     batch: Option<(usize, usize)>,
     path: Option<Path>,
     view: View,
@@ -56,10 +62,11 @@ impl RunNotes {
         self.0
             .retain(|other| other.room != note.room || other.is_left && other.link != note.link);
         self.0.truncate(NOTES_MAX - 1);
-        let mut bytes = note.link.len();
+        let size = |note: &RunNote| serde_json::to_string(note).map_or(0, |json| json.len());
+        let mut bytes = size(&note);
         self.0.retain(|other| {
-            bytes += other.link.len();
-            bytes <= LINK_BYTES_MAX
+            bytes += size(other);
+            bytes <= BYTES_MAX
         });
         self.0.insert(0, note);
 
@@ -96,10 +103,7 @@ impl Model {
         }
 
         let history = &self.session.history;
-        let batch = self
-            .bar
-            .together
-            .filter(|batch| batch.until.run == history.current().id);
+
         Some(RunNote {
             room: self.navigation.room,
             is_left,
@@ -111,7 +115,8 @@ impl Model {
             title: self.session.title.clone(),
             stored_at: self.stored_runs.open.clone(),
             set_up: history.beginning().commands().len(),
-            batch: batch.map(|batch| (batch.until.commands, batch.count)),
+            edits: history.edits().to_vec(),
+            batch: None,
             path: self.story.path.clone(),
             view: self.stage.view,
             followed: self.story.teller.choice(),
@@ -126,11 +131,16 @@ impl Model {
 
     /// Gives the run that has just been opened what its note says.
     pub(super) fn recall_run(&mut self, note: RunNote) {
-        let run = self.session.history.current().id;
-        self.bar.together = note.batch.map(|(commands, count)| Batch {
-            until: Revision { run, commands },
-            count,
-        });
+        let history = &mut self.session.history;
+        let mut edits = note.edits;
+        if let Some((until, count)) = note.batch {
+            let commands = history.current().recording().commands;
+            let batch = commands
+                .get(until.saturating_sub(count)..)
+                .filter(|_| commands.len() == until);
+            edits.extend(batch.and_then(Edit::of_commands));
+        }
+        history.restore_edits(edits);
         self.is_greeting = note.link.is_empty();
         self.story.path = note.path;
         self.story.followed_on_arrival =
@@ -186,6 +196,35 @@ mod tests {
 
         let note = RunNotes::read(&storage).of_link("w2.a").expect("a note");
         assert_eq!(note.followed, Choice::BookOf(NodeId(8003)));
+    }
+
+    #[test]
+    fn a_note_with_a_list_of_actions_is_read_and_written_whole() {
+        let json = include_str!("../../../tests/released/1.4.0/run-notes.json");
+        let notes: Vec<RunNote> = serde_json::from_str(json).expect("notes");
+        assert_eq!(
+            serde_json::to_string(&notes).expect("text"),
+            json.trim_end()
+        );
+    }
+
+    #[test]
+    fn the_batch_of_an_older_note_is_undone_together() {
+        let mut tab = Browser::default().open("?explore");
+        tab.give("kill ada");
+        tab.give("kill grace; kill edsger");
+        let until = tab.model.session.run().commands().len();
+        let note = tab.model.run_note(false).expect("a note");
+        tab.model.recall_run(RunNote {
+            edits: Vec::new(),
+            batch: Some((until, 2)),
+            ..note
+        });
+
+        for left in [until - 2, until - 3] {
+            tab.give("undo");
+            assert_eq!(tab.model.session.run().commands().len(), left);
+        }
     }
 
     #[test]

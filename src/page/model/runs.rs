@@ -44,6 +44,31 @@ impl Model {
         }
     }
 
+    /// Begins the room again without what the visitor has done. A room that was playing plays on.
+    pub(super) fn start_afresh(&mut self) {
+        let was_playing = self.session.is_meant_to_play();
+        self.bar.queue.clear();
+        if self.session.scenario.is_some() {
+            self.reseed(self.session.seed());
+        } else {
+            self.texts.notes.clear();
+            let left = self.begin(self.session.afresh());
+            self.say_how_to_get_back();
+            self.keep_as_previous(Some(&left));
+        }
+
+        if was_playing {
+            self.play();
+        }
+        self.refresh();
+    }
+
+    /// Returns whether the room differs from the one that *Start afresh* would bring.
+    pub(crate) fn can_start_afresh(&self) -> bool {
+        let history = &self.session.history;
+        !history.edits().is_empty() || self.session.scenario.is_some() && !history.is_untouched()
+    }
+
     /// Stores the run, and puts another session in its place without showing that.
     pub(super) fn replace_run(&mut self, session: Session) -> ParkedRun {
         ParkedRun {
@@ -52,7 +77,7 @@ impl Model {
             view: self.stage.view,
             selected: self.selection.node,
             followed: self.story.teller.choice(),
-            together: self.bar.together.take(),
+
             is_greeting: self.is_greeting,
             path: self.story.path.take(),
         }
@@ -68,7 +93,7 @@ impl Model {
         self.is_greeting = parked.is_greeting;
         self.story.path = parked.path;
         self.show_view(parked.view);
-        self.bar.together = parked.together;
+
         if parked.followed != Choice::Automatic {
             self.story.teller.restore(parked.followed);
         }
@@ -86,6 +111,7 @@ impl Model {
         self.session.playback.speed = speed;
         self.overlays.menu = None;
         self.bar.offer = None;
+        self.bar.input.is_listed = false;
         self.texts.is_task_done = false;
         self.story.forget_run(true);
         self.selection.range = None;

@@ -35,8 +35,7 @@ impl Model {
 
     /// Returns whether the user has given or undone a command since the last update of the address.
     fn has_unsettled_commands(&self) -> bool {
-        !self.session.history.is_untouched()
-            && self.stored_runs.settled != Some(self.run_and_commands())
+        self.is_edited() && self.stored_runs.settled != Some(self.run_and_commands())
     }
 
     /// Writes the current position into the address and the run into the browser's storage.
@@ -67,7 +66,12 @@ impl Model {
 
     /// Returns whether a run that the user has given no command is seeking, as it does after a link to a moment was opened.
     fn is_on_way_to_linked_moment(&self) -> bool {
-        self.session.is_seeking() && self.session.history.is_untouched()
+        self.session.is_seeking() && !self.is_edited()
+    }
+
+    fn is_edited(&self) -> bool {
+        let history = &self.session.history;
+        !history.is_untouched() || history.can_redo_edit()
     }
 
     /// Writes the link to the run into the address. If it is too long for that, the address gets no link.

@@ -55,12 +55,23 @@ pub(super) struct StoredAt {
     pub(super) link: String,
 }
 
-/// Commands that were entered together, and are undone together.
-#[derive(Clone, Copy)]
-pub(super) struct Batch {
-    /// The state after them.
-    pub(super) until: Revision,
-    pub(super) count: usize,
+/// The click or the typed line whose commands are being given.
+#[derive(Default)]
+pub(super) struct Input {
+    /// Its name for *Undo*.
+    pub(super) label: String,
+    pub(super) author: Author,
+    /// One of its commands was accepted, so the others join that entry in the list of actions.
+    pub(super) is_listed: bool,
+}
+
+/// The source of commands.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Author {
+    #[default]
+    Visitor,
+    /// A lesson, or the page around a frame. They rely on the exact run, so the page adds no command to theirs.
+    Program,
 }
 
 /// The state of the command bar.
@@ -72,8 +83,7 @@ pub(crate) struct BarState {
     pub history: Vec<String>,
     /// Commands that wait for a `run` before them to end.
     pub(super) queue: VecDeque<String>,
-    /// The commands that were last entered together.
-    pub(super) together: Option<Batch>,
+    pub(super) input: Input,
     /// The line that Enter gives while nothing is typed, and the run to which it applies.
     pub(super) offer: Option<(Revision, String)>,
     /// The unfinished line from before the history was opened.
@@ -288,7 +298,7 @@ pub(super) struct ParkedRun {
     pub(super) view: View,
     pub(super) selected: Option<NodeId>,
     pub(super) followed: Choice,
-    pub(super) together: Option<Batch>,
+
     pub(super) is_greeting: bool,
     pub(super) path: Option<Path>,
 }

@@ -159,7 +159,7 @@ impl Model {
     /// Returns whether the run has started by itself, and the user has given no command.
     pub(super) fn is_only_greeting(&self) -> bool {
         let history = &self.session.history;
-        self.is_greeting && history.is_untouched() && history.runs().len() == 1
+        self.is_greeting && history.edits().is_empty() && history.runs().len() == 1
     }
 
     /// Stores the open run; `is_left` means that another is about to replace it. Returns a message if the storage refused it, or if other
@@ -245,7 +245,8 @@ impl Model {
         let Some(said) = self.stored_runs.left.take() else {
             return;
         };
-        let is_next = !self.session.history.can_undo() && self.stored_runs.open.is_none();
+        let is_next =
+            self.session.history.next_to_undo().is_none() && self.stored_runs.open.is_none();
         let back = if is_next {
             "Undo brings back the previous run"
         } else {

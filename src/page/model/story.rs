@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::Model;
+use super::state::Author;
 use crate::command::{Statement, parse, statements};
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::geometry::card::SHARED_ROW_COUNT;
@@ -11,7 +12,7 @@ use crate::display::news::News;
 use crate::display::snapshot::{CutLinks, ManualFaults, keep_if_equal};
 use crate::history::runs::History;
 use crate::message::NodeId;
-use crate::page::action::{Action, RoomAction, View};
+use crate::page::action::{Action, Place, RoomAction, View};
 use crate::page::env::Effect;
 use crate::page::notices::Words;
 use crate::page::room::following::Choice;
@@ -167,8 +168,13 @@ impl Model {
 
     /// Gives commands and lets time pass, so that their effect is seen. New news leaves without a wait.
     pub(super) fn try_line(&mut self, line: &str) {
+        self.try_line_as(line, line);
+    }
+
+    /// Does the same as [`try_line`](Self::try_line), as an action that is named after what was `meant`.
+    pub(super) fn try_line_as(&mut self, line: &str, meant: &str) {
         let before = self.session.run().commands().len();
-        self.apply_all(&format!("watercooler {line}"));
+        self.enter(&format!("watercooler {line}"), meant, Author::Visitor);
         if self.bar.echo.refused().is_some() {
             return;
         }
@@ -258,6 +264,7 @@ impl Model {
             is_about_book: false,
             is_about_everything: false,
             is_under_judge: self.is_under_judge(),
+            is_beside_editor: self.place() == Place::Write,
             prospects: None,
             has_round_bars: watchable_round(self.session.run(), self.session.playback.speed())
                 .is_some(),

@@ -46,6 +46,14 @@ impl Model {
         let mut story = self.current_story();
         let is_outranked = story.is_attempt || story.is_trouble || self.story.teller.tells_step();
         if let Some(incident) = self.incident().filter(|_| !is_outranked) {
+            // A remedy that is offered needs its reason.
+            let has_remedy =
+                story.offer.is_some() && !story.left_out.is_empty() && story.outcome.is_some();
+            let incident = if has_remedy {
+                format!("{incident} {}", story.left_out)
+            } else {
+                incident
+            };
             story = Story {
                 offer: story.offer,
                 named: story.named,
@@ -79,7 +87,7 @@ impl Model {
             let can_gossip = !story.is_trouble && self.snapshot.summary.up > 1;
             can_gossip.then_some("Press Start to let time run.")
         } else {
-            Some("Press Start to replay your commands, or start afresh in the scenario's menu.")
+            Some("Press Start to replay your commands, or press Start afresh.")
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::Model;
 use super::echo::Echo;
-use crate::base::time::{SimTime, tenths};
+use crate::base::time::{SimTime, clock_label};
 use crate::command::{Moment, Until};
 use crate::display::caption::event_since;
 use crate::history::runs::RunId;
@@ -20,7 +20,7 @@ impl Model {
                 let nothing = || {
                     format!(
                         "{} there is nothing to see.",
-                        tenths(self.session.run().now())
+                        clock_label(self.session.run().now())
                     )
                 };
                 let sentence = format!("At {}", sentence.unwrap_or_else(nothing));
@@ -51,7 +51,7 @@ impl Model {
         if self.session.is_seeking() {
             return;
         }
-        let at = tenths(self.session.run().now());
+        let at = clock_label(self.session.run().now());
         self.caption(format!("Back at {at}.{what}"));
         self.say(format!("Back at {at}.{what}"));
     }
@@ -77,7 +77,7 @@ impl Model {
             let _ = self.seek_until(&Until::To(Moment::end_of(instant)));
         } else {
             self.session.history.begin_seek(instant);
-            self.finish_seek(&format!("Going to {}", tenths(instant)), None);
+            self.finish_seek(&format!("Going to {}", clock_label(instant)), None);
         }
     }
 
@@ -95,7 +95,7 @@ impl Model {
     /// Moves to the next or previous mark on the timeline and says what it is. A presenter also stops at the results in between.
     pub(super) fn go_to_mark(&mut self, way: Travel) {
         let now = self.session.run().now();
-        let marks = self.session.history.marks_without_undos();
+        let marks = self.session.history.marks();
         let mark = neighbour(&marks, now, way == Travel::On);
         if self.mode.is_presenting
             && let Some(result) = self.result_before_mark(way, mark)
@@ -126,7 +126,7 @@ impl Model {
             .filter(|mark| mark.at == at)
             .map(|mark| mark.what.as_str())
             .collect();
-        let sentence = format!("{}: {}", tenths(at), there.join("; "));
+        let sentence = format!("{}: {}", clock_label(at), there.join("; "));
         if self.session.is_seeking() {
             return self.session.set_done_message(sentence);
         }
@@ -158,31 +158,35 @@ impl Model {
         }
     }
 
+    /// Takes the visitor's last action back. If the run has none, goes back to the run before it.
     pub(super) fn undo(&mut self) {
-        let was_playing = self.session.is_meant_to_play();
-        self.session.pause();
-        if !self.session.history.can_undo() && self.back_to_run_before() {
-            return;
+        if let Some(label) = self.session.history.begin_undo_edit() {
+            self.change_past(
+                format!("Running again without {label}"),
+                format!("undid {label}"),
+            );
+        } else if !self.back_to_run_before() {
+            self.refuse("there is nothing to undo".to_owned());
         }
-        let count = self.undo_count();
-        self.bar.together = None;
-        let history = &mut self.session.history;
-        let undone = match history.begin_undo_of_fork(count) {
-            Some(command) => Ok(command),
-            None => history.begin_undo(count),
-        };
-        match undone {
-            Ok(command) => {
-                let what = format!("Running again without {command}");
-                self.change_past(what, format!("undid {command}"), was_playing);
-            }
-            Err(why) => self.bar.echo = Echo::Refused(why.into()),
+    }
+
+    pub(super) fn redo(&mut self) {
+        match self.session.history.begin_redo_edit() {
+            Some(label) => self.change_past(
+                format!("Running again with {label}"),
+                format!("redid {label}"),
+            ),
+            None => self.refuse("there is nothing to redo".to_owned()),
         }
-        self.say_echo();
     }
 
     /// Completes the seek of *Undo* or *Redo*. A room that was playing plays on.
-    fn change_past(&mut self, what: String, done: String, was_playing: bool) {
+    fn change_past(&mut self, what: String, done: String) {
+        let was_playing = self.session.is_meant_to_play();
+        // Even without a command left, the run has to replace the one in the address and the storage.
+        self.is_greeting = false;
+        self.bar.input.is_listed = false;
+
         self.session.start_history_seek(what, Some(done));
         if was_playing {
             self.session.play_after_seek();
@@ -190,31 +194,6 @@ impl Model {
         // If it fails, the command bar says why.
         let _ = self.advance_briefly();
         self.jumped();
-    }
-
-    /// Returns the number of commands that *Undo* takes back: those that were entered together, or else one.
-    pub(super) fn undo_count(&self) -> usize {
-        let batch = self
-            .bar
-            .together
-            .filter(|batch| batch.until == self.revision());
-        batch.map_or(1, |batch| batch.count.max(1))
-    }
-
-    pub(super) fn redo(&mut self) {
-        let was_playing = self.session.is_meant_to_play();
-        self.session.pause();
-        match self.session.history.begin_redo() {
-            Ok(name) => {
-                let done = if self.session.history.is_on_chosen_fork() {
-                    format!("this is run {name} again")
-                } else {
-                    "redid what was undone".to_owned()
-                };
-                self.change_past("Redoing it".to_owned(), done, was_playing);
-            }
-            Err(why) => self.bar.echo = Echo::Refused(why.into()),
-        }
         self.say_echo();
     }
 
@@ -224,10 +203,10 @@ impl Model {
         let is_there = history.current().bookmarks.iter().any(|(at, _)| *at == now);
         self.bar.echo = if is_there {
             history.forget_bookmark(now);
-            Echo::Done(format!("removed the bookmark at {}", tenths(now)).into())
+            Echo::Done(format!("removed the bookmark at {}", clock_label(now)).into())
         } else {
             match history.bookmark("bookmark") {
-                Ok(()) => Echo::Done(format!("added a bookmark at {}", tenths(now)).into()),
+                Ok(()) => Echo::Done(format!("added a bookmark at {}", clock_label(now)).into()),
                 Err(why) => Echo::Refused(why.into()),
             }
         };

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use super::prospect::{Prospects, Stop};
+use crate::base::text::isolated;
 use crate::base::time::Span;
 use crate::display::layout::PLANNED_MAX;
 use crate::display::layout::rings::Rings;
@@ -48,6 +49,8 @@ pub(crate) struct Followed {
     pub audience: Audience,
     /// The title that each node believes; empty in a crowd.
     pub beliefs: Vec<Option<NoteLine>>,
+    /// The links that it has crossed and could still cross, as indexes of teller and hearer.
+    pub ways: Vec<(usize, usize)>,
     /// The colour of its origin.
     pub colour: usize,
     /// `None` if the nodes stay where they are.
@@ -68,11 +71,30 @@ impl Followed {
                 .map(|id| belief(run, *id, audience.news))
                 .collect(),
             colour: colours(ports.take(audience.origin + 1))[audience.origin],
+            ways: audience
+                .ways()
+                .filter(|&(from, to)| is_open(run, ids[from], ids[to]))
+                .collect(),
             rings: None,
             stop: prospects.stop(run, &audience),
             audience,
         }
     }
+}
+
+/// Returns whether a link can carry a message now. The picture shows a broken link as broken, whatever has once crossed it.
+fn is_open(run: &Simulation, from: NodeId, to: NodeId) -> bool {
+    let are_running = [from, to]
+        .iter()
+        .all(|id| run.status_of(*id) == Some(Status::Up));
+    // Where peers come and go by themselves, a former link still tells who told whom.
+    let is_unlinked = || {
+        !run.choice().about_membership().writes_to_strangers
+            && !run.choice().about().writes_to_strangers
+            && !run.can_tell(from, to)
+            && !run.can_tell(to, from)
+    };
+    are_running && run.can_cross(from, to) && !is_unlinked()
 }
 
 /// Returns the title that a node takes for the favourite of the followed book's owner; `None` if it has heard of none.
@@ -95,7 +117,7 @@ pub(super) fn belief(run: &Simulation, holder: NodeId, followed: News) -> Option
         }
     };
 
-    let title = run.directory().title(believed.book);
+    let title = isolated(run.directory().title(believed.book));
     let (meaning, flaw) = if believed.version < newest.version {
         (Meaning::WrongTitle, Some("old"))
     } else if believed != newest {

@@ -3,8 +3,11 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use super::forecast::Forecast;
+use crate::analysis::diagnosis::joins::{Unformed, stranded};
 use crate::analysis::diagnosis::{
     Blockage, Cause, Diagnosis, Finding, Lack, Outlook, Remedy, blockage, diagnose, is_quiet,
+    missing,
 };
 use crate::display::news::{Audience, News};
 use crate::message::NodeId;
@@ -12,6 +15,11 @@ use crate::simulation::{Goal, Obstacle, Simulation};
 
 /// The most links that are marked.
 const MARKED_MAX: usize = 200;
+
+/// The rounds for which a forecast holds. A rehearsal is expensive, and its sentence should stay long enough to be read.
+const FORECAST_ROUNDS: u64 = 10;
+/// The rounds without any news after which a missing book no longer counts as on its way.
+const OVERDUE_ROUNDS: u64 = 10;
 
 /// News that can go no further.
 #[derive(Clone, Debug, PartialEq)]
@@ -59,24 +67,24 @@ struct Occasion {
 #[derive(Debug)]
 struct Dated<T> {
     commands: usize,
-    half_rounds: u64,
+    period: u64,
     answer: T,
 }
 
-/// Returns the latest answer, or finds a new one after a command or half a round.
+/// Returns the latest answer, or finds a new one after a command or in another period.
 fn refreshed<T: Clone>(
     latest: &RefCell<Option<Dated<T>>>,
     run: &Simulation,
+    period: u64,
     find: fn(&Simulation) -> T,
 ) -> T {
     let commands = run.commands().len();
-    let half_rounds = half_rounds(run);
     let mut latest = latest.borrow_mut();
-    latest.take_if(|it| (it.commands, it.half_rounds) != (commands, half_rounds));
+    latest.take_if(|it| (it.commands, it.period) != (commands, period));
     latest
         .get_or_insert_with(|| Dated {
             commands,
-            half_rounds,
+            period,
             answer: find(run),
         })
         .answer
@@ -89,6 +97,10 @@ pub(crate) struct Prospects {
     of_news: RefCell<Option<(Occasion, Option<Rc<Stop>>)>>,
     of_room: RefCell<Option<Dated<Option<Divide>>>>,
     of_answers: RefCell<Option<Dated<Option<Blockage>>>>,
+    of_other_books: RefCell<Option<Dated<Option<Divide>>>>,
+    of_next_book: RefCell<Option<Dated<Option<Forecast>>>>,
+    of_cluster: RefCell<Option<Dated<Option<Unformed>>>>,
+    of_newcomers: RefCell<Option<Dated<Option<Finding>>>>,
 }
 
 /// The nodes that an obstacle keeps from the news of an origin.
@@ -101,12 +113,43 @@ pub(crate) struct Divide {
 impl Prospects {
     /// Returns the nodes that keep the room from agreeing because they are cut off, even while other news spreads.
     pub(crate) fn cut_off(&self, run: &Simulation) -> Option<Divide> {
-        refreshed(&self.of_room, run, smaller_side)
+        refreshed(&self.of_room, run, half_rounds(run), smaller_side)
     }
 
     /// Returns what keeps nodes from the right answer to the room's question.
     pub(crate) fn blockage(&self, run: &Simulation) -> Option<Blockage> {
-        refreshed(&self.of_answers, run, blockage)
+        refreshed(&self.of_answers, run, half_rounds(run), blockage)
+    }
+
+    /// Returns some running nodes that still lack a book, once the room has stopped learning.
+    pub(crate) fn left_behind(&self, run: &Simulation) -> Option<Divide> {
+        let is_still = is_quiet(run, run.coverage().progressed_at());
+        is_still.then(|| refreshed(&self.of_other_books, run, half_rounds(run), first_lack))?
+    }
+
+    /// Returns what the last command changes for the next book.
+    pub(crate) fn forecast(&self, run: &Simulation) -> Option<Forecast> {
+        let age = run.now().since(run.commands().last()?.moment.at);
+        // Without new peers, the ways stay as they are.
+        let period = if run.may_gain_peers() {
+            age.as_micros() / (FORECAST_ROUNDS * run.round().as_micros())
+        } else {
+            0
+        };
+        refreshed(&self.of_next_book, run, period, Forecast::of)
+    }
+
+    /// Returns the newest node that has not got into the room.
+    pub(crate) fn stranded(&self, run: &Simulation) -> Option<Finding> {
+        let finding = refreshed(&self.of_newcomers, run, half_rounds(run), stranded)?;
+        let is_waiting = run
+            .pending_joins()
+            .any(|join| finding.cause == Cause::Unjoined(join));
+        is_waiting.then_some(finding)
+    }
+
+    pub(crate) fn unformed(&self, run: &Simulation) -> Option<Unformed> {
+        refreshed(&self.of_cluster, run, half_rounds(run), Unformed::of)
     }
 
     /// Returns why the news has stopped; `None` while it spreads, if it is outdated, or if everyone has it.
@@ -136,6 +179,25 @@ impl Prospects {
 
 fn half_rounds(run: &Simulation) -> u64 {
     run.now().as_micros() * 2 / run.round().as_micros().max(1)
+}
+
+/// Returns the obstacle to the first book that a running node lacks.
+fn first_lack(run: &Simulation) -> Option<Divide> {
+    let (node, origin) = missing(run).next()?;
+    let mut finding = diagnose(run, Lack::Rumor(origin)).of(node)?.clone();
+    if finding.cause == Cause::OnItsWay {
+        // A way is open whenever the diagnosis looks, but not when the book comes by.
+        let waited = run.now().since(
+            run.coverage()
+                .progressed_at()
+                .max(run.commands().last()?.moment.at),
+        );
+        if waited.as_micros() < OVERDUE_ROUNDS * run.round().as_micros() {
+            return None;
+        }
+        finding.cause = Cause::CannotTell(None);
+    }
+    Some(Divide { origin, finding })
 }
 
 /// Returns the finding about the smaller side of an obstacle that divides the room for certain.

@@ -6,7 +6,7 @@ use crate::check::safety::{Conditions, LINK, Question, SafetyCheck};
 use crate::check::systems::Configuration;
 use crate::experiments::job::Job;
 use crate::page::action::SafetyAction;
-use crate::page::env::Env;
+use crate::page::env::{Effect, Env};
 use crate::page::panels::CheckPageState;
 
 pub(crate) struct CheckScreen {
@@ -29,7 +29,13 @@ impl Default for CheckScreen {
 impl CheckScreen {
     pub(crate) fn update(&mut self, action: SafetyAction, cx: &mut Cx<'_>) {
         match (action, &mut self.page.job) {
-            (SafetyAction::Begin(question), _) => self.ask(question, None, cx.env),
+            (SafetyAction::Begin(question), _) => {
+                // The example's tile had the focus. On a phone it lay far below the place of the verdict.
+                if self.page.question.text.trim().is_empty() {
+                    cx.effects.push(Effect::Focus("check-answer".to_owned()));
+                }
+                self.ask(question, None, cx.env);
+            }
             (SafetyAction::Ask(question, within), _) => self.ask(question, within, cx.env),
             (SafetyAction::Run(is_running), Some(job)) => job.is_running = is_running,
             (SafetyAction::Open(point, fault), Some(job)) => {

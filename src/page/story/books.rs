@@ -1,10 +1,11 @@
 //! The story of a room that spreads favourite books: of one piece of news, or of everyone's.
 
 use super::offers::{dare, new_favourite};
-use super::{Figures, Offer, Situation, Story, activity, left_out, rounds};
+
+use super::{Figures, Offer, Situation, Story, activity, consequence, left_out, rounds};
 use crate::analysis::diagnosis::{Remedy, is_quiet, missing};
 use crate::base::english::{counted, grouped, percent};
-use crate::base::time::{SimTime, Span, elapsed, tenths};
+use crate::base::time::{SimTime, Span, clock_label, elapsed};
 use crate::command::Command;
 use crate::display::caption::YOU;
 use crate::display::news::{Audience, News};
@@ -30,6 +31,11 @@ pub(super) fn story(situation: Situation<'_>, followed: Option<&Audience>) -> St
             ..Story::default()
         };
     }
+    if let Some(story) =
+        of_other_book(situation, followed).or_else(|| consequence::story(situation, followed))
+    {
+        return story;
+    }
     match followed {
         // "Everyone has heard" would be said of one person.
         Some(audience) if audience.alive < 2 && situation.stop(audience).is_none() => Story {
@@ -39,13 +45,29 @@ pub(super) fn story(situation: Situation<'_>, followed: Option<&Audience>) -> St
         Some(audience) if !audience.news.is_newest(situation.run) => {
             of_old_news(situation, audience)
         }
-        Some(audience) => of_news(situation, audience),
+        Some(audience) => {
+            let mut story = of_news(situation, audience);
+            consequence::add_result(situation, audience, &mut story);
+            story
+        }
         None if situation.is_about_everything => of_everything(situation),
         None => match latest_change(situation) {
             Some(audience) => of_news(situation, &audience),
             None => of_everything(situation),
         },
     }
+}
+
+/// Tells that another book is stuck, if the followed one has reached everyone and the visitor has ended every fault. Otherwise the room
+/// would seem to agree.
+fn of_other_book(situation: Situation<'_>, followed: Option<&Audience>) -> Option<Story> {
+    let audience = followed.filter(|audience| audience.is_complete())?;
+    let (sentence, remedy) = left_out::stuck_book(situation)?;
+
+    let mut story = of_news(situation, audience);
+    story.left_out = format!("But {sentence}");
+    story.offer = remedy.or(story.offer);
+    Some(story)
 }
 
 /// Returns the audience of the latest changed favourite, unless everyone had heard before the last command.
@@ -113,7 +135,10 @@ fn of_everything(situation: Situation<'_>) -> Story {
         let (knows, remark) = match activity::unrest(situation) {
             // The sentence stays for some seconds, and has to be true for as long.
             Some(unrest) => (
-                format!("{everyone} knew everything at {}.", tenths(at.max(began))),
+                format!(
+                    "{everyone} knew everything at {}.",
+                    clock_label(at.max(began))
+                ),
                 unrest,
             ),
             None if at > began => (

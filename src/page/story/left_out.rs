@@ -1,11 +1,13 @@
 //! The diagnosis in a caption: who is left out and why, and the button for the remedy.
 
+use super::showcase::Progress;
 use super::{Offer, Situation};
 use crate::analysis::diagnosis::{Barrier, Blockage, Cause, Finding, Remedy, Wording};
 use crate::base::english::whole;
 use crate::message::{BookId, NodeId};
 use crate::page::action::{Action, BugAction, RoomAction, WriteAction};
-use crate::page::room::prospect::Stop;
+use crate::page::room::prospect::{Divide, Stop};
+use crate::simulation::Status;
 
 /// The most causes in a caption.
 const CAUSES_MAX: usize = 3;
@@ -39,6 +41,39 @@ pub(super) fn told(situation: Situation<'_>, stop: &Stop, origin: NodeId) -> Str
         }
         all => Vec::from_iter(all.iter().take(CAUSES_MAX).map(|it| whole(&sentence(it)))).join(" "),
     }
+}
+
+/// Returns the sentence and the remedy for a book that is stuck, although the visitor has ended every fault.
+pub(super) fn stuck_book(situation: Situation<'_>) -> Option<(String, Option<Offer>)> {
+    let Situation { run, snapshot, .. } = situation;
+    let is_spreading = run.tells_favourites()
+        && !run.news_question().has_one_answer()
+        && run.settings().gossip().is_some();
+    let is_free_play = situation.has_visitor_acted() && Progress::of(situation).is_none();
+    let is_sound = snapshot.faults.is_empty()
+        && snapshot.schedules.is_empty()
+        && run
+            .members()
+            .values()
+            .all(|member| member.status == Status::Up);
+    if !is_spreading || !is_free_play || !is_sound {
+        return None;
+    }
+
+    let Divide { origin, finding } = situation.prospects?.left_behind(run)?;
+    let cause = Wording {
+        run,
+        as_people: true,
+    }
+    .sentence(&finding, &finding.nodes);
+    let sentence = format!(
+        "{}'s book has not reached everyone: {cause}.",
+        situation.name(origin)
+    );
+    Some((
+        sentence,
+        finding.remedy(run).map(|remedy| offer(situation, remedy)),
+    ))
 }
 
 /// Returns the sentence about the first obstacle to the right answer.
@@ -88,6 +123,13 @@ pub(super) fn offer(situation: Situation<'_>, remedy: Remedy) -> Offer {
         Remedy::Link(from, to) => {
             format!("Link {} and {}", situation.name(from), situation.name(to))
         }
+        Remedy::Join(node, introducer) => format!(
+            "Let {} join through {}",
+            situation.name(node),
+            situation.name(introducer)
+        ),
+        Remedy::JoinAll => "Let all join through one node".to_owned(),
+        Remedy::RetryJoin => "Let newcomers ask again".to_owned(),
         Remedy::RaiseTtl(ttl) => format!("Raise the TTL to {ttl}"),
         Remedy::Renew { origin, .. } => format!("Raise {}'s version", situation.name(origin)),
         Remedy::MakeHonest(liar) => format!("Make {} honest", situation.name(liar)),

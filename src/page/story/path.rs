@@ -262,6 +262,24 @@ impl Path {
         given.find_map(|given| News::changed_by(run, &given.command))
     }
 
+    /// Returns whether the visitor has left the step for something else than a new favourite. The room then tells its own story.
+    /// While news is to be blocked, only new people are something else.
+    pub(crate) fn has_stepped_back(&self, run: &Simulation) -> bool {
+        let mut given = run
+            .commands()
+            .iter()
+            .skip(self.since)
+            .map(|given| &given.command);
+        match self.step {
+            Step::Spread | Step::Grow => {
+                given.any(|command| !matches!(command, Command::Book { .. }))
+            }
+            Step::Block => given
+                .any(|command| matches!(command, Command::New { .. } | Command::NewMany { .. })),
+            Step::Crowd => given.next().is_some(),
+        }
+    }
+
     /// Returns the story of the step. `followed` is the owner of the book that is the subject, and `of_room` tells what the room would say
     /// without the path.
     pub(super) fn story(
@@ -277,19 +295,19 @@ impl Path {
             ..situation
         };
 
+        if self.has_stepped_back(run) {
+            return of_room();
+        }
+
         // To take a node's peers away is a way to block news.
-        let has_added = situation
-            .last_command()
-            .is_some_and(|given| matches!(given.command, Command::New { .. }));
-        let loners =
-            || trouble::loners(situation).filter(|_| has_added || self.step != Step::Block);
+        let loners = || trouble::loners(situation).filter(|_| self.step != Step::Block);
         if let Some(trouble) = trouble::standstill(situation).or_else(loners) {
             return trouble;
         }
 
         let attempt = match self.step {
             Step::Block => self.of_dare(situation),
-            Step::Crowd => return ending(situation, of_room),
+            Step::Crowd => return ending(),
             _ if self.is_left_for(followed, run) => return self.detour(of_room()),
             _ => self.of_spread(situation),
         };
@@ -415,13 +433,8 @@ impl Path {
             action: action(PathAction::Tell(String::new())),
         });
 
-        let instruction = format!("Give {name} your favourite book.");
         if situation.last_command().is_some() || situation.is_about_book {
-            return Story {
-                offer,
-                aside: instruction,
-                ..of_room()
-            };
+            return Story { offer, ..of_room() };
         }
         // The picture begins with one story.
         let first = run.members().ids().first().copied();
@@ -429,7 +442,7 @@ impl Path {
             .or(first)
             .filter(|_| !situation.is_about_everything);
         Story {
-            lead: instruction,
+            lead: format!("Give {name} your favourite book."),
             offer,
             is_attempt: true,
             topic: owner.and_then(|owner| News::newest(run, owner)),
@@ -451,12 +464,8 @@ impl Path {
     }
 }
 
-/// Returns the story after the last step. The room tells its own again when the visitor does something in it.
-fn ending(situation: Situation<'_>, of_room: impl FnOnce() -> Story) -> Story {
-    if situation.last_command().is_some() {
-        return of_room();
-    }
-
+/// Returns the story after the last step.
+fn ending() -> Story {
     let empty_room = SCENARIOS.iter().position(|it| it.slug == "empty-room");
     Story {
         lead: "That is gossip: each tells a few, and a crowd finds out.".to_owned(),

@@ -89,11 +89,12 @@ fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
 }
 
 #[test]
-fn a_command_before_the_first_step_gets_its_caption_and_keeps_the_offer() {
+fn a_command_before_the_first_step_gets_its_caption_and_its_own_offer() {
     let caption = arrive().give("freeze grace");
 
     assert!(
-        caption.starts_with("You froze Grace.") && caption.ends_with("[Tell Ada]"),
+        caption.starts_with("You froze Grace.")
+            && caption.ends_with("[Try it: give Ada a new book]"),
         "{caption}"
     );
 }

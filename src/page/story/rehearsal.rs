@@ -6,6 +6,7 @@ use crate::base::time::Span;
 use crate::command::{Command, Statement, parse, statements};
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::message::NodeId;
+use crate::page::joining::{retry_before, welcome};
 use crate::protocol::ProtocolConfig;
 use crate::simulation::{Simulation, Status, Tellers, Ways};
 
@@ -29,7 +30,14 @@ impl Rehearsal {
     /// Gives commands, and leaves out those that are refused.
     pub(super) fn give(&mut self, lines: &str) {
         for piece in statements(lines) {
-            if command_of(piece.text).is_some_and(|command| self.run.apply(&command).is_ok()) {
+            let Some(command) = command_of(piece.text) else {
+                continue;
+            };
+            // The page would add this command, and the first minute counts commands.
+            if let Some(retry) = retry_before(&self.run, &command) {
+                self.give(&retry.to_string());
+            }
+            if self.run.apply(&command).is_ok() {
                 self.lines.push(piece.text.trim().to_owned());
             }
         }
@@ -93,6 +101,17 @@ impl Rehearsal {
         }
     }
 
+    /// Makes the links that newcomers get once their introducers have answered.
+    fn complete_joins(&mut self) {
+        for join in Vec::from_iter(self.run.pending_joins()) {
+            if let (Some(newcomer), Some(introducer)) =
+                (join.newcomer.port(), join.introducer.port())
+            {
+                self.give(&format!("link {newcomer} {introducer}"));
+            }
+        }
+    }
+
     /// Returns the fewest hops from a node to each node, in order of creation; `None` if no way leads there.
     pub(super) fn hops_from(&self, origin: NodeId) -> Vec<Option<u32>> {
         let origin = Vec::from_iter(self.run.members().place(origin));
@@ -145,17 +164,27 @@ fn command_of(line: &str) -> Option<Command> {
     }
 }
 
-/// Returns the TTL that a room needs after a line that adds nodes; `None` for other lines, and if the room's TTL is enough.
-pub(crate) fn ttl_after_growing(run: &Simulation, line: &str) -> Option<u8> {
-    if !matches!(
-        command_of(line)?,
-        Command::New { .. } | Command::NewMany { .. }
-    ) {
-        return None;
-    }
+/// The commands for a button that adds nodes.
+pub(crate) struct Growth {
+    pub lines: Vec<String>,
+    /// The TTL that the room needs afterwards, if its own is too low.
+    pub ttl: Option<u8>,
+}
+
+/// Returns what a button has to give for a line that adds nodes; `None` for other lines, and for one that is refused.
+pub(crate) fn growth(run: &Simulation, line: &str) -> Option<Growth> {
+    let command = command_of(line)
+        .filter(|command| matches!(command, Command::New { .. } | Command::NewMany { .. }))?;
+    let mut grown = run.clone();
+    grown.apply(&command).ok()?;
+    let lines = welcome(&grown, &command).unwrap_or_else(|| vec![line.to_owned()]);
 
     let mut rehearsal = Rehearsal::of(run);
-    rehearsal.give(line);
-    rehearsal.lines.first()?;
-    rehearsal.lacking_ttl()
+    rehearsal.give(&lines.join("; "));
+    rehearsal.complete_joins();
+    let with_faults = rehearsal.lacking_ttl();
+    rehearsal.end_faults();
+    rehearsal.complete_joins();
+    let ttl = with_faults.max(rehearsal.lacking_ttl());
+    Some(Growth { lines, ttl })
 }

@@ -18,6 +18,8 @@ pub(super) fn aside(situation: Situation<'_>, audience: &Audience) -> Option<&'s
     } else {
         // The sentence stays after the book has left, so that the caption changes only once.
         let waits = audience.news.first_sent_at(run).is_none() || wait(run, audience).is_some();
+        // A script need not do anything in its rounds.
+        let waits = waits && (!run.choice().about().is_custom || goes_on_talking(run));
         let sentence = if run.choice().about().floods {
             "A node tells its own book each time the bar on its card is full. The others pass it on at once."
         } else {

@@ -228,8 +228,10 @@ impl Storyteller {
     }
 
     fn circumstances(&self, situation: Situation<'_>) -> Circumstances {
-        let has_dare =
-            self.dare.is_some() || situation.path.is_some_and(|path| path.step == Step::Block);
+        let has_dare = self.dare.is_some()
+            || situation.path.is_some_and(|path| {
+                path.step == Step::Block && !path.has_stepped_back(situation.run)
+            });
         Circumstances {
             pictured: self.pictured().map(|it| it.audience.news.origin),
             has_own_story: has_dare || situation.showcase.is_some(),
@@ -293,6 +295,7 @@ impl Storyteller {
             && story.topic == Some(audience.news)
             && story.aside.is_empty()
             && story.left_out.is_empty()
+            && !story.is_trouble
         {
             story.aside = rounds::aside(situation, audience)
                 .unwrap_or_default()

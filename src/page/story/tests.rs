@@ -282,7 +282,7 @@ fn a_trouble_of_the_room_is_its_one_next_step_and_that_helps() {
     for (lines, says) in [
         (
             "new jimmy:81",
-            "You added Jimmy. Jimmy knows nobody yet. [Introduce Jimmy to Ada]",
+            "You added Jimmy. Jimmy knows nobody yet. [Let Jimmy join through Ada]",
         ),
         ("kill all", "No node is running. [Restart all]"),
         (
@@ -308,7 +308,8 @@ fn a_trouble_of_the_room_is_its_one_next_step_and_that_helps() {
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_button_that_grows_the_room_knows_a_ttl_that_reaches_everyone() {
-    use super::rehearsal::ttl_after_growing;
+    let ttl_after_growing =
+        |run: &crate::simulation::Simulation, line| super::rehearsal::growth(run, line)?.ttl;
 
     let mut raised = 0;
     for seed in 1..=8 {
@@ -492,7 +493,7 @@ fn the_caption_of_the_whole_room_names_who_is_cut_off() {
 fn a_caption_is_about_one_thing() {
     let room = "set gossip 1s\nlatency 100ms\nnew 12\nrun 5s";
     for (lines, says) in [
-        ("kill 8012", " is dead. [Restart "),
+        ("kill 8012", " every running node. [Try it: "),
         (
             "freeze all",
             ". Time passes, but nobody talks. [Thaw everyone]",

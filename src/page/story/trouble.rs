@@ -1,10 +1,11 @@
-//! What is wrong with a room whatever it is doing: nobody running, newcomers without peers, forgotten IDs, and a timing that does not suit
-//! its protocol.
+//! What is wrong with a room whatever it is doing: nobody running, newcomers that have not got in, a silent script, a cluster that has
+//! not formed, forgotten IDs, and a timing that does not suit its protocol.
 
 use std::collections::BTreeSet;
 
-use super::{Offer, Situation, Story, left_out};
-use crate::analysis::diagnosis::Remedy;
+use super::showcase::Progress;
+use super::{Figures, Offer, Situation, Story, consequence, left_out};
+use crate::analysis::diagnosis::{Remedy, Wording};
 use crate::base::english::whole;
 use crate::command::Command;
 use crate::display::caption::YOU;
@@ -13,7 +14,7 @@ use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
 use crate::page::joining::Joining;
 use crate::page::notices::{newcomers, of_late_answers};
-use crate::protocol::Forwarding;
+use crate::protocol::{Forwarding, ProtocolConfig};
 use crate::scenario::showcase::{Objection, Timing};
 use crate::settings::Settings;
 use crate::simulation::Simulation;
@@ -29,32 +30,142 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
         return story;
     }
 
-    if let Some(trouble) = standstill(situation).or_else(|| loners(situation)) {
+    if let Some(trouble) = standstill(situation) {
+        return trouble;
+    }
+    let stranded = stranded(situation);
+    if let Some(trouble) = stranded.clone().filter(|_| is_about_joining(situation)) {
+        return trouble;
+    }
+    if let Some(trouble) = loners(situation).or_else(|| silent_script(situation, &story)) {
         return trouble;
     }
 
-    let (aside, label, line) = if let Some(Objection { sentence, commands }) = objection(situation)
-    {
-        (sentence, "Adjust the timing", commands)
+    let (aside, offer) = if let Some(Objection { sentence, commands }) = objection(situation) {
+        (sentence, Some(trying("Adjust the timing", commands)))
     } else if let Some(latency) = snapshot.outlasts {
         let (consequence, line) = of_late_answers(latency, &snapshot.choice);
-        (whole(&consequence), "Make the rounds longer", line)
+        (
+            whole(&consequence),
+            Some(trying("Make the rounds longer", line)),
+        )
     } else if let Some(line) = remedy_of_forgetting(situation.run) {
         let aside = "People forget which messages they have seen, and pass the same ones on again.";
-        (aside.to_owned(), "Let them remember", line)
+        (aside.to_owned(), Some(trying("Let them remember", line)))
+    } else if let Some(trouble) = stranded
+        .filter(|trouble| !story.named.ends_with(&trouble.named) || story.left_out.is_empty())
+    {
+        (trouble.left_out, trouble.offer)
+    } else if story.figures == Figures::Everywhere
+        && let Some(stuck) =
+            left_out::stuck_book(situation).or_else(|| consequence::failed_repair(situation))
+    {
+        // The story is about who is alive, and would hide it.
+        stuck
+    } else if let Some(unformed) = situation
+        .prospects
+        .and_then(|it| it.unformed(situation.run))
+    {
+        let wording = Wording {
+            run: situation.run,
+            as_people: true,
+        };
+        (
+            whole(&unformed.sentence(wording)),
+            Some(left_out::offer(situation, unformed.remedy)),
+        )
     } else {
         return story;
     };
 
     story.aside = aside;
     let has_remedy = story.offer.is_some() && !story.left_out.is_empty();
-    if !has_remedy {
-        story.offer = Some(Offer {
-            label: label.to_owned(),
-            action: Action::Room(RoomAction::Try(line)),
-        });
+    if !has_remedy && offer.is_some() {
+        story.offer = offer;
     }
     story
+}
+
+fn trying(label: &str, line: String) -> Offer {
+    Offer {
+        label: label.to_owned(),
+        action: Action::Room(RoomAction::Try(line)),
+    }
+}
+
+/// Returns the story of a newcomer whose request to join has failed.
+fn stranded(situation: Situation<'_>) -> Option<Story> {
+    let finding = situation.prospects?.stranded(situation.run)?;
+    Progress::of(situation).is_none().then(|| Story {
+        lead: situation.deed().unwrap_or_default(),
+        left_out: left_out::stuck(situation, None, &finding),
+        offer: finding
+            .remedy(situation.run)
+            .map(|remedy| left_out::offer(situation, remedy)),
+        named: finding.nodes,
+        is_trouble: true,
+        figures: Figures::Everywhere,
+        ..Story::default()
+    })
+}
+
+/// Returns whether the last command has brought a node into the room.
+fn is_about_joining(situation: Situation<'_>) -> bool {
+    let is_join = situation
+        .last_command()
+        .is_some_and(|given| matches!(given.command, Command::Join { .. }));
+    is_join || situation.newcomer_count().is_some()
+}
+
+/// Returns the story of a script for books under which no message has left, although every node has had a round.
+fn silent_script(situation: Situation<'_>, of_room: &Story) -> Option<Story> {
+    let run = situation.run;
+    if situation.is_beside_editor
+        || !run.choice().about().is_custom
+        || run.script_question().is_some()
+    {
+        return None;
+    }
+
+    let mut latest_first = run.commands().iter().rev();
+    let since = latest_first
+        .find(|given| matches!(given.command, Command::Script { .. }))?
+        .moment
+        .at;
+    let journal = run.journal();
+    let is_all_logged = journal.dropped() == 0
+        || journal
+            .get(journal.dropped())
+            .is_some_and(|entry| entry.at < since);
+    let entries = journal
+        .latest_first()
+        .take_while(|(_, entry)| entry.at >= since);
+    let ended = entries.filter_map(|(_, entry)| Some(entry.what.transit()?.sent_at));
+    let in_flight = run
+        .network()
+        .flights_unsorted()
+        .map(|flight| flight.sent_at);
+    if run.now().since(since) <= run.round()
+        || !is_all_logged
+        || in_flight.chain(ended).any(|sent_at| sent_at >= since)
+    {
+        return None;
+    }
+
+    let usual = ProtocolConfig::default().about().name;
+    Some(Story {
+        lead: "Your script has sent nothing.".to_owned(),
+        topic: of_room.topic,
+        progress: "No book can spread under it.".to_owned(),
+        left_out: of_room.left_out.clone(),
+        offer: Some(trying(
+            &format!("Go back to {usual}"),
+            format!("protocol {usual}{}", run.choice().membership_words()),
+        )),
+        is_trouble: true,
+        figures: Figures::Everywhere,
+        ..Story::default()
+    })
 }
 
 /// Returns why the room's timing does not suit the protocol that the user has just chosen.
@@ -113,7 +224,7 @@ pub(super) fn loners(situation: Situation<'_>) -> Option<Story> {
     let (people, mut lines): (Vec<NodeId>, Vec<String>) = joining
         .newcomers
         .iter()
-        .filter_map(|node| Some((node.id, joining.command(node)?)))
+        .filter_map(|node| Some((node.id, joining.offer(node)?)))
         .unzip();
     let who = match people[..] {
         [] => return None,
@@ -128,7 +239,7 @@ pub(super) fn loners(situation: Situation<'_>) -> Option<Story> {
         left_out: newcomers(situation.snapshot)?.text,
         offer: Some(Offer {
             label: format!(
-                "Introduce {who} to {}",
+                "Let {who} join through {}",
                 situation.name(joining.introducer.id)
             ),
             action: Action::Command(lines.join("; ")),

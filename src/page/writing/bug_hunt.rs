@@ -10,10 +10,13 @@ use crate::display::lanes::Lanes;
 use crate::experiments::job::Job;
 use crate::protocol::Question;
 use crate::scenario::file::ScenarioFile;
-use crate::search::{Bug, DEFAULT_RUNS, Detail, Faults, Search};
+use crate::search::{Bug, DEFAULT_RUNS, Detail, Faults, Search, Tried, Vacuity};
 
 /// The runs after which a search says what it has tried. It goes on, and a later bug takes that back.
 const RUNS_TO_PASS: u64 = 300;
+
+const FIRST_STEP: &str = "Your script sends nothing so far. First let on_timer send the node's favourite to its peers, and let \
+                          on_message store what arrives in this.books. Then the search can look for a room in which a book gets lost.";
 
 /// What is searched.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,6 +72,8 @@ pub(crate) struct Answer {
 pub(crate) enum Ending {
     NoBug,
     CannotTell,
+    /// The script in the editor is hardly begun: it keeps no books, and sends no message.
+    NothingToTest,
     Cancelled,
 }
 
@@ -77,6 +82,7 @@ impl Ending {
         match self {
             Self::NoBug => "No bug found",
             Self::CannotTell => "Cannot tell",
+            Self::NothingToTest => "Nothing to test yet",
             Self::Cancelled => "Cancelled",
         }
     }
@@ -325,6 +331,10 @@ impl BugHunt {
                 ..case
             }),
             (None, Some((bug, text))) if search.tried.is_conclusive() => Case::of(bug, Some(text)),
+            (None, _) if self.is_unwritten(&search.tried) => {
+                self.answer = Some(Ending::NothingToTest.with(vec![FIRST_STEP.to_owned()]));
+                return false;
+            }
             (None, _) => {
                 let ending = if search.tried.is_conclusive() {
                     Ending::NoBug
@@ -340,6 +350,11 @@ impl BugHunt {
             Err(why) => self.refuse(&why),
         }
         self.answer.is_none()
+    }
+
+    fn is_unwritten(&self, tried: &Tried) -> bool {
+        let is_script = matches!(self.subject, Some(Subject::Script(_)));
+        is_script && tried.messages == 0 && tried.vacuity() == Some(Vacuity::NoCriterion)
     }
 
     fn progress(&self) -> Option<Progress> {

@@ -28,9 +28,13 @@ impl ScheduledRun {
         command: Command,
     ) -> Result<(), ScenarioError> {
         self.schedule(moment, command.clone())?;
-        let index = self.typed.partition_point(|(at, _)| *at <= moment.at);
-        self.typed.insert(index, (moment.at, command));
+        self.note_typed(moment.at, command);
         Ok(())
+    }
+
+    pub(super) fn note_typed(&mut self, at: SimTime, command: Command) {
+        let index = self.typed.partition_point(|(other, _)| *other <= at);
+        self.typed.insert(index, (at, command));
     }
 
     /// Returns whether a planned command was typed, and calls a node by its name.
@@ -164,7 +168,9 @@ impl ScheduledRun {
     pub(super) fn begin(&mut self, line: usize, command: &Command) -> Result<(), String> {
         let place = self.simulation.commands().len();
         self.simulation.begin(command)?;
-        self.planned.push((place, line));
+        if line > 0 || !self.take_direct(self.simulation.now(), command) {
+            self.planned.push((place, line));
+        }
         Ok(())
     }
 

@@ -83,8 +83,8 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
                     has_failure_detector={content.keeps_watch}
                 />
             }
-            if lines.has_peers || props.join_command.is_some() {
-                { peers_line(props, content, status_place == Some(StatusPlace::BesidePeers), has_tab_stops) }
+            if lines.has_peers {
+                { peers_line(props, content, status_place == Some(StatusPlace::BesidePeers)) }
             }
             if status_place == Some(StatusPlace::Log) { { status_line(node) } }
             if has_facts { { facts_line(&content.facts) } }
@@ -106,12 +106,7 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
 }
 
 /// The line of peers, or the command that gives the node its first peer. With `has_status`, the peers are followed by the node's status.
-fn peers_line(
-    props: &RoomCardProps,
-    content: &CardView,
-    has_status: bool,
-    is_tab_stop: bool,
-) -> Html {
+fn peers_line(props: &RoomCardProps, content: &CardView, has_status: bool) -> Html {
     /// The gap before the status, relative to the size of the letters.
     const GAP: f64 = 0.5;
     let node = &props.node;
@@ -119,26 +114,13 @@ fn peers_line(
     let status_width = status.as_ref().map_or(0.0, |status| GAP + width_of(status));
 
     html! {
-        <p class={classes!("peers", props.join_command.is_some().then_some("newcomer"))}>
-            if let Some(command) = &props.join_command {
-                <span class="peers-title">{ "No peers" }</span>
-                <button
-                    type="button"
-                    class="inline"
-                    tabindex={tab_index(is_tab_stop)}
-                    translate="no"
-                    onclick={send_on_click(&props.dispatch, Action::Command(command.clone()))}
-                >
-                    { command }
-                </button>
-            } else {
-                <Peers
-                    groups={content.peers.clone()}
-                    knows_everybody={node.knows_everybody}
-                    width={props.lines.line_width - status_width}
-                />
-                if let Some(status) = status { <span class="status-word" title={waiting_text(node)}>{ status }</span> }
-            }
+        <p class="peers">
+            <Peers
+                groups={content.peers.clone()}
+                knows_everybody={node.knows_everybody}
+                width={props.lines.line_width - status_width}
+            />
+            if let Some(status) = status { <span class="status-word" title={waiting_text(node)}>{ status }</span> }
         </p>
     }
 }

@@ -311,7 +311,7 @@ fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
     let holder = props.holder;
     let typed =
         use_context::<Rc<TypedTitles>>().and_then(|titles| titles.favourites.get(&holder).cloned());
-    let is_editing = use_state_eq(|| typed.is_some());
+    let is_editing = use_state_eq(|| false);
     let on_type = props
         .dispatch
         .reform(move |title| Action::Room(RoomAction::TypeFavourite(holder, title)));
@@ -347,6 +347,12 @@ fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
         }
     });
 
+    let on_leave = set_editing.reform(|()| false);
+    let tooltip = match &typed {
+        Some(draft) => format!("{}: click to go on with your draft, {draft}", props.title),
+        None => format!("{}: click to type another", props.title),
+    };
+
     html! {
         <td class="title" ref={cell}>
             <button
@@ -354,12 +360,16 @@ fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
                 class="changes"
                 translate="no"
                 tabindex={tab_index(props.is_tab_stop && !*is_editing)}
-                title={format!("{}: click to type another", props.title)}
+                title={tooltip}
                 aria-label={format!("{}: change the favourite of {}", props.title, props.holder_name)}
                 {onclick}
             >
                 <span>{ &props.title }</span>
-                if props.has_pencil { { icon(lucide::PENCIL) } }
+                if typed.is_some() {
+                    <small class="draft-mark">{ "draft" }</small>
+                } else if props.has_pencil {
+                    { icon(lucide::PENCIL) }
+                }
             </button>
             if *is_editing {
                 <FavouriteField
@@ -368,6 +378,7 @@ fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
                     status={props.status}
                     {on_title}
                     {on_cancel}
+                    {on_leave}
                     {typed}
                     {on_type}
                 />

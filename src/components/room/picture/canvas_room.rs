@@ -158,9 +158,9 @@ impl LinkLayer {
         context.set_global_alpha((70.0 / followed.audience.heard.max(1) as f64).clamp(0.07, 0.8));
         begin_line(context, &self.palette.node_colours[followed.colour], 1.2);
         for (from, to) in followed
-            .audience
-            .ways()
-            .filter_map(|(from, to)| seats.get(from).zip(seats.get(to)))
+            .ways
+            .iter()
+            .filter_map(|&(from, to)| seats.get(from).zip(seats.get(to)))
         {
             context.move_to(from.place.x, from.place.y);
             context.line_to(to.place.x, to.place.y);

@@ -229,9 +229,9 @@ impl Legend<'_> {
                 // With the stop as well, the legend would need a second row, which covers names.
                 (
                     "key-ways",
-                    audience
-                        .ways()
-                        .next()
+                    followed
+                        .ways
+                        .first()
                         .filter(|_| self.marked_stop.is_none())
                         .map(|_| "who told whom"),
                 ),

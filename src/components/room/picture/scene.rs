@@ -568,8 +568,12 @@ impl Journey {
         let (from, to) = seating.between(dot.from, dot.to)?;
         let progress = match seating.wall_between(from, to) {
             Some(wall_progress) if dot.is_lost => wall_progress,
-            Some(wall_progress) => wall_progress.min(dot.progress),
-            None => dot.progress,
+            // The network may end it after a quarter of its way, so it has to be at the wall by then.
+            Some(wall_progress) if dot.progress < 1.0 => {
+                wall_progress * (4.0 * dot.progress).min(1.0)
+            }
+            // A message that waits at a frozen node has crossed before the split.
+            Some(_) | None => dot.progress,
         };
         Some(Self { from, to, progress })
     }

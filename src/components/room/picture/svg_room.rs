@@ -15,7 +15,7 @@ use crate::display::geometry::{Area, Seating, Spot, between_discs, distance, px,
 use crate::display::highlight::Highlights;
 use crate::display::news::Audience;
 use crate::display::notes::Note;
-use crate::display::snapshot::{LinkMark, NodeView, Status};
+use crate::display::snapshot::{CutLinks, LinkMark, NodeView, Status};
 use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::room::implied_links::is_implied;
@@ -165,12 +165,12 @@ fn links_layer(props: &SvgRoomProps, selected_index: Option<usize>) -> Html {
     let seating = &props.seating;
     let room_context = &props.room_context;
     let exchange = room_context.exchange.as_deref();
-    let audience = shown_audience(room_context);
+    let followed = room_context
+        .followed_news
+        .as_ref()
+        .filter(|_| exchange.is_none());
     let node_ids: Rc<Vec<NodeId>> = Rc::new(nodes.iter().map(|node| node.id).collect());
-    let is_dead_by_node: Vec<bool> = nodes
-        .iter()
-        .map(|node| node.status == Status::Dead)
-        .collect();
+    let statuses: Vec<Status> = nodes.iter().map(|node| node.status).collect();
 
     html! {
         <svg class="room-links layer" viewBox={view_box(props.size)} aria-hidden="true">
@@ -187,11 +187,12 @@ fn links_layer(props: &SvgRoomProps, selected_index: Option<usize>) -> Html {
                 {seating}
                 {selected_index}
                 {node_ids}
-                {is_dead_by_node}
+                {statuses}
+                cuts={&room_context.cuts}
                 highlights={Rc::clone(highlights)}
             />
             if !room_context.suspicions.is_empty() { { suspicion_lines(&room_context.suspicions, seating) } }
-            if let Some(audience) = audience { { line_path("ways", audience.ways(), seating) } }
+            if let Some(followed) = followed { { line_path("ways", followed.ways.iter().copied(), seating) } }
         </svg>
     }
 }
@@ -261,8 +262,8 @@ struct LinksProps {
     seating: Rc<Bodies>,
     selected_index: Option<usize>,
     node_ids: Rc<Vec<NodeId>>,
-    /// Whether each node is dead.
-    is_dead_by_node: Vec<bool>,
+    statuses: Vec<Status>,
+    cuts: Rc<CutLinks>,
     highlights: Rc<Highlights>,
 }
 
@@ -282,14 +283,17 @@ fn Links(props: &LinksProps) -> Html {
     let lines = links.iter().enumerate().filter(|(index, _)| !is_implied(*index)).filter_map(|(index, &(a, b, is_mutual))| {
         let mark = mark_of(link_marks, index);
         let (from, to) = ends(a, b)?;
+        let statuses = [*props.statuses.get(a)?, *props.statuses.get(b)?];
         // Only dead nodes still know the link.
-        let is_abandoned = *props.is_dead_by_node.get(a)? && (!is_mutual || *props.is_dead_by_node.get(b)?);
+        let is_abandoned = statuses[0] == Status::Dead && (!is_mutual || statuses[1] == Status::Dead);
+        let is_broken = statuses != [Status::Up; 2] || props.cuts.loses_all(a, b);
         let touches_selected = selected_index == Some(a) || selected_index == Some(b);
         let is_highlighted = highlights.has_link(*node_ids.get(a)?, *node_ids.get(b)?);
         let class = classes!(
             "link",
             seating.wall_between(from, to).map(|_| "across"),
             is_abandoned.then_some("gone"),
+            is_broken.then_some("broken"),
             mark.is_some_and(LinkMark::is_of_use).then_some("of-use"),
             mark.is_some_and(LinkMark::is_spare).then_some("spare"),
             mark.is_some_and(LinkMark::is_slow).then_some("slow"),
@@ -306,7 +310,12 @@ fn Links(props: &LinksProps) -> Html {
         .iter()
         .enumerate()
         .filter(|(index, (a, _, is_mutual))| {
-            !is_mutual && !is_implied(*index) && props.is_dead_by_node.get(*a) == Some(&false)
+            !is_mutual
+                && !is_implied(*index)
+                && props
+                    .statuses
+                    .get(*a)
+                    .is_some_and(|status| *status != Status::Dead)
         });
     let arrows: String = one_way
         .filter_map(|(_, &(a, b, _))| seating.between(a, b))

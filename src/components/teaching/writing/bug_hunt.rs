@@ -167,6 +167,7 @@ fn fault_checkboxes(dispatch: &Callback<Action>, view: &HuntView) -> Html {
 
 /// The progress of the search, and its answer or the case that it has found.
 fn search_result(dispatch: &Callback<Action>, view: &HuntView) -> Html {
+    let open_example = Action::Write(WriteAction::Drafts(DraftsAction::Puzzle(true)));
     html! {
         <>
             if let Some(Progress { activity, runs }) = &view.progress {
@@ -186,6 +187,9 @@ fn search_result(dispatch: &Callback<Action>, view: &HuntView) -> Html {
                     <div class="verdict">
                         <strong>{ ending.title() }</strong>
                         { for sentences.iter().map(|sentence| html! { <p>{ sentence }</p> }) }
+                        if *ending == Ending::NothingToTest {
+                            <p>{ button(dispatch, "inline", "Open an example with a bug", open_example) }</p>
+                        }
                         if let Some(untried) = view.untried_faults() {
                             <p>
                                 { untried }

@@ -161,6 +161,7 @@ impl OpenPuzzle {
 
         let colour = *colours(members.ids().iter().filter_map(|id| id.port())).get(first)?;
         Some(Followed {
+            ways: audience.ways().collect(),
             // A puzzle has its own words beside people.
             beliefs: Vec::new(),
             audience,

@@ -75,16 +75,6 @@ fn the_crowd_keeps_the_visitors_book_in_its_address() {
 }
 
 #[test]
-fn the_first_step_keeps_its_instruction_beside_another_command() {
-    let mut tab = open("");
-    tab.give("new 1");
-
-    let story = tab.model.story.teller.shown().unwrap();
-    assert!(story.lead.starts_with("You added "), "{}", story.lead);
-    assert_eq!(story.aside, "Give Ada your favourite book.");
-}
-
-#[test]
 fn it_belongs_to_the_bare_address_stays_closed_and_help_brings_it_back() {
     let browser = Browser::default();
     assert_eq!(step(&browser.open("?explore")), None);

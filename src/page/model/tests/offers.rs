@@ -10,6 +10,7 @@ use crate::page::action::{
     HomeworkAction, LessonAction, MenuAt, PathAction, Place, RoomAction, SafetyAction, SweepAction,
     Tab, TimeAction, View, WriteAction,
 };
+use crate::page::joining::add_node_command;
 use crate::page::model::Model;
 use crate::page::route::Route;
 use crate::page::story::path::{self, Step};
@@ -326,6 +327,8 @@ fn of_room(model: &Model) -> Vec<Action> {
     actions.extend([View::Both, View::Matrix, View::Lanes, View::Tree].map(Action::View));
     actions.extend([PathAction::Open, PathAction::Close].map(path::action));
     actions.push(Action::Dialog(Some(Dialog::Share(Extent::Commands))));
+    actions.push(Action::Command(add_node_command(&model.snapshot)));
+    actions.extend((model.snapshot.nodes.len() > 1).then_some(Action::Split));
     actions.extend([Some(Dialog::Protocol); 2].map(Action::Dialog));
     actions.extend(model.has_inspector().then_some(Action::Tab(Tab::Log)));
     actions

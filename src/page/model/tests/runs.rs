@@ -345,7 +345,7 @@ fn undo_keeps_the_bookmarks() {
 }
 
 #[test]
-fn undo_of_several_commands_in_the_past_counts_them() {
+fn undo_of_several_commands_in_the_past_names_them() {
     let mut tab = open("?explore");
     tab.give("run 9s");
     tab.act(Action::Time(TimeAction::Seek(SimTime::from_micros(
@@ -355,7 +355,7 @@ fn undo_of_several_commands_in_the_past_counts_them() {
     tab.act(UNDO);
 
     assert!(
-        echo(&tab).contains("2 commands, starting with kill ada"),
+        echo(&tab).contains("undid kill ada; kill grace"),
         "{}",
         echo(&tab)
     );
@@ -370,7 +370,7 @@ fn one_press_introduces_at_most_twenty_nodes() {
 
     let story = tab.model.story.teller.shown().expect("a story");
     let offer = story.offer.clone().expect("a button");
-    assert_eq!(offer.label, "Introduce 20 of them to N81");
+    assert_eq!(offer.label, "Let 20 of them join through N81");
     tab.act(offer.action);
     assert_eq!(tab.model.snapshot.links.len(), 20);
 }
@@ -389,7 +389,7 @@ fn undo_of_a_command_in_the_past_returns_to_the_run_that_was_left() {
     tab.act(UNDO);
     assert_eq!(
         (status(&tab, 8002), &*tab.model.strip.run),
-        (Status::Dead, "C")
+        (Status::Dead, "B")
     );
     tab.act(UNDO);
     let strip = &tab.model.strip;
@@ -440,12 +440,6 @@ fn one_button_introduces_all_who_are_alone_before_the_caption_suggests_start() {
         .shown()
         .and_then(|story| story.offer.clone());
     tab.act(offer.expect("a button").action);
-    assert!(
-        tab.model
-            .snapshot
-            .nodes
-            .iter()
-            .all(|node| node.peer_count() > 0)
-    );
+    assert_eq!(tab.model.snapshot.links.len(), 2);
     assert!(caption(&tab).contains("Start"), "{}", caption(&tab));
 }

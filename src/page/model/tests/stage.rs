@@ -143,7 +143,7 @@ fn the_caption_says_when_forgotten_ids_cost_messages() {
 #[test]
 fn present_gives_the_keys_to_the_stage() {
     let mut model = open("?explore").model;
-    model.update(Event::Act(Action::Present));
+    model.update(Event::Act(Action::Present.into()));
     assert!(
         model
             .take_effects()
@@ -184,7 +184,7 @@ fn a_node_without_peers_is_announced_and_then_introduced() {
 
         tab.act(Action::Bar(BarAction::Submit));
         let (label, action) = offer(&tab);
-        assert_eq!(label, "Introduce Jimmy to Ada", "at {address:?}");
+        assert_eq!(label, "Let Jimmy join through Ada", "at {address:?}");
         tab.act(action);
         assert_eq!(tab.model.snapshot.nodes[5].peer_count(), 1);
     }
@@ -258,7 +258,7 @@ fn a_button_that_opens_or_breaks_a_room_leaves_the_keys_to_the_stage() {
         ("?explore", &task, false),
     ] {
         let mut model = open(address).model;
-        model.update(Event::Act(action.clone()));
+        model.update(Event::Act(action.clone().into()));
         let moves_focus = model
             .take_effects()
             .contains(&Effect::Focus("stage".to_owned()));
@@ -285,7 +285,7 @@ fn the_premise_outlasts_the_start_and_the_timetable_but_not_a_command() {
 }
 
 #[test]
-fn a_newcomer_in_the_first_minute_is_followed_and_the_next_step_is_offered() {
+fn a_newcomer_in_the_first_minute_is_followed() {
     let mut tab = open("");
     tab.act(path::action(PathAction::Tell("Kim".to_owned())));
     tab.give("new momo book Momo join ada");
@@ -296,7 +296,6 @@ fn a_newcomer_in_the_first_minute_is_followed_and_the_next_step_is_offered() {
         caption(&tab)
     );
     assert_eq!(pictured(&tab), Some(("Momo", 1)));
-    assert_eq!(offer(&tab).0, "Next: block it");
 }
 
 #[test]

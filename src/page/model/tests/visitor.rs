@@ -15,6 +15,7 @@ use crate::page::room_context::TypedTitles;
 use crate::page::route::Route;
 use crate::page::story::path;
 use crate::page::wins::is_of_win;
+use crate::protocol::Question;
 use crate::scenario::link::{Extent, Link};
 use crate::scenario::storage::PREFIX;
 use crate::scenario::storage::backend::{Refusal, Storage as _};
@@ -49,6 +50,8 @@ pub(super) enum Step {
     Type(Action),
     /// Wins a puzzle that takes one move. Random moves hardly ever do.
     Win,
+    /// Ends every fault in the playground, and waits for the room to agree.
+    Repair,
     /// Lets so many milliseconds pass.
     Wait(u64),
     Reload,
@@ -99,7 +102,8 @@ impl Visitor {
             30..33 => Step::LeaveAndReturn,
             33..42 => wait,
             42..55 => pick(typings(model)).map_or(wait, Step::Type),
-            55..75 => Step::Win,
+            55..73 => Step::Win,
+            73..75 => Step::Repair,
             _ => pick(buttons(model)).map_or(wait, Step::Press),
         }
     }
@@ -115,6 +119,7 @@ impl Visitor {
             Step::Press(action) => buttons(&tab.model).concat().contains(action),
             Step::Type(action) => typings(&tab.model).concat().contains(action),
             Step::Win => winning_move(&tab.model).is_some(),
+            Step::Repair => is_free_play(&tab.model),
             Step::Back | Step::BackAndForward => tab.entry_at(-1).is_some(),
             Step::Forward => tab.entry_at(1).is_some(),
             Step::Open(_) | Step::Wait(_) | Step::Reload | Step::LeaveAndReturn | Step::Fill(_) => {
@@ -212,6 +217,7 @@ fn take_in_tab(
         Step::Press(action) => press(tab, action, list)?,
         Step::Type(action) => tab.act(action.clone()),
         Step::Win => win(tab, list)?,
+        Step::Repair => oracle::check_recovery(tab, list)?,
         Step::Wait(ms) => tab.wait(*ms),
         Step::Reload => return reload(tab, shared, list),
         Step::Back => drop(tab.back()),
@@ -233,9 +239,27 @@ fn take_in_tab(
     check_draft(model, step, list)
 }
 
+/// Returns whether a small room spreads books by a built-in protocol, and no task or plan is under way.
+fn is_free_play(model: &Model) -> bool {
+    let run = model.session.run();
+    let is_spreading = run.tells_favourites()
+        && !run.choice().about().is_custom
+        && run.news_question() == Question::Books;
+    let has_task = model
+        .story
+        .teller
+        .shown()
+        .is_none_or(|story| story.is_attempt)
+        || model.session.history.has_more();
+    model.route == Place::Playground.into()
+        && is_spreading
+        && !has_task
+        && run.members().len() <= 12
+}
+
 fn opens_stored_run(model: &Model, action: &Action) -> bool {
     *action == Action::OpenKept
-        || *action == Action::Time(TimeAction::Undo) && !model.session.history.can_undo()
+        || *action == Action::Time(TimeAction::Undo) && !model.strip.can_undo
 }
 
 fn press(tab: &mut Tab, action: &Action, list: &mut Checklist) -> Result<(), Fault> {
@@ -428,11 +452,8 @@ impl Sight {
             .puzzle
             .as_ref()
             .filter(|puzzle| !puzzle.is_solved());
-        let undo = if model.session.history.can_undo() {
-            Some(format!("{} commands", model.undo_count()))
-        } else {
-            model.stored_runs.before().map(str::to_owned)
-        };
+        let previous_run = model.stored_runs.before().map(str::to_owned);
+        let undo = model.session.history.next_to_undo().or(previous_run);
 
         Self {
             screen: match &model.route {

@@ -93,6 +93,9 @@ impl InteractivePicture {
     ) {
         let dispatch = &ctx.props().picture_props.dispatch;
         let before = std::mem::take(&mut self.choosing);
+        if thing.is_none() && clicked_at.is_some() && is_playground(ctx) {
+            dispatch.emit(Action::Select(None));
+        }
         let is_second_click = before.thing() == thing && clicked_at.is_some();
         let Some(thing) = thing.filter(|_| !is_second_click) else {
             return;

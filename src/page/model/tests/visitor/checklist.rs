@@ -7,7 +7,8 @@ use crate::page::action::{Dialog, Place};
 use crate::page::model::Model;
 use crate::page::route::Route;
 
-const PROMISES: [&str; 23] = [
+const PROMISES: [&str; 24] = [
+    "without faults all learn all, or the caption says why not",
     "all parts have the same subject",
     "those who are counted as informed are",
     "those who are blamed are down or cut off",

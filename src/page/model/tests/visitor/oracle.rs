@@ -1,10 +1,11 @@
-//! What has to hold of the playground's story after each action. It compares typed facts with the run, and reads no sentence.
+//! What has to hold of the playground's story after each action. It compares typed facts with the run.
 
 use super::checklist::{Checklist, Fault};
-use crate::analysis::diagnosis::{Barrier, Cause, Finding};
+use crate::analysis::diagnosis::{Barrier, Cause, Finding, Lack, diagnose, missing};
 use crate::message::NodeId;
 use crate::page::action::{Place, View};
 use crate::page::model::Model;
+use crate::page::model::tests::browser::Tab;
 use crate::page::room::following::Followed;
 use crate::simulation::{Simulation, Status};
 
@@ -40,6 +41,46 @@ pub(crate) fn check(model: &Model, list: &mut Checklist) -> Result<(), Fault> {
     followed.map_or(Ok(()), |followed| {
         check_facts(model.session.run(), followed, list)
     })
+}
+
+/// Ends every fault, and waits until the room has stopped learning. If a running node still lacks a book, the caption has to name a cause
+/// that the diagnosis finds for some missing book.
+pub(crate) fn check_recovery(tab: &mut Tab, list: &mut Checklist) -> Result<(), Fault> {
+    for line in ["calm", "heal", "loss 0%", "thaw", "restart all"] {
+        // It is refused if there is no such fault.
+        tab.try_to_give(line);
+    }
+    let mut lacks = Vec::new();
+    loop {
+        tab.try_to_give("run 10 rounds");
+        let before =
+            std::mem::replace(&mut lacks, Vec::from_iter(missing(tab.model.session.run())));
+        if lacks.is_empty() || lacks == before {
+            break;
+        }
+    }
+
+    let run = tab.model.session.run();
+    let story = tab.model.story.teller.shown().expect("a story");
+    let said = format!("{} {}", story.text(), story.aside).to_lowercase();
+    let is_explained = lacks.iter().any(|&(node, origin)| {
+        let diagnosis = diagnose(run, Lack::Rumor(origin));
+        let cause = match &diagnosis.of(node).expect("a cause").cause {
+            Cause::OnItsWay => &Cause::CannotTell(None),
+            cause => cause,
+        };
+        let knows_nobody = [node, origin]
+            .iter()
+            .any(|id| run.members().get(*id).unwrap().node.peers().is_empty());
+        said.contains(&cause.name().to_lowercase()) || knows_nobody && said.contains("nobody yet")
+    });
+    let wrong = (!lacks.is_empty() && !is_explained)
+        .then(|| (said, diagnose(run, Lack::Rumor(lacks[0].1))));
+    list.same(
+        "without faults all learn all, or the caption says why not",
+        None,
+        wrong,
+    )
 }
 
 fn check_facts(run: &Simulation, followed: &Followed, list: &mut Checklist) -> Result<(), Fault> {

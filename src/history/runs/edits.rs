@@ -1,0 +1,385 @@
+//! The list of what a visitor did to a run, and the page's *Undo* and *Redo*.
+//!
+//! An [`Edit`] has the commands that one action added to the run's timetable, and those that it dropped by forking in the past. *Undo*
+//! and *Redo* exchange the two, and replay the run from a checkpoint. They keep no second run, unlike the library's `undo.rs`.
+
+use serde::{Deserialize, Serialize};
+
+use super::{Fork, History, RunId, SeekPlan, SeekStep, Varied, is_before};
+use crate::base::time::SimTime;
+use crate::command::{Command, Moment, Statement, parse_recorded};
+use crate::recording::TimedCommand;
+use crate::scenario::scheduled_run::{ScheduledRun, Slot};
+
+/// One action of a visitor: a click, or a typed line.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
+pub(crate) struct Edit {
+    /// What the visitor meant, without the commands that the page has added.
+    label: String,
+    #[serde(with = "stored")]
+    added: Vec<Slot>,
+    #[serde(with = "stored")]
+    dropped: Vec<Slot>,
+    /// It has made the run, by a fork. A reload keeps only one run.
+    #[serde(skip)]
+    has_forked: bool,
+}
+
+/// An action that *Undo* has taken back.
+#[derive(Clone, Debug)]
+pub(super) struct Undone {
+    edit: Edit,
+    /// The run that has gone with it.
+    run: Option<FormerRun>,
+}
+
+#[derive(Clone, Debug)]
+struct FormerRun {
+    name: String,
+    fork: Fork,
+    bookmarks: Vec<(SimTime, String)>,
+    live_at: SimTime,
+}
+
+impl Edit {
+    /// Returns the action of commands whose origin is not known.
+    pub(crate) fn of_commands(commands: &[TimedCommand]) -> Option<Self> {
+        let label =
+            super::undo::undone_in_words(commands.first()?.command.to_string(), commands.len());
+        let added = commands.iter().map(|given| Slot {
+            given: given.clone(),
+            rank: Slot::LAST,
+            is_planned: false,
+        });
+        Some(Self {
+            label,
+            added: added.collect(),
+            dropped: Vec::new(),
+            has_forked: false,
+        })
+    }
+
+    /// Returns the earliest instant that it has changed.
+    fn since(&self) -> SimTime {
+        let instants = self
+            .added
+            .iter()
+            .chain(&self.dropped)
+            .map(|slot| slot.given.moment.at);
+        instants.min().unwrap_or(SimTime::MAX)
+    }
+}
+
+/// Takes commands out of a timetable and puts others in. Updates the former with the places that they had.
+fn exchange(timetable: &mut ScheduledRun, taken_out: &mut Vec<Slot>, put_back: &[Slot]) {
+    let latest_first = taken_out.iter().rev();
+    *taken_out = latest_first
+        .filter_map(|slot| timetable.take_out(slot))
+        .collect();
+    taken_out.reverse();
+    for slot in put_back {
+        timetable.put_back(slot);
+    }
+}
+
+impl History {
+    /// Returns the visitor's actions in the current run, the latest last.
+    pub(crate) fn edits(&self) -> &[Edit] {
+        &self.current().edits
+    }
+
+    /// Gives a run that was opened again the actions that it had.
+    pub(crate) fn restore_edits(&mut self, edits: Vec<Edit>) {
+        self.current_mut().edits = edits;
+    }
+
+    /// Returns what a command would do to the timetable: at the current position, or planned for a moment.
+    pub(crate) fn edit_for(&self, label: &str, command: &Command, moment: Option<Moment>) -> Edit {
+        let here = self.simulation();
+        let given = TimedCommand {
+            moment: moment.unwrap_or(here.moment()),
+            command: command.clone(),
+        };
+        let live = &self.current().live;
+        let (rank, dropped) = match moment {
+            None => (live.rank_at(here), live.direct_after(here.commands().len())),
+            Some(_) => (Slot::LAST, Vec::new()),
+        };
+        Edit {
+            label: label.to_owned(),
+            added: vec![Slot {
+                given,
+                rank,
+                is_planned: moment.is_some(),
+            }],
+            dropped,
+            has_forked: !self.is_live(),
+        }
+    }
+
+    /// Lists the edit of a command that was accepted: as a new action, or as a part of the last one.
+    pub(crate) fn note_edit(&mut self, edit: Edit, is_same_action: bool) {
+        let run = self.current_mut();
+        run.undone_edits.clear();
+        if let Some(fork) = run.fork.as_mut().filter(|_| edit.has_forked) {
+            fork.why.clone_from(&edit.label);
+        }
+
+        match run.edits.last_mut() {
+            Some(last) if is_same_action && !edit.has_forked => last.added.extend(edit.added),
+            _ => run.edits.push(edit),
+        }
+    }
+
+    /// Returns the name of the action that *Undo* would take back.
+    pub(crate) fn next_to_undo(&self) -> Option<String> {
+        let listed = self.edits().last().map(|edit| edit.label.clone());
+        listed.or_else(|| Some(self.unlisted_edit()?.label))
+    }
+
+    /// Returns the last command before the position, or else the last plan, of a run that came without a list.
+    fn unlisted_edit(&self) -> Option<Edit> {
+        let run = self.current();
+        let here = self.simulation().steps();
+        if let Some((_, given)) = run.own_commands().rfind(|(steps, _)| *steps < here) {
+            return Edit::of_commands(std::slice::from_ref(given));
+        }
+
+        let (_, plan) = run.last_plan()?;
+        let label = format!("at {} {}", plan.moment, plan.command);
+        Some(Edit {
+            label,
+            ..Edit::of_commands(&[plan])?
+        })
+    }
+
+    pub(crate) fn can_redo_edit(&self) -> bool {
+        !self.current().undone_edits.is_empty()
+    }
+
+    /// Takes the last action back, and starts the seek to the same time without it. Returns its name.
+    pub(crate) fn begin_undo_edit(&mut self) -> Option<String> {
+        let mut edit = self
+            .current_mut()
+            .edits
+            .pop()
+            .or_else(|| self.unlisted_edit())?;
+        let label = edit.label.clone();
+        let (now, live_at) = self.position_and_edge();
+
+        let mut timetable = self.rewound_before(edit.since());
+        exchange(&mut timetable, &mut edit.added, &edit.dropped);
+        let mut undone = std::mem::take(&mut self.current_mut().undone_edits);
+        let run = edit
+            .has_forked
+            .then(|| self.return_to_parent(live_at))
+            .flatten();
+        if run.is_some() {
+            self.plan_replay(now, self.live_at());
+        } else {
+            let last_dropped = edit.dropped.last().map(|slot| slot.given.moment.at);
+            self.replace_current(timetable, edit.since());
+            self.plan_replay(now, live_at.max(last_dropped.unwrap_or_default()));
+        }
+
+        edit.has_forked = run.is_some();
+        undone.push(Undone { edit, run });
+        self.current_mut().undone_edits = undone;
+        Some(label)
+    }
+
+    /// Does the action again that was taken back last, and starts the seek to the same time with it. Returns its name.
+    pub(crate) fn begin_redo_edit(&mut self) -> Option<String> {
+        let Undone { mut edit, run } = self.current_mut().undone_edits.pop()?;
+        let label = edit.label.clone();
+        let (now, mut live_at) = self.position_and_edge();
+
+        let mut timetable = self.rewound_before(edit.since());
+        exchange(&mut timetable, &mut edit.dropped, &edit.added);
+        if let Some(former) = run {
+            live_at = former.live_at;
+            self.fork_again(former);
+        }
+        self.replace_current(timetable, edit.since());
+        self.plan_replay(now, live_at);
+        self.current_mut().edits.push(edit);
+        Some(label)
+    }
+
+    /// Returns the current run at its beginning, without the visitor's actions.
+    pub(crate) fn unedited(&self) -> ScheduledRun {
+        let mut timetable = self.rewound_before(SimTime::ZERO);
+        for edit in self.edits().iter().rev() {
+            exchange(&mut timetable, &mut edit.added.clone(), &edit.dropped);
+        }
+        timetable
+    }
+
+    /// Returns the times of the position and of the live edge, as they will be after the seek in progress.
+    fn position_and_edge(&self) -> (SimTime, SimTime) {
+        let now = self.destination().unwrap_or(self.simulation().now());
+        match self.seek_plan.pending.front() {
+            Some(SeekStep::Until(edge)) => (now, self.live_at().max(*edge)),
+            _ => (now, self.live_at()),
+        }
+    }
+
+    /// Returns the current run at a state before an instant, with all later commands waiting.
+    fn rewound_before(&self, instant: SimTime) -> ScheduledRun {
+        let run = self.current();
+        if instant > self.live_at() {
+            return run.live.clone();
+        }
+        let mut earlier = run.checkpoints.before(is_before(instant)).restored();
+        earlier.remember_like(run.live());
+        run.live.rewound(earlier)
+    }
+
+    /// Gives the current run another timetable, which differs from an instant on. It keeps its name and its bookmarks. It gets a new
+    /// id, because views keep what they have computed under the id.
+    fn replace_current(&mut self, timetable: ScheduledRun, since: SimTime) {
+        let old_id = self.current;
+        let new_id = self.new_id();
+        let steps = timetable.simulation.steps();
+        let checkpoints = self.checkpoints_up_to(steps);
+        let first_count = timetable
+            .waiting()
+            .take_while(|(moment, _)| moment.at == SimTime::ZERO)
+            .count();
+
+        let run = self.current_mut();
+        if since == SimTime::ZERO && first_count < run.varied.first {
+            run.varied = Varied {
+                first: first_count,
+                ..run.varied.clone()
+            };
+        }
+        run.id = new_id;
+        run.live = timetable;
+        run.checkpoints = checkpoints;
+        self.current = new_id;
+        self.past = None;
+
+        // It shares no more than these steps with its parent and its forks.
+        for run in &mut self.runs {
+            let is_replaced = run.id == new_id;
+            if let Some(fork) = run
+                .fork
+                .as_mut()
+                .filter(|fork| is_replaced || fork.parent == old_id)
+            {
+                fork.steps = fork.steps.min(steps);
+                if !is_replaced {
+                    fork.parent = new_id;
+                }
+            }
+        }
+    }
+
+    /// Deletes the current run and goes to the one that it was forked from, unless that has gone or changed, or others depend on it.
+    fn return_to_parent(&mut self, live_at: SimTime) -> Option<FormerRun> {
+        let run = self.current();
+        let fork = run.fork.clone()?;
+        let commands = |edits: &[Edit]| {
+            Vec::from_iter(
+                edits
+                    .iter()
+                    .flat_map(|edit| &edit.added)
+                    .map(|slot| slot.given.clone()),
+            )
+        };
+        let is_as_left = commands(&self.run(fork.parent)?.edits) == commands(&run.edits);
+        let has_forks = self.runs.iter().any(|other| other.parent() == Some(run.id));
+        if !is_as_left || has_forks {
+            return None;
+        }
+
+        let run = self.runs.remove(self.place(self.current));
+        self.current = fork.parent;
+        self.past = None;
+        Some(FormerRun {
+            name: run.name,
+            fork,
+            bookmarks: run.bookmarks,
+            live_at,
+        })
+    }
+
+    /// Goes to a copy of the current run that takes the place of a deleted fork.
+    fn fork_again(&mut self, former: FormerRun) {
+        self.drop_oldest_run();
+        let mut run = self.current().clone();
+        self.current_mut().undone_edits.clear();
+
+        run.id = self.new_id();
+        run.name = former.name;
+        run.fork = Some(Fork {
+            parent: self.current,
+            ..former.fork
+        });
+        run.bookmarks = former.bookmarks;
+        self.current = run.id;
+        self.runs.push(run);
+    }
+
+    /// Returns an id that uses up no name.
+    fn new_id(&mut self) -> RunId {
+        self.made += 1;
+        self.unnamed += 1;
+        RunId(self.made - 1)
+    }
+
+    /// Starts the seek that takes the current run to a live edge, and then goes to a position.
+    fn plan_replay(&mut self, now: SimTime, live_at: SimTime) {
+        self.seek_plan = SeekPlan {
+            pending: [SeekStep::Until(live_at.max(now)), SeekStep::Back(now)].into(),
+            ..SeekPlan::default()
+        };
+    }
+}
+
+/// The stored form of commands: each as a line of a recording, with its rank and whether it was planned.
+mod stored {
+    use serde::de::Error;
+    use serde::{Deserialize, Deserializer, Serializer};
+
+    use super::{Slot, Statement, TimedCommand, parse_recorded};
+
+    pub(super) fn serialize<S: Serializer>(
+        slots: &[Slot],
+        serializer: S,
+    ) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(
+            slots
+                .iter()
+                .map(|slot| (slot.given.line().to_string(), slot.rank, slot.is_planned)),
+        )
+    }
+
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Vec<Slot>, D::Error> {
+        let stored = Vec::<(String, usize, bool)>::deserialize(deserializer)?;
+        let slots = stored.into_iter().map(|(line, rank, is_planned)| {
+            let given = timed_command(&line)
+                .ok_or_else(|| D::Error::custom("a line is no command with a time"))?;
+            Ok(Slot {
+                given,
+                rank,
+                is_planned,
+            })
+        });
+        slots.collect()
+    }
+
+    fn timed_command(line: &str) -> Option<TimedCommand> {
+        let line = parse_recorded(line).ok()??.line;
+        match line.statement {
+            Statement::Do(command) => Some(TimedCommand {
+                moment: line.at?,
+                command,
+            }),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,187 @@
+//! Tests of *Undo* and *Redo*: examples, and random visits against a plain list of recordings.
+
+use super::browser::Tab;
+use super::{UNDO, open};
+use crate::base::rng::{Purpose, Seed, Stream};
+use crate::base::time::SimTime;
+use crate::page::action::{Action, RunAction, TimeAction};
+use crate::page::model::Event;
+use crate::test_support::cases;
+
+const REDO: Action = Action::Time(TimeAction::Redo);
+
+fn after(lines: &[&str]) -> Tab {
+    let mut tab = open("?explore");
+    for line in lines {
+        tab.give(line);
+    }
+    tab
+}
+
+fn drag(tab: &mut Tab, millis: u64) {
+    tab.act(Action::Time(TimeAction::Seek(SimTime::from_micros(
+        millis * 1_000,
+    ))));
+}
+
+/// Returns the run's commands after its set-up, given or planned.
+fn recording(tab: &Tab) -> Vec<String> {
+    let history = &tab.model.session.history;
+    let commands = history.current().recording().commands;
+    let own = &commands[history.beginning().commands().len()..];
+    own.iter()
+        .map(|given| format!("{} {}", given.moment.at, given.command))
+        .collect()
+}
+
+fn run_names(tab: &Tab) -> Vec<&str> {
+    tab.model
+        .session
+        .history
+        .runs()
+        .iter()
+        .map(|run| &*run.name)
+        .collect()
+}
+
+#[test]
+fn undo_takes_back_the_last_action_wherever_the_timeline_stands() {
+    let mut tab = after(&["run 5s", "freeze ada", "run 10s", "kill grace", "run 5s"]);
+    drag(&mut tab, 10_000);
+    tab.act(UNDO);
+
+    assert_eq!(&*tab.model.bar.echo.text(), "undid kill grace");
+    assert_eq!(recording(&tab), ["5s freeze ada"]);
+    let times = [tab.model.snapshot.now, tab.model.strip.live_at];
+    assert_eq!(times.map(|at| at.to_string()), ["10s", "20s"]);
+    assert!(!tab.model.can_compare());
+}
+
+#[test]
+fn undo_of_a_fork_returns_to_the_run_that_was_left_and_redo_forks_again() {
+    let mut tab = after(&["run 20s", "at 30s freeze ada"]);
+    drag(&mut tab, 15_000);
+    tab.give("kill grace");
+
+    tab.act(UNDO);
+    assert_eq!(recording(&tab), ["30s freeze ada"]);
+    assert_eq!(run_names(&tab), ["A"]);
+    tab.act(REDO);
+    assert_eq!(recording(&tab), ["15s kill grace", "30s freeze ada"]);
+    assert_eq!(run_names(&tab), ["A", "B"]);
+}
+
+#[test]
+fn many_undos_neither_push_out_a_fork_nor_use_up_names() {
+    let mut tab = after(&["run 5s", "kill ada", "undo"]);
+    let first = tab.model.session.history.current().id;
+    drag(&mut tab, 2_000);
+    tab.give("kill grace");
+    tab.act(Action::Runs(RunAction::Switch(first)));
+    tab.act(Action::Time(TimeAction::SeekLive));
+
+    for _ in 0..32 {
+        tab.give("freeze ada");
+        tab.act(UNDO);
+    }
+    assert_eq!(run_names(&tab), ["A", "B"]);
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_second_undo_need_not_wait_for_the_replay_of_the_first() {
+    let mut tab = after(&[
+        "new 12",
+        "run 5s",
+        "freeze ada",
+        "run 5s",
+        "kill grace",
+        "run 300s",
+    ]);
+    tab.send(Event::Act(UNDO.into()));
+    assert!(tab.model.session.is_seeking());
+    tab.act(UNDO);
+
+    assert_eq!(recording(&tab).last().unwrap(), "0s new 12");
+    assert_eq!(tab.model.snapshot.now.as_micros(), 310_000_000);
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn undo_and_redo_walk_a_plain_list_of_recordings() {
+    for seed in 0..cases(40, 600) {
+        let dice = Stream::new(Seed(seed), Purpose::Topology, 0);
+        let mut tab = open("?explore");
+        let mut list = vec![recording(&tab)];
+        let mut at = 0;
+        let mut steps = Vec::new();
+
+        for step in 0..40_u64 {
+            let draw =
+                |nth: u64, below: u64| u64::from(dice.draw(4 * step + nth).below(below as u32));
+            let port = 8001 + draw(1, 5);
+            let later = tab.model.snapshot.now.as_micros() / 1_000_000 + 1 + draw(2, 6);
+            let line = match draw(0, 16) {
+                0 => format!("kill {port}"),
+                1 => format!("freeze {port}; loss {step}%"),
+                2 => format!("at {later}s kill {port}"),
+                3 => format!("at {later}s book Ada Plan{step}"),
+                4 => format!("book {port} Now{step}; run 1s; new 1"),
+                5 => "restart all".to_owned(),
+                6 | 7 => "run 3s".to_owned(),
+                8..11 if at > 0 => "undo".to_owned(),
+                11 | 12 if at + 1 < list.len() => "redo".to_owned(),
+                13 => "reload".to_owned(),
+                _ => "drag".to_owned(),
+            };
+
+            match &*line {
+                "undo" => {
+                    tab.act(UNDO);
+                    at -= 1;
+                }
+                "redo" => {
+                    tab.act(REDO);
+                    at += 1;
+                }
+                "reload" => {
+                    tab.reload();
+                    list.truncate(at + 1);
+                }
+                "drag" => {
+                    let seconds = tab.model.strip.live_at.as_micros() / 1_000_000;
+                    drag(&mut tab, 1_000 * draw(2, seconds + 1));
+                }
+                _ => {
+                    let count = tab.model.session.history.edits().len();
+                    tab.try_to_give(&line);
+                    // In the past, a command can take the place of the same one.
+                    if recording(&tab) != list[at]
+                        || tab.model.session.history.edits().len() > count
+                    {
+                        at += 1;
+                        list.splice(at.., [recording(&tab)]);
+                    }
+                }
+            }
+            steps.push(format!("{line} -> {}", tab.model.snapshot.now));
+            assert_eq!(recording(&tab), list[at], "seed {seed}: {steps:?}");
+            let strip = &tab.model.strip;
+            assert_eq!(
+                (strip.can_undo, strip.can_redo),
+                (at > 0, at + 1 < list.len()),
+                "seed {seed}: {steps:?}"
+            );
+        }
+
+        // The run is the one that its recording gives.
+        tab.act(Action::Time(TimeAction::SeekLive));
+        let fingerprint = tab.model.session.run().fingerprint();
+        tab.reload();
+        assert_eq!(
+            tab.model.session.run().fingerprint(),
+            fingerprint,
+            "seed {seed}: {steps:?}"
+        );
+    }
+}

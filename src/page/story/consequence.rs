@@ -1,0 +1,224 @@
+//! The story of a fault or a repair in a room whose news has arrived: what changes from now on, a new book that tries it out, and after
+//! that book the repair.
+
+use super::showcase::Progress;
+use super::{Offer, Situation, Story, left_out};
+use crate::analysis::diagnosis::{Barrier, Remedy, Wording, missing};
+use crate::command::Command;
+use crate::display::caption::YOU;
+use crate::display::news::{Audience, News};
+use crate::message::NodeId;
+use crate::network::LinkSetting;
+use crate::page::action::{Action, RoomAction};
+use crate::page::room::forecast::{Change, Fate, Forecast, have_all_running_heard};
+use crate::simulation::{Simulation, Status};
+
+/// Returns the story of the visitor's last command; `None` if that changes no way, or while news on its way shows the effect.
+pub(super) fn story(situation: Situation<'_>, followed: Option<&Audience>) -> Option<Story> {
+    let run = situation.run;
+    let command = own_command(situation, run.commands().len().checked_sub(1)?)?;
+    let change = Change::of(run, command)?;
+    let running_count = run.ids_where(|member| member.status == Status::Up).len();
+    if running_count < 2
+        || situation.newcomer_count().is_some()
+        || !has_news_arrived(run, followed, &change)
+    {
+        return None;
+    }
+
+    let forecast = situation.prospects?.forecast(run)?;
+    let offer = match forecast.fate {
+        Fate::Blocked(_, Some(remedy)) if change == Change::Repair => {
+            left_out::offer(situation, remedy)
+        }
+        _ => Offer {
+            label: format!(
+                "Try it: give {} a new book",
+                situation.name(forecast.origin)
+            ),
+            action: Action::Room(RoomAction::NewFavourite(forecast.origin)),
+        },
+    };
+    Some(Story {
+        topic: followed.map(|audience| audience.news),
+        lead: situation.deed()?,
+        outcome: Some(effect(situation, command, &change)),
+        left_out: prospect(situation, &forecast, &change),
+        offer: Some(offer),
+        named: vec![forecast.origin],
+        ..Story::default()
+    })
+}
+
+/// Returns the sentence and the remedy if the visitor's last command is a repair that does not bring the room together again.
+pub(super) fn failed_repair(situation: Situation<'_>) -> Option<(String, Option<Offer>)> {
+    let run = situation.run;
+    let command = own_command(situation, run.commands().len().checked_sub(1)?)?;
+    let change = Change::of(run, command)
+        .filter(|change| *change == Change::Repair && run.tells_favourites())?;
+
+    let forecast = situation.prospects?.forecast(run)?;
+    let Fate::Blocked(_, remedy) = forecast.fate else {
+        return None;
+    };
+    let sentence = format!(
+        "{} {}",
+        situation.deed()?,
+        prospect(situation, &forecast, &change)
+    );
+    Some((
+        sentence,
+        remedy.map(|remedy| left_out::offer(situation, remedy)),
+    ))
+}
+
+/// Returns the command with an index, if the visitor has given it freely. A protocol's task has its own words, and a schedule may
+/// undo anything.
+fn own_command(situation: Situation<'_>, index: usize) -> Option<&Command> {
+    let is_own = index >= situation.opening && (situation.giver)(index) == YOU;
+    let is_free = Progress::of(situation).is_none() && situation.snapshot.schedules.is_empty();
+    (is_own && is_free).then(|| &situation.run.commands()[index].command)
+}
+
+/// Returns whether the followed book, or else all books, can no longer show the effect of the last command.
+fn has_news_arrived(run: &Simulation, followed: Option<&Audience>, change: &Change) -> bool {
+    let (have_running, have_all, last_heard_at) = match followed {
+        Some(audience) => (
+            have_all_running_heard(run, audience),
+            audience.is_complete(),
+            audience.last_heard_at(),
+        ),
+        None => (
+            missing(run).next().is_none(),
+            run.coverage().converged_at().is_some(),
+            run.coverage().progressed_at(),
+        ),
+    };
+    // A node that catches up is the effect of a repair, and a frozen node that misses the book is the effect of its freeze.
+    let was_earlier = run
+        .commands()
+        .last()
+        .is_some_and(|given| last_heard_at < given.moment.at);
+    have_running && (was_earlier || have_all && *change != Change::Repair)
+}
+
+/// Returns the sentence about what a command does to messages; empty if the command says it all.
+fn effect(situation: Situation<'_>, command: &Command, change: &Change) -> String {
+    match (command, change) {
+        (Command::Kill(_), Change::Without(dead)) if is_unnoticed(situation.run, dead) => {
+            format!(
+                "Nobody has noticed, so messages to {} are lost.",
+                situation.names(dead)
+            )
+        }
+        (Command::Freeze(_), Change::Without(frozen)) => format!(
+            "Messages to {} wait until the thaw.",
+            situation.names(frozen)
+        ),
+        (Command::Partition(_), _) => "No message gets from one side to another.".to_owned(),
+        (Command::Set(_), _) => format!("That {}.", command.meaning()),
+        _ => String::new(),
+    }
+}
+
+/// Returns whether running nodes still have a dead one as a peer, and their protocols have no means to find out.
+fn is_unnoticed(run: &Simulation, dead: &[NodeId]) -> bool {
+    let news = run.choice().about();
+    let mut running = run
+        .members()
+        .iter()
+        .filter(|(_, member)| member.status == Status::Up);
+    let is_unaware = running.any(|(id, member)| {
+        member.node.membership().is_idle(run.choice())
+            && dead.iter().any(|node| run.can_tell(id, *node))
+    });
+    is_unaware && !news.is_custom && !news.is_connected
+}
+
+/// Returns the sentence about the next book.
+fn prospect(situation: Situation<'_>, forecast: &Forecast, change: &Change) -> String {
+    let run = situation.run;
+    let book = format!("{}'s next book", situation.name(forecast.origin));
+    let is_anyone_down = run
+        .members()
+        .values()
+        .any(|member| member.status != Status::Up);
+    let everyone = if is_anyone_down {
+        "every running node"
+    } else {
+        "everyone"
+    };
+
+    match &forecast.fate {
+        Fate::Blocked(finding, _) => {
+            let cause = Wording {
+                run,
+                as_people: true,
+            }
+            .sentence(finding, &finding.nodes);
+            let cannot = if *change == Change::Repair {
+                "still cannot"
+            } else {
+                "cannot"
+            };
+            format!("{book} {cannot} reach everyone: {cause}.")
+        }
+        Fate::Arrives { detour: Some(node) } => {
+            format!("{book} can still go round by {}.", situation.name(*node))
+        }
+        Fate::Arrives { detour: None } if *change == Change::Repair => {
+            format!("{book} can reach {everyone}.")
+        }
+        Fate::Arrives { detour: None } => format!("{book} can still reach {everyone}."),
+        Fate::Unknown => "Only a new book can show what that changes.".to_owned(),
+    }
+}
+
+/// Adds to the story of a book that has tried a fault out: its way around the fault, and the repair.
+pub(super) fn add_result(situation: Situation<'_>, audience: &Audience, story: &mut Story) {
+    let run = situation.run;
+    let Some((command, change)) = tried_fault(situation, audience.news) else {
+        return;
+    };
+    if story.outcome.is_none() || !have_all_running_heard(run, audience) {
+        return;
+    }
+
+    if let Some(node) = change.detour(run, audience) {
+        story.aside = format!("It went round by {}.", situation.name(node));
+    }
+    if let Some(offer) = repair(situation, command, &change) {
+        story.offer = Some(offer);
+    }
+}
+
+/// Returns the command before the one that has given a book, if that book is the visitor's last action.
+fn tried_fault(situation: Situation<'_>, news: News) -> Option<(&Command, Change)> {
+    let run = situation.run;
+    let count = run.commands().len();
+    let command = own_command(situation, count.checked_sub(2)?)?;
+    News::changed_by(run, own_command(situation, count - 1)?).filter(|given| *given == news)?;
+    Some((command, Change::of(run, command)?))
+}
+
+/// Offers to end a fault of the network. A node that is down has missed the book, so the diagnosis offers to bring it back.
+fn repair(situation: Situation<'_>, command: &Command, change: &Change) -> Option<Offer> {
+    let (label, opposite) = match (command, change) {
+        (Command::Cut(_) | Command::Isolate(_) | Command::Partition(_), _) => {
+            return Some(left_out::offer(situation, Remedy::Remove(Barrier::Cut)));
+        }
+        (Command::Unlink(..), Change::Severed(a, b)) if !situation.run.can_tell(*a, *b) => {
+            return Some(left_out::offer(situation, Remedy::Link(*a, *b)));
+        }
+        (Command::Hold(link), _) => ("Release what is held", Command::Release(link.clone())),
+        (Command::Links(LinkSetting::Loss(_), scope), Change::Conditions(_)) => (
+            "Turn the loss off",
+            Command::Links(LinkSetting::Loss(None), scope.clone()),
+        ),
+        _ => return None,
+    };
+    Some(Offer {
+        label: label.to_owned(),
+        action: Action::Room(RoomAction::Try(opposite.to_string())),
+    })
+}
