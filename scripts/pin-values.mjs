@@ -1,6 +1,6 @@
 // Prints the `values.txt` of a release, which tests/native/released/values.rs compares with today's command.
 //   cd tests/released/RELEASE && node ../../../scripts/pin-values.mjs path/to/its/watercooler <LIST >values.txt
-// Each line of the list has arguments that make the command print JSON. Other lines are copied.
+// Each line of the list has arguments that make the command print JSON, or CSV with --csv. Other lines are copied.
 
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -25,6 +25,9 @@ function linesOf(value, pointer) {
   return isProse ? [] : [`    ${pointer}: ${JSON.stringify(value)}`];
 }
 
+/** Returns the cells of a row of CSV, up to the first in quotes, which is a sentence. */
+const cellsOf = (row) => row.trimEnd().split('"')[0].split(",");
+
 for (const line of readFileSync(0, "utf8").trimEnd().split("\n")) {
   console.log(line);
   if (!/^[a-z]/.test(line)) continue;
@@ -33,5 +36,6 @@ for (const line of readFileSync(0, "utf8").trimEnd().split("\n")) {
   if (error) throw error;
   const printed = stdout.split("\n").filter((text) => text !== "");
   console.log(`    /status: ${status}\n    /lines: ${printed.length}`);
-  printed.flatMap((json, index) => linesOf(JSON.parse(json), `/${index}`)).forEach((it) => console.log(it));
+  const parse = line.includes(" --csv") ? cellsOf : JSON.parse;
+  printed.flatMap((text, index) => linesOf(parse(text), `/${index}`)).forEach((it) => console.log(it));
 }

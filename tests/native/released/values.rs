@@ -77,9 +77,19 @@ fn result(release: &str, arguments: &str) -> Value {
 
     let mut result = json!({ "status": output.status.code(), "lines": printed.lines().count() });
     for (index, line) in printed.lines().enumerate() {
-        result[index.to_string()] = serde_json::from_str(line).expect(line);
+        result[index.to_string()] = if arguments.contains(" --csv") {
+            cells(line)
+        } else {
+            serde_json::from_str(line).expect(line)
+        };
     }
     result
+}
+
+/// Returns the cells of a row of CSV, up to the first in quotes, which is a sentence.
+fn cells(row: &str) -> Value {
+    let unquoted = row.split('"').next().unwrap_or_default();
+    unquoted.split(',').collect()
 }
 
 /// Returns a sentence for each value that a result does not have.
@@ -96,10 +106,18 @@ fn differences(expected: &Values, result: &Value) -> Vec<String> {
     sentences
 }
 
+fn pins(release: &str) -> String {
+    fs::read_to_string(folder(release).join("values.txt")).expect(release)
+}
+
+fn corrections() -> String {
+    fs::read_to_string(folder("corrections.txt")).expect("the corrections")
+}
+
 fn check(release: &str) {
-    let pins = fs::read_to_string(folder(release).join("values.txt")).expect(release);
-    let corrections = fs::read_to_string(folder("corrections.txt")).expect("the corrections");
-    let mut corrections = blocks(&corrections);
+    let pins = pins(release);
+    let corrections = corrections();
+    let corrections = blocks(&corrections);
 
     let mut broken = String::new();
     for (arguments, lines) in blocks(&pins) {
@@ -108,8 +126,8 @@ fn check(release: &str) {
             expected.contains_key("/status"),
             "{arguments} has no values"
         );
-        for (_, correction) in corrections.extract_if(.., |(it, _)| *it == arguments) {
-            correct(&mut expected, &correction);
+        for (_, correction) in corrections.iter().filter(|(it, _)| *it == arguments) {
+            correct(&mut expected, correction);
         }
 
         let differences = differences(&expected, &result(release, arguments));
@@ -122,10 +140,6 @@ fn check(release: &str) {
     }
 
     assert!(
-        corrections.is_empty(),
-        "these correct nothing: {corrections:?}"
-    );
-    assert!(
         broken.is_empty(),
         "Released values have changed. Restore them, or say in tests/released/corrections.txt why they were wrong.\n{broken}"
     );
@@ -134,6 +148,20 @@ fn check(release: &str) {
 #[test]
 fn the_values_of_f7b1473_are_kept() {
     check("f7b1473");
+}
+
+#[test]
+fn the_values_of_ea5b190_are_kept() {
+    check("ea5b190");
+}
+
+#[test]
+fn each_correction_belongs_to_one_pinned_command() {
+    let pins = pins("f7b1473") + &pins("ea5b190");
+    for (arguments, _) in blocks(&corrections()) {
+        let count = pins.lines().filter(|line| *line == arguments).count();
+        assert_eq!(count, 1, "{arguments}");
+    }
 }
 
 #[test]
