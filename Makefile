@@ -82,7 +82,7 @@ deny: ## check the licences, sources and duplicate versions of the dependencies 
 
 tools: ## test the build scripts, and the links of the documents
 	@$(WITH) node -- node scripts/with.test.mjs
-	@$(WITH) node -- node --test scripts/names.test.mjs scripts/cached-target.test.mjs scripts/pages-address.test.mjs
+	@$(WITH) node -- node --test scripts/names.test.mjs scripts/cached-target.test.mjs scripts/pages-address.test.mjs scripts/module-site.test.mjs
 	@$(WITH) node editor -- node --test scripts/documents.test.mjs scripts/long-lines.test.mjs scripts/pin-file.test.mjs scripts/preview.test.mjs
 
 test-core: ## run the native tests except the slowest, in an optimised build

@@ -38,7 +38,7 @@ export interface Summary {
 }
 
 export interface Options {
-  /** The URL or the path of the built site, if it is not beside this package's files. */
+  /** The URL or the path of the built site, or of a file at its top, if it is not beside this package's files. */
   site?: string | URL;
 }
 

@@ -22,14 +22,25 @@ async function parts(site) {
   return { worker: address("worker"), js: address("js"), program };
 }
 
+/** Returns the parts of the site in a folder, or around a file such as `worker.js`. A folder with such a name comes first. */
+async function findParts(folder) {
+  try {
+    return await parts(folder);
+  } catch (error) {
+    const mayBeFile = /\.[a-z]\w*\/$/.test(folder.pathname);
+    if (!mayBeFile) throw error;
+    return parts(new URL("..", folder));
+  }
+}
+
 let started;
 /** Starts the program; returns a function that sends it a message and returns the reply, and one that ends it. */
 async function start(site) {
   if (isNode) {
-    started ??= parts(site).then(async ({ worker, ...program }) => (await import(worker)).start(program));
+    started ??= findParts(site).then(async ({ worker, ...program }) => (await import(worker)).start(program));
     return { ask: await started, end() {} };
   }
-  const { worker: script, ...program } = await parts(site);
+  const { worker: script, ...program } = await findParts(site);
   const worker = new Worker(script, { type: "module" });
   worker.postMessage(program);
   const ask = (message) =>
