@@ -409,11 +409,22 @@ fn end(value: &Value, at: usize, has_nodes: bool, builder: &mut GraphBuilder) ->
     if !has_nodes {
         return builder.node(&id, Location::File);
     }
-    let place = value.as_u64().and_then(|place| usize::try_from(place).ok());
+
+    let number = whole_number(value);
+    if let Some(node) = number.and_then(|it| builder.found(&it.to_string())) {
+        return Ok(node);
+    }
+    let place = number.and_then(|place| usize::try_from(place).ok());
     match place.filter(|place| *place < builder.labels.len()) {
         Some(place) => Ok(place),
         None => no_link(at, &format!("the end {id:.40}, but there is no such node")),
     }
+}
+
+/// Returns a whole number from 0 on, also in the form `2.0`, which programs write for a column of floats.
+fn whole_number(value: &Value) -> Option<u64> {
+    let text = value.as_number()?.to_string();
+    text.strip_suffix(".0").unwrap_or(&text).parse().ok()
 }
 
 /// Reads the elements of Cytoscape.js in one list: those with a source are links.

@@ -254,3 +254,31 @@ fn the_format_is_found_from_name_or_content_and_a_script_is_no_graph() {
         assert_eq!(form_of(name, text), form, "{name}: {text}");
     }
 }
+
+#[test]
+fn the_end_of_a_link_in_json_may_be_a_whole_number_with_a_point() {
+    let named = r#"{"name":"a"},{"name":"b"},{"name":"c"}"#;
+    let numbered = r#"{"id":1},{"id":2},{"id":30}"#;
+    let text = |nodes, link| format!(r#"{{"nodes":[{nodes}],"links":[{link}]}}"#);
+
+    for (nodes, link, expected) in [
+        (named, r#"{"source":0.0,"target":1.0}"#, "a b"),
+        (named, "[0, 2.00]", "a c"),
+        (named, "[1e0, 2]", "b c"),
+        // An id comes before an index, as it does without the point.
+        (numbered, "[1.0, 2.0]", "1 2"),
+        (numbered, "[1, 30.0]", "1 30"),
+        (r#"{"id":1.0},{"id":1},{"id":2.5}"#, "[1.0, 2.5]", "1.0 2.5"),
+    ] {
+        assert_eq!(
+            links(&graph(GraphForm::Json, &text(nodes, link))),
+            [expected]
+        );
+    }
+    for link in ["[0, 1.5]", "[1, -1.0]", "[0, 3.0]", "[0, 1e30]"] {
+        assert!(
+            refused(GraphForm::Json, &text(named, link)).contains("no such node"),
+            "{link}"
+        );
+    }
+}
