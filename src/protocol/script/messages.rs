@@ -64,10 +64,9 @@ pub(super) fn prepare_message<'a>(
     let Some(port) = port_of(to) else {
         return Err(invalid_receiver_mistake(unchecked));
     };
-    let to = cx.env.directory.at_port(port);
-    if to == cx.me.id() {
+    let Some(to) = receiver_at(port, cx) else {
         return Err(mistake_here("a node cannot send to itself".to_owned()));
-    }
+    };
     let rumor = match conversion_cache {
         Some((cached_value, rumor)) if are_equal_flat_maps(message, cached_value) => Some(*rumor),
         // A script with a question spreads no books, so it may have a `payload` of its own.
@@ -104,6 +103,18 @@ pub(super) fn prepare_message<'a>(
         )));
     }
     Ok((to, MessageContent::Data(packet)))
+}
+
+/// Returns the node that a script means by a port; `None` if that is the sender itself.
+fn receiver_at(port: u16, cx: &Context<'_>) -> Option<NodeId> {
+    let latest = cx.env.directory.at_port(port);
+    if latest != cx.me.id() {
+        return Some(latest);
+    }
+
+    // `this.peers` has the sender's own port if a removed peer had that port before.
+    let mut peers = cx.pool().iter().copied();
+    peers.find(|peer| *peer != latest && peer.port() == Some(port))
 }
 
 /// Returns a warning if a rumor has an extra field, which is not sent.

@@ -500,3 +500,50 @@ fn extreme_arguments_do_no_harm_to_the_run() {
     run.run("to 9s").expect("time passes");
     assert!(run.network().tally().delivered > 0);
 }
+
+#[test]
+fn a_node_may_send_to_its_own_port_only_for_a_peer_that_had_it_before() {
+    let run_with = |statement: &str, commands: &str| {
+        let code = format!(
+            "fn on_timer() {{ if now() > 3000 && this.port == \"8001\" {{ {statement} }} }}"
+        );
+        let script = Command::Script {
+            name: "mine".to_owned(),
+            text: code,
+        };
+        crate::test_support::played(&format!(
+            "new ada; new bob; link ada bob\n{script}\nrun 1s; {commands}; run 20s"
+        ))
+    };
+    let takeover = "remove ada; new cleo:8001 join bob";
+    let to_all = "for peer in this.peers { send(peer, 1); }";
+
+    for (statement, commands) in [
+        (to_all, takeover),
+        (to_all, "remove ada; new ada:8001 join bob"),
+        (
+            to_all,
+            &format!("{takeover}; run 1s; remove cleo; new dora:8001 join bob"),
+        ),
+        ("send(random_peer(), 1);", takeover),
+        (
+            "for peer in this.peers { send(parse_int(peer), 1); }",
+            takeover,
+        ),
+    ] {
+        let run = run_with(statement, commands);
+        assert_eq!(logged_notes(&run), [""; 0], "{statement} {commands}");
+        assert!(run.network().tally().dead > 0, "{statement} {commands}");
+        assert_eq!(run.invariants().violations().count(), 0);
+    }
+    for commands in [
+        "kill ada; restart ada",
+        "remove ada; new cleo:8001; link cleo bob",
+    ] {
+        let notes = logged_notes(&run_with("send(this.port, 1);", commands));
+        assert!(
+            notes[0].starts_with("a node cannot send to itself"),
+            "{commands}"
+        );
+    }
+}
