@@ -21,7 +21,7 @@ use budget::InvariantState;
 pub(crate) use budget::{Budget, ProtocolStatus};
 pub(crate) use engine::{
     Binding, CallTrace, ClosedMap, ConditionResult, Construct, Fact, JudgeProgram, Objection,
-    Ruling, STATUS_WORDS, StatementStart, TraceEvent, Write,
+    Ruling, STATUS_WORDS, StatementStart, TraceEvent, Write, tagged_answer,
 };
 pub use engine::{CODE_BYTES_MAX, Call, CallState, Program, UncheckedMessage, UnmetExpectation};
 use engine::{IdSource, TimerRequest};
@@ -695,6 +695,7 @@ fn add_warnings(warnings: Vec<Diagnostic>, cx: &mut Context<'_>) {
 
 /// Hands a call's messages to the network. `trigger` is the rumor whose arrival caused the call.
 fn send_all(messages: PreparedMessages, trigger: Option<Message>, node: &mut Host<'_, '_>) {
+    node.cx.out.protocol_status.has_sent |= !messages.is_empty();
     let trigger_id = trigger.map(|rumor| rumor.uuid);
     report_started_rumors(&messages, trigger_id, node.cx);
     for (to, content, line) in messages {

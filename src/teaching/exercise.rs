@@ -59,8 +59,8 @@ pub struct Exercise {
     pub(crate) bug_search_text: Option<String>,
     /// The search for bugs that the last step includes.
     graded_search: Option<GradedSearch>,
-    /// A warning for each remark that looks like a limit of a room.
-    ignored_limits: Vec<String>,
+    /// A warning for each line that may not do what its author has meant.
+    line_warnings: Vec<String>,
 }
 
 /// A search for bugs that counts like a room.

@@ -1,5 +1,6 @@
 //! Grading protocols that people wrote as scripts: one with `run`, and a folder of submissions with `grade`.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
@@ -9,7 +10,7 @@ use super::output::{print, say};
 use super::progress::{Progress, WORK_PER_UPDATE};
 use super::{input, parallel};
 use crate::base::english::counted;
-use crate::base::text::joined;
+use crate::base::text::{joined, printable};
 use crate::protocol::script::{Program, Tokens};
 use crate::scenario::loader::is_script;
 use crate::teaching::exercise::challenges::{CHALLENGES, Challenge};
@@ -148,11 +149,13 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
     let mut done = 0;
     let mut passed = 0;
     let mut spoiled = 0;
-    let mut judge_warning = None;
+    let mut first_name_by_warning = BTreeMap::new();
     let take = |grade: Grade| {
         progress.clear();
-        if judge_warning.is_none() {
-            judge_warning.clone_from(&grade.judge_warning);
+        if let Some(warning) = &grade.judge_warning {
+            first_name_by_warning
+                .entry(warning.clone())
+                .or_insert_with(|| grade.name.clone());
         }
         let row = sheet.csv_row(&grade);
         save(&row)?;
@@ -176,8 +179,12 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
     if is_table {
         print(&format!("\nFull points: {passed} of {}.\n", all.len()));
     }
-    if let Some(warning) = judge_warning {
-        say(program, &format!("warning: {warning}"));
+    for (warning, name) in first_name_by_warning {
+        let name = printable(&name);
+        say(
+            program,
+            &format!("warning: {warning} (first seen with {name})"),
+        );
     }
     if spoiled > 0 {
         let count = counted(spoiled, "submission");

@@ -47,6 +47,8 @@ pub(crate) struct ProtocolStatus {
     /// Whether the script has exceeded a limit, so that no node calls it any more.
     pub(crate) is_stopped: bool,
     pub(super) invariant: InvariantState,
+    /// Whether the script has sent a message at any node.
+    pub(crate) has_sent: bool,
     /// Whether IDs were dropped from a node's `this.seen`.
     pub(crate) has_dropped_seen_ids: bool,
     /// The first node whose timers have fired thousands of times without a pause, in a script or in Rust.

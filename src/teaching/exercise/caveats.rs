@@ -17,7 +17,7 @@ impl Exercise {
                 .into_iter()
                 .map(move |it| format!("in the room \"{title}\", {it}"))
         };
-        let of_lines = self.ignored_limits.iter().cloned();
+        let of_lines = self.line_warnings.iter().cloned();
         of_lines.chain(self.rooms().flat_map(of_room)).collect()
     }
 

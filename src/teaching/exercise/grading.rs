@@ -2,7 +2,7 @@
 
 use super::inquiry::Inquiry;
 pub(crate) use super::room::RequestCost;
-use super::room::{FailureKind, RoomAttempt, RoomFailure};
+use super::room::{FailureKind, RoomAttempt, RoomFailure, Sending};
 use super::search::{RUN_COUNT, SearchAttempt, SearchFailure};
 use super::{Check, Exercise, Failure, PROTOCOL_NAME, TestRoom, checks, hints};
 use crate::base::english::whole;
@@ -18,6 +18,8 @@ use crate::search::Bug;
 /// About the work of one slice of the search, and the most slices of one call.
 const WORK_PER_SEARCH_SLICE: u64 = 500;
 const SEARCH_SLICES_MAX: u64 = 1_000;
+const SILENT_PASS: &str = "the script passed every room without sending a message, so the exercise may accept wrong answers; \
+    see that the rooms test the answer of every node";
 const REPLAY_CAVEAT: &str = "The replay runs without the exercise's judge, so ignore its meter.";
 
 /// The part of an exercise that is graded.
@@ -102,6 +104,8 @@ pub(crate) struct Grading {
     warnings: Vec<Diagnostic>,
     /// The first warning about the exercise's judge.
     judge_warning: Option<String>,
+    /// Whether the script has sent messages in the rooms so far.
+    sending: Sending,
     /// Why the code does not compile, if it does not.
     compile_error: Option<Diagnostic>,
     /// Why nothing can run: the code does not compile, or declares another question. Every check and room fails with it.
@@ -179,6 +183,7 @@ impl Grading {
             items: Vec::new(),
             warnings: Vec::new(),
             judge_warning: None,
+            sending: Sending::Needless,
             compile_error: program.err(),
             waiting_rooms: Vec::new(),
             attempt: None,
@@ -309,6 +314,7 @@ impl Grading {
                 };
                 warnings = attempt.warnings();
                 item.cost = attempt.request_cost();
+                self.sending = self.sending.max(attempt.sending());
                 if self.judge_warning.is_none() {
                     self.judge_warning = attempt.judge_warning();
                 }
@@ -454,7 +460,24 @@ impl Grading {
 
     /// Returns the first warning about the exercise's judge. It changes no result.
     pub(crate) fn judge_warning(&self) -> Option<&str> {
-        self.judge_warning.as_deref()
+        let of_silence = self.has_passed_in_silence().then_some(SILENT_PASS);
+        self.judge_warning.as_deref().or(of_silence)
+    }
+
+    /// Returns whether the script has passed every room without sending a message.
+    fn has_passed_in_silence(&self) -> bool {
+        // The first steps alone may need no messages.
+        let last_step = self
+            .exercise
+            .steps
+            .iter()
+            .rposition(|step| !step.rooms.is_empty());
+        let has_all_steps = self.items.last().map(|item| item.step_index) >= last_step;
+        let mut rooms = self
+            .items
+            .iter()
+            .filter(|item| item.seed_progress.is_some());
+        self.sending == Sending::Silent && has_all_steps && rooms.all(GradedItem::passes)
     }
 
     fn add_warnings(&mut self, warnings: Vec<Diagnostic>) {

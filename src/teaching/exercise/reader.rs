@@ -23,6 +23,7 @@ const EXTREME_CUT_MAX: Span = Span::from_secs(3_600);
 /// The indentation from which a line is code, whatever it says.
 const CODE_INDENT: usize = 5;
 const RULES: [&str; 3] = ["forwarding", "peers only", "nobody dropped"];
+const STRAY_JUDGE: &str = "a judge needs the line # room judge: above it, with the colon";
 /// The advice for a room that cannot be read.
 const ROOM_ADVICE: &str = "write a room like # room: Half of it is lost, within 30 s -> loss 50%";
 
@@ -221,6 +222,18 @@ fn looks_like_code(text: &str) -> bool {
     is_call || text.ends_with(['{', '}']) || text.ends_with(';') && text.contains('=')
 }
 
+/// Returns whether a text in lower case has no word that would be out of place in a mistyped `room judge:`.
+fn may_be_judge_heading(text: &str) -> bool {
+    const WORDS: [&str; 5] = ["room", "judge", "roomjudge", "referee", "grader"];
+    let is_near = |word| {
+        WORDS
+            .iter()
+            .any(|it| strsim::damerau_levenshtein(word, it) <= 1)
+    };
+    let words = text.split(|c: char| !c.is_alphabetic());
+    words.filter(|word| !word.is_empty()).all(is_near)
+}
+
 /// Returns the comments of a file that are not empty.
 fn comment_lines(text: &str) -> impl Iterator<Item = CommentLine<'_>> {
     (1..)
@@ -297,6 +310,8 @@ struct Reader {
     bug_search_text: Option<String>,
     graded_search: Option<GradedSearch>,
     judges: Vec<JudgeBlock>,
+    /// The number of the first remark that defines a judge.
+    remarked_judge_line_number: Option<usize>,
     block: CodeBlock,
     /// The indentation of the block's first line of code.
     block_indent: Option<usize>,
@@ -305,7 +320,7 @@ struct Reader {
     latest_code_line_number: Option<usize>,
     /// The number of the line of each check.
     check_line_numbers: Vec<usize>,
-    ignored_limits: Vec<String>,
+    line_warnings: Vec<String>,
 }
 
 impl Reader {
@@ -326,9 +341,7 @@ impl Reader {
                     .extend((key == Key::Check).then_some(line.number));
                 self.apply_keyed_line(key, value, line.number)
             }
-            None if self.is_stray_judge(line) => {
-                Err("a judge needs the line # room judge: above it, with the colon".to_owned())
-            }
+            None if self.is_stray_judge(line) => self.read_stray_judge(line),
             None if self.is_code(line) => {
                 // One skipped line between two lines of starter code is an empty line of it.
                 if self.block == CodeBlock::StarterCode
@@ -390,6 +403,22 @@ impl Reader {
         let is_definition = rest.starts_with('{') || before.is_empty() && rest.is_empty();
         let is_in_code = line.indent >= CODE_INDENT && self.is_code(line);
         is_definition && !is_in_code && !before.contains('`')
+    }
+
+    /// Refuses a judge that would never run, unless prose precedes it, as in `Last year: fn judge(room) { … }`.
+    fn read_stray_judge(&mut self, line: &CommentLine<'_>) -> Result<(), String> {
+        let text = single_spaced(line.text).to_lowercase();
+        let (before, _) = text.split_once("fn judge").unwrap_or_default();
+        if !before.starts_with("//") && may_be_judge_heading(before) {
+            return Err(STRAY_JUDGE.to_owned());
+        }
+
+        let number = line.number;
+        self.remarked_judge_line_number.get_or_insert(number);
+        self.line_warnings.push(format!(
+            "line {number} is only a remark, so its judge never runs; {STRAY_JUDGE}"
+        ));
+        Ok(())
     }
 
     /// Returns whether a comment without a key is a line of the current block of code.
@@ -526,6 +555,12 @@ impl Reader {
 
     /// Gives the rooms their judges. Refuses one that does not compile, and lines that rely on the built-in truth.
     fn assign_judges(&mut self) -> Result<(), String> {
+        if let Some(number) = self.remarked_judge_line_number
+            && self.judges.is_empty()
+        {
+            return Err(format!("line {number}: {STRAY_JUDGE}"));
+        }
+
         for judge in &self.judges {
             let refuse = |why: &str| Err(format!("line {}: {why}", judge.line_number));
             if judge.code.is_empty() {
@@ -553,6 +588,15 @@ impl Reader {
                     return refuse(
                         "# room messages: does not work with a judge; let the judge add up node.sent instead",
                     );
+                }
+                if room.judge.is_some() {
+                    self.line_warnings.push(format!(
+                        "in the room \"{}\", the judge in line {} replaces the general judge in line {}; \
+                         if that judge's tests should apply too, repeat them",
+                        printable(&room.title),
+                        judge.line_number,
+                        self.judges[0].line_number
+                    ));
                 }
                 room.judge = Some(Arc::clone(&code));
             }
@@ -632,7 +676,7 @@ impl Reader {
             ));
         }
         if !self.steps.is_empty() {
-            self.ignored_limits.extend(line.warning_of_limit());
+            self.line_warnings.extend(line.warning_of_limit());
         }
 
         let Some(LatestKeyedLine { key, .. }) = self
@@ -780,7 +824,7 @@ impl Reader {
             question: self.question,
             bug_search_text: self.bug_search_text,
             graded_search: self.graded_search,
-            ignored_limits: self.ignored_limits,
+            line_warnings: self.line_warnings,
             ..Exercise::default()
         })
     }

@@ -58,6 +58,15 @@ pub struct RoomAttempt {
     converged_since: Option<SimTime>,
 }
 
+/// Whether a script has sent messages. Of several rooms, the greatest value counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Sending {
+    /// There was no other node to send to.
+    Needless,
+    Silent,
+    Sent,
+}
+
 /// What went wrong in a room.
 #[derive(Debug)]
 pub(super) struct RoomFailure {
@@ -193,6 +202,18 @@ impl RoomAttempt {
     /// Returns the warning about the exercise's judge so far.
     pub(super) fn judge_warning(&self) -> Option<String> {
         self.judge.as_ref()?.own.as_ref()?.warning()
+    }
+
+    /// Returns whether the script has sent messages so far.
+    pub(super) fn sending(&self) -> Sending {
+        let run = &self.scheduled_run.simulation;
+        if run.protocol_status().has_sent {
+            Sending::Sent
+        } else if run.members().len() > 1 {
+            Sending::Silent
+        } else {
+            Sending::Needless
+        }
     }
 
     /// Returns the warnings about the script so far.

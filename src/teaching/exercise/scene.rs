@@ -6,7 +6,9 @@ use crate::base::time::SimTime;
 use crate::message::NodeId;
 use crate::protocol::Answer;
 use crate::protocol::script::values::{brief, from_json, integer, to_json};
-use crate::protocol::script::{ClosedMap, Diagnostic, Fact, JudgeProgram, STATUS_WORDS};
+use crate::protocol::script::{
+    ClosedMap, Diagnostic, Fact, JudgeProgram, STATUS_WORDS, tagged_answer,
+};
 use crate::simulation::{Simulation, Status};
 
 const ROOM: ClosedMap = ClosedMap {
@@ -180,7 +182,9 @@ impl SeenNode {
             Some(Answer::Sum(number) | Answer::Max(number)) => (*number).into(),
             Some(Answer::Guess(number)) => (*number).into(),
             Some(Answer::Leader(Some(port))) => port_text(*port),
-            Some(Answer::Any(json)) => from_json(json),
+            Some(Answer::Any(json)) => {
+                tagged_answer(from_json(json), self.id.port().unwrap_or_default())
+            }
             _ => Dynamic::UNIT,
         }
     }

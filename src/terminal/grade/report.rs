@@ -34,7 +34,7 @@ pub(super) struct Sheet<'a> {
 
 /// The grade of a submission, in a form that can cross threads.
 pub(super) struct Grade {
-    name: String,
+    pub(super) name: String,
     /// Whether each part has passed; empty if it could not be graded.
     parts: Vec<bool>,
     pub(super) passes: bool,

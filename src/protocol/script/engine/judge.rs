@@ -55,8 +55,7 @@ pub(crate) struct JudgeProgram {
     program: Program,
     /// The first ruling of the current call.
     ruling: Rc<RefCell<Option<Ruling>>>,
-    /// A sentence about the current call's first comparison of values that have no order.
-    undecided: Rc<RefCell<Option<String>>>,
+    undecided: Rc<RefCell<comparisons::Undecided>>,
     steps: u64,
     /// Whether its text asks for a time, so that its ruling can change in a quiet room.
     pub(crate) reads_time: bool,
@@ -140,7 +139,9 @@ impl JudgeProgram {
             ..CallState::default()
         };
         let (effects, result) = program.call_metered(FUNCTION, vec![room], state, call_state);
-        let ruling = match (self.ruling.take(), self.undecided.take()) {
+        let expected = program.meter.expectations.take_met();
+        let undecided = self.undecided.take().first_unexpected(&expected);
+        let ruling = match (self.ruling.take(), undecided) {
             (Some(Ruling::Right), Some(sentence)) => Some(Ruling::NotYet(Objection {
                 sentence,
                 port: None,

@@ -116,6 +116,33 @@ fn a_judge_below_a_room_is_for_that_room_alone() {
 }
 
 #[test]
+fn only_a_judge_that_replaces_another_gets_a_warning() {
+    let caveats_of = |lines: &str| {
+        let lines = lines
+            .replace("JUDGE", "# room judge: fn judge(room) { right() }\n")
+            .replace("STEP", "# step: S\n")
+            .replace("ROOM", "# room: R, within 1 s\n")
+            .replace("\n ", "\n");
+        caveats(&format!("# T\n# script question: same\n{lines}"))
+    };
+
+    let warning = caveats_of("JUDGE STEP ROOM JUDGE ROOM");
+    assert!(
+        warning.contains("the judge in line 6 replaces the general judge in line 3"),
+        "{warning}"
+    );
+    for lines in [
+        "JUDGE STEP ROOM ROOM",
+        "JUDGE STEP ROOM STEP ROOM",
+        "STEP ROOM JUDGE",
+        "STEP ROOM JUDGE ROOM JUDGE",
+        "STEP ROOM JUDGE STEP ROOM JUDGE",
+    ] {
+        assert_eq!(caveats_of(lines), "", "{lines}");
+    }
+}
+
+#[test]
 fn an_error_gives_no_grade_and_shows_the_answer() {
     for (body, words) in [
         (
@@ -412,6 +439,63 @@ fn a_value_without_an_order_is_in_no_range() {
     }
 }
 
+/// Returns the hint of a judge that tests whether each answer `a` is above 4, and then objects if a condition holds.
+fn hint_after_range(condition: &str, answer: &str) -> String {
+    let body = format!(
+        "let none = {answer}; let first = room.nodes[0].answer; for node in room.nodes {{ let a = node.answer; \
+         if a > 4 {{ wrong(\"high\") }} if {condition} {{ not_yet(\"other\") }} }} this.old = first; right()"
+    );
+    let head = format!("const NONE = {answer}; fn wanted(node) {{ {answer} }} fn judge");
+    hint(
+        &file(&body, "loss 1%").replace("fn judge", &head),
+        &answering(answer),
+    )
+}
+
+const PLACEHOLDERS: [&str; 5] = ["\"none\"", "\"\"", "false", "[]", "#{}"];
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_placeholder_that_the_judge_expects_needs_no_order() {
+    for answer in PLACEHOLDERS {
+        for condition in [
+            &format!("node.answer != {answer}"),
+            &format!("!(a in [4, {answer}])"),
+            "a != none",
+            "!(none == a)",
+            "a != NONE",
+            "node.answer != wanted(node)",
+            "wanted(node) != a",
+        ] {
+            assert_eq!(
+                hint_after_range(condition, answer),
+                "",
+                "{answer}: {condition}"
+            );
+        }
+    }
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_placeholder_is_not_expected_because_it_equals_an_answer_or_suits_another_node() {
+    for answer in PLACEHOLDERS {
+        for condition in [
+            "a == \"other\"",
+            "a != first",
+            "this.old != () && a != this.old",
+            "node.port == \"8001\" && a != none",
+            "none != wanted(node)",
+        ] {
+            let hint = hint_after_range(condition, answer);
+            assert!(
+                hint.contains("cannot tell whether"),
+                "{answer}: {condition}: {hint}"
+            );
+        }
+    }
+}
+
 #[test]
 fn texts_and_booleans_keep_their_order() {
     let body = r#"let a = room.nodes[0].port; if a < "8002" && a >= "8001" && a > '7' && room.is_over <= true { right() } wrong("no")"#;
@@ -432,6 +516,48 @@ fn a_sentence_may_mention_the_function() {
     let file =
         file("right() // fn judge(room) { }", "loss 1%") + "# The fn judge(room) above decides.";
     assert_eq!(hint(&file, LOG), "");
+}
+
+fn caveats(file: &str) -> String {
+    Exercise::read(file).expect(file).caveats().concat()
+}
+
+#[test]
+fn an_old_judge_in_a_remark_gets_a_warning_if_the_file_has_a_working_one() {
+    let working = file("right()", "loss 1%");
+    for words in [
+        "Last year:",
+        "Old judge:",
+        "Before:",
+        "We used to have",
+        "//",
+    ] {
+        let remark = format!("# {words} fn judge(room) {{ wrong(\"old\") }}\n");
+        for next in ["# room judge:", "# step:", "# room seeds:"] {
+            let file = working.replace(next, &format!("{remark}{next}"));
+            assert!(caveats(&file).contains("its judge never runs"), "{file}");
+            assert_eq!(hint(&file, LOG), "");
+        }
+
+        let alone =
+            format!("# T\n# script question: same\n{remark}# step: S\n# room: R, within 1 s");
+        let error = Exercise::read(&alone).expect_err(words);
+        assert!(error.starts_with("line 3: a judge needs"), "{error}");
+    }
+
+    for heading in [
+        "",
+        "judge:",
+        "Room jugde:",
+        "rom judge",
+        "room-judge =",
+        "roomjudge:",
+        "judge room 2:",
+    ] {
+        let file = format!("{working}# {heading} fn judge(room) {{ right() }}");
+        let error = Exercise::read(&file).expect_err(heading);
+        assert!(error.starts_with("line 11: a judge needs"), "{error}");
+    }
 }
 
 #[test]
@@ -520,7 +646,8 @@ fn the_ports_in_an_answer_are_strings_too() {
             &answering(answer).replace("same", question),
             u64::MAX,
         );
-        assert_eq!(grading.judge_warning().is_some(), is_warned, "{test}");
+        let warning = grading.judge_warning().unwrap_or_default();
+        assert_eq!(warning.contains("can never be true"), is_warned, "{test}");
         assert!(grading.passes_step(0), "{test}");
     }
 }
@@ -546,5 +673,36 @@ fn an_objection_does_not_hide_a_comparison_without_an_order() {
             hint.contains("No; also, the judge cannot tell whether \"8001\" > 0"),
             "{hint}"
         );
+    }
+}
+
+#[test]
+fn a_script_that_passes_every_room_in_silence_gets_a_warning() {
+    let is_warned = |file: &str, scope| {
+        let mut grading = Grading::new(&Exercise::read(file).expect(file), LOG, scope);
+        while !grading.advance(u64::MAX) {}
+        grading
+            .judge_warning()
+            .is_some_and(|it| it.contains("without sending a message"))
+    };
+    let quiet = file("right()", "loss 1%");
+    let two_steps =
+        quiet.clone() + "# step: B\n# room: Busy, within 2 s -> request 8001 7\n# room seeds: 1";
+
+    assert!(is_warned(&quiet, Scope::All));
+    assert!(is_warned(&quiet, Scope::UpTo(0)));
+    // The messages with which a node joins are not the script's.
+    assert!(is_warned(&file("right()", "new zed join 8001"), Scope::All));
+
+    assert!(!is_warned(&two_steps, Scope::UpTo(0)));
+    for file in [
+        two_steps,
+        quiet.replace("new 3", "new 1"),
+        file("right()", "request 8001 7"),
+        file("right()", "loss 100%; request 8001 7"),
+        file("right()", "request 8001 7; at 2s remove 8001"),
+        file("wrong(\"no\")", "loss 1%"),
+    ] {
+        assert!(!is_warned(&file, Scope::All), "{file}");
     }
 }

@@ -7,7 +7,12 @@ use rhai::{Array, Dynamic, EvalContext, Expr, FnCallExpr, Map};
 use super::path::{ChainLink, Path, PathEnd, split_chain};
 use crate::protocol::script::engine::judge::comparisons::{Operand, why_never_equal};
 use crate::protocol::script::engine::meter::ClosedMap;
+use crate::protocol::script::engine::placeholders::Expectations;
+use crate::protocol::script::engine::variables::ConstantsAndCaptures;
 use crate::protocol::script::tutor::LIKELY_PORT_MIN;
+
+/// The most items of a searched list among which a placeholder is sought, because nobody is charged for that.
+const SEARCHED_ITEMS_MAX: usize = 16;
 
 /// `a == b`, `a != b`, `item in list` or `list.contains(item)`, where each side is a constant or a path.
 pub(super) struct Comparison {
@@ -19,7 +24,8 @@ pub(super) struct Comparison {
     has_been_equal: Cell<bool>,
 }
 
-enum Side {
+/// An operand whose value is known without running it.
+pub(super) enum Side {
     Constant(Dynamic),
     Path(Path),
 }
@@ -84,6 +90,28 @@ impl Comparison {
         why_never_equal(&left, &right)
     }
 
+    /// Shows the values that it tests to the judge's expectations.
+    pub(super) fn note_values(
+        &self,
+        expectations: &Expectations,
+        variables: &ConstantsAndCaptures,
+        context: &EvalContext<'_, '_, '_, '_, '_, '_>,
+    ) {
+        let note = |left: &Dynamic, right: &Dynamic| {
+            if !self.is_search {
+                expectations.note_test(left, right);
+            } else if let Some(list) = left.read_lock::<Array>() {
+                for item in list.iter().take(SEARCHED_ITEMS_MAX) {
+                    expectations.note_test(item, right);
+                }
+            }
+        };
+        self.left.look(variables, context, |left| {
+            self.right
+                .look(variables, context, |right| note(left, right));
+        });
+    }
+
     /// Returns whether it stops the grading if it can never be true. Only forms like `node.status == "up"` and `node.port == 8001` do,
     /// which every release has refused. Any other form may stand in a released judge that grades rightly, so it only gets a warning.
     pub(super) fn is_error(
@@ -106,10 +134,39 @@ impl Comparison {
 }
 
 impl Side {
-    fn of(expr: &mut Expr) -> Option<Self> {
+    pub(super) fn of(expr: &mut Expr) -> Option<Self> {
         match expr.get_literal_value(None) {
             Some(constant) => Some(Self::Constant(constant)),
             None => Path::from_expr(expr).map(Self::Path),
+        }
+    }
+
+    /// Calls `visit` with its value, if it has one.
+    pub(super) fn look(
+        &self,
+        variables: &ConstantsAndCaptures,
+        context: &EvalContext<'_, '_, '_, '_, '_, '_>,
+        visit: impl Fn(&Dynamic),
+    ) {
+        let path = match self {
+            Self::Constant(constant) => return visit(constant),
+            Self::Path(path) => path,
+        };
+        let in_scope = path.follow(context, |path_end| {
+            if let PathEnd::Value(value) = path_end {
+                visit(value);
+            }
+        });
+
+        // A constant at the top of the judge is in no function's scope.
+        if in_scope.is_none()
+            && path.is_root()
+            && let Some(constant) = path
+                .variable
+                .as_ref()
+                .and_then(|name| variables.constant(name))
+        {
+            visit(&constant);
         }
     }
 
