@@ -39,7 +39,11 @@ fn is_call(code: &Tokens<'_>, at: usize, method: &str) -> bool {
 fn is_repeated(code: &Tokens<'_>, call: usize) -> bool {
     let blocks = blocks_around(code, call);
     let is = |block: &&usize, word| keyword(code, **block).is_some_and(|at| code.is(at, word));
-    // Between the call and its loop, there may only be the `select` that waits for the tick.
+    let always_runs = |block: &&usize| {
+        is_called_at_once(code, **block) || is_loop_over_seeds(code, **block, call)
+    };
+    let (wrappers, blocks) = blocks.split_at(blocks.iter().take_while(always_runs).count());
+    // Between those blocks and the loop, there may only be the `select` that waits for the tick.
     let selects = blocks.iter().take_while(|it| is(it, "select")).count();
     let Some((body, outer)) = blocks[selects..].split_first() else {
         return false;
@@ -50,13 +54,59 @@ fn is_repeated(code: &Tokens<'_>, call: usize) -> bool {
             && case_of(code, call).is_some_and(|case| case.iter().any(|it| is_ticker(it)));
     is_at_tick
         && is_unconditional(code, call)
-        && !may_call_only_members(code, call, *body)
+        && !may_call_only_members(code, call, wrappers, *body)
+        && !wrappers
+            .iter()
+            .any(|it| has_changing_seeds(code, *it, *body))
         && is_endless(code, *body)
         && !code.inside(*body).any(|at| interrupts(code, at, call))
         && outer.iter().all(|it| is(&it, "func"))
         && !outer
             .last()
             .is_some_and(|function| is_cut_short(code, *function, *body))
+}
+
+/// Returns whether a block is the body of a statement like `go func() { … }()`, with or without `go`.
+fn is_called_at_once(code: &Tokens<'_>, block: usize) -> bool {
+    let is_statement =
+        |at: usize| code.is(at, "func") && (code.is(at - 1, "go :") || code.begins_statement(at));
+    keyword(code, block).is_some_and(is_statement) && code.is(code.get(block).next, "(")
+}
+
+/// Returns whether a block is the body of a loop like `for _, seed := range seeds`, whose item a call gets.
+fn is_loop_over_seeds(code: &Tokens<'_>, block: usize, call: usize) -> bool {
+    let mut arguments = code.inside(call + 1).take(HEAD_MAX);
+    let is_name = |words: &[&str]| words.iter().all(|it| is_word(it) || *it == ".");
+    match &head(code, block)[..] {
+        _ if is_endless(code, block) => false,
+        ["for", _, ",", item, ":=", "range", list @ ..] if is_name(list) => {
+            arguments.any(|at| code.text(at) == *item)
+        }
+        // With one variable, only its use as an index shows that the loop does not wait for a channel.
+        ["for", index, ":=", "range", list @ ..] if is_name(list) => arguments.any(|at| {
+            code.text(at) == code.text(block - 1)
+                && code.is(at + 1, "[")
+                && code.text(at + 2) == *index
+        }),
+        _ => false,
+    }
+}
+
+/// Returns whether a block loops over a list that is set in the outer loop. That list may be empty.
+fn has_changing_seeds(code: &Tokens<'_>, block: usize, body: usize) -> bool {
+    let mut list = head(code, block)
+        .into_iter()
+        .skip_while(|it| *it != "range")
+        .skip(1);
+    list.any(|name| assignments(code, name, body).next().is_some())
+}
+
+/// Returns the places of the values that a variable gets in a block.
+fn assignments(code: &Tokens<'_>, name: &str, block: usize) -> impl Iterator<Item = usize> {
+    let mentions = code
+        .inside(block)
+        .filter(move |at| is_word(name) && code.text(*at) == name);
+    mentions.filter_map(|at| code.assigned(at))
 }
 
 /// Returns the braces around a place, the innermost first.
@@ -117,16 +167,33 @@ fn is_unconditional(code: &Tokens<'_>, call: usize) -> bool {
 }
 
 /// Returns whether the addresses that a call gets may come from `Members()`. That list loses the other half of a split.
-fn may_call_only_members(code: &Tokens<'_>, call: usize, body: usize) -> bool {
-    let lists_members = |at: usize| code.is(at, "Members") && code.is(at + 1, "(");
-    // The seeds of a program are not changed in its loop, and need no call.
-    let is_set_in_loop = |name: &str| {
-        code.inside(body)
-            .any(|at| code.text(at) == name && code.assigned(at).is_some())
+fn may_call_only_members(code: &Tokens<'_>, call: usize, wrappers: &[usize], body: usize) -> bool {
+    let lists_members =
+        |at: usize| code.is(at, "Members") && code.is(at + 1, "(") && !is_only_logged(code, at);
+    let is_next_seed = |value: usize| {
+        let block = code.onward(value).find(|at| code.is(*at, "{"));
+        code.is(value, "range") && block.is_some_and(|it| wrappers.contains(&it))
     };
-    let varies =
-        |at: usize| code.is(at, "(") || is_word(code.text(at)) && is_set_in_loop(code.text(at));
-    code.inside(0).any(lists_members) && code.inside(call + 1).take(HEAD_MAX).any(varies)
+    // The seeds of a program are not changed in its loop, and need no call but `append`.
+    let varies = |at: usize| {
+        let is_call = code.is(at, "(") && !code.is(at - 1, "append");
+        is_call || !assignments(code, code.text(at), body).all(is_next_seed)
+    };
+
+    // The addresses may also come through the arguments of a goroutine.
+    let functions = wrappers.iter().filter(|it| is_called_at_once(code, **it));
+    let brackets = functions.map(|it| code.get(*it).next).chain([call + 1]);
+    let mut arguments = brackets.flat_map(|it| code.inside(it).take(HEAD_MAX));
+    code.inside(0).any(lists_members) && arguments.any(varies)
+}
+
+/// Returns whether a value, or its length, goes straight into a log.
+fn is_only_logged(code: &Tokens<'_>, at: usize) -> bool {
+    let callee = match code.callee(at) {
+        Some(length) if code.is(length, "len") => code.callee(length),
+        other => other,
+    };
+    callee.is_some_and(|it| code.is(it, "log slog logger"))
 }
 
 /// Returns whether a block is the body of a loop without a counter or a condition of its own.
@@ -140,6 +207,15 @@ fn is_endless(code: &Tokens<'_>, body: usize) -> bool {
 
 /// Returns whether a word in a loop can skip the call or end the loop, other than at a shutdown.
 fn interrupts(code: &Tokens<'_>, at: usize, call: usize) -> bool {
+    // After the call, its goroutine has done its work.
+    if code.is(at, "return") && at > call {
+        let innermost = blocks_around(code, call).first().copied();
+        if innermost.is_some_and(|it| is_called_at_once(code, it) && code.inside(it).contains(&at))
+        {
+            return false;
+        }
+    }
+
     // With a label, `continue` may leave this loop for an outer one.
     let has_label = code.get(at + 1).line == code.get(at).line && !code.is(at + 1, "} ;");
     let skips = code.is(at, "continue") && (at < call || has_label);
@@ -198,6 +274,13 @@ mod tests {
             "go func() { for range time.Tick(d) { JOIN } }()",
             "for range t.C {¶JOIN¶log.Print(list.Members())¶}",
             "for range t.C {¶list.Join(resolve(name))¶}",
+            "for range t.C {¶for _, seed := range seeds {¶list.Join([]string{seed})¶}¶}",
+            "for range t.C {¶for i := range n.seeds {¶list.Join(n.seeds[i:i+1])¶}¶}",
+            "for range t.C {¶for _, s := range seeds {¶go func(s string) { list.Join([]string{s}) }(s)¶}¶show(list.Members())¶}",
+            "for range t.C {¶go func() { log.Print(JOIN) }()¶}",
+            "for range t.C {¶func() {¶if _, err := JOIN; err != nil {¶return¶}¶}()¶}",
+            "for range t.C {¶list.Join(append(seeds, first))¶show(list.Members())¶}",
+            "for range t.C {¶list.Join(resolve(name))¶log.Print(len(list.Members()))¶}",
             "defer t.Stop()¶for range t.C {¶if _, err := JOIN; err != nil {¶log.Print(err)¶continue¶}¶}",
             "for {¶select {¶case <-ctx.Done():¶t.Stop()¶return nil¶case <-t.C:¶n, err := JOIN¶}¶}",
             "if err != nil { return err }¶q.NumNodes = func() int { return 3 }¶for ; ; <-t.C { JOIN }",
@@ -222,6 +305,21 @@ mod tests {
             "for range t.C {¶if n, _ := JOIN; n > 0 { return nil }¶}",
             "for range t.C {¶JOIN¶t.Stop()¶}",
             "for range t.C {¶for _, peers := range missing() { JOIN }¶}",
+            "for range t.C {¶lost := missing()¶for _, peers := range lost { JOIN }¶}",
+            "for range t.C {¶for peers := range requests { JOIN }¶}",
+            "for range t.C {¶for _, job := range jobs { JOIN }¶}",
+            "for range t.C {¶for _, peers := range seeds {¶if n, _ := JOIN; n > 0 { break }¶}¶}",
+            "for range t.C {¶for _, peers := range seeds {¶if known(peers) { continue }¶JOIN¶}¶}",
+            "for range t.C {¶go func() {¶for _, peers := range seeds {¶JOIN¶return¶}¶}()¶}",
+            "for range t.C {¶go func() {¶if joined { return }¶JOIN¶}()¶}",
+            "for range t.C {¶if alone() { go func() { JOIN }() }¶}",
+            "for range t.C {¶go func(peers []string) { JOIN }(addresses(list.Members()))¶}",
+            "for range t.C {¶once.Do(func() { JOIN })¶}",
+            "for range t.C {¶defer func() { JOIN }()¶}",
+            "for range t.C {¶retry = func() { JOIN }¶}",
+            "for range t.C {¶list.Join(append(addresses(list.Members()), own))¶}",
+            "for range t.C {¶log.Print(list.Join(addresses(list.Members())))¶}",
+            "for range t.C {¶if len(list.Members()) > 1 { peers = nil }¶JOIN¶}",
             "for i := 0; i < 5; i++ {¶<-t.C¶JOIN¶}",
             "for list.NumMembers() < 2 {¶<-t.C¶JOIN¶}",
             "for {¶select {¶case <-time.After(d):¶return nil¶case <-t.C:¶JOIN¶}¶}",
