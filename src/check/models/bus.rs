@@ -105,6 +105,11 @@ impl AtRest {
 }
 
 impl Bus {
+    /// Returns the number of primaries. From six nodes on, half of the nodes are replicas.
+    pub(crate) fn primaries_among(nodes: usize) -> usize {
+        if nodes < 6 { nodes } else { nodes.div_ceil(2) }
+    }
+
     /// Returns the cluster whose traffic is counted; `None` if it is too large.
     pub(super) fn at_rest(&self, given: Conditions) -> Option<AtRest> {
         let ping = self.ping.min(PING_MAX);
@@ -178,8 +183,7 @@ impl Cluster {
         };
         Self {
             nodes: (0..count).map(node).collect(),
-            // From six nodes on, each primary has a replica.
-            primaries: if count < 6 { count } else { count.div_ceil(2) },
+            primaries: Bus::primaries_among(count),
             victim: 0,
             is_silent: false,
             is_killed: false,

@@ -83,6 +83,17 @@ impl Vendor for Redis {
         let mut setup = Setup::new(values, Model::Bus(Bus { timeout, ping }), "marked FAIL")
 .counting("the pings and pongs of the cluster bus at rest, without TCP headers, clients, replication and Pub/Sub");
         setup.suspect = Some("PFAIL".to_owned());
+
+        // The same nodes with fewer primaries may lack the majority that confirms a crash.
+        let nodes = values.given.nodes as usize;
+        let primaries = Bus::primaries_among(nodes);
+        let replicas = if primaries < nodes {
+            " and their replicas"
+        } else {
+            ""
+        };
+        setup.scope = Some(format!("among {primaries} primaries{replicas}"));
+
         let note = "In a split, a side without a majority of the primaries stops accepting writes after the timeout.";
         Ok(setup
             .without("failover, its election and quorum")

@@ -51,7 +51,8 @@ fn the_last_line_and_the_json_have_the_verdict_of_the_exit_status() {
         (
             "--nodes 6 --pause 4s",
             0,
-            "The timers fit: a node survives a pause of 5 s (you need 4 s), a crash is noticed after 7.3 s, and a split heals.",
+            "The timers fit: among 3 primaries and their replicas, a node survives a pause of 5 s (you need 4 s), \
+             a crash is noticed after 7.3 s, and a split heals.",
             "safe",
         ),
         ("--nodes 6 --pause 9s", 1, "Not safe. ", "unsafe"),
