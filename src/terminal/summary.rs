@@ -57,11 +57,15 @@ pub(super) fn text(ended: &FinishedRun) -> String {
 
         // A wait that was given up has named its own obstacle, unless it was for books that the protocol does not spread.
         let is_told = ended.stopped.is_some() && run.choice().about().tells_favourites;
-        lines.extend(
-            goals::of_answers(run, Outlook::Open)
-                .filter(|_| !is_told)
-                .map(|it| ("obstacle", printable(&it.sentence).into_owned())),
-        );
+        if !is_told && let Some(obstacle) = goals::of_answers(run, Outlook::Open) {
+            lines.push(("obstacle", printable(&obstacle.sentence).into_owned()));
+
+            // The remedy for a false alarm may not bring the favourites that are missing.
+            let of_books = run.doubt().and_then(|_| goals::standstill(run));
+            if let Some(other) = of_books.filter(|it| it.remedy != obstacle.remedy) {
+                lines.push(("obstacle", printable(&other.sentence).into_owned()));
+            }
+        }
     }
     if run.tells_favourites() {
         lines.push(("knowledge", knowledge));

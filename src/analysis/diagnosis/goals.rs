@@ -1,12 +1,14 @@
 //! Why a run does not reach its goal: the diagnosis of the rumor that it waits for, in one sentence with a remedy.
 
 use super::{
-    Cause, Diagnosis, Finding, Lack, Outlook, Wording, blockage, blocks, diagnose, is_long_ago,
+    Barrier, Cause, Diagnosis, Finding, Lack, Outlook, Wording, blockage, blocks, diagnose,
+    is_long_ago,
 };
 use crate::base::sort;
 use crate::base::time::SimTime;
-use crate::message::NodeId;
+use crate::message::{Liveness, NodeId};
 use crate::protocol::Question;
+use crate::simulation::question::Doubt;
 use crate::simulation::{EMPTY_ROOM, Goal, Obstacle, Simulation, Status, Tellers};
 
 /// The most causes in a sentence.
@@ -65,7 +67,37 @@ pub(crate) fn of_answers(run: &Simulation, best: Outlook) -> Option<Explanation>
             .obstacles()
             .any(|finding| finding.outlook >= best)
     })?;
-    explain(run, Goal::Agreement, found.source, &found.diagnosis)
+    match run.doubt() {
+        Some(doubt) => of_false_alarm(run, &doubt, &found.diagnosis.findings[0]),
+        None => explain(run, Goal::Agreement, found.source, &found.diagnosis),
+    }
+}
+
+/// Explains why nodes suspect a running node. A detour may still clear the suspect, so nothing is called stuck.
+fn of_false_alarm(run: &Simulation, doubt: &Doubt, finding: &Finding) -> Option<Explanation> {
+    let wording = Wording::of(run);
+    let suspect = doubt.about;
+    let doubters = doubt.witnesses.iter().filter(|it| it.is != Liveness::Alive);
+    let doubters = Vec::from_iter(doubters.map(|it| it.node));
+
+    let mut cause = wording.sentence(finding, &finding.nodes);
+    let mut behind_cut = doubters.clone();
+    behind_cut.retain(|node| run.barrier(*node, suspect) == Some(Barrier::Cut));
+    let is_cut_off = finding.cause == Cause::CutOff(Barrier::Cut) && finding.nodes == [suspect];
+    if is_cut_off && (1..doubters.len()).contains(&behind_cut.len()) {
+        cause += &format!(" from {}", wording.names(&behind_cut));
+    }
+
+    let remedy = finding.remedy(run)?;
+    Some(Explanation {
+        sentence: format!(
+            "the news that {} is alive has not reached {}: {cause}; {}",
+            wording.name(suspect),
+            wording.names(&doubters),
+            remedy.advice(run)
+        ),
+        remedy: Some(remedy.line(run)),
+    })
 }
 
 /// Returns whether a wait for agreement has served its purpose, whatever favourites are missing: all replicas have the right value.
