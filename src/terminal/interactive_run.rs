@@ -6,7 +6,7 @@ use std::path::Path;
 use super::input::{is_script, opened, opened_lines, script_line};
 use super::output::{print_notes, say};
 use super::progress::{Progress, WORK_PER_UPDATE};
-use super::run::{about_broken, about_caveat, about_mistake, about_warning};
+use super::run::{about_broken, about_caveat, about_mistake, about_shortcut, about_warning};
 use crate::base::text::{printable, quoted};
 use crate::base::time::SimTime;
 use crate::command::{
@@ -178,7 +178,7 @@ impl InteractiveRun {
         Ok(())
     }
 
-    /// Reports the warnings and mistakes of the script that are new since an earlier state.
+    /// Reports the notes, and the warnings and mistakes of the script, that are new since an earlier state.
     fn tell_findings(&mut self, before: &Simulation) {
         let run = &self.run.simulation;
         for warning in run.script_warnings() {
@@ -188,6 +188,11 @@ impl InteractiveRun {
         }
         if let Some(caveat) = about_caveat(run, before.commands().len()) {
             say(self.program, &caveat);
+        }
+        if let Some(note) = about_shortcut(run)
+            && about_shortcut(before).is_none()
+        {
+            say(self.program, &note);
         }
 
         let known = about_broken(before);

@@ -1,5 +1,7 @@
 //! Running a scenario, a recording, a graph or a link to its end.
 
+use std::collections::BTreeSet;
+
 use serde::Serialize;
 
 use super::input::{File, Source};
@@ -14,6 +16,7 @@ use crate::base::time::{SimTime, seconds};
 use crate::command::{Command, Moment, Setting, Until, Variation};
 use crate::display::question::script::describe;
 use crate::display::snapshot::Snapshotter;
+use crate::message::NodeId;
 use crate::page::notices::{newcomers, of_late_answers};
 use crate::protocol::script::{Diagnostic, Finding};
 use crate::recording::TimedCommand;
@@ -150,6 +153,7 @@ pub(super) fn run_to_mistake(request: &Request) -> Result<FinishedRun, String> {
         .chain(about_caveat(&ended.run, 0))
         .chain(about_broken(&ended.run))
         .chain(about_loners(&ended.run))
+        .chain(about_shortcut(&ended.run))
     {
         say(request.program, &sentence);
     }
@@ -185,6 +189,60 @@ pub(super) fn about_loners(run: &Simulation) -> Option<String> {
     let notice = newcomers(&Snapshotter::default().snapshot(run, 0))?;
     let commands: Vec<String> = notice.buttons.into_iter().map(|(line, _)| line).collect();
     Some(format!("{} Type: {}", notice.text, commands.join("; ")))
+}
+
+/// Returns a note if the membership protocol has made peers of two nodes that the room's graph keeps apart.
+pub(super) fn about_shortcut(run: &Simulation) -> Option<String> {
+    let membership = run.choice().about_membership();
+    let knows_everybody = run.choice().knows_everybody();
+    if !membership.writes_to_strangers && !knows_everybody {
+        return None;
+    }
+
+    let links = graph_links(run)?;
+    let members = run.members();
+    for (from, member) in members.iter() {
+        let peers = if knows_everybody {
+            members.ids()
+        } else {
+            member.node.peers()
+        };
+        let is_shortcut = |to: NodeId| {
+            to != from
+                && !links.contains(&(from, to))
+                && members.get(to).is_some()
+                && run.barrier(from, to).is_none()
+        };
+        if let Some(to) = peers.iter().copied().find(|to| is_shortcut(*to)) {
+            let [from, to] = [from, to].map(|id| run.directory().label(id));
+            return Some(format!(
+                "the membership protocol {} talks beyond the graph: for example, {from} can reach {to} without a link; \
+                 if your network has no such path, add a line like cut {from} <-> {to} for each such pair",
+                membership.name
+            ));
+        }
+    }
+    None
+}
+
+/// Returns the links in both directions, if the room is built as from a graph file: with `set peers 0`, and `link` for every link.
+fn graph_links(run: &Simulation) -> Option<BTreeSet<(NodeId, NodeId)>> {
+    let find = |node| run.find_some(node).ok()?.first().copied();
+    let mut links = BTreeSet::new();
+    for given in run.commands().iter() {
+        match &given.command {
+            Command::NewMany { .. } | Command::New { join: Some(_), .. } | Command::Join { .. } => {
+                return None;
+            }
+            Command::Link(one, other) => {
+                if let Some((one, other)) = find(one).zip(find(other)) {
+                    links.extend([(one, other), (other, one)]);
+                }
+            }
+            _ => {}
+        }
+    }
+    (run.settings().peers() == 0 && !links.is_empty()).then_some(links)
 }
 
 /// Returns the sentence for a warning about a script.

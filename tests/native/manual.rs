@@ -231,7 +231,7 @@ fn each_symptom_has_a_command_that_shows_what_to_look_for() {
             .split("```sh\n")
             .skip(1),
     );
-    assert_eq!(sections.len(), 6);
+    assert_eq!(sections.len(), 7);
 
     for section in sections {
         let (line, rest) = section.split_once("\n```\n\nLook for \"").expect(section);
