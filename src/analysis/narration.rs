@@ -275,7 +275,7 @@ impl<'a> Narrator<'a> {
                     Verdict::Stale { known } => format!("; {node} already knows version {known}"),
                     Verdict::Duplicate => ": the same message came before".to_owned(),
                     Verdict::Forged { version } => format!(
-                        ": that claims to be its own favourite, so it moves on to version {version}"
+                        ": that claims to be its own favourite, so it moves on to version {version} (set refute off prevents this)"
                     ),
                 };
                 let mut text = format!("{node} hears about {}{verdict}", self.rumor(message));

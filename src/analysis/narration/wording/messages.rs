@@ -146,7 +146,7 @@ impl Writer<'_> {
             ),
             Verdict::Forged { version } => {
                 let clause = format!(
-                    ": that claimed to be its own favourite, so it moved on to version {version}"
+                    ": that claimed to be its own favourite, so it moved on to version {version} (set refute off prevents this)"
                 );
                 Fate::new("forged", format!(", now v{version}"), Tone::Lost, clause)
             }
