@@ -10,7 +10,7 @@ use super::faults::FaultKind;
 use crate::base::english::{counted, grouped, plural, whole};
 use crate::base::rng::Seed;
 use crate::base::text::joined;
-use crate::base::time::{SimTime, Span};
+use crate::base::time::{SimTime, Span, tenths};
 use crate::command::Statement;
 use crate::protocol::script::{CLOCK_CAVEAT, StatementStart};
 use crate::scenario::file::SEED;
@@ -438,6 +438,10 @@ impl Tried {
         }
         if self.reads_clock {
             sentences.push(format!("Wrong clocks were not tried: {CLOCK_CAVEAT}."));
+        }
+        if let Some(mean_us) = self.time_us.checked_div(self.runs) {
+            let mean = tenths(SimTime::from_micros(mean_us));
+            sentences.push(format!("A run lasted {mean} on average, so the search misses faults that need much more uptime."));
         }
         sentences
             .push("A rarer bug, or one that needs other faults, may still be there.".to_owned());
