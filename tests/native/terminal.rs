@@ -15,6 +15,7 @@ mod grade;
 mod headless;
 mod installed;
 mod lab;
+mod notes;
 mod output;
 mod scripts;
 
