@@ -253,8 +253,8 @@ fn notations_of_other_tools_are_read_or_explained() {
         ("man kill", "help kill (man was taken for help)"),
         ("ls", "no: there is no command ls; the room shows all nodes, and the log all events; try help for the commands (column 1)"),
         ("exit", "no: there is no command exit; there is nothing to leave; stop kills every node (column 1)"),
-        ("CLEAR", "no: there is no command CLEAR; there is nothing to clear; stop kills every node, and the scenario \
-            menu can start afresh (column 1)"),
+        ("CLEAR", "no: there is no command CLEAR; there is nothing to clear; stop kills every node, and Start afresh \
+            on the page begins again (column 1)"),
         ("spawn 5", "no: there is no command spawn; new does that: new jimmy:81, or new 12 (column 1)"),
         ("new \u{94d}", "no: \"\u{94d}\" is not a name; a name is a letter, then letters, digits, - or _ (column 5)"),
         ("kill ada && kill tod", "no: enter one command at a time; the next one needs its own line (column 10)"),

@@ -18,8 +18,7 @@ pub(super) fn story(situation: Situation<'_>, followed: Option<&Audience>) -> Op
     let run = situation.run;
     let command = own_command(situation, run.commands().len().checked_sub(1)?)?;
     let change = Change::of(run, command)?;
-    let running_count = run.ids_where(|member| member.status == Status::Up).len();
-    if running_count < 2
+    if situation.snapshot.summary.up < 2
         || situation.newcomer_count().is_some()
         || !has_news_arrived(run, followed, &change)
     {
@@ -162,6 +161,9 @@ fn prospect(situation: Situation<'_>, forecast: &Forecast, change: &Change) -> S
                 "cannot"
             };
             format!("{book} {cannot} reach everyone: {cause}.")
+        }
+        Fate::Arrives { .. } if run.ids_where(|member| member.status == Status::Up).len() < 2 => {
+            format!("No running node is left to hear {book}.")
         }
         Fate::Arrives { detour: Some(node) } => {
             format!("{book} can still go round by {}.", situation.name(*node))

@@ -56,11 +56,7 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
         .filter(|trouble| !story.named.ends_with(&trouble.named) || story.left_out.is_empty())
     {
         (trouble.left_out, trouble.offer)
-    } else if story.figures == Figures::Everywhere
-        && let Some(stuck) =
-            left_out::stuck_book(situation).or_else(|| consequence::failed_repair(situation))
-    {
-        // The story is about who is alive, and would hide it.
+    } else if let Some(stuck) = untold_lack(situation, &story) {
         stuck
     } else if let Some(unformed) = situation
         .prospects
@@ -79,11 +75,24 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
     };
 
     story.aside = aside;
-    let has_remedy = story.offer.is_some() && !story.left_out.is_empty();
+    let is_remedy =
+        |offer: &Offer| !matches!(offer.action, Action::Room(RoomAction::NewFavourite(_)));
+    let has_remedy = story.offer.as_ref().is_some_and(is_remedy) && !story.left_out.is_empty();
     if !has_remedy && offer.is_some() {
         story.offer = offer;
     }
     story
+}
+
+/// Returns why a book is stuck, if the story would hide that: it is about who is alive, or it only counts who has heard.
+fn untold_lack(situation: Situation<'_>, story: &Story) -> Option<(String, Option<Offer>)> {
+    if story.figures == Figures::Everywhere {
+        left_out::stuck_book(situation).or_else(|| consequence::failed_repair(situation))
+    } else if story.left_out.is_empty() && story.outcome.is_none() {
+        left_out::stuck_book(situation)
+    } else {
+        None
+    }
 }
 
 fn trying(label: &str, line: String) -> Offer {
