@@ -56,7 +56,6 @@ test("robust: the page responds while 1000 nodes gossip", async ({ newPage }) =>
   await step(page, "Step one event");
   await view(page, "Both");
   await assertSound(page);
-  await page.locator(".run-menu > summary").click();
   await button(page, "Start afresh").click();
   await becomes(() => cards(page).count(), 5);
 });

@@ -361,7 +361,10 @@ fn restart_meaning(target: &Target, memory: Memory) -> String {
         Memory::Blank => "without books",
         Memory::Amnesia => "without books and without a version counter",
     };
-    format!("restarts {} {knowing}", who(target))
+    match target {
+        Target::All => format!("restarts every dead node {knowing}"),
+        Target::Node(_) => format!("restarts {} {knowing}", who(target)),
+    }
 }
 
 /// Describes [`Command::Send`].

@@ -312,7 +312,7 @@ fn opinions(run: &Simulation, doubt: &Doubt) -> String {
         )
     };
     let unaware = match doubt.status {
-        Some(Status::Up) => ["has no doubt", "have no doubt"],
+        Some(Status::Up) => ["suspects nothing", "suspect nothing"],
         _ => ["has not noticed", "have not noticed"],
     };
     let declared = ["has", "have"].map(|has| format!("{has} declared {name} dead"));

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use crate::base::english::{capital, counted, listed};
 use crate::base::text::printable;
-use crate::command::{Command, NodeRef, Target};
+use crate::command::{Command, Memory, NodeRef, Target};
 use crate::display::caption::suspicion::suspicion;
 use crate::display::caption::{CommandSource, YOU};
 use crate::display::geometry::FULL_CARDS_MAX;
@@ -344,6 +344,17 @@ impl<'a> Situation<'a> {
             Command::Freeze(Target::Node(nodes)) if is_few => several("froze", nodes),
             Command::Thaw(Target::Node(nodes)) if is_few => several("thawed", nodes),
             Command::Partition(_) => "split the room".to_owned(),
+            Command::Restart {
+                target: Target::All,
+                memory: Memory::Books,
+            } => "restarted all dead nodes".to_owned(),
+            Command::Cut(link)
+                if link.both_ways
+                    && let Some((a, b)) =
+                        self.run.meant(&link.from).zip(self.run.meant(&link.to)) =>
+            {
+                format!("cut the link between {} and {}", self.name(a), self.name(b))
+            }
             Command::Protocol(_) => format!(
                 "switched to {}",
                 switch::name(self, self.run.commands().len() - 1)

@@ -1,7 +1,8 @@
 //! Turns what blocks the ways to nodes into causes.
 
 use super::{Cause, is_quiet, joins, scripts};
-use crate::simulation::{Block, Simulation, Tellers, Ways};
+use crate::message::{Liveness, NodeId};
+use crate::simulation::{Block, Simulation, Status, Tellers, Ways};
 
 impl Cause {
     /// Returns the cause that names a block; `None` if there is no way to be blocked.
@@ -44,7 +45,15 @@ pub(super) fn causes(run: &Simulation, tellers: &Tellers, nodes: &[usize]) -> Ve
         let mut possible = Ways::possible(run).blocks(tellers, &unlinked);
         for at in unlinked {
             is_acquainted[at] = possible[at].is_none();
-            blocks[at] = possible[at].take().or(Some(Block::NoWay));
+            // The old list of a dead node is no way to somebody whom the living have given up.
+            let is_stale = |block: &Block| {
+                matches!(block, Block::Behind(down) if down.iter().all(|id| run.status_of(*id) == Some(Status::Dead)))
+                    && is_given_up(run, run.members().ids()[at])
+            };
+            blocks[at] = possible[at]
+                .take()
+                .filter(|block| !is_stale(block))
+                .or(Some(Block::NoWay));
         }
     }
 
@@ -69,6 +78,16 @@ pub(super) fn causes(run: &Simulation, tellers: &Tellers, nodes: &[usize]) -> Ve
         .enumerate()
         .map(cause)
         .collect()
+}
+
+/// Returns whether a running node has declared this one dead.
+fn is_given_up(run: &Simulation, node: NodeId) -> bool {
+    let running = run
+        .members()
+        .values()
+        .filter(|member| member.status == Status::Up);
+    let mut beliefs = running.filter_map(|member| member.node.membership().members()?.get(node));
+    beliefs.any(|belief| belief.said.is == Liveness::Dead)
 }
 
 /// Returns whether a membership protocol chooses the links that news takes, and has had time to find better ones.

@@ -87,6 +87,12 @@ impl<'a> Wording<'a> {
         let who_were = format!("{who} {}", if nodes.len() == 1 { "was" } else { "were" });
         match &finding.cause {
             Cause::Frozen | Cause::Dead => format!("{who_are} {cause}"),
+            Cause::TellersDown(down) if self.as_people && self.run.choice().about().floods => {
+                format!(
+                    "only {}, {cause} to {who}: a node repeats no book but its own",
+                    self.down_tellers(down)
+                )
+            }
             Cause::TellersDown(down) => {
                 format!("only {}, {cause} to {who}", self.down_tellers(down))
             }

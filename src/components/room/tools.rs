@@ -30,6 +30,7 @@ pub(crate) struct ToolbarSummary {
     pub(crate) has_nodes: bool,
     pub(crate) has_running_nodes: bool,
     pub(crate) has_frozen_nodes: bool,
+    pub(crate) are_most_frozen: bool,
     pub(crate) has_dead_nodes: bool,
     pub(crate) is_partitioned: bool,
     pub(crate) settings: Rc<Vec<(&'static str, String)>>,
@@ -71,15 +72,12 @@ impl ToolbarSummary {
             has_nodes: !snapshot.nodes.is_empty(),
             has_running_nodes: has_status(Status::Up),
             has_frozen_nodes: has_status(Status::Frozen),
+            are_most_frozen: 2 * snapshot.summary.frozen > snapshot.summary.up as usize,
             has_dead_nodes: has_status(Status::Dead),
             is_partitioned,
             settings: Rc::clone(&snapshot.settings),
             protocol_config: config,
         }
-    }
-
-    fn is_all_frozen(&self) -> bool {
-        self.has_frozen_nodes && !self.has_running_nodes
     }
 }
 
@@ -145,7 +143,7 @@ impl RoomButton {
     }
 
     fn freeze_or_thaw(summary: &ToolbarSummary) -> Self {
-        let (icon_path, label, command_line) = if summary.is_all_frozen() {
+        let (icon_path, label, command_line) = if summary.are_most_frozen {
             (lucide::FLAME, "Thaw all", "thaw")
         } else {
             (lucide::SNOWFLAKE, "Freeze all", "freeze")
@@ -370,7 +368,7 @@ fn overflow_menu(props: &RoomToolbarProps) -> Html {
             face={icon(lucide::ELLIPSIS)}
         >
             { button(dispatch, "", "Add twelve nodes", command("new 12")) }
-            if summary.has_frozen_nodes && !summary.is_all_frozen() {
+            if summary.has_frozen_nodes && !summary.are_most_frozen {
                 { button(dispatch, "", "Thaw all", command("thaw")) }
             }
             if summary.has_nodes {

@@ -74,13 +74,14 @@ impl Model {
         self.session.run().members().is_empty() && !self.strip.is_live
     }
 
-    /// Returns how to go on from the end of a recording, or from the start of a room that the user builds.
+    /// Returns how to go on from the end of a recording, or from the start of a room that the user builds or changes.
     fn advice_while_paused(&self, story: &Story) -> Option<&'static str> {
         let is_built_by_user = self.session.scenario.is_some()
             && self.session.history.beginning().members().is_empty();
+        let has_acted = self.strip.is_live && self.strip.can_undo && !story.is_attempt;
         if self.is_at_recorded_end() {
             Some(ENDED)
-        } else if !is_built_by_user || self.session.run().now() > SimTime::ZERO {
+        } else if !is_built_by_user && !has_acted || self.session.run().now() > SimTime::ZERO {
             None
         } else if self.strip.is_live {
             // Time would pass without a message.

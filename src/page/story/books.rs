@@ -293,7 +293,17 @@ fn tell_stop(
     };
     let heard = grouped(audience.heard as u64);
     let alive = grouped(audience.alive as u64);
-    story.lead = format!("{what} has stopped at {heard} of {alive}.");
+    let stopped = format!("{what} has stopped at {heard} of {alive}.");
+    // Without it, an action that does not help would seem not to have happened.
+    let tells_deed = !that.is_empty()
+        && scenario_acted_at(situation).is_none()
+        && situation.newcomer_count().is_none()
+        && situation.tried.is_none();
+    story.lead = if tells_deed {
+        format!("{} {stopped}", story.lead)
+    } else {
+        stopped
+    };
     story.outcome = Some(String::new());
     story.figures = Figures::InLead;
 }

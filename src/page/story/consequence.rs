@@ -3,12 +3,13 @@
 
 use super::showcase::Progress;
 use super::{Offer, Situation, Story, left_out};
-use crate::analysis::diagnosis::{Barrier, Remedy, Wording, missing};
-use crate::command::Command;
+use crate::analysis::diagnosis::{Barrier, Cause, Remedy, Wording, missing};
+use crate::base::english::counted;
+use crate::command::{Command, Scope};
 use crate::display::caption::YOU;
 use crate::display::news::{Audience, News};
 use crate::message::NodeId;
-use crate::network::LinkSetting;
+use crate::network::{LinkSetting, Loss};
 use crate::page::action::{Action, RoomAction};
 use crate::page::room::forecast::{Change, Fate, Forecast, have_all_running_heard};
 use crate::simulation::{Simulation, Status};
@@ -71,6 +72,41 @@ pub(super) fn failed_repair(situation: Situation<'_>) -> Option<(String, Option<
     ))
 }
 
+/// Returns a reminder of the faults that the visitor has left in effect while doing something else; empty if there are none.
+pub(super) fn standing_faults(situation: Situation<'_>) -> String {
+    let run = situation.run;
+    let last_index = run.commands().len().checked_sub(1);
+    let Some(last) = last_index.and_then(|index| own_command(situation, index)) else {
+        return String::new();
+    };
+
+    let mut sentences = Vec::new();
+    if !situation.snapshot.sides.is_empty() && !matches!(last, Command::Partition(_)) {
+        sentences
+            .push("The room is still split, so each side spreads only what it has.".to_owned());
+    }
+    let frozen = run.ids_where(|member| member.status == Status::Frozen);
+    if !frozen.is_empty() && !matches!(last, Command::Freeze(_)) {
+        sentences.push(format!(
+            "{} still frozen.",
+            situation.subject(&frozen, "is", "are")
+        ));
+    }
+    let loss = run.commands()[situation.opening..]
+        .iter()
+        .rev()
+        .find_map(|given| match given.command {
+            Command::Links(LinkSetting::Loss(loss), Scope::Everywhere) => Some(loss),
+            _ => None,
+        });
+    if let Some(loss) = loss.flatten().filter(|loss| *loss != Loss::NONE)
+        && !matches!(last, Command::Links(..))
+    {
+        sentences.push(format!("The loss of messages is still {loss}."));
+    }
+    sentences.join(" ")
+}
+
 /// Returns the command with an index, if the visitor has given it freely. A protocol's task has its own words, and a schedule may
 /// undo anything.
 fn own_command(situation: Situation<'_>, index: usize) -> Option<&Command> {
@@ -106,7 +142,7 @@ fn effect(situation: Situation<'_>, command: &Command, change: &Change) -> Strin
     match (command, change) {
         (Command::Kill(_), Change::Without(dead)) if is_unnoticed(situation.run, dead) => {
             format!(
-                "Nobody has noticed, so messages to {} are lost.",
+                "Messages to {} are lost, and no sender notices.",
                 situation.names(dead)
             )
         }
@@ -149,6 +185,15 @@ fn prospect(situation: Situation<'_>, forecast: &Forecast, change: &Change) -> S
     };
 
     match &forecast.fate {
+        Fate::Blocked(finding, _)
+            if let Cause::TtlRanOut { ttl: Some(ttl), .. } = finding.cause =>
+        {
+            format!(
+                "{book} cannot reach {}: the TTL ends it after {}.",
+                situation.names(&finding.nodes),
+                counted(ttl.into(), "hop")
+            )
+        }
         Fate::Blocked(finding, _) => {
             let cause = Wording {
                 run,

@@ -90,7 +90,10 @@ pub(super) fn stuck(situation: Situation<'_>, source: Option<NodeId>, finding: &
     let sentence = wording.sentence(finding, &finding.nodes);
     match source {
         Some(source) if finding.nodes.len() > 1 => {
-            format!("{} has news, but {sentence}.", wording.name(source))
+            format!(
+                "{} cannot reach everyone: {sentence}.",
+                wording.name(source)
+            )
         }
         _ => whole(&sentence),
     }

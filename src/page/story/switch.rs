@@ -3,6 +3,7 @@
 use super::{Situation, Story};
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
+use crate::display::caption::YOU;
 use crate::display::news::News;
 use crate::protocol::guide::running;
 use crate::protocol::{Layer, ProtocolConfig};
@@ -28,8 +29,14 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
     let mut later = commands[index..]
         .iter()
         .filter_map(|given| News::changed_by(run, &given.command));
-    let is_first_news =
-        story.topic.is_some() && later.next() == story.topic && later.next().is_none();
+    let tells_own_deed = (situation.giver)(commands.len() - 1) == YOU
+        && situation
+            .deed()
+            .is_some_and(|deed| story.lead.starts_with(&deed));
+    let is_first_news = story.topic.is_some()
+        && later.next() == story.topic
+        && later.next().is_none()
+        && !tells_own_deed;
     let is_told = index + 1 == commands.len() && situation.deed().as_ref() == Some(&story.lead);
     if at > SimTime::ZERO && !is_told && (is_first_news || run.now().since(at) <= RECENT) {
         let switch = match &commands[index].command {

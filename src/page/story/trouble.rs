@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use super::showcase::Progress;
 use super::{Figures, Offer, Situation, Story, consequence, left_out};
-use crate::analysis::diagnosis::{Remedy, Wording};
+use crate::analysis::diagnosis::{Cause, Remedy, Wording};
 use crate::base::english::whole;
 use crate::command::Command;
 use crate::display::caption::YOU;
@@ -55,6 +55,8 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
     } else if let Some(trouble) = stranded
         .filter(|trouble| !story.named.ends_with(&trouble.named) || story.left_out.is_empty())
     {
+        // The sentence has to go as soon as the answer comes.
+        story.figures = Figures::Everywhere;
         (trouble.left_out, trouble.offer)
     } else if let Some(stuck) = untold_lack(situation, &story) {
         stuck
@@ -71,17 +73,24 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
             Some(left_out::offer(situation, unformed.remedy)),
         )
     } else {
+        if story.aside.is_empty() && !has_remedy(&story) {
+            story.aside = consequence::standing_faults(situation);
+        }
         return story;
     };
 
     story.aside = aside;
-    let is_remedy =
-        |offer: &Offer| !matches!(offer.action, Action::Room(RoomAction::NewFavourite(_)));
-    let has_remedy = story.offer.as_ref().is_some_and(is_remedy) && !story.left_out.is_empty();
-    if !has_remedy && offer.is_some() {
+    if !has_remedy(&story) && offer.is_some() {
         story.offer = offer;
     }
     story
+}
+
+/// Returns whether a story names an obstacle, and offers to remove it.
+fn has_remedy(story: &Story) -> bool {
+    let is_remedy =
+        |offer: &Offer| !matches!(offer.action, Action::Room(RoomAction::NewFavourite(_)));
+    story.offer.as_ref().is_some_and(is_remedy) && !story.left_out.is_empty()
 }
 
 /// Returns why a book is stuck, if the story would hide that: it is about who is alive, or it only counts who has heard.
@@ -89,7 +98,13 @@ fn untold_lack(situation: Situation<'_>, story: &Story) -> Option<(String, Optio
     if story.figures == Figures::Everywhere {
         left_out::stuck_book(situation).or_else(|| consequence::failed_repair(situation))
     } else if story.left_out.is_empty() && story.outcome.is_none() {
-        left_out::stuck_book(situation)
+        // With any other cause, the story itself soon says that its book has stopped.
+        let cause = situation
+            .prospects?
+            .left_behind(situation.run)?
+            .finding
+            .cause;
+        left_out::stuck_book(situation).filter(|_| cause == Cause::CannotTell(None))
     } else {
         None
     }

@@ -149,7 +149,7 @@ fn a_kill_and_one_press_show_the_way_around_it() {
     tab.give("kill grace");
     assert_eq!(
         caption(&tab),
-        "You killed Grace. Nobody has noticed, so messages to Grace are lost. Ada's next book can still go round by Leslie."
+        "You killed Grace. Messages to Grace are lost, and no sender notices. Ada's next book can still go round by Leslie."
     );
     assert_eq!(story(&tab).aside, "");
 
@@ -393,4 +393,66 @@ fn a_forecast_comes_true_when_it_is_tried_out() {
         }
     }
     assert!(counts.iter().all(|count| *count >= 10), "{counts:?}");
+}
+
+#[test]
+fn an_action_is_named_even_if_the_book_stays_stuck() {
+    let mut tab = settled();
+    tab.act(Action::Split);
+    for line in [
+        "book ada Solaris",
+        "run 9s",
+        "kill ada",
+        "run 4s",
+        "heal",
+        "run 1s",
+    ] {
+        tab.give(line);
+    }
+    let said = caption(&tab);
+    assert!(
+        said.starts_with("You healed the network. Solaris has stopped"),
+        "{said}"
+    );
+    assert!(
+        said.contains("a node repeats no book but its own"),
+        "{said}"
+    );
+}
+
+#[test]
+fn a_fault_that_still_holds_is_named_after_another_action() {
+    for (fault, then, aside) in [
+        ("freeze", "thaw ada", "Grace and 3 others are still frozen."),
+        (
+            "loss 90%",
+            "book ada Solaris",
+            "The loss of messages is still 90%.",
+        ),
+        (
+            "partition ada,grace | 8003..8005",
+            "freeze leslie",
+            "The room is still split, so each side spreads only what it has.",
+        ),
+    ] {
+        let mut tab = settled();
+        tab.give(fault);
+        assert_eq!(story(&tab).aside, "");
+        tab.give(then);
+        assert_eq!(story(&tab).aside, aside);
+    }
+}
+
+#[test]
+fn a_dead_node_is_not_blamed_for_sides_that_have_given_each_other_up() {
+    let mut tab = open("?scenario=ping-ask-suspect");
+    tab.give("run 36s");
+    tab.act(Action::Split);
+    tab.give("run 30s");
+    tab.give("heal");
+    let said = format!("{} {}", caption(&tab), story(&tab).aside);
+    assert!(
+        said.contains("no chain of peers") && !said.contains("depend on"),
+        "{said}"
+    );
 }

@@ -335,7 +335,7 @@ fn a_split_room_says_whose_news_is_cut_off() {
 
     let said = caption(&tab);
     assert!(
-        said.ends_with("has news, but Ada and Grace are cut off."),
+        said.ends_with("cannot reach everyone: Ada and Grace are cut off."),
         "{said}"
     );
 }
