@@ -16,6 +16,7 @@ import { longest } from "./longest.mjs";
 import { mutants } from "./mutants.mjs";
 import { fastEmptyRoom, view } from "./page.mjs";
 import { marking, puzzleCheck } from "./puzzle-check.mjs";
+import { seating } from "./seating.mjs";
 import { quantile, views } from "./views.mjs";
 import { workshop } from "./workshop.mjs";
 
@@ -291,6 +292,7 @@ const PARTS = {
   puzzles: () => puzzleCheck(join(out, "../release/watercooler")),
   // Or the program of another commit, if OTHER_BINARY names it.
   mutants: () => mutants(process.env.OTHER_BINARY ?? join(out, "../release/watercooler")),
+  seating,
   wasm: throughput,
   seeking,
   bugs: () => execFileSync(join(out, "../release/examples/planted_bugs"), ["3"], { stdio: "inherit" }),

@@ -17,6 +17,7 @@ mod frame;
 mod functions;
 pub mod lab;
 pub mod methods;
+mod names;
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 mod node_actions;
 mod node_faults;

@@ -11,11 +11,12 @@ pub use self::cards::{Density, GAP, columns};
 )]
 pub(crate) use self::cards::{FULL_CARDS_MAX, WHOLE_TABLES_MAX};
 pub use self::viewport::{Direction, Viewport, ZOOM_MAX};
+pub(crate) use seating::NAMED_FROM;
 pub use seating::{Cluster, DISC, HALO, LevelName, NAME_BELOW, NAMES_BELOW_MAX, RIM, Seating};
 
 pub(crate) mod card;
 mod cards;
-mod names;
+
 pub(crate) mod pane;
 mod seating;
 pub(crate) mod table;

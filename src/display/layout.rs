@@ -11,8 +11,9 @@ use crate::display::geometry::{
 pub(crate) mod figure;
 mod force;
 pub(crate) mod rings;
+mod stress;
 pub(crate) mod untangle;
-pub(crate) mod waiting;
+
 pub(crate) mod walls;
 
 /// A layout of the picture.
@@ -59,6 +60,8 @@ impl Layout {
 
 /// The most nodes that are seated by their links, and all have their names.
 pub(crate) const PLANNED_MAX: usize = 30;
+/// The space that a usual pill takes, in CSS pixels at the default text size.
+const PILL: Size = (70.0, 32.0);
 /// The most nodes whose names fit around a circle.
 pub const CIRCLE_MAX: usize = 90;
 /// The most nodes for which the force layout is readable.
@@ -158,6 +161,9 @@ pub(crate) fn clear_ring(n: usize, size: Size, text: f64, is_wide: bool) -> Seat
     const CLEAR_MAX: usize = 12;
     const READABLE_DISC: f64 = 14.0;
     let mut ring = level(n, size, text);
+    if n > untangle::SMALL_MAX && nearest_gap(&ring.seats) < PILL.0 * text {
+        return crowded_ring(n, size, text);
+    }
     if is_wide {
         ring = widened(ring, size, text);
     }
@@ -191,19 +197,14 @@ pub(crate) fn clear_ring(n: usize, size: Size, text: f64, is_wide: bool) -> Seat
     ring
 }
 
-/// Returns a ring of small discs that takes the whole picture. Names stand beside its sides, and in turn above and below its flat parts.
-pub(crate) fn whole_ring(n: usize, size: Size, text: f64) -> Seating {
-    let mut ring = oval(n, size, (34.0 * text, 20.0 + 19.0 * text), 4.0);
-    for (node, seat) in ring.seats.iter_mut().enumerate() {
-        seat.outward = match seat.outward.abs() {
-            ..50.0 => 180.0,
-            130.0.. => 0.0,
-            _ if node % 2 == 0 => -90.0,
-            _ => 90.0,
-        };
+/// Returns a ring that takes the whole picture. Pills are wide and low, so more people sit along its sides than above and below.
+pub(crate) fn crowded_ring(n: usize, size: Size, text: f64) -> Seating {
+    let flatness = PILL.0 / PILL.1;
+    let margins = (0.6 * PILL.1 * text, PILL.1 * text);
+    let mut ring = oval(n, (size.0 / flatness, size.1), margins, 8.0);
+    for seat in &mut ring.seats {
+        seat.place.x *= flatness;
     }
-    // Its names go by these directions, and not by the rules for rings.
-    ring.is_ring = false;
     ring.has_level_names = true;
     ring.set_disc((ring.spacing * 0.24).min(12.0));
     ring

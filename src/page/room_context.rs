@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::display::exchange::view::ExchangeView;
 use crate::display::highlight::Highlights;
-use crate::display::notes::NoteLine;
+use crate::display::labels::notes::NoteLine;
 use crate::display::question::Verdict;
 use crate::display::snapshot::cards::CardViews;
 use crate::display::snapshot::{CutLinks, ManualFaults, Snapshot, Status, keep_if_equal};
@@ -110,7 +110,7 @@ pub(crate) struct TypedTitles {
     pub favourites: BTreeMap<NodeId, String>,
 }
 
-/// A card that comes into view because a command names its node.
+/// A card that comes into view because a command names its node, or the user selects it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct NamedCard {
     pub node: NodeId,
@@ -217,6 +217,15 @@ impl RoomContext {
             .followed_news
             .as_ref()
             .map_or(&[][..], |followed| &followed.beliefs);
+        let in_legend = [false, true]
+            .map(|has_heard| Some(self.followed_news.as_ref()?.common_belief(has_heard)?.line));
+        let own_belief = |index: usize| {
+            let has_heard = self.shade(index) == Shade::Heard(true);
+            beliefs
+                .get(index)?
+                .as_ref()
+                .filter(|line| Some(*line) != in_legend[usize::from(has_heard)])
+        };
         let owner = self.followed_news.as_ref().map(|it| it.audience.origin);
         let people = snapshot
             .nodes
@@ -225,7 +234,7 @@ impl RoomContext {
             .map(|(index, node)| PersonFacts {
                 node,
                 shade: self.shows_knowledge().then(|| self.shade(index)),
-                belief: beliefs.get(index).and_then(Option::as_ref),
+                belief: own_belief(index),
                 countdown: self.countdown.as_deref().filter(|_| owner == Some(index)),
                 is_outsider: self.outsider == Some(node.id),
                 remark: highlights.note(node.id).map(|note| &**note),

@@ -25,7 +25,7 @@ use crate::display::snapshot::Snapshot;
 use crate::display::snapshot::cards::{CardView, CardViews, Person};
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
-use crate::page::room_context::RoomContext;
+use crate::page::room_context::{NamedCard, RoomContext};
 use scrolling::{
     OutOfSight, use_cards_in_sight, use_keep_pressed_card, use_scroll_to_named,
     use_scroll_to_top_at_start,
@@ -138,7 +138,12 @@ pub fn Cards(props: &CardsProps) -> Html {
     let fitting_count = (has_tiles && is_measured).then_some(tiles.full_card_count);
     use_report_of_fit(&props.dispatch, fitting_count);
     use_scroll_to_top_at_start(&container, props.snapshot.now);
-    use_scroll_to_named(&container, context.named_card, &props.snapshot);
+    let selected_card = props.selected.map(|node| NamedCard { node, command: 0 });
+    use_scroll_to_named(
+        &container,
+        context.named_card.or(selected_card),
+        &props.snapshot,
+    );
     let onclick = use_keep_pressed_card(&container, context.has_unfolded_tables);
     let in_sight = use_cards_in_sight(
         &container,

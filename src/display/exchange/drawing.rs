@@ -8,6 +8,7 @@ use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::display::bodies::Bodies;
 use crate::display::geometry::{Area, Size, Spot, distance, width_of};
+use crate::display::labels::{Placer, moved_into};
 use crate::display::layout::PLANNED_MAX;
 use crate::display::layout::figure::Way;
 use crate::simulation::trail::By;
@@ -59,8 +60,8 @@ struct LabelContent<'a> {
 }
 
 /// Places labels one after the other.
-struct Placer {
-    taken: Vec<Area>,
+struct Labelling {
+    placer: Placer,
     /// Parts of the important arrows, which the label of a node covers only if it has to.
     on_arrows: Vec<Area>,
     size: Size,
@@ -76,7 +77,7 @@ fn number(by: By) -> String {
     }
 }
 
-impl Placer {
+impl Labelling {
     /// Puts a label at the first free one of the positions for its size. Returns whether there was one.
     fn place(&mut self, label: LabelContent<'_>, positions: &dyn Fn(Size) -> Vec<Spot>) -> bool {
         let LabelContent {
@@ -99,15 +100,7 @@ impl Placer {
             width.max(LABEL_PX) * self.text,
             (LABEL_PX + bar) * self.text,
         );
-        let inside = |middle: Spot| {
-            let area = Area::around(middle, size);
-            Area {
-                left: area.left.min(self.size.0 - size.0).max(0.0),
-                top: area.top.min(self.size.1 - size.1).max(0.0),
-                ..area
-            }
-        };
-        let is_free = |area: &Area| !self.taken.iter().any(|taken| taken.overlaps(*area));
+        let inside = |middle: Spot| moved_into(Area::around(middle, size), Area::of(self.size));
         // Words that fit nowhere may stand a little higher or lower.
         let lines: &[f64] = if words.is_empty() {
             &[0.0]
@@ -120,10 +113,10 @@ impl Placer {
                 .iter()
                 .map(move |spot| Spot::at(spot.x, spot.y + down * size.1))
         });
-        let Some(area) = tries.map(inside).find(is_free) else {
+        let Some(area) = self.placer.place(tries.map(inside)) else {
             return false;
         };
-        self.taken.push(area);
+
         self.labels.push(Label {
             area,
             number,
@@ -196,8 +189,9 @@ impl Placer {
             .iter()
             .enumerate()
             .filter(|(node, _)| seating.seats.len() <= PLANNED_MAX || view.nodes.contains(node));
-        self.taken
-            .extend(people.map(|(_, area)| area.shrunk(-4.0, -4.0)));
+        for (_, area) in people {
+            self.placer.take(area.shrunk(-4.0, -4.0));
+        }
     }
 
     /// Keeps labels off the spots where messages were lost, and notes the parts of the important arrows.
@@ -205,7 +199,7 @@ impl Placer {
         for (arrow, way) in view.arrows.iter().zip(lines) {
             if arrow.is_lost(view.now) {
                 let end = way.at(arrow.progress(view.now));
-                self.taken.push(Area::around(end, (14.0, 14.0)));
+                self.placer.take(Area::around(end, (14.0, 14.0)));
             }
             if arrow.emphasis != Emphasis::Side {
                 let parts = ALONG.map(|share| Area::around(way.at(share), (LANE_PX, LANE_PX)));
@@ -407,20 +401,21 @@ impl Drawing {
             .collect();
         let bodies: Vec<Area> = seating.areas().collect();
 
-        let mut placer = Placer {
-            taken: names,
+        let mut labelling = Labelling {
+            placer: Placer::avoiding(names),
             on_arrows: Vec::new(),
             size,
             text,
             labels: Vec::new(),
         };
-        placer.avoid_people(view, seating, &bodies);
-        placer.avoid_arrows(view, &lines);
-        placer.place_gauges(view, &bodies);
-        placer.place_steps(view, &bodies, &lines);
+        labelling.avoid_people(view, seating, &bodies);
+        labelling.avoid_arrows(view, &lines);
+        labelling.place_gauges(view, &bodies);
+        labelling.place_steps(view, &bodies, &lines);
+
         Self {
             lines,
-            labels: placer.labels,
+            labels: labelling.labels,
         }
     }
 }

@@ -203,7 +203,12 @@ impl CardNeeds {
 
     /// Returns the lines of a card with the shortest table that still says how all rows stand, beside its peers.
     pub(super) fn tight_lines(self) -> usize {
-        self.table_rows.min(EXCERPT_LINES_MIN) + self.short_answer_lines() + LOG_LINES_KEPT
+        let log_lines = if self.node_count > WHOLE_TABLES_MAX {
+            1
+        } else {
+            LOG_LINES_KEPT
+        };
+        self.table_rows.min(EXCERPT_LINES_MIN) + self.short_answer_lines() + log_lines
     }
 
     /// Returns the lines of a table on a card that is high enough.

@@ -172,27 +172,18 @@ impl Pane {
 
         // A single card leaves a place for the form.
         let count = count.max(2);
-        // Only a small room is worth narrow cards, smaller letters or shorter tables.
-        let may_tighten = count <= WHOLE_TABLES_MAX;
-        let (narrowest, scales) = if may_tighten {
-            (NARROWEST_CARD, self.screen.letter_scales())
-        } else {
-            (self.screen.usual_card_width(), &[1.0][..])
-        };
-
         let mut grids = Vec::new();
-        for scale in scales {
+        for scale in self.screen.letter_scales() {
             let text = self.text * scale;
-            for columns in 1..=fitting(self.size.0, narrowest * text) {
+            for columns in 1..=fitting(self.size.0, NARROWEST_CARD * text) {
                 let height = share(self.size.1, count.div_ceil(columns));
                 grids.push(self.grid_of(columns, height, text, needs));
             }
         }
 
-        grids.retain(|grid| {
-            let lines = grid.lines;
-            let lacks_nothing = lines.table == needs.table_lines() && lines.log >= LOG_LINES_KEPT;
-            lines.has_peers && (may_tighten || lacks_nothing)
+        // Only a small room is worth tables that do not say how all their rows stand.
+        grids.retain(|Grid { lines, .. }| {
+            lines.has_peers && (count <= WHOLE_TABLES_MAX || needs.is_summed_up_in(lines.table))
         });
         grids.into_iter().max_by_key(|grid| self.merit(grid, needs))
     }
@@ -216,15 +207,20 @@ impl Pane {
         ]
     }
 
-    /// Returns the arrangement for cards that have to scroll. Those of a small room are tight if that brings more of them into sight.
+    /// Returns the arrangement for cards that have to scroll. They are tight if that brings more of them into sight.
     fn most_in_sight(self, needs: CardNeeds) -> Grid {
         let usual = self.scrolling(self.usual_columns(), needs.lines_to_scroll(), needs);
-        if self.screen == Screen::Phone || needs.node_count > WHOLE_TABLES_MAX {
+        if self.screen == Screen::Phone {
             return usual;
         }
 
-        let narrow_columns = fitting(self.size.0, NARROWEST_CARD * self.text).max(1);
-        let tight = self.scrolling(narrow_columns, needs.tight_lines(), needs);
+        // The letters stay as they were among twelve cards.
+        let dozen = self.all_in_sight(WHOLE_TABLES_MAX, needs);
+        let text = dozen.map_or(self.text, |grid| {
+            grid.sizes.table_font / self.screen.card_sizes().table_font
+        });
+        let narrow_columns = fitting(self.size.0, NARROWEST_CARD * text).max(1);
+        let tight = Self { text, ..self }.scrolling(narrow_columns, needs.tight_lines(), needs);
         let in_sight = |grid: &Grid| grid.columns * fitting(self.size.1, grid.card.1);
         if in_sight(&tight) > in_sight(&usual) {
             tight
@@ -448,7 +444,18 @@ mod tests {
     }
 
     #[test]
-    fn cards_that_scroll_are_tight_only_if_that_shows_more_of_a_small_room() {
+    fn the_thirteenth_card_leaves_a_dozen_in_sight() {
+        for pane in [LOW, NARROW, LARGE] {
+            for count in 13..=24 {
+                let grid = pane.grid(count, needs_of(count));
+                let in_sight = grid.columns * fitting(pane.size.1 + 0.1, grid.card.1);
+                assert!(in_sight >= 12, "{in_sight} of {count} in {pane:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn cards_that_scroll_are_tight_only_if_that_shows_more() {
         let phone = Pane {
             screen: Screen::Phone,
             ..desk(406.0, 5_000.0, 1.0)
@@ -458,14 +465,11 @@ mod tests {
             (phone, 12, (1, 12)),
             (phone, 24, (1, 5)),
             (large_text, 12, (3, 3)),
-            (large_text, 24, (2, 5)),
+            (large_text, 24, (3, 3)),
             (desk(300.0, 250.0, 1.0), 5, (1, 5)),
         ] {
             let grid = pane.grid(count, needs_of(count));
-            assert!(
-                grid.scrolls && grid.lines.log >= LOG_LINES_KEPT,
-                "{count} in {pane:?}"
-            );
+            assert!(grid.scrolls && grid.lines.has_peers, "{count} in {pane:?}");
             assert_eq!(
                 (grid.columns, grid.lines.table),
                 expected,

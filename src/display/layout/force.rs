@@ -188,7 +188,7 @@ fn beside_known(peers: &[Vec<u32>], known: &impl Fn(usize) -> Option<Spot>) -> V
 }
 
 /// Returns the number of links from one node to each other; unreachable nodes count as slightly farther than the farthest.
-fn distances(peers: &[Vec<u32>], from: usize) -> Vec<u32> {
+pub(super) fn distances(peers: &[Vec<u32>], from: usize) -> Vec<u32> {
     let mut away = vec![u32::MAX; peers.len()];
     away[from] = 0;
     let mut queue = VecDeque::from([from]);

@@ -1,14 +1,15 @@
 //! Seats for a small room, chosen so that its links seldom cross, none runs through a person, and every name has its space.
 //!
-//! It starts from the other layouts, and moves one person at a time by simulated annealing. The random draws are fixed, so the same room
-//! gets the same seats. Stretching adds no crossing: the search is done once, and its result is fitted to each size of the picture.
+//! Of several drafts, the one with the fewest crossings and the least movement wins. The random draws are fixed, so the same room gets
+//! the same seats. Stretching adds no crossing: the choice is made once, and its result is fitted to each size of the picture.
 
-use super::Force;
 use super::rings::Rings;
+use super::stress::{Hops, turned_like};
+use super::{Force, PLANNED_MAX};
 use crate::base::rng::mix;
 use crate::base::sort;
 use crate::display::geometry::{
-    Area, RIM, Seat, Seating, Size, Spot, away_from_line, cross, nearest_gap, on_circle,
+    Area, RIM, Seat, Seating, Size, Spot, away_from_line, cross, distance, nearest_gap, on_circle,
 };
 
 /// Two people, by index.
@@ -34,10 +35,14 @@ const TURNS: u32 = 50;
 const TRIES: u32 = 6;
 /// The lengths of the steps by which people make way in each turn, relative to the spacing.
 const STEPS: &[f64] = &[0.08, 0.16, 0.08, 0.3, 0.16, 0.5, 0.08, 0.9, 0.3, 0.16, 0.08];
-/// The same for people who keep their part of the picture.
-const SMALL_STEPS: &[f64] = &[0.08, 0.16, 0.08, 0.16, 0.08];
-/// The most people of a room that is searched thoroughly.
-const SMALL_MAX: usize = 10;
+/// The number of drafts from which seats are chosen.
+const DRAFTS: usize = 16;
+/// The mean distance that people move to save one crossing, in CSS pixels.
+const WAY_PER_CROSSING: f64 = 25.0;
+/// The stress that is as bad as one crossing.
+const STRESS_PER_CROSSING: f64 = 0.01;
+/// The most people among whom the line between any two can be kept clear, for links and messages that nobody foresees.
+pub(crate) const SMALL_MAX: usize = 10;
 
 /// The people of a room and the lines between them.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -52,8 +57,6 @@ pub(crate) struct Graph {
     pub possible: Vec<Pair>,
     /// The user knows the seats from elsewhere, so people step aside only a little.
     pub is_familiar: bool,
-    /// People have joined while the user watched, so nobody leaps to make way.
-    pub has_grown: bool,
 }
 
 impl Graph {
@@ -61,23 +64,66 @@ impl Graph {
         self.name_widths.len()
     }
 
-    /// Returns the best seats found, in a picture of the usual size.
-    pub(crate) fn untangled(&self) -> Vec<Spot> {
-        if let Some(family) = self.family_tree() {
+    /// Returns seats in a picture of the usual size that show the room's shape, and are close to the `last` ones.
+    pub(crate) fn untangled(&self, last: &[Option<Spot>]) -> Vec<Spot> {
+        let is_new = last.iter().all(Option::is_none);
+        if is_new && let Some(family) = self.family_tree() {
             return family;
         }
+        if is_new && self.count() <= SMALL_MAX {
+            return self.annealed();
+        }
+
+        let hops = Hops::along(self.count(), &self.links);
+        let model = if is_new {
+            hops.ends_side_by_side()
+        } else {
+            last.to_vec()
+        };
+        let mut search = Search::new(self, USUAL_SIZE, 1.0);
+        let mut best = (f64::MAX, Vec::new());
+        for draft in 0..DRAFTS {
+            // Most drafts try another place for the newcomers. The others forget the last picture, which may have a knot.
+            let start = if is_new || draft % 4 == 3 {
+                self.start(draft + 1)
+            } else {
+                last.iter()
+                    .map(|seat| seat.unwrap_or_else(|| search.anywhere()))
+                    .collect()
+            };
+            let relaxed = hops.relaxed(&start);
+            search.fill_with(&turned_like(&relaxed, &model));
+
+            let cost = crossings(&search.spots, &self.links) as f64
+                + movement(last, &search.spots) / WAY_PER_CROSSING
+                + hops.stress(&relaxed) / STRESS_PER_CROSSING;
+            if cost < best.0 {
+                best = (cost, search.spots.clone());
+            }
+        }
+
+        search.spots = best.1;
+        search.minds_pills = true;
+        // The more people, the more stress crowds the middle. Those who have no seat to stay close to can spread out freely.
+        let turns = if is_new {
+            STEPS.len()
+        } else {
+            self.count().min(PLANNED_MAX) / SMALL_MAX
+        };
+        search.step_aside(&STEPS[..turns], |_, _| true);
+        search.spots
+    }
+
+    /// Returns the first seats of a small room, which leave space for arrows between any two people. Puzzles and their printed sheets
+    /// depend on the result.
+    fn annealed(&self) -> Vec<Spot> {
+        const ATTEMPTS: usize = 14;
 
         let everyone: Vec<usize> = (0..self.count()).collect();
         let mut best = ((usize::MAX, f64::MAX), Vec::new());
         let mut search = Search::new(self, USUAL_SIZE, 1.0);
 
-        // Small rooms can afford more searches. In a large one with many links, one crossing less would not be seen.
-        let attempts = match self.count() {
-            ..=SMALL_MAX => 14,
-            _ if self.is_sparse() => 6,
-            count => 56 / count,
-        };
-        for attempt in 0..attempts {
+        for attempt in 0..ATTEMPTS {
             search.fill_with(&self.start(attempt));
             // The first starts have a good shape, which heat would melt.
             search.anneal(&everyone, if attempt < 2 { 0.5 } else { 12.0 });
@@ -184,23 +230,10 @@ impl Graph {
         }
     }
 
-    /// Returns seats for all, in which those who have one keep it.
-    pub(crate) fn completed(&self, known: &[Option<Spot>]) -> Vec<Spot> {
+    /// Returns seats stretched to a picture of the usual size.
+    pub(crate) fn stretched(&self, spots: &[Spot]) -> Vec<Spot> {
         let mut search = Search::new(self, USUAL_SIZE, 1.0);
-        let middle = known.iter().flatten().next().copied().unwrap_or_default();
-        search.fill_with(&Vec::from_iter(
-            known.iter().map(|spot| spot.unwrap_or(middle)),
-        ));
-
-        search.seat_newcomers(known);
-        search.spots
-    }
-
-    /// Returns seats for all, in which those who have one move only a little to make room.
-    pub(crate) fn completed_with_room(&self, known: &[Option<Spot>]) -> Vec<Spot> {
-        let mut search = Search::new(self, USUAL_SIZE, 1.0);
-        search.spots = self.completed(known);
-        search.step_aside(SMALL_STEPS);
+        search.fill_with(spots);
         search.spots
     }
 
@@ -209,12 +242,27 @@ impl Graph {
         let mut search = Search::new(self, size, text);
         search.fill_with(spots);
         search.make_way();
-        // The links of a small room keep their distance anyway.
-        search.minds_pills = !self.is_familiar && self.count() > SMALL_MAX;
-        if search.minds_pills {
-            search.make_way();
+        self.seating(&search)
+    }
+
+    /// Returns the room of only these people.
+    pub(crate) fn among(&self, people: &[usize]) -> Self {
+        let index_of = |person: usize| people.iter().position(|other| *other == person);
+        let within = |lines: &[Pair]| {
+            lines
+                .iter()
+                .filter_map(|&(a, b)| index_of(a).zip(index_of(b)))
+                .collect()
+        };
+        Self {
+            name_widths: people
+                .iter()
+                .map(|person| self.name_widths[*person])
+                .collect(),
+            links: within(&self.links),
+            minor: within(&self.minor),
+            ..Self::default()
         }
-        self.seating(&search, size, text)
     }
 
     /// Seats newcomers in a picture in which the others stay exactly where they are.
@@ -222,12 +270,15 @@ impl Graph {
         let mut search = Search::new(self, size, text);
         let middle = Spot::at(size.0 / 2.0, size.1 / 2.0);
         search.spots = known.iter().map(|spot| spot.unwrap_or(middle)).collect();
-        search.seat_newcomers(known);
-        self.seating(&search, size, text)
+        let newcomers: Vec<usize> = (0..known.len())
+            .filter(|person| known[*person].is_none())
+            .collect();
+        search.anneal(&newcomers, 1.0);
+        self.seating(&search)
     }
 
-    /// Gives discs and names to the seats that a search has found.
-    fn seating(&self, search: &Search<'_>, size: Size, text: f64) -> Seating {
+    /// Gives discs to the seats that a search has found.
+    fn seating(&self, search: &Search<'_>) -> Seating {
         let seats = search.spots.iter().map(|&place| Seat {
             place,
             outward: 90.0,
@@ -248,16 +299,17 @@ impl Graph {
         }
         seating.set_disc(clear.min(nearest_gap(&seating.seats) * 0.3));
 
-        let widths: Vec<f64> = self.name_widths.iter().map(|width| width * text).collect();
-        // The links that matter count twice.
-        seating.turn_names(
-            &widths,
-            NAME_HEIGHT * text,
-            size,
-            &[&drawn[..], &self.links].concat(),
-        );
         seating
     }
+}
+
+/// Returns the mean distance that those people move who had a seat.
+pub(crate) fn movement(last: &[Option<Spot>], spots: &[Spot]) -> f64 {
+    let ways = last
+        .iter()
+        .zip(spots)
+        .filter_map(|(seat, spot)| Some(distance((*seat)?, *spot)));
+    ways.sum::<f64>() / last.iter().flatten().count().max(1) as f64
 }
 
 /// Returns the number of pairs of links that cross.
@@ -378,12 +430,14 @@ impl<'a> Search<'a> {
         self.spots[person] = Spot::at(x.clamp(left, left + width), y.clamp(top, top + height));
     }
 
-    /// Moves only those who have no known seat.
-    fn seat_newcomers(&mut self, known: &[Option<Spot>]) {
-        let newcomers: Vec<usize> = (0..known.len())
-            .filter(|person| known[*person].is_none())
-            .collect();
-        self.anneal(&newcomers, 1.0);
+    fn anywhere(&mut self) -> Spot {
+        let Area {
+            left,
+            top,
+            width,
+            height,
+        } = self.bounds;
+        Spot::at(left + self.draw() * width, top + self.draw() * height)
     }
 
     /// Moves people by ever smaller steps. At first a step may raise the cost by up to `heat`.
@@ -416,25 +470,40 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Lets people step aside who cover a name, sit on a line, or have a line through somebody.
+    /// Lets people step aside who are in the way.
     fn make_way(&mut self) {
-        self.step_aside(if self.graph.is_familiar {
-            &STEPS[..2]
-        } else if self.graph.has_grown {
-            SMALL_STEPS
-        } else {
-            STEPS
-        });
+        if self.graph.is_familiar {
+            return self.step_aside(&STEPS[..2], Self::is_in_the_way);
+        }
+
+        self.step_aside(STEPS, Self::is_in_the_way);
+        // Where every possible line is kept clear, links have their distance anyway.
+        self.minds_pills = self.graph.possible.is_empty();
+        if self.minds_pills {
+            self.step_aside(STEPS, Self::is_in_the_way);
+        }
     }
 
-    /// Lets each such person take one step in each turn.
-    fn step_aside(&mut self, steps: &[f64]) {
+    /// Returns whether a person covers a name, sits on a line, or has a line through somebody.
+    fn is_in_the_way(&self, person: usize) -> bool {
+        !self.graph.is_familiar && self.covering(person) > 0.0
+            || self.obstruction(person, 0.0, f64::MIN_POSITIVE) > 0.0
+    }
+
+    fn crossings_on(&self, (a, b): Pair) -> usize {
+        let spots = &self.spots[..];
+        let links = self.graph.links.iter();
+        links
+            .filter(|&&(c, d)| cross((spots[a], spots[b]), (spots[c], spots[d])))
+            .count()
+    }
+
+    /// Lets each person who has a reason take one step in each turn.
+    fn step_aside(&mut self, steps: &[f64], has_reason: fn(&Self, usize) -> bool) {
         const DIRECTIONS: u8 = 12;
         for reach in steps {
             for person in 0..self.spots.len() {
-                if (self.graph.is_familiar || self.covering(person) == 0.0)
-                    && self.obstruction(person, 0.0, f64::MIN_POSITIVE) == 0.0
-                {
+                if !has_reason(self, person) {
                     continue;
                 }
                 let from = self.spots[person];
@@ -481,10 +550,8 @@ impl<'a> Search<'a> {
         }
         for &(a, b) in links {
             if (a == person || b == person) && cost < limit {
-                let crossed = links
-                    .iter()
-                    .filter(|&&(c, d)| cross((spots[a], spots[b]), (spots[c], spots[d])));
-                cost += 0.7 * square(spots[a + b - person]) + crossing * crossed.count() as f64;
+                cost += 0.7 * square(spots[a + b - person])
+                    + crossing * self.crossings_on((a, b)) as f64;
             }
         }
         // Small rooms have arrows and labels along their links.
@@ -552,7 +619,7 @@ impl<'a> Search<'a> {
                 if self.minds_pills && away < edge {
                     cost += weight
                         * THROUGH_PERSON
-                        * (1.2 - away / edge + 10.0 * f64::from(away < self.disc + 2.0));
+                        * (2.2 - away / edge + 10.0 * f64::from(away < self.disc + 2.0));
                 }
             }
         }

@@ -1,6 +1,6 @@
 //! The layout of a partition: a ring for each side, or rows for a crowd, with walls between them.
 
-use super::{CIRCLE_MAX, PLANNED_MAX, circular, divide, grid};
+use super::{CIRCLE_MAX, circular, divide, grid};
 use crate::display::geometry::{Area, Cluster, Seat, Seating, Size, Spot};
 
 /// The most sides that get rings of their own.
@@ -9,33 +9,22 @@ pub(crate) const SIDES_MAX: usize = 6;
 /// Returns the positions of the nodes of a split room; `side_of` has the side of each node, numbered from 0.
 pub(crate) fn apart(side_of: &[u32], size: Size, text: f64) -> Seating {
     if side_of.len() > CIRCLE_MAX {
-        return apart_in_rows(side_of, size);
+        // Rows leave room for the wall and for the name of their side.
+        return divided(side_of, size, (2.0, 12.0), &|members, size| {
+            grid(members.len(), size, None)
+        });
     }
-    divided(side_of, size, (0.0, 0.0), &|count, size| {
-        circular(count, size, text)
+    divided(side_of, size, (0.0, 0.0), &|members, size| {
+        circular(members.len(), size, text)
     })
 }
 
-/// Returns the same with rows on each side. They leave room for the wall and for the letter of their side.
-pub(crate) fn apart_in_rows(side_of: &[u32], size: Size) -> Seating {
-    /// The width of a column with names, in CSS pixels.
-    const COLUMN: f64 = 74.0;
-    divided(side_of, size, (2.0, 12.0), &|count, size| {
-        let with_names = ((size.0 / COLUMN) as usize).min(count.isqrt() + 1);
-        grid(
-            count,
-            size,
-            (side_of.len() <= PLANNED_MAX).then_some(with_names),
-        )
-    })
-}
-
-/// Gives each side its area, and seats its nodes within the margins.
-fn divided(
+/// Gives each side its area, and seats its members within the margins.
+pub(crate) fn divided(
     side_of: &[u32],
     size: Size,
     margins: Size,
-    seated: &dyn Fn(usize, Size) -> Seating,
+    seated: &dyn Fn(&[usize], Size) -> Seating,
 ) -> Seating {
     let count = side_of.iter().max().map_or(0, |most| most + 1);
     let members = |side| {
@@ -69,7 +58,7 @@ fn divided(
             ..area
         };
         let inner = area.shrunk(margins.0, margins.1);
-        let ring = seated(members.len(), (inner.width, inner.height));
+        let ring = seated(members, (inner.width, inner.height));
         for (&member, seat) in members.iter().zip(&ring.seats) {
             let place = Spot::at(inner.left + seat.place.x, inner.top + seat.place.y);
             whole.seats[member] = Seat { place, ..*seat };
@@ -123,18 +112,6 @@ impl Seating {
         let across = leaves(from.x, to.x, area.left, area.width);
         let down = leaves(from.y, to.y, area.top, area.height);
         across.into_iter().chain(down).reduce(f64::min)
-    }
-
-    /// Returns the seating with its nodes a fraction of the way from where they were `before`.
-    pub(crate) fn arriving(&self, before: &Self, share: f64) -> Self {
-        let seat = |(seat, before): (&Seat, &Seat)| Seat {
-            place: before.place.towards(seat.place, share),
-            ..*seat
-        };
-        Self {
-            seats: self.seats.iter().zip(&before.seats).map(seat).collect(),
-            ..self.clone()
-        }
     }
 }
 

@@ -101,17 +101,11 @@ impl Model {
         keep_if_equal(&mut room.suspicions, puzzle.suspicions(run));
         keep_if_equal(&mut room.implied_links, implied_links(run));
         keep_if_equal(&mut room.cuts, CutLinks::of(run));
-        if let Some(seats) = room
-            .seats
-            .as_mut()
-            .filter(|seats| !seats.has_all(run.members().ids()))
-        {
-            *seats = Rc::new(seats.with_newcomers(run, false));
-        }
+
         if let Some(seats) = room
             .seats
             .as_ref()
-            .and_then(|seats| seats.with_added_links(run))
+            .and_then(|seats| seats.with_additions(run))
         {
             room.seats = Some(Rc::new(seats));
         }

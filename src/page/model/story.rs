@@ -330,16 +330,7 @@ impl Model {
     }
 
     fn refresh_seats(&mut self) {
-        let StoryState { planner, room, .. } = &mut self.story;
-        let is_exchanging = room
-            .exchange
-            .as_ref()
-            .is_some_and(|exchange| !exchange.is_over);
-        room.seats = planner.update(
-            self.session.run(),
-            self.session.scenario == Some(0),
-            is_exchanging,
-        );
+        self.story.room.seats = self.story.planner.update(self.session.run());
     }
 
     /// Lets the people of the open lesson keep their seats in the playground.

@@ -19,6 +19,7 @@ mod offers;
 mod old_news;
 mod race;
 mod runs;
+mod seating;
 mod stage;
 mod subject;
 mod transcripts;

@@ -22,10 +22,6 @@ impl DraggedSeats {
         self.0.is_empty()
     }
 
-    pub(crate) fn has(&self, person: NodeId) -> bool {
-        self.0.contains_key(&person)
-    }
-
     pub(crate) fn put(&mut self, person: NodeId, place: Spot, (width, height): Size) {
         self.0
             .insert(person, Spot::at(place.x / width, place.y / height));

@@ -7,10 +7,11 @@ use serde::{Deserialize, Serialize};
 use super::prospect::{Prospects, Stop};
 use crate::base::text::isolated;
 use crate::base::time::Span;
+use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
+use crate::display::labels::notes::{Meaning, NoteLine, TITLED_MAX};
 use crate::display::layout::PLANNED_MAX;
 use crate::display::layout::rings::Rings;
 use crate::display::news::{Audience, News};
-use crate::display::notes::{Meaning, NoteLine, TITLED_MAX};
 use crate::display::people::colours;
 use crate::display::snapshot::titles::{Titles, titled, ttl_matters, ttl_titles};
 use crate::display::snapshot::{Snapshot, Status};
@@ -129,7 +130,9 @@ pub(super) fn belief(run: &Simulation, holder: NodeId, followed: News) -> Option
     };
 
     // Beside many people, titles would hide the links, and seem to be a neighbour's.
-    let is_brief = run.members().len() > TITLED_MAX && holder != followed.origin;
+    let is_long = flaw.is_none() && title.chars().count() > WHOLE_TITLE_LETTERS;
+    let titled_max = if is_long { TITLED_MAX - 2 } else { TITLED_MAX };
+    let is_brief = run.members().len() > titled_max && holder != followed.origin;
     let text = match (flaw, is_brief) {
         (Some(flaw), false) => format!("{flaw}: {title}"),
         (Some(flaw), true) => format!("{flaw} book"),

@@ -1,11 +1,40 @@
 //! The words beside a person in the picture: what they believe, their state, and their city.
 
+use super::following::Followed;
 use super::shade::Shade;
-use crate::display::notes::{Meaning, NoteLine};
+use crate::display::labels::notes::{Meaning, NoteLine, TITLED_MAX};
 use crate::display::snapshot::{NodeView, Status};
 
 fn line(meaning: Meaning, text: String) -> NoteLine {
     NoteLine { text, meaning }
+}
+
+/// A belief that the legend states, because most people of one colour would have it beside them.
+pub(crate) struct CommonBelief<'a> {
+    pub line: &'a NoteLine,
+    pub has_exceptions: bool,
+}
+
+impl Followed {
+    /// Returns the common belief of those who have heard, or of those who have not. A few people keep their labels.
+    pub(crate) fn common_belief(&self, has_heard: bool) -> Option<CommonBelief<'_>> {
+        const FEW: usize = 3;
+        if self.beliefs.len() <= TITLED_MAX {
+            return None;
+        }
+
+        let people =
+            (0..self.beliefs.len()).filter(|person| self.audience.has(*person) == has_heard);
+        let beliefs: Vec<Option<&NoteLine>> =
+            people.map(|person| self.beliefs[person].as_ref()).collect();
+        beliefs.iter().flatten().find_map(|&line| {
+            let count = beliefs.iter().filter(|other| **other == Some(line)).count();
+            (count > FEW && 2 * count > beliefs.len()).then_some(CommonBelief {
+                line,
+                has_exceptions: count < beliefs.len(),
+            })
+        })
+    }
 }
 
 /// What the picture knows of a person.

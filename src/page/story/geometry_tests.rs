@@ -172,7 +172,7 @@ fn every_step_of_every_protocol_can_be_read() {
             let exchange = promised(&mut session, showcase, is_broken);
             loop {
                 let run = session.run();
-                let plan = planner.update(run, false, true).expect("a small room");
+                let plan = planner.update(run).expect("a small room");
                 for size in [BESIDE_RULES, BESIDE_CARDS] {
                     let fault =
                         Picture::of(run, &plan, size).fault(&ExchangeView::of(&exchange, run));

@@ -200,7 +200,7 @@ fn version_note(row: &TableRow, title: &str, columns: TableColumns) -> String {
     match row.state {
         // Without its version, "false" would seem to be said of the title.
         _ if row.has_only_wrong_version => "too new".to_owned(),
-        RowState::Old => "old".to_owned(),
+        RowState::Old => full_version,
         RowState::Wrong => "false".to_owned(),
         _ if columns.has_versions => short_version(row),
         _ => String::new(),

@@ -12,9 +12,7 @@ use yew::prelude::*;
 use super::exchange::{ExchangeLayer, rules_button};
 use super::layers::{Canvases, Layers};
 use super::legend::{Legend, RecentMessageKinds};
-use super::names::{
-    NamePlacement, level_name, make_room_for_preferred_names, name_areas, place_names,
-};
+use super::names::{NamePlacement, place_names};
 use super::scene::{NodeLayout, PictureScene, SVG_NODES_MAX};
 use super::svg_room::SvgRoom;
 use super::titles::titles_fit;
@@ -25,7 +23,7 @@ use crate::display::animation::Subscription;
 use crate::display::bodies::Bodies;
 use crate::display::exchange::view::ExchangeView;
 use crate::display::geometry::{Area, FULL_CARDS_MAX, Seating, Size, Spot, Viewport, px};
-use crate::display::notes::{Note, NoteLine, NoteSides};
+use crate::display::labels::notes::{Note, NoteLine, NoteSides};
 use crate::message::NodeId;
 use crate::page::action::Side;
 use crate::page::drawing::Tool;
@@ -118,9 +116,9 @@ struct PressedPointer {
     position: Spot,
 }
 
-/// The movement of the nodes to new positions, when a wall comes or goes, or other news is followed.
+/// The movement of the nodes to new positions, when the room changes, or other news is followed.
 struct Glide {
-    from: Rc<Bodies>,
+    from: BTreeMap<NodeId, Spot>,
     /// The time of its first animation frame.
     began_ms: Option<f64>,
     /// The fraction of the way that they have come.
@@ -143,7 +141,8 @@ pub(super) struct InteractivePicture {
     note_lines: Vec<Vec<NoteLine>>,
     note_sides: NoteSides,
     notes: Rc<Vec<Option<Note>>>,
-    /// Where each name stands relative to its dot; empty if the people are pills.
+
+    /// Where each name stands; empty if the people are pills.
     name_placements: Rc<Vec<NamePlacement>>,
     /// The places of the messages in a puzzle that waits, by number.
     waiting_places: BTreeMap<u64, Spot>,
@@ -221,6 +220,7 @@ impl Component for InteractivePicture {
 
     fn update(&mut self, ctx: &Context<Self>, msg: PictureMsg) -> bool {
         let previous_viewport = self.viewport;
+        let was_pressed = !self.pressed_pointers.is_empty();
         let should_render = match msg {
             PictureMsg::PointerDown(event) => self.on_pointer_down(ctx, &event),
             PictureMsg::PointerMove(event) => self.on_pointer_move(ctx, &event),
@@ -275,8 +275,13 @@ impl Component for InteractivePicture {
         if self.viewport != previous_viewport {
             self.update_seating_and_names(ctx);
         }
+        // New seats may have waited for this.
+        let is_released = was_pressed && self.pressed_pointers.is_empty();
+        if is_released {
+            self.sync_with_props(ctx);
+        }
         self.sync_waiting(ctx);
-        should_render
+        should_render || is_released
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -296,7 +301,7 @@ impl Component for InteractivePicture {
         let ttl_border = stop.and_then(|stop| self.ttl_border(stop));
         // The border says it for all links at once.
         let marked_stop = stop.filter(|stop| ttl_border.is_none() && !stop.ends.is_empty());
-        let names = || self.word_areas(picture_props);
+        let names = || self.word_areas();
         let zoom_percent = format!("{}", (self.viewport.zoom * 100.0).round());
 
         html! {
@@ -376,7 +381,7 @@ impl Component for InteractivePicture {
             allows_titles: allows_titles(picture_props),
             has_turns: ctx.props().room_context.allowed_actions.is_some(),
             waiting_places: self.waiting_places.clone(),
-            names: self.word_areas(picture_props),
+            names: self.word_areas(),
             draws_static_arrows: picture_props.is_still,
             is_dark: picture_props.is_dark,
             has_nodes_on_canvas: self.has_nodes_on_canvas(ctx),
@@ -472,7 +477,7 @@ impl InteractivePicture {
             <ExchangeLayer
                 {exchange}
                 seating={&self.screen_seating}
-                names={self.word_areas(picture_props)}
+                names={self.word_areas()}
                 {size}
                 text={picture_props.text}
                 moving={picture_props.moving.clone()}
@@ -538,13 +543,10 @@ impl InteractivePicture {
         // Rings that stay the same are shared, so their addresses can be compared.
         let have_rings_changed =
             self.node_layout.rings().map(Rc::as_ptr) != rings.as_ref().map(Rc::as_ptr);
-        // Nobody moves during an exchange or under the pointer.
+        // Nobody moves during an exchange or under a pressed pointer.
         let old_plan = self.node_layout.plan().cloned();
-        let is_pointed_at = || {
-            self.container
-                .cast::<web_sys::Element>()
-                .is_some_and(|it| it.matches(":hover") == Ok(true))
-        };
+        let old_ids = self.node_layout.node_ids().to_vec();
+        let is_pressed = !self.pressed_pointers.is_empty();
         let is_exchanging = room_context
             .exchange
             .as_ref()
@@ -552,30 +554,28 @@ impl InteractivePicture {
         let plan = old_plan
             .as_ref()
             .zip(room_context.seats.as_ref())
-            .filter(|(old, new)| !Rc::ptr_eq(old, new) && (is_exchanging || is_pointed_at()))
+            .filter(|(old, new)| !Rc::ptr_eq(old, new) && (is_exchanging || is_pressed))
             .and_then(|(old, new)| new.postponed(old))
             .or_else(|| room_context.seats.clone());
         self.node_layout
             .refresh(picture_props, rings, plan, *size, room_context.shows_rules);
         let new_seating = &self.node_layout.unzoomed_seating;
         if !Rc::ptr_eq(&old_seating, new_seating) {
-            let has_same_node_count = old_seating.seats.len() == new_seating.seats.len();
-            let starts_glide = !picture_props.is_still
-                && (old_seating.has_walls() != new_seating.has_walls()
-                    || have_rings_changed
-                    || old_plan.as_ref() != self.node_layout.plan())
-                && new_seating.seats.len() <= GLIDING_NODES_MAX
-                && has_same_node_count;
+            let is_reseated = old_seating.has_walls() != new_seating.has_walls()
+                || have_rings_changed
+                || old_plan.as_ref() != self.node_layout.plan();
+
             // A glide outlasts other changes: the size may change in the same moment, when a notice appears.
-            if starts_glide {
+            if new_seating.seats.len() > GLIDING_NODES_MAX {
+                self.glide = None;
+            } else if is_reseated && !picture_props.is_still && !old_ids.is_empty() {
+                let shown = self.gliding(&old_seating, &old_ids).spots();
                 self.glide = Some(Glide {
-                    from: old_seating,
+                    from: old_ids.into_iter().zip(shown).collect(),
                     began_ms: None,
                     progress: 0.0,
                     _next_frame: request_glide_frame(ctx),
                 });
-            } else if !has_same_node_count {
-                self.glide = None;
             }
             self.update_screen_seating(ctx);
         }
@@ -623,13 +623,22 @@ impl InteractivePicture {
         self.update_words(ctx);
     }
 
+    /// Returns where these people are on the way to their seats. A newcomer is there at once.
+    fn gliding(&self, seating: &Seating, people: &[NodeId]) -> Seating {
+        let mut seating = seating.clone();
+        if let Some(glide) = &self.glide {
+            for (seat, person) in seating.seats.iter_mut().zip(people) {
+                let from = glide.from.get(person).unwrap_or(&seat.place);
+                seat.place = from.towards(seat.place, glide.progress);
+            }
+        }
+        seating
+    }
+
     /// Applies the glide, the drags and the zoom to the positions.
     fn update_screen_seating(&mut self, ctx: &Context<Self>) {
         let unzoomed = &self.node_layout.unzoomed_seating;
-        let seating = match &self.glide {
-            Some(glide) => unzoomed.arriving(&glide.from, glide.progress),
-            None => Seating::clone(unzoomed),
-        };
+        let seating = self.gliding(unzoomed, self.node_layout.node_ids());
         let mut bodies = Bodies {
             seating,
             pills: unzoomed.pills.clone(),
@@ -660,10 +669,11 @@ impl InteractivePicture {
     }
 
     /// Returns the areas of the words beside people.
-    fn word_areas(&self, picture_props: &PictureProps) -> Vec<Area> {
-        let mut areas = name_areas(picture_props, &self.screen_seating, &self.name_placements);
-        areas.extend(self.notes.iter().flatten().map(|note| note.area));
-        areas
+    fn word_areas(&self) -> Vec<Area> {
+        let names = self.name_placements.iter().filter_map(|name| name.area());
+        names
+            .chain(self.notes.iter().flatten().map(|note| note.area))
+            .collect()
     }
 
     /// Places the words beside people, and the messages of a puzzle clear of those.
@@ -684,6 +694,7 @@ impl InteractivePicture {
             self.name_placements = Rc::default();
         } else {
             self.notes = Rc::default();
+
             self.place_names_of_dots(ctx);
         }
         self.waiting_places = self.place_waiting_messages(ctx);
@@ -709,35 +720,18 @@ impl InteractivePicture {
                 preferred_indexes.push(index);
             }
         }
-        let mut placements = place_names(
+        // A few names at random would only hide the news.
+        let is_about_few = self.node_layout.has_rings()
+            && nodes.len() > FULL_CARDS_MAX
+            && self.viewport == Viewport::default();
+        let placements = place_names(
             picture_props,
             &self.screen_seating,
             self.viewport,
             *size,
             &preferred_indexes,
+            is_about_few,
         );
-        if self.node_layout.has_rings() {
-            if nodes.len() > FULL_CARDS_MAX && self.viewport == Viewport::default() {
-                // A few names at random would only hide the news.
-                placements.fill(NamePlacement::Hidden);
-            }
-            make_room_for_preferred_names(
-                &mut placements,
-                &self.screen_seating,
-                picture_props.text,
-                &preferred_indexes,
-            );
-        }
-        if !self.screen_seating.has_level_names {
-            let dragged = nodes
-                .iter()
-                .enumerate()
-                .filter(|(_, node)| self.dragged_seats.has(node.id));
-            for (index, node) in dragged {
-                placements[index] =
-                    level_name(picture_props, node, &self.screen_seating, index, *size);
-            }
-        }
         if *self.name_placements != placements {
             self.name_placements = Rc::new(placements);
         }

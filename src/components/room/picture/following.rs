@@ -12,6 +12,7 @@ use crate::components::widgets::shapes::view_box;
 use crate::display::bodies::Bodies;
 use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
 use crate::display::geometry::{Area, HALO, Size, Spot, distance, on_circle, px, segment};
+use crate::display::labels::Placer;
 use crate::display::people::shortened;
 use crate::display::snapshot::Snapshot;
 use crate::page::action::{Action, RoomAction, View};
@@ -91,12 +92,8 @@ pub(super) fn ttl_label(
         let (x, y) = on_circle(turn, 1.0);
         Spot::at(width / 2.0 + x * wide, height / 2.0 + y * high)
     });
-    let is_free = |spot: &Spot| {
-        !names
-            .iter()
-            .any(|name| name.overlaps(Area::around(*spot, (130.0 * text, 22.0 * text))))
-    };
-    let Spot { x, y } = spots.into_iter().find(is_free).unwrap_or(spots[0]);
+    let free = Placer::avoiding(names.to_vec()).free_centre(spots, (130.0 * text, 22.0 * text));
+    let Spot { x, y } = free.unwrap_or(spots[0]);
     html! {
         <p class="ttl-label" aria-hidden="true" style={format!("left: {}px; top: {}px", px(x), px(y))}>
             { "the TTL ends here" }
@@ -127,15 +124,10 @@ pub(super) fn countdown_label(
         (0.0, -above - label.1),
         (0.0, above + label.1),
     ];
-    let is_free = |spot: &Spot| {
-        let area = Area::around(*spot, label);
-        let is_inside = Area::of(size)
-            .shrunk(label.0 / 2.0, label.1 / 2.0)
-            .has(*spot);
-        is_inside && !names.iter().any(|name| name.overlaps(area))
-    };
+    let bounds = Area::of(size).shrunk(label.0 / 2.0, label.1 / 2.0);
     let spots = offsets.map(|(x, y)| Spot::at(dot.x + x, dot.y + y));
-    let Spot { x, y } = spots.into_iter().find(is_free)?;
+    let inside = spots.into_iter().filter(|spot| bounds.has(*spot));
+    let Spot { x, y } = Placer::avoiding(names.to_vec()).free_centre(inside, label)?;
 
     let style = format!("left: {}px; top: {}px", px(x), px(y));
     Some(html! { <p class="countdown" aria-hidden="true" {style}>{ countdown }</p> })
@@ -156,6 +148,7 @@ pub(super) fn stop_marks(stop: &Stop, seating: &Bodies, size: Size, names: &[Are
     /// Half the size of a mark, in CSS pixels.
     const ARM_PX: f64 = 5.0;
     let is_lost = matches!(stop.cause(), Cause::Lost(_));
+    let placer = Placer::avoiding(names.to_vec());
     let mut lines = String::new();
     let mut marks = String::new();
     for (from, to) in stop
@@ -164,12 +157,9 @@ pub(super) fn stop_marks(stop: &Stop, seating: &Bodies, size: Size, names: &[Are
         .filter_map(|&(from, to)| seating.between(from, to))
     {
         let spots = [0.7, 0.5, 0.3, 0.1].map(|share| from.towards(to, share));
-        let is_free = |spot: &Spot| {
-            !names
-                .iter()
-                .any(|name| name.overlaps(Area::around(*spot, (2.0 * ARM_PX, 2.0 * ARM_PX))))
-        };
-        let end = spots.into_iter().find(is_free).unwrap_or(spots[0]);
+        let end = placer
+            .free_centre(spots, (2.0 * ARM_PX, 2.0 * ARM_PX))
+            .unwrap_or(spots[0]);
         let length = distance(from, to).max(1e-9);
         let (x, y) = (
             (to.x - from.x) / length * ARM_PX,

@@ -152,6 +152,18 @@ impl Legend<'_> {
                 .into()
             }
             _ if class == "key-unheard" && self.is_in_puzzle() => "lacks it".into(),
+            Some(followed)
+                if matches!(class, "key-heard" | "key-unheard")
+                    && self.room_context.shows_knowledge() =>
+            {
+                match followed.common_belief(class == "key-heard") {
+                    Some(common) if common.has_exceptions => {
+                        format!("{label} (most: {})", common.line.text).into()
+                    }
+                    Some(common) => format!("{label} ({})", common.line.text).into(),
+                    None => label.into(),
+                }
+            }
             _ => label.into(),
         }
     }

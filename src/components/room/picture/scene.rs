@@ -383,6 +383,11 @@ impl NodeLayout {
         self.inputs.as_ref()?.rings.as_ref()
     }
 
+    /// Returns the nodes, in the order of their seats.
+    pub(super) fn node_ids(&self) -> &[NodeId] {
+        self.inputs.as_ref().map_or(&[], |inputs| &inputs.node_ids)
+    }
+
     /// Returns the plan by which the nodes sit.
     pub(super) fn plan(&self) -> Option<&Rc<SeatPlan>> {
         self.inputs.as_ref()?.plan.as_ref()

@@ -4,16 +4,16 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::names::{NamePlacement, short_name};
+use super::names::{NamePlacement, level_name, short_name};
 use super::scene::node_description;
 use crate::components::widgets::handlers::select_node_on_key;
 use crate::components::widgets::icons::status_word;
 use crate::components::widgets::person::{body, outline};
 use crate::components::widgets::shapes::arc_path;
 use crate::display::bodies::OUTLINE_PX;
-use crate::display::geometry::{NAME_BELOW, RIM, Seat, Size, px};
+use crate::display::geometry::{Seat, Size, px};
 use crate::display::highlight::Pointed;
-use crate::display::notes::{LINE_EM, Meaning, Note};
+use crate::display::labels::notes::{LINE_EM, Meaning, Note};
 use crate::display::people::colour_class;
 use crate::display::question::Verdict;
 use crate::display::snapshot::{NodeView, Status};
@@ -113,7 +113,7 @@ pub(super) fn SvgPerson(props: &SvgPersonProps) -> Html {
                 { badge("side", 1.0, (side + 1).to_string()) }
             }
             if !node.health.signs.is_empty() { { badge("ailing", -1.0, "!".to_owned()) } }
-            { name_text(node, props.remark.as_deref(), props.name_placement, seat.outward, height / 2.0) }
+            { name_text(node, props.remark.as_deref(), props.name_placement, seat, height / 2.0) }
         </g>
     }
 }
@@ -157,27 +157,25 @@ fn doubt_clause([suspecter_count, thinks_dead_count]: [u32; 2]) -> String {
     }
 }
 
-/// The name beside a dot, followed by a note if it has one. `outward_degrees` is the direction away from the centre of the ring.
+/// The name beside a dot, followed by a note if it has one.
 fn name_text(
     node: &NodeView,
     note: Option<&str>,
     name_placement: NamePlacement,
-    outward_degrees: f64,
+    seat: Seat,
     radius: f64,
 ) -> Html {
     let note = note.map(|note| html! { <tspan class="beside">{ format!(" {note}") }</tspan> });
     match name_placement {
         NamePlacement::Hidden => Html::default(),
-        NamePlacement::AtOffset { x, y } => html! {
-            <text translate="no" class="name" x={px(x)} y={px(y)}>{ short_name(node) }{ for note }</text>
-        },
+        NamePlacement::Level(area) => level_name(node, area, seat.place, note),
         NamePlacement::Radial => {
             let offset = radius * 1.8 + 2.0;
             // On the left half the text is turned around, so that it is not upside down.
-            let (angle, x, anchor) = if outward_degrees.abs() > 90.0 {
-                (outward_degrees - 180.0, -offset, "end")
+            let (angle, x, anchor) = if seat.outward.abs() > 90.0 {
+                (seat.outward - 180.0, -offset, "end")
             } else {
-                (outward_degrees, offset, "start")
+                (seat.outward, offset, "start")
             };
             html! {
                 <text
@@ -193,12 +191,6 @@ fn name_text(
                 </text>
             }
         }
-        NamePlacement::Below => html! {
-            <text translate="no" class="name below" y={px(radius * RIM + NAME_BELOW)} dy="0.85em">
-                { short_name(node) }
-                { for note }
-            </text>
-        },
     }
 }
 

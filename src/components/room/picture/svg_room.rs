@@ -13,8 +13,8 @@ use crate::components::widgets::shapes::{line_path, view_box};
 use crate::display::bodies::Bodies;
 use crate::display::geometry::{Area, Seating, Spot, between_discs, distance, px, segment};
 use crate::display::highlight::Highlights;
+use crate::display::labels::notes::Note;
 use crate::display::news::Audience;
-use crate::display::notes::Note;
 use crate::display::snapshot::{CutLinks, LinkMark, NodeView, Status};
 use crate::message::NodeId;
 use crate::page::action::Action;
@@ -366,7 +366,7 @@ fn arrowhead(from: Spot, to: Spot) -> String {
 }
 
 /// The most links that keep their full contrast while news is followed. More would hide its way.
-const FEW_LINKS_MAX: usize = 45;
+const FEW_LINKS_MAX: usize = 70;
 /// The most links that show their latency; if there are more, pointing at one shows it.
 const LATENCY_LABELS_MAX: usize = 40;
 

@@ -6,12 +6,11 @@ use super::choosing::Choosing;
 use super::targets::with_things;
 use super::{Gesture, InteractivePicture, NODE_TARGET_RADIUS_MIN_PX, PictureMsg};
 use crate::components::room::picture::PictureProps;
-use crate::components::room::picture::names::{NamePlacement, short_name};
+use crate::components::room::picture::names::level_name;
 use crate::components::room::picture::scene::{Hit, node_description};
 use crate::components::room::picture::svg_room::group_borders;
-use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::view_box;
-use crate::display::geometry::{HALO, NAME_BELOW, RIM, Size, px};
+use crate::display::geometry::{HALO, Size, Spot, px};
 use crate::display::highlight::Pointed;
 use crate::page::drawing::Tool;
 use crate::page::room_context::RoomContext;
@@ -70,34 +69,12 @@ impl InteractivePicture {
         }
     }
 
-    /// The names below the discs, on a layer of their own, so that no disc covers one. At the lower edge a name is above its disc.
+    /// The names of the discs, on a layer of their own, so that no disc covers one.
     pub(super) fn name_layer(&self, props: &PictureProps, size: Size) -> Html {
-        const LINE_HEIGHT_PX: f64 = 14.0;
-
-        let offset_y = self.screen_seating.disc() * RIM + NAME_BELOW;
-        let nodes = props
-            .snapshot
-            .nodes
-            .iter()
-            .zip(&self.screen_seating.seats)
-            .zip(self.name_placements.iter());
-        let names = nodes
-            .filter(|(_, placement)| **placement != NamePlacement::Hidden)
-            .map(|((node, seat), _)| {
-                let is_at_edge = seat.place.y <= size.1
-                    && seat.place.y + offset_y + LINE_HEIGHT_PX * props.text > size.1;
-                let (y, dy) = if is_at_edge {
-                    (seat.place.y - offset_y, "-0.15em")
-                } else {
-                    (seat.place.y + offset_y, "0.85em")
-                };
-
-                html! {
-                    <text key={key_of(node.id)} class="name below" x={px(seat.place.x)} y={px(y)} {dy}>
-                        { short_name(node) }
-                    </text>
-                }
-            });
+        let nodes = props.snapshot.nodes.iter().zip(self.name_placements.iter());
+        let names = nodes.filter_map(|(node, placement)| {
+            Some(level_name(node, placement.area()?, Spot::default(), None))
+        });
         html! {
             <svg class="node-names layer" translate="no" viewBox={view_box(size)} aria-hidden="true">{ for names }</svg>
         }

@@ -122,7 +122,7 @@ impl InteractivePicture {
         let drawing = Drawing::of(
             exchange,
             &self.screen_seating,
-            self.word_areas(props),
+            self.word_areas(),
             ctx.props().size,
             props.text,
         );

@@ -11,7 +11,7 @@ use crate::components::room::picture::svg_room::suspicion_line;
 use crate::components::room::picture::titles::TitleBox;
 use crate::components::widgets::shapes::view_box;
 use crate::display::geometry::{Area, Spot, px};
-use crate::display::layout::waiting::{Label, spread};
+use crate::display::labels::waiting::{Label, spread};
 use crate::page::things::Thing;
 
 /// The side of the square that stands for a link or the sign of a suspicion, in CSS pixels.
@@ -34,7 +34,7 @@ impl InteractivePicture {
             .suspicions
             .iter()
             .filter_map(|suspicion| suspicion_line(suspicion, seating));
-        let mut obstacles = self.word_areas(props);
+        let mut obstacles = self.word_areas();
         obstacles.extend(seating.areas());
         let suspects = room
             .suspicions

@@ -1,9 +1,10 @@
 //! Places for the words beside people: away from the links, and clear of people and each other.
 
-use super::layout::untangle::Pair;
+use super::{Placer, moved_into};
 use crate::base::sort;
 use crate::display::bodies::{Bodies, OUTLINE_PX};
 use crate::display::geometry::{Area, Size, Spot, cross, distance, width_of};
+use crate::display::layout::untangle::Pair;
 use crate::display::people::shortened;
 
 /// The height of a line, relative to the size of its letters.
@@ -120,7 +121,8 @@ impl NoteSides {
         let people: Vec<Area> = bodies.areas().collect();
         let mut notes: Vec<Option<Note>> = vec![None; self.0.len()];
 
-        let free_note = |notes: &[Option<Note>], person: usize, count: usize, letters: usize| {
+        let mut placer = Placer::avoiding(bodies.areas());
+        let free_note = |placer: &mut Placer, person: usize, count: usize, letters: usize| {
             let lines = cut_to(&lines[person][..count], letters);
             let width = lines
                 .iter()
@@ -132,13 +134,10 @@ impl NoteSides {
                 count as f64 * LINE_EM * pills.note_font,
             );
 
-            let mut areas = self.0[person]
+            let areas = self.0[person]
                 .iter()
                 .map(|side| area_beside(bodies, person, *side, needed, size));
-            let area = areas.find(|area| {
-                let mut taken = people
-                    .iter()
-                    .chain(notes.iter().flatten().map(|note| &note.area));
+            let area = placer.place(areas.filter(|area| {
                 // A long note that is as near to somebody else would seem to be theirs.
                 let around = area.shrunk(0.0, -(0.7 * pills.note_font).max(2.0 * OUTLINE_PX));
                 let is_ambiguous = letters > TITLE_LETTERS[2]
@@ -146,10 +145,8 @@ impl NoteSides {
                         .iter()
                         .enumerate()
                         .any(|(other, body)| other != person && body.overlaps(around));
-                !is_ambiguous
-                    && area.width <= bodies.side_of(person, size).width
-                    && !taken.any(|other| other.overlaps(*area))
-            })?;
+                !is_ambiguous && area.width <= bodies.side_of(person, size).width
+            }))?;
             Some(Note { area, lines })
         };
 
@@ -160,7 +157,7 @@ impl NoteSides {
             })
         };
         for person in noted() {
-            notes[person] = free_note(&notes, person, 1, TITLE_LETTERS[2]);
+            notes[person] = free_note(&mut placer, person, 1, TITLE_LETTERS[2]);
         }
         let title_lengths = if self.0.len() > TITLED_MAX {
             &TITLE_LETTERS_AMONG_MANY
@@ -168,12 +165,14 @@ impl NoteSides {
             &TITLE_LETTERS
         };
         for person in noted() {
-            notes[person] = None;
+            if let Some(short) = &notes[person] {
+                placer.release(short.area);
+            }
             let mut lengths = (1..=lines[person].len())
                 .rev()
                 .flat_map(|count| title_lengths.map(|letters| (count, letters)));
             notes[person] =
-                lengths.find_map(|(count, letters)| free_note(&notes, person, count, letters));
+                lengths.find_map(|(count, letters)| free_note(&mut placer, person, count, letters));
         }
         notes
     }
@@ -208,12 +207,7 @@ fn area_beside(
         place.y + down * (own.1.midpoint(height) + OUTLINE_PX + 0.5),
     );
 
-    let area = Area::around(centre, (width, height));
-    Area {
-        left: area.left.min(side.left + side.width - width).max(side.left),
-        top: area.top.min(side.top + side.height - height).max(side.top),
-        ..area
-    }
+    moved_into(Area::around(centre, (width, height)), side)
 }
 
 #[cfg(test)]
