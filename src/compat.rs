@@ -30,7 +30,11 @@ pub(crate) mod renamed;
 pub(crate) mod root;
 mod run_figures;
 pub mod session;
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+mod stage;
 pub(crate) mod strokes;
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 mod texts;
 pub mod views;
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+pub(crate) mod wrappers;

@@ -92,7 +92,7 @@ pub mod components {
             pub use crate::components::room::command_bar::{CommandBar, CommandBarProps, Echo};
         }
         pub mod picture {
-            pub use crate::components::room::picture::Picture;
+            pub use crate::compat::wrappers::Picture;
         }
     }
     pub mod share {
@@ -101,10 +101,10 @@ pub mod components {
     }
     pub mod time {
         pub mod comparison {
-            pub use crate::components::time::comparison::{CompareView, CompareViewProps};
+            pub use crate::compat::wrappers::{CompareView, CompareViewProps};
         }
         pub mod playback {
-            pub use crate::components::time::playback::{Transport, TransportProps};
+            pub use crate::compat::wrappers::{Transport, TransportProps};
         }
     }
 }

@@ -24,7 +24,7 @@ pub(crate) mod panels;
 pub(crate) mod place;
 pub(crate) mod race;
 pub(crate) mod room;
-pub(crate) mod room_context;
+pub(crate) mod room_view;
 pub(crate) mod route;
 pub(crate) mod scenario_groups;
 pub(crate) mod screens;

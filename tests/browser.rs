@@ -1092,6 +1092,7 @@ async fn command_bar(echo: Echo) -> Bench {
         completions: vec!["kill".into()],
         can_undo: true,
         previous_run_label: None,
+        offered_line: None,
         can_redo: false,
     };
     bench.show::<CommandBar>(props).await;

@@ -9,6 +9,7 @@ use super::{Page, PageMsg, browser};
 use crate::components::page_header::PageHeader;
 use crate::components::room::tools::{RoomToolbar, ToolbarSummary};
 use crate::components::share::invitation;
+use crate::components::widgets::context::PageContext;
 use crate::components::widgets::controls::button;
 use crate::components::widgets::live_region::live_region;
 use crate::components::widgets::toolbar::Toolbar;
@@ -17,7 +18,6 @@ use crate::page::action::Action;
 use layout::PageLayout;
 use main_area::Caption;
 
-mod contexts;
 mod dock;
 mod layout;
 mod main_area;
@@ -27,12 +27,13 @@ mod teaching;
 mod writing;
 
 impl Page {
-    /// The whole page, inside the providers of its contexts.
+    /// The whole page.
     pub(super) fn view_root(&self, ctx: &Context<Self>) -> Html {
         let model = &self.model;
         let dispatch = &self.dispatch;
         let layout = PageLayout::of(model);
         let class = layout.root_classes(model);
+        let room = Rc::new(model.room_view());
         let caption = Caption::of(model);
         let has_strong_caption = caption.is_strong();
 
@@ -64,11 +65,11 @@ impl Page {
                     { invitation(&address) }
                 }
                 if layout.has_controls || layout.is_lesson {
-                    { self.view_main(&layout, caption) }
+                    { self.view_main(&layout, &room, caption) }
                 } else {
                     { self.view_place(layout.place) }
                 }
-                { self.view_dock(&layout, has_strong_caption) }
+                { self.view_dock(&layout, &room, has_strong_caption) }
                 { self.view_dialog() }
                 { self.view_message() }
                 { picker(ctx) }
@@ -76,7 +77,12 @@ impl Page {
             </div>
         };
 
-        self.provide_contexts(page, &layout)
+        let context = PageContext {
+            snapshot: Rc::clone(&model.snapshot),
+            question: layout.cards(model).question().cloned(),
+            manual_faults: Rc::clone(&room.manual_faults),
+        };
+        html! { <ContextProvider<PageContext> {context}>{ page }</ContextProvider<PageContext>> }
     }
 
     /// The links by which keyboard users skip the header.
@@ -107,11 +113,12 @@ impl Page {
                 scenario_index={model.session.scenario}
                 run_title={model.session.title.clone()}
                 seed={model.session.seed().to_string()}
-                summary={ToolbarSummary::of(&model.snapshot)}
+                summary={ToolbarSummary::of(&model.snapshot, model.stage.form.view.clone())}
                 view={model.stage.view}
                 last_room_view={model.stage.room}
                 can_compare={model.can_compare()}
-                on_start_afresh={model.can_start_afresh().then(|| self.act.clone())}
+                act={self.act.clone()}
+                can_start_afresh={model.can_start_afresh()}
                 is_inspector_open={layout.writing.is_none().then_some(model.inspector.is_open)}
             />
         }

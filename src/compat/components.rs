@@ -23,14 +23,14 @@ pub mod card {
     };
 }
 pub mod cards {
-    pub use crate::components::room::cards::{Cards, CardsProps};
+    pub use crate::compat::wrappers::{Cards, CardsProps};
 }
 pub mod command_bar {
     pub use crate::compat::frame::{CommandBar, CommandBarProps};
     pub use crate::components::room::command_bar::Echo;
 }
 pub mod compare_view {
-    pub use crate::components::time::comparison::{CompareView, CompareViewProps};
+    pub use crate::compat::wrappers::{CompareView, CompareViewProps};
 }
 pub mod contest_dialog {
     pub use crate::compat::frame::contest_dialog;
@@ -172,13 +172,13 @@ pub mod peers {
     pub use crate::compat::peer_editor::peer_editor as peers;
 }
 pub mod picture {
-    pub use crate::components::room::picture::{Picture, PictureProps};
+    pub use crate::compat::wrappers::{Picture, PictureProps};
 }
 pub mod popover {
     pub use crate::components::widgets::popover::{Popover, PopoverProps};
 }
 pub mod protocol_dialog {
-    pub use crate::components::room::protocol_dialog::{ProtocolDialog, ProtocolDialogProps};
+    pub use crate::compat::wrappers::{ProtocolDialog, ProtocolDialogProps};
 }
 pub mod run_panel {
     pub use crate::components::inspector::run::run_panel;
@@ -208,7 +208,7 @@ pub mod toolbar {
     pub use crate::components::widgets::toolbar::{Toolbar, ToolbarProps};
 }
 pub mod transport {
-    pub use crate::components::time::playback::{Transport, TransportProps};
+    pub use crate::compat::wrappers::{Transport, TransportProps};
 }
 pub mod tree_view {
     pub use crate::components::charts::infection_tree::{TreeView, TreeViewProps};
@@ -224,7 +224,7 @@ pub mod verbs {
     };
 }
 pub mod writing_panel {
-    pub use crate::components::teaching::writing::{WritingPanel, WritingPanelProps};
+    pub use crate::compat::wrappers::{WritingPanel, WritingPanelProps};
 }
 pub mod ailments {
     pub use crate::compat::fault_selects::{

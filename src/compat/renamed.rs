@@ -26,6 +26,7 @@ pub(crate) mod command {
 
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 pub(crate) mod components_stage {
+    pub use crate::compat::stage::{Scene, stage};
     pub use crate::components::stage::{
         ComparisonData as Beside, ComparisonData as ComparisonView,
     };

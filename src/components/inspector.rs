@@ -16,7 +16,6 @@ use super::widgets::handlers::send_on_key;
 use super::widgets::lucide::{self, icon};
 use crate::page::action::{Action, Tab};
 
-pub(crate) mod context;
 pub(crate) mod faults;
 pub(crate) mod history;
 pub(crate) mod in_flight;

@@ -5,6 +5,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::base::time::clock_label;
+use crate::components::charts::context::ChartContext;
+use crate::components::widgets::context::PageContext;
 use crate::components::widgets::controls::{send_on_click, table_head};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::view_box;
@@ -14,7 +16,6 @@ use crate::display::people::{Colours, initial};
 use crate::display::question::plot::{At, MARKER_RADIUS, Plot, Trace};
 use crate::display::question::script::{Item, ItemState, Items};
 use crate::display::question::{AnswerView, Answers, QuestionView};
-use crate::display::snapshot::cards::CardViews;
 use crate::page::action::Action;
 
 /// The most nodes whose lines begin with their initial.
@@ -23,7 +24,7 @@ const TRACES_WITH_INITIAL_MAX: usize = 8;
 /// Returns the room's question, unless it is about books.
 #[hook]
 pub(crate) fn use_question() -> Option<Rc<QuestionView>> {
-    use_context::<CardViews>().and_then(|views| views.question().cloned())
+    use_context::<PageContext>().and_then(|page| page.question)
 }
 
 /// The verdict on an answer in a word, with a tick if it is right.
@@ -195,7 +196,7 @@ pub(crate) fn AnswerChart(props: &ChartProps) -> Html {
     let view = use_question();
     let (width, height) = use_size(&container);
     let size = (width / props.text, height / props.text);
-    let colours = use_context::<Colours>().unwrap_or_default();
+    let colours = use_context::<ChartContext>().unwrap_or_default().colours;
     let drawing = view
         .as_ref()
         .filter(|_| width > 0.0 && height > 0.0)

@@ -4,13 +4,14 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::charts::context::ChartContext;
 use super::charts::curves::CurvesView;
 use super::charts::infection_tree::TreeView;
 use super::charts::lanes::LanesView;
 use super::charts::matrix::MatrixView;
-use super::question::{AnswerChart, ChartProps, WithAnswerChart, use_question};
+use super::question::{AnswerChart, WithAnswerChart};
 use super::room::cards::Cards;
-use super::room::picture::PlaygroundPicture;
+use super::room::picture::{PictureFrame, PictureProps};
 use super::room::rules::BelowRules;
 use super::time::comparison::CompareView;
 use super::widgets::controls::button;
@@ -26,18 +27,21 @@ use crate::display::layout::Layout;
 use crate::display::matrix::{Matrix, RowOrder};
 use crate::display::people::Colours;
 use crate::display::snapshot::Snapshot;
+use crate::display::snapshot::cards::CardViews;
 use crate::history::comparison::Comparison;
 use crate::message::NodeId;
 use crate::page::action::{Action, View};
-use crate::page::panels::SeedRunsStatus;
-use crate::page::room_context::RoomContext;
+use crate::page::panels::{PanelData, SeedRunsStatus};
+use crate::page::room::node_form::NodeFormView;
+use crate::page::room::rounds::RoundBars;
+use crate::page::room_view::{RoomView, TypedTitles};
 use crate::protocol::Question;
 
 // Earlier names of this module's public items.
 pub use crate::compat::renamed::components_stage::*;
 
-/// The data of all views on the stage. Its names are public API.
-pub struct Scene<'a> {
+/// The data of all views on the stage.
+pub(crate) struct Stage<'a> {
     /// The run at the current instant.
     pub snapshot: &'a Rc<Snapshot>,
     /// The moving messages.
@@ -80,6 +84,20 @@ pub struct Scene<'a> {
     pub charts: Charts<'a>,
     /// The comparison; updated only while it is shown.
     pub beside: ComparisonData<'a>,
+    pub playground: PlaygroundData,
+}
+
+/// The data that only the page has. A stage in another program gets the default.
+#[derive(Default)]
+pub(crate) struct PlaygroundData {
+    pub room: Rc<RoomView>,
+    pub cards: CardViews,
+    pub round_bars: RoundBars,
+    pub typed_titles: Rc<TypedTitles>,
+    pub node_form: Option<Rc<NodeFormView>>,
+    /// The data of Compare's menu of all runs.
+    pub runs: Option<PanelData>,
+    pub charts: ChartContext,
 }
 
 /// The comparison of two runs.
@@ -108,42 +126,13 @@ pub struct Charts<'a> {
     pub retold: Option<u64>,
 }
 
-/// The stage.
-pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
-    let snapshot = scene.snapshot;
-    let view = scene.view;
-    if snapshot.nodes.is_empty() {
-        return empty_stage(dispatch);
-    }
-    let class = match view {
-        View::Both | View::Cards | View::Picture => classes!(
-            "stage",
-            view.label().to_lowercase(),
-            crowd_class(snapshot.nodes.len())
-        ),
-        View::Compare => classes!("stage", "matrix-stage", "compare-stage"),
-        // All charts share the matrix's layout.
-        _ => classes!("stage", "matrix-stage"),
-    };
-    let content = match view {
-        View::Matrix => scene.matrix_view(dispatch),
-        View::Curves => scene.curves_view(dispatch),
-        View::Tree => scene.tree_view(dispatch),
-        View::Compare => scene.compare_view(dispatch),
-        View::Lanes => scene.lanes_view(dispatch),
-        View::Both | View::Cards | View::Picture => scene.room_view(dispatch),
-    };
-    let colours = Colours::of(snapshot.nodes.iter().map(|node| (node.id, node.port)));
-    html! { <div {class}><ContextProvider<Colours> context={colours}>{ content }</ContextProvider<Colours>></div> }
-}
-
 /// The stage of a room without nodes, with the form and the buttons that add some.
-fn empty_stage(dispatch: &Callback<Action>) -> Html {
+fn empty_stage(dispatch: &Callback<Action>, form: Option<Rc<NodeFormView>>) -> Html {
     let command_button =
         |label, command: &str| button(dispatch, "", label, Action::Command(command.to_owned()));
     html! {
         <div class="stage empty">
-            <div class="free-place"><NodeForm {dispatch} /></div>
+            <div class="free-place"><NodeForm {dispatch} view={form} /></div>
             <p>
                 { "Or begin with " }
                 { command_button("Five people", "new 5") }
@@ -153,7 +142,39 @@ fn empty_stage(dispatch: &Callback<Action>) -> Html {
     }
 }
 
-impl Scene<'_> {
+impl Stage<'_> {
+    pub(crate) fn view(&self, dispatch: &Callback<Action>) -> Html {
+        let snapshot = self.snapshot;
+        let view = self.view;
+        if snapshot.nodes.is_empty() {
+            return empty_stage(dispatch, self.playground.node_form.clone());
+        }
+        let class = match view {
+            View::Both | View::Cards | View::Picture => classes!(
+                "stage",
+                view.label().to_lowercase(),
+                crowd_class(snapshot.nodes.len())
+            ),
+            View::Compare => classes!("stage", "matrix-stage", "compare-stage"),
+            // All charts share the matrix's layout.
+            _ => classes!("stage", "matrix-stage"),
+        };
+        let content = match view {
+            View::Matrix => self.matrix_view(dispatch),
+            View::Curves => self.curves_view(dispatch),
+            View::Tree => self.tree_view(dispatch),
+            View::Compare => self.compare_view(dispatch),
+            View::Lanes => self.lanes_view(dispatch),
+            View::Both | View::Cards | View::Picture => self.room_view(dispatch),
+        };
+        let colours = Colours::of(snapshot.nodes.iter().map(|node| (node.id, node.port)));
+        let context = ChartContext {
+            colours,
+            ..self.playground.charts.clone()
+        };
+        html! { <div {class}><ContextProvider<ChartContext> {context}>{ content }</ContextProvider<ChartContext>></div> }
+    }
+
     /// The picture, the cards, or both.
     fn room_view(&self, dispatch: &Callback<Action>) -> Html {
         let Self {
@@ -169,36 +190,67 @@ impl Scene<'_> {
             lit,
             ..
         } = *self;
-        let cards = html! { <Cards {dispatch} {snapshot} {selected} {density} {text} {lit} {is_presenting} /> };
-        let picture = html! {
-            <PlaygroundPicture
+        let PlaygroundData {
+            room,
+            cards,
+            round_bars,
+            typed_titles,
+            node_form,
+            ..
+        } = &self.playground;
+        let cards = html! {
+            <Cards
                 {dispatch}
                 {snapshot}
-                moving={self.moving.clone()}
                 {selected}
-                {lit}
-                {layout}
+                {density}
                 {text}
-                {is_still}
-                {is_dark}
+                {lit}
+                {is_presenting}
+                {room}
+                contents={cards.clone()}
+                round_bars={round_bars.clone()}
+                {typed_titles}
+                node_form={node_form.clone()}
             />
         };
+        let picture_props = PictureProps {
+            dispatch: dispatch.clone(),
+            snapshot: Rc::clone(snapshot),
+            moving: self.moving.clone(),
+            selected,
+            lit: Rc::clone(lit),
+            layout,
+            text,
+            is_still,
+            is_dark,
+            side: None,
+        };
+
         html! {
             <>
-                if view != View::Cards {
-                    if view == View::Both {
-                        <AverageChartOrChildren {text}>{ picture }</AverageChartOrChildren>
-                    } else {
-                        { picture }
-                    }
+                if view == View::Both && self.shows_average() {
+                    <div class="picture-room"><AnswerChart {text} /></div>
+                } else if view != View::Cards {
+                    <PictureFrame {picture_props} room_view={room} />
                 }
                 if view == View::Both {
-                    <BelowRules {dispatch}>{ cards }</BelowRules>
+                    <BelowRules {dispatch} {room}>{ cards }</BelowRules>
                 } else if view == View::Cards {
                     { cards }
                 }
             </>
         }
+    }
+
+    /// Returns whether the chart of a built-in protocol's guesses takes the picture's place. That of an exchange has the chart beside it.
+    fn shows_average(&self) -> bool {
+        let PlaygroundData { room, cards, .. } = &self.playground;
+        let needs_picture = room.exchange.is_some() || room.allowed_actions.is_some();
+        !needs_picture
+            && cards
+                .question()
+                .is_some_and(|view| !view.is_of_script && view.question == Question::Average)
     }
 
     fn matrix_view(&self, dispatch: &Callback<Action>) -> Html {
@@ -282,6 +334,8 @@ impl Scene<'_> {
         html! {
             <CompareView
                 {dispatch}
+                room={&self.playground.room}
+                runs={self.playground.runs.clone()}
                 {comparison}
                 refused={refused.clone()}
                 {current}
@@ -320,22 +374,5 @@ pub(crate) fn crowd_class(node_count: usize) -> Option<&'static str> {
         7..=WHOLE_TABLES_MAX => Some("crowd-small"),
         _ if node_count <= FULL_CARDS_MAX => Some("crowd-medium"),
         _ => Some("crowd-large"),
-    }
-}
-
-/// The chart of the guesses if a built-in protocol computes an average, otherwise its children: the picture. That of an exchange has
-/// the chart beside it.
-#[component]
-fn AverageChartOrChildren(props: &ChartProps) -> Html {
-    let needs_picture = use_context::<RoomContext>()
-        .is_some_and(|room| room.exchange.is_some() || room.allowed_actions.is_some());
-    match use_question()
-        .filter(|view| !view.is_of_script)
-        .map(|view| view.question)
-    {
-        Some(Question::Average) if !needs_picture => {
-            html! { <div class="picture-room"><AnswerChart text={props.text} /></div> }
-        }
-        _ => props.children.clone(),
     }
 }

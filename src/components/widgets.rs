@@ -1,5 +1,6 @@
 //! Buttons, menus, dialogs, icons and hooks that several parts of the page share.
 
+pub(crate) mod context;
 pub(crate) mod controls;
 pub(crate) mod copy;
 pub(crate) mod deferred;

@@ -202,7 +202,7 @@ impl Model {
         self.follow_change();
         self.effects
             .push(Effect::KeepForCrash(self.address_link.clone()));
-        self.story.room.has_inspector = self.has_inspector();
+
         self.note_entry(self.env.location().query);
         self.open_waiting_link();
     }
@@ -312,7 +312,6 @@ impl Model {
             self.follow_change();
         }
 
-        self.story.room.has_inspector = self.has_inspector();
         self.add_entry();
         self.note_presenting();
         self.open_waiting_link();

@@ -666,3 +666,20 @@ fn no_sentence_uses_the_debug_format() {
         assert_eq!(found, None, "{} uses the debug format", source.path);
     }
 }
+
+#[test]
+fn components_get_their_data_as_properties() {
+    let mut providers = Vec::new();
+    for source in files_in("src") {
+        let contexts = source.text.split("<ContextProvider<").skip(1);
+        providers.extend(contexts.map(|rest| format!("{} in {}", identifier(rest), source.path)));
+    }
+    providers.sort();
+    assert_eq!(
+        providers,
+        [
+            "ChartContext in components/stage.rs",
+            "PageContext in app/markup.rs"
+        ]
+    );
+}

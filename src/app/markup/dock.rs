@@ -1,5 +1,7 @@
 //! The markup of the dock: the inspector, the time controls and the command bar.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use super::layout::PageLayout;
@@ -11,10 +13,16 @@ use crate::components::room::tools::{StageTools, ToolbarSummary};
 use crate::components::time::playback::Transport;
 use crate::page::action::View;
 use crate::page::notices::switched;
+use crate::page::room_view::RoomView;
 
 impl Page {
     /// The dock. On a phone it stays at the bottom of the screen.
-    pub(super) fn view_dock(&self, layout: &PageLayout<'_>, has_strong_caption: bool) -> Html {
+    pub(super) fn view_dock(
+        &self,
+        layout: &PageLayout<'_>,
+        room: &Rc<RoomView>,
+        has_strong_caption: bool,
+    ) -> Html {
         let model = &self.model;
         let dispatch = &self.dispatch;
 
@@ -22,12 +30,12 @@ impl Page {
             <div class="dock">
                 if layout.is_inspector_open { { self.view_inspector() } }
                 if model.mode.has_transport() && layout.has_controls {
-                    { self.view_transport(!has_strong_caption && layout.writing.is_none()) }
+                    { self.view_transport(room,!has_strong_caption && layout.writing.is_none()) }
                 }
                 if layout.is_on_stage {
                     <StageTools
                         {dispatch}
-                        summary={ToolbarSummary::of(&model.snapshot)}
+                        summary={ToolbarSummary::of(&model.snapshot, model.stage.form.view.clone())}
                         shows_more={model.stage.shows_more}
                     />
                 }
@@ -65,7 +73,7 @@ impl Page {
     }
 
     /// The time controls. With `is_primary`, Play is the page's primary button.
-    fn view_transport(&self, is_primary: bool) -> Html {
+    fn view_transport(&self, room: &Rc<RoomView>, is_primary: bool) -> Html {
         let model = &self.model;
         let dispatch = &self.dispatch;
         let snapshot = &model.snapshot;
@@ -83,6 +91,7 @@ impl Page {
         html! {
             <Transport
                 {dispatch}
+                {room}
                 {snapshot}
                 strip={&model.strip}
                 {now}
@@ -114,6 +123,7 @@ impl Page {
                 can_undo={model.strip.can_undo}
                 previous_run_label={model.strip.before.clone()}
                 can_redo={model.strip.can_redo}
+                offered_line={model.offered_line().map(str::to_owned)}
             />
         }
     }

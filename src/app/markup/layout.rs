@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::components::stage::crowd_class;
+use crate::display::snapshot::cards::CardViews;
 use crate::page::action::{Place, View};
 use crate::page::model::Model;
 use crate::page::writing::Writing;
@@ -39,6 +40,15 @@ impl<'a> PageLayout<'a> {
             is_inspector_open: model.inspector.is_open && model.has_inspector(),
             is_on_stage,
             is_bare: is_on_stage && !model.stage.shows_more,
+        }
+    }
+
+    /// Returns the contents of the full cards. A lesson has none.
+    pub(super) fn cards(&self, model: &Model) -> CardViews {
+        if self.is_lesson && !self.is_puzzle {
+            CardViews::default()
+        } else {
+            model.snapshotter.cards()
         }
     }
 

@@ -6,15 +6,17 @@ use yew::prelude::*;
 
 use super::layout::PageLayout;
 use crate::app::Page;
+use crate::components::charts::context::ChartContext;
 use crate::components::room::caption::{SecondLine, story_caption};
 use crate::components::room::node_menu::NodeMenu;
 use crate::components::room::path::PathCaption;
-use crate::components::stage::{Charts, ComparisonData, Scene, stage};
+use crate::components::stage::{Charts, ComparisonData, PlaygroundData, Stage};
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::keys::key_of;
 use crate::page::action::{Action, Place, View, WriteAction};
 use crate::page::model::Model;
 use crate::page::notices::Words;
+use crate::page::room_view::RoomView;
 use crate::page::story::Story;
 use crate::page::story::path::Path;
 
@@ -45,12 +47,17 @@ impl<'a> Caption<'a> {
 
 impl Page {
     /// The lesson or the room, and a node's menu if one is open.
-    pub(super) fn view_main(&self, layout: &PageLayout<'_>, caption: Caption<'_>) -> Html {
+    pub(super) fn view_main(
+        &self,
+        layout: &PageLayout<'_>,
+        room: &Rc<RoomView>,
+        caption: Caption<'_>,
+    ) -> Html {
         let model = &self.model;
         let dispatch = &self.dispatch;
         let snapshot = &model.snapshot;
         let refusal = AttrValue::from(Rc::clone(&model.comparison.refused));
-        let scene = scene(model, &refusal);
+        let stage = stage(model, &refusal, playground(model, layout, room));
 
         html! {
             <main
@@ -65,13 +72,15 @@ impl Page {
                     <h1 class="unseen">{ format!("{} in Watercooler", model.session.title) }</h1>
                 }
                 if layout.is_lesson {
-                    { self.view_lesson(&scene) }
+                    { self.view_lesson(&stage) }
                 } else {
                     { self.view_narration(caption, layout.is_bare) }
-                    if model.shows_case() { { self.view_case() } } else { { stage(dispatch, &scene) } }
+                    if model.shows_case() { { self.view_case() } } else { { stage.view(dispatch) } }
                     if layout.writing.is_some() { { self.view_written_node() } }
                 }
-                if let Some(at) = model.overlays.menu { <NodeMenu key={key_of(at.node)} {dispatch} {at} {snapshot} /> }
+                if let Some(at) = model.overlays.menu {
+                    <NodeMenu key={key_of(at.node)} {dispatch} {at} {snapshot} {room} />
+                }
             </main>
         }
     }
@@ -111,10 +120,28 @@ impl Page {
     }
 }
 
+fn playground(model: &Model, layout: &PageLayout<'_>, room: &Rc<RoomView>) -> PlaygroundData {
+    PlaygroundData {
+        room: Rc::clone(room),
+        cards: layout.cards(model),
+        round_bars: model.story.round_bars.clone(),
+        typed_titles: Rc::clone(&model.stage.typed_titles),
+        node_form: model.stage.form.view.clone(),
+        runs: Some(model.inspector.panel.clone()),
+        charts: ChartContext {
+            rumor_colours: Rc::clone(&model.lanes.colours),
+            lacks_books: !room.has_books,
+            is_about_answers: room.is_about_answers(),
+            ..ChartContext::default()
+        },
+    }
+}
+
 /// Returns what the stage shows. `refusal` is the error in the setting that was typed into Compare.
-fn scene<'a>(model: &'a Model, refusal: &'a AttrValue) -> Scene<'a> {
+fn stage<'a>(model: &'a Model, refusal: &'a AttrValue, playground: PlaygroundData) -> Stage<'a> {
     let charts = &model.charts;
-    Scene {
+    Stage {
+        playground,
         snapshot: &model.snapshot,
         moving: &model.animation,
         selected: model.selection.node,

@@ -12,6 +12,7 @@ use crate::components::share::{
 use crate::components::widgets::dialogs::display_preferences_dialog;
 use crate::components::widgets::help::{commands_dialog, help_dialog};
 use crate::page::action::{Dialog, Place};
+use crate::scenario::showcase::Timing;
 
 impl Page {
     pub(super) fn view_dialog(&self) -> Html {
@@ -50,7 +51,9 @@ impl Page {
             Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &model.overlays.shared),
             Some(Dialog::Code) => qr_code_dialog(dispatch, &model.overlays.shared),
             Some(Dialog::Protocol) => {
-                html! { <ProtocolDialog {dispatch} now={model.snapshot.choice} /> }
+                html! {
+                    <ProtocolDialog {dispatch} now={model.snapshot.choice} timing={Timing::of(model.session.run())} />
+                }
             }
             Some(Dialog::Help(verb)) => help_dialog(dispatch, verb),
             Some(Dialog::Commands) => commands_dialog(dispatch, None),

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::app::Page;
 use crate::app::marking::MarkingDesk;
-use crate::components::stage::{Scene, stage};
+use crate::components::stage::Stage;
 use crate::components::teaching::homework::{HomeworkPage, homework_toolbar};
 use crate::components::teaching::lesson::{LessonPage, lesson_toolbar};
 use crate::components::teaching::puzzle::PuzzlePage;
@@ -36,10 +36,10 @@ impl Page {
         )
     }
 
-    pub(super) fn view_lesson(&self, scene: &Scene<'_>) -> Html {
+    pub(super) fn view_lesson(&self, stage: &Stage<'_>) -> Html {
         let model = &self.model;
         if model.screens.lesson.puzzle.is_some() {
-            return self.view_puzzle(scene);
+            return self.view_puzzle(stage);
         }
 
         let dispatch = &self.dispatch;
@@ -53,14 +53,14 @@ impl Page {
                 animation={model.animation.clone()}
                 file_errors={&lesson.problems}
                 refusal={model.bar.echo.refused().map(str::to_owned)}
-                is_motion_reduced={scene.is_still}
+                is_motion_reduced={stage.is_still}
                 text_scale={model.chosen_scale()}
-                large_room_picture={lesson.figure.is_none().then(|| stage(dispatch, scene))}
+                large_room_picture={lesson.figure.is_none().then(|| stage.view(dispatch))}
             />
         }
     }
 
-    pub(super) fn view_puzzle(&self, scene: &Scene<'_>) -> Html {
+    pub(super) fn view_puzzle(&self, stage: &Stage<'_>) -> Html {
         let model = &self.model;
         let puzzle = model.screens.lesson.puzzle.as_ref();
         let has_outcome = puzzle.is_some_and(|puzzle| puzzle.game().outcome().is_some());
@@ -76,7 +76,7 @@ impl Page {
                 file_errors={&model.screens.lesson.problems}
                 refusal={model.bar.echo.refused().or(model.route.homework().and(model.screens.homework.warning())).map(str::to_owned)}
             >
-                { stage(&self.dispatch, scene) }
+                { stage.view(&self.dispatch) }
             </PuzzlePage>
         }
     }

@@ -8,7 +8,7 @@ use crate::app::Page;
 use crate::components::teaching::writing::bug_hunt::built_in_search_page;
 use crate::components::teaching::writing::case_diagram::CaseDiagram;
 use crate::components::teaching::writing::node::NodePanel;
-use crate::components::teaching::writing::{WritingContext, WritingPanel};
+use crate::components::teaching::writing::{EditorState, WritingPanel};
 use crate::page::writing::Writing;
 use crate::page::writing::memory::Memory;
 use crate::protocol::Dissemination;
@@ -18,7 +18,7 @@ impl Page {
     pub(super) fn view_writing(&self, writing: &Writing) -> Html {
         let model = &self.model;
         let script = model.session.run().script();
-        let context = WritingContext {
+        let editor = EditorState {
             report: writing.report(),
             notes: model.screens.write.notes.clone(),
             drafts: model.screens.write.drafts.view(),
@@ -30,11 +30,7 @@ impl Page {
                 .map(|hunt| model.hunt_view(hunt)),
             room_runs_editor_code: script.map(|script| writing.has_code(script.source())),
         };
-        html! {
-            <ContextProvider<WritingContext> {context}>
-                <WritingPanel dispatch={&self.dispatch} view={writing.view()} node={None} answer={None} />
-            </ContextProvider<WritingContext>>
-        }
+        html! { <WritingPanel dispatch={&self.dispatch} view={writing.view()} node={None} answer={None} {editor} /> }
     }
 
     /// The node below the picture: the selected one, or else the first.
@@ -50,6 +46,7 @@ impl Page {
                     card={card(&node.id)}
                     memory={Rc::new(Memory::of(model.session.run(), node.id))}
                     why_answer={panel.answer.clone()}
+                    typed_title={model.stage.typed_titles.favourites.get(&node.id).cloned()}
                 />
             }
         }

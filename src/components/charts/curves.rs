@@ -8,6 +8,7 @@ use super::as_table::ChartDataSection;
 use super::measure_table::measure_table;
 use crate::base::english::percent;
 use crate::base::time::{SimTime, Span, seconds, tenths};
+use crate::components::charts::context::ChartContext;
 use crate::components::widgets::controls::{
     button, labelled_select, number_row, paragraph, save_picture_buttons, send_on_click, table_head,
 };
@@ -27,7 +28,6 @@ use crate::experiments::seeds::RUNS;
 use crate::message::NodeId;
 use crate::page::action::{Action, Figure, FileKind, TimeAction};
 use crate::page::panels::SeedRunsStatus;
-use crate::page::room_context::RoomContext;
 
 /// The heights of the charts, in CSS pixels.
 const TALL_CHART_PX: f64 = 176.0;
@@ -107,9 +107,12 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
     let now = &props.now;
     let crosshair = use_state_eq(|| None::<SimTime>);
     // A protocol that spreads no books has no charts about news; the stage adds the chart of its answers.
-    let room = use_context::<RoomContext>();
-    let spreads_books = room.as_ref().is_none_or(|room| room.has_books);
-    let is_about_answers = room.is_some_and(|room| room.is_about_answers());
+    let ChartContext {
+        lacks_books,
+        is_about_answers,
+        ..
+    } = use_context().unwrap_or_default();
+    let spreads_books = !lacks_books;
     let crosshair_time = crosshair
         .unwrap_or(*now)
         .clamp(curves.from, curves.until.max(curves.from));

@@ -10,6 +10,7 @@ use super::as_table::ChartDataSection;
 use super::curves::{replay_progress, rumor_select};
 use crate::base::english::counted;
 use crate::base::time::tenths;
+use crate::components::charts::context::ChartContext;
 use crate::components::widgets::controls::{
     button, index_or_zero, paragraph, save_picture_buttons, table_head, table_row, toggle_button,
 };
@@ -323,7 +324,7 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
     let layout = &props.layout;
     let container = use_node_ref();
     let (size @ (container_width, _), scale) = use_chart_size(&container);
-    let colours = use_context::<Colours>().unwrap_or_default();
+    let colours = use_context::<ChartContext>().unwrap_or_default().colours;
     let focused_node = use_state_eq(|| None::<NodeId>);
 
     let ids = layout.seats.iter().map(|seat| tree.nodes[seat.place].id);

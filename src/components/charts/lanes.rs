@@ -8,7 +8,7 @@ use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 
 use crate::base::time::tenths;
-use crate::components::inspector::context::PageContext;
+use crate::components::charts::context::ChartContext;
 use crate::components::inspector::log::range_chip;
 use crate::components::widgets::controls::{
     button, index_or_zero, labelled_select, named_table_head, paragraph, save_picture_buttons,
@@ -32,7 +32,6 @@ use crate::display::snapshot::seconds;
 use crate::display::svg::Shape;
 use crate::message::NodeId;
 use crate::page::action::{Action, Figure, LanesAction, TimeAction};
-use crate::page::room_context::RoomContext;
 
 /// The smallest height of a lane, in CSS pixels: a touch target.
 const LANE_HEIGHT_MIN_PX: f64 = 24.0;
@@ -74,7 +73,7 @@ pub fn LanesView(props: &LanesViewProps) -> Html {
     let dispatch = &props.dispatch;
     let lanes = &props.lanes;
     let highlights = &props.lit;
-    let has_books = use_context::<RoomContext>().is_none_or(|room| !room.is_about_answers());
+    let has_books = use_context::<ChartContext>().is_none_or(|charts| !charts.is_about_answers);
     html! {
         <div class="lanes-room">
             <Toolbar class="matrix-top" label="Messages">
@@ -368,9 +367,9 @@ fn Diagram(props: &DiagramProps) -> Html {
         &scroll_area,
         on_zoom_wheel(dispatch, lanes, &drawing_area, geometry),
     );
-    let rumor_colours = use_context::<PageContext>()
-        .map(|page| page.rumor_colours)
-        .unwrap_or_default();
+    let rumor_colours = use_context::<ChartContext>()
+        .unwrap_or_default()
+        .rumor_colours;
     let drawing = use_memo(
         (
             Rc::clone(lanes),
@@ -415,7 +414,7 @@ fn Diagram(props: &DiagramProps) -> Html {
     let onpointermove = dispatch.reform(move |event: PointerEvent| {
         Action::Point(line_at_pointer(&event).map(|line| Pointed::Message(line.number)))
     });
-    let colours = use_context::<Colours>().unwrap_or_default();
+    let colours = use_context::<ChartContext>().unwrap_or_default().colours;
     let names = lane_names(props, geometry.lane, &colours);
     let marks = geometry.marks(lanes, &|number| highlights.has_message(number));
     html! {

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::components::charts::context::ChartContext;
 use crate::components::question::{answer_table, use_question};
 use crate::components::widgets::controls::{
     foldable_classes, save_picture_buttons, send_on_click, toggle_button, tools_toggle_button,
@@ -16,7 +17,6 @@ use crate::components::widgets::keys::key_of;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::matrix::{Cell, Column, Matrix, MatrixRow, RowOrder, Topic};
-use crate::display::people::Colours;
 use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, Figure};
 use crate::protocol::Question;
@@ -409,7 +409,7 @@ fn TableRow(props: &TableRowProps) -> Html {
     let dispatch = &props.dispatch;
     let row = &props.row;
     let columns = &props.columns;
-    let colours = use_context::<Colours>().unwrap_or_default();
+    let colours = use_context::<ChartContext>().unwrap_or_default().colours;
     let cells = columns.iter().enumerate().map(|(index, column)| {
         let cell = row.cell(index, column.version);
         let is_cursor = props.cursor_column == Some(index);

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::context::PageContext;
 use super::links::LinksPanel;
 use super::panel::InspectorProps;
 use super::scheduled_faults::ScheduledFaultsPanel;
 use crate::command::{Command, Statement, parse};
+use crate::components::widgets::context::PageContext;
 use crate::components::widgets::controls::{folded_section, paragraph, send_on_click};
 use crate::components::widgets::handlers::send_on_submit;
 use crate::components::widgets::keys::{key_of, renewed_with};

@@ -2,7 +2,6 @@
 
 use yew::prelude::*;
 
-use super::context::PageContext;
 use super::panel::InspectorProps;
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, clock_label};
@@ -29,20 +28,11 @@ pub(crate) const VARIATIONS: [&str; 8] = [
     "set repick 5s",
 ];
 
-#[derive(PartialEq, Properties)]
-pub(crate) struct RunsMenuProps {
-    pub(crate) dispatch: Callback<Action>,
-}
-
 /// The menu with all runs.
-#[component]
-pub(crate) fn RunsMenu(props: &RunsMenuProps) -> Html {
-    let Some(page) = use_context::<PageContext>() else {
-        return Html::default();
-    };
+pub(crate) fn runs_menu(dispatch: &Callback<Action>, runs: &PanelData) -> Html {
     html! {
         <Popover class="runs-menu" title="Open, rename or delete a run" face={html! { { "All runs" } }}>
-            { run_list(&props.dispatch, &page.inspector_data) }
+            { run_list(dispatch, runs) }
         </Popover>
     }
 }

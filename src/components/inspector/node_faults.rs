@@ -5,10 +5,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::command::{CITIES, NodeFault};
+use crate::components::widgets::context::PageContext;
 use crate::components::widgets::handlers::{target_value, use_select_synced_to};
 use crate::display::snapshot::NodeView;
 use crate::page::action::Action;
-use crate::page::room_context::RoomContext;
 
 /// A property of a node that a select can change.
 #[derive(Clone, Copy)]
@@ -84,8 +84,8 @@ pub(super) struct FaultSelectsProps {
 /// The selects for the faults of a node.
 #[component]
 pub(super) fn FaultSelects(props: &FaultSelectsProps) -> Html {
-    let room = use_context::<RoomContext>().unwrap_or_default();
-    let faults = room.manual_faults.of_node(&props.node);
+    let manual_faults = use_context::<PageContext>().map(|page| page.manual_faults);
+    let faults = manual_faults.unwrap_or_default().of_node(&props.node);
     let owner = FieldOwner {
         dispatch: &props.dispatch,
         id_prefix: props.id_prefix,

@@ -7,11 +7,12 @@ use web_sys::Node;
 use yew::prelude::*;
 
 use super::favourite_field::FavouriteField;
+use crate::components::widgets::context::PageContext;
 use crate::components::widgets::floating::{focus_first, use_placement};
 use crate::components::widgets::handlers::{consume_event, send_on_first_click, state_setter};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::{is_within, move_focus};
-use crate::components::widgets::sentence::{SentenceContext, sentence};
+use crate::components::widgets::sentence::sentence;
 use crate::display::geometry::Area;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
@@ -68,8 +69,8 @@ pub(crate) fn ActionPanel(props: &ActionPanelProps) -> Html {
     let root = use_state(|| props.root.clone());
     let root = &*root;
     let menu = &props.menu;
-    let room = use_context::<SentenceContext>();
-    let snapshot = room.as_ref().map(|room| &*room.0);
+    let room = use_context::<PageContext>();
+    let snapshot = room.as_ref().map(|room| &*room.snapshot);
 
     let content = use_state_eq(|| Content::Frequent);
     use_placement(root, &props.picture, props.anchor, props.clear_of.clone());

@@ -25,11 +25,10 @@ use crate::page::action::{Action, MenuAt};
 use crate::page::room::shade::Shade;
 use crate::page::things::person::status_actions;
 use crate::page::things::{Effect, Icon, ThingAction};
-use round_bar::RoundBar;
 
 mod body;
 mod log;
-mod round_bar;
+
 pub(crate) mod table;
 
 /// Properties of [`RoomCard`].
@@ -74,6 +73,12 @@ pub(crate) struct RoomCardProps {
 
     #[prop_or_default]
     pub is_in_puzzle: bool,
+    /// The share of its round that has passed; `None` if it has no bar.
+    #[prop_or_default]
+    pub round_share: Option<f64>,
+    /// A favourite that the user has typed and not set yet.
+    #[prop_or_default]
+    pub typed_title: Option<String>,
 }
 
 /// A node's card: a head with its name and buttons, and a body that depends on the card's size.
@@ -179,8 +184,10 @@ fn head(props: &RoomCardProps) -> Html {
                     />
                 </span>
             }
-            if props.density == Density::Full {
-                <RoundBar node={id} />
+            if let Some(share) = props.round_share {
+                <span class="round-bar" title="The node gossips each time this bar is full" aria-hidden="true">
+                    <span style={format!("scale: {share:.3} 1")} />
+                </span>
             }
         </div>
     }

@@ -25,7 +25,9 @@ use crate::display::snapshot::Snapshot;
 use crate::display::snapshot::cards::{CardView, CardViews, Person};
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
-use crate::page::room_context::{NamedCard, RoomContext};
+use crate::page::room::node_form::NodeFormView;
+use crate::page::room::rounds::RoundBars;
+use crate::page::room_view::{NamedCard, RoomView, TypedTitles};
 use scrolling::{
     OutOfSight, use_cards_in_sight, use_keep_pressed_card, use_scroll_to_named,
     use_scroll_to_top_at_start,
@@ -33,10 +35,8 @@ use scrolling::{
 
 mod scrolling;
 
-/// Properties of [`Cards`].
 #[derive(PartialEq, Properties)]
-pub struct CardsProps {
-    /// The action callback.
+pub(crate) struct CardsProps {
     pub dispatch: Callback<Action>,
     /// The run at the current instant.
     pub snapshot: Rc<Snapshot>,
@@ -50,6 +50,16 @@ pub struct CardsProps {
     pub lit: Rc<Highlights>,
     /// The cards are narrower and lower, so that more of them fit on a projector.
     pub is_presenting: bool,
+    #[prop_or_default]
+    pub room: Rc<RoomView>,
+    #[prop_or_default]
+    pub contents: CardViews,
+    #[prop_or_default]
+    pub round_bars: RoundBars,
+    #[prop_or_default]
+    pub typed_titles: Rc<TypedTitles>,
+    #[prop_or_default]
+    pub node_form: Option<Rc<NodeFormView>>,
 }
 
 /// The most cards that are listed in a size that the user has chosen; the picture has all nodes.
@@ -61,8 +71,7 @@ const PANE_PADDING_PX: f64 = 6.0;
 /// The data from which the cards of a room are built.
 struct CardBuilder<'a> {
     props: &'a CardsProps,
-    card_contents: CardViews,
-    context: RoomContext,
+
     /// The colour of each node.
     colour_indexes: Vec<usize>,
     /// The indexes of the nodes whose cards are on the page.
@@ -86,11 +95,10 @@ enum Placement {
 
 /// The cards of all nodes, arranged for the size of their pane.
 #[component]
-pub fn Cards(props: &CardsProps) -> Html {
+pub(crate) fn Cards(props: &CardsProps) -> Html {
     let container = use_node_ref();
     let (width, height) = use_size(&container);
-    let context = use_context::<RoomContext>().unwrap_or_default();
-    let card_contents = use_context::<CardViews>().unwrap_or_default();
+    let room = &props.room;
     let nodes = &props.snapshot.nodes;
 
     let pane = Pane {
@@ -98,15 +106,14 @@ pub fn Cards(props: &CardsProps) -> Html {
         size: (width - PANE_PADDING_PX, height - PANE_PADDING_PX),
         text: props.text,
     };
-    let needs = needs_of(&props.snapshot, &card_contents, &context);
-    let has_tiles =
-        props.density.is_none() && (nodes.len() > FULL_CARDS_MAX || context.shows_rules);
+    let needs = needs_of(&props.snapshot, &props.contents, room);
+    let has_tiles = props.density.is_none() && (nodes.len() > FULL_CARDS_MAX || room.shows_rules);
     let density = props.density.unwrap_or(if has_tiles {
         Density::Tile
     } else {
         Density::Full
     });
-    let (grid, tiles) = arrange(pane, needs, has_tiles, &context);
+    let (grid, tiles) = arrange(pane, needs, has_tiles, room);
     let columns = match density {
         Density::Full => grid.columns,
         Density::Tile => tiles.columns,
@@ -141,10 +148,10 @@ pub fn Cards(props: &CardsProps) -> Html {
     let selected_card = props.selected.map(|node| NamedCard { node, command: 0 });
     use_scroll_to_named(
         &container,
-        context.named_card.or(selected_card),
+        room.named_card.or(selected_card),
         &props.snapshot,
     );
-    let onclick = use_keep_pressed_card(&container, context.has_unfolded_tables);
+    let onclick = use_keep_pressed_card(&container, room.has_unfolded_tables);
     let in_sight = use_cards_in_sight(
         &container,
         &props.dispatch,
@@ -153,12 +160,10 @@ pub fn Cards(props: &CardsProps) -> Html {
         height,
     );
 
-    let style = style_of(&grid, tiles, props.text, context.news_colour());
-    let is_following = context.followed_news.is_some();
+    let style = style_of(&grid, tiles, props.text, room.news_colour());
+    let is_following = room.followed_news.is_some();
     let builder = CardBuilder {
         props,
-        card_contents,
-        context,
         colour_indexes: colours(nodes.iter().map(|node| node.port)),
         tab_stop_index: selected_index.unwrap_or(rendered_range.start),
         rendered_range,
@@ -219,21 +224,21 @@ fn use_screen(container: &NodeRef, size: Size, is_presenting: bool) -> Screen {
 }
 
 /// Returns the grid of the full cards, and the list of tiles. With `has_tiles` both share the pane; otherwise only one of them is shown.
-fn arrange(pane: Pane, needs: CardNeeds, has_tiles: bool, context: &RoomContext) -> (Grid, Tiles) {
+fn arrange(pane: Pane, needs: CardNeeds, has_tiles: bool, room: &RoomView) -> (Grid, Tiles) {
     if has_tiles {
-        return pane.cards_above_tiles(needs, priority(context));
+        return pane.cards_above_tiles(needs, priority(room));
     }
     let grid = pane.grid(needs.node_count.min(CARDS_MAX), needs);
     (grid, pane.tiles(needs))
 }
 
 /// Returns whether full cards or tiles get the space first where both do not fit, or whether there are no tiles at all.
-fn priority(context: &RoomContext) -> Priority {
-    let is_puzzle = context.allowed_actions.is_some();
+fn priority(room: &RoomView) -> Priority {
+    let is_puzzle = room.allowed_actions.is_some();
     if is_puzzle {
         // A puzzle has to fit the window, so its cards shrink and its tiles stay in sight.
         Priority::Tiles
-    } else if context.is_bare && context.shows_rules {
+    } else if room.is_bare && room.shows_rules {
         // On the bare stage of *Present*, below the rules, there is room for one card, and the picture has everyone.
         Priority::OnlyCards
     } else {
@@ -276,7 +281,7 @@ fn style_of(grid: &Grid, tiles: Tiles, text: f64, news_colour: Option<usize>) ->
 }
 
 /// Returns what the full cards of a room need space for.
-fn needs_of(snapshot: &Snapshot, cards: &CardViews, context: &RoomContext) -> CardNeeds {
+fn needs_of(snapshot: &Snapshot, cards: &CardViews, room: &RoomView) -> CardNeeds {
     let node_count = snapshot.nodes.len();
     let table_rows = if cards.contents().all(|content| content.has_books) {
         node_count.max(longest(cards, |content| content.table.len()))
@@ -293,9 +298,9 @@ fn needs_of(snapshot: &Snapshot, cards: &CardViews, context: &RoomContext) -> Ca
         table_rows,
         table: TableNeeds::of(nodes, has_opinions),
         answer_lines: longest(cards, CardView::answer_lines),
-        has_subject_row: context.followed_news.is_some() || has_opinions,
+        has_subject_row: room.followed_news.is_some() || has_opinions,
         has_facts: cards.contents().any(|content| !content.facts.is_empty()),
-        is_unfolded: context.has_unfolded_tables,
+        is_unfolded: room.has_unfolded_tables,
     }
 }
 
@@ -318,7 +323,7 @@ impl CardBuilder<'_> {
         let has_form = density == Density::Full
             && (count == 1 || !count.is_multiple_of(columns))
             && self.does_form_fit
-            && self.context.is_interactive;
+            && self.props.room.is_interactive;
         html! {
             <ul
                 class={classes!("cards", density.name())}
@@ -329,7 +334,11 @@ impl CardBuilder<'_> {
             >
                 if skipped_above > 0 { { spacer(skipped_above, columns) } }
                 <>{ for self.rendered_range.clone().map(|index| self.card(index, density, Placement::List)) }</>
-                if has_form { <li class="free-place"><NodeForm dispatch={&self.props.dispatch} /></li> }
+                if has_form {
+                    <li class="free-place">
+                        <NodeForm dispatch={&self.props.dispatch} view={self.props.node_form.clone()} />
+                    </li>
+                }
                 if skipped_below > 0 && is_virtualised {
                     { spacer(skipped_below, columns) }
                 } else if skipped_below > 0 {
@@ -344,7 +353,7 @@ impl CardBuilder<'_> {
     /// The full cards of a large room.
     fn full_cards(&self, count: usize, columns: usize) -> Html {
         let nodes = &self.props.snapshot.nodes;
-        let ids = self.context.full_card_nodes.iter().take(count);
+        let ids = self.props.room.full_card_nodes.iter().take(count);
         let indexes = ids.filter_map(|id| nodes.iter().position(|node| node.id == *id));
         html! {
             <ul class="open-cards full" style={format!("--columns: {columns}")} aria-label="Open cards">
@@ -359,7 +368,8 @@ impl CardBuilder<'_> {
         let props = self.props;
         let node = &props.snapshot.nodes[index];
         let full_card = self
-            .card_contents
+            .props
+            .contents
             .card(node.id)
             .filter(|_| density == Density::Full);
         // A card that was not updated keeps its properties, and is not rendered again.
@@ -373,7 +383,7 @@ impl CardBuilder<'_> {
             }
             None => None,
         };
-        let is_in_puzzle = self.context.allowed_actions.is_some();
+        let is_in_puzzle = self.props.room.allowed_actions.is_some();
 
         html! {
             <RoomCard
@@ -388,13 +398,15 @@ impl CardBuilder<'_> {
                 {content}
                 colour_index={self.colour_indexes[index]}
                 lines={if density == Density::Full { self.lines } else { CardLines::ALL }}
-                is_playing={full_card.is_some() && self.card_contents.is_playing}
-                shared_rows={(density == Density::Full).then(|| Rc::clone(&self.context.shared_rows))}
-                open_message={self.context.open_message.filter(|_| density == Density::Full)}
-                shade={self.context.shade(index)}
-                has_full_card={!has_tile && self.context.full_card_nodes.contains(&node.id)}
+                is_playing={full_card.is_some() && self.props.contents.is_playing}
+                shared_rows={(density == Density::Full).then(|| Rc::clone(&self.props.room.shared_rows))}
+                open_message={self.props.room.open_message.filter(|_| density == Density::Full)}
+                shade={self.props.room.shade(index)}
+                has_full_card={!has_tile && self.props.room.full_card_nodes.contains(&node.id)}
                 {has_tile}
                 {is_in_puzzle}
+                round_share={props.round_bars.of_node(node.id).filter(|_| density == Density::Full).map(|bar| bar.share)}
+                typed_title={props.typed_titles.favourites.get(&node.id).cloned()}
             />
         }
     }

@@ -76,10 +76,6 @@ impl From<&echo::Echo> for Echo {
     }
 }
 
-/// The line that Enter gives while nothing is typed. It is a context, because the bar's properties are public API.
-#[derive(Clone, Default, PartialEq)]
-pub(crate) struct OfferedLine(pub Option<String>);
-
 /// Properties of [`CommandBar`].
 #[derive(PartialEq, Properties)]
 pub struct CommandBarProps {
@@ -99,13 +95,16 @@ pub struct CommandBarProps {
     pub previous_run_label: Option<String>,
     /// There is a command to redo.
     pub can_redo: bool,
+    /// The line that Enter gives while nothing is typed.
+    #[prop_or_default]
+    pub offered_line: Option<String>,
 }
 
 /// The command bar.
 #[component]
 pub fn CommandBar(props: &CommandBarProps) -> Html {
     let dispatch = &props.dispatch;
-    let OfferedLine(offered_line) = use_context().unwrap_or_default();
+    let offered_line = props.offered_line.clone();
     let onsubmit = send_on_submit(dispatch, || Action::Bar(BarAction::Submit));
 
     html! {

@@ -6,6 +6,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::caption::bind_units_to_numbers;
+use crate::components::widgets::context::PageContext;
 use crate::components::widgets::controls::{
     button, paragraph, send_on_click, table_head, toggle_button,
 };
@@ -15,7 +16,7 @@ use crate::components::widgets::floating::{
 };
 use crate::components::widgets::handlers::{send_on_first_click, target_value};
 use crate::components::widgets::lucide::{self, icon};
-use crate::components::widgets::sentence::{SentenceContext, sentence};
+use crate::components::widgets::sentence::sentence;
 use crate::display::snapshot::{Change, Status};
 use crate::page::action::{Action, MessageAction, RoomAction};
 use crate::page::message::{Field, MessageView};
@@ -170,8 +171,8 @@ struct RedirectProps {
 /// The list of the other nodes that a message in flight can be sent to.
 #[component]
 fn Redirect(RedirectProps { dispatch, view }: &RedirectProps) -> Html {
-    let room = use_context::<SentenceContext>();
-    let nodes = room.iter().flat_map(|room| &room.0.nodes);
+    let room = use_context::<PageContext>();
+    let nodes = room.iter().flat_map(|room| &room.snapshot.nodes);
     let others = nodes.filter(|node| node.id != view.receiver && node.status != Status::Dead);
     let options = others.take(RECEIVERS_MAX).map(|node| {
         html! { <option translate="no" value={node.name.to_string()}>{ &*node.name }</option> }

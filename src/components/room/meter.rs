@@ -6,19 +6,20 @@ use yew::prelude::*;
 
 use crate::base::english::{grouped, percent};
 use crate::display::snapshot::Snapshot;
-use crate::page::room_context::{HeardCount, RoomContext};
+use crate::page::room_view::{HeardCount, RoomView};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct MeterProps {
     pub snapshot: Rc<Snapshot>,
+    pub room: Rc<RoomView>,
 }
 
 /// The number of nodes that have heard the followed news, and the share of all favourites that is known. While news is followed, only
 /// screen readers get the share.
 #[component]
 pub(crate) fn SpreadMeter(props: &MeterProps) -> Html {
-    let room: RoomContext = use_context().unwrap_or_default();
-    if let Some(standing) = room.standing {
+    let room = &props.room;
+    if let Some(standing) = room.standing.clone() {
         return html! { <span><strong class="share">{ standing.figures }</strong>{ " " }{ standing.counted }</span> };
     }
 
@@ -46,7 +47,7 @@ pub(crate) fn SpreadMeter(props: &MeterProps) -> Html {
 /// The number of messages for the followed book, or else that of all messages.
 #[component]
 pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
-    let room: RoomContext = use_context().unwrap_or_default();
+    let room = &props.room;
     let summary = &props.snapshot.summary;
     let book = room
         .followed_news

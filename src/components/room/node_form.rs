@@ -11,12 +11,11 @@ use crate::components::widgets::keys::renewed_with;
 use crate::page::action::{Action, FormAction, RoomAction};
 use crate::page::room::node_form::NodeFormView;
 
-/// The context of the form; `None` where nodes cannot be added.
-pub(crate) type NodeFormContext = Option<Rc<NodeFormView>>;
-
 #[derive(PartialEq, Properties)]
 pub(crate) struct NodeFormProps {
     pub dispatch: Callback<Action>,
+    /// `None` outside the page, where there is no form.
+    pub view: Option<Rc<NodeFormView>>,
     #[prop_or_default]
     pub takes_focus: bool,
 }
@@ -25,7 +24,7 @@ pub(crate) struct NodeFormProps {
 #[component]
 pub(crate) fn NodeForm(props: &NodeFormProps) -> Html {
     let root = use_node_ref();
-    let view = use_context::<NodeFormContext>().flatten();
+    let view = props.view.clone();
     let introducer = view.as_ref().and_then(|view| view.introducer.clone());
     let select = use_select_synced_to(introducer.as_deref().unwrap_or_default().to_owned(), true);
     use_effect_with((root.clone(), props.takes_focus), |(root, takes_focus)| {

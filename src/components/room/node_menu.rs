@@ -9,7 +9,7 @@ use crate::components::widgets::floating::{use_dismiss, use_focus_return};
 use crate::display::geometry::Spot;
 use crate::display::snapshot::Snapshot;
 use crate::page::action::{Action, MenuAt};
-use crate::page::room_context::RoomContext;
+use crate::page::room_view::RoomView;
 use crate::page::things::menu::Menu;
 use crate::page::things::reach::Anchor;
 
@@ -17,6 +17,8 @@ use crate::page::things::reach::Anchor;
 pub(crate) struct NodeMenuProps {
     pub dispatch: Callback<Action>,
     pub at: MenuAt,
+    #[prop_or_default]
+    pub room: Rc<RoomView>,
     pub snapshot: Rc<Snapshot>,
 }
 
@@ -25,7 +27,7 @@ pub(crate) struct NodeMenuProps {
 pub(crate) fn NodeMenu(props: &NodeMenuProps) -> Html {
     let root = use_node_ref();
     let at = props.at;
-    let features = use_context::<RoomContext>().unwrap_or_default().features();
+    let features = props.room.features();
     use_dismiss(&root, true, props.dispatch.reform(|()| Action::Menu(None)));
     use_focus_return(&root);
 

@@ -19,7 +19,7 @@ use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::action::{Action, Side};
 
-use crate::page::room_context::RoomContext;
+use crate::page::room_view::RoomView;
 use board::InteractivePicture;
 
 mod board;
@@ -38,10 +38,9 @@ mod svg_room;
 mod titles;
 mod tools;
 
-/// Properties of [`Picture`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct PictureProps {
-    /// The action callback.
+/// What a picture shows of any run.
+#[derive(Clone, PartialEq)]
+pub(crate) struct PictureProps {
     pub dispatch: Callback<Action>,
     /// The run at the current instant.
     pub snapshot: Rc<Snapshot>,
@@ -60,7 +59,6 @@ pub struct PictureProps {
     /// The dark theme is on; canvases read their colours again when this changes.
     pub is_dark: bool,
     /// Its side in Compare, if it is one of two pictures. Neither of the two has tools, and the other run's picture takes no commands.
-    #[prop_or_default]
     pub side: Option<Side>,
 }
 
@@ -79,23 +77,11 @@ const INSET_ROW_PX: f64 = 18.0;
 const WIDTH_FOR_TOOLS_PX: f64 = 280.0;
 const HEIGHT_FOR_TOOLS_PX: f64 = 240.0;
 
-/// The picture, as large as the space allows.
-#[component]
-pub fn Picture(props: &PictureProps) -> Html {
-    html! { <PictureFrame picture_props={props.clone()} room_context={RoomContext::default()} /> }
-}
-
-/// The picture of the playground's own room. Only this one reads the [`RoomContext`], whose indexes fit no other room.
-#[component]
-pub(crate) fn PlaygroundPicture(props: &PictureProps) -> Html {
-    let room_context = use_context::<RoomContext>().unwrap_or_default();
-    html! { <PictureFrame picture_props={props.clone()} {room_context} /> }
-}
-
 #[derive(PartialEq, Properties)]
 pub(crate) struct PictureFrameProps {
     pub picture_props: PictureProps,
-    pub room_context: RoomContext,
+    #[prop_or_default]
+    pub room_view: Rc<RoomView>,
 }
 
 /// Divides the available space between the board and the rows above and below it.
@@ -103,25 +89,24 @@ pub(crate) struct PictureFrameProps {
 pub(crate) fn PictureFrame(
     PictureFrameProps {
         picture_props: props,
-        room_context,
+        room_view,
     }: &PictureFrameProps,
 ) -> Html {
     let container = use_node_ref();
     let (width, height) = use_size(&container);
     let is_only_picture = props.side.is_none();
     let has_tools = is_only_picture && width >= WIDTH_FOR_TOOLS_PX && height >= HEIGHT_FOR_TOOLS_PX;
-    let followed_news = room_context.followed_news.as_ref();
+    let followed_news = room_view.followed_news.as_ref();
     // Some rooms are about their members, whatever books those have.
-    let has_choice = room_context.has_books && room_context.standing.is_none();
-    let exchange = room_context.exchange.as_deref();
+    let has_choice = room_view.has_books && room_view.standing.is_none();
+    let exchange = room_view.exchange.as_deref();
     let has_follow_menu = has_tools
-        && room_context.is_interactive
+        && room_view.is_interactive
         && (followed_news.is_some() || has_choice || exchange.is_some());
     // Neither row depends on what is followed, so the board keeps its size.
     let line_px = (LINE_PX * props.text).ceil();
     let is_narrow = is_only_picture && width < WIDTH_FOR_ONE_LINE_PX * props.text;
-    let has_hint =
-        has_tools && room_context.is_interactive && room_context.allowed_actions.is_none();
+    let has_hint = has_tools && room_view.is_interactive && room_view.allowed_actions.is_none();
     let top_row_px = if has_hint && height >= HEIGHT_FOR_TOOLS_PX * props.text {
         line_px
     } else {
@@ -156,7 +141,7 @@ pub(crate) fn PictureFrame(
             .clamp(0.0, TALLEST * width)
             .floor(),
     );
-    let followed_colour_style = room_context.news_colour().map_or(String::new(), |colour| {
+    let followed_colour_style = room_view.news_colour().map_or(String::new(), |colour| {
         format!("; --rumor: var(--person-{colour})")
     });
     let style = format!(
@@ -169,22 +154,17 @@ pub(crate) fn PictureFrame(
     let class = classes!(
         "picture-room",
         inset.map(|_| "with-inset"),
-        (!room_context.shows_knowledge()).then_some("without-books")
+        (!room_view.shows_knowledge()).then_some("without-books")
     );
     html! {
         <div {class} {style} ref={container}>
             if let Some(exchange) = exchange.filter(|_| has_follow_menu) {
-                { exchange::menu(&props.dispatch, exchange, room_context) }
+                { exchange::menu(&props.dispatch, exchange, room_view) }
             } else if has_follow_menu {
-                { following::follow_menu(&props.dispatch, &props.snapshot, room_context) }
+                { following::follow_menu(&props.dispatch, &props.snapshot, room_view) }
             }
             if board_width > 0.0 && board_height > 0.0 {
-                <InteractivePicture
-                    picture_props={props.clone()}
-                    {size}
-                    {has_tools}
-                    room_context={room_context.clone()}
-                />
+                <InteractivePicture picture_props={props.clone()} {size} {has_tools} {room_view} />
             }
             if let Some(inset) = inset.filter(|_| beside_px + below_px > 0.0) {
                 <div class={classes!("inset", (below_px > 0.0).then_some("below"))}>

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::picture::PlaygroundPicture;
+use super::picture::{PictureFrame, PictureProps};
 use super::read_the_code::read_the_code;
 use crate::base::english::capital;
 use crate::components::widgets::controls::{
@@ -17,21 +17,21 @@ use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
 use crate::display::exchange::view::ExchangeView;
-use crate::display::highlight::Highlights;
 use crate::page::action::{Action, Place, RoomAction};
 use crate::page::lesson::thumbnail::still;
-use crate::page::room_context::RoomContext;
+use crate::page::room_view::RoomView;
 use crate::protocol::guide::{Entry, Purpose, entries, running};
 use crate::protocol::{Layer, ProtocolConfig};
 use crate::scenario::showcase::{Showcase, Timing};
 
-/// Properties of [`ProtocolDialog`].
 #[derive(PartialEq, Properties)]
-pub struct ProtocolDialogProps {
-    /// The action callback.
+pub(crate) struct ProtocolDialogProps {
     pub dispatch: Callback<Action>,
     /// The protocol that the nodes run now.
     pub now: ProtocolConfig,
+    /// The room's round length and latency, which may not suit another protocol.
+    #[prop_or_default]
+    pub timing: Option<Timing>,
 }
 
 /// The protocol on display, and the configuration that the room would get with it.
@@ -50,10 +50,10 @@ impl Selection {
 
 /// The dialog. Choosing a protocol or an option changes nothing until a button uses it.
 #[component]
-pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
+pub(crate) fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
     let dispatch = &props.dispatch;
     let running_config = props.now;
-    let room_timing = use_context::<RoomContext>().and_then(|room| room.timing);
+    let room_timing = props.timing;
     let selection = use_state_eq(|| {
         let running_entry = entries().find(|entry| entry.is_in(&running_config));
         Selection::of(
@@ -283,26 +283,22 @@ fn ProtocolPreview(props: &ProtocolPreviewProps) -> Html {
         inset: None,
         ..exchange
     }));
-    let context = RoomContext {
+    let room_view = Rc::new(RoomView {
         exchange,
         seats: Some(Rc::new(seats)),
-        ..RoomContext::default()
+        ..RoomView::default()
+    });
+    let picture_props = PictureProps {
+        dispatch: Callback::noop(),
+        snapshot,
+        moving: Animation::default(),
+        selected: None,
+        lit: Rc::default(),
+        layout: None,
+        text: 1.0,
+        is_still: true,
+        is_dark: false,
+        side: None,
     };
-    html! {
-        <div class="protocol-still" inert=true>
-            <ContextProvider<RoomContext> {context}>
-                <PlaygroundPicture
-                    dispatch={Callback::noop()}
-                    {snapshot}
-                    moving={Animation::default()}
-                    selected={None}
-                    lit={Rc::<Highlights>::default()}
-                    layout={None}
-                    text=1.0
-                    is_still=true
-                    is_dark=false
-                />
-            </ContextProvider<RoomContext>>
-        </div>
-    }
+    html! { <div class="protocol-still" inert=true><PictureFrame {picture_props} {room_view} /></div> }
 }

@@ -1,22 +1,25 @@
 //! The rules of the room's protocol, beside the picture.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use super::read_the_code::read_the_code;
 use crate::components::widgets::controls::button;
 use crate::page::action::{Action, RoomAction};
-use crate::page::room_context::RoomContext;
+use crate::page::room_view::RoomView;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct BelowRulesProps {
     pub dispatch: Callback<Action>,
+    pub room: Rc<RoomView>,
     pub children: Html,
 }
 
 /// Its children, below the rules if those are shown. The rule that the exchange has just applied is lit.
 #[component]
 pub(crate) fn BelowRules(props: &BelowRulesProps) -> Html {
-    let room = use_context::<RoomContext>().unwrap_or_default();
+    let room = &props.room;
     let Some(entry) = room.rules.filter(|_| room.shows_rules) else {
         return props.children.clone();
     };

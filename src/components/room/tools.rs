@@ -17,6 +17,7 @@ use crate::components::widgets::toolbar::Toolbar;
 use crate::display::snapshot::{Fault, Snapshot, Status};
 use crate::page::action::{Action, Dialog, PageAction, RoomAction, View};
 use crate::page::joining::add_node_command;
+use crate::page::room::node_form::NodeFormView;
 use crate::protocol::ProtocolConfig;
 
 /// What the toolbar shows of a run. It seldom changes, so the toolbar is seldom drawn.
@@ -27,6 +28,7 @@ pub(crate) struct ToolbarSummary {
     /// The state of the network in a word or two, for its menu.
     pub(crate) network_label: String,
     pub(crate) add_node_command: String,
+    pub(crate) node_form: Option<Rc<NodeFormView>>,
     pub(crate) has_nodes: bool,
     pub(crate) has_running_nodes: bool,
     pub(crate) has_frozen_nodes: bool,
@@ -38,7 +40,7 @@ pub(crate) struct ToolbarSummary {
 }
 
 impl ToolbarSummary {
-    pub(crate) fn of(snapshot: &Snapshot) -> Self {
+    pub(crate) fn of(snapshot: &Snapshot, node_form: Option<Rc<NodeFormView>>) -> Self {
         let has_status = |status| snapshot.nodes.iter().any(|node| node.status == status);
         let config = snapshot.choice;
         let is_partitioned = !snapshot.sides.is_empty();
@@ -69,6 +71,7 @@ impl ToolbarSummary {
                 (None, count) => counted(count as u64, "fault"),
             },
             add_node_command: add_node_command(snapshot),
+            node_form,
             has_nodes: !snapshot.nodes.is_empty(),
             has_running_nodes: has_status(Status::Up),
             has_frozen_nodes: has_status(Status::Frozen),
@@ -103,9 +106,12 @@ pub(crate) struct RoomToolbarProps {
     pub(crate) last_room_view: View,
     /// There is a second run, or Compare is open.
     pub(crate) can_compare: bool,
-    /// Takes the action of *Start afresh*; `None` until the visitor has changed the room.
+    /// Takes the actions that are not released; `None` in the released header, which hides their controls.
     #[prop_or_default]
-    pub(crate) on_start_afresh: Option<Callback<PageAction>>,
+    pub(crate) act: Option<Callback<PageAction>>,
+    /// The visitor has changed the room.
+    #[prop_or_default]
+    pub(crate) can_start_afresh: bool,
     /// Whether the inspector is open; `None` if something else has its place.
     pub(crate) is_inspector_open: Option<bool>,
 }
@@ -214,7 +220,7 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
                     run_title={&props.run_title}
                     seed={&props.seed}
                 />
-                if let Some(act) = &props.on_start_afresh {
+                if let Some(act) = props.act.as_ref().filter(|_| props.can_start_afresh) {
                     <button
                         type="button"
                         class="start-afresh"
@@ -266,7 +272,7 @@ fn room_buttons(
                 title={NAME_A_NODE}
                 face={icon(lucide::PENCIL)}
             >
-                <NodeForm {dispatch} takes_focus=true />
+                <NodeForm {dispatch} view={summary.node_form.clone()} takes_focus=true />
             </Popover>
             { RoomButton::freeze_or_thaw(summary).into_html(dispatch) }
             { RoomButton::split_or_heal(summary).into_html(dispatch) }

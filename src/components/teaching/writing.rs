@@ -27,10 +27,8 @@ mod editor;
 pub(crate) mod node;
 mod task;
 
-/// Properties of [`WritingPanel`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct WritingPanelProps {
-    /// The action callback.
+pub(crate) struct WritingPanelProps {
     pub dispatch: Callback<Action>,
     /// The state of the exercise and the editor.
     pub view: WritingView,
@@ -38,6 +36,7 @@ pub struct WritingPanelProps {
     pub node: Option<Rc<NodeView>>,
     /// The answer to why that node knows something, or does not, if that was asked.
     pub answer: Option<Rc<Answer>>,
+    pub editor: EditorState,
 }
 
 /// The reference of the script language, beside the editor.
@@ -53,9 +52,9 @@ fn reference_pane(on_close: Callback<MouseEvent>) -> Html {
     }
 }
 
-/// The panel's data beyond its properties, which are public API and cannot get new fields.
+/// The state of the editor, and the results of its code.
 #[derive(Clone, Default, PartialEq)]
-pub(crate) struct WritingContext {
+pub(crate) struct EditorState {
     pub(crate) report: Report,
     /// The values beside the lines that ran for the selected event.
     pub(crate) notes: Vec<(usize, String)>,
@@ -66,9 +65,9 @@ pub(crate) struct WritingContext {
     pub(crate) room_runs_editor_code: Option<bool>,
 }
 
-impl WritingContext {
-    /// Returns as much of the context as the properties have, for a panel without a provider.
-    fn from_view(view: &WritingView) -> Self {
+impl EditorState {
+    /// Returns as much of it as the released view has.
+    pub(crate) fn from_view(view: &WritingView) -> Self {
         Self {
             report: task::report_from_view(view),
             drafts: DraftsView {
@@ -87,28 +86,27 @@ impl WritingContext {
 
 /// The task beside the code editor, with the reference and a node's panel if they are open.
 #[component]
-pub fn WritingPanel(props: &WritingPanelProps) -> Html {
+pub(crate) fn WritingPanel(props: &WritingPanelProps) -> Html {
     let dispatch = &props.dispatch;
     let view = &props.view;
-    let context =
-        use_context::<WritingContext>().unwrap_or_else(|| WritingContext::from_view(view));
-    let report = &context.report;
-    let drafts = &context.drafts;
+    let state = &props.editor;
+    let report = &state.report;
+    let drafts = &state.drafts;
     let editor_ref = use_node_ref();
     let shows_reference = use_state_eq(|| false);
 
-    let is_traced = view.traced.is_some() && !context.is_room_outdated();
+    let is_traced = view.traced.is_some() && !state.is_room_outdated();
     let notes = bug_hunt::editor_notes(
-        context.hunt.as_ref(),
-        if is_traced { &context.notes } else { &[] },
+        state.hunt.as_ref(),
+        if is_traced { &state.notes } else { &[] },
     );
 
     html! {
         <>
             <aside class="writing-panel" aria-label="Your protocol">
-                { task_pane(dispatch, view, &context) }
+                { task_pane(dispatch, view, state) }
                 <div class="code-pane">
-                    { editor_toolbar(dispatch, &context, &shows_reference) }
+                    { editor_toolbar(dispatch, state, &shows_reference) }
                     { drafts::drafts_notices(dispatch, drafts) }
                     // Each draft gets a new editor, in which Undo cannot bring in the text of another.
                     <Editor
@@ -120,10 +118,10 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
                         code={drafts.code.clone()}
                         marks={view.marks.clone()}
                         {notes}
-                        named_line={context.hunt.as_ref().and_then(|hunt| hunt.detail()?.line)}
+                        named_line={state.hunt.as_ref().and_then(|hunt| hunt.detail()?.line)}
                         scroll_request={report.scroll}
                     />
-                    { status_line(dispatch, view, &context, &editor_ref) }
+                    { status_line(dispatch, view, state, &editor_ref) }
                 </div>
             </aside>
             if *shows_reference { { reference_pane(store_on_click(&shows_reference, false)) } }
@@ -135,9 +133,9 @@ pub fn WritingPanel(props: &WritingPanelProps) -> Html {
 }
 
 /// The pane beside the editor: the search for a bug, the text of free writing, or the step of an exercise.
-fn task_pane(dispatch: &Callback<Action>, view: &WritingView, context: &WritingContext) -> Html {
-    let report = &context.report;
-    let drafts = &context.drafts;
+fn task_pane(dispatch: &Callback<Action>, view: &WritingView, state: &EditorState) -> Html {
+    let report = &state.report;
+    let drafts = &state.drafts;
     // Free writing has no steps.
     let (_, step_count) = view.at;
     let search_purpose = match &report.search {
@@ -149,7 +147,7 @@ fn task_pane(dispatch: &Callback<Action>, view: &WritingView, context: &WritingC
     html! {
         <div class="task-pane">
             if !drafts.names.is_empty() { { drafts::assignment_select(dispatch, &drafts.assignment) } }
-            if let Some(hunt) = &context.hunt {
+            if let Some(hunt) = &state.hunt {
                 { bug_hunt::script_search_pane(dispatch, hunt, &search_purpose) }
             } else if step_count == 0 {
                 { task::free_writing_pane(dispatch, report, drafts.protocol) }
@@ -163,10 +161,10 @@ fn task_pane(dispatch: &Callback<Action>, view: &WritingView, context: &WritingC
 /// The toolbar above the editor.
 fn editor_toolbar(
     dispatch: &Callback<Action>,
-    context: &WritingContext,
+    state: &EditorState,
     shows_reference: &UseStateHandle<bool>,
 ) -> Html {
-    let drafts = &context.drafts;
+    let drafts = &state.drafts;
     let click_handler_for = |action| send_on_click(dispatch, Action::Write(action));
 
     html! {
@@ -182,16 +180,16 @@ fn editor_toolbar(
             </button>
             <button
                 type="button"
-                class={context.is_room_outdated().then_some("outdated")}
+                class={state.is_room_outdated().then_some("outdated")}
                 title="All nodes in the room run your protocol"
                 onclick={click_handler_for(WriteAction::Run)}
             >
                 { "Run it here" }
             </button>
-            if !context.report.has_judge {
+            if !state.report.has_judge {
                 <button
                     type="button"
-                    class={context.hunt.as_ref().is_some_and(HuntView::is_untried).then_some("primary")}
+                    class={state.hunt.as_ref().is_some_and(HuntView::is_untried).then_some("primary")}
                     title="Search small rooms with faults for a case in which your protocol fails"
                     onclick={click_handler_for(WriteAction::Bugs(BugAction::Search))}
                 >
@@ -206,11 +204,11 @@ fn editor_toolbar(
 fn status_line(
     dispatch: &Callback<Action>,
     view: &WritingView,
-    context: &WritingContext,
+    state: &EditorState,
     editor_ref: &NodeRef,
 ) -> Html {
-    let room_status = room_status(view, context);
-    let is_room_outdated = context.is_room_outdated();
+    let room_status = room_status(view, state);
+    let is_room_outdated = state.is_room_outdated();
 
     html! {
         <p class={classes!("code-status", is_room_outdated.then_some("outdated"))}>
@@ -220,20 +218,20 @@ fn status_line(
             }
             // `for` has to stay inside this paragraph: among the editor's siblings it would make Yew create the editor anew,
             // without what was typed.
-            { for context.report.problem.map(|problem| problem_button(problem, editor_ref)) }
+            { for state.report.problem.map(|problem| problem_button(problem, editor_ref)) }
         </p>
     }
 }
 
 /// Returns a sentence that says which code the room runs, or what the marked lines are.
-fn room_status<'a>(view: &'a WritingView, context: &WritingContext) -> &'a str {
-    match (&view.traced, context.room_runs_editor_code) {
+fn room_status<'a>(view: &'a WritingView, state: &EditorState) -> &'a str {
+    match (&view.traced, state.room_runs_editor_code) {
         (_, Some(false)) => "The room runs other code.",
         (Some(trace_text), _) => trace_text,
         (None, Some(true)) => {
             "The room runs this code. Select a node or a message to see its lines."
         }
-        (None, None) if context.report.runs_in_room_of_step => {
+        (None, None) if state.report.runs_in_room_of_step => {
             "Run it here opens the room of this step."
         }
         (None, None) => "A built-in protocol runs until you press Run it here.",

@@ -10,7 +10,7 @@ use crate::analysis::measures::Values;
 use crate::base::english::grouped;
 use crate::base::time::clock_label;
 use crate::components::charts::measure_table::measure_table;
-use crate::components::inspector::history::{RunsMenu, VARIATIONS, variation_buttons};
+use crate::components::inspector::history::{VARIATIONS, runs_menu, variation_buttons};
 use crate::components::room::picture::{PictureFrame, PictureProps};
 use crate::components::widgets::controls::{button, labelled_select, number_row, paragraph};
 use crate::components::widgets::handlers::{field_value, send_on_submit};
@@ -26,14 +26,13 @@ use crate::history::comparison::{Comparison, message_counts};
 use crate::history::runs::RunId;
 use crate::message::NodeId;
 use crate::page::action::{Action, RunAction, Side, TimeAction};
+use crate::page::panels::PanelData;
 use crate::page::race::Race;
 use crate::page::room::following::UNFOLLOWED_MAX;
-use crate::page::room_context::RoomContext;
+use crate::page::room_view::RoomView;
 
-/// Properties of [`CompareView`].
 #[derive(PartialEq, Properties)]
-pub struct CompareViewProps {
-    /// The action callback.
+pub(crate) struct CompareViewProps {
     pub dispatch: Callback<Action>,
     /// The comparison, as sentences and as curves.
     pub comparison: Rc<Comparison>,
@@ -55,13 +54,18 @@ pub struct CompareViewProps {
     pub is_still: bool,
     /// The dark theme is on.
     pub is_dark: bool,
+    #[prop_or_default]
+    pub room: Rc<RoomView>,
+    /// The data of the menu of all runs.
+    #[prop_or_default]
+    pub runs: Option<PanelData>,
 }
 
 /// The Compare view.
 #[component]
-pub fn CompareView(props: &CompareViewProps) -> Html {
+pub(crate) fn CompareView(props: &CompareViewProps) -> Html {
     let error = &props.refused;
-    let playground = use_context::<RoomContext>().unwrap_or_default();
+    let playground = &props.room;
     let race = playground.race.as_ref().filter(|_| props.other.is_some());
     let is_crowded = props.current.0.nodes.len() > UNFOLLOWED_MAX;
 
@@ -70,14 +74,14 @@ pub fn CompareView(props: &CompareViewProps) -> Html {
             class={classes!("compare-room", race.map(|_| "race"), is_crowded.then_some("crowded"), props.other.as_ref().map(|_| "paired"))}
         >
             if !error.is_empty() { <p id="compare-refused" class="refused">{ error }</p> }
-            { both_sides(props, &playground, race) }
-            if props.other.is_some() { { differences(props, &playground, race) } }
+            { both_sides(props, playground, race) }
+            if props.other.is_some() { { differences(props, playground, race) } }
         </div>
     }
 }
 
 /// The two runs side by side, each with its controls above its picture.
-fn both_sides(props: &CompareViewProps, playground: &RoomContext, race: Option<&Rc<Race>>) -> Html {
+fn both_sides(props: &CompareViewProps, playground: &RoomView, race: Option<&Rc<Race>>) -> Html {
     let dispatch = &props.dispatch;
     let comparison = &props.comparison;
     let (current_index, other_index) = comparison.places;
@@ -87,11 +91,11 @@ fn both_sides(props: &CompareViewProps, playground: &RoomContext, race: Option<&
 
     html! {
         <div class="compare-sides">
-            { side_header(dispatch, comparison, Side::Current, Some(current_index)) }
+            { side_header(props, Side::Current, Some(current_index)) }
             <div class="compare-picture" role="group" aria-label={format!("Run {}", run_name(0))}>
                 { picture(picture_props(props, current, current_animation, Side::Current), playground, race) }
             </div>
-            { side_header(dispatch, comparison, Side::Other, other_index) }
+            { side_header(props, Side::Other, other_index) }
             if let Some((other, other_animation)) = &props.other {
                 // This picture takes no input: commands act on the current run.
                 <div
@@ -133,7 +137,7 @@ fn picture_props(
 }
 
 /// The picture of one run. In a race it is the room of that side's runner.
-fn picture(picture_props: PictureProps, playground: &RoomContext, race: Option<&Rc<Race>>) -> Html {
+fn picture(picture_props: PictureProps, playground: &RoomView, race: Option<&Rc<Race>>) -> Html {
     if let Some(race) = race {
         let is_other = picture_props.side == Some(Side::Other);
         let runner = &race.sides[usize::from(is_other)];
@@ -146,19 +150,15 @@ fn picture(picture_props: PictureProps, playground: &RoomContext, race: Option<&
     } else {
         0
     };
-    let room_context = RoomContext {
+    let room_view = RoomView {
         verdicts: Rc::new(vec![None; answer_count]),
-        ..RoomContext::default()
+        ..RoomView::default()
     };
-    html! { <PictureFrame {picture_props} {room_context} /> }
+    html! { <PictureFrame {picture_props} room_view={Rc::new(room_view)} /> }
 }
 
 /// The differences between the two runs, below their pictures: as a chart or tables, and in words.
-fn differences(
-    props: &CompareViewProps,
-    playground: &RoomContext,
-    race: Option<&Rc<Race>>,
-) -> Html {
+fn differences(props: &CompareViewProps, playground: &RoomView, race: Option<&Rc<Race>>) -> Html {
     let dispatch = &props.dispatch;
     let comparison = &props.comparison;
     let sentences = comparison.sentences.iter().map(|sentence| {
@@ -208,7 +208,7 @@ fn differences(
 }
 
 /// The messages of both runs, by what became of them.
-fn messages_table(names: &[String], snapshots: [&Snapshot; 2], playground: &RoomContext) -> Html {
+fn messages_table(names: &[String], snapshots: [&Snapshot; 2], playground: &RoomView) -> Html {
     let is_about_answers = snapshots
         .iter()
         .all(|snapshot| playground.is_run_about_answers(snapshot));
@@ -243,12 +243,9 @@ fn suggestions(dispatch: &Callback<Action>) -> Html {
 }
 
 /// The controls above a picture: the choice of its run, and the field for another setting.
-fn side_header(
-    dispatch: &Callback<Action>,
-    comparison: &Comparison,
-    side: Side,
-    run_index: Option<usize>,
-) -> Html {
+fn side_header(props: &CompareViewProps, side: Side, run_index: Option<usize>) -> Html {
+    let dispatch = &props.dispatch;
+    let comparison = &props.comparison;
     let (current_index, _) = comparison.places;
     // The current run cannot be compared with itself.
     let options = comparison.runs.iter().enumerate();
@@ -279,7 +276,7 @@ fn side_header(
             } else {
                 <VariationForm {dispatch} {side} {run_id} has_no_other_run={selected_index.is_none()} />
             }
-            if side == Side::Current { <RunsMenu {dispatch} /> }
+            if let Some(runs) = props.runs.as_ref().filter(|_| side == Side::Current) { { runs_menu(dispatch, runs) } }
         </div>
     }
 }

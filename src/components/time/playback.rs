@@ -17,11 +17,10 @@ use crate::display::snapshot::{Snapshot, seconds};
 use crate::history::playback::{REAL_TIME, SPEEDS};
 use crate::history::timeline::Strip;
 use crate::page::action::{Action, TimeAction, Travel};
+use crate::page::room_view::RoomView;
 
-/// Properties of [`Transport`]. Their names are public API.
 #[derive(PartialEq, Properties)]
-pub struct TransportProps {
-    /// The action callback.
+pub(crate) struct TransportProps {
     pub dispatch: Callback<Action>,
     /// The run.
     pub snapshot: Rc<Snapshot>,
@@ -43,6 +42,8 @@ pub struct TransportProps {
     pub keeping: Option<AttrValue>,
     /// The play button is the page's primary button.
     pub is_primary: bool,
+    #[prop_or_default]
+    pub room: Rc<RoomView>,
 }
 
 /// The size of a step.
@@ -100,7 +101,7 @@ impl StepUnit {
 
 /// The playback controls, named after the transport bar of a media player.
 #[component]
-pub fn Transport(props: &TransportProps) -> Html {
+pub(crate) fn Transport(props: &TransportProps) -> Html {
     let dispatch = &props.dispatch;
     let snapshot = &props.snapshot;
     let strip = &props.strip;
@@ -172,8 +173,8 @@ pub fn Transport(props: &TransportProps) -> Html {
             { clock(props, *step_unit) }
             <div class="standing">
                 <p class="figures">
-                    <QuestionMeterOrChildren><SpreadMeter {snapshot} /></QuestionMeterOrChildren>
-                    <MessageMeter {snapshot} />
+                    <QuestionMeterOrChildren><SpreadMeter {snapshot} room={&props.room} /></QuestionMeterOrChildren>
+                    <MessageMeter {snapshot} room={&props.room} />
                 </p>
             </div>
         </section>

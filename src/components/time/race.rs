@@ -12,13 +12,13 @@ use crate::display::geometry::px;
 use crate::display::layout::{Layout, PLANNED_MAX};
 use crate::page::race::{Race, Runner};
 use crate::page::room::following::UNFOLLOWED_MAX;
-use crate::page::room_context::RoomContext;
+use crate::page::room_view::RoomView;
 
 /// One room, below its title and its figures. Both rooms have the same seats, whatever their links.
 pub(super) fn room(
     runner: &Runner,
     mut picture_props: PictureProps,
-    playground: &RoomContext,
+    playground: &RoomView,
 ) -> Html {
     let snapshot = &picture_props.snapshot;
     let messages = runner.messages();
@@ -28,11 +28,11 @@ pub(super) fn room(
         picture_props.layout.get_or_insert(Layout::Grid);
     }
 
-    let room_context = RoomContext {
+    let room_view = RoomView {
         followed_news: Some(Rc::clone(&runner.followed)),
         seats: playground.seats.clone(),
         has_books: true,
-        ..RoomContext::default()
+        ..RoomView::default()
     };
     html! {
         <>
@@ -41,7 +41,7 @@ pub(super) fn room(
                 <strong class="runner-count">{ runner.score() }</strong>
                 <span class="runner-messages">{ messages }</span>
             </p>
-            <PictureFrame {picture_props} {room_context} />
+            <PictureFrame {picture_props} room_view={Rc::new(room_view)} />
         </>
     }
 }

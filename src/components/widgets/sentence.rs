@@ -1,25 +1,13 @@
 //! Text whose people and books a browser does not translate, so that it agrees with the cards and the picture.
 
-use std::rc::Rc;
-
 use yew::prelude::*;
 
+use super::context::PageContext;
 use crate::base::names::SHELF;
 use crate::display::people::{ProperName, proper_names};
-use crate::display::snapshot::Snapshot;
 
 /// The most nodes whose names and books are looked for.
 const NODES_MAX: usize = 200;
-
-/// The context with the room that sentences are about.
-#[derive(Clone)]
-pub(crate) struct SentenceContext(pub Rc<Snapshot>);
-
-impl PartialEq for SentenceContext {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
 
 /// The text, with the room's names and books marked.
 pub(crate) fn sentence(text: &str) -> Html {
@@ -33,9 +21,12 @@ struct SentenceProps {
 
 #[component]
 fn Sentence(props: &SentenceProps) -> Html {
-    let room = use_context::<SentenceContext>();
+    let room = use_context::<PageContext>();
     let marked = use_memo(props.text.clone(), |text| {
-        let nodes = room.iter().flat_map(|room| &room.0.nodes).take(NODES_MAX);
+        let nodes = room
+            .iter()
+            .flat_map(|room| &room.snapshot.nodes)
+            .take(NODES_MAX);
         let names: Vec<&str> = nodes.clone().map(|node| &*node.name).collect();
         let titles = nodes
             .map(|node| &*node.favourite)

@@ -20,7 +20,7 @@ use crate::page::action::{Action, Dialog};
 use crate::page::env::Effect;
 use crate::page::joining::{called, introducer, join_of_newest, retry_before};
 use crate::page::keys::TimeWord;
-use crate::page::room_context::NamedCard;
+use crate::page::room_view::NamedCard;
 use crate::page::story::rehearsal::{Growth, growth};
 
 /// The most lines in the command bar's history.

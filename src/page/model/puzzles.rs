@@ -9,7 +9,7 @@ use crate::page::action::{Dialog, View};
 use crate::page::lesson::{OpenLesson, progress};
 use crate::page::room::implied_links::implied_links;
 use crate::page::room::seat_plan::SeatPlan;
-use crate::page::room_context::RoomContext;
+use crate::page::room_view::RoomView;
 use crate::protocol::guide::running;
 use crate::scenario::link::Extent;
 use crate::teaching::lesson::puzzle::review::deciding_layer;
@@ -47,7 +47,7 @@ impl Model {
 
     pub(super) fn close_puzzle(&mut self) {
         if self.screens.lesson.close_puzzle(&*self.env) {
-            self.story.room = RoomContext::default();
+            self.story.room = RoomView::default();
         }
     }
 

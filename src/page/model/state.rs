@@ -24,7 +24,7 @@ use crate::page::notices::Words;
 use crate::page::panels::PanelData;
 use crate::page::room::following::Choice;
 use crate::page::room::node_form::{NodeDraft, NodeFormView};
-use crate::page::room_context::TypedTitles;
+use crate::page::room_view::TypedTitles;
 use crate::page::story::path::Path;
 
 /// The number of log rows shown at first, and of those that "more" adds.

@@ -20,11 +20,11 @@ use crate::page::room::implied_links::implied_links;
 use crate::page::room::rounds::{RoundBars, countdown, watchable_round};
 use crate::page::room::seat_plan::Planner;
 use crate::page::room::suspicions::suspicions;
-use crate::page::room_context::RoomContext;
+use crate::page::room_view::RoomView;
 use crate::page::story::path::Path;
 use crate::page::story::{Figures, Offer, Situation, Story, Storyteller, favourite};
 use crate::scenario::file::SCENARIOS;
-use crate::scenario::showcase::{Showcase, Timing};
+use crate::scenario::showcase::Showcase;
 
 /// The most people of a story whose cards open, and the most whose names the picture always shows.
 const NAMED_MAX: usize = 2;
@@ -36,7 +36,7 @@ pub(crate) struct StoryState {
     pub teller: Storyteller,
     planner: Planner,
     /// What the parts of the room are told of it.
-    pub room: RoomContext,
+    pub room: RoomView,
     pub round_bars: RoundBars,
     /// The nodes that the user has picked, latest first.
     picked: Vec<NodeId>,
@@ -55,9 +55,9 @@ impl StoryState {
     pub(super) fn forget_run(&mut self, is_another_run: bool) {
         *self = Self {
             cards_fit: self.cards_fit,
-            room: RoomContext {
+            room: RoomView {
                 opening_count: self.room.opening_count + u64::from(is_another_run),
-                ..RoomContext::default()
+                ..RoomView::default()
             },
             ..Self::default()
         };
@@ -324,9 +324,18 @@ impl Model {
             &mut room.manual_faults,
             ManualFaults::of(self.session.run()),
         );
-        room.timing = Some(Timing::of(self.session.run()));
+
         self.refresh_exchange();
         self.refresh_seats();
+    }
+
+    /// Returns what the room's components show: the story's part, and the user's choices.
+    pub(crate) fn room_view(&self) -> RoomView {
+        let mut room = self.story.room.clone();
+        room.has_unfolded_tables = self.stage.has_unfolded_tables;
+        room.is_bare = self.is_on_stage() && !self.stage.shows_more;
+        room.has_inspector = self.has_inspector();
+        room
     }
 
     fn refresh_seats(&mut self) {

@@ -79,6 +79,7 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
                     {has_tab_stops}
                     is_own_book_tab_stop={props.is_tab_stop}
                     holder_status={node.status}
+                    typed_title={props.typed_title.clone()}
                     can_edit={!props.is_in_puzzle}
                     has_failure_detector={content.keeps_watch}
                 />
@@ -165,6 +166,7 @@ struct ShortenedTableProps {
     has_tab_stops: bool,
     is_own_book_tab_stop: bool,
     holder_status: Status,
+    typed_title: Option<String>,
     /// A click on the node's own favourite edits it.
     can_edit: bool,
     /// A failure detector runs.
@@ -215,6 +217,7 @@ fn ShortenedTable(props: &ShortenedTableProps) -> Html {
                     columns={props.columns}
                     has_tab_stop={props.is_own_book_tab_stop}
                     holder_status={props.holder_status}
+                    typed_title={props.typed_title.clone()}
                     {can_edit}
                     has_failure_detector={props.has_failure_detector}
                 />

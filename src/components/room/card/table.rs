@@ -19,7 +19,6 @@ use crate::display::snapshot::cards::{RowState, TableRow};
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
 use crate::page::room::opinion::Opinion;
-use crate::page::room_context::TypedTitles;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct BooksTableProps {
@@ -28,6 +27,9 @@ pub(crate) struct BooksTableProps {
     pub holder: NodeId,
     pub holder_name: Rc<str>,
     pub rows: Vec<TableRow>,
+    /// A favourite that the user has typed and not set yet.
+    #[prop_or_default]
+    pub typed_title: Option<String>,
     #[prop_or(TableColumns::ALL)]
     pub columns: TableColumns,
     /// A failure detector runs: the rows say how each node seems, in place of the version.
@@ -130,6 +132,7 @@ fn book_row(props: &BooksTableProps, row: &TableRow) -> Html {
                     holder_name={Rc::clone(&props.holder_name)}
                     {title}
                     status={props.holder_status}
+                    typed_title={props.typed_title.clone()}
                     {has_pencil}
                     is_tab_stop={props.has_tab_stop}
                 />
@@ -298,6 +301,7 @@ struct OwnFavouriteProps {
     dispatch: Callback<Action>,
     holder: NodeId,
     holder_name: Rc<str>,
+    typed_title: Option<String>,
     title: AttrValue,
     status: Status,
     has_pencil: bool,
@@ -309,8 +313,7 @@ struct OwnFavouriteProps {
 fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
     let cell = use_node_ref();
     let holder = props.holder;
-    let typed =
-        use_context::<Rc<TypedTitles>>().and_then(|titles| titles.favourites.get(&holder).cloned());
+    let typed = props.typed_title.clone();
     let is_editing = use_state_eq(|| false);
     let on_type = props
         .dispatch

@@ -12,7 +12,7 @@ use crate::base::time::SimTime;
 use crate::display::geometry::pane::Grid;
 use crate::display::snapshot::Snapshot;
 use crate::page::action::{Action, RoomAction};
-use crate::page::room_context::NamedCard;
+use crate::page::room_view::NamedCard;
 
 /// The part of a card that may show at an edge without counting as in sight, in CSS pixels.
 const SLIVER_PX: f64 = 12.0;

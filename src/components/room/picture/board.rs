@@ -29,7 +29,7 @@ use crate::page::action::Side;
 use crate::page::drawing::Tool;
 use crate::page::room::dragged_seats::{DRAGGABLE_MAX, DraggedSeats};
 use crate::page::room::prospect::Stop;
-use crate::page::room_context::RoomContext;
+use crate::page::room_view::RoomView;
 use crate::page::things::Thing;
 
 use choosing::{Choosing, listen_for_cancel};
@@ -56,7 +56,7 @@ pub(super) struct InteractivePictureProps {
     pub size: Size,
     pub has_tools: bool,
     /// What the playground draws attention to.
-    pub room_context: RoomContext,
+    pub room_view: Rc<RoomView>,
 }
 
 /// Events of the picture.
@@ -202,7 +202,7 @@ impl Component for InteractivePicture {
         let before = &old.picture_props;
         let is_reseated = now.layout != before.layout
             || now.snapshot.sides != before.snapshot.sides
-            || props.room_context.opening_count != old.room_context.opening_count
+            || props.room_view.opening_count != old.room_view.opening_count
             || !can_drag(ctx);
         if is_reseated && !self.dragged_seats.is_empty() {
             self.dragged_seats = DraggedSeats::default();
@@ -290,7 +290,7 @@ impl Component for InteractivePicture {
         let (width, height) = size;
         let link = ctx.link();
         let has_nodes_on_canvas = self.has_nodes_on_canvas(ctx);
-        let room = &ctx.props().room_context;
+        let room = &ctx.props().room_view;
         let followed = room.followed_news.as_ref();
         let exchange = room.exchange.as_ref();
         let class = self.css_classes(ctx);
@@ -379,14 +379,14 @@ impl Component for InteractivePicture {
             colour_indexes: Rc::clone(&self.node_layout.colour_indexes),
             text_scale: picture_props.text,
             allows_titles: allows_titles(picture_props),
-            has_turns: ctx.props().room_context.allowed_actions.is_some(),
+            has_turns: ctx.props().room_view.allowed_actions.is_some(),
             waiting_places: self.waiting_places.clone(),
             names: self.word_areas(),
             draws_static_arrows: picture_props.is_still,
             is_dark: picture_props.is_dark,
             has_nodes_on_canvas: self.has_nodes_on_canvas(ctx),
-            followed_news: ctx.props().room_context.followed_news.clone(),
-            verdicts: Rc::clone(&ctx.props().room_context.verdicts),
+            followed_news: ctx.props().room_view.followed_news.clone(),
+            verdicts: Rc::clone(&ctx.props().room_view.verdicts),
             has_news_rings: self.node_layout.has_rings(),
         };
         let canvases = Canvases {
@@ -407,7 +407,7 @@ impl InteractivePicture {
 
     /// Returns the CSS classes of the picture, which tell the style sheet what it shows and what the pointer does.
     fn css_classes(&self, ctx: &Context<Self>) -> Classes {
-        let room = &ctx.props().room_context;
+        let room = &ctx.props().room_view;
         let followed = room.followed_news.as_ref();
         let exchange = room.exchange.as_ref();
 
@@ -459,7 +459,7 @@ impl InteractivePicture {
                 notes={&self.notes}
                 // With rings, the names have a layer of their own.
                 name_placements={if has_news_rings { Rc::default() } else { Rc::clone(&self.name_placements) }}
-                room_context={ctx.props().room_context.clone()}
+                room_view={&ctx.props().room_view}
                 selected={picture_props.selected}
                 highlights={Rc::clone(&picture_props.lit)}
                 {size}
@@ -492,7 +492,7 @@ impl InteractivePicture {
         let legend = Legend {
             marked_stop,
             snapshot: &picture_props.snapshot,
-            room_context: &ctx.props().room_context,
+            room_view: &ctx.props().room_view,
             recent_message_kinds: &self.recent_message_kinds,
             has_nodes_on_canvas: self.has_nodes_on_canvas(ctx),
             has_pills: self.screen_seating.pills.is_some(),
@@ -522,7 +522,7 @@ impl InteractivePicture {
             self.node_layout.layout(),
             self.tool,
             self.viewport,
-            rules_button(dispatch, &ctx.props().room_context),
+            rules_button(dispatch, &ctx.props().room_view),
         )
     }
 
@@ -532,11 +532,11 @@ impl InteractivePicture {
         let InteractivePictureProps {
             picture_props,
             size,
-            room_context,
+            room_view,
             ..
         } = ctx.props();
         let old_seating = Rc::clone(&self.node_layout.unzoomed_seating);
-        let rings = room_context
+        let rings = room_view
             .followed_news
             .as_ref()
             .and_then(|followed| followed.rings.clone());
@@ -547,18 +547,18 @@ impl InteractivePicture {
         let old_plan = self.node_layout.plan().cloned();
         let old_ids = self.node_layout.node_ids().to_vec();
         let is_pressed = !self.pressed_pointers.is_empty();
-        let is_exchanging = room_context
+        let is_exchanging = room_view
             .exchange
             .as_ref()
             .is_some_and(|exchange| !exchange.is_over);
         let plan = old_plan
             .as_ref()
-            .zip(room_context.seats.as_ref())
+            .zip(room_view.seats.as_ref())
             .filter(|(old, new)| !Rc::ptr_eq(old, new) && (is_exchanging || is_pressed))
             .and_then(|(old, new)| new.postponed(old))
-            .or_else(|| room_context.seats.clone());
+            .or_else(|| room_view.seats.clone());
         self.node_layout
-            .refresh(picture_props, rings, plan, *size, room_context.shows_rules);
+            .refresh(picture_props, rings, plan, *size, room_view.shows_rules);
         let new_seating = &self.node_layout.unzoomed_seating;
         if !Rc::ptr_eq(&old_seating, new_seating) {
             let is_reseated = old_seating.has_walls() != new_seating.has_walls()
@@ -653,7 +653,7 @@ impl InteractivePicture {
 
         let links = ctx
             .props()
-            .room_context
+            .room_view
             .seats
             .as_ref()
             .filter(|_| people.len() == bodies.seats.len());
@@ -681,7 +681,7 @@ impl InteractivePicture {
         let props = ctx.props();
         if self.screen_seating.pills.is_some() {
             let lines = props
-                .room_context
+                .room_view
                 .note_lines(&props.picture_props.snapshot, &props.picture_props.lit);
             if lines != self.note_lines {
                 self.notes = Rc::new(self.note_sides.place(
@@ -705,7 +705,7 @@ impl InteractivePicture {
         let InteractivePictureProps {
             picture_props,
             size,
-            room_context,
+            room_view,
             ..
         } = ctx.props();
         let nodes = &picture_props.snapshot.nodes;
@@ -713,7 +713,7 @@ impl InteractivePicture {
             .selected
             .iter()
             .chain(&picture_props.lit.named)
-            .chain(room_context.always_named_nodes.iter());
+            .chain(room_view.always_named_nodes.iter());
         let mut preferred_indexes = Vec::new();
         for index in ids.filter_map(|id| nodes.iter().position(|node| node.id == *id)) {
             if !preferred_indexes.contains(&index) {

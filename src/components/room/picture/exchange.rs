@@ -17,17 +17,13 @@ use crate::display::exchange::view::{ArrowView, Dial, Emphasis, ExchangeView};
 use crate::display::geometry::{Area, Seating, Size, Spot, distance, px, segment};
 use crate::display::layout::figure::Way;
 use crate::page::action::{Action, RoomAction};
-use crate::page::room_context::RoomContext;
+use crate::page::room_view::RoomView;
 
 /// Half the size of an arrow's head and of a cross, in CSS pixels.
 const ARM_PX: f64 = 5.0;
 
 /// The button that names the exchange, and its menu.
-pub(super) fn menu(
-    dispatch: &Callback<Action>,
-    exchange: &ExchangeView,
-    room: &RoomContext,
-) -> Html {
+pub(super) fn menu(dispatch: &Callback<Action>, exchange: &ExchangeView, room: &RoomView) -> Html {
     let face = html! {
         <span class="labelled">
             <span class="kind">{ "Following " }</span>
@@ -45,7 +41,7 @@ pub(super) fn menu(
 }
 
 /// The button that shows the rules, unless they are there or the protocol has none.
-pub(super) fn rules_button(dispatch: &Callback<Action>, room: &RoomContext) -> Html {
+pub(super) fn rules_button(dispatch: &Callback<Action>, room: &RoomView) -> Html {
     html! {
         if room.rules.is_some() && !room.shows_rules {
             { button(dispatch, "", "Show the rules", Action::Room(RoomAction::ShowRules(true))) }

@@ -18,7 +18,7 @@ use crate::display::snapshot::Snapshot;
 use crate::page::action::{Action, RoomAction, View};
 use crate::page::room::following::{Choice, Followed};
 use crate::page::room::prospect::Stop;
-use crate::page::room_context::RoomContext;
+use crate::page::room_view::RoomView;
 
 /// The most favourites in the menu; a click on any book follows it too.
 const MENU_FAVOURITES_MAX: usize = 6;
@@ -27,7 +27,7 @@ const MENU_FAVOURITES_MAX: usize = 6;
 pub(super) fn follow_menu(
     dispatch: &Callback<Action>,
     snapshot: &Snapshot,
-    room: &RoomContext,
+    room: &RoomView,
 ) -> Html {
     let choice = room.follow_choice;
     let followed = room.followed_news.as_ref();
@@ -103,7 +103,7 @@ pub(super) fn ttl_label(
 
 /// The label beside the dot of a book's owner while the book waits for a round. It takes the nearest place that covers no name.
 pub(super) fn countdown_label(
-    room: &RoomContext,
+    room: &RoomView,
     seating: &Bodies,
     size: Size,
     text: f64,

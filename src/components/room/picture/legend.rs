@@ -12,7 +12,7 @@ use crate::page::room::following::UNFOLLOWED_MAX;
 use crate::page::room::implied_links::is_implied;
 use crate::page::room::prospect::Stop;
 use crate::page::room::shade::Shade;
-use crate::page::room_context::RoomContext;
+use crate::page::room_view::RoomView;
 use crate::protocol::PacketMark;
 
 /// The legend's entry for a kind of message.
@@ -87,7 +87,7 @@ impl RecentMessageKinds {
 /// The legend of a picture, with an entry for each kind of message, link and node on the screen.
 pub(super) struct Legend<'a> {
     pub snapshot: &'a Snapshot,
-    pub room_context: &'a RoomContext,
+    pub room_view: &'a RoomView,
     pub recent_message_kinds: &'a RecentMessageKinds,
     /// The stop of the followed news, if links are marked with it.
     pub marked_stop: Option<&'a Stop>,
@@ -134,7 +134,7 @@ impl Legend<'_> {
 
     /// Returns the label of an entry. A puzzle has no menu that names the followed book, and its people can lose the book again.
     fn worded(&self, class: &str, label: &'static str) -> AttrValue {
-        match &self.room_context.followed_news {
+        match &self.room_view.followed_news {
             Some(followed) if class == "key-heard" && self.is_in_puzzle() => format!(
                 "has {}",
                 shortened(&followed.audience.title, WHOLE_TITLE_LETTERS)
@@ -154,7 +154,7 @@ impl Legend<'_> {
             _ if class == "key-unheard" && self.is_in_puzzle() => "lacks it".into(),
             Some(followed)
                 if matches!(class, "key-heard" | "key-unheard")
-                    && self.room_context.shows_knowledge() =>
+                    && self.room_view.shows_knowledge() =>
             {
                 match followed.common_belief(class == "key-heard") {
                     Some(common) if common.has_exceptions => {
@@ -169,18 +169,18 @@ impl Legend<'_> {
     }
 
     fn is_in_puzzle(&self) -> bool {
-        self.room_context.allowed_actions.is_some()
+        self.room_view.allowed_actions.is_some()
     }
 
     /// Returns the entries for the lines that stand out in a puzzle.
     fn puzzle_entries(&self) -> [Entry; 3] {
         let doubt = self
-            .room_context
+            .room_view
             .suspicions
             .first()
             .filter(|_| self.is_in_puzzle());
         [
-            ("key-opened", self.room_context.opened_links),
+            ("key-opened", self.room_view.opened_links),
             (
                 "key-verdict",
                 doubt.filter(|it| it.is_final).map(|_| "the verdict"),
@@ -193,7 +193,7 @@ impl Legend<'_> {
     }
 
     fn is_following(&self) -> bool {
-        self.room_context.followed_news.is_some()
+        self.room_view.followed_news.is_some()
     }
 
     /// Returns the entries for recent messages, and those for the followed news.
@@ -204,7 +204,7 @@ impl Legend<'_> {
         let mut entries: Vec<_> = entries
             .map(|(entry, last_seen)| (entry.class, last_seen.map(|_| entry.label)))
             .collect();
-        if let Some(exchange) = &self.room_context.exchange {
+        if let Some(exchange) = &self.room_view.exchange {
             let hearers = exchange
                 .hearers
                 .as_ref()
@@ -225,7 +225,7 @@ impl Legend<'_> {
                 ("key-dropped", has_changed(false).then_some("dropped link")),
                 ("key-to-spare", exchange.spares.first().map(|_| "spare")),
             ];
-        } else if let Some(followed) = &self.room_context.followed_news {
+        } else if let Some(followed) = &self.room_view.followed_news {
             let audience = &followed.audience;
             entries.drain(..SHAPE_ENTRY_COUNT);
             let has_others = self.snapshot.nodes.len() <= UNFOLLOWED_MAX
@@ -253,7 +253,7 @@ impl Legend<'_> {
                     (!audience.is_complete()).then_some("has not"),
                 ),
             ]);
-        } else if self.draws_static_arrows || self.room_context.is_about_answers() {
+        } else if self.draws_static_arrows || self.room_view.is_about_answers() {
             // One entry, "message", stands for all kinds: without motion all are arrows, and a protocol that computes answers and
             // spreads no books sends dots that are no rumors.
             let class = if self.draws_static_arrows {
@@ -290,7 +290,7 @@ impl Legend<'_> {
         };
         // The rules beside an exchange do without the protocol's own words.
         let plain = |role, words| {
-            if self.room_context.exchange.is_some() {
+            if self.room_view.exchange.is_some() {
                 words
             } else {
                 role
@@ -346,7 +346,7 @@ impl Legend<'_> {
     /// explained.
     fn node_entries(&self) -> [Entry; 7] {
         let snapshot = self.snapshot;
-        let room_context = self.room_context;
+        let room_view = self.room_view;
         let are_doubts_wordless = !self.has_nodes_on_canvas && !self.has_pills;
         let has_suspected = are_doubts_wordless
             && snapshot
@@ -362,13 +362,13 @@ impl Legend<'_> {
             self.has_nodes_on_canvas && snapshot.nodes.iter().any(|node| node.status == status)
         };
         // All nodes have the same kind of shade, so the first stands for all.
-        let counts_books = room_context.shows_knowledge() && room_context.shade(0) == Shade::Person;
+        let counts_books = room_view.shows_knowledge() && room_view.shade(0) == Shade::Person;
         let verdicts = || {
-            room_context
+            room_view
                 .verdicts
                 .iter()
                 .flatten()
-                .filter(|_| !self.is_following() && room_context.exchange.is_none())
+                .filter(|_| !self.is_following() && room_view.exchange.is_none())
         };
         [
             ("key-suspected", has_suspected.then_some("suspected")),

@@ -18,7 +18,7 @@ use crate::message::NodeId;
 use crate::page::room::following::Followed;
 use crate::page::room::seat_plan::SeatPlan;
 use crate::page::room::shade::Shade;
-use crate::page::room_context::RoomContext;
+use crate::page::room_view::RoomView;
 
 /// The most nodes that are SVG elements; larger rooms are drawn on canvases.
 pub(super) const SVG_NODES_MAX: usize = 100;
@@ -458,7 +458,7 @@ pub(super) enum Hit {
 
 impl Hit {
     /// Returns its tooltip.
-    pub(super) fn tooltip(self, snapshot: &Snapshot, room: &RoomContext) -> String {
+    pub(super) fn tooltip(self, snapshot: &Snapshot, room: &RoomView) -> String {
         match self {
             Self::Node(index) => snapshot.nodes.get(index).map_or(String::new(), |node| {
                 node_description(node, room.shade(index))

@@ -20,7 +20,7 @@ use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::room::implied_links::is_implied;
 use crate::page::room::suspicions::Suspicion;
-use crate::page::room_context::RoomContext;
+use crate::page::room_view::RoomView;
 
 /// The size of the origin of followed news, relative to other dots.
 const ORIGIN_SCALE: f64 = 1.3;
@@ -57,7 +57,7 @@ pub(super) struct SvgRoomProps {
     /// The picture's size.
     pub size: (f64, f64),
     /// What the playground draws attention to.
-    pub room_context: RoomContext,
+    pub room_view: Rc<RoomView>,
     /// It leaves the element ids to the other picture in Compare.
     pub omits_element_ids: bool,
 }
@@ -94,12 +94,12 @@ pub(super) fn SvgRoom(props: &SvgRoomProps) -> Html {
 }
 
 /// Returns the audience of the followed news; `None` while an exchange is shown instead.
-fn shown_audience(room_context: &RoomContext) -> Option<&Audience> {
-    if room_context.exchange.is_some() {
+fn shown_audience(room_view: &RoomView) -> Option<&Audience> {
+    if room_view.exchange.is_some() {
         return None;
     }
 
-    let followed = room_context.followed_news.as_ref()?;
+    let followed = room_view.followed_news.as_ref()?;
     Some(&followed.audience)
 }
 
@@ -109,12 +109,12 @@ fn person(props: &SvgRoomProps, index: usize, selected_index: Option<usize>) -> 
     let node = &props.nodes[index];
     let highlights = &props.highlights;
     let seating = &props.seating;
-    let room_context = &props.room_context;
-    let exchange = room_context.exchange.as_deref();
+    let room_view = &props.room_view;
+    let exchange = room_view.exchange.as_deref();
 
     let is_selected = selected_index == Some(index);
     let is_pill = seating.pills.is_some();
-    let is_origin = shown_audience(room_context).is_some_and(|audience| audience.origin == index);
+    let is_origin = shown_audience(room_view).is_some_and(|audience| audience.origin == index);
     let scale = if is_origin && !is_pill {
         ORIGIN_SCALE
     } else {
@@ -126,7 +126,7 @@ fn person(props: &SvgRoomProps, index: usize, selected_index: Option<usize>) -> 
         .get(index)
         .copied()
         .unwrap_or(NamePlacement::Hidden);
-    let belief = room_context
+    let belief = room_view
         .followed_news
         .as_ref()
         .and_then(|followed| followed.beliefs.get(index)?.as_ref());
@@ -143,7 +143,7 @@ fn person(props: &SvgRoomProps, index: usize, selected_index: Option<usize>) -> 
             size={(width * scale, height * scale)}
             {is_pill}
             belief={belief.map(|line| line.text.clone())}
-            shade={room_context.shade(index)}
+            shade={room_view.shade(index)}
             {name_placement}
             {is_selected}
             is_tab_stop={is_selected || (selected_index.is_none() && index == 0)}
@@ -163,9 +163,9 @@ fn links_layer(props: &SvgRoomProps, selected_index: Option<usize>) -> Html {
     let links = &props.links;
     let link_marks = &props.link_marks;
     let seating = &props.seating;
-    let room_context = &props.room_context;
-    let exchange = room_context.exchange.as_deref();
-    let followed = room_context
+    let room_view = &props.room_view;
+    let exchange = room_view.exchange.as_deref();
+    let followed = room_view
         .followed_news
         .as_ref()
         .filter(|_| exchange.is_none());
@@ -175,8 +175,8 @@ fn links_layer(props: &SvgRoomProps, selected_index: Option<usize>) -> Html {
     html! {
         <svg class="room-links layer" viewBox={view_box(props.size)} aria-hidden="true">
             { group_borders(seating) }
-            if links.is_empty() && !room_context.implied_links.is_empty() {
-                { line_path("implied-links", room_context.implied_links.iter().copied(), seating) }
+            if links.is_empty() && !room_view.implied_links.is_empty() {
+                { line_path("implied-links", room_view.implied_links.iter().copied(), seating) }
             }
             if let Some(exchange) = exchange {
                 { exchange::links(exchange, seating) }
@@ -188,10 +188,10 @@ fn links_layer(props: &SvgRoomProps, selected_index: Option<usize>) -> Html {
                 {selected_index}
                 {node_ids}
                 {statuses}
-                cuts={&room_context.cuts}
+                cuts={&room_view.cuts}
                 highlights={Rc::clone(highlights)}
             />
-            if !room_context.suspicions.is_empty() { { suspicion_lines(&room_context.suspicions, seating) } }
+            if !room_view.suspicions.is_empty() { { suspicion_lines(&room_view.suspicions, seating) } }
             if let Some(followed) = followed { { line_path("ways", followed.ways.iter().copied(), seating) } }
         </svg>
     }

@@ -36,6 +36,9 @@ pub(crate) struct NodePanelProps {
     pub(crate) memory: Option<Rc<Memory>>,
     /// The answer to why the node knows something, or does not, if that was asked.
     pub(crate) why_answer: Option<Rc<Answer>>,
+    /// A favourite that the user has typed and not set yet.
+    #[prop_or_default]
+    pub(crate) typed_title: Option<String>,
 }
 
 /// The two contents of the panel.
@@ -92,7 +95,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     if let Some(why_answer) = &props.why_answer { { answer_section(dispatch, why_answer) } }
                     <>{ for tables.iter().map(map_table) }</>
                     if let Some((title, version)) = &card.overwritten_favourite { { overwritten_note(title, *version) } }
-                    if card.has_books { { known_books(dispatch, node, &card) } }
+                    if card.has_books { { known_books(props, card) } }
                 }
             </div>
         </section>
@@ -181,7 +184,8 @@ fn overwritten_note(title: &str, version: u64) -> Html {
 }
 
 /// The table of the favourites that a node knows, with the number of rows that it leaves out.
-fn known_books(dispatch: &Callback<Action>, node: &NodeView, card: &CardView) -> Html {
+fn known_books(props: &NodePanelProps, card: &CardView) -> Html {
+    let NodePanelProps { dispatch, node, .. } = props;
     let rows: Vec<_> = card.table.iter().take(TABLE_ROWS_MAX).cloned().collect();
     let unlisted_count = card.more_books + card.table.len() - rows.len();
 
@@ -194,6 +198,7 @@ fn known_books(dispatch: &Callback<Action>, node: &NodeView, card: &CardView) ->
                     holder_name={Rc::clone(&node.name)}
                     {rows}
                     has_why_buttons=true
+                    typed_title={props.typed_title.clone()}
                     has_tab_stop=true
                     holder_status={node.status}
                 />

@@ -221,7 +221,7 @@ fn result_item(dispatch: &Callback<Action>, row: &Row, is_hint_open: bool) -> Ht
     }
 }
 
-/// Returns as much of a report as a view has, for a panel without a [`WritingContext`](super::WritingContext).
+/// Returns as much of a report as a view has, for a panel without a [`EditorState`](super::EditorState).
 pub(super) fn report_from_view(view: &WritingView) -> Report {
     let checks = view.checks.iter().map(|(title, passes)| Row {
         title: title.clone(),

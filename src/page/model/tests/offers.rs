@@ -337,7 +337,7 @@ fn of_room(model: &Model) -> Vec<Action> {
 /// The menus of the first and the last node, a book to follow, and a message.
 fn of_nodes(model: &Model) -> Vec<Action> {
     let nodes = &model.snapshot.nodes;
-    let features = model.story.room.features();
+    let features = model.room_view().features();
     let mut actions = Vec::new();
     for node in nodes
         .first()

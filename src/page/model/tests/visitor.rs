@@ -11,7 +11,7 @@ use crate::page::action::{
     RoomAction, TimeAction, View, WriteAction,
 };
 use crate::page::model::Model;
-use crate::page::room_context::TypedTitles;
+use crate::page::room_view::TypedTitles;
 use crate::page::route::Route;
 use crate::page::story::path;
 use crate::page::wins::is_of_win;

@@ -79,7 +79,7 @@ impl Choosing {
 
 /// Returns whether the picture has the playground's own actions.
 pub(super) fn is_playground(ctx: &Context<InteractivePicture>) -> bool {
-    let room = &ctx.props().room_context;
+    let room = &ctx.props().room_view;
     room.is_interactive && room.allowed_actions.is_none()
 }
 
@@ -113,7 +113,7 @@ impl InteractivePicture {
         if let Thing::Person(id) = thing {
             dispatch.emit(Action::Select(Some(id)));
         }
-        if is_playground(ctx) || ctx.props().room_context.allowed_actions.is_some() {
+        if is_playground(ctx) || ctx.props().room_view.allowed_actions.is_some() {
             self.open_menu(ctx, thing, clicked_at);
         } else if let Thing::Message(number) = thing {
             // The other run of a comparison has its own messages under the same numbers.
@@ -124,7 +124,7 @@ impl InteractivePicture {
 
         let has_moves = ctx
             .props()
-            .room_context
+            .room_view
             .allowed_actions
             .as_ref()
             .is_some_and(|actions| !actions.is_empty());
@@ -232,7 +232,7 @@ impl InteractivePicture {
         let before = &old.picture_props.snapshot;
         let now = &ctx.props().picture_props.snapshot;
         let has_other_offers = before.commands_given != now.commands_given
-            || old.room_context.allowed_actions != ctx.props().room_context.allowed_actions;
+            || old.room_view.allowed_actions != ctx.props().room_view.allowed_actions;
 
         match &self.choosing {
             Choosing::Open(open) => {

@@ -273,7 +273,7 @@ impl InteractivePicture {
     pub(super) fn on_context_menu(&mut self, ctx: &Context<Self>, event: &MouseEvent) -> bool {
         let nearest_node = || node_id_of_index(ctx, self.node_index_at(self.position_of(event)));
         if let Some(node) = target_node_id(event).or_else(nearest_node)
-            && ctx.props().room_context.allowed_actions.is_none()
+            && ctx.props().room_view.allowed_actions.is_none()
         {
             self.cancel_gesture();
             self.stop_choosing();

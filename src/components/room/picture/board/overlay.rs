@@ -13,7 +13,7 @@ use crate::components::widgets::shapes::view_box;
 use crate::display::geometry::{HALO, Size, Spot, px};
 use crate::display::highlight::Pointed;
 use crate::page::drawing::Tool;
-use crate::page::room_context::RoomContext;
+use crate::page::room_view::RoomView;
 use crate::page::things::Thing;
 use crate::page::things::reach::Outline;
 
@@ -26,7 +26,7 @@ impl InteractivePicture {
     pub(super) fn large_room_svg(
         &self,
         props: &PictureProps,
-        room: &RoomContext,
+        room: &RoomView,
         size @ (width, height): Size,
     ) -> Html {
         let nodes = &props.snapshot.nodes;
@@ -119,7 +119,7 @@ impl InteractivePicture {
     pub(super) fn marks(&self, ctx: &Context<Self>) -> Html {
         let props = &ctx.props().picture_props;
         let size = ctx.props().size;
-        let cuts = ctx.props().room_context.cuts.implied.iter();
+        let cuts = ctx.props().room_view.cuts.implied.iter();
         let mut marks = self.choice_marks(ctx);
         marks
             .extend(cuts.filter_map(|&(a, b)| Some(mark("implied-cut", self.link_outline(a, b)?))));
@@ -149,7 +149,7 @@ impl InteractivePicture {
                     .position(|&(a, b, _)| things.link_at(a, b) == Some(thing))
                     .map(Hit::Link),
             };
-            hit.map(|hit| hit.tooltip(things.snapshot, &ctx.props().room_context))
+            hit.map(|hit| hit.tooltip(things.snapshot, &ctx.props().room_view))
                 .or_else(|| things.title(thing))
         })?;
 

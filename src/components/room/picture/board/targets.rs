@@ -27,7 +27,7 @@ pub(super) fn with_things<T>(
     read: impl FnOnce(&Things<'_>) -> T,
 ) -> T {
     let props = &ctx.props().picture_props;
-    let room = &ctx.props().room_context;
+    let room = &ctx.props().room_view;
     let mut dots = props.moving.frame().dots.clone();
     if props.is_still && room.allowed_actions.is_none() {
         // Arrows that do not move are in the middle of their links.
@@ -118,7 +118,7 @@ impl InteractivePicture {
         position: Spot,
     ) -> Option<Thing> {
         let props = &ctx.props().picture_props;
-        let exchange = ctx.props().room_context.exchange.as_ref()?;
+        let exchange = ctx.props().room_view.exchange.as_ref()?;
         let drawing = Drawing::of(
             exchange,
             &self.screen_seating,

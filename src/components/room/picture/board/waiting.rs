@@ -23,7 +23,7 @@ impl InteractivePicture {
     /// Returns the places of the labelled messages, by number; none while they move.
     pub(super) fn place_waiting_messages(&self, ctx: &Context<Self>) -> BTreeMap<u64, Spot> {
         let props = &ctx.props().picture_props;
-        let room = &ctx.props().room_context;
+        let room = &ctx.props().room_view;
         let seating = &self.screen_seating;
         if !room.is_puzzle_waiting {
             return BTreeMap::new();

@@ -1,4 +1,4 @@
-//! The context of the room's components. It has the data that their properties cannot get, because those are public API.
+//! What the room's components show beyond the snapshot of the run. They get it as a property.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -21,11 +21,10 @@ use crate::page::things::ThingAction;
 use crate::page::things::person::Features;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
-use crate::scenario::showcase::Timing;
 
 /// The playground's state that cards and picture show. A lesson, and a component outside the page, get the default.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct RoomContext {
+pub(crate) struct RoomView {
     /// Clicks on books and people have an effect.
     pub is_interactive: bool,
     /// The only actions that the picture offers; `None` for those of the playground.
@@ -95,8 +94,7 @@ pub(crate) struct RoomContext {
     pub cuts: Rc<CutLinks>,
     /// The faults that the user has set, which decide the actions of a node.
     pub manual_faults: Rc<ManualFaults>,
-    /// The room's round length and latency, which the Protocol dialog checks against another protocol; `None` outside the page.
-    pub timing: Option<Timing>,
+
     /// The verdict on each node's answer; empty unless the answers are single values.
     pub verdicts: Rc<Vec<Option<Verdict>>>,
 }
@@ -125,7 +123,7 @@ pub(crate) struct HeardCount<'a> {
     pub title: &'a str,
 }
 
-impl RoomContext {
+impl RoomView {
     /// Returns the count for the news in the caption: that of an exchange while it lasts.
     pub(crate) fn heard_count(&self, snapshot: &Snapshot) -> Option<HeardCount<'_>> {
         if let Some(exchange) = &self.exchange
