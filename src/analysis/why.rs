@@ -511,6 +511,16 @@ impl ChanceFinder<'_> {
     }
 }
 
+/// Returns the time of the oldest entry in the log, if the origin's newest book is older than that.
+fn log_start_after_news(run: &Simulation, origin: NodeId) -> Option<SimTime> {
+    let journal = run.journal();
+    let oldest = journal
+        .get(journal.dropped())
+        .filter(|_| journal.dropped() > 0)?;
+    let own_row = run.members().get(origin)?.node.books().get(origin)?;
+    (own_row.heard_at < oldest.at).then_some(oldest.at)
+}
+
 /// Returns the diagnosis for one node, its evidence and its remedy.
 fn why_not(run: &Simulation, node: NodeId, origin: NodeId, latest: Option<&Chance>) -> String {
     let diagnosis = diagnose(run, Lack::RumorAt { node, origin });
@@ -523,6 +533,10 @@ fn why_not(run: &Simulation, node: NodeId, origin: NodeId, latest: Option<&Chanc
     let cause = if is_name { cause + "." } else { whole(&cause) };
     let evidence = match (latest, &finding.cause) {
         (Some(latest), _) => Some(whole(&latest.sentence)),
+        (None, _) if let Some(at) = log_start_after_news(run, origin) => Some(format!(
+            "The log no longer has the chances that it missed before {}.",
+            seconds(at)
+        )),
         (None, Reason::OnItsWay | Reason::PassedOver | Reason::NeverSent(_)) => {
             Some(nobody_told(run, node, origin))
         }

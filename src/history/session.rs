@@ -39,7 +39,8 @@ pub struct Session {
 /// The most failing commands that are skipped on the way to the position at which a file or link opens.
 const FAILURES_SKIPPED_MAX: usize = 100;
 /// Advice after a planned command has failed.
-const GO_ON_OR_UNDO: &str = "; go on without it, or undo it to remove it from the timetable";
+const GO_ON_OR_UNDO: &str =
+    "; go on without it, or undo back to that plan to remove it from the timetable";
 
 /// A seek: a run at full speed towards a goal.
 #[derive(Clone, Debug, PartialEq)]

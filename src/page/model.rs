@@ -106,6 +106,7 @@ pub(crate) struct Model {
     opening: Option<opening::BeingOpened>,
     /// The playground as it was before the open lesson, or before a plan's protocol.
     interrupted: Option<Box<ParkedRun>>,
+    restarts: runs::Restarts,
     stored_runs: stored_runs::StoredRuns,
     run_notes: run_notes::RunNotes,
     /// The label of the button that opens the run that was stored last.
@@ -161,6 +162,7 @@ impl Model {
             is_greeting: false,
             opening: None,
             interrupted: None,
+            restarts: runs::Restarts::default(),
             stored_runs: stored_runs::StoredRuns::new(&*env),
             run_notes: run_notes::RunNotes::read(&*env.tab_storage()),
             last_run_offer: None,

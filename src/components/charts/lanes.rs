@@ -113,7 +113,8 @@ fn diagram_note(lanes: &Lanes, followed_rumor: Option<u64>, has_books: bool) -> 
             Click it to follow that rumor."
                 .to_owned()
         }
-        None => omissions,
+        None if has_books => format!("These are the messages of all books. {omissions}"),
+None => omissions,
     }
 }
 

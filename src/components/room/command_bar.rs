@@ -169,6 +169,8 @@ fn command_line(props: &CommandBarProps, offered_line: Option<&str>) -> Html {
 /// Returns a handler for the keys of the input: the arrow keys recall, Tab completes, and Escape leaves.
 fn act_on_key(props: &CommandBarProps) -> Callback<KeyboardEvent> {
     let has_completions = !props.completions.is_empty();
+    // While a line is being edited, the browser's own undo restores its text.
+    let has_given_line = props.text.is_empty() && matches!(props.echo, Echo::Done(_));
     let is_open = props.is_open;
     send_if_some(&props.dispatch, move |event: KeyboardEvent| {
         let action = match event.key().as_str() {
@@ -176,6 +178,14 @@ fn act_on_key(props: &CommandBarProps) -> Callback<KeyboardEvent> {
             "ArrowDown" => BarAction::Recall(false),
             // Without a completion, Tab moves to the next control, so that the focus is not trapped.
             "Tab" if has_completions && !event.shift_key() => BarAction::Complete,
+            "z" | "Z" if has_given_line && (event.ctrl_key() || event.meta_key()) => {
+                event.prevent_default();
+                return Some(Action::Time(if event.shift_key() {
+                    TimeAction::Redo
+                } else {
+                    TimeAction::Undo
+                }));
+            }
             "Escape" => {
                 let input: HtmlInputElement = event.target_unchecked_into();
                 // This cannot fail for an input.

@@ -102,16 +102,25 @@ pub(super) fn ended(entry: &Entry) -> Option<(&Transit, MessageOutcome, Option<&
 #[must_use]
 pub fn followed(lanes: &Lanes, rumor: u64) -> Option<String> {
     let (_, words) = lanes.rumors.iter().find(|(key, _)| *key == rumor)?;
+    if lanes.every.0 > 1 {
+        return Some(format!("{words}: only some of its messages are drawn."));
+    }
+
     let is_it = |line: &&MessageLine| line.rumor == Some(rumor) && !line.is_to_come;
     let of = lanes.lines.iter().filter(is_it);
     let count = |fate| of.clone().filter(|line| line.fate == fate).count() as u64;
     Some(format!(
-        "{words}: {} ({} news, {}, {} lost, {} in flight) in view.",
+        "{words}: {} ({} news, {}, {} lost, {} in flight) {}.",
         counted(of.clone().count() as u64, "message"),
         count(MessageOutcome::News),
         counted(count(MessageOutcome::Repeat), "repeat"),
         count(MessageOutcome::Lost),
         count(MessageOutcome::InFlight),
+        if lanes.every.1 > 1 {
+            "drawn"
+        } else {
+            "in view"
+        },
     ))
 }
 

@@ -131,6 +131,20 @@ impl History {
         }
     }
 
+    /// Names the last action after its commands, because the rest of its line was refused.
+    pub(crate) fn shorten_last_edit(&mut self) {
+        if let Some(edit) = self.current_mut().edits.last_mut()
+            && let Some(first) = edit.added.first()
+        {
+            edit.label =
+                super::undo::undone_in_words(first.given.command.to_string(), edit.added.len());
+        }
+    }
+
+    pub(crate) fn forget_undone_edits(&mut self) {
+        self.current_mut().undone_edits.clear();
+    }
+
     /// Returns the name of the action that *Undo* would take back.
     pub(crate) fn next_to_undo(&self) -> Option<String> {
         let listed = self.edits().last().map(|edit| edit.label.clone());

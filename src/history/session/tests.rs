@@ -450,7 +450,7 @@ fn a_planned_command_that_fails_stops_time_and_stays_in_the_timetable() {
     let before = timetable(&session.history);
     assert_eq!(before[4], "2s kill bob");
     let stuck = Progress::Stuck(format!(
-        "{WHY}; go on without it, or undo it to remove it from the timetable"
+        "{WHY}; go on without it, or undo back to that plan to remove it from the timetable"
     ));
     assert_eq!(run(&mut session, "run 5s"), stuck);
     assert_eq!(session.run().now(), ms(2_000));

@@ -203,6 +203,9 @@ impl Model {
 
     /// Drops the waiting commands if the last line was refused, and adds their number to the refusal.
     fn drop_queue_if_refused(&mut self) {
+        if self.bar.echo.refused().is_some() && self.bar.input.is_listed {
+            self.session.history.shorten_last_edit();
+        }
         if let Echo::Refused(why) = &self.bar.echo
             && !self.bar.queue.is_empty()
         {
@@ -354,6 +357,7 @@ impl Model {
             };
             let is_same_action = std::mem::replace(&mut self.bar.input.is_listed, true);
             self.session.history.note_edit(edit, is_same_action);
+            self.restarts.undone.clear();
 
             if let Some(name) = fork_name {
                 remarks +=

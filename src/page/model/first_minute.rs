@@ -101,7 +101,7 @@ impl Model {
         let commands = path.act(action, self.session.run());
         let lines = commands.join("; ");
         let meant = match &commands[..] {
-            [only] => only.clone(),
+            [only] if !matches!(action, PathAction::Step(_)) => only.clone(),
             _ => format!("“{}”", path.step.label()),
         };
 

@@ -6,8 +6,18 @@ use super::state::ParkedRun;
 use crate::base::rng::Seed;
 use crate::history::session::Session;
 use crate::message::NodeId;
-use crate::page::action::View;
+use crate::page::action::{Travel, View};
 use crate::page::room::following::Choice;
+
+/// The most runs that wait in memory behind *Start afresh*. Earlier ones come back from the storage, without their forks.
+const RESTARTS_MAX: usize = 3;
+
+/// The runs on both sides of *Start afresh* or of a new seed, the nearest last.
+#[derive(Default)]
+pub(super) struct Restarts {
+    replaced: Vec<ParkedRun>,
+    pub undone: Vec<ParkedRun>,
+}
 
 impl Model {
     /// Loads a scenario, at its first instant and paused. Returns the run that it replaces.
@@ -30,9 +40,11 @@ impl Model {
     pub(super) fn reseed(&mut self, seed: Seed) {
         match self.session.scenario {
             Some(scenario) => {
+                let earlier = std::mem::take(&mut self.restarts.replaced);
                 let left = self.load(scenario, Some(seed));
-                self.keep_as_previous(left.as_ref());
-                if let Some(path) = left.and_then(|left| left.path) {
+                let path = left.as_ref().and_then(|left| left.path.clone());
+                self.keep_for_undo(earlier, left);
+                if let Some(path) = path {
                     self.story.path = Some(path.moved_to(self.session.run()));
                     self.refresh();
                 }
@@ -52,15 +64,63 @@ impl Model {
             self.reseed(self.session.seed());
         } else {
             self.texts.notes.clear();
+            let earlier = std::mem::take(&mut self.restarts.replaced);
             let left = self.begin(self.session.afresh());
             self.say_how_to_get_back();
-            self.keep_as_previous(Some(&left));
+            self.keep_for_undo(earlier, Some(left));
         }
 
         if was_playing {
             self.play();
         }
         self.refresh();
+    }
+
+    /// Keeps the run that a restart has replaced, after those of `earlier` restarts.
+    fn keep_for_undo(&mut self, mut earlier: Vec<ParkedRun>, left: Option<ParkedRun>) {
+        self.keep_as_previous(left.as_ref());
+        if let Some(mut left) = left.filter(|left| left.stored_at.is_some()) {
+            left.session.pause();
+            left.session.history.forget_undone_edits();
+            earlier.push(left);
+        }
+        if earlier.len() > RESTARTS_MAX {
+            earlier.remove(0);
+        }
+        self.restarts.replaced = earlier;
+    }
+
+    /// Undoes or redoes a restart. Returns whether there was one.
+    pub(super) fn cross_restart(&mut self, way: Travel) -> bool {
+        let mut restarts = std::mem::take(&mut self.restarts);
+        let (ahead, behind, done) = match way {
+            Travel::Back => (
+                &mut restarts.replaced,
+                &mut restarts.undone,
+                "went back to the run before the new start",
+            ),
+            Travel::On => (
+                &mut restarts.undone,
+                &mut restarts.replaced,
+                "redid the new start",
+            ),
+        };
+        let Some(parked) = ahead.pop() else {
+            self.restarts = restarts;
+            return false;
+        };
+
+        let was_playing = self.session.is_meant_to_play();
+        self.session.pause();
+        behind.push(self.resume(parked));
+        self.restarts = restarts;
+        if was_playing {
+            self.play();
+        }
+        self.bar.echo = Echo::Done(done.into());
+        self.refresh();
+        self.say_echo();
+        true
     }
 
     /// Returns whether the room differs from the one that *Start afresh* would bring.
@@ -71,6 +131,7 @@ impl Model {
 
     /// Stores the run, and puts another session in its place without showing that.
     pub(super) fn replace_run(&mut self, session: Session) -> ParkedRun {
+        self.restarts = Restarts::default();
         ParkedRun {
             stored_at: self.leave_run(),
             session: std::mem::replace(&mut self.session, session),

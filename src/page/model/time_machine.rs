@@ -165,18 +165,19 @@ impl Model {
                 format!("Running again without {label}"),
                 format!("undid {label}"),
             );
-        } else if !self.back_to_run_before() {
+        } else if !self.cross_restart(Travel::Back) && !self.back_to_run_before() {
             self.refuse("there is nothing to undo".to_owned());
         }
     }
 
     pub(super) fn redo(&mut self) {
-        match self.session.history.begin_redo_edit() {
-            Some(label) => self.change_past(
+        if let Some(label) = self.session.history.begin_redo_edit() {
+            self.change_past(
                 format!("Running again with {label}"),
                 format!("redid {label}"),
-            ),
-            None => self.refuse("there is nothing to redo".to_owned()),
+            );
+        } else if !self.cross_restart(Travel::On) {
+            self.refuse("there is nothing to redo".to_owned());
         }
     }
 

@@ -57,7 +57,15 @@ impl OwnJudge {
 
     /// Returns the warning about a comparison in it that can never be true, if it has run one.
     pub(super) fn warning(&self) -> Option<String> {
-        let comparison = self.program.idle_comparison()?;
+        const PLACEHOLDER: &str = "an answer that is no number has passed the judge's test of a range, because the judge also looks for \
+            that value; if it should fail, test type_of(node.answer) first";
+
+        let Some(comparison) = self.program.idle_comparison() else {
+            return self
+                .program
+                .has_passed_placeholder
+                .then(|| PLACEHOLDER.to_owned());
+        };
         Some(format!(
             "the judge may pass wrong answers, because a comparison in line {} of the exercise can never be true: {}",
             comparison.place.line, comparison.sentence

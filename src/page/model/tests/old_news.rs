@@ -91,3 +91,17 @@ fn cards_keep_the_arrival_of_the_followed_book_through_undo() {
         ("Kim", 2)
     );
 }
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn why_not_says_that_the_missed_chances_are_no_longer_kept() {
+    let mut tab = open("#set ttl 12; new 24");
+    tab.give("run 9s; isolate 8005; book 8001 Kim; run 6s; kill 8001; run 6s; heal; run 200s");
+    let [node, origin] = [8005, 8001].map(crate::message::NodeId);
+    let answer = crate::analysis::why::why(tab.model.session.run(), node, origin).unwrap();
+    assert!(
+        answer.sentence.contains("no longer has the chances"),
+        "{}",
+        answer.sentence
+    );
+}

@@ -3,7 +3,7 @@
 use super::browser::Tab;
 use super::{UNDO, open};
 use crate::base::rng::{Purpose, Seed, Stream};
-use crate::base::time::SimTime;
+use crate::base::time::{SimTime, Span};
 use crate::page::action::{Action, RunAction, TimeAction};
 use crate::page::model::Event;
 use crate::test_support::cases;
@@ -184,4 +184,41 @@ fn undo_and_redo_walk_a_plain_list_of_recordings() {
             "seed {seed}: {steps:?}"
         );
     }
+}
+
+#[test]
+fn start_afresh_is_undone_with_its_forks_and_redone_with_what_followed() {
+    let redo = Action::Time(TimeAction::Redo);
+    let mut tab = open("?explore");
+    tab.give("run 4s; kill ada; run 4s");
+    tab.act(Action::Time(TimeAction::Seek(
+        SimTime::ZERO + Span::from_secs(2),
+    )));
+    tab.give("kill leslie");
+    tab.act(crate::page::action::PageAction::StartAfresh);
+    tab.give("book ada Mine");
+
+    tab.act(UNDO);
+    tab.act(UNDO);
+    assert_eq!(tab.model.session.history.runs().len(), 2);
+    assert!(tab.model.strip.can_redo);
+
+    tab.act(redo.clone());
+    tab.act(redo);
+    assert_eq!(&*tab.model.snapshot.nodes[0].favourite, "Mine");
+
+    tab.act(UNDO);
+    tab.act(UNDO);
+    tab.give("kill grace");
+    assert!(!tab.model.strip.can_redo);
+}
+
+#[test]
+fn a_line_that_was_refused_halfway_is_named_by_what_it_did() {
+    let mut tab = open("?explore");
+    tab.try_to_give("kill ada; kill nobody; kill grace");
+    assert_eq!(
+        tab.model.session.history.next_to_undo().unwrap(),
+        "kill ada"
+    );
 }

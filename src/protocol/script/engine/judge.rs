@@ -59,6 +59,8 @@ pub(crate) struct JudgeProgram {
     steps: u64,
     /// Whether its text asks for a time, so that its ruling can change in a quiet room.
     pub(crate) reads_time: bool,
+    /// Whether it has said `right()` after ordering a placeholder that it expects.
+    pub(crate) has_passed_placeholder: bool,
 }
 
 impl JudgeProgram {
@@ -97,6 +99,7 @@ impl JudgeProgram {
             ruling,
             undecided,
             steps: 0,
+            has_passed_placeholder: false,
             reads_time,
         })
     }
@@ -140,7 +143,9 @@ impl JudgeProgram {
         };
         let (effects, result) = program.call_metered(FUNCTION, vec![room], state, call_state);
         let expected = program.meter.expectations.take_met();
-        let undecided = self.undecided.take().first_unexpected(&expected);
+        let all_undecided = self.undecided.take();
+        let has_ordered_placeholder = !all_undecided.is_empty();
+        let undecided = all_undecided.first_unexpected(&expected);
         let ruling = match (self.ruling.take(), undecided) {
             (Some(Ruling::Right), Some(sentence)) => Some(Ruling::NotYet(Objection {
                 sentence,
@@ -151,6 +156,8 @@ impl JudgeProgram {
             (Some(Ruling::Wrong(it)), Some(note)) => Some(Ruling::Wrong(it.with_note(&note))),
             (ruling, _) => ruling,
         };
+        self.has_passed_placeholder |=
+            has_ordered_placeholder && matches!(ruling, Some(Ruling::Right));
 
         let state_bytes = program.bytes_of(state).map_err(|why| error(&why))?;
         self.steps += effects.work / STEP_WORK + (room_bytes + state_bytes) / BYTES_PER_STEP;

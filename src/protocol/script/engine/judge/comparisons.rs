@@ -182,6 +182,10 @@ pub(super) struct Undecided {
 }
 
 impl Undecided {
+    pub(super) fn is_empty(&self) -> bool {
+        self.sentences.is_empty()
+    }
+
     fn add(&mut self, operands: [&Dynamic; 2], comparison: &str) {
         // A port or a status never stands for a missing number.
         let mut candidates = operands.into_iter().filter(|it| Fact::of(it).is_none());
