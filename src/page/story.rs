@@ -377,6 +377,8 @@ impl<'a> Situation<'a> {
         command.for_each_node(&mut |node| {
             if let Some(id) = self.run.meant(node) {
                 *node = NodeRef::Name(self.name(id));
+            } else if let NodeRef::Name(name) = node {
+                *name = capital(name);
             }
         });
         command

@@ -31,6 +31,13 @@ pub(super) fn examine(
             _ if rumor.has[at] || only.is_some_and(|only| only != id) => continue,
             Status::Frozen => (Cause::Frozen, Outlook::Stopped),
             Status::Dead => (Cause::Dead, Outlook::Stopped),
+            Status::Up
+                if rumor.has_silent_neighbour(at)
+                    && let found @ (Cause::LostInterest { .. }, _) =
+                        rumor.by_log(at, log.get_or_insert_with(|| Log::of(&rumor))) =>
+            {
+                found
+            }
             Status::Up => rumor
                 .by_state(at)
                 .unwrap_or_else(|| rumor.by_log(at, log.get_or_insert_with(|| Log::of(&rumor)))),
@@ -259,6 +266,23 @@ impl<'a> Rumor<'a> {
             },
             distances,
         })
+    }
+
+    /// Returns whether a node seems to depend on the dead, although a running node that has the rumor could tell it.
+    fn has_silent_neighbour(&self, at: usize) -> bool {
+        let run = self.run;
+        let Some(Cause::Behind(down)) = &self.blocks[at] else {
+            return false;
+        };
+        let node = run.members().ids()[at];
+        let mut all = run.members().iter().zip(&self.has);
+        down.iter()
+            .all(|id| run.status_of(*id) == Some(Status::Dead))
+            && all.any(|((id, member), has)| {
+                *has && member.status == Status::Up
+                    && run.can_tell(id, node)
+                    && run.can_cross(id, node)
+            })
     }
 
     /// Returns the cause for a running node, if the state of the room shows it.

@@ -151,6 +151,12 @@ fn effect(situation: Situation<'_>, command: &Command, change: &Change) -> Strin
             situation.names(frozen)
         ),
         (Command::Partition(_), _) => "No message gets from one side to another.".to_owned(),
+        (Command::Links(LinkSetting::Loss(_), _), Change::Conditions(_))
+            if situation.run.choice().about().floods
+                && situation.run.settings().gossip().is_some() =>
+        {
+            "A lost book has to wait for another round.".to_owned()
+        }
         (Command::Set(_), _) => format!("That {}.", command.meaning()),
         _ => String::new(),
     }

@@ -39,8 +39,35 @@ pub(super) fn told(situation: Situation<'_>, stop: &Stop, origin: NodeId) -> Str
                 run.directory().title(row.book)
             )
         }
-        all => Vec::from_iter(all.iter().take(CAUSES_MAX).map(|it| whole(&sentence(it)))).join(" "),
+        all => {
+            let causes = all.iter().take(CAUSES_MAX).map(|it| whole(&sentence(it)));
+            let one_way = all
+                .iter()
+                .find_map(|it| one_way_link(situation, it, origin));
+            Vec::from_iter(causes.chain(one_way)).join(" ")
+        }
     }
+}
+
+/// Explains a line in the picture that seems to be a way around a node that is down.
+fn one_way_link(situation: Situation<'_>, finding: &Finding, origin: NodeId) -> Option<String> {
+    let run = situation.run;
+    if !matches!(finding.cause, Cause::Behind(_)) {
+        return None;
+    }
+    finding.nodes.iter().find_map(|&node| {
+        let mut peers = run.members().get(node)?.node.peers().iter().copied();
+        let hearer = peers.find(|&peer| {
+            run.status_of(peer) == Some(Status::Up)
+                && run.holds_newest(peer, origin)
+                && !run.can_tell(peer, node)
+        })?;
+        Some(format!(
+            "The link from {} to {} is one-way.",
+            situation.name(node),
+            situation.name(hearer)
+        ))
+    })
 }
 
 /// Returns the sentence and the remedy for a book that is stuck, although the visitor has ended every fault.

@@ -456,3 +456,32 @@ fn a_dead_node_is_not_blamed_for_sides_that_have_given_each_other_up() {
         "{said}"
     );
 }
+
+#[test]
+fn a_line_that_is_no_way_around_the_dead_is_explained() {
+    let mut tab = settled();
+    add_node(&mut tab);
+    tab.give("run 8s; kill barbara; book edsger Solaris; run 14s");
+    assert!(caption(&tab).ends_with("is one-way."), "{}", caption(&tab));
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_rumor_that_has_died_out_is_not_blamed_on_the_dead() {
+    let mut died_out = 0;
+    for seed in 1..=20 {
+        let mut tab = open("");
+        tab.act(Action::Seed(seed.to_string()));
+        tab.give("run 10s; protocol mongering; run 9s; kill grace; run 8s; book ada Solaris");
+        for _ in 0..12 {
+            tab.give("run 5s");
+            assert!(
+                !caption(&tab).contains("on Grace"),
+                "{seed}: {}",
+                caption(&tab)
+            );
+        }
+        died_out += usize::from(caption(&tab).contains("lost interest"));
+    }
+    assert!(died_out > 0);
+}
