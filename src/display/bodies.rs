@@ -84,7 +84,6 @@ impl Bodies {
             (smallest, (0.4, 0.6), 0.4),
             (usual, (1.0, 1.7), 2.5),
             (smallest, (0.6, 1.7), 4.0),
-            (usual, (0.5, 0.4), 3.0),
             (smallest, (0.4, 0.3), 6.0),
         ];
         for (font, (beside, below), step) in attempts {

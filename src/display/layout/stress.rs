@@ -134,6 +134,24 @@ pub(super) fn turned_like(spots: &[Spot], model: &[Option<Spot>]) -> Vec<Spot> {
     spots.iter().map(turned).collect()
 }
 
+/// Shears positions that lie along a diagonal, which would leave two corners of the picture empty. That adds no crossing.
+pub(super) fn level(spots: &mut [Spot]) {
+    let middle = centre(spots.iter().copied());
+    let (mut xx, mut xy, mut yy) = (1e-9, 0.0, 1e-9);
+    for spot in &*spots {
+        let (x, y) = (spot.x - middle.x, spot.y - middle.y);
+        xx += x * x;
+        xy += x * y;
+        yy += y * y;
+    }
+    for spot in spots {
+        *spot = Spot::at(
+            spot.x - spot.y * xy / (xx + yy),
+            spot.y - spot.x * xy / (xx + yy),
+        );
+    }
+}
+
 /// Returns the mean of some positions.
 fn centre(spots: impl Iterator<Item = Spot>) -> Spot {
     spots

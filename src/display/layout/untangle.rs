@@ -4,7 +4,7 @@
 //! the same seats. Stretching adds no crossing: the choice is made once, and its result is fitted to each size of the picture.
 
 use super::rings::Rings;
-use super::stress::{Hops, turned_like};
+use super::stress::{Hops, level, turned_like};
 use super::{Force, PLANNED_MAX};
 use crate::base::rng::mix;
 use crate::base::sort;
@@ -92,7 +92,11 @@ impl Graph {
                     .collect()
             };
             let relaxed = hops.relaxed(&start);
-            search.fill_with(&turned_like(&relaxed, &model));
+            let mut turned = turned_like(&relaxed, &model);
+            if self.count() > SMALL_MAX {
+                level(&mut turned);
+            }
+            search.fill_with(&turned);
 
             let cost = crossings(&search.spots, &self.links) as f64
                 + movement(last, &search.spots) / WAY_PER_CROSSING
@@ -105,7 +109,8 @@ impl Graph {
         search.spots = best.1;
         search.minds_pills = true;
         // The more people, the more stress crowds the middle. Those who have no seat to stay close to can spread out freely.
-        let turns = if is_new {
+        let are_many_new = 3 * last.iter().flatten().count() < 2 * self.count();
+        let turns = if are_many_new {
             STEPS.len()
         } else {
             self.count().min(PLANNED_MAX) / SMALL_MAX
@@ -245,6 +250,25 @@ impl Graph {
         self.seating(&search)
     }
 
+    /// Lets people step off the links that cross a wall. Each stays on their side.
+    pub(crate) fn clear_across_walls(&self, seating: &mut Seating, size: Size, text: f64) {
+        let mut search = Search::new(self, size, text);
+        search.spots = seating.spots();
+        for (spot, width) in search.spots.iter().zip(&search.widths) {
+            let side = seating.clusters.iter().find(|side| side.area.has(*spot));
+            search.sides.push(side.map_or(search.bounds, |side| {
+                side.area.shrunk(
+                    (width / 2.0).min(side.area.width / 2.0),
+                    (search.height / 2.0).min(side.area.height / 2.0),
+                )
+            }));
+        }
+        search.make_way();
+        for (seat, spot) in seating.seats.iter_mut().zip(search.spots) {
+            seat.place = spot;
+        }
+    }
+
     /// Returns the room of only these people.
     pub(crate) fn among(&self, people: &[usize]) -> Self {
         let index_of = |person: usize| people.iter().position(|other| *other == person);
@@ -341,6 +365,8 @@ struct Search<'a> {
     spots: Vec<Spot>,
     /// The area for the centres of discs.
     bounds: Area,
+    /// The same for each person, if there are walls.
+    sides: Vec<Area>,
     /// The distance between neighbours if all are spread evenly.
     spacing: f64,
     disc: f64,
@@ -379,6 +405,7 @@ impl<'a> Search<'a> {
                 .chain(graph.possible.iter().map(|pair| (*pair, POSSIBLE)))
                 .collect(),
             spots: Vec::new(),
+            sides: Vec::new(),
             bounds: Area::of((width, height)).shrunk(aside, rim + name + 2.0),
             spacing,
             disc,
@@ -426,7 +453,7 @@ impl<'a> Search<'a> {
             top,
             width,
             height,
-        } = self.bounds;
+        } = *self.sides.get(person).unwrap_or(&self.bounds);
         self.spots[person] = Spot::at(x.clamp(left, left + width), y.clamp(top, top + height));
     }
 

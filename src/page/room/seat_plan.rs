@@ -236,7 +236,7 @@ impl SeatPlan {
         const FEW: usize = 3;
 
         let last = self.usual_spots();
-        walls::divided(side_of, size, (0.0, 0.0), &|members, size| {
+        let mut seating = walls::divided(side_of, size, (0.0, 0.0), &|members, size| {
             let count = members.len();
             if count <= FEW
                 || ids.len() > PLANNED_MAX
@@ -256,7 +256,18 @@ impl SeatPlan {
                 people.iter().map(|person| Some(last[*person])).collect();
             let side = self.graph.among(&people);
             side.fitted(&side.untangled(&seats), size, name_scale(text))
-        })
+        });
+
+        // Among more people, so many links cross the wall that nobody could avoid them.
+        if self.is_revision
+            && self.shape != Shape::Ring
+            && ids == self.ids
+            && ids.len() <= SMALL_MAX
+        {
+            self.graph
+                .clear_across_walls(&mut seating, size, name_scale(text));
+        }
+        seating
     }
 }
 

@@ -85,6 +85,15 @@ pub(super) fn actions(
     let mut frequent = status_actions(node);
     let mut rest = Vec::new();
     rest.extend(in_inspector(Icon::Inspect, "Inspect", Tab::Node));
+    if features.has_inspector {
+        // On a phone the cards are below the picture, and scrolling there unasked would take the picture away.
+        rest.push(ThingAction::sending(
+            thing,
+            Icon::Inspect,
+            "Go to its card",
+            Action::Walk(0),
+        ));
+    }
     let remove = command(Icon::Drop, "Remove for good", "remove", "");
     if node.status == Status::Dead {
         frequent.push(command(Icon::Power, "Restart blank", "restart", " blank"));

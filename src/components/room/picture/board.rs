@@ -201,7 +201,6 @@ impl Component for InteractivePicture {
         let now = &props.picture_props;
         let before = &old.picture_props;
         let is_reseated = now.layout != before.layout
-            || now.snapshot.sides != before.snapshot.sides
             || props.room_view.opening_count != old.room_view.opening_count
             || !can_drag(ctx);
         if is_reseated && !self.dragged_seats.is_empty() {

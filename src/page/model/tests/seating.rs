@@ -174,3 +174,14 @@ fn a_label_that_most_people_would_carry_is_in_the_legend() {
         assert_eq!(common.map(|common| &*common.line.text), in_legend);
     }
 }
+
+#[test]
+fn in_a_small_room_no_link_across_a_wall_runs_through_a_person() {
+    for seed in [2, 4, 6] {
+        let mut tab = seeded(seed);
+        grow(&mut tab, seed);
+        tab.give("link ada edsger");
+        tab.act(Action::Split);
+        assert_eq!(touched(&picture(&tab), &links(&tab)), 0, "seed {seed}");
+    }
+}
