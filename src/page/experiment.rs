@@ -3,11 +3,19 @@
 use super::action::Dialog;
 use super::place::Place;
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Experiment {
+    Sweep,
+    Contest,
+    Papers,
+    Bugs,
+    Crowd,
+}
+
 /// The page of an experiment.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct ExperimentPage {
-    /// Its name in actions.
-    pub(crate) dialog: Dialog,
+    pub(crate) experiment: Experiment,
     pub(crate) place: Place,
     /// The option in its address.
     pub(crate) option: &'static str,
@@ -15,14 +23,14 @@ pub(crate) struct ExperimentPage {
 }
 
 pub(crate) const CROWD_PAGE: ExperimentPage = ExperimentPage {
-    dialog: Dialog::Crowd,
+    experiment: Experiment::Crowd,
     place: Place::Learn,
     option: "crowd",
     title: "A rumor among 100,000",
 };
 
 pub(crate) const SWEEP_PAGE: ExperimentPage = ExperimentPage {
-    dialog: Dialog::Sweep,
+    experiment: Experiment::Sweep,
     place: Place::Experiments,
     option: "experiments=sweep",
     title: "Try many settings",
@@ -31,19 +39,19 @@ pub(crate) const SWEEP_PAGE: ExperimentPage = ExperimentPage {
 pub(super) const PAGES: [ExperimentPage; 5] = [
     SWEEP_PAGE,
     ExperimentPage {
-        dialog: Dialog::Contest,
+        experiment: Experiment::Contest,
         place: Place::Experiments,
         option: "experiments=protocols",
         title: "Compare all protocols",
     },
     ExperimentPage {
-        dialog: Dialog::Papers,
+        experiment: Experiment::Papers,
         place: Place::Experiments,
         option: "experiments=published",
         title: "Published results",
     },
     ExperimentPage {
-        dialog: Dialog::Bugs,
+        experiment: Experiment::Bugs,
         place: Place::Experiments,
         option: "experiments=bugs",
         title: "Find a bug",
@@ -52,9 +60,20 @@ pub(super) const PAGES: [ExperimentPage; 5] = [
 ];
 
 impl ExperimentPage {
+    /// Returns its name in released actions.
+    pub(crate) fn released_name(&self) -> Dialog {
+        match self.experiment {
+            Experiment::Sweep => Dialog::Sweep,
+            Experiment::Contest => Dialog::Contest,
+            Experiment::Papers => Dialog::Papers,
+            Experiment::Bugs => Dialog::Bugs,
+            Experiment::Crowd => Dialog::Crowd,
+        }
+    }
+
     /// Returns the page that an action names.
     pub(crate) fn of(dialog: Dialog) -> Option<&'static Self> {
-        PAGES.iter().find(|page| page.dialog == dialog)
+        PAGES.iter().find(|page| page.released_name() == dialog)
     }
 
     /// Returns the page that a value of the option `experiments` leads to.

@@ -99,7 +99,7 @@ impl Mode {
                 ("check", _) => mode.dialog = Some(Dialog::Safety),
                 ("crowd", _) => mode.dialog = Some(Dialog::Crowd),
                 ("experiments", name) => {
-                    mode.dialog = ExperimentPage::named(name).map(|page| page.dialog);
+                    mode.dialog = ExperimentPage::named(name).map(ExperimentPage::released_name);
                 }
                 ("embed", "1") => mode.is_embedded = true,
                 ("embed", "0") => mode.is_embedded = false,

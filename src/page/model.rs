@@ -5,6 +5,7 @@
 
 use std::rc::Rc;
 
+use self::changes::Change;
 use crate::display::animation::Animation;
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::history::session::Session;
@@ -24,6 +25,7 @@ use state::{
 
 mod actions;
 mod appearance;
+mod changes;
 mod charts;
 mod commands;
 mod comparison;
@@ -39,7 +41,7 @@ mod message;
 mod navigation;
 mod node_form;
 mod opening;
-mod overlays;
+pub(crate) mod overlays;
 mod puzzles;
 mod refresh;
 mod remote;
@@ -226,7 +228,7 @@ impl Model {
             && self.navigation.waiting_link.is_none()
         {
             self.offer_last_run();
-            self.refresh_words();
+            self.changed(Change::Status);
         }
 
         // The screen changes before the link is opened, because leaving the room would stop the link's seek to its moment.
@@ -247,7 +249,7 @@ impl Model {
         }
         // The path brings its own caption and picture, and a paused room has no next frame to show them.
         if self.story.path.is_some() {
-            self.refresh();
+            self.changed(Change::Run);
         }
 
         self.play_at_start(mode.is_playing && is_first_run);
@@ -297,7 +299,7 @@ impl Model {
         let is_room_in_sight = self.place().has_room() || self.route.has_lesson();
         if (greets || is_asked_for) && is_room_in_sight {
             self.play();
-            self.refresh();
+            self.changed(Change::Run);
         }
     }
 

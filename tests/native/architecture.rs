@@ -683,3 +683,18 @@ fn components_get_their_data_as_properties() {
         ]
     );
 }
+
+#[test]
+fn a_handler_says_what_has_changed_and_refreshes_nothing_itself() {
+    for source in files_in("src") {
+        let functions = source.text.split(" fn ").skip(1);
+        for function in functions.filter(|_| source.path.starts_with("page/model")) {
+            let name = identifier(function);
+            assert!(
+                name.starts_with("refresh_") || !function.contains("self.refresh_"),
+                "{name} in {}: call Model::changed",
+                source.path
+            );
+        }
+    }
+}

@@ -11,7 +11,8 @@ use crate::components::share::{
 };
 use crate::components::widgets::dialogs::display_preferences_dialog;
 use crate::components::widgets::help::{commands_dialog, help_dialog};
-use crate::page::action::{Dialog, Place};
+use crate::page::action::Place;
+use crate::page::model::overlays::Modal;
 use crate::scenario::showcase::Timing;
 
 impl Page {
@@ -19,44 +20,41 @@ impl Page {
         let model = &self.model;
         let dispatch = &self.dispatch;
         match model.overlays.dialog {
-            None | Some(Dialog::Safety | Dialog::Failures) => Html::default(),
-            Some(
-                Dialog::Papers | Dialog::Contest | Dialog::Sweep | Dialog::Crowd | Dialog::Bugs,
-            ) => Html::default(),
-            Some(Dialog::Display) => {
+            None => Html::default(),
+            Some(Modal::Display) => {
                 display_preferences_dialog(dispatch, model.appearance.display, model.stage.density)
             }
-            Some(Dialog::Share(_)) if model.shared_lecture().is_some() => share_screen_dialog(
+            Some(Modal::Share(_)) if model.shared_lecture().is_some() => share_screen_dialog(
                 dispatch,
                 "the whole lecture, at its first part",
                 &model.overlays.shared,
             ),
-            Some(Dialog::Share(_) | Dialog::Code) if model.screens.lesson.puzzle.is_some() => {
+            Some(Modal::Share(_) | Modal::Code) if model.screens.lesson.puzzle.is_some() => {
                 self.view_share_puzzle()
             }
-            Some(Dialog::Share(_)) if model.route.homework().is_some() => {
+            Some(Modal::Share(_)) if model.route.homework().is_some() => {
                 qr_code_dialog(dispatch, &model.overlays.shared)
             }
-            Some(Dialog::Share(_)) if model.place() == Place::Check => share_check_dialog(
+            Some(Modal::Share(_)) if model.place() == Place::Check => share_check_dialog(
                 dispatch,
                 &model.screens.check.page,
                 model.overlays.shared.copied,
             ),
-            Some(Dialog::Share(_)) if model.sweep_in_sight().is_some() => {
+            Some(Modal::Share(_)) if model.sweep_in_sight().is_some() => {
                 share_sweep_dialog(dispatch, &model.overlays.shared)
             }
-            Some(Dialog::Share(_)) if let Some(title) = model.roomless_title() => {
+            Some(Modal::Share(_)) if let Some(title) = model.roomless_title() => {
                 share_screen_dialog(dispatch, &format!("“{title}”"), &model.overlays.shared)
             }
-            Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &model.overlays.shared),
-            Some(Dialog::Code) => qr_code_dialog(dispatch, &model.overlays.shared),
-            Some(Dialog::Protocol) => {
+            Some(Modal::Share(extent)) => share_dialog(dispatch, extent, &model.overlays.shared),
+            Some(Modal::Code) => qr_code_dialog(dispatch, &model.overlays.shared),
+            Some(Modal::Protocol) => {
                 html! {
                     <ProtocolDialog {dispatch} now={model.snapshot.choice} timing={Timing::of(model.session.run())} />
                 }
             }
-            Some(Dialog::Help(verb)) => help_dialog(dispatch, verb),
-            Some(Dialog::Commands) => commands_dialog(dispatch, None),
+            Some(Modal::Help(verb)) => help_dialog(dispatch, verb),
+            Some(Modal::Commands) => commands_dialog(dispatch, None),
         }
     }
 

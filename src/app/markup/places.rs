@@ -14,8 +14,8 @@ use crate::components::teaching::learn::Learn;
 use crate::components::teaching::plan_end::plan_end;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::lucide::{self, icon};
-use crate::page::action::{Action, Dialog, Place};
-use crate::page::experiment::ExperimentPage;
+use crate::page::action::{Action, Place};
+use crate::page::experiment::{Experiment, ExperimentPage};
 use crate::page::lesson::progress;
 use crate::page::route::Route;
 use crate::page::story::path::Step;
@@ -52,15 +52,15 @@ impl Page {
         let dispatch = &self.dispatch;
         let all = &model.screens.experiments;
         let look = &model.appearance;
-        let content = match page.dialog {
-            Dialog::Papers => all.papers.as_ref().map(|job| papers_page(dispatch, job)),
-            Dialog::Contest => all
+        let content = match page.experiment {
+            Experiment::Papers => all.papers.as_ref().map(|job| papers_page(dispatch, job)),
+            Experiment::Contest => all
                 .contest
                 .as_ref()
                 .map(|job| protocol_comparison_page(dispatch, job)),
-            Dialog::Sweep => Some(sweep_page(dispatch, &all.sweep)),
-            Dialog::Bugs => Some(self.view_built_in_hunt()),
-            _ => all.crowd.as_ref().map(|it| {
+            Experiment::Sweep => Some(sweep_page(dispatch, &all.sweep)),
+            Experiment::Bugs => Some(self.view_built_in_hunt()),
+            Experiment::Crowd => all.crowd.as_ref().map(|it| {
                 crowd_page(
                     dispatch,
                     it,

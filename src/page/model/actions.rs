@@ -1,6 +1,7 @@
 //! Carries out user actions.
 
 use super::Model;
+use super::changes::Change;
 use super::echo::Echo;
 use super::state::{Author, LOG_ROWS, LOG_ROWS_MAX};
 use crate::base::rng::Seed;
@@ -151,7 +152,7 @@ impl Model {
         self.stage.shows_more = false;
         self.story.teller.interrupt();
         self.apply_display();
-        self.refresh();
+        self.changed(Change::Run);
     }
 
     /// Starts a built-in scenario again with the same seed. Any other run goes back to its beginning.
@@ -192,7 +193,7 @@ impl Model {
         // The thing under the pointer would be highlighted instead of the answer.
         self.selection.pointed = None;
         self.open_inspector_tab(Tab::Node);
-        self.refresh_answer();
+        self.changed(Change::Cell);
 
         let answer = self.inspector.panel.answer.as_ref();
         let sentence = answer.map(|answer| answer.sentence.clone());
@@ -204,13 +205,13 @@ impl Model {
     /// Closes the answer to the question about a cell.
     fn close_cell_answer(&mut self) {
         self.selection.cell = None;
-        self.refresh_answer();
+        self.changed(Change::Cell);
     }
 
     /// Highlights the thing under the pointer, or nothing.
     fn point_at(&mut self, pointed: Option<Pointed>) {
         self.selection.pointed = pointed;
-        self.refresh_lit();
+        self.changed(Change::Pointer);
     }
 
     /// Opens the panel of a message, without a place on the screen for it to stand beside.
@@ -233,12 +234,12 @@ impl Model {
 
     fn set_matrix_order(&mut self, order: RowOrder) {
         self.knowledge.order = order;
-        self.refresh();
+        self.changed(Change::Run);
     }
 
     fn set_matrix_topic(&mut self, topic: Topic) {
         self.knowledge.topic = topic;
-        self.refresh();
+        self.changed(Change::Run);
     }
 
     /// Selects a node, and moves the focus to it in the picture.
@@ -270,7 +271,7 @@ impl Model {
     fn choose_view(&mut self, view: View) {
         self.show_room();
         self.show_view(view);
-        self.refresh();
+        self.changed(Change::Run);
         if view == View::Compare && self.comparison.other_room().is_none() {
             self.effects.push(Effect::Focus("under-other".to_owned()));
         }
@@ -285,17 +286,17 @@ impl Model {
             self.inspector.tab = tab;
         }
         self.inspector.is_open = true;
-        self.refresh_panel();
+        self.changed(Change::Panel);
     }
 
     fn toggle_inspector(&mut self) {
         self.inspector.is_open = !self.inspector.is_open;
-        self.refresh_panel();
+        self.changed(Change::Panel);
     }
 
     fn set_density(&mut self, density: Option<Density>) {
         self.stage.density = density;
-        self.refresh();
+        self.changed(Change::Run);
     }
 
     /// Opens a dialog, or closes the open one.
@@ -304,7 +305,7 @@ impl Model {
         if let Some(request) = self.overlays.update(dialog, self.session.is_moving()) {
             self.grant(request);
         }
-        self.refresh_shared();
+        self.changed(Change::Dialog);
     }
 
     /// Carries out an action on the command bar.
@@ -372,7 +373,7 @@ impl Model {
             TimeAction::Speed(speed) => {
                 self.session.playback.speed = speed;
                 // The rounds may have become too quick to watch, or slow enough.
-                self.refresh_panel();
+                self.changed(Change::Panel);
             }
         }
     }
@@ -383,7 +384,7 @@ impl Model {
             RunAction::Switch(id) => self.switch_run(id),
             RunAction::Rename(name) => {
                 self.session.history.rename(&printable(&name));
-                self.refresh();
+                self.changed(Change::Run);
             }
             RunAction::Delete(id) => self.delete_run(id),
             RunAction::Compare(other) => self.compare_with(other),
@@ -419,7 +420,7 @@ impl Model {
             }
             LogAction::More => log.rows = (log.rows + LOG_ROWS).min(LOG_ROWS_MAX),
         }
-        self.refresh_panel();
+        self.changed(Change::Panel);
     }
 
     /// Carries out an action on the handwritten message.
@@ -434,7 +435,7 @@ impl Model {
             }
             DraftAction::To(node) => {
                 self.select(node);
-                self.refresh_panel();
+                self.changed(Change::Panel);
             }
             DraftAction::Deliver => self.deliver(),
         }
@@ -444,7 +445,7 @@ impl Model {
     fn replace_draft_text(&mut self, text: String) {
         self.send_panel.draft.text = text.into();
         self.send_panel.delivered = None;
-        self.refresh_panel();
+        self.changed(Change::Panel);
     }
 
     /// Selects a node, or none. A question about a cell of another node is closed.
@@ -457,12 +458,9 @@ impl Model {
             .is_some_and(|(holder, _)| Some(holder) != node)
         {
             self.selection.cell = None;
-            self.refresh_answer();
+            self.changed(Change::Cell);
         }
-        if self.stage.view == View::Lanes {
-            self.refresh_lanes();
-        }
-        self.refresh_panel();
+        self.changed(Change::Selection);
     }
 
     /// Moves the selection and the focus `by` that many cards, unless that leads past an end. Without a selection, it takes the first.

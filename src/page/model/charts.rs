@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use super::Model;
+use super::changes::Change;
 use crate::analysis::detection::Detection;
 use crate::analysis::measures::Values;
 use crate::analysis::narration::{Narrator, told_apart};
@@ -329,7 +330,7 @@ impl Model {
     pub(super) fn choose_rumor(&mut self, rumor: Option<u64>) {
         self.selection.rumor = rumor;
         self.selection.rumor_chosen_under = Some(self.story.room.follow_choice);
-        self.refresh();
+        self.changed(Change::Run);
     }
 
     /// Updates the charts or the tree if they are visible.
@@ -498,7 +499,7 @@ impl Model {
             charts.digest = replay.into_digest();
             charts.detected = None;
             charts.tree_of = None;
-            self.refresh_charts();
+            self.changed(Change::Charts);
         }
     }
 
@@ -517,7 +518,7 @@ impl Model {
             charts.without_beginning = (!spread.is_whole).then_some(of);
             charts.follow(Some(spread));
             charts.tree_of = None;
-            self.refresh_charts();
+            self.changed(Change::Charts);
         }
     }
 
@@ -539,7 +540,7 @@ impl Model {
                     self.charts.seeds = SeedRunsStatus::Stopped(job.done());
                 }
             }
-            self.refresh();
+            self.changed(Change::Run);
             return;
         }
         if self.charts.job.is_none() {
@@ -583,7 +584,7 @@ impl Model {
             // Frees its copies.
             survival.take_if(|_| is_over);
         }
-        self.refresh_charts();
+        self.changed(Change::Charts);
     }
 
     /// Shows the results of the runs with other seeds so far.
@@ -599,7 +600,7 @@ impl Model {
         } else {
             SeedRunsStatus::Going(job.done())
         };
-        self.refresh_charts();
+        self.changed(Change::Charts);
         if is_over {
             let runs = self.charts.band.as_ref().map_or(0, |band| band.runs);
             self.say(format!("{runs} runs with other seeds are done."));
@@ -609,6 +610,6 @@ impl Model {
     /// Sets the horizontal axis of the tree: hops or time.
     pub(super) fn across(&mut self, across: Across) {
         self.charts.across = across;
-        self.refresh();
+        self.changed(Change::Run);
     }
 }

@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use super::Model;
+use super::changes::Change;
 use super::echo::Echo;
+use super::overlays::Modal;
 use super::state::{Author, Input, Revision};
 use crate::base::english::plural;
 use crate::base::text::printable;
@@ -16,7 +18,7 @@ use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::people::shortened;
 use crate::display::snapshot;
 use crate::message::{NodeId, WireMessage};
-use crate::page::action::{Action, Dialog};
+use crate::page::action::Action;
 use crate::page::env::Effect;
 use crate::page::joining::{called, introducer, join_of_newest, retry_before};
 use crate::page::keys::TimeWord;
@@ -245,7 +247,7 @@ impl Model {
                 self.bar.echo = Echo::Refused(format!("{}: {error}", printable(&line)).into());
             }
         }
-        self.refresh();
+        self.changed(Change::Run);
         self.say_echo();
     }
 
@@ -289,9 +291,9 @@ impl Model {
             }
             (Statement::Help(verb), None) => {
                 let dialog = if verb.is_some() {
-                    Dialog::Help(verb)
+                    Modal::Help(verb)
                 } else {
-                    Dialog::Commands
+                    Modal::Commands
                 };
                 self.overlays.dialog = Some(dialog);
                 Ok("explained the commands".to_owned())
@@ -529,7 +531,7 @@ impl Model {
                 .ok()
                 .map(|happened| (run_id, run.now(), Rc::new(happened)));
         }
-        self.refresh_panel();
+        self.changed(Change::Panel);
     }
 }
 

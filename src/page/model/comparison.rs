@@ -6,6 +6,7 @@
 use std::rc::Rc;
 
 use super::Model;
+use super::changes::Change;
 use super::echo::Echo;
 use crate::analysis::detection::Absences;
 use crate::analysis::measures::Values;
@@ -363,7 +364,6 @@ impl Model {
             }
         }
         keep_if_equal(&mut self.comparison.shown, comparison);
-        self.refresh_other_frame();
     }
 
     /// Returns the news that both runs follow: that of a lesson, or that of the picture. Failure detectors have their table instead, until
@@ -400,7 +400,7 @@ impl Model {
     pub(super) fn compare_with(&mut self, other: RunId) {
         self.comparison.wanted = Some(other);
         self.show_view(View::Compare);
-        self.refresh();
+        self.changed(Change::Run);
     }
 
     /// Restarts the run with these lines added, as the current run or as the other one, and compares the two.
@@ -433,12 +433,12 @@ impl Model {
                     self.finish_seek(&what, Some(done));
                 } else {
                     self.bar.echo = Echo::Done(done.into());
-                    self.refresh();
+                    self.changed(Change::Run);
                 }
             }
             Err(why) => {
                 self.comparison.refused = format!("{lines}: {why}").into();
-                self.refresh();
+                self.changed(Change::Run);
                 return self.say(self.comparison.refused.clone());
             }
         }

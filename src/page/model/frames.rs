@@ -1,6 +1,7 @@
 //! Lets time pass: playback, and seeks that take several frames.
 
 use super::Model;
+use super::changes::Change;
 use super::echo::Echo;
 use crate::command::Until;
 use crate::history::session::Progress;
@@ -34,12 +35,12 @@ impl Model {
         self.pace.is_waiting = false;
         self.session.play();
         self.story.teller.interrupt();
-        self.refresh_words();
+        self.changed(Change::Status);
     }
 
     pub(super) fn pause(&mut self) {
         self.session.pause();
-        self.refresh();
+        self.changed(Change::Run);
         self.say(self.state_in_words());
     }
 
@@ -48,7 +49,7 @@ impl Model {
         self.pace.is_waiting = is_waiting;
         if self.session.playback.is_playing {
             self.session.playback.play();
-            self.refresh();
+            self.changed(Change::Run);
         }
     }
 
@@ -93,7 +94,7 @@ impl Model {
             || now_ms - self.pace.refreshed_ms >= self.pace.refresh_ms
         {
             self.pace.refreshed_ms = now_ms;
-            self.refresh();
+            self.changed(Change::Run);
             if now_ms - self.pace.crash_link_ms >= CRASH_LINK_MS {
                 self.pace.crash_link_ms = now_ms;
                 self.store_link_for_crash();
@@ -108,8 +109,7 @@ impl Model {
         }
         // In between, only the moving parts are drawn.
         if self.session.playback.is_playing {
-            self.refresh_frame();
-            self.refresh_other_frame();
+            self.changed(Change::Clock);
         }
         let is_to_render = std::mem::take(&mut self.pace.is_to_render);
         if std::mem::replace(&mut self.pace.is_being_drawn, is_to_render) {
@@ -129,7 +129,7 @@ impl Model {
             return false;
         }
         self.pace.refreshed_ms = now_ms;
-        self.refresh_words();
+        self.changed(Change::Status);
         true
     }
 
@@ -164,7 +164,7 @@ impl Model {
         self.session.stop_seek_at_mistake();
         // Short seeks end before anything is drawn.
         let outcome = self.advance_briefly();
-        self.refresh();
+        self.changed(Change::Run);
         outcome
     }
 
@@ -184,7 +184,7 @@ impl Model {
         match passing {
             Progress::GoesOn => Ok(()),
             Progress::Asks => {
-                self.refresh_words();
+                self.changed(Change::Status);
                 self.say(self.texts.words.text.clone());
                 Ok(())
             }

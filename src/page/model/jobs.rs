@@ -2,6 +2,7 @@
 //! It waits while playback or a seek moves the run.
 
 use super::Model;
+use super::changes::Change;
 use crate::page::action::View;
 use crate::page::env::Stopwatch;
 use crate::page::panels::SeedRunsStatus;
@@ -167,9 +168,9 @@ impl Model {
                 self.with_screens(|screens, cx| screens.experiments.follow_job(cx));
             }
             Work::Experiment | Work::Rooms | Work::Bugs => {}
-            Work::Puzzle => self.refresh(),
-            Work::Beginning => self.refresh_charts(),
-            Work::Comparison => self.refresh_comparison(),
+            Work::Puzzle => self.changed(Change::Run),
+            Work::Beginning => self.changed(Change::Charts),
+            Work::Comparison => self.changed(Change::OtherRun),
             Work::LogReplay => self.show_log_replay(is_done),
             Work::RumorReplay => self.show_rumor_replay(is_done),
             Work::Failures => self.show_failures(is_done),

@@ -1,6 +1,7 @@
 //! The meaning of a key on the screen that is open.
 
 use super::Model;
+use super::overlays::Modal;
 use crate::experiments::crowd::CrowdConditions;
 use crate::page::action::{Action, BarAction, CrowdAction, Dialog, RoomAction, TimeAction};
 use crate::page::keys::{self, Focus, KeyContext};
@@ -111,7 +112,7 @@ impl Model {
             "Escape" if self.overlays.message.is_some() => return Some(Action::Catch(None)),
             "Escape" if self.overlays.dialog.is_some() => return Some(Action::Dialog(None)),
             // The key that shows the code also hides it.
-            "b" if self.overlays.dialog == Some(Dialog::Code) => return Some(Action::Dialog(None)),
+            "b" if self.overlays.dialog == Some(Modal::Code) => return Some(Action::Dialog(None)),
             "PageDown" | "b"
                 if self.screens.experiments.crowd.is_some() && !is_command && !is_covered =>
             {

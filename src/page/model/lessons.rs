@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::Model;
+use super::changes::Change;
 use super::state::{Author, ParkedRun};
 use crate::base::text::printable;
 use crate::command::statements;
@@ -165,7 +166,7 @@ impl Model {
                 }
             }
         }
-        self.refresh();
+        self.changed(Change::Run);
     }
 
     /// Lets the room of a lesson or of a plan's protocol become the playground's. *Undo* leads to the run that it has interrupted.

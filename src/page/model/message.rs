@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::Model;
+use super::changes::Change;
 use super::overlays::OpenMessage;
 use crate::display::geometry::Spot;
 use crate::page::action::{Action, DraftAction, MessageAction, Place, Tab};
@@ -70,7 +71,7 @@ impl Model {
             view: Rc::new(view),
             revision: self.revision(),
         });
-        self.refresh_lit();
+        self.changed(Change::Pointer);
     }
 
     /// Closes the open message and returns it. Playback goes on without a leap.
@@ -80,7 +81,7 @@ impl Model {
         if self.session.playback.is_playing {
             self.session.playback.play();
         }
-        self.refresh_lit();
+        self.changed(Change::Pointer);
         Some(open.view)
     }
 

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::Model;
+use super::changes::Change;
 use crate::page::action::FormAction;
 use crate::page::env::Effect;
 use crate::page::room::node_form::{NodeDraft, NodeFormView};
@@ -17,7 +18,7 @@ impl Model {
             FormAction::Introducer(name) => draft.introducer = Some(name),
             FormAction::Submit => self.add_drafted_node(),
         }
-        self.refresh_form();
+        self.changed(Change::Form);
     }
 
     fn add_drafted_node(&mut self) {
@@ -38,7 +39,7 @@ impl Model {
         self.stage.form.draft = NodeDraft::default();
         if let Some(newcomer) = self.snapshot.nodes.last().map(|node| node.id) {
             self.selection.node = Some(newcomer);
-            self.refresh_panel();
+            self.changed(Change::Panel);
             self.effects
                 .push(Effect::Focus(format!("card-{}", newcomer.0)));
         }

@@ -1,6 +1,7 @@
 //! Opens links, files and stored runs, in slices if that takes long.
 
 use super::Model;
+use super::changes::Change;
 use super::echo::Echo;
 use super::frames::{OPENING_BUDGET_MS, REFRESH_MS};
 use super::run_notes::RunNote;
@@ -54,7 +55,7 @@ impl Model {
         if link == self.address_link && matches!(self.bar.echo, Echo::Refused(_)) {
             // The user came back from a link that did not open.
             self.bar.echo = Echo::Idle;
-            self.refresh_words();
+            self.changed(Change::Status);
         }
         if link.is_empty() || link == self.address_link {
             return;
@@ -160,12 +161,12 @@ impl Model {
                 let is_due = now_ms == 0.0 || now_ms - self.pace.refreshed_ms >= REFRESH_MS;
                 if is_due {
                     self.pace.refreshed_ms = now_ms;
-                    self.refresh_words();
+                    self.changed(Change::Status);
                 }
                 return is_due;
             }
             Ok(LoadProgress::Asks) => {
-                self.refresh_words();
+                self.changed(Change::Status);
                 self.say(self.texts.words.text.clone());
             }
             Ok(LoadProgress::Opened(opened)) => {
@@ -203,7 +204,7 @@ impl Model {
                 self.session.history.mark_as_own();
                 self.story.path = path;
                 self.story.teller.interrupt();
-                self.refresh();
+                self.changed(Change::Run);
             }
             OpenedFrom::Link(false) => {
                 self.open(opened, "opened the link", None);
@@ -227,7 +228,7 @@ impl Model {
                 self.show_script_of_run(is_own);
                 if let Some(view) = self.mode.view {
                     self.show_view(view);
-                    self.refresh();
+                    self.changed(Change::Run);
                 }
                 if self.mode.is_playing {
                     self.play();
@@ -243,7 +244,7 @@ impl Model {
     /// Reports that something was not opened.
     fn not_opened(&mut self, from: &OpenedFrom, written: String, why: &str) {
         self.address_link = written;
-        self.refresh_words();
+        self.changed(Change::Status);
         if !matches!(from, OpenedFrom::Link(_)) {
             return self.refuse(why.to_owned());
         }
@@ -269,7 +270,7 @@ impl Model {
             let title = &self.session.title;
             let sentence = format!("stopped opening {what}; this is still {title}");
             self.bar.echo = Echo::Done(short(&sentence).into());
-            self.refresh();
+            self.changed(Change::Run);
             self.say_echo();
         }
     }
@@ -280,7 +281,7 @@ impl Model {
             Some(being_opened) => being_opened.opening.lift_limit(),
             None => self.session.lift_limit(),
         }
-        self.refresh_words();
+        self.changed(Change::Status);
     }
 
     /// Describes the opening or the seek in progress, with a button to stop it.
@@ -343,7 +344,7 @@ impl Model {
             // If it fails, the command bar says why.
             let _ = self.advance_briefly();
         }
-        self.refresh();
+        self.changed(Change::Run);
         let run = self.session.run();
         let selected = selected.map(|port| run.directory().at_port(port));
         self.select(selected.filter(|id| self.session.run().members().get(*id).is_some()));

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::Model;
+use super::overlays::Modal;
 use crate::base::english::counted;
 use crate::display::snapshot::{CutLinks, keep_if_equal};
 use crate::page::action::{Dialog, View};
@@ -16,7 +17,7 @@ use crate::teaching::lesson::puzzle::review::deciding_layer;
 use crate::teaching::lesson::rooms::PuzzleRoom;
 
 /// The dialog that shares the moves with the puzzle.
-const SHARE_SOLUTION: Dialog = Dialog::Share(Extent::Commands);
+const SHARED_SOLUTION: Extent = Extent::Commands;
 
 impl Model {
     /// Opens the puzzle of the lesson that has just begun, and seats its people.
@@ -199,7 +200,7 @@ impl Model {
     pub(crate) fn shared_moves(&self) -> Option<String> {
         let moves = self
             .own_solution()
-            .filter(|_| self.overlays.dialog == Some(SHARE_SOLUTION))?;
+            .filter(|_| self.overlays.dialog == Some(Modal::Share(SHARED_SOLUTION)))?;
         Some(format!("moves={moves}"))
     }
 
@@ -209,7 +210,7 @@ impl Model {
             // Unlike the default, it is not taken for a solution.
             Dialog::Share(Extent::Setup)
         } else if self.own_solution().is_some() {
-            SHARE_SOLUTION
+            Dialog::Share(SHARED_SOLUTION)
         } else if self.route.has_lesson() {
             Dialog::Code
         } else if self.place().has_room() && !self.is_only_greeting() {

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::Model;
+use super::changes::Change;
 use super::state::LOG_ROWS_MAX;
 use crate::analysis::why::{why, why_alive};
 use crate::base::time::{SimTime, Span};
@@ -27,43 +28,9 @@ const MATRIX_AT_ONCE_MAX: usize = 500;
 const MATRIX_MS: f64 = 1_000.0;
 
 impl Model {
-    /// Takes a snapshot of the run, and updates everything that the page shows of it.
-    pub(super) fn refresh(&mut self) {
-        let run = self.session.run();
-        if run.is_amid_command() {
-            // The state within a command is not shown; the command is soon finished.
-            self.refresh_words();
-            return;
-        }
-
-        let node_count = run.members().len();
-        self.refresh_snapshot(node_count);
-        self.refresh_strip();
-        self.refresh_lesson();
-        self.refresh_following();
-        self.refresh_rumors();
-        if self.stage.view == View::Matrix {
-            self.refresh_matrix_if_due(node_count);
-        }
-        if self.stage.view == View::Lanes {
-            self.refresh_lanes();
-        }
-        self.refresh_charts();
-        self.refresh_comparison();
-        self.refresh_words();
-        self.refresh_panel();
-        self.refresh_form();
-        self.refresh_message();
-        self.refresh_answer();
-        self.refresh_frame();
-        if !self.session.is_moving() {
-            self.refresh_shared();
-        }
-    }
-
     /// Takes a snapshot of the run, with as many rows of each table as the cards can show. An embedded page reports its summary.
-    fn refresh_snapshot(&mut self, node_count: usize) {
-        let rows = if node_count <= FULL_CARDS_MAX {
+    pub(super) fn refresh_snapshot(&mut self) {
+        let rows = if self.session.run().members().len() <= FULL_CARDS_MAX {
             TABLE_ROWS_MAX
         } else {
             self.stage.density.map_or(0, Density::rows)
@@ -81,7 +48,7 @@ impl Model {
     }
 
     /// Updates the timeline's strip, with its marks and the name of the run.
-    fn refresh_strip(&mut self) {
+    pub(super) fn refresh_strip(&mut self) {
         let history = &self.session.history;
         let mut strip = timeline::strip_without_points(history);
         strip.before = self.stored_runs.before().map(str::to_owned);
@@ -91,11 +58,11 @@ impl Model {
     }
 
     /// Updates the matrix. While time passes, that of a large room is updated only every [`MATRIX_MS`].
-    fn refresh_matrix_if_due(&mut self, node_count: usize) {
-        let is_due = node_count <= MATRIX_AT_ONCE_MAX
+    pub(super) fn refresh_matrix(&mut self) {
+        let is_due = self.snapshot.nodes.len() <= MATRIX_AT_ONCE_MAX
             || !self.session.is_moving()
             || self.pace.refreshed_ms - self.knowledge.at_ms >= MATRIX_MS;
-        if is_due {
+        if self.stage.view == View::Matrix && is_due {
             self.knowledge.at_ms = self.pace.refreshed_ms;
             let matrix = self.matrix();
             keep_if_equal(&mut self.knowledge.matrix, matrix);
@@ -258,7 +225,7 @@ impl Model {
     pub(super) fn show_cards(&mut self, indexes: std::ops::Range<usize>) {
         self.stage.cards_in_sight = indexes;
         if self.session.playback.is_playing {
-            self.refresh_panel();
+            self.changed(Change::Panel);
         }
     }
 
@@ -308,7 +275,7 @@ impl Model {
         Some(origin.id)
     }
 
-    /// Answers the question about a cell, and highlights the path of the answer.
+    /// Answers the question about a cell.
     pub(super) fn refresh_answer(&mut self) {
         let explain = match (self.stage.view, self.knowledge.topic) {
             (View::Matrix, Topic::Alive) => why_alive,
@@ -317,7 +284,6 @@ impl Model {
         let cell = self.selection.cell;
         let answer = cell.and_then(|(node, origin)| explain(self.session.run(), node, origin));
         self.inspector.panel.answer = answer.map(Rc::new);
-        self.refresh_lit();
     }
 
     /// Updates the highlights: those of the open message or the thing under the pointer, or else those of the inspector's answer

@@ -1,6 +1,7 @@
 //! Lends the screens what they need, and grants what they ask for.
 
 use super::Model;
+use super::changes::Change;
 use super::echo::Echo;
 use super::opening::OpenedFrom;
 use crate::command::{Sweep, Until};
@@ -64,7 +65,7 @@ impl Model {
             Request::Play => self.play(),
             Request::Pause => self.session.pause(),
             Request::Deselect => self.selection.node = None,
-            Request::Refresh => self.refresh(),
+            Request::Refresh => self.changed(Change::Run),
             Request::LeaveLesson => drop(self.leave_lesson_for(0)),
             Request::Lesson(request) => self.grant_to_lesson(request),
             Request::Write(request) => self.grant_to_write(request),

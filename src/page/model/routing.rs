@@ -3,13 +3,14 @@
 use std::mem::take;
 
 use super::Model;
+use super::changes::Change;
 use super::echo::Echo;
 use super::navigation::NavigationRequest;
 use super::settling::ADDRESS_CHARS_MAX;
 use crate::experiments::crowd::CrowdConditions;
-use crate::page::action::{Action, CrowdAction, Dialog, Place, View};
+use crate::page::action::{Action, CrowdAction, Place, View};
 use crate::page::env::Effect;
-use crate::page::experiment::ExperimentPage;
+use crate::page::experiment::{Experiment, ExperimentPage};
 use crate::page::route::{Address, Route};
 use crate::scenario::link::Extent;
 
@@ -102,12 +103,12 @@ impl Model {
             self.load(showcase.index, None);
             self.show_view(View::Both);
         }
-        self.refresh();
+        self.changed(Change::Run);
     }
 
     fn open_experiment(&mut self, page: &ExperimentPage) {
         self.screens.experiments.open(page, &self.session);
-        if page.dialog == Dialog::Bugs {
+        if page.experiment == Experiment::Bugs {
             self.screens.write.open_built_in_hunt(&self.session);
         }
         if self.crowd_book().is_some() {
@@ -115,15 +116,15 @@ impl Model {
                 CrowdAction::Begin(CrowdConditions::default()),
             ));
         }
-        self.refresh();
+        self.changed(Change::Run);
         self.say(format!("{}.", page.title));
         // The button that led here is gone.
         self.effects.push(Effect::Focus("stage".to_owned()));
     }
 
     /// Returns the experiment that is in sight, by the name of its dialog.
-    pub(super) fn experiment_in_sight(&self) -> Option<Dialog> {
-        self.route.experiment().map(|page| page.dialog)
+    pub(super) fn experiment_in_sight(&self) -> Option<Experiment> {
+        self.route.experiment().map(|page| page.experiment)
     }
 
     fn shows_playground_run(&self) -> bool {
@@ -174,7 +175,7 @@ impl Model {
         };
         // Its port is another person's now.
         if self.selection.node.take().is_some() {
-            self.refresh();
+            self.changed(Change::Run);
         }
         self.keep_as_previous(left.as_ref());
         if !self.mode.is_embedded {

@@ -7,6 +7,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::Model;
+use super::changes::Change;
 use super::state::StoredAt;
 use crate::history::runs::Edit;
 use crate::page::action::{Place, View};
@@ -151,7 +152,7 @@ impl Model {
             self.show_view(note.view);
         }
         self.story.teller.interrupt();
-        self.refresh();
+        self.changed(Change::Run);
     }
 
     /// Recalls the room's run, if that is the scenario as it begins, and so has no link to be opened.

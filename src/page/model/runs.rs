@@ -1,6 +1,7 @@
 //! Puts another run into the room: a scenario, another seed, or one that has waited.
 
 use super::Model;
+use super::changes::Change;
 use super::echo::Echo;
 use super::state::ParkedRun;
 use crate::base::rng::Seed;
@@ -46,7 +47,7 @@ impl Model {
                 self.keep_for_undo(earlier, left);
                 if let Some(path) = path {
                     self.story.path = Some(path.moved_to(self.session.run()));
-                    self.refresh();
+                    self.changed(Change::Run);
                 }
             }
             None => {
@@ -73,7 +74,7 @@ impl Model {
         if was_playing {
             self.play();
         }
-        self.refresh();
+        self.changed(Change::Run);
     }
 
     /// Keeps the run that a restart has replaced, after those of `earlier` restarts.
@@ -118,7 +119,7 @@ impl Model {
             self.play();
         }
         self.bar.echo = Echo::Done(done.into());
-        self.refresh();
+        self.changed(Change::Run);
         self.say_echo();
         true
     }

@@ -2,6 +2,7 @@
 
 use super::Model;
 use super::echo::Echo;
+use super::overlays::Modal;
 use crate::command::Sweep;
 use crate::display::chart;
 use crate::display::lanes;
@@ -9,8 +10,9 @@ use crate::display::matrix;
 use crate::display::snapshot::story;
 use crate::display::svg::Svg;
 use crate::experiments::sweep::SweepJob;
-use crate::page::action::{Dialog, Figure, FileKind, Format, Place};
+use crate::page::action::{Figure, FileKind, Format, Place};
 use crate::page::env::Effect;
+use crate::page::experiment::Experiment;
 use crate::page::lesson_plan::LessonPlan;
 use crate::page::panels::ShareData;
 use crate::page::route::{Route, with_presenting};
@@ -21,16 +23,15 @@ impl Model {
     /// Returns the sweep on the screen, if there is one.
     pub(crate) fn sweep_in_sight(&self) -> Option<&Sweep> {
         let job = self.screens.experiments.sweeping();
-        let job = job.filter(|_| self.experiment_in_sight() == Some(Dialog::Sweep))?;
+        let job = job.filter(|_| self.experiment_in_sight() == Some(Experiment::Sweep))?;
         Some(job.grid.sweep())
     }
 
     /// Returns the title of the screen, if that has nothing to do with the playground's room.
     pub(crate) fn roomless_title(&self) -> Option<&'static str> {
         match self.route.experiment() {
-            Some(page) => {
-                matches!(page.dialog, Dialog::Crowd | Dialog::Papers).then_some(page.title)
-            }
+            Some(page) => matches!(page.experiment, Experiment::Crowd | Experiment::Papers)
+                .then_some(page.title),
             None => (self.route == Place::Learn.into()).then(|| Place::Learn.label()),
         }
     }
@@ -45,7 +46,7 @@ impl Model {
 
     /// Returns that plan while all of it is being shared. The code for phones and a solution are about the open part alone.
     pub(crate) fn shared_lecture(&self) -> Option<&LessonPlan> {
-        let is_sharing = matches!(self.overlays.dialog, Some(Dialog::Share(_)));
+        let is_sharing = matches!(self.overlays.dialog, Some(Modal::Share(_)));
         self.lecture()
             .filter(|_| is_sharing && self.shared_moves().is_none())
     }
@@ -205,9 +206,13 @@ impl Model {
     }
 
     pub(super) fn refresh_shared(&mut self) {
+        if self.session.is_moving() {
+            return;
+        }
+
         let extent = match self.overlays.dialog {
-            Some(Dialog::Share(extent)) => extent,
-            Some(Dialog::Code) => Extent::default(),
+            Some(Modal::Share(extent)) => extent,
+            Some(Modal::Code) => Extent::default(),
             _ => return,
         };
         let copied = self.overlays.shared.copied;

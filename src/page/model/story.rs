@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::Model;
+use super::changes::Change;
 use super::state::Author;
 use crate::command::{Statement, parse, statements};
 use crate::display::geometry::FULL_CARDS_MAX;
@@ -83,11 +84,11 @@ impl Model {
         let choice = match action {
             RoomAction::FitCards(count) => {
                 self.story.cards_fit = count;
-                return self.refresh_panel();
+                return self.changed(Change::Panel);
             }
             RoomAction::ToggleFold(node, id) => {
                 self.snapshotter.toggle_fold(node, id);
-                return self.refresh_panel();
+                return self.changed(Change::Panel);
             }
             RoomAction::UnfoldTables(is_unfolded) => {
                 self.stage.has_unfolded_tables = is_unfolded;
@@ -133,7 +134,7 @@ impl Model {
                 if is_wanted {
                     self.show_view(View::Both);
                 }
-                return self.refresh();
+                return self.changed(Change::Run);
             }
             RoomAction::FollowMessage(_) => {
                 let Some(message) = self.close_message() else {
@@ -159,10 +160,10 @@ impl Model {
 
     /// Tells the story after a choice of the user, even if the run is paused at a command or at its start.
     pub(super) fn tell_choice(&mut self) {
-        self.refresh();
+        self.changed(Change::Run);
         let story = self.current_story();
         self.show_story(story);
-        self.refresh_panel();
+        self.changed(Change::Panel);
         self.say(self.texts.words.text.clone());
     }
 

@@ -1,6 +1,7 @@
 //! Moves within the run: steps, seeks, marks, undo and redo.
 
 use super::Model;
+use super::changes::Change;
 use super::echo::Echo;
 use crate::base::time::{SimTime, clock_label};
 use crate::command::{Moment, Until};
@@ -14,7 +15,7 @@ impl Model {
     pub(super) fn step_event(&mut self) {
         let before = self.session.run().journal().length();
         match self.session.step() {
-            Ok(true) if self.session.is_seeking() => self.refresh(),
+            Ok(true) if self.session.is_seeking() => self.changed(Change::Run),
             Ok(true) => {
                 let sentence = event_since(self.session.run(), before);
                 let nothing = || {
@@ -24,7 +25,7 @@ impl Model {
                     )
                 };
                 let sentence = format!("At {}", sentence.unwrap_or_else(nothing));
-                self.refresh();
+                self.changed(Change::Run);
                 self.caption(sentence.clone());
                 self.say(sentence);
                 self.trace(None);
@@ -211,7 +212,7 @@ impl Model {
                 Err(why) => Echo::Refused(why.into()),
             }
         };
-        self.refresh();
+        self.changed(Change::Run);
     }
 
     /// Refreshes the page after a jump in time or to another run. During a long seek, it shows
@@ -226,6 +227,6 @@ impl Model {
         if !self.pace.is_unseen {
             self.texts.words = Words::default();
         }
-        self.refresh();
+        self.changed(Change::Run);
     }
 }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::Model;
+use super::changes::Change;
 use super::state::{LOG_ROWS, LaneState};
 use crate::base::time::tenths;
 use crate::display::highlight::Pointed;
@@ -44,7 +45,7 @@ impl Model {
         // It may have been drawn from right to left.
         self.selection.range = range.map(|(from, until)| (from.min(until), from.max(until)));
         self.inspector.log.rows = LOG_ROWS;
-        self.refresh();
+        self.changed(Change::Run);
         let said = match self.selection.range {
             None => "All of the run.".to_owned(),
             Some((from, until)) => format!("Only from {} to {}.", tenths(from), tenths(until)),
@@ -78,7 +79,7 @@ impl Model {
             LanesAction::Leads(leads) => self.aspect().leads = leads,
             LanesAction::Table(is_table) => self.aspect().is_table = is_table,
         }
-        self.refresh();
+        self.changed(Change::Run);
     }
 
     fn aspect(&mut self) -> &mut lanes::Aspect {
@@ -118,13 +119,17 @@ impl Model {
             self.seek(event.at);
             self.caption(words.clone());
         }
-        self.refresh();
+        self.changed(Change::Run);
         self.say(words);
         self.trace(Some(Pointed::Entry(number)));
     }
 
     /// Updates the space-time diagram.
     pub(super) fn refresh_lanes(&mut self) {
+        if self.stage.view != View::Lanes {
+            return;
+        }
+
         let run = self.session.history.current();
         if self.lanes.read != Some(run.id) {
             self.lanes.forget();

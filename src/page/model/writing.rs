@@ -1,6 +1,7 @@
 //! The room beside Write: runs the user's code, marks what it did, and stops time at a mistake.
 
 use super::Model;
+use super::changes::Change;
 use super::echo::Echo;
 use crate::command::Command;
 use crate::display::highlight::Pointed;
@@ -121,7 +122,7 @@ impl Model {
             self.show_view(View::Picture);
         }
         self.effects.push(Effect::LoadEditor);
-        self.refresh();
+        self.changed(Change::Run);
     }
 
     /// Marks the lines that ran for the thing that the user has selected, or, without one, in the latest step.
@@ -230,7 +231,7 @@ impl Model {
                     self.trace(Some(Pointed::Node(node)));
                 }
                 self.tell_choice();
-                self.refresh_panel();
+                self.changed(Change::Panel);
             }
             (Arrival::Node(missed), Some(node)) => {
                 if let Some(origin) = missed {
@@ -305,7 +306,7 @@ impl Model {
             self.screens.write.arrival = None;
             self.select_range(Some((case.lanes.from, case.lanes.until)));
         }
-        self.refresh();
+        self.changed(Change::Run);
     }
 
     /// Returns what Write shows of its search.

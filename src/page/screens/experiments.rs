@@ -10,10 +10,10 @@ use crate::experiments::protocol_comparison::{EXAMPLE, ProtocolComparison};
 use crate::experiments::sweep::{Grid, SweepJob};
 use crate::history::session::Session;
 use crate::page::action::{
-    Action, ContestAction, CrowdAction, Dialog, PapersAction, RunAction, Side, SweepAction, View,
+    Action, ContestAction, CrowdAction, PapersAction, RunAction, Side, SweepAction, View,
 };
 use crate::page::env::Env;
-use crate::page::experiment::{ExperimentPage, SWEEP_PAGE};
+use crate::page::experiment::{Experiment, ExperimentPage, SWEEP_PAGE};
 use crate::page::lesson::progress;
 use crate::page::panels::{CrowdPageState, SweepPageState};
 use crate::page::route::Route;
@@ -38,11 +38,11 @@ pub(crate) struct Experiments {
 impl Experiments {
     /// Prepares the job of a page, for the playground's session.
     pub(crate) fn open(&mut self, page: &ExperimentPage, session: &Session) {
-        match page.dialog {
-            Dialog::Papers => {
+        match page.experiment {
+            Experiment::Papers => {
                 self.papers.get_or_insert_with(|| Job::of(Papers::of(0)));
             }
-            Dialog::Contest => {
+            Experiment::Contest => {
                 let example = example_for_contest(session);
                 let room = example.as_ref().unwrap_or(session);
                 let contest = ProtocolComparison::of(
@@ -53,11 +53,11 @@ impl Experiments {
                 self.contest = Some(Job::of(contest));
             }
             // Its results belong to another room.
-            Dialog::Sweep if self.sweep.of != swept_room(session) => {
+            Experiment::Sweep if self.sweep.of != swept_room(session) => {
                 self.sweep.job = None;
                 self.sweep_without = Faults::default();
             }
-            Dialog::Crowd => self.crowd = Some(CrowdPageState::default()),
+            Experiment::Crowd => self.crowd = Some(CrowdPageState::default()),
             _ => {}
         }
     }
@@ -73,11 +73,11 @@ impl Experiments {
     }
 
     pub(crate) fn job(&mut self, page: &ExperimentPage) -> Option<&mut dyn AnyJob> {
-        match page.dialog {
-            Dialog::Papers => Some(self.papers.as_mut()?),
-            Dialog::Contest => Some(self.contest.as_mut()?),
-            Dialog::Sweep => Some(self.sweep.job.as_mut()?),
-            Dialog::Crowd => Some(self.crowd.as_mut()?.job.as_mut()?),
+        match page.experiment {
+            Experiment::Papers => Some(self.papers.as_mut()?),
+            Experiment::Contest => Some(self.contest.as_mut()?),
+            Experiment::Sweep => Some(self.sweep.job.as_mut()?),
+            Experiment::Crowd => Some(self.crowd.as_mut()?.job.as_mut()?),
             _ => None,
         }
     }
@@ -91,9 +91,9 @@ impl Experiments {
 
     /// Returns the faults of the playground's room that the experiment of a page leaves out, if there are any.
     pub(crate) fn omitted_faults(&self, page: &ExperimentPage) -> Option<&Faults> {
-        let faults = match page.dialog {
-            Dialog::Contest => &self.contest_without,
-            Dialog::Sweep => &self.sweep_without,
+        let faults = match page.experiment {
+            Experiment::Contest => &self.contest_without,
+            Experiment::Sweep => &self.sweep_without,
             _ => return None,
         };
         (!faults.is_empty()).then_some(faults)
@@ -102,7 +102,7 @@ impl Experiments {
     /// Says in which room the experiment of a page runs, if that needs saying.
     pub(crate) fn room_note(&self, page: &ExperimentPage) -> Option<String> {
         let Some(without) = self.omitted_faults(page) else {
-            return (page.dialog == Dialog::Contest)
+            return (page.experiment == Experiment::Contest)
                 .then(|| format!("In the room “{}”.", self.contest_room));
         };
 

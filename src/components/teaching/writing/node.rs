@@ -95,7 +95,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     if let Some(why_answer) = &props.why_answer { { answer_section(dispatch, why_answer) } }
                     <>{ for tables.iter().map(map_table) }</>
                     if let Some((title, version)) = &card.overwritten_favourite { { overwritten_note(title, *version) } }
-                    if card.has_books { { known_books(props, card) } }
+                    if card.has_books { { known_books(props, &card) } }
                 }
             </div>
         </section>

@@ -472,7 +472,7 @@ fn a_rumor_that_has_died_out_is_not_blamed_on_the_dead() {
     for seed in 1..=20 {
         let mut tab = open("");
         tab.act(Action::Seed(seed.to_string()));
-        tab.give("run 10s; protocol mongering; run 9s; kill grace; run 8s; book ada Solaris");
+        tab.give("run 10s; protocol rumor; run 9s; kill grace; run 8s; book ada Solaris");
         for _ in 0..12 {
             tab.give("run 5s");
             assert!(

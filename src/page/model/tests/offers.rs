@@ -12,6 +12,7 @@ use crate::page::action::{
 };
 use crate::page::joining::add_node_command;
 use crate::page::model::Model;
+use crate::page::model::overlays::Modal;
 use crate::page::route::Route;
 use crate::page::story::path::{self, Step};
 use crate::page::things::menu::Menu;
@@ -155,31 +156,31 @@ pub(super) fn winning_move(model: &Model) -> Option<LessonAction> {
 }
 
 /// The buttons of a dialog, except *Close*.
-fn of_dialog(model: &Model, dialog: Dialog) -> Vec<Action> {
+fn of_dialog(model: &Model, dialog: Modal) -> Vec<Action> {
     let all_commands = Action::Dialog(Some(Dialog::Commands));
     let copy = Action::Copy(model.overlays.shared.address.clone());
     let share = |extent| Action::Dialog(Some(Dialog::Share(extent)));
     let display = model.appearance.display;
 
     match dialog {
-        Dialog::Share(_) | Dialog::Code if model.own_solution().is_some() => {
+        Modal::Share(_) | Modal::Code if model.own_solution().is_some() => {
             vec![
                 copy,
                 share(Extent::Commands),
                 Action::Dialog(Some(Dialog::Code)),
             ]
         }
-        Dialog::Share(_) if model.place().has_room() => vec![
+        Modal::Share(_) if model.place().has_room() => vec![
             copy,
             share(Extent::Setup),
             share(Extent::Moment),
             Action::Download(FileKind::Recording),
             Action::Download(FileKind::Scenario),
         ],
-        Dialog::Share(_) | Dialog::Code => vec![copy],
-        Dialog::Help(None) => vec![all_commands, path::action(PathAction::Open)],
-        Dialog::Help(Some(_)) => vec![all_commands],
-        Dialog::Display => vec![
+        Modal::Share(_) | Modal::Code => vec![copy],
+        Modal::Help(None) => vec![all_commands, path::action(PathAction::Open)],
+        Modal::Help(Some(_)) => vec![all_commands],
+        Modal::Display => vec![
             Action::Display(Display {
                 still: !display.still,
                 ..display
@@ -189,7 +190,7 @@ fn of_dialog(model: &Model, dialog: Dialog) -> Vec<Action> {
                 ..display
             }),
         ],
-        Dialog::Protocol => of_protocols(model),
+        Modal::Protocol => of_protocols(model),
         _ => Vec::new(),
     }
 }

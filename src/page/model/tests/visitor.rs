@@ -7,10 +7,11 @@ use super::offers::{buttons, typings, winning_move};
 use crate::base::rng::Stream;
 use crate::command::Moment;
 use crate::page::action::{
-    Action, BarAction, Dialog, DraftAction, FormAction, LessonAction, PathAction, Place,
-    RoomAction, TimeAction, View, WriteAction,
+    Action, BarAction, DraftAction, FormAction, LessonAction, PathAction, Place, RoomAction,
+    TimeAction, View, WriteAction,
 };
 use crate::page::model::Model;
+use crate::page::model::overlays::Modal;
 use crate::page::room_view::TypedTitles;
 use crate::page::route::Route;
 use crate::page::story::path;
@@ -269,7 +270,7 @@ fn press(tab: &mut Tab, action: &Action, list: &mut Checklist) -> Result<(), Fau
     let was_in_write = tab.model.place() == Place::Write;
 
     // "Use it in my room" sends two actions.
-    if tab.model.overlays.dialog == Some(Dialog::Protocol) && matches!(action, Action::Command(_)) {
+    if tab.model.overlays.dialog == Some(Modal::Protocol) && matches!(action, Action::Command(_)) {
         tab.act(Action::Dialog(None));
     }
     tab.act(action.clone());

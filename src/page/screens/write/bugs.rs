@@ -3,8 +3,9 @@
 use super::{WriteRequest, WriteScreen};
 use crate::history::runs::RunId;
 use crate::history::session::Session;
-use crate::page::action::{BugAction, Dialog, Place, View};
+use crate::page::action::{BugAction, Place, View};
 use crate::page::env::Effect;
+use crate::page::experiment::Experiment;
 use crate::page::route::Route;
 use crate::page::screens::{Cx, Request};
 use crate::page::writing::bug_hunt::{BugHunt, Subject};
@@ -16,7 +17,7 @@ pub(super) fn has_search(route: &Route) -> bool {
     route.place() == Place::Write
         || route
             .experiment()
-            .is_some_and(|page| page.dialog == Dialog::Bugs)
+            .is_some_and(|page| page.experiment == Experiment::Bugs)
 }
 
 fn run_and_length(session: &Session) -> (RunId, usize) {
