@@ -262,6 +262,14 @@ pub struct Opinion {
     pub by: NodeId,
 }
 
+/// An entry of a partial view, as a protocol for peer sampling sends it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct ViewEntry {
+    pub peer: NodeId,
+    /// In rounds; 0 if the protocol has no ages.
+    pub age: u32,
+}
+
 /// A share of a total that is being averaged, in units of 2^-40.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Mass {
@@ -277,6 +285,33 @@ impl Mass {
 }
 
 impl Packet {
+    /// Returns a packet with entries of a view. They travel as opinions that the peers are alive, because released runs count those bytes.
+    pub(crate) fn of_view(
+        kind: Kind,
+        number: u32,
+        entries: impl Iterator<Item = ViewEntry>,
+    ) -> Self {
+        let opinion = |ViewEntry { peer, age }| Opinion {
+            about: peer,
+            is: Liveness::Alive,
+            number: age,
+            by: peer,
+        };
+        Self::Opinions(kind, number, entries.map(opinion).collect())
+    }
+
+    /// Returns the kind, the number and the entries that [`of_view`](Self::of_view) has packed.
+    pub(crate) fn as_view(&self) -> Option<(Kind, u32, impl Iterator<Item = ViewEntry>)> {
+        let Self::Opinions(kind, number, opinions) = self else {
+            return None;
+        };
+        let entries = opinions.iter().map(|opinion| ViewEntry {
+            peer: opinion.about,
+            age: opinion.number,
+        });
+        Some((*kind, *number, entries))
+    }
+
     /// Returns its kind.
     #[inline]
     #[must_use]

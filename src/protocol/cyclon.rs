@@ -16,6 +16,7 @@
 //!   drops one peer in each round until its view fits.
 //! - In each shuffle, a node removes its partner from its view, as in the paper. In a very small room, the partner's answer may name no
 //!   other node. The node then has no peer until another node offers it one.
+//! - An entry travels in the format of a failure detector's opinion, with the word `alive` before its age. That adds 6 bytes to each entry.
 
 use super::guide::{Guide, Purpose};
 use super::members::begin_with_peers;
@@ -24,7 +25,7 @@ use super::{
     ProtocolInfo, ProtocolOption, Reach, Report,
 };
 use crate::base::english::counted;
-use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
+use crate::message::{Kind, NodeId, Packet, ViewEntry};
 
 /// The numbers of the rules in its guide.
 mod rule {
@@ -125,25 +126,19 @@ impl Protocol for State {
             rule::START_SHUFFLE,
             "drops the link to {to}, and offers a swap",
         );
-        cx.send(
-            partner,
-            Packet::Opinions(SHUFFLE_REQUEST, 0, to_wire_entries(&offered)),
-        );
+        cx.send(partner, shuffle_packet(SHUFFLE_REQUEST, &offered));
         cx.me.remove_peer(partner);
     }
 
     fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
-        let (Some(from), Packet::Opinions(kind, _, got)) = (from, packet) else {
+        let (Some(from), Some((kind, _, got))) = (from, packet.as_view()) else {
             return;
         };
         let mut sent = std::mem::take(&mut self.sent);
-        if *kind == SHUFFLE_REQUEST {
+        if kind == SHUFFLE_REQUEST {
             let returned = self.random_subset(cx.number(SHUFFLE) as usize, RETURNED, cx);
             cx.sending_rule(rule::ANSWER_SHUFFLE, "answers {to} with other peers");
-            cx.send(
-                from,
-                Packet::Opinions(SHUFFLE_REPLY, 0, to_wire_entries(&returned)),
-            );
+            cx.send(from, shuffle_packet(SHUFFLE_REPLY, &returned));
             // Its own offer is still unanswered.
             self.sent = sent;
             sent = returned.iter().map(|(id, _)| *id).collect();
@@ -184,14 +179,12 @@ impl Reach for State {
     }
 }
 
-fn to_wire_entries(all: &[(NodeId, u32)]) -> std::rc::Rc<[Opinion]> {
-    let opinion = |&(about, number): &(NodeId, u32)| Opinion {
-        about,
-        is: Liveness::Alive,
-        number,
-        by: about,
-    };
-    all.iter().map(opinion).collect()
+fn shuffle_packet(kind: Kind, entries: &[(NodeId, u32)]) -> Packet {
+    Packet::of_view(
+        kind,
+        0,
+        entries.iter().map(|&(peer, age)| ViewEntry { peer, age }),
+    )
 }
 
 impl State {
@@ -210,11 +203,16 @@ impl State {
     }
 
     /// Stores the received entries of unknown nodes, first in free places, then in place of those it sent. Step 7.
-    fn merge(&mut self, got: &[Opinion], mut sent: Vec<NodeId>, cx: &mut Context<'_>) {
+    fn merge(
+        &mut self,
+        got: impl Iterator<Item = ViewEntry>,
+        mut sent: Vec<NodeId>,
+        cx: &mut Context<'_>,
+    ) {
         let view_size = cx.number(VIEW) as usize;
         for entry in got {
-            let knows = self.view.iter().any(|(id, _)| *id == entry.about);
-            if knows || entry.about == cx.me.id() {
+            let knows = self.view.iter().any(|(id, _)| *id == entry.peer);
+            if knows || entry.peer == cx.me.id() {
                 continue;
             }
             if self.view.len() >= view_size {
@@ -227,8 +225,8 @@ impl State {
                 let (evicted, _) = self.view.remove(index);
                 cx.me.remove_peer(evicted);
             }
-            self.view.push((entry.about, entry.number));
-            cx.me.add_peer(entry.about);
+            self.view.push((entry.peer, entry.age));
+            cx.me.add_peer(entry.peer);
         }
     }
 }

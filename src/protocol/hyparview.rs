@@ -27,6 +27,7 @@
 //!   iroh-gossip the room sometimes reconnects, because some slots stay empty: a node reserves a slot for each peer that it has asked,
 //!   and some of those peers never answer.
 //! - With `passive 0`, a node's passive view stays empty. iroh-gossip keeps one node in the passive view even with that setting.
+//! - A peer travels in the format of a failure detector's opinion, with `"alive 0"` after its address. That adds 10 bytes for each peer.
 
 use super::guide::{Guide, NO_RULE, Options, Purpose};
 use super::{
@@ -34,7 +35,7 @@ use super::{
     Reach, Report,
 };
 use crate::base::english::counted;
-use crate::message::{Kind, Liveness, NodeId, Opinion, Packet};
+use crate::message::{Kind, NodeId, Packet, ViewEntry};
 
 /// The numbers of the rules in its guide.
 mod rule {
@@ -189,11 +190,11 @@ impl Protocol for State {
     }
 
     fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
-        let (Some(from), Packet::Opinions(kind, number, said)) = (from, packet) else {
+        let (Some(from), Some((kind, number, entries))) = (from, packet.as_view()) else {
             return;
         };
-        let nodes: Vec<NodeId> = said.iter().map(|said| said.about).collect();
-        match (*kind, &nodes[..]) {
+        let nodes: Vec<NodeId> = entries.map(|entry| entry.peer).collect();
+        match (kind, &nodes[..]) {
             (JOIN, _) => {
                 self.add_active(from, cx);
                 cx.rule(rule::SPREAD_JOIN, "takes {from} as a peer");
@@ -201,9 +202,9 @@ impl Protocol for State {
                     send_nodes(FORWARD_JOIN, ACTIVE_WALK_LENGTH, &[from], *peer, cx);
                 }
             }
-            (FORWARD_JOIN, [newcomer, ..]) => self.forward_join(from, *newcomer, *number, cx),
+            (FORWARD_JOIN, [newcomer, ..]) => self.forward_join(from, *newcomer, number, cx),
             // A request with high priority must be accepted.
-            (NEIGHBOR, _) if *number == HIGH_PRIORITY || self.has_room(cx) => {
+            (NEIGHBOR, _) if number == HIGH_PRIORITY || self.has_room(cx) => {
                 self.add_active(from, cx);
                 cx.sending_rule(rule::ANSWER_NEIGHBOR, "accepts {to}");
                 send_nodes(ACCEPT, 0, &[], from, cx);
@@ -232,7 +233,7 @@ impl Protocol for State {
                 }
                 self.add_passive(from, &[], cx);
             }
-            (SHUFFLE, [origin, ..]) => self.forward_shuffle(from, *origin, &nodes, *number, cx),
+            (SHUFFLE, [origin, ..]) => self.forward_shuffle(from, *origin, &nodes, number, cx),
             (SHUFFLE_REPLY, _) => {
                 let sent = std::mem::take(&mut self.sent);
                 for id in nodes {
@@ -313,16 +314,8 @@ fn rule_for_options(number: u8, options: Options<'_>) -> Option<&'static str> {
 }
 
 fn send_nodes(kind: Kind, number: u32, about: &[NodeId], to: NodeId, cx: &mut Context<'_>) {
-    let opinion = |&about: &NodeId| Opinion {
-        about,
-        is: Liveness::Alive,
-        number: 0,
-        by: about,
-    };
-    cx.send(
-        to,
-        Packet::Opinions(kind, number, about.iter().map(opinion).collect()),
-    );
+    let entries = about.iter().map(|&peer| ViewEntry { peer, age: 0 });
+    cx.send(to, Packet::of_view(kind, number, entries));
 }
 
 impl State {
