@@ -8,15 +8,15 @@ WASM := --target wasm32-unknown-unknown
 BENCHES := $(wildcard benches/*/Cargo.toml) tests/comparisons/Cargo.toml
 # The suites of "make test-all". Each part is a job on GitHub.
 PARTS ?= core page packages
-SUITES_core := test test-slow test-native test-idioms test-comparisons fmt lint tools
+SUITES_core := test test-slow test-native test-idioms test-comparisons check-format lint tools
 SUITES_page := test-browser test-wasm doc dist e2e e2e-dev screens e2e-firefox $(if $(filter Linux,$(shell uname)),e2e-webkit)
-SUITES_packages := deny lint-benches packages
+SUITES_packages := deny lint-benches test-packages
 # CONTRIBUTING.md says when to run these.
-NOT_IN_CI := screens packages test-comparisons e2e-firefox e2e-webkit
+NOT_IN_CI := screens test-packages test-comparisons e2e-firefox e2e-webkit
 # The lanes, which run side by side. Cargo locks a folder while it builds there, so the linters have one of their own.
-LANE_site := dist e2e e2e-dev screens packages e2e-firefox e2e-webkit
+LANE_site := dist e2e e2e-dev screens test-packages e2e-firefox e2e-webkit
 LANE_tests := test test-slow test-native test-idioms test-browser test-wasm
-LANE_linters := fmt tools deny lint doc lint-benches test-comparisons
+LANE_linters := check-format tools deny lint doc lint-benches test-comparisons
 LINTERS_DIR := --target-dir target/linters
 run_suites = scripts/test.sh $(foreach lane,site tests linters,"$(filter $1,$(LANE_$(lane)))")
 # The profile of "make serve", whose build these tests share.
@@ -32,10 +32,19 @@ export TRUNK_SKIP_VERSION_CHECK := true
 
 .DELETE_ON_ERROR:
 .PHONY: help serve test check format fmt clippy lint lint-benches deny tools test-core test-wasm test-browser doc dist package
+.PHONY: check-format test-packages
 .PHONY: test-ci test-all test-slow test-native test-idioms test-comparisons packages dev-site e2e e2e-dev screens e2e-firefox e2e-webkit looks pictures fuzz bench pin clean
 
+DAILY := serve|test|check|format|e2e
+list_targets = grep -hE '^[a-z0-9-]+:.*\#\#' $(MAKEFILE_LIST) | grep $1 '^($(DAILY)):' | awk -F ':.*\#\# ' '{ printf "  make %-16s %s\n", $$1, $$2 }'
+
 help: ## list these commands
-	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "make %-16s %s\n", $$1, $$2 }'
+	@echo 'Every day:' && $(call list_targets,-E)
+	@echo 'Now and then:' && $(call list_targets,-vE)
+
+# Earlier names.
+fmt: check-format
+packages: test-packages
 
 serve: ## build the page and serve it on 127.0.0.1, port PORT (8080); rebuilds on change
 	@scripts/serve.sh $(PORT)
@@ -59,7 +68,7 @@ check: clippy test-core ## lint the core and the page, and run the native tests
 format: ## format all code
 	@$(WITH) checkers yew_fmt e2e -- scripts/format.sh
 
-fmt: ## check the formatting and the length of lines
+check-format: ## check the formatting and the length of lines
 	@$(WITH) checkers yew_fmt e2e -- scripts/format.sh --check
 
 clippy:
@@ -70,7 +79,7 @@ clippy:
 
 lint: clippy ## run Clippy, ESLint and ShellCheck; warnings are errors
 	@$(WITH) shellcheck e2e
-	shellcheck .ci/run scripts/bench scripts/*.sh
+	shellcheck .ci/run scripts/bench scripts/cached/* scripts/*.sh
 	e2e/node_modules/.bin/eslint .
 
 lint-benches: ## run Clippy on the benchmarks and comparisons that are packages of their own
@@ -81,9 +90,8 @@ deny: ## check the licences, sources and duplicate versions of the dependencies 
 	@$(WITH) cargo_deny -- cargo deny --locked check licenses sources bans
 
 tools: ## test the build scripts, and the links of the documents
-	@$(WITH) node -- node scripts/with.test.mjs
-	@$(WITH) node -- node --test scripts/names.test.mjs scripts/cached-target.test.mjs scripts/pages-address.test.mjs scripts/module-site.test.mjs
-	@$(WITH) node editor -- node --test scripts/documents.test.mjs scripts/long-lines.test.mjs scripts/pin-file.test.mjs scripts/preview.test.mjs
+	@$(WITH) node -- node scripts/tests/with.test.mjs
+	@$(WITH) node editor -- node --test $(filter-out %/with.test.mjs %/packages.test.mjs,$(wildcard scripts/tests/*.test.mjs))
 
 test-core: ## run the native tests except the slowest, in an optimised build
 	@$(WITH) -- cargo test
@@ -125,8 +133,8 @@ package: dist ## build the npm package (docs/embed.md), and the terminal command
 	@tar --format=ustar -cf target/site.tar -C dist .
 	@WATERCOOLER_SITE="$(CURDIR)/target/site.tar" $(WITH) -- cargo build --release --locked --no-default-features --features site --bin watercooler
 
-packages: ## test the npm package, the command and the library as installed from a git URL, and trunk serve in a clone (run make dist first)
-	@$(WITH) node wasm32 wasm_bindgen trunk -- node scripts/packages.test.mjs
+test-packages: ## test the npm package, the command and the library as installed from a git URL, and trunk serve in a clone (run make dist first)
+	@$(WITH) node wasm32 wasm_bindgen trunk -- node scripts/tests/packages.test.mjs
 
 # What "make serve" builds, without its script for reloading.
 dev-site:
@@ -156,7 +164,7 @@ looks: ## replace the reference screenshots in e2e/looks/; review them before co
 fuzz: ## search for SECONDS (20) for a link, recording or file that causes a failure
 	@$(WITH) -- cargo run --quiet --no-default-features --example fuzz -- --seconds $(SECONDS)
 
-bench: dist ## measure speed, memory and download sizes; BENCH="peers series" picks parts of e2e/bench.mjs
+bench: dist ## measure speed, memory and download sizes; BENCH="peers series" picks parts of e2e/benchmarks/run.mjs
 	@scripts/bench $(BENCH)
 
 # Rustdoc's JSON is unstable, and that switch rebuilds the dependencies: so it has a folder of its own.
@@ -165,7 +173,7 @@ pin: export RUSTDOCFLAGS := -Z unstable-options --output-format json --document-
 pin: ## write what this commit adds to the public API to tests/released/api/, once per release
 	@$(WITH) -- cargo doc --lib --no-deps --target-dir target/pin --no-default-features
 	@$(WITH) wasm32 -- cargo doc --lib --no-deps --target-dir target/pin $(WASM)
-	@$(WITH) node -- node scripts/pin-api.mjs target/pin/doc/watercooler.json target/pin/wasm32-unknown-unknown/doc/watercooler.json \
+	@$(WITH) node -- node scripts/release/pin-api.mjs target/pin/doc/watercooler.json target/pin/wasm32-unknown-unknown/doc/watercooler.json \
 		tests/released/api/$$(git rev-parse --short=7 HEAD).rs
 
 clean: ## remove the output of builds and tests; the installed tools stay

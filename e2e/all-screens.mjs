@@ -1,7 +1,7 @@
 // `make screens`: checks every screen in every size, and saves contact sheets. Arguments select the tests whose names contain them.
 
-import { launch, run, saveScreenshot } from "./harness.mjs";
-import { SERIES, testScreens } from "./screens.mjs";
+import { launch, run, saveScreenshot } from "./support/harness.mjs";
+import { SERIES, testScreens } from "./support/screens.mjs";
 
 /** @typedef {{ label: string, jpeg: Buffer }} Picture */
 

@@ -7,8 +7,8 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { launch, serve, WAIT_TIMEOUT } from "./harness.mjs";
-import { button, card, playButton, rest, seek } from "./page.mjs";
+import { launch, serve, WAIT_TIMEOUT } from "./support/harness.mjs";
+import { button, card, playButton, rest, seek } from "./support/page.mjs";
 
 const DOCS = new URL("../docs/", import.meta.url);
 const QUALITY = 60;

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { mkdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { launchFirefox } from "./bidi.mjs";
-import { serve } from "./harness.mjs";
-import { becomes } from "./page.mjs";
-import { launchWebKit } from "./webkit.mjs";
+import { launchFirefox } from "./support/bidi.mjs";
+import { serve } from "./support/harness.mjs";
+import { becomes } from "./support/page.mjs";
+import { launchWebKit } from "./support/webkit.mjs";
 
 const [name] = process.argv.slice(2);
 const OUT = fileURLToPath(new URL("./out/", import.meta.url));

@@ -1,4 +1,4 @@
-//! A fuzzer for links, recordings, scenario files and graphs: mutates the valid examples of `tests/corpus` with a seeded generator and
+//! A fuzzer for links, recordings, scenario files and graphs: mutates the valid examples of `tests/data/corpus` with a seeded generator and
 //! opens the results.
 //!
 //! `make fuzz SECONDS=60` runs it for a minute. It prints a failing input in hexadecimal; `--try KIND HEX` reproduces the failure.

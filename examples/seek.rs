@@ -1,7 +1,7 @@
 //! Benchmark of seeking in a long run of N nodes.
 //!
 //! Native: `seek NODES EVENTS SEEKS` prints the median, the 99th percentile and the maximum of the time of a seek, in milliseconds. On
-//! wasm32 it is a module whose `prepare` and `seek` are called and timed by `e2e/bench.mjs`.
+//! wasm32 it is a module whose `prepare` and `seek` are called and timed by `e2e/benchmarks/run.mjs`.
 
 use watercooler::base::time::SimTime;
 use watercooler::internal::history::runs::History;

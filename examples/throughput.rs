@@ -8,8 +8,8 @@
 //! `throughput NODES SECONDS FILE.rhai [COMMANDS]` plays a protocol that a user has written. It prints the CPU time of a simulated second,
 //! and the longest time between two looks at the clock, during which a page cannot draw.
 //!
-//! On wasm32 it is a module whose `prepare` and `run` are called and timed by `e2e/bench.mjs`, so that both targets are timed for the same
-//! work.
+//! On wasm32 it is a module whose `prepare` and `run` are called and timed by `e2e/benchmarks/run.mjs`, so that both targets are timed for
+//! the same work.
 
 use watercooler::base::rng::Seed;
 use watercooler::command::{CommandLine, Statement, parse};

@@ -1,4 +1,4 @@
-// Lists the lines of code that do not fit the screen, and fails if there are any. `make fmt` runs it, because the formatters leave
+// Lists the lines of code that do not fit the screen, and fails if there are any. `make check-format` runs it, because the formatters leave
 // long strings, comments and macros as they are.
 //
 // Tables of data may be wider: items under `#[rustfmt::skip]`, and the rows of a table in a comment.

@@ -57,4 +57,6 @@ trap - EXIT
 check_port
 step 3 "packing the page with its editor and its manual, which takes less than a minute."
 announce 7>&- &
-exec scripts/with.sh wasm32 wasm_bindgen trunk -- trunk serve --address 127.0.0.1 --port "$port"
+# shellcheck disable=SC2016
+exec scripts/with.sh wasm32 wasm_bindgen trunk -- sh -c 'PATH=$PWD/scripts/cached:$PATH exec "$@"' serve \
+  trunk serve --address 127.0.0.1 --port "$port"

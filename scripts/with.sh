@@ -67,8 +67,10 @@ get_trunk() {
     conda trunk "$trunk" ||
     binstall trunk "$trunk" ||
     # Without default features, and so without TLS: Trunk has no tools to download, since this script installs them.
-    cargo_install trunk "$trunk" "four to seven minutes"
+    CFLAGS="${CFLAGS:-} $(libdeflate_flags)" cargo_install trunk "$trunk" "four to seven minutes"
 }
+# Trunk's locked libdeflate 1.23 asks for a target feature that GCC 16 has dropped, unless this macro is defined.
+libdeflate_flags() { cc -dM -E - </dev/null | awk '$2 == "__GNUC__" && $3 >= 16 { print "-D__EVEX512__" }'; }
 
 use_wasm_bindgen() {
   { [ "$(version_of wasm-bindgen --version)" = "$wasm_bindgen" ] && have wasm-bindgen-test-runner; } ||
@@ -238,7 +240,8 @@ fetch() {
   if [ -z "$wanted" ] || ! have curl; then return 1; fi
   mkdir -p "$part/bin"
   say "fetching $name from $releases"
-  if ! download --output "$part/archive" "$releases/$path"; then
+  # Curl tries again after a stall or a passing error of the server.
+  if ! download --retry 2 --retry-delay 1 --output "$part/archive" "$releases/$path"; then
     say "$name could not be downloaded"
     return 1
   fi

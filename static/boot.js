@@ -5,7 +5,7 @@
 "use strict";
 
 const { js, wasm, size, worker, editor, embed } = document.getElementById("boot").dataset;
-/** Whether this is the released page, which scripts/finish.mjs marks. */
+/** Whether this is the released page, which scripts/site/finish.mjs marks. */
 const isReleased = document.getElementById("boot").hasAttribute("data-rest");
 const loading = document.getElementById("loading");
 const bar = loading.querySelector("progress");

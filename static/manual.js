@@ -1,4 +1,4 @@
-// The script of the manual's pages (scripts/manual.mjs): the visitor's theme, released addresses, and the search.
+// The script of the manual's pages (scripts/site/manual.mjs): the visitor's theme, released addresses, and the search.
 // Not deferred: the theme has to be known before the first paint.
 
 "use strict";

@@ -19,7 +19,7 @@ const VERSIONS = 2;
 /** How long a visit waits for the server if a page is kept, in milliseconds. */
 const PATIENCE = 4000;
 
-/** Returns whether a text is the released page of the app, which scripts/finish.mjs marks. */
+/** Returns whether a text is the released page of the app, which scripts/site/finish.mjs marks. */
 const isApp = (text) => text.includes(" data-rest=");
 
 /** Returns whether a response is a page in place of the file at that address. Many hosts answer with one for a file that they lack. */

@@ -71,6 +71,21 @@ jobs:
           path: dist
       - run: make test-all PARTS=packages
 
+  # No other job waits for this one: an advisory can appear on any day, and must not keep a teacher's site from being published.
+  advisories:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v7
+      - name: Install Rust
+        run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --no-self-update --profile minimal
+      - uses: taiki-e/install-action@v2
+        with:
+          tool: cargo-deny@0.19.0
+      - run: cargo deny --locked check advisories
+      - if: ${{ !cancelled() }}
+        run: npm audit --prefix editor
+
   # The README's two commands on a Mac without our tools. The runner has the bash 3.2 and the BSD tools that macOS ships.
   macos:
     runs-on: macos-latest
@@ -91,7 +106,7 @@ jobs:
           kill "$make"
       - run: make test
       - name: Test the set-up
-        run: node scripts/with.test.mjs
+        run: node scripts/tests/with.test.mjs
 
   # The README's commands for PowerShell.
   windows:
@@ -172,7 +187,7 @@ jobs:
           mkdir "$name" archives
           cp "$PROGRAM" LICENSE-APACHE LICENSE-MIT "$name"
           (cd editor && npm ci --ignore-scripts)
-          node scripts/licenses.mjs "$TARGET" >"$name/licenses.txt"
+          node scripts/site/licenses.mjs "$TARGET" >"$name/licenses.txt"
           if [ "$RUNNER_OS" = Windows ]; then
             7z a "archives/$name.zip" "$name"
           else

@@ -35,7 +35,7 @@ jobs:
       - uses: actions/checkout@v7
       - name: Check that GitHub Pages is on
         id: pages
-        run: node scripts/pages-address.mjs
+        run: node scripts/site/pages-address.mjs
         env:
           GITHUB_TOKEN: ${{ github.token }}
           IS_AFTER_TESTS: ${{ inputs.after-tests }}
@@ -81,7 +81,7 @@ jobs:
       - uses: actions/checkout@v7
       - name: Check that this commit is still the one to publish
         id: pages
-        run: node scripts/pages-address.mjs
+        run: node scripts/site/pages-address.mjs
         env:
           GITHUB_TOKEN: ${{ github.token }}
           IS_AFTER_TESTS: ${{ inputs.after-tests }}

@@ -1,4 +1,4 @@
-// Measures real Serf agents, as a reference for the simulation of memberlist, and writes tests/agents/serf.json.
+// Measures real Serf agents, as a reference for the simulation of memberlist, and writes tests/data/agents/serf.json.
 //
 //   node benches/agents/measure.mjs [MEASURE…]
 //
@@ -14,7 +14,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { run, summary, write } from "./results.mjs";
 
-const FILE = new URL("../../tests/agents/serf.json", import.meta.url);
+const FILE = new URL("../../tests/data/agents/serf.json", import.meta.url);
 /** How many agents run at the same time, in all namespaces together. */
 const AGENTS = Number(process.env.AGENTS ?? 75);
 /** Runs start at least this many milliseconds apart, because starting is what costs agents the most. */

@@ -1,4 +1,4 @@
-// Measures the failure detectors of other real programs than Serf, and writes tests/agents/PROGRAM.json.
+// Measures the failure detectors of other real programs than Serf, and writes tests/data/agents/PROGRAM.json.
 //
 //   node benches/agents/others.mjs valkey|alertmanager|nomad|chitchat
 //
@@ -145,4 +145,4 @@ const taken = await Promise.all(
     { about: ABOUT[name], date, groups: await Promise.all(groups.map(take)) },
   ]),
 );
-write(path(`../../tests/agents/${program}.json`), { ...result, ...Object.fromEntries(taken) });
+write(path(`../../tests/data/agents/${program}.json`), { ...result, ...Object.fromEntries(taken) });

@@ -1,4 +1,4 @@
-// Measures two libraries in JavaScript, as references for our gossipsub and Cyclon, and writes their files in tests/agents/.
+// Measures two libraries in JavaScript, as references for our gossipsub and Cyclon, and writes their files in tests/data/agents/.
 //
 //   npm ci --prefix benches/libraries && node benches/libraries/measure.mjs [gossipsub] [cyclon]
 
@@ -71,5 +71,5 @@ for (const file of files) {
       console.error(name, measure, JSON.stringify(options), JSON.stringify(summary(runs)));
     }
   }
-  write(new URL(`../../tests/agents/${file}.json`, import.meta.url), result);
+  write(new URL(`../../tests/data/agents/${file}.json`, import.meta.url), result);
 }

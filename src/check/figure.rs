@@ -52,7 +52,7 @@ const NAMES: [(Figure, &str); 13] = [
 /// The evidence for a figure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Basis {
-    /// Its model agrees with measurements of this program, which are in `tests/agents/`.
+    /// Its model agrees with measurements of this program, which are in `tests/data/agents/`.
     Measured(&'static str),
     /// Its model follows the program's source code.
     Modelled,

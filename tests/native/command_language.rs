@@ -17,7 +17,7 @@ use watercooler::simulation::Simulation;
 use crate::cases;
 
 fn read_case(name: &str) -> String {
-    let path = format!("{}/tests/cases/{name}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/tests/data/cases/{name}", env!("CARGO_MANIFEST_DIR"));
     fs::read_to_string(path).expect(name)
 }
 

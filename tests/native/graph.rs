@@ -1,4 +1,4 @@
-//! Tests of graph imports: the files in `tests/graphs`, the output of common tools, and random graphs that
+//! Tests of graph imports: the files in `tests/data/graphs`, the output of common tools, and random graphs that
 //! are written and read in every format.
 //!
 //! `PROPTEST_RNG_SEED=7 PROPTEST_CASES=5000 cargo test --test native graphs::` tries other
@@ -49,7 +49,7 @@ fn assert_refused(name: &str, text: &str, why: &str) {
 #[test]
 fn every_example_file_is_read_or_refused_with_its_format() {
     cases::check("graph/examples.txt", |name| {
-        let path = format!("{}/tests/graphs/{name}", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/tests/data/graphs/{name}", env!("CARGO_MANIFEST_DIR"));
         answer(name, &std::fs::read(&path).expect(&path))
     });
 }

@@ -273,7 +273,7 @@ fn no_combination_of_protocols_floods_the_network() {
 
 #[test]
 fn an_announcement_that_a_person_redirected_may_be_answered() {
-    let text = include_str!("../cases/redirected-announcement.txt");
+    let text = include_str!("../data/cases/redirected-announcement.txt");
     let script = ScenarioFile::parse(text).expect("a scenario");
     let mut room = script.begin(None, &[]).expect("it can be set up");
     room.finish().expect("it runs to its end");

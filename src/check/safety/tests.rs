@@ -324,7 +324,10 @@ fn the_evidence_names_a_program_whose_measurements_are_there() {
         .chain(of_figures)
     {
         let mut words = words.trim_start_matches("the ").split([' ', ',', '\'']);
-        let file = format!("tests/agents/{}.json", words.next().unwrap_or_default());
+        let file = format!(
+            "tests/data/agents/{}.json",
+            words.next().unwrap_or_default()
+        );
         std::fs::metadata(file.to_lowercase()).expect(&file);
     }
 }

@@ -31,7 +31,7 @@ const CONSTRUCTORS: [&str; 3] = ["DefaultLANConfig", "DefaultWANConfig", "Defaul
 pub(super) const PROFILES: &str = "lan wan local";
 /// The most lines between a ticker and the call that it repeats.
 const LOOP_MAX: usize = 12;
-/// The mean bytes of a ping or an ack with its IP headers, as measured in `tests/agents/`.
+/// The mean bytes of a ping or an ack with its IP headers, as measured in `tests/data/agents/`.
 const MESSAGE_BYTES: f64 = 134.0;
 /// The bytes that both sides of an exchange of full lists send beyond two such messages, and those for each member; from the same source.
 const LIST_BYTES: (f64, f64) = (1_230.0, 21.0);

@@ -8,7 +8,7 @@ mod hostile;
 mod pasting;
 
 /// Configurations as people write them, each followed by what is read from it.
-const FILE: &str = "tests/configurations.md";
+const FILE: &str = "tests/data/configurations.md";
 
 /// Reads a configuration. An empty text stands for the defaults, and an empty `system` is found from the text.
 pub(crate) fn read(text: &str, system: &str) -> Configuration {
@@ -26,7 +26,7 @@ fn compare(file: &str, text: &str, actual: &str) {
 }
 
 pub(crate) fn examples() -> Vec<&'static str> {
-    let parts = include_str!("../../../tests/configurations.md").split("\n```");
+    let parts = include_str!("../../../tests/data/configurations.md").split("\n```");
     let fences = parts.skip(1).step_by(4);
     let codes = fences.filter_map(|fence| Some(fence.split_once('\n')?.1));
     codes.collect()

@@ -94,7 +94,7 @@ pub(crate) fn commands_dialog(
     }
 }
 
-/// A link to a page of the manual. A build has a manual if `scripts/finish.mjs` has added a `<link rel="help">` to the page; otherwise
+/// A link to a page of the manual. A build has a manual if `scripts/site/finish.mjs` has added a `<link rel="help">` to the page; otherwise
 /// this is nothing.
 pub(crate) fn manual_link(page: &'static str, label: &'static str) -> Html {
     let document = web_sys::window().and_then(|window| window.document());

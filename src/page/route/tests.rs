@@ -10,7 +10,7 @@ use crate::scenario::link::Extent;
 use crate::scenario::storage::backend::Storage as _;
 
 /// What the page of 0.7.0 shows at each kind of address.
-const ADDRESSES: &str = include_str!("../../../tests/links/addresses.txt");
+const ADDRESSES: &str = include_str!("../../../tests/data/links/addresses.txt");
 
 /// Returns the address with the route that the page ends up with. The part from `#` on is the kind of a link.
 fn opened(address: &str) -> Address {

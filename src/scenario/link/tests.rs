@@ -205,7 +205,7 @@ fn the_content_is_checked_even_if_the_checksum_is_right() {
 
 /// Links written by each version.
 fn pinned() -> impl Iterator<Item = &'static str> {
-    let all = [include_str!("../../../tests/links/w1.txt")];
+    let all = [include_str!("../../../tests/data/links/w1.txt")];
     let lines = all.into_iter().flat_map(str::lines);
     lines.map(|line| line.split(' ').next().expect("a link"))
 }

@@ -44,7 +44,7 @@ pub(crate) mod tests {
     impl Memory {
         /// Returns what the page of commit c190ec9 has stored after a visit. Never change that file.
         pub(crate) fn released() -> Self {
-            let json = include_str!("../../../tests/links/storage-c190ec9.json");
+            let json = include_str!("../../../tests/data/links/storage-c190ec9.json");
             let mut areas: BTreeMap<String, BTreeMap<String, String>> =
                 serde_json::from_str(json).expect("texts by key");
             let local = areas.remove("localStorage").expect("the shared storage");

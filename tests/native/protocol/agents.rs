@@ -1,4 +1,4 @@
-//! Comparison of the check of settings with real programs. `tests/agents/` has their measurements, and says how they were taken.
+//! Comparison of the check of settings with real programs. `tests/data/agents/` has their measurements, and says how they were taken.
 
 use serde_json::Value;
 use watercooler::base::time::Span;
@@ -32,7 +32,7 @@ const PROGRAMS: [(&str, &str, [&str; 2]); 5] = [
 
 /// Returns the groups of a measurement.
 pub(super) fn measured(program: &str, what: &str) -> Vec<Value> {
-    let text = std::fs::read_to_string(format!("tests/agents/{program}.json"));
+    let text = std::fs::read_to_string(format!("tests/data/agents/{program}.json"));
     let all: Value =
         serde_json::from_str(&text.expect("the measurements are there")).expect("it is JSON");
     let groups = all[what]["groups"].as_array();

@@ -1,4 +1,5 @@
-//! Comparison of protocols with libraries that cannot run in this test: with their runs in `tests/agents/`, or with their published table.
+//! Comparison of protocols with libraries that cannot run in this test: with their runs in `tests/data/agents/`, or with their published
+//! table.
 
 use std::collections::BTreeMap;
 

@@ -1,6 +1,6 @@
 //! Compatibility tests of links: links of every earlier format version open the same runs as when they were made.
 //!
-//! Each line of `tests/links/w1.txt` and its successors has a link, the fingerprint of the run at the link's moment (or at the
+//! Each line of `tests/data/links/w1.txt` and its successors has a link, the fingerprint of the run at the link's moment (or at the
 //! beginning), a later instant and the fingerprint at that instant. Never change these lines: people have such links.
 //! `BLESS=1 cargo test --test native links::` writes the file for a new format version.
 
@@ -19,7 +19,7 @@ use watercooler::recording::Recording;
 use watercooler::simulation::{Goal, Simulation};
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/links")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/links")
 }
 
 /// Commands with their times in milliseconds. A, B and C stand for the ports of three nodes.
@@ -298,7 +298,7 @@ fn links_of_every_version_open_the_same_runs_as_before() {
 
 #[test]
 fn links_to_scenarios_lead_to_the_current_ones() {
-    for line in include_str!("../../scenario-links.txt").lines() {
+    for line in include_str!("../../data/scenario-links.txt").lines() {
         // A link to the start of a scenario follows its name.
         let Some((name, link)) = line.split_once(' ') else {
             let link = Link::decode(line).unwrap_or_else(|e| panic!("{line}: {e}"));

@@ -1,4 +1,4 @@
-//! Golden tests: run the scenarios in tests/scenarios and compare the results with the text there.
+//! Golden tests: run the scenarios in tests/data/scenarios and compare the results with the text there.
 //!
 //! A scenario consists of prose and blocks: commands, a line `----`, and the journal entries that the
 //! commands cause. Two commands exist only here: `table NODE` shows what a node knows, and `summary` the
@@ -21,7 +21,7 @@ use watercooler::page::lesson::{Cue, OpenLesson};
 use watercooler::simulation::{Goal, Ran, Simulation, StopCondition};
 
 fn scenarios() -> Vec<PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/scenarios");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/scenarios");
     let files = fs::read_dir(&folder).expect("the folder of scenarios");
     let mut files: Vec<PathBuf> = files.map(|file| file.expect("a scenario").path()).collect();
     files.sort();
@@ -44,7 +44,7 @@ fn every_scenario_has_the_results_in_its_file() {
     assert!(failures.is_empty(), "{failures}");
 }
 
-/// Plays every lesson as a user does who presses every button: its texts and numbers are in tests/lessons.txt.
+/// Plays every lesson as a user does who presses every button: its texts and numbers are in tests/data/lessons.txt.
 #[test]
 fn every_lesson_says_what_is_in_its_file() {
     let mut played = String::new();
@@ -80,7 +80,7 @@ fn every_lesson_says_what_is_in_its_file() {
         visitor.looks(&mut back);
         assert!(played.contains(&back), "going back shows {back}");
     }
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/lessons.txt");
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/lessons.txt");
     if std::env::var_os("BLESS").is_some() {
         fs::write(&file, &played).expect("the file can be rewritten");
     }

@@ -552,7 +552,10 @@ fn homework_is_marked_in_folders_and_no_file_is_overwritten() {
 fn the_zip_of_a_course_site_is_marked_and_its_receipts_change_no_status() {
     folder(
         "course",
-        &[("week-3.zip", include_bytes!("../../homework/week-3.zip"))],
+        &[(
+            "week-3.zip",
+            include_bytes!("../../data/homework/week-3.zip"),
+        )],
     );
     let (status, said) =
         graded("grade course/week-3.zip --homework ?lesson=bridge&homework=week-3");

@@ -350,7 +350,7 @@ fn corrected_lines_and_messages_are_noted() {
 #[test]
 fn a_file_without_a_run_line_ends_with_its_last_command() {
     let root = env!("CARGO_MANIFEST_DIR");
-    let file = format!("{root}/tests/cases/lines/blank-before-unit.txt");
+    let file = format!("{root}/tests/data/cases/lines/blank-before-unit.txt");
     let (summary, notes) = noted(&[&file], 0);
     assert_eq!(summary["nodes"], 3);
     assert_eq!(summary["time_us"], 3_000_000);
@@ -555,7 +555,7 @@ fn imported_graphs_have_the_right_size_and_notes() {
         ("doctype.graphml", "2 nodes and 1 link", 0),
         ("latin1.csv", "2 nodes and 1 link", 2),
     ] {
-        let path = format!("{}/tests/graphs/{name}", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/tests/data/graphs/{name}", env!("CARGO_MANIFEST_DIR"));
         let (summary, noted) = noted(&[&path], 0);
         let nodes = summary["nodes"].to_string();
         assert!(size.starts_with(&format!("{nodes} ")), "{name}: {summary}");

@@ -253,7 +253,7 @@ fn a_link_with_something_unknown_is_refused() {
 
 #[test]
 fn links_that_were_sent_keep_opening() {
-    let lines = include_str!("../../../../tests/links/check.txt").lines();
+    let lines = include_str!("../../../../tests/data/links/check.txt").lines();
     let lines: Vec<&str> = lines.filter(|it| it.starts_with(['c', '{'])).collect();
     for pair in lines.chunks(2) {
         let link = pair[0].strip_prefix(LINK).expect("a link");

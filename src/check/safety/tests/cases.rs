@@ -1,4 +1,4 @@
-//! Configurations with the verdicts that they have to get: the table `tests/verdicts.txt`.
+//! Configurations with the verdicts that they have to get: the table `tests/data/verdicts.txt`.
 
 use super::*;
 
@@ -39,7 +39,7 @@ fn said(text: &str, options: &str) -> (Verdict, String) {
 #[ignore = "slow"]
 fn each_case_gets_its_verdict_for_its_reason() {
     let mut faults = String::new();
-    let table = include_str!("../../../../tests/verdicts.txt");
+    let table = include_str!("../../../../tests/data/verdicts.txt");
     for case in table.split("\n=== ").skip(1) {
         let (head, text) = case.split_once('\n').unwrap_or((case, ""));
         let cells: Vec<&str> = head.split('|').map(str::trim).collect();

@@ -1,4 +1,4 @@
-//! Every timer at its default and at its ends. `tests/timers.txt` says what the real programs do there.
+//! Every timer at its default and at its ends. `tests/data/timers.txt` says what the real programs do there.
 
 use rayon::prelude::*;
 
@@ -155,7 +155,7 @@ fn verdict(system: &System, key: &Key, millis: f64) -> &'static str {
 #[test]
 #[ignore = "slow"]
 fn each_timer_is_judged_at_zero_and_at_a_tiny_and_a_huge_value() {
-    let table = include_str!("../../../../tests/timers.txt");
+    let table = include_str!("../../../../tests/data/timers.txt");
     let row = |system: &System, key: &Key| {
         let mut sections = table.split("\n=== ").skip(1);
         let section = sections.find(|it| {

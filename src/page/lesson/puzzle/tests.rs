@@ -283,7 +283,7 @@ fn a_shared_solution_is_watched_and_does_not_count_as_solved() {
 
 #[test]
 fn every_released_solution_still_wins() {
-    for address in include_str!("../../../../tests/links/moves.txt").lines() {
+    for address in include_str!("../../../../tests/data/links/moves.txt").lines() {
         let (slug, _) = address["?lesson=".len()..].split_once('&').unwrap();
         let mut puzzle = open(slug);
         puzzle
@@ -345,8 +345,10 @@ fn an_older_book_is_not_called_newer_and_its_owner_forgets_a_deletion_too() {
 
 #[test]
 fn a_loss_tells_what_became_of_the_persons_own_copy() {
-    let lessons =
-        Lesson::read_all(include_str!("../../../../tests/cases/puzzles/stale.txt")).unwrap();
+    let lessons = Lesson::read_all(include_str!(
+        "../../../../tests/data/cases/puzzles/stale.txt"
+    ))
+    .unwrap();
     for (words, reason) in [
         ("Cyd", "You dropped it on its way from Ada to Cyd."),
         ("Bob", "Cyd had it, but then a newer book came from Ada."),

@@ -1,4 +1,4 @@
-//! Plays every scenario as a visitor would, and compares what the page says with `tests/transcripts/`.
+//! Plays every scenario as a visitor would, and compares what the page says with `tests/data/transcripts/`.
 //!
 //! A line has the run's time, the meter, the caption and its `[buttons]`. Below it, `|` marks a new second line of the caption. `>` marks
 //! what the visitor does. Of lines that differ only in their numbers, the first and the last are kept.
@@ -154,7 +154,7 @@ impl Transcript {
 
     /// Returns the first difference from its file; `BLESS=1` updates that.
     fn difference(&self, name: &str) -> Option<String> {
-        let file = format!("tests/transcripts/{name}.txt");
+        let file = format!("tests/data/transcripts/{name}.txt");
         let actual = format!("{}\n", self.lines.join("\n").trim_start());
         let expected = std::fs::read_to_string(&file).unwrap_or_default();
         if std::env::var_os("BLESS").is_some() {

@@ -5,9 +5,9 @@ use crate::scenario::loader::LoadedRun;
 use crate::teaching::lesson::Lesson;
 
 /// A link to a lesson and one to an exercise, a line each, as commit c190ec9 reads them. Never change these files: people have such links.
-const VERSION_1_LINKS: &str = include_str!("../../../../tests/links/lesson1.txt");
+const VERSION_1_LINKS: &str = include_str!("../../../../tests/data/links/lesson1.txt");
 /// The same with a checksum.
-const VERSION_2_LINKS: &str = include_str!("../../../../tests/links/lesson2.txt");
+const VERSION_2_LINKS: &str = include_str!("../../../../tests/data/links/lesson2.txt");
 
 /// Opens a whole link as the page does. Returns the text of its file, or the title of a run, and the warning.
 fn open(link: &str) -> Result<(String, Option<&'static str>), String> {

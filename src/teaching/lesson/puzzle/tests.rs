@@ -298,7 +298,10 @@ fn a_book_that_was_there_before_the_first_turn_is_never_lacked() {
 #[test]
 fn the_untold_news_of_a_dead_person_keeps_no_room_busy() {
     assert_eq!(
-        check(include_str!("../../../../tests/cases/puzzles/silent.txt")).fewest_moves(),
+        check(include_str!(
+            "../../../../tests/data/cases/puzzles/silent.txt"
+        ))
+        .fewest_moves(),
         Some(1)
     );
 }
@@ -306,9 +309,11 @@ fn the_untold_news_of_a_dead_person_keeps_no_room_busy() {
 #[test]
 fn the_check_warns_if_luck_decides() {
     assert!(
-        check(include_str!("../../../../tests/cases/puzzles/chance.txt"))
-            .luck_warning()
-            .is_some()
+        check(include_str!(
+            "../../../../tests/data/cases/puzzles/chance.txt"
+        ))
+        .luck_warning()
+        .is_some()
     );
     assert_eq!(check(DIAMOND).luck_warning(), None);
 }

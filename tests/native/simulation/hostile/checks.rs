@@ -59,7 +59,7 @@ impl fmt::Display for Kind {
 pub(crate) fn corpus(kind: Kind) -> Vec<(PathBuf, Vec<u8>)> {
     let place = match kind {
         Kind::Protocols => kind.to_string(),
-        _ => format!("tests/corpus/{kind}"),
+        _ => format!("tests/data/corpus/{kind}"),
     };
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(place);
     let entries = fs::read_dir(&folder).expect("the corpus");

@@ -43,7 +43,8 @@ impl Storm {
 }
 
 fn storms() -> Vec<Storm> {
-    serde_json::from_str(include_str!("../../../hostile/storms.json")).expect("a list of storms")
+    serde_json::from_str(include_str!("../../../data/hostile/storms.json"))
+        .expect("a list of storms")
 }
 
 /// Opens and runs an input slice by slice until it ends, asks the user, or has done `enough` work.

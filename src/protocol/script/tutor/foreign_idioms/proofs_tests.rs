@@ -49,7 +49,7 @@ struct Language {
 
 const PYTHON: Language = Language {
     tag: "py ",
-    command: ["python3", "tests/idioms/run.py"],
+    command: ["python3", "tests/data/idioms/run.py"],
     further_values: ["None", "True", "(1, 2)"],
     this: "self",
     declaration: "",
@@ -65,7 +65,7 @@ const PYTHON: Language = Language {
 
 const JAVASCRIPT: Language = Language {
     tag: "js ",
-    command: ["node", "tests/idioms/run.mjs"],
+    command: ["node", "tests/data/idioms/run.mjs"],
     further_values: ["null", "true", "undefined"],
     this: "this",
     declaration: "let ",

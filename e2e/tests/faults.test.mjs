@@ -1,0 +1,183 @@
+// The Faults tab, and changes to single messages. Its fields are tested as components in tests/browser.rs.
+
+import assert from "node:assert/strict";
+import { test } from "../support/harness.mjs";
+import {
+  becomes,
+  button,
+  commands,
+  echo,
+  eventually,
+  faults,
+  focused,
+  inspect,
+  messagesInFlight,
+  must,
+  numbers,
+  open,
+  openedMessage,
+  patches,
+  run,
+  toggleInspector,
+  view,
+} from "../support/page.mjs";
+
+const number = async (page, name) => Number((await numbers(page))[name] ?? 0);
+const cut = (page) => page.locator(".link.cut").count();
+
+test("faults: settings of the Network menu change the picture and the numbers, and can be undone", async ({
+  newPage,
+}) => {
+  const page = await open(newPage);
+  await run(page, "7s");
+  const given = await commands(page);
+  const panel = await faults(page);
+  const press = (label) => panel.getByRole("button", { name: label, exact: true }).click();
+  await panel.locator("#fault-scope").selectOption({ label: "one way" });
+  await panel.locator("#way-from").selectOption({ label: "ada" });
+  await panel.locator("#way-to").selectOption({ label: "grace" });
+  await press("Cut");
+  await becomes(() => cut(page), 1);
+  for (const name of ["ada", "grace"]) await panel.locator("form").getByRole("button", { name, exact: true }).click();
+  await press("Split the room");
+  // The partition cuts two links of the ring, and the single cut remains.
+  await becomes(() => cut(page), 3);
+  await press("Heal everything");
+  await becomes(() => cut(page), 0);
+  await panel.locator("#every").fill("4");
+  await panel.locator("#repeated-fault-node").selectOption({ label: "grace" });
+  await press("Schedule");
+  await becomes(
+    () => panel.locator(".schedules li").innerText(),
+    /1\. every 4s for 2s isolate grace\s+next at 11\.0 s; ran 0 times/,
+  );
+  await panel.locator("#fault-scope").selectOption({ label: "everywhere" });
+  await panel.locator("#share-duplicate").fill("100");
+  await becomes(() => panel.locator("#share-duplicate").getAttribute("aria-valuetext"), "100%");
+  await run(page, "5s");
+  await becomes(() => cut(page), 2);
+  assert.ok((await number(page, "Second copies")) > 0);
+  // The fields show the effect of a typed command.
+  await must(page, "duplicate 20%");
+  await faults(page);
+  await becomes(() => page.locator("#share-duplicate").inputValue(), "20");
+  for (let left = (await commands(page)).length; left > given.length; left -= 1) {
+    await button(page, "Undo").click();
+    await becomes(async () => (await commands(page)).length, left - 1);
+  }
+  await becomes(() => cut(page), 0);
+  assert.deepEqual(await commands(page), given);
+});
+
+// ---- One message ----
+
+/** Returns the distance of a point in the picture from the line between two nodes. */
+const aside = (page, { x, y }, from, to) =>
+  page.locator(".room").evaluate(
+    (svg, [px, py, ...names]) => {
+      const [a, b] = names.map(
+        (name) =>
+          [...svg.querySelectorAll("g.node")].find((node) =>
+            node.querySelector("title").textContent.startsWith(`${name} :`),
+          ).transform.baseVal[0].matrix,
+      );
+      const [dx, dy] = [b.e - a.e, b.f - a.f];
+      return Math.abs((px - a.e) * dy - (py - a.f) * dx) / Math.hypot(dx, dy);
+    },
+    [x, y, from, to],
+  );
+
+const inFlight = async (page) => {
+  await messagesInFlight(page);
+  return Number.parseInt(await page.locator("#panel .total").innerText(), 10);
+};
+
+test("faults: a message is selected by its dot, delayed, edited and dropped", async ({ newPage }) => {
+  const page = await open(newPage);
+  await run(page, "6500ms");
+  await view(page, "Picture");
+  const total = await inFlight(page);
+  // A row under the pointer draws a ring around its dot.
+  await page.mouse.move(0, 0);
+  await toggleInspector(page);
+  const places = await eventually(async () => {
+    const all = await patches(page);
+    assert.ok(all.length > 1 && all.length <= total, `${all.length} dots`);
+    return all;
+  });
+  const canvas = page.locator("canvas.messages");
+  const heading = () => openedMessage(page).getByRole("heading").innerText();
+  for (const place of places.slice(0, 2)) {
+    const { x, y } = await canvas.boundingBox();
+    await page.mouse.click(x + place.x, y + place.y);
+    await button(page, "Details").click();
+    await openedMessage(page).waitFor();
+    const [, from, to] = /^(\S+) → (\S+), in flight$/.exec((await heading()).toLowerCase());
+    assert.ok((await aside(page, place, from, to)) < 14, `${from} → ${to} passes there`);
+    await button(page, "Close the message").click();
+    await becomes(() => openedMessage(page).count(), 0);
+  }
+  const { x, y } = await canvas.boundingBox();
+  await page.mouse.click(x + places[0].x, y + places[0].y);
+  await button(page, "Details").click();
+  await openedMessage(page).waitFor();
+  const [, which] = /Message (\d+) was sent/.exec(await openedMessage(page).innerText());
+  const press = async (label, end) => {
+    await openedMessage(page).getByRole("button", { name: label, exact: true }).click();
+    await becomes(() => echo(page), new RegExp(`^watercooler message ${which} ${end}: `));
+  };
+  await press("Delay 500 ms", "delay 500ms");
+  // The message can be edited as text.
+  await button(page, "Edit…").click();
+  await becomes(() => focused(page), "> Command");
+  const bar = page.locator("#command-input");
+  const line = await bar.inputValue();
+  assert.ok(line.startsWith(`watercooler message ${which} edit {`), line);
+  await bar.fill(line.replace(/"payload":"[^"]+"/, '"payload":"Solaris"'));
+  await bar.press("Enter");
+  await messagesInFlight(page);
+  await button(page, `Open message ${which}`).click();
+  await becomes(() => openedMessage(page).innerText(), /payload\s+"Solaris"/);
+  await press("Drop", "drop");
+  await becomes(heading, /dropped by you/);
+  await page.keyboard.press("Escape");
+  assert.equal(await inFlight(page), total - 1);
+  assert.equal(await number(page, "Dropped"), 1);
+  await button(page, "Undo").click();
+  await becomes(() => number(page, "Dropped"), 0);
+  assert.equal(await inFlight(page), total);
+});
+
+test.inBothBuilds("faults: the inspector lists two faults of one kind", async ({ newPage }) => {
+  const page = await open(newPage);
+  const panel = await faults(page);
+  for (let press = 0; press < 2; press += 1) await button(panel, "Make ada's connection flap").click();
+  await page.keyboard.press("Escape");
+  await inspect(page, "ada");
+  await run(page, "1s");
+  assert.deepEqual(await page.locator("#panel .sign-word").allTextContents(), ["flaps", "flaps"]);
+});
+
+test("faults: the chosen link stays when another node leaves, and a button says how much it heals", async ({
+  newPage,
+}) => {
+  const page = await open(newPage);
+  await must(page, "isolate ada; cut barbara -> leslie; at 1s remove grace");
+  const panel = await faults(page);
+  await panel.locator("#fault-scope").selectOption({ label: "one way" });
+  await panel.locator("#way-from").selectOption({ label: "edsger" });
+  await panel.locator("#way-to").selectOption({ label: "barbara" });
+  await panel.locator("#latency-text").fill("123ms");
+  await panel.getByText("ada is isolated").waitFor();
+  await panel.getByRole("button", { name: "Heal: barbara → leslie is cut" }).waitFor();
+
+  // Without a click, which would close the menu.
+  await page.locator("#command-input").evaluate((bar) => {
+    bar.value = "run 2s";
+    bar.dispatchEvent(new InputEvent("input", { bubbles: true }));
+    bar.form.requestSubmit();
+  });
+  await becomes(() => panel.locator("#way-from option").count(), 4);
+  const values = ["#way-from", "#way-to", "#latency-text"].map((field) => panel.locator(field).inputValue());
+  assert.deepEqual(await Promise.all(values), ["8003", "8004", "123ms"]);
+});

@@ -1,0 +1,79 @@
+// Free play by mouse: what a fault looks like, the way back, and the small things on the way.
+
+import assert from "node:assert/strict";
+import { axe, test } from "../support/harness.mjs";
+import { becomes, button, caption, card, cards, must, open, run } from "../support/page.mjs";
+
+test.inBothBuilds(
+  "free play: a kill breaks links, has its button beside its sentence, and Start afresh ends it",
+  async ({ newPage }) => {
+    const page = await open(newPage, { viewport: { width: 1920, height: 945 } });
+    assert.equal(await button(page, "Start afresh").count(), 0);
+    await run(page, "9s");
+    await button(page, "Kill grace").click();
+
+    await becomes(() => caption(page), /can still go round by Leslie/);
+    assert.equal(await page.locator(".link.broken").count(), 2);
+    const sentence = await page.locator(".caption p").evaluate((paragraph) => {
+      const range = document.createRange();
+      range.selectNodeContents(paragraph);
+      return range.getBoundingClientRect().right;
+    });
+    assert.ok((await button(page, "Try it: give Ada a new book").boundingBox()).x - sentence < 40);
+    assert.deepEqual((await axe(page)).violations, []);
+
+    await button(page, "Add node").click();
+    await becomes(() => page.locator(".caption .book-title").innerText(), "We");
+    await button(page, "Start afresh").click();
+    await becomes(() => cards(page).count(), 5);
+  },
+);
+
+test("free play: a click on the background deselects, and leaves a typed title as a draft", async ({ newPage }) => {
+  const page = await open(newPage);
+  await card(page, "grace").locator(".changes").click();
+  await page.keyboard.type("Holes");
+  assert.equal(await page.locator(".card.selected").count(), 1);
+  await page.locator(".picture").click({ position: { x: 4, y: 4 } });
+
+  await becomes(() => page.locator(".favourite-field, .card.selected").count(), 0);
+  await card(page, "grace").locator(".changes", { hasText: "draft" }).click();
+  assert.equal(await page.locator(".favourite-field input").inputValue(), "Holes");
+});
+
+test("free play: the Protocol dialog names both protocols, and ends either", async ({ newPage }) => {
+  const page = await open(newPage);
+  await must(page, "protocol plumtree over swim");
+  for (const [usual, left] of [
+    ["Introducer", "Plumtree"],
+    ["Flooding", "Flooding"],
+  ]) {
+    await page.locator("button.protocol").click();
+    await button(page, `End it, and use ${usual}`).click();
+    await becomes(() => page.locator("button.protocol .chosen").innerText(), left);
+  }
+});
+
+test("free play: a long run is labelled in hours and minutes", async ({ newPage }) => {
+  const page = await open(newPage);
+  await must(page, "set gossip off");
+  await run(page, "320m");
+  await becomes(() => page.locator(".clock .time").innerText(), "5 h 20 min");
+});
+
+test("free play: on a phone, the verdict on an example is in sight", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?check", viewport: { width: 390, height: 664 } });
+  await page.getByRole("button", { name: /Valkey/ }).click();
+  const isInSight = async () => {
+    const { y, height } = await page.locator(".check-verdict").first().boundingBox();
+    return y > 40 && y + height < 664;
+  };
+  await becomes(isInSight, true);
+});
+
+test("free play: Find a bug on the starter script says what to write, and offers an example", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?write" });
+  await button(page, "Find a bug").click();
+  await button(page, "Open an example with a bug").click();
+  await becomes(() => page.locator(".cm-content").innerText(), /fn on_/);
+});

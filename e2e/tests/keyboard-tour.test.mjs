@@ -1,0 +1,92 @@
+// A short tour by keyboard alone. Controls are found by role and name, as with a screen reader.
+
+import assert from "node:assert/strict";
+import { test } from "../support/harness.mjs";
+import { badge, becomes, caption, card, clock, focused, isPlaying, open, rest, runName } from "../support/page.mjs";
+
+/** Presses Tab or Shift+Tab, and arrow keys within a group, until the control with that role and name has the focus. */
+async function reach(page, role, name, key = "Tab") {
+  const wanted = page.getByRole(role, { name, exact: true }).first();
+  const is = (test) => wanted.evaluate(test).catch(() => false);
+  const has = () => is((one) => one === document.activeElement);
+  const isInGroup = () =>
+    is(
+      (one) =>
+        one !== document.activeElement &&
+        !one.closest(".popover-panel") &&
+        (document.activeElement.closest("[role=toolbar]")?.contains(one) ?? false),
+    );
+  for (let step = 0; step < 60; step += 1) {
+    if (await has()) return;
+    await page.keyboard.press((await isInGroup()) ? "ArrowRight" : key);
+  }
+  assert.fail(`nobody gets to the ${role} ${name}; the focus is on ${await focused(page)}`);
+}
+
+async function press(page, name, role = "button") {
+  await reach(page, role, name);
+  await page.keyboard.press("Enter");
+}
+
+test("walk: gossip, a fault, back in time, two losses compared and a link, by keyboard alone", async ({ newPage }) => {
+  const page = await open(newPage);
+  const spoken = (words) => becomes(async () => (await page.getByRole("status").allInnerTexts()).join(" "), words);
+  const say = async (line) => {
+    await page.keyboard.press("Control+k");
+    await page.keyboard.type(`${line}\n`);
+    await rest(page);
+    await page.keyboard.press("Escape");
+  };
+
+  await press(page, "Start");
+  await becomes(() => isPlaying(page), true);
+  await becomes(() => focused(page), "Pause", "the focused button now pauses");
+  await becomes(() => caption(page), /So far|heard|knows everything/);
+  await press(page, "Pause");
+  await spoken(/nodes know/);
+
+  await say("freeze grace");
+  await becomes(() => card(page, "grace").getAttribute("class"), /\bfrozen\b/);
+  await say("thaw grace");
+  await becomes(() => card(page, "grace").getAttribute("class"), /\bup\b/);
+  await say("partition ada,grace | edsger,barbara,leslie");
+  await say("run 3s");
+  const then = await clock(page);
+
+  // Going back to the start, and returning.
+  await reach(page, "button", "Play");
+  await page.keyboard.press("Home");
+  await becomes(async () => [await badge(page), await clock(page)], ["REPLAY", "0.000 s"]);
+  await page.keyboard.press("Shift+Period");
+  await becomes(async () => (await clock(page)) === "0.000 s", false);
+  await page.keyboard.press("End");
+  await becomes(async () => [await badge(page), await clock(page)], ["LIVE", then]);
+
+  // Two values of loss, side by side.
+  await page.locator(".everyone > summary").press("Enter");
+  await press(page, "Compare");
+  await becomes(() => focused(page), /^Compare it with/);
+  await page.keyboard.type("loss 30%\n");
+  const words = page.locator(".compare-words p").first();
+  await becomes(() => words.innerText(), "The only difference: in B you set loss to 30%.");
+  await reach(page, "combobox", "or with", "Shift+Tab");
+  await page.keyboard.type("loss 10%\n");
+  await becomes(() => words.innerText(), "In C you set loss to 10%; in B you set loss to 30%.");
+  await becomes(async () => [await runName(page), await clock(page)], ["run C", then]);
+  await page.keyboard.press("Escape");
+  await press(page, "Room");
+
+  // A link, and the page that it opens.
+  await press(page, "Share");
+  const window = page.getByRole("dialog", { name: "Share" });
+  await press(page, "This moment");
+  const link = window.getByRole("textbox", { name: "Link", exact: true });
+  await becomes(() => link.inputValue(), /#w\d+\./);
+  const guest = await open(newPage, { path: (await link.inputValue()).replace(/^[^#]*/, "") });
+  await becomes(() => clock(guest), then);
+  await press(page, "Copy link");
+  await becomes(() => window.getByRole("status").innerText(), /^(Copied|This browser)/);
+  await page.keyboard.press("Escape");
+  await becomes(() => window.count(), 0);
+  assert.equal(await focused(page), "Share");
+});

@@ -1,0 +1,80 @@
+// The Knowledge and Messages views.
+
+import assert from "node:assert/strict";
+import { test } from "../support/harness.mjs";
+import { answer, badge, becomes, button, clock, focused, menu, must, open, run } from "../support/page.mjs";
+
+test("matrix: keys move through it, Enter asks why, and a step of the answer seeks", async ({ newPage }) => {
+  const page = await open(newPage);
+  await run(page, "9s");
+  await page.locator("#stage").focus();
+  await page.keyboard.press("4");
+  const grid = page.getByRole("grid");
+  await grid.focus();
+  const cursor = () => page.locator("#matrix-cursor").getAttribute("title");
+  await becomes(cursor, /^ada's own/);
+  for (const [key, says] of [
+    ["ArrowRight", /^ada about grace:/],
+    ["ArrowDown", /^grace's own/],
+    ["ArrowLeft", /^grace about ada:/],
+    ["ArrowUp", /^ada's own/],
+    ["ArrowUp", /^ada's own/],
+    ["End", /^ada about leslie:/],
+    ["ArrowDown", /^grace about leslie:/],
+    ["Home", /^grace about ada:/],
+  ]) {
+    await page.keyboard.press(key);
+    await becomes(cursor, says, key);
+  }
+  assert.equal(await clock(page), "9.000 s", "the keys move in the grid, not in time");
+  await page.keyboard.press("Enter");
+  await becomes(() => answer(page).locator("h2").innerText(), /^Why does grace (not )?know ada's favourite/);
+  assert.equal(await page.locator(".matrix td.asked").getAttribute("title"), await cursor());
+  // The whole grid is one Tab stop.
+  await page.keyboard.press("Tab");
+  await becomes(() => page.evaluate(() => document.activeElement.closest("[role=grid]")), null);
+  assert.notEqual(await focused(page), "nowhere");
+
+  const step = answer(page).locator(".steps button").first();
+  const [at] = /^\d+\.\d{3} s/.exec(await step.innerText());
+  await step.click();
+  await becomes(async () => [await badge(page), await clock(page)], ["REPLAY", at]);
+  await button(page, "Close answer").click();
+  await becomes(() => answer(page).count(), 0);
+});
+
+/** Returns the middle of the first line of a kind. */
+const middle = (page, kind) =>
+  page
+    .locator(`.lanes-drawing path.flown.${kind}:not(.faded)`)
+    .first()
+    .evaluate((path) => {
+      const [, ...ends] = /^M([\d.-]+) ([\d.-]+)L([\d.-]+) ([\d.-]+)/.exec(path.getAttribute("d")).map(Number);
+      return { x: (ends[0] + ends[2]) / 2, y: (ends[1] + ends[3]) / 2 };
+    });
+
+test("lanes: a click on a line follows its rumor, and frozen and dead times are marked", async ({ newPage }) => {
+  const page = await open(newPage);
+  await run(page, "9s");
+  await must(page, "freeze grace");
+  await must(page, "kill edsger");
+  await run(page, "3s");
+  await page.locator("#stage").focus();
+  await page.keyboard.press("5");
+  await (await menu(page, "Messages")).getByLabel("Shows").selectOption("whole run");
+  await page.keyboard.press("Escape");
+  const drawing = page.locator(".lanes-drawing svg");
+  await becomes(() => drawing.getAttribute("aria-label"), / to 12(\.0+)? s\./);
+  for (const kind of ["frozen", "dead"])
+    assert.equal(await page.locator(`.lanes-drawing .idle.${kind}`).count(), 1, kind);
+  const note = () => page.locator(".lanes-note").innerText();
+  for (const kind of ["news", "repeat"]) {
+    await drawing.click({ position: await middle(page, kind) });
+    await becomes(note, /: \d+ messages? \(\d+ news, /);
+    const chosen = await page.getByLabel("Follow").evaluate((select) => select.selectedOptions[0].label);
+    assert.ok((await note()).startsWith(`${chosen}: `), `${chosen} is chosen`);
+    // A click beside the lines ends the selection.
+    await drawing.click({ position: { x: 4, y: 2 } });
+    await becomes(note, /^A line has the colour of the person/);
+  }
+});

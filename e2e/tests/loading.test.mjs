@@ -1,0 +1,219 @@
+// Loading: the page during the download, and its messages if the app cannot start.
+
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { constants, gunzipSync, gzipSync } from "node:zlib";
+import { axe, DIST, shot, test } from "../support/harness.mjs";
+import { becomes, button, caption, card, cards, must, open, view } from "../support/page.mjs";
+
+const WASM = /\.wasm$/;
+const GLUE = /watercooler-[^/]*\.js$/;
+
+/** Returns the bytes of the site's only program. */
+function program() {
+  const names = readdirSync(DIST).filter((name) => WASM.test(name));
+  assert.equal(names.length, 1);
+  return readFileSync(join(DIST, names[0]));
+}
+
+/** Returns a promise, and the function that fulfils it. */
+function gate() {
+  let open;
+  const promise = new Promise((resolve) => (open = resolve));
+  return { promise, open };
+}
+
+const mounted = async (page) => {
+  await page.locator("#app > .app").waitFor();
+  assert.equal(await page.locator("#loading").count(), 0);
+};
+
+test("loading: the program has less than 4 MB of gzip", () => {
+  const { length } = gzipSync(program());
+  assert.ok(length < 4_000_000, `${length} bytes`);
+});
+
+test("loading: a true percentage appears meanwhile, also under gzip, and nothing to press", async ({
+  newPage,
+  serve,
+}) => {
+  const rest = gate();
+  const site = await serve([{ match: WASM, gzip: true, pause: rest.promise }]);
+  const page = await newPage({ site, allow: [/inline/i] });
+
+  const packed = gzipSync(program());
+  const arrived = gunzipSync(packed.subarray(0, packed.length / 2), { finishFlush: constants.Z_SYNC_FLUSH });
+  const error = async () => {
+    const [, percent] = /Loading: (\d+)%/.exec(await page.locator("#loading").innerText());
+    return Math.abs(percent - (100 * arrived.length) / program().length);
+  };
+  await becomes(async () => (await error()) < 2, true);
+  assert.equal(await page.locator("body :is(a, button, input, summary)").count(), 0);
+  await shot(page, "loading");
+  assert.deepEqual((await axe(page)).violations, []);
+  rest.open();
+  await mounted(page);
+  // The released page enforces its content security policy.
+  const ran = await page.evaluate(() => {
+    const script = document.createElement("script");
+    script.textContent = "window.smuggled = true";
+    document.head.append(script);
+    return window.smuggled === true;
+  });
+  assert.equal(ran, false, "an inline script is refused");
+});
+
+test("loading: a stalled download says so, and goes on or can be tried again", async ({ newPage, serve }) => {
+  for (const stall of ["hold", "pause"]) {
+    const rest = gate();
+    const rules = [{ match: WASM, [stall]: rest.promise }];
+    const site = await serve(rules);
+    // The reload interrupts the download.
+    const page = await newPage({ site, path: null, allow: [/Failed to fetch/] });
+    await page.clock.install();
+    await page.goto(`${site.url}?explore`);
+    await becomes(async () => {
+      await page.clock.fastForward(15_000);
+      return page.locator("#loading").innerText();
+    }, /has stalled/);
+    await shot(page, `loading-${stall}`);
+
+    rules.pop();
+    if (stall === "pause") rest.open();
+    else await button(page, "Try again").click();
+    await mounted(page);
+  }
+});
+
+test("loading: a stall before the loader runs is reported too, and the page goes on", async ({ newPage, serve }) => {
+  for (const match of [/\.css$/, /boot-\w+\.js$/]) {
+    const rest = gate();
+    const site = await serve([{ match, hold: rest.promise }]);
+    const page = await newPage({ site, path: null });
+    await page.clock.install();
+    await page.goto(`${site.url}?explore`, { waitUntil: "commit" });
+
+    // The stall is reported once, so the page has to be parsed before the clock jumps.
+    const text = () => page.evaluate(() => document.getElementById("loading")?.innerText ?? "");
+    await becomes(text, /Loading/);
+    await becomes(async () => {
+      await page.clock.fastForward(15_000);
+      return text();
+    }, /has stalled/);
+    // A browser that still waits for the style sheet takes no picture.
+    await page.screenshot();
+    assert.equal(await page.locator("#app > .app").count(), 0);
+
+    rest.open();
+    await page.locator("#loading").waitFor({ state: "detached" });
+  }
+});
+
+test("loading: trying again without a connection keeps the page and its button", async ({ newPage, serve }) => {
+  const site = await serve([{ match: WASM, cut: true }]);
+  const page = await newPage({ site, allow: [/./] });
+  await button(page, "Try again").waitFor();
+
+  site.close();
+  await button(page, "Try again").click();
+  await becomes(() => page.getByRole("alert").innerText(), /still no connection\.\s*Try again/);
+});
+
+test("loading: once the page can be seen, it needs no network", async ({ newPage }) => {
+  const page = await open(newPage, { path: "", allow: [/ERR_INTERNET_DISCONNECTED/] });
+  await page.context().setOffline(true);
+
+  await card(page, "grace").getByRole("button", { name: /^Kill/ }).click();
+  await card(page, "leslie")
+    .getByRole("button", { name: /^Freeze/ })
+    .click();
+  await button(page, "Add node").click();
+  await must(page, "new jimmy:81");
+
+  await becomes(() => cards(page).count(), 7);
+  assert.match(await card(page, "grace").getAttribute("class"), /dead/);
+  assert.match(await card(page, "leslie").getAttribute("class"), /frozen/);
+  await view(page, "Tree");
+});
+
+/** A link to “Fifty people” with a dead node. */
+const LINK = "w2.ZmlmdHktcGVvcGxlIDZhMGNiNzNmCjMKOHMKODAwMgo4cwo0cyBraWxsIDgwMDM.c0b23fd3";
+
+/** Counts the cards at the moment when the app becomes visible. */
+function noteFirstSight() {
+  new MutationObserver((_, watcher) => {
+    if (!document.querySelector("#app > .app") || document.querySelector("#loading")) return;
+    watcher.disconnect();
+    window.seen = document.querySelectorAll("#app .card:not(.full)").length;
+  }).observe(document, { childList: true, subtree: true });
+}
+
+test("loading: a link opens with its room drawn at once", async ({ newPage }) => {
+  const page = await open(newPage, { path: `#${LINK}`, init: noteFirstSight });
+  await becomes(() => caption(page), /The recording ends here/);
+  assert.deepEqual(await page.evaluate(() => window.seen), 50);
+});
+
+const failures = () => [
+  ["the host has only a part of it", { match: WASM, body: program().subarray(0, 1000) }, /could not be downloaded/],
+  ["the program is missing", { match: WASM, status: 404 }, /could not be downloaded.*try again/],
+  ["the connection breaks halfway", { match: WASM, cut: true }, /could not be downloaded.*try again/],
+  ["its script is missing", { match: GLUE, status: 500 }, /could not be downloaded.*try again/],
+  [
+    "the server sends a page in the place of the program",
+    { match: WASM, body: "<!doctype html>" },
+    /could not be downloaded.*try again/,
+  ],
+  [
+    "the browser cannot run the program",
+    { match: WASM, body: program().fill("\0asm of a later time") },
+    /seems to be too old.*update.*current/,
+  ],
+];
+
+test("loading: a sentence says what to do if the app cannot start", async ({ newPage, serve }) => {
+  for (const [what, rule, sentence] of failures()) {
+    const page = await newPage({ site: await serve([rule]), allow: [/./] });
+    assert.match(await page.getByRole("alert").innerText(), sentence, what);
+    assert.equal(await page.locator("progress").count(), 0, what);
+    assert.ok(await page.getByRole("heading", { name: "Watercooler" }).isVisible(), what);
+    if (rule.cut) assert.deepEqual((await axe(page)).violations, []);
+  }
+  const old = await newPage({ init: () => delete window.WebAssembly });
+  assert.match(await old.getByRole("alert").innerText(), /needs WebAssembly.*current Firefox/);
+  // Chromium reports the preloaded script as blocked, as expected.
+  const still = await newPage({ javaScriptEnabled: false, allow: [/\.js csp$/] });
+  // A CSS selector, because Playwright finds no text inside a noscript element.
+  const sentence = still.locator("noscript p");
+  await sentence.waitFor();
+  assert.match(await sentence.innerText(), /needs JavaScript/);
+  const page = await newPage({ path: null, allow: [/./] });
+  await page.goto(new URL("../../dist/index.html", import.meta.url).href);
+  assert.match(await page.getByRole("alert").innerText(), /does not run from a file.*python3 -m http\.server/);
+});
+
+test("loading: a sentence says what to do in a sandboxed frame that cannot read the host", async ({
+  newPage,
+  serve,
+  site,
+}) => {
+  const body =
+    `<!doctype html><html lang="en"><title>a lesson</title><main><h1>A lesson</h1>` +
+    `<iframe sandbox="allow-scripts" src="${site.url}" width="800" height="600" title="Watercooler"></iframe>` +
+    `</main></html>`;
+  const lesson = await serve([{ match: /index\.html$/, body }]);
+  const page = await newPage({ site: lesson, path: "index.html", allow: [/./] });
+  const frame = page.frameLocator("iframe");
+  const alert = frame.getByRole("alert");
+  assert.match(
+    await alert.innerText(),
+    /cannot be loaded in this frame: the frame is sandboxed.*open it on its own.*allow-same-origin.*Access-Control-Allow-Origin/,
+  );
+  const link = alert.getByRole("link");
+  assert.deepEqual(
+    [await link.getAttribute("href"), await link.innerText(), await link.getAttribute("target")],
+    [site.url, site.url, "_blank"],
+  );
+  assert.equal(await frame.getByRole("progressbar").count(), 0);
+});

@@ -1,0 +1,60 @@
+// The Log tab.
+
+import assert from "node:assert/strict";
+import { test } from "../support/harness.mjs";
+import { becomes, button, card, eventually, must, open, run, scenario, speed, tab } from "../support/page.mjs";
+
+const rows = (page) => page.locator("#panel table.log tbody tr").allInnerTexts();
+
+test("log: it can be filtered and held, and is bounded", async ({ newPage }) => {
+  const page = await open(newPage);
+  await run(page, "20s");
+  await tab(page, "Log");
+  const filter = page.getByRole("searchbox", { name: "Filter the log" });
+  await card(page, "leslie").locator(".card-name").click();
+  const only = page.getByRole("button", { name: "Only leslie" });
+  await only.click();
+  await filter.fill("duplicate");
+  await becomes(async () => {
+    const all = await rows(page);
+    return all.length > 0 && all.every((row) => /leslie/.test(row) && /duplicate/.test(row));
+  }, true);
+  await filter.fill("");
+  await only.click();
+  await becomes(async () => (await rows(page)).every((row) => /leslie/.test(row)), false);
+
+  const hold = page.getByRole("button", { name: /^Hold/ });
+  await hold.click();
+  const held = await rows(page);
+  await speed(page, "16x");
+  await button(page, "Play").click();
+  await becomes(() => hold.innerText(), /^Hold \(\d\d+ new\)$/);
+  assert.deepEqual(await rows(page), held);
+  await button(page, "Pause").click();
+  await hold.click();
+  await becomes(async () => (await rows(page))[0] === held[0], false);
+
+  await scenario(page, "Fifty people");
+  await run(page, "60s");
+  await tab(page, "Log");
+  const older = button(page, "Show older");
+  const first = (await rows(page)).length;
+  for (let more = 0; more < 15 && (await older.count()); more += 1) await older.click();
+  await eventually(async () => assert.ok((await rows(page)).length > Math.max(first, 100)));
+  assert.ok((await rows(page)).length <= 400, "the number of rows is limited");
+});
+
+test("log: a fold opens under the pointer while time runs, and closes by keyboard", async ({ newPage }) => {
+  const page = await open(newPage);
+  await must(page, "run 60s");
+  await page.click(".play");
+  const log = page.locator(".card-log").first();
+  const fold = log.locator(".fold button").first();
+  await fold.click();
+  await becomes(() => fold.getAttribute("aria-expanded"), "true");
+  assert.match(await log.locator("li").nth(1).innerText(), /sent|no news|duplicate/);
+
+  await fold.press("Enter");
+  await becomes(() => fold.getAttribute("aria-expanded"), "false");
+  assert.match(await log.locator("li").nth(1).innerText(), /new/);
+});

@@ -1,0 +1,200 @@
+// The Spread and Tree views.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { test } from "../support/harness.mjs";
+import {
+  badge,
+  becomes,
+  button,
+  clock,
+  fastEmptyRoom,
+  must,
+  open,
+  rest,
+  run,
+  scenario,
+  stopSoon,
+  view,
+} from "../support/page.mjs";
+
+const RUMOR = JSON.stringify({ uuid: "a", address: "10.0.0.1", port: 80, version: 1, ttl: 40, payload: "Dune" });
+
+const crosshair = (page) => page.locator("#crosshair");
+const reading = (page) => crosshair(page).innerText();
+const chart = (page, title) => page.locator(".chart", { has: page.getByRole("heading", { name: title, exact: true }) });
+const titles = (page) => page.locator(".chart h2").allInnerTexts();
+
+/** Opens the table and the file buttons of a chart. */
+async function more(locator) {
+  await locator.getByText("Show as a table, save").click();
+  await locator.locator("table").waitFor();
+}
+
+/** Opens the Spread view with the latest rumor instead of all news. */
+async function rumorCurves(page) {
+  await view(page, "Spread");
+  await page.locator("#rumor").selectOption({ label: "the rumor that spread last" });
+}
+
+/** Clicks a button that saves a file; returns the name and the bytes. */
+async function save(page, locator, label) {
+  const [saved] = await Promise.all([
+    page.waitForEvent("download"),
+    locator.getByRole("button", { name: label, exact: true }).click(),
+  ]);
+  return [saved.suggestedFilename(), await readFile(await saved.path())];
+}
+
+test.inBothBuilds(
+  "curves: the crosshair follows the pointer and keys and seeks; charts are saved as files",
+  async ({ newPage }) => {
+    const page = await open(newPage);
+    await fastEmptyRoom(page);
+    // A grid in which a single rumor is the only traffic.
+    for (const said of ["set gossip off", "set peers 0", "set topology grid", "new 25", `send 8001 ${RUMOR}`])
+      await must(page, said);
+    await run(page, "2s");
+    await rumorCurves(page);
+    await becomes(() => page.locator(".cursor.cross").count(), 0);
+    const drawing = chart(page, "Messages").locator("svg");
+    const { width } = await drawing.boundingBox();
+    await drawing.hover({ position: { x: width / 2, y: 40 } });
+    await becomes(() => page.locator(".cursor.cross").count(), 2);
+    const xs = await page.locator(".cursor.cross").evaluateAll((all) => all.map((line) => line.getAttribute("x1")));
+    assert.equal(xs[0], xs[1]);
+    await page.mouse.move(2, 2);
+    await becomes(() => page.locator(".cursor.cross").count(), 0);
+
+    await crosshair(page).focus();
+    await page.keyboard.press("Home");
+    await becomes(() => reading(page), /^0\.000 s: 4% /);
+    for (let i = 0; i < 3; i += 1) await page.keyboard.press("PageUp");
+    const there = (await becomes(() => reading(page), /^0\.2\d\d s: /)).slice(0, 7);
+    assert.equal(await crosshair(page).getAttribute("aria-valuetext"), await reading(page));
+    await page.keyboard.press("Enter");
+    await becomes(async () => [await badge(page), await clock(page)], ["REPLAY", there]);
+    // A click in the chart goes to that instant as well.
+    await drawing.click({ position: { x: width - 14, y: 40 } });
+    await becomes(() => clock(page), /^0\.[89]\d\d s$/);
+
+    const share = chart(page, "Coverage");
+    await more(share);
+    const instants = await share.locator("tbody th").allInnerTexts();
+    assert.equal(new Set(instants).size, 21, instants.join());
+    const [csvName, csv] = await save(page, share, "Save as CSV");
+    assert.equal(csvName, "empty-room-curve.csv");
+    assert.match(csv.toString(), /^time_us,share,theory,/);
+    const [, svg] = await save(page, share, "Save as SVG");
+    assert.match(svg.toString(), /^<\?xml[^]*<\/svg>\n$/);
+    const [, png] = await save(page, share, "Save as PNG");
+    assert.equal(png.toString("latin1", 1, 4), "PNG");
+  },
+);
+
+test("curves: runs with other seeds can be stopped, and disappear when the run changes", async ({ newPage }) => {
+  const page = await open(newPage);
+  await run(page, "6s");
+  await rumorCurves(page);
+  await button(page, "Compare with 200 other seeds").click();
+  await becomes(() => page.locator(".chart-key.seeds").innerText(), "5% to 95% of 200 other seeds");
+  assert.equal(await page.locator(".chart-drawing .seeds").count(), 1);
+  await must(page, "kill 8003");
+  await becomes(() => page.locator(".chart-drawing .seeds").count(), 0);
+  await scenario(page, "Fifty people");
+  await run(page, "10s");
+  await rumorCurves(page);
+  await stopSoon(page, ".seeds-part");
+  await button(page, "Compare with 200 other seeds").click();
+  await becomes(() => page.locator(".seeds-part .note").innerText(), /^\d+ of 200 runs$/);
+  await button(page, "Go on").waitFor();
+});
+
+test("curves: each protocol has its own charts", async ({ newPage }) => {
+  const page = await open(newPage);
+  await fastEmptyRoom(page);
+  for (const said of ["set topology complete", "set gossip 1s", "protocol mail over phi threshold 4", "new 10"])
+    await must(page, said);
+  await run(page, "10s");
+  await must(page, "kill 8003");
+  await run(page, "20s");
+  await view(page, "Spread");
+  await becomes(
+    () => titles(page),
+    ["Failure detection", "Suspicion level", "Agreement", "Messages", "Load per node", "Measures"],
+  );
+  await fastEmptyRoom(page);
+  for (const said of ["set topology regular 5", "set gossip 1s", "protocol plumtree over hyparview", "new 40"])
+    await must(page, said);
+  await run(page, "10s");
+  await page.locator("#rumor").selectOption({ label: "all news: agreement" });
+  await rest(page);
+  await becomes(
+    () => titles(page),
+    ["Effect of failures", "Agreement", "Messages", "Cost of news", "In-degree", "Load per node", "Measures"],
+  );
+});
+
+test("tree: it follows the pointer and keys, and shows whole names if there is room", async ({ newPage }) => {
+  const page = await open(newPage);
+  await fastEmptyRoom(page);
+  for (const said of [
+    "set gossip off",
+    "set peers 0",
+    "latency 100ms",
+    "new rabindranath:81",
+    "new elizabeth-the-second:82",
+    "new archibald-of-long-street:83",
+    "link 81 82",
+    "link 82 83",
+    `send 81 ${RUMOR}`,
+  ])
+    await must(page, said);
+  await run(page, "2s");
+  await view(page, "Tree");
+  const named = () =>
+    page.locator(".tree-node").evaluateAll((nodes) =>
+      nodes.map((node) => {
+        const [name, room] = [node.querySelector(".whole"), node.querySelector(".tree-name > div")];
+        const circle = node.querySelector("circle").getBoundingClientRect();
+        return {
+          isWhole: name.scrollWidth <= name.clientWidth,
+          left: circle.left,
+          right: room.getBoundingClientRect().right,
+        };
+      }),
+    );
+  assert.deepEqual(
+    (await named()).map(({ isWhole }) => isWhole),
+    [true, true, true],
+  );
+
+  await page.locator("#tree-81").focus();
+  await page.keyboard.press("ArrowRight");
+  await becomes(() => page.evaluate(() => document.activeElement.id), "tree-82");
+  await page.keyboard.press("Enter");
+  await becomes(() => page.locator(".tree-node.selected").count(), 1);
+  await page.locator("#tree-83").hover();
+  await becomes(() => page.locator("#tree-83").getAttribute("class"), /\blit\b/);
+  await button(page, "By time").click();
+  await becomes(() => page.locator(".tree-drawing .tick-label").first().innerHTML(), /s$/);
+  await button(page, "By hop").click();
+
+  await page.setViewportSize({ width: 420, height: 900 });
+  await becomes(async () => (await named()).map(({ isWhole }) => isWhole), [true, false, false]);
+  const narrow = await named();
+  for (const [at, { right }] of narrow.slice(0, -1).entries())
+    assert.ok(right <= narrow[at + 1].left, `${right} and ${narrow[at + 1].left}`);
+});
+
+test.inBothBuilds("tree: an origin that begins again after amnesia is drawn and counted once", async ({ newPage }) => {
+  const page = await open(newPage);
+  await must(page, "remove all; set gossip off; protocol mail over everyone; new ada; new tod; new 3");
+  for (const line of ["loss 100% to tod", "kill ada; restart ada amnesia; loss 0% to tod"]) {
+    await must(page, `${line}; book ada "Emma"; gossip ada`);
+    await run(page, "2s");
+  }
+  await view(page, "Tree");
+  assert.match(await page.locator("#tree-numbers").innerText(), /reached 5 of 5 /);
+  assert.equal(await page.locator(".tree-node").count(), 5);
+});

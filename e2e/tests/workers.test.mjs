@@ -1,0 +1,81 @@
+// Long computations must give the same results with and without workers.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { test } from "../support/harness.mjs";
+import { becomes, button, rest, sweepOver } from "../support/page.mjs";
+
+/**
+ * Runs in a page before its own scripts. Sets the number of cores (no workers if it is 0), and counts the messages of the workers.
+ * After `stopAfter` messages it presses Stop, because the test itself could be too late. The page gets no frame before every worker has
+ * started or failed. Otherwise it might do all the work itself.
+ */
+function withCores([cores, stopAfter]) {
+  Object.defineProperty(navigator, "hardwareConcurrency", { value: cores });
+  window.said = 0;
+  const { Worker, requestAnimationFrame } = window;
+  if (cores === 0) {
+    delete window.Worker;
+    return;
+  }
+  const silent = new Set();
+  const held = [];
+  window.requestAnimationFrame = (frame) => (silent.size > 0 ? held.push(frame) : requestAnimationFrame(frame));
+  window.Worker = class extends Worker {
+    constructor(...all) {
+      super(...all);
+      silent.add(this);
+      const heard = () => {
+        if (silent.delete(this) && silent.size === 0) held.splice(0).forEach((frame) => requestAnimationFrame(frame));
+      };
+      this.addEventListener("error", heard);
+      this.addEventListener("message", () => {
+        heard();
+        window.said += 1;
+        if (window.said === stopAfter)
+          [...document.querySelectorAll("main button")].find(({ textContent }) => textContent === "Stop").click();
+      });
+    }
+  };
+}
+
+const dialog = (page) => page.getByRole("main", { name: "Try many settings" });
+const status = (page) => dialog(page).getByRole("status").innerText();
+
+/** Opens a page with a number of cores and starts a sweep of a few seconds. */
+async function sweep(newPage, cores, { site, stopAfter, ...options }) {
+  const page = await newPage({ site, path: null, ...options });
+  await page.addInitScript(withCores, [cores, stopAfter]);
+  await page.goto(`${site.url}?explore`);
+  await page.locator("#loading").waitFor({ state: "detached" });
+  await sweepOver(page, "loss 0%..40% by 10%, ttl 2..5, seeds 25");
+  return page;
+}
+
+/** Waits for the end of the sweep, and returns the table. */
+async function table(page) {
+  await becomes(() => status(page), "All 500 runs are done.");
+  const [saved] = await Promise.all([page.waitForEvent("download"), button(dialog(page), "Save as a table").click()]);
+  return readFile(await saved.path(), "utf8");
+}
+
+test("workshop: slices and workers give the same table, also after a stop", async ({ newPage, site }) => {
+  const slices = await sweep(newPage, 0, { site });
+  const expected = await table(slices);
+  assert.equal(expected.split("\n").length, 502);
+  const page = await sweep(newPage, 2, { site, stopAfter: 10 });
+  await button(dialog(page), "Go on").waitFor();
+  await rest(page);
+  await becomes(() => page.workers().length, 0, "the workers are still running");
+  assert.match(await status(page), /^\d+ of 500 runs are done\.$/);
+  await button(dialog(page), "Go on").click();
+  assert.equal(await table(page), expected, "runs are missing or repeated");
+  await becomes(() => page.workers().length, 0, "the workers are still running");
+});
+
+test("workshop: without workers the page computes everything", async ({ newPage, serve }) => {
+  const site = await serve([{ match: /worker-/, status: 404 }]);
+  const page = await sweep(newPage, 2, { site, allow: [/worker|404|NetworkError/] });
+  assert.equal((await table(page)).split("\n").length, 502);
+  assert.equal(await page.evaluate(() => window.said), 0);
+});
