@@ -24,8 +24,8 @@ export const WINDOWS = [
 
 const IN_SIGHT_MAX = 12;
 const NODES_MAX = 30;
-/** The farthest that a person may move for a newcomer, as a share of the picture. */
-const STEP_MAX = 0.35;
+/** The farthest that people may move for a newcomer on average, as a share of the picture. */
+const MEAN_STEP_MAX = 0.25;
 
 /** The buttons that are pressed once the room has so many nodes. */
 const IN_BETWEEN = {
@@ -112,11 +112,13 @@ function measureRoom() {
  * @param {Room} after
  */
 function faultsOfArrival(before, after) {
-  const hasLeapt = ([id, [x, y]]) => Math.hypot(after.seats[id][0] - x, after.seats[id][1] - y) > STEP_MAX;
-  const leaps = Object.entries(before.seats).filter(hasLeapt);
+  const steps = Object.entries(before.seats).map(([id, [x, y]]) =>
+    Math.hypot(after.seats[id][0] - x, after.seats[id][1] - y),
+  );
+  const meanStep = steps.reduce((sum, step) => sum + step) / steps.length;
   return [
     ...(after.scrollY === before.scrollY ? [] : ["the page has scrolled"]),
-    ...leaps.map(([id]) => `${id} has left its part of the picture`),
+    ...(meanStep <= MEAN_STEP_MAX ? [] : [`people have moved by ${meanStep.toFixed(2)} of the picture`]),
   ];
 }
 

@@ -52,9 +52,11 @@ test("card tools: a favourite is edited in place, and its text survives while th
   await playButton(page).click();
   await becomes(() => card(page, "ada").locator(".missing").count(), 0);
   await button(page, "Freeze ada").click();
+  await book.click();
   await field.press("Enter");
   assert.match(await field.evaluate((input) => input.validationMessage), /frozen/);
   await button(page, "Thaw ada").click();
+  await book.click();
   await field.press("ArrowLeft");
   await page.keyboard.press("Enter");
   await gave(page, `book ada "Moby \\"Dick"`);

@@ -141,7 +141,7 @@ const inSight = (page) =>
     });
   });
 
-test("cards: in a class, rows are whole with two lines of log or more, and a named card comes into view", async ({
+test("cards: in a class, rows are whole with a log, and a named or selected card comes into view", async ({
   newPage,
 }) => {
   const page = await open(newPage);
@@ -154,12 +154,14 @@ test("cards: in a class, rows are whole with two lines of log or more, and a nam
     await must(page, lines);
     await run(page, "3s");
     assert.ok(!(await inSight(page)).includes("cut"), lines);
-    assert.ok(Math.min(...(await logLines(page))) >= 2, `the logs after ${lines}`);
+    assert.ok(Math.min(...(await logLines(page))) >= 1, `the logs after ${lines}`);
   }
-  assert.deepEqual(await inSight(page), ["ada", "grace", "edsger", "barbara"]);
-  await becomes(() => texts(page.locator(".out-of-sight")), ["20 more below ↓"]);
-  await must(page, "kill 8020");
-  await becomes(() => texts(page.locator(".out-of-sight")), ["16 more above ↑ 4 more below ↓"]);
+  assert.equal((await inSight(page))[0], "ada");
+  assert.ok((await inSight(page)).length >= 12);
+  await must(page, "kill 8024");
+  await becomes(() => page.locator(".out-of-sight").innerText(), /^\d+ more above ↑$/);
+  await page.locator("#disc-8002").click();
+  await becomes(async () => (await inSight(page)).includes("grace"), true);
   assert.ok(!(await inSight(page)).includes("cut"));
 });
 

@@ -149,7 +149,7 @@ test("commands: pasted lines run one after the other and are undone as one", asy
     ["kill leslie", "send grace", "freeze ada"],
   );
   await button(page, "Undo").click();
-  await becomes(() => echo(page), /^undid 3 commands/);
+  await becomes(() => echo(page), /^undid the pasted lines/);
   assert.ok(!(await commands(page)).some((line) => /^(kill leslie|send grace|freeze ada)/.test(line)));
 
   await give(page, "freeze ada; kill nobody; kill grace");

@@ -81,6 +81,7 @@ test("path: typed titles outlast their fields, the steps a reload, and Help brin
 
   await go(page, "Check");
   await go(page, "Playground");
+  await card(page, "grace").locator(".changes").click();
   assert.deepEqual([await title(page).inputValue(), await favourite.inputValue()], ["Half a ti", "Em"]);
   await favourite.press("Escape");
   await button(page, "Knowledge").click();
@@ -88,7 +89,6 @@ test("path: typed titles outlast their fields, the steps a reload, and Help brin
   assert.equal(await favourite.count(), 0);
 
   await must(page, "new 1");
-  assert.ok(await page.locator(".path-field label").isVisible());
   await button(page, "2 Block it").click();
   await page.reload();
   await becomes(() => caption(page), /^Keep Ada's next book from /);

@@ -77,3 +77,32 @@ test("free play: Find a bug on the starter script says what to write, and offers
   await button(page, "Open an example with a bug").click();
   await becomes(() => page.locator(".cm-content").innerText(), /fn on_/);
 });
+
+test("free play: nobody moves under a pressed pointer, and then all glide to their seats", async ({ newPage }) => {
+  const page = await open(newPage);
+  const seat = () => page.locator("#disc-8003").getAttribute("transform");
+  await page.locator(".picture").hover({ position: { x: 4, y: 4 } });
+  await page.mouse.down();
+  const before = await seat();
+  await button(page, "Add node").dispatchEvent("click");
+  await page.locator("#disc-8006").waitFor();
+  await becomes(() => page.locator(".picture.settling").count(), 0);
+  assert.equal(await seat(), before);
+
+  await page.evaluate(() => {
+    const picture = document.querySelector(".picture");
+    new MutationObserver(() => (window.hasGlided ||= picture.matches(".settling"))).observe(picture, {
+      attributes: true,
+    });
+  });
+  await page.mouse.up();
+  await becomes(async () => (await seat()) !== before, true);
+  assert.ok(await page.evaluate(() => window.hasGlided));
+});
+
+test("free play: Ctrl+Z right after a typed line undoes it", async ({ newPage }) => {
+  const page = await open(newPage);
+  await must(page, "kill ada");
+  await page.locator("#command-input").press("Control+z");
+  await button(page, "Kill ada").waitFor();
+});

@@ -182,12 +182,15 @@ pub(crate) fn tenths(at: SimTime) -> String {
     }
 }
 
+/// The time from which the page's labels have minutes.
+pub(crate) const MINUTES_FROM: Span = Span::from_secs(600);
+
 /// Returns an instant for the page's labels: as [`tenths`] does, and from ten minutes on like `12 min 5 s` or `5 h 20 min`.
 pub(crate) fn clock_label(at: SimTime) -> String {
     let seconds = at.as_micros() / 1_000_000;
     match seconds / 60 {
-        ..10 => tenths(at),
-        minutes @ 10..60 => format!("{minutes} min {} s", seconds % 60),
+        _ if at.since(SimTime::ZERO) < MINUTES_FROM => tenths(at),
+        minutes @ ..60 => format!("{minutes} min {} s", seconds % 60),
         minutes => format!("{} h {} min", minutes / 60, minutes % 60),
     }
 }

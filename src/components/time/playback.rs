@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::timeline::Timeline;
-use crate::base::time::{SimTime, clock_label};
+use crate::base::time::{MINUTES_FROM, SimTime, clock_label};
 use crate::components::question::QuestionMeterOrChildren;
 use crate::components::room::meter::{MessageMeter, SpreadMeter};
 use crate::components::widgets::controls::send_on_click;
@@ -256,7 +256,12 @@ fn clock(props: &TransportProps, step_unit: StepUnit) -> Html {
     let hidden_unless = |is_useful: bool| (!is_useful).then_some("unseen");
     html! {
         <div class="clock" aria-label="Clock" role="group">
-            <span class="time" title={seconds(now)}>{ clock_label(now) }</span>
+            <span
+                class={classes!("time", (now.since(SimTime::ZERO) >= MINUTES_FROM).then_some("with-minutes"))}
+                title={seconds(now)}
+            >
+                { clock_label(now) }
+            </span>
             <div class="which">
                 if let Some(actual_speed) = &props.keeping {
                     <span title="This machine is too slow for the chosen speed">

@@ -139,13 +139,12 @@ impl Model {
 
     /// Lets the commands from now on belong to a new action, which is named after what its author meant.
     fn begin_input(&mut self, meant: &str, author: Author) {
-        let lines = meant
-            .lines()
-            .map(|line| line.trim().trim_start_matches("watercooler "));
-        let label = shortened(
-            &printable(&Vec::from_iter(lines).join("; ")),
-            LABEL_CHARS_MAX,
-        );
+        let line = meant.trim().trim_start_matches("watercooler ");
+        let label = if line.contains('\n') {
+            "the pasted lines".to_owned()
+        } else {
+            shortened(&printable(line), LABEL_CHARS_MAX)
+        };
         self.bar.input = Input {
             label,
             author,
