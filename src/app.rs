@@ -272,7 +272,7 @@ fn read_file(ctx: &Context<Page>, file: &File) -> Result<(), String> {
 
     let link = ctx.link().clone();
     browser::read(file, move |bytes| {
-        link.send_message(Event::Read(name, bytes))
+        link.send_message(Event::Read(name, bytes));
     });
     Ok(())
 }

@@ -30,7 +30,7 @@ impl Model {
             // In a puzzle only its moves change the room.
             PageAction::Released(Action::Menu(Some(_))) if is_in_puzzle => return false,
             PageAction::Released(Action::Time(TimeAction::Undo)) if is_in_puzzle => {
-                self.act_on_lesson(&LessonAction::Back)
+                self.act_on_lesson(&LessonAction::Back);
             }
             PageAction::Released(Action::Time(TimeAction::Undo)) => {
                 // The commands that still wait for a `run` belong to the action that is taken back.

@@ -41,6 +41,7 @@ impl Model {
                 let _ = self.env.shared_storage().set(CLOSED_KEY, "1");
                 self.story.path = None;
                 self.run_notes.forget_paths();
+                self.restarts.forget_paths();
                 self.tell_choice();
             }
             PathAction::Tell(title) if self.crowd_book().is_some() => self.tell_crowd(title),

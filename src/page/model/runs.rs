@@ -20,6 +20,15 @@ pub(super) struct Restarts {
     pub undone: Vec<ParkedRun>,
 }
 
+impl Restarts {
+    /// Keeps *Undo* and *Redo* from bringing back a first minute that the visitor has closed.
+    pub(super) fn forget_paths(&mut self) {
+        for parked in self.replaced.iter_mut().chain(&mut self.undone) {
+            parked.path = None;
+        }
+    }
+}
+
 impl Model {
     /// Loads a scenario, at its first instant and paused. Returns the run that it replaces.
     pub(super) fn load(&mut self, scenario: usize, seed: Option<Seed>) -> Option<ParkedRun> {
@@ -95,15 +104,11 @@ impl Model {
     pub(super) fn cross_restart(&mut self, way: Travel) -> bool {
         let mut restarts = std::mem::take(&mut self.restarts);
         let (ahead, behind, done) = match way {
-            Travel::Back => (
-                &mut restarts.replaced,
-                &mut restarts.undone,
-                "went back to the run before the new start",
-            ),
+            Travel::Back => (&mut restarts.replaced, &mut restarts.undone, "went back to"),
             Travel::On => (
                 &mut restarts.undone,
                 &mut restarts.replaced,
-                "redid the new start",
+                "started afresh again",
             ),
         };
         let Some(parked) = ahead.pop() else {
@@ -118,7 +123,7 @@ impl Model {
         if was_playing {
             self.play();
         }
-        self.bar.echo = Echo::Done(done.into());
+        self.bar.echo = Echo::Done(format!("{done}: {}", self.session.title).into());
         self.changed(Change::Run);
         self.say_echo();
         true

@@ -78,7 +78,7 @@ impl Experiments {
             Experiment::Contest => Some(self.contest.as_mut()?),
             Experiment::Sweep => Some(self.sweep.job.as_mut()?),
             Experiment::Crowd => Some(self.crowd.as_mut()?.job.as_mut()?),
-            _ => None,
+            Experiment::Bugs => None,
         }
     }
 

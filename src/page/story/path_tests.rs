@@ -219,6 +219,11 @@ fn finish_step(visit: &mut Visit, context: &str) -> Action {
 
     let onward = path(visit).step.next().action();
     for _ in 0..PRESSES_MAX {
+        // The caption then belongs to the room, and the step's own button is the way back.
+        if path(visit).has_stepped_back(visit.tab.model.session.run()) {
+            let step = path(visit).step;
+            visit.tab.act(step.action());
+        }
         let Some(next) = wait_for_next_step(visit) else {
             panic!("no next step after {context}: {}", visit.caption());
         };
