@@ -517,8 +517,8 @@ fn log_start_after_news(run: &Simulation, origin: NodeId) -> Option<SimTime> {
     let oldest = journal
         .get(journal.dropped())
         .filter(|_| journal.dropped() > 0)?;
-    let own_row = run.members().get(origin)?.node.books().get(origin)?;
-    (own_row.heard_at < oldest.at).then_some(oldest.at)
+    let picked_at = run.members().get(origin)?.node.picked_at();
+    (picked_at < oldest.at).then_some(oldest.at)
 }
 
 /// Returns the diagnosis for one node, its evidence and its remedy.

@@ -1,5 +1,6 @@
 //! Why nodes lack a rumor: first by the state of the room, then by what the log says of its copies.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use uuid::Uuid;
@@ -26,13 +27,17 @@ pub(super) fn examine(
         return;
     };
     let mut log = None;
+    let hops_from_holders =
+        LazyCell::new(|| blocks::usual_ways(run).distances(&Tellers::knowing(run, origin)));
     for (at, (id, member)) in run.members().iter().enumerate() {
         let (cause, outlook) = match member.status {
             _ if rumor.has[at] || only.is_some_and(|only| only != id) => continue,
             Status::Frozen => (Cause::Frozen, Outlook::Stopped),
             Status::Dead => (Cause::Dead, Outlook::Stopped),
+            // The dead are not to blame if running nodes that have the rumor could pass it on.
             Status::Up
-                if rumor.has_silent_neighbour(at)
+                if rumor.is_behind_the_dead(at)
+                    && hops_from_holders[at].is_some()
                     && let found @ (Cause::LostInterest { .. }, _) =
                         rumor.by_log(at, log.get_or_insert_with(|| Log::of(&rumor))) =>
             {
@@ -268,21 +273,9 @@ impl<'a> Rumor<'a> {
         })
     }
 
-    /// Returns whether a node seems to depend on the dead, although a running node that has the rumor could tell it.
-    fn has_silent_neighbour(&self, at: usize) -> bool {
-        let run = self.run;
-        let Some(Cause::Behind(down)) = &self.blocks[at] else {
-            return false;
-        };
-        let node = run.members().ids()[at];
-        let mut all = run.members().iter().zip(&self.has);
-        down.iter()
-            .all(|id| run.status_of(*id) == Some(Status::Dead))
-            && all.any(|((id, member), has)| {
-                *has && member.status == Status::Up
-                    && run.can_tell(id, node)
-                    && run.can_cross(id, node)
-            })
+    fn is_behind_the_dead(&self, at: usize) -> bool {
+        let is_dead = |id: &NodeId| self.run.status_of(*id) == Some(Status::Dead);
+        matches!(&self.blocks[at], Some(Cause::Behind(down)) if down.iter().all(is_dead))
     }
 
     /// Returns the cause for a running node, if the state of the room shows it.
