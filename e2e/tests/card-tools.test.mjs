@@ -204,6 +204,26 @@ test("card tools: a person is dragged without a command, and a finger still scro
   await becomes(() => phone.evaluate(() => scrollY > 50), true);
 });
 
+test("card tools: a person's menu leaves their card in sight, and a dragged person stays", async ({ newPage }) => {
+  const page = await open(newPage, { path: "#set peers 2; set topology ring; new 20", reducedMotion: "reduce" });
+  const disc = page.locator("#disc-8001 .disc");
+  await page.mouse.click(...(await centre(disc)));
+  const [menu, own] = [await actions(page).boundingBox(), await page.locator(".card.selected").boundingBox()];
+  assert.ok(menu.x + menu.width <= own.x || menu.y >= own.y + own.height, JSON.stringify({ menu, own }));
+  await page.keyboard.press("Escape");
+
+  const taken = await centre(page.locator("#disc-8008 .disc"));
+  await page.mouse.move(...(await centre(disc)));
+  await page.mouse.down();
+  await page.mouse.move(...taken, { steps: 3 });
+  await page.mouse.up();
+  const away = async (port) => {
+    const [x, y] = await centre(page.locator(`#disc-${port} .disc`));
+    return Math.hypot(x - taken[0], y - taken[1]);
+  };
+  assert.ok((await away(8001)) < 2 && (await away(8008)) > 20);
+});
+
 test("card tools: a busy page loses no letter", async ({ newPage }) => {
   // Yew leaves its messages for later if it has worked for 16 ms.
   const page = await open(newPage, {

@@ -59,7 +59,7 @@ async function table(page) {
   return readFile(await saved.path(), "utf8");
 }
 
-test("workshop: slices and workers give the same table, also after a stop", async ({ newPage, site }) => {
+test("workers: slices and workers give the same table, also after a stop", async ({ newPage, site }) => {
   const slices = await sweep(newPage, 0, { site });
   const expected = await table(slices);
   assert.equal(expected.split("\n").length, 502);
@@ -73,7 +73,7 @@ test("workshop: slices and workers give the same table, also after a stop", asyn
   await becomes(() => page.workers().length, 0, "the workers are still running");
 });
 
-test("workshop: without workers the page computes everything", async ({ newPage, serve }) => {
+test("workers: without workers the page computes everything", async ({ newPage, serve }) => {
   const site = await serve([{ match: /worker-/, status: 404 }]);
   const page = await sweep(newPage, 2, { site, allow: [/worker|404|NetworkError/] });
   assert.equal((await table(page)).split("\n").length, 502);

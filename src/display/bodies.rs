@@ -226,8 +226,12 @@ impl Bodies {
 
     /// Returns whether a line comes nearer to anybody than a margin.
     pub(crate) fn touches(&self, line: (Spot, Spot), margin: f64) -> bool {
-        let mut axes = (0..self.seats.len()).filter_map(|person| self.axis(person));
-        axes.any(|((left, right), radius)| {
+        (0..self.seats.len()).any(|person| self.is_near(person, line, margin))
+    }
+
+    /// Returns whether a line comes nearer to a person than a margin.
+    pub(crate) fn is_near(&self, person: usize, line: (Spot, Spot), margin: f64) -> bool {
+        self.axis(person).is_some_and(|((left, right), radius)| {
             cross((left, right), line)
                 || away_from_line(left, line).min(away_from_line(right, line)) < radius + margin
         })

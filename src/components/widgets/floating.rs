@@ -101,7 +101,19 @@ fn place(
         top: top + area.top,
         ..*area
     };
-    let people: Vec<Area> = people.iter().map(in_window).collect();
+    let mut people: Vec<Area> = people.iter().map(in_window).collect();
+    // A person's card shows what the actions do.
+    if !people.is_empty()
+        && let Ok(Some(card)) = page.query_selector(".card.selected")
+    {
+        let card = card.get_bounding_client_rect();
+        people.push(Area {
+            left: card.left(),
+            top: card.top(),
+            width: card.width(),
+            height: card.height(),
+        });
+    }
     let corner =
         Anchor { at, ..anchor }.place_clear_of(&people, *first_size.get_or_init(|| size), window);
     let corner = within_window(corner, size, window);

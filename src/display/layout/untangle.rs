@@ -98,7 +98,8 @@ impl Graph {
             }
             search.fill_with(&turned);
 
-            let cost = crossings(&search.spots, &self.links) as f64
+            let cost = crossings(&search.spots, &self.links) as f64 * self.crossing_cost()
+                / CROSSING
                 + movement(last, &search.spots) / WAY_PER_CROSSING
                 + hops.stress(&relaxed) / STRESS_PER_CROSSING;
             if cost < best.0 {
@@ -158,9 +159,13 @@ impl Graph {
         spots
     }
 
-    /// Returns whether it has no more links than a ring.
-    fn is_sparse(&self) -> bool {
-        self.links.len() <= self.count()
+    /// Returns the cost of a crossing. A room with no more links than a ring needs none.
+    fn crossing_cost(&self) -> f64 {
+        if self.links.len() <= self.count() {
+            NEEDLESS_CROSSING
+        } else {
+            CROSSING
+        }
     }
 
     fn rings_around(&self, person: usize) -> Rings {
@@ -561,11 +566,7 @@ impl<'a> Search<'a> {
             (x * x + y * y) / (self.spacing * self.spacing)
         };
 
-        let crossing = if self.graph.is_sparse() {
-            NEEDLESS_CROSSING
-        } else {
-            CROSSING
-        };
+        let crossing = self.graph.crossing_cost();
 
         // Neighbours push, and links pull.
         let mut cost = self.covering(person);

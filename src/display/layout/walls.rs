@@ -1,5 +1,6 @@
 //! The layout of a partition: a ring for each side, or rows for a crowd, with walls between them.
 
+use super::stress::turned_like;
 use super::{CIRCLE_MAX, circular, divide, grid};
 use crate::display::geometry::{Area, Cluster, Seat, Seating, Size, Spot};
 
@@ -75,6 +76,25 @@ pub(crate) fn divided(
         });
     }
     whole
+}
+
+/// Returns the positions of a whole room, turned so that people are nearest to the sides that they have in `split`.
+pub(crate) fn turned_towards_sides(whole: &[Spot], split: &Seating) -> Vec<Spot> {
+    let middle_of_side = |seat: &Seat| {
+        let area = split
+            .clusters
+            .iter()
+            .find(|side| side.area.has(seat.place))?
+            .area;
+        Some(Spot::at(
+            area.left + area.width / 2.0,
+            area.top + area.height / 2.0,
+        ))
+    };
+    turned_like(
+        whole,
+        &Vec::from_iter(split.seats.iter().map(middle_of_side)),
+    )
 }
 
 impl Seating {

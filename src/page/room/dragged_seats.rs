@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::display::bodies::Bodies;
 use crate::display::geometry::{Area, HALO, Size, Spot};
+use crate::display::layout::untangle::Pair;
 use crate::message::NodeId;
 
 /// The most people in a room in which they can be dragged.
@@ -11,7 +12,7 @@ pub(crate) const DRAGGABLE_MAX: usize = 30;
 /// The height that a name needs below its disc, in CSS pixels at the default text size.
 const NAME_PX: f64 = 22.0;
 /// The least distance between two people, in CSS pixels.
-const GAP_PX: f64 = 12.0;
+const GAP_PX: f64 = 6.0;
 
 /// The places of the dragged people, as shares of the picture's width and height.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -27,8 +28,8 @@ impl DraggedSeats {
             .insert(person, Spot::at(place.x / width, place.y / height));
     }
 
-    /// Moves the dragged ones among `people` from their seats. Each stays in the picture and on its side of any wall, covers nobody, and
-    /// has its name where there is room.
+    /// Moves the dragged ones among `people` from their seats. Each stays in the picture and on its side of any wall, covers none of the
+    /// others who were dragged, and has its name where there is room.
     pub(crate) fn apply(
         &self,
         bodies: &mut Bodies,
@@ -37,25 +38,16 @@ impl DraggedSeats {
         text_scale: f64,
     ) {
         let margin = bodies.disc() * HALO;
+        let mut placed = Vec::new();
         for (index, person) in people.iter().enumerate().take(bodies.seats.len()) {
             let Some(share) = self.0.get(person) else {
                 continue;
             };
-            let side = bodies.side_of(index, size);
-            let own = bodies.size(index);
-
             let dropped = Spot::at(share.x * size.0, share.y * size.1);
-            let mut places = around(dropped, own.1).map(|place| bodies.within(index, place, side));
-            let is_free = |place: &Spot| {
-                let needed = Area::around(*place, own).shrunk(-GAP_PX, -GAP_PX);
-                bodies
-                    .areas()
-                    .enumerate()
-                    .all(|(other, area)| other == index || !area.overlaps(needed))
-            };
-            let Some(place) = places.find(is_free) else {
+            let Some(place) = free_places(bodies, index, dropped, &placed, size).next() else {
                 continue;
             };
+            placed.push(index);
 
             let seat = &mut bodies.seating.seats[index];
             seat.place = place;
@@ -63,6 +55,79 @@ impl DraggedSeats {
             seat.outward = if has_room_below { 90.0 } else { -90.0 };
         }
     }
+
+    /// Keeps the others where they are `shown`, for the time of a drag.
+    pub(crate) fn hold_others(&self, bodies: &mut Bodies, people: &[NodeId], shown: &[Spot]) {
+        for ((seat, person), spot) in bodies.seating.seats.iter_mut().zip(people).zip(shown) {
+            if !self.0.contains_key(person) {
+                seat.place = *spot;
+            }
+        }
+    }
+
+    /// Lets the others step aside if they cover a dragged person, or have a link through one.
+    pub(crate) fn make_way(
+        &self,
+        bodies: &mut Bodies,
+        people: &[NodeId],
+        links: &[Pair],
+        size: Size,
+    ) {
+        let everyone = Vec::from_iter(0..people.len().min(bodies.seats.len()));
+        let (dragged, others): (Vec<usize>, Vec<usize>) = everyone
+            .iter()
+            .partition(|index| self.0.contains_key(&people[**index]));
+
+        for person in others {
+            let own_links = links.iter().filter(|&&(a, b)| a == person || b == person);
+            let peers = Vec::from_iter(own_links.map(|(a, b)| a + b - person));
+            let has_link_through = |from: Spot, some: &[usize]| {
+                peers.iter().any(|&peer| {
+                    let mut third_people =
+                        some.iter().filter(|third| ![person, peer].contains(third));
+                    third_people
+                        .any(|third| bodies.is_near(*third, (from, bodies.seats[peer].place), 0.0))
+                })
+            };
+
+            let seat = bodies.seats[person].place;
+            let is_covering = covers(bodies, person, seat, &dragged);
+            if !is_covering && !has_link_through(seat, &dragged) {
+                continue;
+            }
+
+            let places = Vec::from_iter(free_places(bodies, person, seat, &everyone, size));
+            let clear = places
+                .iter()
+                .find(|place| !has_link_through(**place, &everyone));
+            if let Some(place) = clear.or(places.first().filter(|_| is_covering)) {
+                bodies.seating.seats[person].place = *place;
+            }
+        }
+    }
+}
+
+/// Returns whether a person at a place would be too close to one of some others.
+fn covers(bodies: &Bodies, person: usize, place: Spot, others: &[usize]) -> bool {
+    let needed = Area::around(place, bodies.size(person)).shrunk(-GAP_PX, -GAP_PX);
+    let area = |other: usize| Area::around(bodies.seats[other].place, bodies.size(other));
+    others
+        .iter()
+        .any(|&other| other != person && area(other).overlaps(needed))
+}
+
+/// Returns the places on a person's side of any wall that cover none of some others, the nearest to `wanted` first.
+fn free_places(
+    bodies: &Bodies,
+    person: usize,
+    wanted: Spot,
+    others: &[usize],
+    size: Size,
+) -> impl Iterator<Item = Spot> {
+    let side = bodies.side_of(person, size);
+    around(wanted, bodies.size(person).1)
+        .map(move |place| bodies.within(person, place, side))
+        .filter(move |place| !covers(bodies, person, *place, others))
 }
 
 /// Returns a place, and then places on ever wider circles around it, up to four times a distance away.
@@ -80,7 +145,7 @@ fn around(middle: Spot, distance: f64) -> impl Iterator<Item = Spot> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::display::geometry::Seating;
+    use crate::display::geometry::{Seating, distance};
     use crate::display::layout::circular;
     use crate::display::layout::walls::apart;
 
@@ -92,6 +157,7 @@ mod tests {
         let mut seats = DraggedSeats::default();
         seats.put(PEOPLE[0], place, SIZE);
         seats.apply(&mut seating, &PEOPLE, SIZE, 1.0);
+        seats.make_way(&mut seating, &PEOPLE, &[(1, 2)], SIZE);
         seating
     }
 
@@ -121,17 +187,16 @@ mod tests {
     }
 
     #[test]
-    fn nobody_is_dropped_on_another() {
+    fn a_dragged_person_stays_and_the_others_make_way() {
         let before = circular(4, SIZE, 1.0);
-        let there = before.seats[2].place;
-        let areas: Vec<Area> = dragged(before, there).areas().collect();
+        for share in [0.0, 0.5] {
+            let there = before.seats[2].place.towards(before.seats[1].place, share);
+            let after = dragged(before.clone(), there);
 
-        assert!(!areas[0].overlaps(areas[2]));
-        assert!(
-            areas[0]
-                .shrunk(-2.0 * GAP_PX, -2.0 * GAP_PX)
-                .overlaps(areas[2])
-        );
+            assert!(distance(after.seats[0].place, there) < 1.0);
+            assert!(!covers(&after, 0, there, &[1, 2, 3]));
+            assert!(!after.is_near(0, (after.seats[1].place, after.seats[2].place), 0.0));
+        }
     }
 
     #[test]

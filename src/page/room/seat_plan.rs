@@ -11,7 +11,7 @@ use crate::base::time::Span;
 use crate::command::Command;
 use crate::display::geometry::{Seating, Size, Spot, away_from_line};
 use crate::display::layout::figure::{self, Plan, Widths};
-use crate::display::layout::untangle::{Graph, Pair, SMALL_MAX, USUAL_SIZE};
+use crate::display::layout::untangle::{Graph, Pair, SMALL_MAX, USUAL_SIZE, crossings};
 use crate::display::layout::{self, LEVEL_NAMES_MAX, PLANNED_MAX, walls};
 use crate::display::people::{name_scale, name_width};
 use crate::display::snapshot::LinkMark;
@@ -224,7 +224,7 @@ impl SeatPlan {
         seating
     }
 
-    /// Returns the seats during a partition: each side is seated as a room of its own.
+    /// Returns the seats during a partition: each side is seated as a room of its own, unless the room's shape can be pulled apart.
     pub(crate) fn seated_apart(
         &self,
         ids: &[NodeId],
@@ -257,6 +257,21 @@ impl SeatPlan {
             let side = self.graph.among(&people);
             side.fitted(&side.untangled(&seats), size, name_scale(text))
         });
+
+        let links = &self.graph.links;
+        let has_shape = links.len() <= LINKS_EACH_MAX * ids.len() && !self.graph.is_familiar;
+        if has_shape && ids == self.ids && ids.len() > 2 * FEW {
+            let turned = walls::turned_towards_sides(&last, &seating);
+            let pulled_apart = walls::divided(side_of, size, (0.0, 0.0), &|members, size| {
+                let spots = Vec::from_iter(members.iter().map(|member| turned[*member]));
+                self.graph
+                    .among(members)
+                    .fitted(&spots, size, name_scale(text))
+            });
+            if 2 * crossings(&pulled_apart.spots(), links) < crossings(&seating.spots(), links) {
+                seating = pulled_apart;
+            }
+        }
 
         // Among more people, so many links cross the wall that nobody could avoid them.
         if self.is_revision

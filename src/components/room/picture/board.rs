@@ -135,6 +135,8 @@ pub(super) struct InteractivePicture {
     messages_canvas: NodeRef,
     node_layout: NodeLayout,
     dragged_seats: DraggedSeats,
+    /// The positions with the drags and the glide, but without the zoom. The next glide starts there.
+    shown_spots: Vec<Spot>,
     /// The positions on the screen: with the drags, the zoom and the glide applied.
     screen_seating: Rc<Bodies>,
     /// The words beside the pills: as they are wanted, the sides that they prefer, and as they fit.
@@ -277,6 +279,9 @@ impl Component for InteractivePicture {
         // New seats may have waited for this.
         let is_released = was_pressed && self.pressed_pointers.is_empty();
         if is_released {
+            if !self.dragged_seats.is_empty() {
+                self.update_screen_seating(ctx);
+            }
             self.sync_with_props(ctx);
         }
         self.sync_waiting(ctx);
@@ -568,7 +573,9 @@ impl InteractivePicture {
             if new_seating.seats.len() > GLIDING_NODES_MAX {
                 self.glide = None;
             } else if is_reseated && !picture_props.is_still && !old_ids.is_empty() {
-                let shown = self.gliding(&old_seating, &old_ids).spots();
+                // The tooltip belongs to a place that its person leaves.
+                self.clear_hover(ctx);
+                let shown = std::mem::take(&mut self.shown_spots);
                 self.glide = Some(Glide {
                     from: old_ids.into_iter().zip(shown).collect(),
                     began_ms: None,
@@ -634,35 +641,33 @@ impl InteractivePicture {
         seating
     }
 
-    /// Applies the glide, the drags and the zoom to the positions.
+    /// Applies the drags, the glide and the zoom to the positions.
     fn update_screen_seating(&mut self, ctx: &Context<Self>) {
-        let unzoomed = &self.node_layout.unzoomed_seating;
-        let seating = self.gliding(unzoomed, self.node_layout.node_ids());
-        let mut bodies = Bodies {
-            seating,
-            pills: unzoomed.pills.clone(),
-        };
-
+        let mut bodies = Bodies::clone(&self.node_layout.unzoomed_seating);
         let props = &ctx.props().picture_props;
         let size = ctx.props().size;
         let people: Vec<NodeId> = props.snapshot.nodes.iter().map(|node| node.id).collect();
-        self.dragged_seats
-            .apply(&mut bodies, &people, size, props.text);
+        let links = match &ctx.props().room_view.seats {
+            Some(plan) if people.len() == bodies.seats.len() => plan.links_among(&people),
+            _ => Vec::new(),
+        };
+
+        if !self.dragged_seats.is_empty() {
+            self.dragged_seats
+                .apply(&mut bodies, &people, size, props.text);
+            if matches!(self.gesture, Gesture::Dragging(..)) {
+                self.dragged_seats
+                    .hold_others(&mut bodies, &people, &self.shown_spots);
+            } else {
+                self.dragged_seats
+                    .make_way(&mut bodies, &people, &links, size);
+            }
+        }
+        bodies.seating = self.gliding(&bodies, self.node_layout.node_ids());
+        self.shown_spots = bodies.spots();
         bodies.seating = bodies.seen_through(self.viewport);
 
-        let links = ctx
-            .props()
-            .room_view
-            .seats
-            .as_ref()
-            .filter(|_| people.len() == bodies.seats.len());
-        self.note_sides = NoteSides::of(
-            &bodies,
-            &links
-                .map(|plan| plan.links_among(&people))
-                .unwrap_or_default(),
-            size,
-        );
+        self.note_sides = NoteSides::of(&bodies, &links, size);
         self.note_lines.clear();
         self.screen_seating = Rc::new(bodies);
     }

@@ -6,7 +6,7 @@ use super::browser::Tab;
 use super::{UNDO, open};
 use crate::base::rng::mix;
 use crate::display::bodies::Bodies;
-use crate::display::geometry::{Size, Spot, away_from_line, cross};
+use crate::display::geometry::{Size, Spot};
 use crate::display::highlight::Highlights;
 use crate::display::layout::untangle::{Pair, crossings, movement};
 use crate::page::action::Action;
@@ -41,11 +41,7 @@ fn links(tab: &Tab) -> Vec<Pair> {
 fn touched(bodies: &Bodies, links: &[Pair]) -> usize {
     let spots = bodies.spots();
     let touches = |person: usize, (a, b): Pair| {
-        let (axis, radius) = bodies.axis(person).unwrap();
-        let line = (spots[a], spots[b]);
-        ![a, b].contains(&person)
-            && (cross(axis, line)
-                || away_from_line(axis.0, line).min(away_from_line(axis.1, line)) < radius)
+        ![a, b].contains(&person) && bodies.is_near(person, (spots[a], spots[b]), 0.0)
     };
     links
         .iter()
@@ -184,4 +180,24 @@ fn in_a_small_room_no_link_across_a_wall_runs_through_a_person() {
         tab.act(Action::Split);
         assert_eq!(touched(&picture(&tab), &links(&tab)), 0, "seed {seed}");
     }
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn trees_have_no_crossings_and_a_split_adds_none_to_rings_and_grids() {
+    let trees = (7..=30).map(|count| ("tree", count));
+    let rings = [8, 13, 20, 26].map(|count| ("ring", count));
+    let grids = [12, 16, 25].map(|count| ("grid", count));
+    let mut tangled = Vec::new();
+    for (topology, count) in trees.chain(rings).chain(grids) {
+        let mut tab = open(&format!("#set ttl 1; set topology {topology}; new {count}"));
+        if topology != "tree" {
+            tab.act(Action::Split);
+        }
+        let found = crossings(&picture(&tab).spots(), &links(&tab));
+        if found > 0 {
+            tangled.push((topology, count, found));
+        }
+    }
+    assert_eq!(tangled, []);
 }
