@@ -422,7 +422,8 @@ pub fn ranking(ranking: &Ranking, width: f64, top: f64) -> Rows {
     } else {
         (NAMED_PX / 2.0, 8.0)
     };
-    let scale = (width - left - LEFT_PX).max(1.0) / most.max(1) as f64;
+    let right = LEFT_PX.max(8.0 * most.to_string().len() as f64);
+    let scale = (width - left - right).max(1.0) / most.max(1) as f64;
     for (place, node) in nodes.iter().enumerate() {
         let y = top + place as f64 * row;
         rows.rows.push((y, row));

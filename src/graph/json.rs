@@ -140,6 +140,11 @@ fn skip_fields(map: &Map<String, Value>, used: &[&[&str]], builder: &mut GraphBu
     for (key, value) in map {
         match value {
             _ if used.iter().any(|keys| keys.contains(&key.as_str())) => {}
+            // A bare "name" would read as if the names of the nodes were left out.
+            Value::Object(group) if key == "graph" && group.contains_key("name") => {
+                builder.skip_field("graph.name");
+                skip_fields(group, &[used, &[&["name"]]].concat(), builder);
+            }
             Value::Object(group) if GROUPS.contains(&key.as_str()) => {
                 skip_fields(group, used, builder);
             }

@@ -282,3 +282,12 @@ fn the_end_of_a_link_in_json_may_be_a_whole_number_with_a_point() {
         );
     }
 }
+
+#[test]
+fn the_name_of_a_graph_is_not_taken_for_those_of_its_nodes() {
+    let text = r#"{"graph": {"name": "class"}, "nodes": ["a", "b"], "links": [["a", "b"]]}"#;
+    assert_eq!(
+        graph(GraphForm::Json, text).notes,
+        ["the field graph.name left out"]
+    );
+}

@@ -496,7 +496,8 @@ fn the_page_says_how_to_open_a_graph() {
         watercooler::command::parse("open friends.csv").expect_err("no command of the page");
     assert_eq!(
         error.sentence,
-        "there is no command open; to open a graph on the page, drop its file there; in the terminal, write open FILE on a line of its own"
+        "there is no command open; to open a graph on the page, drop its file there; in the terminal, write open FILE on a line of its \
+         own in a scenario; a lesson or an exercise needs new and link instead"
     );
 }
 

@@ -138,7 +138,7 @@ pub(in crate::command) const ELSEWHERE: &[(&[&str], &str)] = &[
         shows all nodes, and the log all events; try help for the commands"),
     (&["exit", "quit", "q", "bye", "logout", ":q", "close"], "there is nothing to leave; stop kills every node"),
     (&["open", "import", "load", "include"], "to open a graph on the page, drop its file there; \
-        in the terminal, write open FILE on a line of its own"),
+        in the terminal, write open FILE on a line of its own in a scenario; a lesson or an exercise needs new and link instead"),
     (&["clear", "cls", "reset", "init"], "there is nothing to clear; stop kills every node, and Start afresh on the page begins again"),
     (&["undo", "redo"], "use the buttons beside the command bar, or Ctrl+Z"),
     (&["play", "pause", "step", "continue", "next", "tick", "wait", "go"], "use Play, or run: run 5s"),

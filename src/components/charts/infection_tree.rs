@@ -225,7 +225,7 @@ fn side_panel(dispatch: &Callback<Action>, tree: &Rc<Tree>) -> Html {
 fn summary(tree: &Tree, is_replaying: bool) -> String {
     let numbers = tree.numbers_in_words();
     let warning = if tree.is_whole || is_replaying {
-        ""
+        " · without later rounds that had no news"
     } else {
         " · the log no longer has its beginning"
     };

@@ -497,6 +497,40 @@ fn a_placeholder_is_not_expected_because_it_equals_an_answer_or_suits_another_no
 }
 
 #[test]
+fn only_a_placeholder_that_passes_a_range_gets_a_warning() {
+    let is_warned = |body: &str, answer: &str| {
+        let file = file(&format!("let a = room.nodes[0].answer; {body}"), "loss 1%");
+        let mut grading = Grading::new(
+            &Exercise::read(&file).expect(body),
+            &answering(answer),
+            Scope::All,
+        );
+        while !grading.advance(u64::MAX) {}
+        grading
+            .judge_warning()
+            .is_some_and(|it| it.contains("test of a range"))
+    };
+    let range_first = r#"if a > 4 { wrong("high") } if a == "none" { right() } right()"#;
+    assert!(is_warned(range_first, "\"none\""));
+
+    for (body, answer) in [
+        (range_first, "3"),
+        (range_first, "3.5"),
+        (range_first, "\"other\""),
+        (
+            r#"if a != "none" && a > 4 { wrong("high") } right()"#,
+            "\"none\"",
+        ),
+        (
+            r#"if a > 4 || a == "none" { wrong("no") } right()"#,
+            "\"none\"",
+        ),
+    ] {
+        assert!(!is_warned(body, answer), "{answer}: {body}");
+    }
+}
+
+#[test]
 fn texts_and_booleans_keep_their_order() {
     let body = r#"let a = room.nodes[0].port; if a < "8002" && a >= "8001" && a > '7' && room.is_over <= true { right() } wrong("no")"#;
     assert_eq!(hint(&file(body, "loss 1%"), LOG), "");
