@@ -138,8 +138,7 @@ package: dist ## build the npm package (docs/embed.md), and the terminal command
 test-packages: ## test the npm package, the command and the library as installed from a git URL, and trunk serve in a clone (run make dist first)
 	@$(WITH) node wasm32 wasm_bindgen trunk -- node scripts/tests/packages.test.mjs
 
-# What "make serve" builds, without its script for reloading.
-dev-site:
+dev-site: ## build the page once as make serve does, in target/dev-site/
 	@$(WITH) wasm32 wasm_bindgen node trunk editor -- trunk build --locked --dist target/dev-site
 
 e2e: $(if $(filter dev,$(BUILD)),dev-site) ## test the site in headless Chromium: that of make dist, or with BUILD=dev that of make serve; E2E="words" picks tests by name

@@ -7,8 +7,8 @@ use crate::check::systems::SYSTEMS;
 use crate::message::NodeId;
 use crate::page::action::{
     Action, BarAction, Dialog, Display, DraftAction, DraftsAction, FileKind, FormAction,
-    HomeworkAction, LessonAction, MenuAt, PathAction, Place, RoomAction, SafetyAction, SweepAction,
-    Tab, TimeAction, View, WriteAction,
+    HomeworkAction, LessonAction, MenuAt, PageAction, PathAction, Place, RoomAction, SafetyAction,
+    SweepAction, Tab, TimeAction, View, WriteAction,
 };
 use crate::page::joining::add_node_command;
 use crate::page::model::Model;
@@ -84,6 +84,16 @@ pub(super) fn buttons(model: &Model) -> Vec<Vec<Action>> {
     }
     groups.retain(|group| !group.is_empty());
     groups
+}
+
+/// Returns the buttons in sight whose actions are not released.
+pub(super) fn private_buttons(model: &Model) -> Vec<PageAction> {
+    let has_toolbar = model.overlays.dialog.is_none() && model.route == Place::Playground.into();
+    let mut actions = Vec::new();
+    if has_toolbar && model.can_start_afresh() {
+        actions.push(PageAction::StartAfresh);
+    }
+    actions
 }
 
 /// Returns what can be typed into the fields that are in sight.
