@@ -8,12 +8,11 @@ use yew::prelude::*;
 
 use super::favourite_field::FavouriteField;
 use crate::components::widgets::context::PageContext;
-use crate::components::widgets::floating::{focus_first, use_placement};
+use crate::components::widgets::floating::{InSight, focus_first, use_placement};
 use crate::components::widgets::handlers::{consume_event, send_on_first_click, state_setter};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::{is_within, move_focus};
 use crate::components::widgets::sentence::sentence;
-use crate::display::geometry::Area;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
@@ -54,9 +53,8 @@ pub(crate) struct ActionPanelProps {
     #[prop_or_default]
     pub root: NodeRef,
     pub anchor: Anchor,
-    /// The people who should stay in sight.
     #[prop_or_default]
-    pub clear_of: Vec<Area>,
+    pub clear_of: InSight,
     pub takes_focus: bool,
     #[prop_or_default]
     pub does_time_wait: bool,

@@ -12,7 +12,7 @@ use crate::components::widgets::controls::{
 };
 use crate::components::widgets::copy::CopyButton;
 use crate::components::widgets::floating::{
-    focus_in_place, use_dismiss, use_focus_return, use_placement,
+    InSight, focus_in_place, use_dismiss, use_focus_return, use_placement,
 };
 use crate::components::widgets::handlers::{send_on_first_click, target_value};
 use crate::components::widgets::lucide::{self, icon};
@@ -44,7 +44,7 @@ pub(crate) fn MessagePanel(props: &MessagePanelProps) -> Html {
     let root = use_node_ref();
     let dispatch = &props.dispatch;
     let view = &*props.view;
-    use_placement(&root, &NodeRef::default(), props.anchor, Vec::new());
+    use_placement(&root, &NodeRef::default(), props.anchor, InSight::default());
     use_dismiss(&root, true, dispatch.reform(|()| Action::Catch(None)));
     use_focus_return(&root);
     use_effect_with((root.clone(), props.anchor), |(root, _)| {

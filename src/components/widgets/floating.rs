@@ -9,6 +9,7 @@ use web_sys::{Element, FocusOptions, HtmlElement, Node};
 use yew::prelude::*;
 
 use crate::display::geometry::{Area, Size, Spot, px};
+use crate::message::NodeId;
 use crate::page::things::reach::{Anchor, within_window};
 
 /// While `is_open`, calls `on_dismiss` for a press outside of `root`, and for Escape anywhere.
@@ -42,31 +43,51 @@ pub(crate) fn use_dismiss(root: &NodeRef, is_open: bool, on_dismiss: Callback<()
     });
 }
 
+/// The things that a panel should not cover.
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct InSight {
+    pub people: Vec<Area>,
+    /// The node whose card shows what the panel's actions do.
+    pub card: Option<NodeId>,
+}
+
+/// Returns the area of a node's card in the window.
+fn card_area(page: &Element, node: NodeId) -> Option<Area> {
+    let name = page.query_selector(&format!("#card-{}", node.0)).ok()??;
+    let card = name.closest(".card").ok()??.get_bounding_client_rect();
+    Some(Area {
+        left: card.left(),
+        top: card.top(),
+        width: card.width(),
+        height: card.height(),
+    })
+}
+
 /// Keeps a panel beside its anchor and clear of some people, also while the page scrolls. Both are relative to `origin`, or else to
 /// the window.
 #[hook]
-pub(crate) fn use_placement(panel: &NodeRef, origin: &NodeRef, anchor: Anchor, people: Vec<Area>) {
+pub(crate) fn use_placement(panel: &NodeRef, origin: &NodeRef, anchor: Anchor, clear_of: InSight) {
     let panel = panel.clone();
     let origin = origin.clone();
     let first_size = use_memo(anchor, |_| OnceCell::new());
     // A new neighbour must not move the panel under the pointer.
-    let people = use_memo(anchor, |_| people);
+    let clear_of = use_memo(anchor, |_| clear_of);
     use_effect(move || {
-        place(&panel, &origin, anchor, &people, &first_size);
+        place(&panel, &origin, anchor, &clear_of, &first_size);
 
         let listeners = ["scroll", "resize"].map(|name| {
             let panel = panel.clone();
             let origin = origin.clone();
             let options = EventListenerOptions::run_in_capture_phase();
             let window = web_sys::window()?;
-            let people = Rc::clone(&people);
+            let clear_of = Rc::clone(&clear_of);
             let first_size = Rc::clone(&first_size);
             Some(EventListener::new_with_options(
                 &window,
                 name,
                 options,
                 move |_| {
-                    place(&panel, &origin, anchor, &people, &first_size);
+                    place(&panel, &origin, anchor, &clear_of, &first_size);
                 },
             ))
         });
@@ -79,7 +100,7 @@ fn place(
     panel: &NodeRef,
     origin: &NodeRef,
     anchor: Anchor,
-    people: &[Area],
+    clear_of: &InSight,
     first_size: &OnceCell<Size>,
 ) -> Option<()> {
     let panel = panel.cast::<Element>()?;
@@ -101,19 +122,10 @@ fn place(
         top: top + area.top,
         ..*area
     };
-    let mut people: Vec<Area> = people.iter().map(in_window).collect();
-    // A person's card shows what the actions do.
-    if !people.is_empty()
-        && let Ok(Some(card)) = page.query_selector(".card.selected")
-    {
-        let card = card.get_bounding_client_rect();
-        people.push(Area {
-            left: card.left(),
-            top: card.top(),
-            width: card.width(),
-            height: card.height(),
-        });
-    }
+    let people = clear_of.people.iter().map(in_window);
+    let card = clear_of.card.and_then(|node| card_area(&page, node));
+    let people: Vec<Area> = people.chain(card).collect();
+
     let corner =
         Anchor { at, ..anchor }.place_clear_of(&people, *first_size.get_or_init(|| size), window);
     let corner = within_window(corner, size, window);

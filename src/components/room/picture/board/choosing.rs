@@ -10,6 +10,7 @@ use super::targets::with_things;
 use super::{InteractivePicture, PictureMsg};
 use crate::components::room::action_panel::{ActionPanel, Choice};
 use crate::components::widgets::controls::send_on_click;
+use crate::components::widgets::floating::InSight;
 use crate::components::widgets::floating::focus_first;
 use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
@@ -334,6 +335,13 @@ impl InteractivePicture {
         };
         let outline = self.outline(ctx, open.thing)?;
         let anchor = Anchor::beside(outline, open.clicked_at, ctx.props().size);
+        let clear_of = InSight {
+            people: self.people_to_keep_in_sight(ctx, open.thing),
+            card: match open.thing {
+                Thing::Person(node) => Some(node),
+                _ => None,
+            },
+        };
 
         Some(renewed_with(
             &open.menu.title,
@@ -342,7 +350,7 @@ impl InteractivePicture {
                     menu={&open.menu}
                     picture={self.container.clone()}
                     {anchor}
-                    clear_of={self.people_to_keep_in_sight(ctx, open.thing)}
+                    {clear_of}
                     takes_focus={open.clicked_at.is_none()}
                     does_time_wait={self.does_time_wait}
                     on_choice={ctx.link().callback(PictureMsg::Choose)}
