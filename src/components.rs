@@ -2,6 +2,7 @@
 //!
 //! Components read snapshots and send [`Action`](crate::page::action::Action)s; none holds simulation state or reads it directly.
 
+pub(crate) mod chart_context;
 pub(crate) mod charts;
 pub(crate) mod check;
 pub(crate) mod experiments;

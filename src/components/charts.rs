@@ -1,7 +1,6 @@
 //! The views beside the room: knowledge matrix, space-time diagram, curves and infection tree.
 
 pub(crate) mod as_table;
-pub(crate) mod context;
 pub(crate) mod curves;
 pub(crate) mod infection_tree;
 pub(crate) mod lanes;

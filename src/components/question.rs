@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::base::time::clock_label;
-use crate::components::charts::context::ChartContext;
+use crate::components::chart_context::ChartContext;
 use crate::components::widgets::context::PageContext;
 use crate::components::widgets::controls::{send_on_click, table_head};
 use crate::components::widgets::keys::key_of;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::charts::context::ChartContext;
+use super::chart_context::ChartContext;
 use super::charts::curves::CurvesView;
 use super::charts::infection_tree::TreeView;
 use super::charts::lanes::LanesView;

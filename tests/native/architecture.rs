@@ -552,7 +552,7 @@ fn the_core_has_no_clock_no_entropy_and_no_page() {
     let mut violations = String::new();
     for source in sources() {
         let has_released_components =
-            layer(source.module()) == "compat" && source.text.contains("html!");
+            layer(source.module()) == "compat" && source.text.contains("-> Html");
         if SHELL.contains(&layer(source.module())) || has_released_components {
             continue;
         }

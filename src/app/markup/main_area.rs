@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::layout::PageLayout;
 use crate::app::Page;
-use crate::components::charts::context::ChartContext;
+use crate::components::chart_context::ChartContext;
 use crate::components::room::caption::{SecondLine, story_caption};
 use crate::components::room::node_menu::NodeMenu;
 use crate::components::room::path::PathCaption;

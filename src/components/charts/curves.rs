@@ -8,7 +8,7 @@ use super::as_table::ChartDataSection;
 use super::measure_table::measure_table;
 use crate::base::english::percent;
 use crate::base::time::{SimTime, Span, seconds, tenths};
-use crate::components::charts::context::ChartContext;
+use crate::components::chart_context::ChartContext;
 use crate::components::widgets::controls::{
     button, labelled_select, number_row, paragraph, save_picture_buttons, send_on_click, table_head,
 };

@@ -10,7 +10,7 @@ use super::as_table::ChartDataSection;
 use super::curves::{replay_progress, rumor_select};
 use crate::base::english::counted;
 use crate::base::time::tenths;
-use crate::components::charts::context::ChartContext;
+use crate::components::chart_context::ChartContext;
 use crate::components::widgets::controls::{
     button, index_or_zero, paragraph, save_picture_buttons, table_head, table_row, toggle_button,
 };

@@ -8,7 +8,7 @@ use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 
 use crate::base::time::tenths;
-use crate::components::charts::context::ChartContext;
+use crate::components::chart_context::ChartContext;
 use crate::components::inspector::log::range_chip;
 use crate::components::widgets::controls::{
     button, index_or_zero, labelled_select, named_table_head, paragraph, save_picture_buttons,

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::components::charts::context::ChartContext;
+use crate::components::chart_context::ChartContext;
 use crate::components::question::{answer_table, use_question};
 use crate::components::widgets::controls::{
     foldable_classes, save_picture_buttons, send_on_click, toggle_button, tools_toggle_button,
