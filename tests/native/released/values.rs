@@ -1,7 +1,8 @@
 //! The command gives the values of each release: fingerprints, figures, verdicts, points and exit statuses.
 //!
-//! A release's `values.txt` has lines of arguments, each followed by the indented values of its output. `scripts/release/pin-values.mjs` has taken
-//! them from that release's command, once, and nothing rewrites them. A value may differ only through `tests/released/corrections.txt`.
+//! A release's `values.txt` has lines of arguments, each followed by the indented values of its output.
+//! `scripts/release/pin-values.mjs` has taken them from that release's command, once, and nothing rewrites them.
+//! A value may differ only through `tests/released/corrections.txt`.
 
 use std::collections::BTreeMap;
 use std::fs;
