@@ -20,12 +20,105 @@ const CALLS_MAX: usize = 20;
 /// Returns the lines that call a method in each turn of a loop that only a shutdown ends.
 pub(crate) fn plain_loops(code: &str, method: &str) -> Vec<usize> {
     let code = Tokens::of(code);
+    repeated_calls(&code, method)
+        .map(|(call, _)| code.get(call).line)
+        .collect()
+}
+
+/// Returns the lines with the `time.Sleep` or `time.After` of such loops, where that alone sets their pace.
+pub(crate) fn pauses_of_plain_loops(code: &str, method: &str) -> Vec<usize> {
+    let code = Tokens::of(code);
+    let pauses = repeated_calls(&code, method).filter_map(|(_, body)| only_pause(&code, body));
+    pauses.map(|pause| code.get(pause).line).collect()
+}
+
+/// Returns whether all such loops are in functions that the text never names again, although it has a `main` or they are private.
+pub(crate) fn are_plain_loops_uncalled(code: &str, method: &str) -> bool {
+    let code = Tokens::of(code);
+    let has_main = code
+        .inside(0)
+        .any(|at| code.is(at, "func") && code.is(at + 1, "main"));
+    let is_uncalled = |(call, _): (usize, usize)| {
+        let Some(&function) = blocks_around(&code, call).last() else {
+            return false;
+        };
+        let start = keyword(&code, function).unwrap_or(function);
+        let name = code.text(if code.is(start + 1, "(") {
+            code.get(start + 1).next
+        } else {
+            start + 1
+        });
+        // A function that creates the node is the text's entry point.
+        let is_entry = ["main", "init"].contains(&name)
+            || code.inside(function).any(|at| code.is(at, "Create"));
+        code.is(start, "func")
+            && is_word(name)
+            && !is_entry
+            && (has_main || name.starts_with(char::is_lowercase))
+            && code.inside(0).filter(|at| code.text(*at) == name).count() == 1
+    };
+    let mut loops = repeated_calls(&code, method).peekable();
+    loops.peek().is_some() && loops.all(is_uncalled)
+}
+
+/// Returns the places of the calls in such loops, each with the body of its loop.
+fn repeated_calls(code: &Tokens<'_>, method: &str) -> impl Iterator<Item = (usize, usize)> {
     let calls = code
         .inside(0)
-        .filter(|at| is_call(&code, *at, method))
+        .filter(move |at| is_call(code, *at, method))
         .take(CALLS_MAX);
-    let plain = calls.filter(|call| is_repeated(&code, *call));
-    plain.map(|call| code.get(call).line).collect()
+    calls.filter_map(|call| Some((call, loop_of(code, call)?)))
+}
+
+/// Returns the place of a loop's one pause, if that is always equally long, and the loop waits for nothing else but a shutdown.
+fn only_pause(code: &Tokens<'_>, body: usize) -> Option<usize> {
+    let mut pauses = code
+        .inside(body)
+        .filter(|at| code.is(*at, "Sleep After") && code.owner(*at) == Some("time"));
+    let pause = pauses.next().filter(|_| pauses.next().is_none())?;
+
+    let blocks = blocks_around(code, pause);
+    let is_always = blocks
+        .iter()
+        .take_while(|it| **it != body)
+        .all(|it| head(code, *it) == ["select"]);
+    let waits_for_more = code.inside(body).any(|at| {
+        let is_wait = code.is(at, "<") && code.is(at + 1, "-") && at + 4 != pause;
+        let end_of_case = || code.onward(at).find(|it| code.is(*it, ":"));
+        code.is(at, "default")
+            || is_wait && !end_of_case().is_some_and(|it| is_at_shutdown(code, it))
+    });
+    let is_variable = |at: &usize| {
+        code.text(*at).starts_with(char::is_alphabetic)
+            && !code.is(at + 1, ".")
+            && code.owner(*at) != Some("time")
+    };
+    let mut variables = code.inside(pause + 1).take(HEAD_MAX).filter(is_variable);
+    let may_vary = variables.any(|name| {
+        code.inside(body)
+            .any(|at| at != name && code.text(at) == code.text(name))
+    });
+
+    let has_ticker = head(code, body).iter().any(|it| is_ticker(it));
+    (is_always && !is_at_shutdown(code, pause) && !waits_for_more && !may_vary && !has_ticker)
+        .then_some(pause)
+}
+
+/// Returns whether a call gets no address, or only that of the node itself.
+fn calls_nobody(code: &Tokens<'_>, call: usize) -> bool {
+    let words = code
+        .inside(call + 1)
+        .take(HEAD_MAX)
+        .filter(|at| !code.is(*at, "{ } ,"));
+    let addresses: String = words.map(|at| code.text(at)).collect();
+    // A test may join one list through another.
+    let list: String = (code.root(call)..call).map(|at| code.text(at)).collect();
+    [
+        "nil",
+        "[]string",
+        &format!("[]string{list}LocalNode().Address()"),
+    ]
+    .contains(&&*addresses)
 }
 
 /// Returns whether a place calls a method, and not a standard function of the same name.
@@ -36,7 +129,8 @@ fn is_call(code: &Tokens<'_>, at: usize, method: &str) -> bool {
         && !code.is(at - 2, STANDARD_PACKAGES)
 }
 
-fn is_repeated(code: &Tokens<'_>, call: usize) -> bool {
+/// Returns the body of the loop that repeats a call until a shutdown.
+fn loop_of(code: &Tokens<'_>, call: usize) -> Option<usize> {
     let blocks = blocks_around(code, call);
     let is = |block: &&usize, word| keyword(code, **block).is_some_and(|at| code.is(at, word));
     let always_runs = |block: &&usize| {
@@ -45,14 +139,14 @@ fn is_repeated(code: &Tokens<'_>, call: usize) -> bool {
     let (wrappers, blocks) = blocks.split_at(blocks.iter().take_while(always_runs).count());
     // Between those blocks and the loop, there may only be the `select` that waits for the tick.
     let selects = blocks.iter().take_while(|it| is(it, "select")).count();
-    let Some((body, outer)) = blocks[selects..].split_first() else {
-        return false;
-    };
+    let (body, outer) = blocks[selects..].split_first()?;
 
+    let sets_pace =
+        |word: &&str| is_ticker(word) || *word == "After" && only_pause(code, *body).is_some();
     let is_at_tick = selects == 0
-        || selects == 1
-            && case_of(code, call).is_some_and(|case| case.iter().any(|it| is_ticker(it)));
-    is_at_tick
+        || selects == 1 && case_of(code, call).is_some_and(|case| case.iter().any(sets_pace));
+    let is_repeated = is_at_tick
+        && !calls_nobody(code, call)
         && is_unconditional(code, call)
         && !may_call_only_members(code, call, wrappers, *body)
         && !wrappers
@@ -63,7 +157,8 @@ fn is_repeated(code: &Tokens<'_>, call: usize) -> bool {
         && outer.iter().all(|it| is(&it, "func"))
         && !outer
             .last()
-            .is_some_and(|function| is_cut_short(code, *function, *body))
+            .is_some_and(|function| is_cut_short(code, *function, *body));
+    is_repeated.then_some(*body)
 }
 
 /// Returns whether a block is the body of a statement like `go func() { … }()`, with or without `go`.
@@ -259,13 +354,91 @@ fn may_watch_context(code: &Tokens<'_>, body: usize) -> bool {
 mod tests {
     use super::*;
 
-    fn is_plain(body: &str) -> bool {
+    fn in_function(body: &str) -> String {
         let body = body.replace("JOIN", "list.Join(peers)").replace('¶', "\n");
-        !plain_loops(
-            &format!("func (n *Node) run() error {{\n{body}\n}}"),
-            "Join",
-        )
-        .is_empty()
+        format!("func (n *Node) run() error {{\n{body}\n}}")
+    }
+
+    fn is_plain(body: &str) -> bool {
+        !plain_loops(&in_function(body), "Join").is_empty()
+    }
+
+    #[test]
+    fn a_join_needs_another_node() {
+        for (addresses, has_another) in [
+            ("nil", false),
+            ("[]string{}", false),
+            ("[]string{n.list.LocalNode().Address()}", false),
+            ("[]string{seed}", true),
+            ("[]string{n.first.LocalNode().Address()}", true),
+            ("[]string{seed, n.list.LocalNode().Address()}", true),
+            ("append([]string{}, seeds...)", true),
+            ("resolve(nil)", true),
+        ] {
+            assert_eq!(
+                is_plain(&format!("for range t.C {{¶n.list.Join({addresses})¶}}")),
+                has_another,
+                "{addresses}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_pause_sets_the_pace_if_nothing_else_does() {
+        for (body, is_paced) in [
+            ("for {¶JOIN¶time.Sleep(5 * time.Second)¶}", true),
+            ("for {¶<-time.After(d)¶JOIN¶}", true),
+            (
+                "for {¶select {¶case <-ctx.Done():¶return nil¶case <-time.After(d):¶JOIN¶}¶}",
+                true,
+            ),
+            (
+                "for {¶JOIN¶select {¶case <-stop:¶return nil¶case <-time.After(d):¶}¶}",
+                true,
+            ),
+            (
+                "for {¶if _, err := JOIN; err == nil { break }¶time.Sleep(d)¶}",
+                false,
+            ),
+            ("for {¶JOIN¶time.Sleep(d)¶d *= 2¶}", false),
+            ("for {¶<-lonely¶JOIN¶time.Sleep(d)¶}", false),
+            ("for {¶JOIN¶if calm { time.Sleep(d) }¶}", false),
+            (
+                "for {¶select {¶case <-events:¶case <-time.After(d):¶JOIN¶}¶}",
+                false,
+            ),
+            ("for range t.C {¶time.Sleep(d)¶JOIN¶}", false),
+        ] {
+            assert_eq!(
+                pauses_of_plain_loops(&in_function(body), "Join").len(),
+                usize::from(is_paced),
+                "{body}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_loop_that_nothing_starts_is_noticed() {
+        for (text, is_uncalled) in [
+            ("func rejoin() { LOOP }", true),
+            ("func (n *Node) Rejoin() { LOOP }\nfunc main() { }", true),
+            ("func (n *Node) Rejoin() { LOOP }", false),
+            ("func rejoin() { LOOP }\nfunc main() { go rejoin() }", false),
+            ("func main() { LOOP }", false),
+            (
+                "func start() { list, _ := memberlist.Create(c)\nLOOP }",
+                false,
+            ),
+            ("go func() { LOOP }()", false),
+            ("LOOP", false),
+        ] {
+            let text = text.replace("LOOP", "for range t.C { list.Join(peers) }");
+            assert_eq!(
+                are_plain_loops_uncalled(&text, "Join"),
+                is_uncalled,
+                "{text}"
+            );
+        }
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! memberlist, the library in Go, with the model and the rules that the programs built on it share.
 
 use super::prelude::*;
-use crate::check::document::{calls, plain_loops};
+use crate::check::document::{are_plain_loops_uncalled, calls, pauses_of_plain_loops, plain_loops};
 use crate::protocol::{Layer, ProtocolConfig};
 
 const KEYS: &[Row] = keys! {
@@ -54,6 +54,11 @@ const RECONNECT: f64 = 30.0;
 const REUNION: f64 = 30.0;
 
 const JOINS: Fact = fact("joins-periodically", Holds(joins_periodically));
+/// Another file of the package may call the function, so this only gets a note.
+const UNCALLED: Fact = fact(
+    "join-loop-is-uncalled",
+    Holds(|text| are_plain_loops_uncalled(text.code(), "Join")),
+);
 const ZEROED: Fact = fact("starts-from-zero", Doubt(starts_from_zero, FROM_ZERO));
 const EMBEDDED: Fact = fact("is-embedded", Doubt(is_embedded, IN_A_LIBRARY));
 const IN_A_LIBRARY: &str = "it configures the memberlist inside another library, which has its own defaults and may call lost nodes; \
@@ -77,7 +82,7 @@ impl Vendor for Memberlist {
                 getters: "EncryptionEnabled IPAllowed IPMustBeChecked",
                 ..Handover::default()
             },
-            facts: &[JOINS, ZEROED, EMBEDDED],
+            facts: &[JOINS, ZEROED, EMBEDDED, UNCALLED],
             rules: &[late_probe],
             form: Form::Code,
             notation: Notation::Go,
@@ -101,6 +106,9 @@ impl Vendor for Memberlist {
             0.0 => setup.never_calls("Join", 30.0, "no node calls one that it has declared dead"),
             every => setup.split = Split::Heals(Some(every)),
         }
+        if values.config.has(&UNCALLED) {
+            setup = setup.noting("Nothing in this text calls the function that repeats Join. Unless other code does, a split never heals.");
+        }
         Ok(setup.explaining("An update is a broadcast of your delegate, which also has to put it into its LocalState. memberlist does not \
             pass a broadcast on: unless NotifyMsg queues it again, most nodes wait for exchanges of the full state, which can take \
             a minute or more."))
@@ -119,7 +127,7 @@ impl Vendor for Memberlist {
         patient.into_iter().chain([probes(values)]).collect()
     }
 
-    /// Reads a constructor as the profile, and a ticker around `Join` as the time between two joins.
+    /// Reads a constructor as the profile, and a ticker or a pause around `Join` as the time between two joins.
     fn read_idioms(&self, document: &mut Document) {
         // One join is not periodic, and a type is no value.
         let is_idle = |it: &Entry| it.form == Form::Call && ["Join", "Label"].contains(&&*it.name);
@@ -128,13 +136,21 @@ impl Vendor for Memberlist {
 
         let code = document.code.clone();
         let rejoins = plain_loops(&code, "Join");
+        let pauses = pauses_of_plain_loops(&code, "Join");
         let lines: Vec<&str> = code.lines().filter(|_| document.is_code).collect();
         for (at, line) in lines.iter().enumerate() {
             let entry = |name, it| Entry::new("", name, it, at + 1, Form::Code);
             for constructor in CONSTRUCTORS.into_iter().filter(|it| line.contains(it)) {
                 document.add(entry("profile", constructor));
             }
-            if let Some(period) = period_of_joins(&lines[at..lines.len().min(at + LOOP_MAX)]) {
+            if pauses.contains(&(at + 1))
+                && let Some((_, period)) = calls(line)
+                    .into_iter()
+                    .find(|(name, _)| ["Sleep", "After"].contains(name))
+            {
+                document.add(entry("Join", period));
+            } else if let Some(period) = period_of_joins(&lines[at..lines.len().min(at + LOOP_MAX)])
+            {
                 // A node that joins only while it is alone never calls the other half of a split.
                 let is_plain = rejoins
                     .iter()
