@@ -22,6 +22,7 @@ mod gml;
 mod headed;
 mod heading;
 mod json;
+mod json_doubts;
 mod list;
 mod literal;
 mod matrix;

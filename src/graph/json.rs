@@ -4,7 +4,7 @@
 use serde_json::{Map, Value};
 
 use super::builder::{GraphBuilder, Location, Read, Refusal, refusal, refuse, too_many};
-use super::{heading, list, literal, members};
+use super::{heading, json_doubts, list, literal, members};
 use crate::base::english::counted;
 
 /// The most commas of a text, which has at most one value more.
@@ -215,7 +215,11 @@ fn read_object(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
     };
     skip_fields(map, &[NODES, LINKS, MATRICES, KINDS], builder);
     let is_array = nodes.is_some_and(Value::is_array);
-    if let Some(Value::Array(lists)) = map.get("adjacency").filter(|_| is_array) {
+    if let Some(Value::Array(lists)) = map.get("adjacency").filter(|_| is_array)
+        && !(is_matrix(lists)
+            && lists.len() == listed.len()
+            && json_doubts::is_surely_matrix(lists.iter()))
+    {
         for (at, list) in lists.iter().enumerate().take(listed.len()) {
             for item in list.as_array().ok_or_else(unknown)? {
                 let b = end(id_of(item), at, true, builder)?;
@@ -471,6 +475,9 @@ fn read_neighbours(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read
         read_list(a, list, builder)?;
     }
     builder.note("read as an adjacency list: each key is linked to the names in its list");
+    if let Some(doubt) = json_doubts::of_neighbours(map) {
+        builder.note(doubt);
+    }
     Ok(())
 }
 
@@ -496,10 +503,17 @@ fn read_array(items: &[Value], builder: &mut GraphBuilder) -> Read {
         builder.numbered(items.len(), Location::File)?;
         let nodes = counted(items.len() as u64, "node");
         builder.note(format!("its {nodes} are numbered from 1"));
-        return read_matrix(items, builder);
+        read_matrix(items, builder)?;
+        if let Some(doubt) = json_doubts::of_matrix(items) {
+            builder.note(doubt);
+        }
+        return Ok(());
     }
     if !items.iter().all(Value::is_array) {
         return read_elements(items, builder);
+    }
+    if let Some(doubt) = json_doubts::of_links(items) {
+        builder.note(doubt);
     }
     read_links(items, false, builder)
 }

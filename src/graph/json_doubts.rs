@@ -1,0 +1,181 @@
+//! Notices JSON that reads as one kind of graph, but may be meant as another. The reading stays, and gets a note.
+
+use serde_json::{Map, Value};
+
+const LINK_FORM: &str = r#"write each link as {"source": "a", "target": "b"}"#;
+const MATRIX_FORM: &str = r#"write {"nodes": […], "matrix": […]}"#;
+/// Words that head the columns of a table of links, or the parts of a graph.
+const HEADINGS: [&str; 11] = [
+    "source",
+    "target",
+    "from",
+    "to",
+    "src",
+    "dst",
+    "nodes",
+    "vertices",
+    "edges",
+    "links",
+    "edge_index",
+];
+
+fn is_heading(word: &str) -> bool {
+    HEADINGS.iter().any(|it| it.eq_ignore_ascii_case(word))
+}
+
+/// Returns the items of a list, or the values of an object.
+fn cells(row: &Value) -> impl Iterator<Item = &Value> {
+    let of_list = row.as_array().into_iter().flatten();
+    of_list.chain(row.as_object().into_iter().flat_map(Map::values))
+}
+
+/// Returns whether rows form a square of numbers with zeros on its diagonal, in which some row repeats a number. No lists of neighbours
+/// do that.
+pub(super) fn is_surely_matrix<'a>(rows: impl ExactSizeIterator<Item = &'a Value>) -> bool {
+    let size = rows.len();
+    let mut has_repeat = false;
+    for (at, row) in rows.enumerate() {
+        let numbers = Vec::from_iter(cells(row).map(Value::as_f64));
+        if numbers.len() != size || numbers.contains(&None) || numbers[at] != Some(0.0) {
+            return false;
+        }
+        has_repeat =
+            has_repeat || (1..size).any(|index| numbers[..index].contains(&numbers[index]));
+    }
+    has_repeat
+}
+
+/// Returns the note for rows that are read as a matrix. Three links with weights are a square too.
+pub(super) fn of_matrix(rows: &[Value]) -> Option<String> {
+    let has_loop = (0..rows.len()).any(|at| rows[at][at].as_f64().is_some_and(|it| it != 0.0));
+    let may_be_links = rows.len() == 3 && has_loop && rows.iter().all(|row| row[0] != row[1]);
+    may_be_links.then(|| format!("if its rows are three links with weights, {LINK_FORM}"))
+}
+
+/// Returns the note for rows that are read as one link each.
+pub(super) fn of_links(rows: &[Value]) -> Option<String> {
+    let first = rows.first()?;
+    let names_back = |at: usize, neighbour: &Value| {
+        let index = neighbour.as_u64().and_then(|it| usize::try_from(it).ok());
+        let row = index.filter(|it| *it != at).and_then(|it| rows.get(it));
+        // The rows of a real list of links are short, and those of a hostile one must not take long.
+        row.is_some_and(|row| cells(row).take(100).any(|it| *it == at))
+    };
+
+    let doubt = if cells(first)
+        .take(2)
+        .all(|it| it.as_str().is_some_and(is_heading))
+    {
+        "if the first is a heading, remove it".to_owned()
+    } else if rows
+        .iter()
+        .enumerate()
+        .all(|(at, row)| cells(row).all(|it| names_back(at, it)))
+    {
+        r#"if it lists the neighbours of a node, write {"0": […], "1": […]}"#.to_owned()
+    } else if rows.len() == 2 && cells(first).count() > 3 {
+        format!("if one has all sources and the other all targets, {LINK_FORM}")
+    } else {
+        return None;
+    };
+    Some(format!("each row is read as one link; {doubt}"))
+}
+
+/// Returns the note for an object that is read as the neighbours of each key.
+pub(super) fn of_neighbours(map: &Map<String, Value>) -> Option<String> {
+    if is_surely_matrix(map.values()) {
+        return Some(format!(
+            "it looks like a matrix, which is not read in this form; {MATRIX_FORM}"
+        ));
+    }
+
+    // In a flow network, a node may well be called source. Then other nodes are keys too, and are named as neighbours.
+    let names_key = |list: &Value| match list {
+        Value::Object(inner) => inner.keys().any(|it| map.contains_key(it)),
+        _ => cells(list)
+            .filter_map(Value::as_str)
+            .any(|it| map.contains_key(it)),
+    };
+    let heading = map.keys().find(|key| is_heading(key))?;
+    (!map.values().any(names_key))
+        .then(|| format!("{heading} is read as a node; if it is a heading, {LINK_FORM}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::graph::builder::GraphBuilder;
+    use crate::graph::{Graph, json};
+
+    fn read(text: &str) -> Graph {
+        let mut builder = GraphBuilder::default();
+        assert!(json::read(text, &mut builder).is_ok(), "{text}");
+        builder.finish().ok().expect(text)
+    }
+
+    #[test]
+    fn a_text_with_two_readings_gets_a_note() {
+        for (text, note) in [
+            ("[[0,1,5],[1,2,3],[2,0,4]]", "three links with weights"),
+            (
+                "[[1,2,3],[0,2,3],[0,1,3],[0,1,2]]",
+                "the neighbours of a node",
+            ),
+            ("[[0,1,2,3],[1,2,3,4]]", "all sources"),
+            (r#"[["Source","Target"],["a","b"]]"#, "a heading"),
+            (
+                r#"{"source":[0,1,2],"target":[1,2,3]}"#,
+                "source is read as a node",
+            ),
+            (
+                r#"{"from":{"0":"a"},"to":{"0":"b"}}"#,
+                "from is read as a node",
+            ),
+            (
+                r#"{"a":[0,1,0],"b":[1,0,1],"c":[0,1,0]}"#,
+                "looks like a matrix",
+            ),
+            (
+                r#"{"a":{"a":0,"b":1,"c":0},"b":{"a":1,"b":0,"c":1},"c":{"a":0,"b":1,"c":0}}"#,
+                "looks like a matrix",
+            ),
+        ] {
+            assert!(read(text).notes.concat().contains(note), "{text}");
+        }
+    }
+
+    #[test]
+    fn its_plain_neighbours_get_none() {
+        for text in [
+            "[[0,1,5],[1,0,3],[5,3,0]]",
+            "[[1,1,0],[1,1,1],[0,1,1]]",
+            "[[0,1],[1,2],[2,0]]",
+            "[[0,1,5],[1,2,3]]",
+            r#"[["source","a"],["a","target"]]"#,
+            r#"{"source":["a"],"a":["target"],"target":[]}"#,
+            r#"{"0":[1,2],"1":[0,2],"2":[0,1]}"#,
+            r#"{"ann":["bo","cy"]}"#,
+        ] {
+            let notes = read(text).notes.concat();
+            assert!(
+                !notes.contains("write") && !notes.contains("if "),
+                "{text}: {notes}"
+            );
+        }
+    }
+
+    #[test]
+    fn the_key_adjacency_may_have_a_matrix_or_lists() {
+        for (rows, links) in [
+            ("[[0,1,0],[1,0,1],[0,1,0]]", 2),
+            ("[[0,0,1],[0,0,0],[1,0,0]]", 1),
+            ("[[1],[0,2],[1]]", 2),
+            ("[[1,2],[0,2],[0,1]]", 3),
+            ("[[0,1,2],[0,1,2],[0,1,2]]", 3),
+            ("[[0,1,2],[1,0,2],[2,1,0]]", 3),
+            ("[[1,1,1],[0,0,0],[]]", 1),
+        ] {
+            let graph = read(&format!(r#"{{"nodes":["a","b","c"],"adjacency":{rows}}}"#));
+            assert_eq!(graph.links.len(), links, "{rows}");
+        }
+    }
+}
