@@ -71,6 +71,9 @@ impl JudgeProgram {
         let tokens = Tokens::new(program.source());
         check_text(&tokens, &program)?;
         comparisons::check_picked_nodes(&tokens)?;
+        if let Some(comparison) = comparisons::unknown_type(&tokens) {
+            program.meter.idle_comparison.get_or_init(|| comparison);
+        }
         let reads_time = tokens
             .all
             .iter()

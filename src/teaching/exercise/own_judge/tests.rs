@@ -672,6 +672,20 @@ fn the_ports_in_an_answer_are_strings_too() {
         // The type of such an answer is the student's choice.
         ("same", "\"8001\"", "node.answer == 8003", false),
         ("same", "3", "node.answer == \"three\"", false),
+        ("same", "3", "node.name == \"8002\"", true),
+        ("same", "3", "node.name in [8002]", true),
+        ("same", "3", "node.name == \"n8002\"", false),
+        ("same", "3", "node.port == \"8009\"", false),
+        ("same", "3", "type_of(node.answer) == \"int\"", true),
+        ("same", "3", "node.answer.type_of() == \"list\"", true),
+        ("same", "3", "type_of(node.answer) != \"i64\"", false),
+        ("same", "3", "type_of(node.answer) == \"()\"", false),
+        (
+            "same",
+            "3",
+            "type_of(node.answer) == type_of(\"int\")",
+            false,
+        ),
     ] {
         let body = format!("for node in room.nodes {{ if {test} {{ wrong(\"no\") }} }} right()");
         let file = file(&body, "loss 1%").replace("same", question);

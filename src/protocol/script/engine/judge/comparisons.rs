@@ -136,6 +136,27 @@ fn impossible_field(tokens: &Tokens<'_>, after_list: usize) -> Option<Diagnostic
     Some(Diagnostic::new(value.place, &sentence))
 }
 
+/// Returns the first comparison of `type_of(…)` with a text that is the name of no type, such as `"int"`.
+pub(super) fn unknown_type(tokens: &Tokens<'_>) -> Option<Diagnostic> {
+    const USUAL_TYPES: [&str; 7] = ["i64", "f64", "string", "bool", "array", "map", "()"];
+    const RARE_TYPES: [&str; 5] = ["char", "blob", "range", "range=", "Fn"];
+
+    tokens.find_all(&["type_of", "("]).find_map(|start| {
+        let [operator, value, ..] = tokens.all.get(tokens.index_after_group(start + 1)?..)? else {
+            return None;
+        };
+        let name = value.text.strip_prefix('"')?.strip_suffix('"')?;
+        let is_unknown = !USUAL_TYPES.contains(&name) && !RARE_TYPES.contains(&name);
+        (is_unknown && ["==", "!="].contains(&operator.text)).then(|| {
+            let known = joined(&USUAL_TYPES.map(quoted), "or");
+            Diagnostic::new(
+                value.place,
+                &format!("no type is called {}; use {known}", shown(&name.into())),
+            )
+        })
+    })
+}
+
 fn why_never(operand: &Operand, other: &Operand) -> Option<String> {
     let mut constants = other
         .values
@@ -162,7 +183,13 @@ fn why_never(operand: &Operand, other: &Operand) -> Option<String> {
             Some(port_as_number(&number.to_string()))
         }
         Fact::Name => {
-            let is_port = Fact::of(other.values.first()?) == Some(Fact::Port);
+            let looks_like_port = |it: &Dynamic| {
+                it.to_string()
+                    .parse()
+                    .is_ok_and(|number: u16| number >= LIKELY_PORT_MIN)
+            };
+            let is_port = Fact::of(other.values.first()?) == Some(Fact::Port)
+                || constants.any(looks_like_port);
             is_port.then(|| "a node's name is compared with a port; use its field port".to_owned())
         }
     }
