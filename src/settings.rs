@@ -62,6 +62,19 @@ const EVERY: Values = Values::Every {
     max: Span::from_secs(3_600),
 };
 
+/// What the [`SWITCHES`] have in common.
+const SWITCH: SettingInfo = SettingInfo {
+    name: "",
+    values: Values::Words(&["on", "off"]),
+    usual: 0,
+    what: "",
+    does: &[],
+    extremes: "",
+    source: None,
+    is_carried: false,
+    is_basic: false,
+};
+
 /// All settings, in the order in which people need them.
 pub const SETTINGS: &[SettingInfo] = &[
     SettingInfo {
@@ -233,6 +246,52 @@ pub const SETTINGS: &[SettingInfo] = &[
         is_carried: false,
         is_basic: false,
     },
+    SettingInfo {
+        name: "forward",
+        what: "whether flooding passes on the messages of other nodes",
+        does: &[
+            ("on", "lets flooding pass on what a node hears"),
+            ("off", "stops flooding from passing on what a node hears"),
+        ],
+        extremes: "If it is off, a book reaches only the peers of its origin.",
+        ..SWITCH
+    },
+    SettingInfo {
+        name: "dedup",
+        what: "whether flooding ignores a message whose UUID a node has seen before",
+        does: &[
+            (
+                "on",
+                "lets flooding ignore a message whose UUID a node has seen",
+            ),
+            (
+                "off",
+                "lets flooding treat every copy as new, whatever its UUID",
+            ),
+        ],
+        extremes: "If it is off, copies multiply in every loop until their TTL runs out.",
+        ..SWITCH
+    },
+    SettingInfo {
+        name: "expire",
+        what: "whether flooding counts the TTL down, and stops a message at 0",
+        does: &[
+            ("on", "lets flooding stop a message whose TTL is used up"),
+            ("off", "lets flooding ignore the TTL"),
+        ],
+        extremes: "If it is off, a flood ends because nodes ignore duplicates. With dedup off too, it may never end.",
+        ..SWITCH
+    },
+    SettingInfo {
+        name: "versions",
+        what: "whether flooding keeps the book with the higher version",
+        does: &[
+            ("on", "lets flooding keep the book with the higher version"),
+            ("off", "lets flooding keep whichever book arrives last"),
+        ],
+        extremes: "If it is off, a late message brings an old book back, until the origin's next round.",
+        ..SWITCH
+    },
 ];
 
 impl SettingInfo {
@@ -321,6 +380,13 @@ pub const REFUTE: SettingId = SettingId::of("refute");
 /// The setting `retry-join`.
 pub(crate) const RETRY_JOIN: SettingId = SettingId::of("retry-join");
 
+pub(crate) const FORWARD: SettingId = SettingId::of("forward");
+pub(crate) const DEDUP: SettingId = SettingId::of("dedup");
+pub(crate) const EXPIRE: SettingId = SettingId::of("expire");
+pub(crate) const VERSIONS: SettingId = SettingId::of("versions");
+/// The settings that each switch one rule of built-in flooding. No other protocol reads them.
+pub(crate) const SWITCHES: [SettingId; 4] = [FORWARD, DEDUP, EXPIRE, VERSIONS];
+
 /// The timing of rounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rounds {
@@ -349,6 +415,17 @@ impl SettingId {
             .iter()
             .position(|setting| setting.name == name)
             .map(Self)
+    }
+
+    /// Returns the setting that people mean by its name, or by a word for its subject.
+    pub(crate) fn meant_by(word: &str) -> Option<Self> {
+        match word {
+            "uuid" | "uuids" | "seen" | "dedupe" | "deduplication" => Some(DEDUP),
+            "version" | "versioning" => Some(VERSIONS),
+            "forwarding" | "relay" => Some(FORWARD),
+            "hops" => Some(TTL),
+            _ => Self::named(word),
+        }
     }
 
     /// Returns all settings, in the order of the table.
@@ -382,6 +459,8 @@ pub struct Settings {
     is_round_set: bool,
     /// Whether the command `gossip` has given a round.
     has_rounds_by_hand: bool,
+    /// Whether `dedup` has ever been off. The count of all messages does not forget that.
+    pub(crate) has_lacked_dedup: bool,
 }
 
 impl Default for Settings {
@@ -390,6 +469,7 @@ impl Default for Settings {
             values: std::array::from_fn(|row| SETTINGS[row].usual),
             is_round_set: false,
             has_rounds_by_hand: false,
+            has_lacked_dedup: false,
         }
     }
 }
@@ -408,6 +488,13 @@ impl Settings {
     pub fn set(&mut self, setting: SettingId, value: u64) {
         self.values[setting.0] = value;
         self.is_round_set |= setting == GOSSIP;
+        self.has_lacked_dedup |= !self.is_on(DEDUP);
+    }
+
+    /// Returns whether one of the [`SWITCHES`] is on.
+    #[inline(always)]
+    pub(crate) fn is_on(&self, switch: SettingId) -> bool {
+        self[switch] == 0
     }
 
     pub(crate) fn note_round_by_hand(&mut self) {
@@ -588,6 +675,28 @@ mod tests {
             "60001 should be how many messages to remember, 1 to 60000"
         );
         assert_eq!(said("set gossip 2h"), "2h should be from 1ms to 1h, or off");
+    }
+
+    #[test]
+    fn the_fields_of_a_message_lead_to_their_switches() {
+        for (typed, meant) in [
+            ("set uuid off", "set dedup off"),
+            ("set version off", "set versions off"),
+            ("help UUID", "help dedup"),
+        ] {
+            assert_eq!(parse(typed).unwrap().unwrap().line.to_string(), meant);
+        }
+        assert!(
+            parse("set ttl off")
+                .unwrap_err()
+                .sentence
+                .contains("set expire off")
+        );
+        assert!(
+            help(Some("dedup"))
+                .unwrap()
+                .starts_with("set dedup (on or off)")
+        );
     }
 
     #[test]

@@ -83,6 +83,8 @@ pub(crate) enum Cause {
         liar: NodeId,
         is_other_book: bool,
     },
+    /// It had the news, and a later message has replaced that, because nodes do not compare versions.
+    Overwritten,
     /// It has heard of a deletion, and got the book back from this node, which has not.
     Revived(NodeId),
     /// No chain of peers leads there from this node, which has it.

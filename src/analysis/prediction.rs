@@ -13,7 +13,7 @@ use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Setting};
 use crate::message::NodeId;
 use crate::network::{Latency, LinkSetting, Loss, Ratio};
-use crate::settings::RETRY_JOIN;
+use crate::settings::{RETRY_JOIN, SWITCHES};
 use crate::simulation::{FaultSet, NodeEntry, Simulation, Status};
 
 mod calls;
@@ -97,6 +97,12 @@ fn of_flood(
     let elsewhere = "there is one for flooding, and for nodes that push or pull their news \
         with one partner a round and never lose interest";
     require(before.choice().about().floods, elsewhere)?;
+    require(
+        !SWITCHES
+            .into_iter()
+            .any(|switch| before.is_switched_off(switch)),
+        "one of flooding's rules was switched off",
+    )?;
     require(
         !before.choice().knows_everybody(),
         "every node knows every other without links",

@@ -109,7 +109,7 @@ mod tests {
     fn read(text: &str) -> Graph {
         let mut builder = GraphBuilder::default();
         assert!(json::read(text, &mut builder).is_ok(), "{text}");
-        builder.finish().ok().expect(text)
+        builder.finish().expect(text)
     }
 
     #[test]

@@ -350,12 +350,38 @@ impl Session {
             Goal::Nothing => Goal::Mistake { beyond },
             goal => goal,
         };
-        let progress = match self.run_until(until, goal, is_late) {
+        let slice = || {
+            let traffic = self.live_traffic();
+            let progress = self.run_until(until, goal, &|| true);
+            self.stop_at_storm(traffic)
+                .or((progress != Progress::GoesOn).then_some(progress))
+        };
+        let progress = match in_slices(is_late, slice).unwrap_or(Progress::GoesOn) {
             Progress::Over if end.is_some() => Progress::Ended,
             other => other,
         };
         self.playback.passed(self.run().now().since(before));
         progress
+    }
+
+    /// Returns the number of messages in flight, unless the position is in the past.
+    fn live_traffic(&self) -> Option<usize> {
+        self.history
+            .is_live()
+            .then(|| self.run().network().in_flight())
+    }
+
+    /// Stops time if a storm has grown from that [traffic](Self::live_traffic). The simulator's own limit would come when a page no
+    /// longer answers.
+    fn stop_at_storm(&mut self, traffic: Option<usize>) -> Option<Progress> {
+        if !self.run().has_storm_grown(traffic?) || self.run().is_amid_command() {
+            return None;
+        }
+        self.history.cancel_seek();
+        Some(Progress::Stuck(format!(
+            "paused at {}, before the storm gets too much for the page",
+            tenths(self.run().now())
+        )))
     }
 
     /// Runs in time slices until the `deadline`, the `awaited` goal or an error, or until `is_late` returns true.
@@ -466,7 +492,14 @@ impl Session {
         let work_limit = self.run().work().saturating_add(seek.work_left);
         let slice = || {
             let failures_before = self.failure_count();
+            // A link opens at its moment, even in a storm.
+            let traffic = self.live_traffic().filter(|_| !seek.is_opening);
             let mut progress = self.advance_one_slice(seek.goal, seek.span.1, seek.mistake);
+            if progress == Progress::GoesOn
+                && let Some(stop) = self.stop_at_storm(traffic)
+            {
+                return Some(stop);
+            }
             if let Some(why) = self.why_stopped(seek.mistake) {
                 return Some(Progress::Stuck(why));
             }

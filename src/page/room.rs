@@ -14,4 +14,6 @@ pub(crate) mod rounds;
 pub(crate) mod seat_plan;
 pub(crate) mod shade;
 pub(crate) mod short_log;
+pub(crate) mod shortcuts;
 pub(crate) mod suspicions;
+pub(crate) mod switches;

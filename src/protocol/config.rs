@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::{CustomProtocol, Dissemination, Membership, ProtocolInfo, Question};
 use crate::base::time::Span;
-use crate::settings::{CACHE, FORGET, SettingId, TTL};
+use crate::settings::{CACHE, FORGET, SWITCHES, SettingId, TTL};
 
 use parse::split_version;
 pub use parse::{ConfigError, forms, numbered_words, own_rounds, words_after};
@@ -499,7 +499,9 @@ impl ProtocolConfig {
     /// Returns whether a setting is known to mean nothing to its protocol for news.
     pub(crate) fn ignores(&self, setting: SettingId) -> bool {
         let about = self.about();
-        [TTL, CACHE, FORGET].contains(&setting) && !about.floods && !about.is_custom
+        !about.floods
+            && (SWITCHES.contains(&setting)
+                || [TTL, CACHE, FORGET].contains(&setting) && !about.is_custom)
     }
 
     /// Returns whether nodes add the nodes that they hear of to their peers.

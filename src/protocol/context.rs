@@ -323,6 +323,24 @@ impl Context<'_> {
         }
     }
 
+    /// Stores a rumor about another node although it is no newer than version `known`, unless the record says the same.
+    #[cold]
+    pub(super) fn overwrite(&mut self, message: &Message, known: u64) -> Verdict {
+        if self
+            .me
+            .books()
+            .get(message.origin)
+            .is_some_and(|row| (row.version, row.book) == (message.version, message.book))
+        {
+            return Verdict::Stale { known };
+        }
+        let row = self.row_of_arrived(message);
+        self.me.put(self.round_began(), message.origin, row);
+        Verdict::New {
+            before: Some(known),
+        }
+    }
+
     /// Handles a rumor that names the node itself as the origin. A version that the node has not reached is forged, and the node
     /// moves its own version past it if the settings allow that.
     #[inline(always)]

@@ -3,6 +3,8 @@
 //!
 //! On a fixed set of links a rumor that nothing stops costs exactly 2E - n + 1 messages. Every node but the origin
 //! omits the link on which it first received the rumor. Every other link is crossed from both ends.
+//!
+//! The settings `forward`, `dedup`, `expire` and `versions` each switch one rule off, to show why it is there.
 
 use std::rc::Rc;
 
@@ -12,6 +14,7 @@ use super::{
     Report, Retransmission, Routes, Verdict,
 };
 use crate::message::{Message, NodeId, Packet};
+use crate::settings::{DEDUP, EXPIRE, FORWARD, VERSIONS};
 
 /// The numbers of the rules in its guide.
 mod rule {
@@ -19,6 +22,7 @@ mod rule {
     pub(super) const FORWARD: u8 = 2;
     pub(super) const DROP_DUPLICATE: u8 = 3;
     pub(super) const EXPIRE_TTL: u8 = 4;
+    pub(super) const KEEP_NEWER: u8 = 5;
 }
 
 /// The state, which is empty: the node's cache of seen messages is enough.
@@ -54,6 +58,7 @@ impl Protocol for State {
             "A new message? Pass it on to all your other peers.",
             "Ignore a message that you have seen before.",
             "Each hop lowers the TTL by one. At 0 it stops.",
+            "Keep the book with the higher version.",
         ],
         arrows: &["{}"],
         ..Guide::DEFAULT
@@ -87,21 +92,40 @@ impl Protocol for State {
         };
 
         let is_first_arrival = cx.see(message.uuid);
-        if !is_first_arrival {
+        if !is_first_arrival && cx.rules().is_on(DEDUP) {
             cx.rule(rule::DROP_DUPLICATE, "ignores a duplicate");
             report_heard(cx, message, Verdict::Duplicate, Forwarding::Kept, false);
             return;
         }
 
         // The verdict does not decide about forwarding: a rumor with an old version is passed on too.
-        let verdict = cx.take(&message);
+        let mut verdict = cx.take(&message);
         if message.origin == cx.me.id() {
             report_heard(cx, message, verdict, Forwarding::Kept, false);
             return;
         }
 
+        if let Verdict::Stale { known } = verdict {
+            if !cx.rules().is_on(VERSIONS) {
+                verdict = cx.overwrite(&message, known);
+            } else if known > message.version {
+                cx.rule(rule::KEEP_NEWER, "keeps the newer book");
+            }
+        }
+
         let is_new_peer = cx.meet(message.origin);
-        if message.ttl <= 1 {
+        if !cx.rules().is_on(FORWARD) {
+            report_heard(cx, message, verdict, Forwarding::Kept, is_new_peer);
+            return;
+        }
+
+        // A handwritten message may come with a TTL of 0, with which nothing is sent.
+        let ttl = if cx.rules().is_on(EXPIRE) || has_circled_too_long(cx) {
+            message.ttl.saturating_sub(1)
+        } else {
+            message.ttl.max(1)
+        };
+        if ttl == 0 {
             cx.rule(rule::EXPIRE_TTL, "stops it: the TTL is used up");
             report_heard(cx, message, verdict, Forwarding::Expired, is_new_peer);
             return;
@@ -116,9 +140,15 @@ impl Protocol for State {
         cx.sending_rule(rule::FORWARD, "passes {book} on to {to}");
         let onward = Forwarding::Forwarded(Rc::clone(&to));
         report_heard(cx, message, verdict, onward, is_new_peer);
-        let ttl = message.ttl - 1;
         cx.tell(&to, Message { ttl, ..message }, cx.hops() + 1);
     }
+}
+
+/// Returns whether a message's TTL counts although `expire` is off. Otherwise a loop without latency would keep time from passing.
+#[cold]
+fn has_circled_too_long(cx: &Context<'_>) -> bool {
+    const SPARE_HOPS: usize = 255;
+    cx.hops() as usize > cx.env.directory.present() + SPARE_HOPS
 }
 
 /// Reports how the node handled a rumor, for the log. `is_new_peer` tells whether the rumor's origin has become a peer.

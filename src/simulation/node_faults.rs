@@ -16,6 +16,7 @@ use crate::command::{Lie, NodeFault, Target};
 use crate::invariants::Invariant;
 use crate::message::{Message, NodeId, Packet, VERSION_MAX};
 use crate::node::{Input, NodeState, Output, Report};
+use crate::settings::EXPIRE;
 
 /// The most that a liar about versions adds to a version.
 const ADDED_MAX: u32 = 9;
@@ -202,6 +203,9 @@ impl Simulation {
                     .excuse(Invariant::Ttl, now, || because.clone());
             }
             return;
+        }
+        if !holds && self.is_switched_off(EXPIRE) {
+            return self.excuse_switch(Invariant::Ttl, EXPIRE);
         }
         if !holds && !self.claims_flooding() {
             return self.excuse_script(Invariant::Ttl, what);

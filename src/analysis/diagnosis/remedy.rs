@@ -28,6 +28,7 @@ pub(crate) enum Remedy {
     /// Lets all running nodes join through one of them.
     JoinAll,
     RetryJoin,
+    Forward,
     RaiseTtl(u8),
     StartGossip,
     MakeHonest(NodeId),
@@ -93,6 +94,7 @@ impl Finding {
             Cause::Outranked(origin) | Cause::Forged { origin, .. } => {
                 wake(run, &[*origin]).or_else(|| renew(run, *origin))
             }
+            Cause::NotForwarded(_) if run.choice().about().floods => Some(Remedy::Forward),
             Cause::NoRoom | Cause::NotForwarded(_) if !is_off => Some(Remedy::Repair),
             // Only a flood repeats old news in its rounds.
             _ if is_off
@@ -215,6 +217,7 @@ impl Remedy {
             Self::Link(from, to) => format!("link {} {}", name(from), name(to)),
             Self::Join(node, introducer) => format!("join {} {}", name(node), name(introducer)),
             Self::JoinAll => join_all_line(run),
+            Self::Forward => "set forward on".to_owned(),
             Self::RetryJoin => "set retry-join on".to_owned(),
             Self::Renew {
                 origin,
@@ -252,6 +255,7 @@ impl Remedy {
             Self::Link(..) => "makes them peers",
             Self::Join(..) => "asks a running node",
             Self::JoinAll => "forms the cluster",
+            Self::Forward => "lets nodes pass it on",
             Self::RetryJoin => "lets newcomers ask again",
             Self::Renew { times: 1, .. } => "gives it a higher version",
             Self::Renew { .. } => "raises its version by one each time",

@@ -14,6 +14,7 @@ use crate::journal::EventKind;
 use crate::message::{Message, NodeId, Packet};
 use crate::network::Flight;
 use crate::protocol::{Forwarding, Retransmission, Verdict};
+use crate::settings::{EXPIRE, VERSIONS};
 use crate::simulation::{Simulation, Status, Tellers, Ways};
 
 /// Adds the cause for each node that lacks the newest favourite of `origin`, or for `only` one of them.
@@ -242,7 +243,7 @@ impl<'a> Rumor<'a> {
         let members = self.run.members();
         run.settings()
             .gossip()
-            .filter(|_| run.choice().about().floods)?;
+            .filter(|_| run.choice().about().floods && !run.is_switched_off(EXPIRE))?;
         let distances = ways.distances(&Tellers::these(run, vec![members.place(self.origin)?]));
         let ttl = u32::from(run.settings().ttl());
         // A copy that was sent by hand, or under other settings, may go farther.
@@ -317,14 +318,28 @@ impl<'a> Rumor<'a> {
                 .is_some_and(|it| it.node.incarnation() > 0);
         let gap = || gap_in_log(run, self.born_at);
         let lost = || Cause::Lost(log.lost[at].clone());
+        let compares_versions = !run.is_switched_off(VERSIONS);
         let cause = match &log.arrivals[at] {
-            _ if !is_custom && let Some(cause) = false_rows::forged(run, id, self.origin) => cause,
+            Some(Cause::Forgotten(_)) if !compares_versions && !log.has_restarted[at] => {
+                Cause::Overwritten
+            }
+            // It was refused while versions still counted.
+            Some(Cause::Refused { .. }) if !compares_versions && is_told => Cause::OnItsWay,
+            _ if !is_custom
+                && compares_versions
+                && let Some(cause) = false_rows::forged(run, id, self.origin) =>
+            {
+                cause
+            }
             // A protocol that repeats makes up for a restart.
             Some(Cause::Forgotten(_)) if is_told && log.has_restarted[at] && !is_custom => {
                 Cause::OnItsWay
             }
             Some(cause @ Cause::Forgotten(_)) if is_custom => cause.clone(),
-            _ if may_reuse_versions && known.is_some_and(|row| row.version >= self.version) => {
+            _ if compares_versions
+                && may_reuse_versions
+                && known.is_some_and(|row| row.version >= self.version) =>
+            {
                 Cause::Outranked(self.origin)
             }
             Some(_)

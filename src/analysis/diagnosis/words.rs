@@ -32,6 +32,7 @@ impl Cause {
             Self::NoRoom => "no room",
             Self::Outranked(_) => "does not look newer",
             Self::Forged { .. } => "look newer than it is",
+            Self::Overwritten => "another message has replaced it",
             Self::Revived(_) => "the deleted book is back",
             Self::NoLastingWay(_) => "the membership protocol keeps no chain of peers",
             Self::NoWay(_) => "no chain of peers leads",
@@ -121,6 +122,13 @@ impl<'a> Wording<'a> {
             Cause::Silent { since, is_all_open } => {
                 silence_sentence(cause, &who, *since, *is_all_open)
             }
+            Cause::Overwritten => format!("{cause} at {who}, because versions were ignored"),
+            Cause::NotForwarded(origin) if self.run.choice().about().floods => {
+                format!(
+                    "without forwarding, a book {cause} of {}, and {who_are} not among them",
+                    self.name(*origin)
+                )
+            }
             Cause::NotForwarded(origin) => format!(
                 "direct mail {cause} of {}, and {who_are} not among them",
                 self.name(*origin)
@@ -163,7 +171,7 @@ impl<'a> Wording<'a> {
             Cause::TtlRanOut { at, .. } => {
                 format!("{cause} at {}, before it reached {who}", self.name(*at))
             }
-            Cause::Lost(copies) => loss_sentence(finding, copies, nodes, &who),
+            Cause::Lost(copies) => loss_sentence(finding, copies, nodes, &who, self.repeater()),
             // A script has no interest to lose, so the sentence shows what it did.
             Cause::LostInterest { teller, at } if self.run.choice().about().is_custom => format!(
                 "{cause} before {who} had heard: {} stopped sending at {}",
@@ -176,7 +184,7 @@ impl<'a> Wording<'a> {
                  and this protocol does not repeat the news"
             ),
             Cause::PassedOver => {
-                format!("{who_were} {cause}, and this protocol does not repeat the news")
+                format!("{who_were} {cause}, and {} the news", self.repeater())
             }
             Cause::NeverSent(Silence::Since(at)) => format!(
                 "{cause} to {who}: no message has come since {}",
@@ -206,6 +214,15 @@ impl<'a> Wording<'a> {
                 "{cause} why it has not reached {who}: it has no messages from before {}",
                 tenths(*at)
             ),
+        }
+    }
+
+    /// Returns the beginning of the clause that says why news does not come again.
+    fn repeater(self) -> &'static str {
+        if self.run.choice().about().floods && self.run.settings().gossip().is_none() {
+            "without rounds nobody repeats"
+        } else {
+            "this protocol does not repeat"
         }
     }
 
@@ -308,7 +325,13 @@ fn silence_sentence(cause: &str, who: &str, since: Option<SimTime>, is_all_open:
 }
 
 /// Returns the sentence for a finding of [`Cause::Lost`] with these copies. `who` names the `nodes` that lack the news.
-fn loss_sentence(finding: &Finding, copies: &[LostCopy], nodes: &[NodeId], who: &str) -> String {
+fn loss_sentence(
+    finding: &Finding,
+    copies: &[LostCopy],
+    nodes: &[NodeId],
+    who: &str,
+    repeater: &str,
+) -> String {
     let cause = finding.cause.name();
     let own = copies
         .iter()
@@ -328,8 +351,8 @@ fn loss_sentence(finding: &Finding, copies: &[LostCopy], nodes: &[NodeId], who: 
     };
     match (finding.outlook, own) {
         (Outlook::Open, _) => lost,
-        (_, 1) => format!("{lost}, and this protocol does not repeat it"),
-        _ => format!("{lost}, and this protocol does not repeat them"),
+        (_, 1) => format!("{lost}, and {repeater} it"),
+        _ => format!("{lost}, and {repeater} them"),
     }
 }
 

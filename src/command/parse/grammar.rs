@@ -128,7 +128,7 @@ pub const GRAMMAR: &[CommandForm] = &[
     form("sweep", |r| Ok(Statement::Sweep(r.sweep()?)), "sweep NAME VALUE, VALUE … | FROM..TO [by STEP] [, NAME …] [, seeds COUNT]", "runs this room with all combinations of settings, each with several seeds, and compares the results; n is the number of nodes", "sweep loss 0%..50% by 10%, ttl 2..8 by 2, seeds 20"),
     form("at", |r| { r.next -= 1; r.trouble("one at is enough") }, "at TIME COMMAND", "plans a command for a later time; Undo removes it", "at 5s kill grace"),
     form("seed", |r| Ok(Statement::Seed(Seed(r.number("the seed, a whole number", 0, u64::MAX)?))), "seed NUMBER", "sets the seed of a file's random draws; allowed only in its first line", "seed 42"),
-    form("help", |r| Ok(Statement::Help(r.help()?)), "help [COMMAND]", "explains the commands, one of them, or a protocol", "help new"),
+    form("help", |r| Ok(Statement::Help(r.help()?)), "help [COMMAND]", "explains the commands, one of them, a setting or a protocol", "help new"),
 ];
 
 /// Words from other tools, with the command that does the same here.
@@ -252,7 +252,7 @@ pub fn help(verb: Option<&str>) -> Option<String> {
         }
     }
     if text.is_empty() {
-        return help_on_protocol(verb?);
+        return help_on_protocol(verb?).or_else(|| help_on_setting(verb?));
     }
     let explained = LINK_SETTINGS.iter().filter(|(v, _)| verb == Some(*v));
     for (_, explanation) in explained {
@@ -293,6 +293,16 @@ fn help_on_protocol(name: &str) -> Option<String> {
         let _ = writeln!(text, "{}\n    {}", option.choices(), option.is);
     }
     Some(text)
+}
+
+fn help_on_setting(name: &str) -> Option<String> {
+    let ((_, values, meaning), setting) = settings()
+        .zip(SETTINGS)
+        .find(|(_, setting)| setting.name == name)?;
+    Some(format!(
+        "set {name} ({values})\n    {meaning}\n    {}\n",
+        setting.extremes
+    ))
 }
 
 #[cfg(test)]

@@ -12,7 +12,7 @@ use crate::command::{
     ROUNDS_MAX, Setting, Statement, Until,
 };
 use crate::message::SyntaxError;
-use crate::settings::{SettingId, Values, one_of, period};
+use crate::settings::{SettingId, TTL, Values, one_of, period};
 
 /// The most commands inside each other, as in `every 1s set loss 5%`. Without a limit a long line would overflow the stack.
 const DEPTH_MAX: u32 = 8;
@@ -223,15 +223,21 @@ impl Reader<'_> {
                 _ => Err(format!("{word} should be {what}")),
             });
         }
-        if names.contains(&lower.as_ref()) {
-            self.note_taken(name, &lower);
-        }
         if lower == TOPOLOGY {
+            self.note_taken(name, TOPOLOGY);
             return self.topology().map(Setting::Topology);
         }
-        let Some(id) = SettingId::named(&lower) else {
+        let Some(id) =
+            SettingId::meant_by(&lower).filter(|id| !self.is_exact || id.info().name == lower)
+        else {
             return word.wrong(unknown("setting", name, setting_names()));
         };
+        self.note_taken(name, id.info().name);
+        if id == TTL && self.peek().is_some_and(|next| next.text() == "off") {
+            return self.trouble(
+                "the TTL is a number from 1 to 255; set expire off lets flooding ignore it",
+            );
+        }
         let value = match id.info().values {
             Values::Count { asks, min, max } => self.number(asks, min, max)?,
             Values::Every { min, max } => self.period(min, max).map(period)?,
@@ -310,6 +316,16 @@ impl Reader<'_> {
         }
         let protocols = crate::protocol::guide::entries().map(|entry| entry.about.name);
         let topics: Vec<&'static str> = verbs().chain(protocols).collect();
+        let word = self
+            .peek()
+            .map(|next| next.text().to_lowercase())
+            .unwrap_or_default();
+        if let Some(setting) =
+            SettingId::meant_by(&word).filter(|_| !topics.contains(&word.as_str()))
+        {
+            self.next += 1;
+            return Ok(Some(setting.info().name));
+        }
         let topic = self.choose("a command", &topics, no_command)?;
         Ok(Some(topics[topic]))
     }

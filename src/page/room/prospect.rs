@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::forecast::Forecast;
+use super::shortcuts::{Shortcut, shortcuts};
 use crate::analysis::diagnosis::joins::{Unformed, stranded};
 use crate::analysis::diagnosis::{
     Blockage, Cause, Diagnosis, Finding, Lack, Outlook, Remedy, blockage, diagnose, is_quiet,
@@ -65,18 +66,18 @@ struct Occasion {
 
 /// An answer about the whole room, and when it was found.
 #[derive(Debug)]
-struct Dated<T> {
+pub(crate) struct Dated<T> {
     commands: usize,
     period: u64,
     answer: T,
 }
 
 /// Returns the latest answer, or finds a new one after a command or in another period.
-fn refreshed<T: Clone>(
+pub(crate) fn refreshed<T: Clone>(
     latest: &RefCell<Option<Dated<T>>>,
     run: &Simulation,
     period: u64,
-    find: fn(&Simulation) -> T,
+    find: impl FnOnce(&Simulation) -> T,
 ) -> T {
     let commands = run.commands().len();
     let mut latest = latest.borrow_mut();
@@ -100,6 +101,7 @@ pub(crate) struct Prospects {
     of_other_books: RefCell<Option<Dated<Option<Divide>>>>,
     of_next_book: RefCell<Option<Dated<Option<Forecast>>>>,
     of_cluster: RefCell<Option<Dated<Option<Unformed>>>>,
+    of_shortcuts: RefCell<Option<Dated<Vec<Shortcut>>>>,
     of_newcomers: RefCell<Option<Dated<Option<Finding>>>>,
 }
 
@@ -146,6 +148,15 @@ impl Prospects {
             .pending_joins()
             .any(|join| finding.cause == Cause::Unjoined(join));
         is_waiting.then_some(finding)
+    }
+
+    pub(crate) fn shortcuts(&self, run: &Simulation) -> Vec<Shortcut> {
+        let link_count: usize = run
+            .members()
+            .values()
+            .map(|member| member.node.peers().len())
+            .sum();
+        refreshed(&self.of_shortcuts, run, link_count as u64, shortcuts)
     }
 
     pub(crate) fn unformed(&self, run: &Simulation) -> Option<Unformed> {

@@ -7,6 +7,7 @@ use crate::base::english::whole;
 use crate::message::{BookId, NodeId};
 use crate::page::action::{Action, BugAction, RoomAction, WriteAction};
 use crate::page::room::prospect::{Divide, Stop};
+use crate::page::room::switches::Rule;
 use crate::simulation::Status;
 
 /// The most causes in a caption.
@@ -159,6 +160,7 @@ pub(super) fn offer(situation: Situation<'_>, remedy: Remedy) -> Offer {
             situation.name(introducer)
         ),
         Remedy::JoinAll => "Let all join through one node".to_owned(),
+        Remedy::Forward => "Let nodes pass it on".to_owned(),
         Remedy::RetryJoin => "Let newcomers ask again".to_owned(),
         Remedy::RaiseTtl(ttl) => format!("Raise the TTL to {ttl}"),
         Remedy::Renew { origin, .. } => format!("Raise {}'s version", situation.name(origin)),
@@ -167,6 +169,12 @@ pub(super) fn offer(situation: Situation<'_>, remedy: Remedy) -> Offer {
         Remedy::RepairAmongAll => "Let everyone compare with everyone".to_owned(),
         Remedy::Repair => "Switch to a protocol that repairs".to_owned(),
     };
-    let action = Action::Room(RoomAction::Try(remedy.line(situation.run)));
+    let line = match remedy {
+        Remedy::StartGossip if situation.run.choice().about().floods => {
+            Rule::Rounds.command(situation.run, true).to_string()
+        }
+        _ => remedy.line(situation.run),
+    };
+    let action = Action::Room(RoomAction::Try(line));
     Offer { label, action }
 }

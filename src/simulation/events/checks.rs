@@ -8,6 +8,7 @@ use crate::network::Flight;
 use crate::node::{Input, Verdict};
 use crate::protocol::{self, Membership, PacketMark};
 use crate::recording::TimedCommand;
+use crate::settings::{DEDUP, VERSIONS};
 use crate::simulation::{Cause, NodeEntry, Simulation, Status};
 
 impl Simulation {
@@ -169,6 +170,9 @@ impl Simulation {
         let forwarding = [sender, message.origin.0.into(), message.version, high, low];
         let is_first_forwarding = self.floods.pass_on(forwarding);
 
+        if !is_first_forwarding && self.is_switched_off(DEDUP) {
+            return self.excuse_switch(Invariant::Floods, DEDUP);
+        }
         if !is_first_forwarding
             && (has_forgotten_messages(member) || self.protocol_status.has_dropped_seen_ids)
         {
@@ -206,6 +210,10 @@ impl Simulation {
         let is_explained = self.floods.is_explained(message_count, nodes as u64);
         let now = self.now();
 
+        let has_excused_copies = self.invariants.standing(Invariant::Floods).excuse.is_some();
+        if !is_explained && self.settings.has_lacked_dedup && has_excused_copies {
+            return self.excuse_switch(Invariant::Floods, DEDUP);
+        }
         if !is_explained
             && (self.protocol_status.has_dropped_seen_ids
                 || self.members.values().any(has_forgotten_messages))
@@ -276,15 +284,16 @@ impl Simulation {
         if self.schedules.has_poison() {
             self.check_stored_book_for_poison(id, origin);
         }
-        self.invariants.check(
-            Invariant::Versions,
-            before.is_none_or(|before| before < version),
-            now,
-            move || {
-                let before = before.unwrap_or_default();
-                format!("node {id} replaced version {before} of {origin} by version {version}")
-            },
-        );
+        let is_newer = before.is_none_or(|before| before < version);
+        if !is_newer && self.is_switched_off(VERSIONS) {
+            self.excuse_switch(Invariant::Versions, VERSIONS);
+        } else {
+            self.invariants
+                .check(Invariant::Versions, is_newer, now, move || {
+                    let before = before.unwrap_or_default();
+                    format!("node {id} replaced version {before} of {origin} by version {version}")
+                });
+        }
         self.book_costs.note_hearing(origin, version);
         self.add_news_to_coverage(now, id, origin, before, version);
     }

@@ -9,7 +9,7 @@ use crate::invariants::Invariant;
 use crate::network::{Delivered, FastOutcome, Flight};
 use crate::node::Timer;
 use crate::protocol::ProtocolConfig;
-use crate::settings::Rounds;
+use crate::settings::{DEDUP, Rounds};
 use crate::simulation::{Goal, NodeEntry, Simulation, Status};
 
 /// The work of an idle round: one unit for the event, and one for the node's input.
@@ -118,7 +118,10 @@ impl Simulation {
     /// remembers it.
     #[inline(always)]
     fn may_ignore_seen(&self) -> bool {
-        !self.mode.is_checked() && self.choice.about().floods && self.settings.forget().is_none()
+        !self.mode.is_checked()
+            && self.choice.about().floods
+            && self.settings.forget().is_none()
+            && self.settings.is_on(DEDUP)
     }
 
     /// Returns whether at least one of two goals is reached.

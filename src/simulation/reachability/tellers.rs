@@ -5,6 +5,7 @@ use crate::base::time::SimTime;
 use crate::message::{Message, NodeId, Packet};
 use crate::network::Flight;
 use crate::protocol::{Dissemination, Retransmission, Routes};
+use crate::settings::FORWARD;
 use crate::simulation::{NodeEntry, Simulation, Status};
 
 /// The rounds, each with the trip of a message, for which a user's protocol may keep news without showing it in its table.
@@ -160,7 +161,7 @@ impl Simulation {
 
     /// Returns whether nodes pass on the news of others.
     pub(crate) fn forwards_news(&self) -> bool {
-        self.fresh_dissemination().forwards()
+        self.fresh_dissemination().forwards() && !self.is_switched_off(FORWARD)
     }
 
     /// Returns what a node will still do with a favourite that it knows; a dead one, after a restart.
