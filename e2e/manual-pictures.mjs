@@ -39,6 +39,7 @@ const field = (page, label) => page.getByRole("form", { name: "Add a node" }).ge
 
 /** The classic exercise: what is done before some frames of the README's film. */
 const EXERCISE = {
+  8: (page) => page.locator(".name-node > summary").dispatchEvent("click"),
   10: (page) => field(page, "Name").fill("jimmy"),
   12: (page) => field(page, "Port").fill("81"),
   14: (page) => field(page, "Favourite book").fill("The Great Gatsby"),

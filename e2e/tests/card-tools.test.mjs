@@ -66,10 +66,10 @@ test("card tools: a favourite is edited in place, and its text survives while th
   await becomes(() => book.innerText(), /^(?!Moby)/);
 });
 
-for (const [where, options] of Object.entries({ "in the free cell": {}, "on a phone": PHONE })) {
+for (const [where, options] of Object.entries({ "on a laptop": {}, "on a phone": PHONE })) {
   test(`card tools: the form adds Jimmy ${where}, and his card comes into sight`, async ({ newPage }) => {
     const page = await open(newPage, options);
-    if (options.isMobile) await page.locator(".name-node > summary").tap();
+    await page.locator(".name-node > summary").click();
     const form = page.getByRole("form", { name: "Add a node" });
     await form.getByLabel("Name").fill("Jimmy");
     await form.getByLabel("Favourite book").fill("The Great Gatsby");

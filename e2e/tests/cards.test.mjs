@@ -28,7 +28,9 @@ const logLines = (page) =>
       logs.map((log) => Math.floor((log.clientHeight + 0.5) / log.firstElementChild.getBoundingClientRect().height)),
     );
 
-test("cards: five fit into 850 x 525 with four lines of log, and the free place adds a sixth", async ({ newPage }) => {
+test("cards: five fit into 850 x 525 with four lines of log, and a sixth takes the rules' cell", async ({
+  newPage,
+}) => {
   const page = await open(newPage, { viewport: { width: 1400, height: 900 } });
   const pane = page.locator(".cards-room");
   await page.evaluate(() => document.styleSheets[0].insertRule(".cards-room { width: 850px; height: 525px }"));
@@ -37,9 +39,10 @@ test("cards: five fit into 850 x 525 with four lines of log, and the free place 
   assert.ok(Math.min(...(await logLines(page))) >= 4);
   assert.deepEqual(await texts(card(page, "ada").locator("thead th")), ["Node", "Port", "Favourite book", "Version"]);
   assert.deepEqual(await texts(card(page, "ada").locator(".peers")), ["Peers grace leslie"]);
-  await button(page.locator(".free-place"), "Add").click();
+  await page.locator(".rules-cell").waitFor();
+  await button(page, "Add node").click();
   await becomes(() => cards(page).count(), 6);
-  assert.equal(await page.locator(".free-place").count(), 0);
+  assert.equal(await page.locator(".rules-cell").count(), 0);
 });
 
 test("cards: rows are in one order, and say what is missing, old or just learnt", async ({ newPage }) => {

@@ -41,7 +41,7 @@ test("exchange: an opened message leads to it, and the rules come on request", a
   assert.equal(await page.locator(".cards.full > .card").count(), 5);
   await page.locator(".following summary").click();
   await button(page, "Show the rules").click();
-  await becomes(() => page.locator(".rules li").count(), 4);
+  await becomes(() => page.locator(".all-rules li").count(), 5);
   await page.locator(".following summary").click();
   await button(page, "Everything at once").click();
   await rest(page);

@@ -128,6 +128,7 @@ test("stage: it has few controls, whole titles, and the rest behind More", async
     "Add a node with a name, a port or a book",
     "Freeze all",
     "Split the room",
+    "Rules",
     "More",
     "Leave",
   ]);

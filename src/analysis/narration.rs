@@ -410,7 +410,7 @@ mod tests {
             ("slow all off", "made everyone fast again"),
             ("honest ada", "made ada honest"),
             ("drift ada 0%", "corrected ada's clock"),
-            ("restart ada blank", "restarted ada, knowing nothing"),
+            ("restart ada blank", "restarted ada without table and peers"),
             ("restart ada amnesia", "restarted ada with amnesia"),
             ("clock all 30s", "set everyone's clock ahead by 30s"),
             ("lie ada version", "made ada lie about the version"),
@@ -463,7 +463,7 @@ mod tests {
                 "196.18.1.0:80's favourite, gatsby (version 0) from tod could not be delivered to 196.18.1.0:80.",
                 "196.18.1.0:80's favourite, gatsby (version 0) from ada could not be delivered to 196.18.1.0:80.",
                 "tod was killed.",
-                "tod came back, knowing nothing.",
+                "tod came back, without table and peers.",
                 "tod asked ada for peers.",
             ]
         );

@@ -113,7 +113,7 @@ impl Page {
                 scenario_index={model.session.scenario}
                 run_title={model.session.title.clone()}
                 seed={model.session.seed().to_string()}
-                summary={ToolbarSummary::of(&model.snapshot, model.stage.form.view.clone())}
+                summary={ToolbarSummary::of(&model.snapshot, &model.story.room, model.stage.form.view.clone())}
                 view={model.stage.view}
                 last_room_view={model.stage.room}
                 can_compare={model.can_compare()}

@@ -19,7 +19,7 @@ impl Command {
             Self::Restart { target, memory } => {
                 let knowing = match memory {
                     Memory::Books => "",
-                    Memory::Blank => ", knowing nothing",
+                    Memory::Blank => " without table and peers",
                     Memory::Amnesia => " with amnesia",
                 };
                 format!("restarted {}{knowing}", whom(target))

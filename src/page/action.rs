@@ -461,6 +461,8 @@ pub enum RoomAction {
     CardsInSight(std::ops::Range<usize>),
     /// Reports the new title in the field on a node's card, or that the field has none.
     TypeFavourite(NodeId, Option<String>),
+    /// Stages the case that shows the use of the rule that was switched last.
+    StageCase,
 }
 
 /// An action of the user.

@@ -17,6 +17,7 @@ use crate::page::room::notes::PersonFacts;
 use crate::page::room::seat_plan::SeatPlan;
 use crate::page::room::shade::Shade;
 use crate::page::room::suspicions::Suspicion;
+use crate::page::room::switches::{Rule, Switches};
 use crate::page::things::ThingAction;
 use crate::page::things::person::Features;
 use crate::protocol::ProtocolConfig;
@@ -60,6 +61,8 @@ pub(crate) struct RoomView {
     /// Its title and its rules, under the options with which it runs.
     pub rules_title: &'static str,
     pub rule_texts: Vec<&'static str>,
+    /// The switches of flooding's rules, in free play and in its own scenario.
+    pub switches: Option<Rc<Switches>>,
     /// The rules stand beside the picture, above fewer cards.
     pub shows_rules: bool,
     /// The numbers of the rules that have decided a puzzle.
@@ -145,6 +148,16 @@ impl RoomView {
             alive: audience.alive,
             title: &audience.title,
         })
+    }
+
+    /// Returns whether nodes may have heard the followed book and replaced it since: it is an old one, or versions are ignored.
+    pub(crate) fn may_have_lost_news(&self) -> bool {
+        let is_old = self
+            .followed_news
+            .as_ref()
+            .is_some_and(|it| !it.audience.has(it.audience.origin));
+        let mut switches = self.switches.iter().flat_map(|it| &it.numbered);
+        is_old || switches.any(|switch| switch.rule == Rule::Version && !switch.is_on)
     }
 
     /// Returns the state of the room on which a node's menu depends.

@@ -17,6 +17,7 @@ use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::notices::Words;
 use crate::page::room::prospect::{Prospects, Stop};
+use crate::page::room::switches::Rule;
 use crate::protocol::Question;
 use crate::recording::TimedCommand;
 use crate::scenario::showcase::Showcase;
@@ -30,16 +31,20 @@ pub(crate) use teller::Storyteller;
 
 mod activity;
 mod books;
+mod case;
 mod consequence;
 mod dare;
 pub(crate) mod exchange;
 pub(crate) mod favourite;
+mod hidden_rules;
 mod left_out;
 mod offers;
 pub(crate) mod path;
+mod preparations;
 pub(crate) mod rehearsal;
 mod results;
 mod rounds;
+mod rules;
 mod showcase;
 mod subject;
 mod switch;
@@ -189,7 +194,10 @@ pub(crate) struct Situation<'a> {
 fn story(situation: Situation<'_>, followed: Option<&Audience>) -> Story {
     trouble::add(
         situation,
-        switch::add(situation, of_question(situation, followed)),
+        hidden_rules::add(
+            situation,
+            switch::add(situation, of_question(situation, followed)),
+        ),
     )
 }
 
@@ -328,6 +336,10 @@ impl<'a> Situation<'a> {
             return Some(sentence);
         }
 
+        if let Some(rule) = Rule::last_switched(self.run) {
+            return Some(rules::switched(self.run, rule).to_owned());
+        }
+
         let several = |verb: &str, nodes: &NodeRef| {
             let ids = self.run.members().ids().iter().copied();
             let meant: Vec<NodeId> = ids.filter(|id| self.run.means(nodes, *id)).collect();
@@ -343,6 +355,12 @@ impl<'a> Situation<'a> {
             Command::Kill(Target::Node(nodes)) if is_few => several("killed", nodes),
             Command::Freeze(Target::Node(nodes)) if is_few => several("froze", nodes),
             Command::Thaw(Target::Node(nodes)) if is_few => several("thawed", nodes),
+            Command::Restart {
+                target: Target::Node(nodes),
+                memory: Memory::Amnesia,
+            } if is_few && self.run.tells_favourites() => {
+                several("restarted", nodes) + " at version 1"
+            }
             Command::Partition(_) => "split the room".to_owned(),
             Command::Restart {
                 target: Target::All,

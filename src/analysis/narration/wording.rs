@@ -367,7 +367,7 @@ impl Writer<'_> {
     fn restarted(self, memory: Memory) -> Wording {
         let (effect, knowing) = match memory {
             Memory::Books => ("restarted", "with its books"),
-            Memory::Blank => ("restarted blank", "knowing nothing"),
+            Memory::Blank => ("restarted blank", "without table and peers"),
             Memory::Amnesia => (
                 "restarted with amnesia",
                 "knowing nothing, not even how many favourites it has had",

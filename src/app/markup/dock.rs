@@ -35,7 +35,7 @@ impl Page {
                 if layout.is_on_stage {
                     <StageTools
                         {dispatch}
-                        summary={ToolbarSummary::of(&model.snapshot, model.stage.form.view.clone())}
+                        summary={ToolbarSummary::of(&model.snapshot, &model.story.room, model.stage.form.view.clone())}
                         shows_more={model.stage.shows_more}
                     />
                 }

@@ -71,6 +71,7 @@ impl<'a> PageLayout<'a> {
             inspector_place,
             self.has_controls.then(|| crowd_class(nodes.len())),
             model.story.room.shows_rules.then_some("with-rules"),
+            model.has_opened_switches().then_some("with-switches"),
             self.writing.map(|_| "writing"),
             model.mode.is_embedded.then_some("embedded"),
             self.is_on_stage.then_some("on-stage"),

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::card::RoomCard;
 use super::node_form::NodeForm;
+use super::rules::switched_rules;
 use crate::base::english::grouped;
 use crate::base::names::PEOPLE;
 use crate::base::time::SimTime;
@@ -82,6 +83,7 @@ struct CardBuilder<'a> {
     lines: CardLines,
     /// A free cell among full cards is large enough for the form.
     does_form_fit: bool,
+    do_rules_fit: bool,
 }
 
 /// Where a card stands.
@@ -169,6 +171,7 @@ pub(crate) fn Cards(props: &CardsProps) -> Html {
         rendered_range,
         lines: grid.lines,
         does_form_fit: pane.has_room_for_form(&grid),
+        do_rules_fit: pane.has_room_for_rules(&grid),
     };
     html! {
         <div
@@ -319,11 +322,13 @@ impl CardBuilder<'_> {
         let skipped_below = count - self.rendered_range.end;
         let is_virtualised = onscroll.is_some();
         let onkeydown = walk_on_arrow_keys(&self.props.dispatch, columns);
-        // The form for a new node takes a cell that would be empty.
-        let has_form = density == Density::Full
+        // Flooding's rules take a cell that would be empty. Where there are none, or nobody to talk to, the form for a new node does.
+        let has_spare_cell = density == Density::Full
             && (count == 1 || !count.is_multiple_of(columns))
-            && self.does_form_fit
             && self.props.room.is_interactive;
+        let room = &self.props.room;
+        let rules = switched_rules(&self.props.dispatch, room)
+            .filter(|_| has_spare_cell && self.do_rules_fit && count > 1 && !room.shows_rules);
         html! {
             <ul
                 class={classes!("cards", density.name())}
@@ -334,7 +339,9 @@ impl CardBuilder<'_> {
             >
                 if skipped_above > 0 { { spacer(skipped_above, columns) } }
                 <>{ for self.rendered_range.clone().map(|index| self.card(index, density, Placement::List)) }</>
-                if has_form {
+                if let Some(rules) = rules {
+                    <li class="rules-cell">{ rules }</li>
+                } else if has_spare_cell && self.does_form_fit {
                     <li class="free-place">
                         <NodeForm dispatch={&self.props.dispatch} view={self.props.node_form.clone()} />
                     </li>
@@ -423,8 +430,8 @@ fn spacer(card_count: usize, columns: usize) -> Html {
 fn walk_on_arrow_keys(dispatch: &Callback<Action>, columns: usize) -> Callback<KeyboardEvent> {
     let row_step = i32::try_from(columns).unwrap_or(1);
     send_if_some(dispatch, move |event: KeyboardEvent| {
-        // In a form, arrow keys move the cursor.
-        if is_within(&event, "form") {
+        // In a form, arrow keys move the cursor, and in the rules they go to the next switch.
+        if is_within(&event, "form, .rules") {
             return None;
         }
         let offset = match event.key().as_str() {

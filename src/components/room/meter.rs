@@ -28,7 +28,7 @@ pub(crate) fn SpreadMeter(props: &MeterProps) -> Html {
         html! {
             <span title={format!("The running nodes that have {title} in their tables")}>
                 <strong class="heard-by">{ format!("{} of {}", grouped(heard as u64), grouped(alive as u64)) }</strong>
-                { " heard" }
+                { if !room.may_have_lost_news() { " heard" } else if heard == 1 { " has it" } else { " have it" } }
             </span>
         }
     });

@@ -18,6 +18,7 @@ use crate::display::snapshot::{Fault, Snapshot, Status};
 use crate::page::action::{Action, Dialog, PageAction, RoomAction, View};
 use crate::page::joining::add_node_command;
 use crate::page::room::node_form::NodeFormView;
+use crate::page::room_view::RoomView;
 use crate::protocol::ProtocolConfig;
 
 /// What the toolbar shows of a run. It seldom changes, so the toolbar is seldom drawn.
@@ -37,10 +38,17 @@ pub(crate) struct ToolbarSummary {
     pub(crate) is_partitioned: bool,
     pub(crate) settings: Rc<Vec<(&'static str, String)>>,
     pub(crate) protocol_config: ProtocolConfig,
+    /// Whether the rules are open; `None` if the protocol has none.
+    pub(crate) shows_rules: Option<bool>,
+    pub(crate) has_switches: bool,
 }
 
 impl ToolbarSummary {
-    pub(crate) fn of(snapshot: &Snapshot, node_form: Option<Rc<NodeFormView>>) -> Self {
+    pub(crate) fn of(
+        snapshot: &Snapshot,
+        room: &RoomView,
+        node_form: Option<Rc<NodeFormView>>,
+    ) -> Self {
         let has_status = |status| snapshot.nodes.iter().any(|node| node.status == status);
         let config = snapshot.choice;
         let is_partitioned = !snapshot.sides.is_empty();
@@ -80,6 +88,11 @@ impl ToolbarSummary {
             is_partitioned,
             settings: Rc::clone(&snapshot.settings),
             protocol_config: config,
+            shows_rules: room
+                .rules
+                .filter(|_| !snapshot.nodes.is_empty())
+                .map(|_| room.shows_rules),
+            has_switches: room.switches.is_some() && !snapshot.nodes.is_empty(),
         }
     }
 }
@@ -240,9 +253,10 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
                 >
                     { labelled_value("Protocol", &summary.protocol_label) }
                 </button>
+                { rules_button(dispatch, summary, "off-narrow") }
                 <Popover
                     class="dials off-narrow"
-                    title="Loss, latency, TTL and more"
+                    title="Loss, latency and more"
                     face={labelled_value("Network", &summary.network_label)}
                 >
                     { network_controls(dispatch, summary) }
@@ -254,6 +268,26 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
             </Toolbar>
             { view_toolbar(props) }
         </section>
+    }
+}
+
+/// The button that opens and closes the protocol's rules.
+fn rules_button(
+    dispatch: &Callback<Action>,
+    summary: &ToolbarSummary,
+    class: &'static str,
+) -> Html {
+    html! {
+        if let Some(is_open) = summary.shows_rules {
+            <button
+                type="button"
+                class={classes!("show-rules", class)}
+                aria-expanded={is_open.to_string()}
+                onclick={send_on_click(dispatch, Action::Room(RoomAction::ShowRules(!is_open)))}
+            >
+                { "Rules" }
+            </button>
+        }
     }
 }
 
@@ -270,7 +304,7 @@ fn room_buttons(
                 class={classes!("wordless", "name-node", form_class)}
                 label={NAME_A_NODE}
                 title={NAME_A_NODE}
-                face={icon(lucide::PENCIL)}
+                face={html! { <>{ icon(lucide::PENCIL) }<span class="off-narrow">{ "Name" }</span></> }}
             >
                 <NodeForm {dispatch} view={summary.node_form.clone()} takes_focus=true />
             </Popover>
@@ -295,7 +329,10 @@ pub(crate) fn StageTools(props: &StageToolsProps) -> Html {
         <section class="stage-tools" aria-label="The stage">
             <Toolbar class="room-actions" label="Stage">
                 // With the other controls they are back in the toolbar.
-                if !props.shows_more { { room_buttons(dispatch, &props.summary, "upward") } }
+                if !props.shows_more {
+                    { room_buttons(dispatch, &props.summary, "upward") }
+                    { rules_button(dispatch, &props.summary, "") }
+                }
                 <button
                     type="button"
                     class="quiet"
@@ -333,7 +370,12 @@ fn labelled_value(label: &'static str, value: &str) -> Html {
 fn network_controls(dispatch: &Callback<Action>, summary: &ToolbarSummary) -> Html {
     html! {
         <>
-            <Sliders {dispatch} settings={Rc::clone(&summary.settings)} protocol_config={summary.protocol_config} />
+            <Sliders
+                {dispatch}
+                settings={Rc::clone(&summary.settings)}
+                protocol_config={summary.protocol_config}
+                is_ttl_in_rules={summary.has_switches}
+            />
             <NetworkFaults {dispatch} />
         </>
     }
@@ -373,6 +415,7 @@ fn overflow_menu(props: &RoomToolbarProps) -> Html {
             title="Other actions"
             face={icon(lucide::ELLIPSIS)}
         >
+            { rules_button(dispatch, summary, "narrow-only") }
             { button(dispatch, "", "Add twelve nodes", command("new 12")) }
             if summary.has_frozen_nodes && !summary.are_most_frozen {
                 { button(dispatch, "", "Thaw all", command("thaw")) }

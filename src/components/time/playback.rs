@@ -18,6 +18,7 @@ use crate::history::playback::{REAL_TIME, SPEEDS};
 use crate::history::timeline::Strip;
 use crate::page::action::{Action, TimeAction, Travel};
 use crate::page::room_view::RoomView;
+use crate::settings::GOSSIP;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct TransportProps {
@@ -271,7 +272,11 @@ fn clock(props: &TransportProps, step_unit: StepUnit) -> Html {
                 <span
                     class={classes!("round", hidden_unless(step_unit == StepUnit::Round))}
                 >
-                    { format!("round {}", props.snapshot.round) }
+                    if props.snapshot.settings.contains(&(GOSSIP.info().name, GOSSIP.info().write(0))) {
+                        { "no rounds" }
+                    } else {
+                        { format!("round {}", props.snapshot.round) }
+                    }
                 </span>
                 if !strip.run.is_empty() {
                     <span class={classes!("run-name", hidden_unless(strip.run != FIRST_RUN_NAME))}>

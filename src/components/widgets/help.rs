@@ -57,7 +57,7 @@ pub(crate) fn commands_dialog(
         let example = command_name.map(|_| code_row(syntax.example, "an example"));
         std::iter::once(code_row(syntax.usage, syntax.meaning)).chain(example)
     });
-    let settings = settings().filter(|_| matches_command("set"));
+    let settings = settings().filter(|(name, ..)| matches_command("set") || matches_command(name));
     let settings =
         settings.map(|(name, values, meaning)| code_row(format!("set {name} {values}"), meaning));
     let protocols = protocol::forms()
@@ -88,7 +88,14 @@ pub(crate) fn commands_dialog(
     html! {
         <ModalDialog {dispatch} title="Help">
             { help_table("help", "Commands", "Command", rows) }
-            <p class="note">{ "The word watercooler at the start of a command is optional." }</p>
+            if let Some(setting) = command_name.and_then(crate::settings::SettingId::named) {
+                <p>{ setting.info().extremes }</p>
+            }
+            <p
+                class="note"
+            >
+                { "The word watercooler at the start of a command is optional." }
+            </p>
             if command_name.is_some() { { all_commands_button(dispatch, "") } }
         </ModalDialog>
     }

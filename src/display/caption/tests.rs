@@ -50,7 +50,7 @@ const CASES: &[(&str, &str)] = &[
         it. 21 messages that waited for it are lost. tod and eve still have it as a peer."),
     ("kill ada\nrestart ada", "You restarted ada: it knows 1 of 5 favourites, its own included."),
     ("run 3s\nkill ada\nrestart ada", "You restarted ada: it knows 5 of 5 favourites, its own included."),
-    ("run 3s\nkill ada\nrestart ada blank", "You restarted ada, knowing nothing: it knows 1 of 5 favourites, its own included."),
+    ("run 3s\nkill ada\nrestart ada blank", "You restarted ada without table and peers: it knows 1 of 5 favourites, its own included."),
     ("kill ada\nkill tod\nrestart all", "You restarted everyone: nobody knows everything yet."),
     ("run 1s\nremove ada", "You removed ada for good: messages that arrive are lost, and 1 message is in flight to it. \
         tod and eve still have it as a peer."),

@@ -52,7 +52,10 @@ impl ChartInputs<'_> {
     #[must_use]
     pub fn curves(&self, words: String, rumors: Vec<(u64, String)>) -> Curves {
         let (from, until) = self.window();
-        let (per, words_per) = stretch(from, until, self.live.round());
+        let (per, mut words_per) = stretch(from, until, self.live.round());
+        if self.live.settings().gossip().is_none() && per >= self.live.round() {
+            words_per = format!("{} s", per.as_secs_f64());
+        }
         let (share, bars, load) = match self.spread {
             None => {
                 // Points are some time apart, but the current values are known.

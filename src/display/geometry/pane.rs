@@ -19,6 +19,8 @@ const NARROWEST_CARD: f64 = 196.0;
 const ROOMY_CARD: f64 = 290.0;
 /// The smallest cell that has room for the form for a new node.
 const FORM: Size = (220.0, 220.0);
+/// The same for flooding's rules.
+const RULES: Size = (236.0, 178.0);
 /// The height of the line that counts the cards out of sight.
 const FOOTER: f64 = 19.0;
 
@@ -163,6 +165,11 @@ impl Pane {
     pub(crate) fn has_room_for_form(self, grid: &Grid) -> bool {
         let (width, height) = grid.card;
         width >= FORM.0 * self.text && height >= FORM.1 * self.text
+    }
+
+    pub(crate) fn has_room_for_rules(self, grid: &Grid) -> bool {
+        let (width, height) = grid.card;
+        width >= RULES.0 * self.text && height >= RULES.1 * self.text
     }
 
     fn all_in_sight(self, count: usize, needs: CardNeeds) -> Option<Grid> {

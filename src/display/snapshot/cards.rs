@@ -9,9 +9,9 @@ use crate::base::time::{SimTime, Span};
 use crate::display::geometry::{FULL_CARDS_MAX, WHOLE_TABLES_MAX};
 use crate::display::people::colours;
 use crate::display::question::{AnswerView, QuestionView};
-use crate::message::{Liveness, NodeId};
+use crate::message::{BookId, Liveness, NodeId};
 use crate::node::Node;
-use crate::protocol::MemberView;
+use crate::protocol::{KnownBook, MemberView};
 use crate::simulation::question::Poll;
 use crate::simulation::{Simulation, Status};
 
@@ -73,6 +73,8 @@ impl Person {
 /// How a row compares with the favourite that its node has now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RowState {
+    /// Its origin is not in the room, and another node has another book with the same version.
+    Disputed,
     /// Nothing was heard of the node.
     Missing,
     /// The node has a newer favourite.
@@ -217,7 +219,17 @@ impl CardView {
         answer: Option<AnswerView>,
     ) {
         for row in Rc::make_mut(&mut self.table) {
-            row.seems = Seems::of(run, node, row.person.id);
+            let origin = row.person.id;
+            row.seems = Seems::of(run, node, origin);
+            // The book of a node in the room is either true or false.
+            if row.person.colour.is_none()
+                && node
+                    .books()
+                    .get(origin)
+                    .is_some_and(|known| rival_book(run, origin, known).is_some())
+            {
+                row.state = RowState::Disputed;
+            }
             row.has_only_wrong_version = row.state == RowState::Wrong && has_true_title(run, row);
         }
         self.has_books = run.tells_favourites();
@@ -349,6 +361,17 @@ fn has_true_title(run: &Simulation, row: &TableRow) -> bool {
 fn is_behind(run: &Simulation, row: &TableRow) -> bool {
     let both = row.book.as_ref().zip(run.members().get(row.person.id));
     both.is_some_and(|((_, version), origin)| *version < origin.node.version())
+}
+
+/// Returns another book that a living node has under the same origin and version as a row.
+pub(crate) fn rival_book(run: &Simulation, origin: NodeId, row: &KnownBook) -> Option<BookId> {
+    let living = run
+        .members()
+        .values()
+        .filter(|member| member.status != Status::Dead);
+    let mut rows = living.filter_map(|member| member.node.row(origin));
+    rows.find(|other| other.version == row.version && other.book != row.book)
+        .map(|other| other.book)
 }
 
 /// Joins the two parts of a fact.

@@ -9,6 +9,7 @@ use crate::display::people::shortened;
 use crate::message::{NodeId, Packet};
 use crate::network::Flight;
 use crate::protocol::{PacketMark, kind};
+use crate::settings::EXPIRE;
 use crate::simulation::{Simulation, Ways};
 
 /// The most messages in flight that have titles.
@@ -60,6 +61,7 @@ pub(crate) fn ttl_matters(run: &Simulation) -> bool {
     // If everyone has d peers, a shortest way has at most 3n / (d + 1) nodes.
     let is_thin = |peers: usize| reach < 3 * count / (peers + 1);
     let may_matter = run.choice().about().floods
+        && !run.is_switched_off(EXPIRE)
         && reach < count
         && run
             .members()

@@ -127,6 +127,16 @@ impl<'a> Arrival<'a> {
 
         let mut sentences: Vec<String> = self.judgement().into_iter().chain(remarks).collect();
         sentences.extend(self.told());
+        if let Some(sender) = self
+            .transit
+            .from
+            .filter(|_| self.after.choice().about().floods && self.passed_on().is_some())
+        {
+            sentences.push(format!(
+                "Nothing goes back to {}, who has it already.",
+                name(self.after, sender)
+            ));
+        }
         sentences
     }
 
@@ -138,6 +148,11 @@ impl<'a> Arrival<'a> {
         let version = rumor.version;
 
         Some(match verdict {
+            Verdict::New {
+                before: Some(known),
+            } if known >= version => {
+                format!("{node} stored it, although it is no newer than version {known}.")
+            }
             Verdict::New { .. } => format!("{node} stored the news."),
             Verdict::Forged { version } => {
                 format!("{node} knows its own favourite better, and moved on to version {version}.")
@@ -148,6 +163,9 @@ impl<'a> Arrival<'a> {
             }
             Verdict::Stale { known } if known == version => {
                 format!("{node} kept its row, because it had version {known} already.")
+            }
+            Verdict::Stale { known } if known < version => {
+                format!("{node} ignored this lie, because refute is off.")
             }
             Verdict::Stale { known } => {
                 format!("{node} kept its row, because its version {known} is newer.")

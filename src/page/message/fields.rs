@@ -13,6 +13,7 @@ use crate::message::{CustomPacket, HOME, Message, NodeId, Opinion, Packet};
 use crate::protocol::guide::{VERSION, running};
 use crate::protocol::script::values::brief;
 use crate::protocol::{Forwarding, Layer, Membership, Verdict, kind, subject};
+use crate::settings::DEDUP;
 use crate::simulation::Simulation;
 
 /// The meaning of a field that the receiver has not read.
@@ -161,6 +162,9 @@ impl Reader<'_> {
         Some(match first_copy {
             Some(first) if is_duplicate => format!("seen before: {first}"),
             None if is_duplicate => "seen before".to_owned(),
+            _ if knew_it && arrival.after.is_switched_off(DEDUP) => {
+                "seen before, but that rule is off".to_owned()
+            }
             Some(first) if !knew_it && !knows_it => {
                 format!("came {first}, but this protocol does not go by uuids")
             }

@@ -78,7 +78,11 @@ fn news_replaces_a_row_and_is_passed_on() {
     assert_eq!(changes(&view), ["Ada's row: Dune v1 > Emma v2"]);
     assert_eq!(
         view.sentences,
-        ["Bob stored the news.", "Bob passed the message on to Cat."]
+        [
+            "Bob stored the news.",
+            "Bob passed the message on to Cat.",
+            "Nothing goes back to Ada, who has it already."
+        ]
     );
     assert_eq!(
         view.rules,

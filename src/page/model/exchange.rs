@@ -8,6 +8,7 @@ use crate::display::exchange::Target;
 use crate::display::exchange::view::ExchangeView;
 use crate::page::action::{Place, Travel, View};
 use crate::page::room::membership::Standing;
+use crate::page::room::switches::Switches;
 use crate::protocol::Layer;
 use crate::protocol::guide::running;
 
@@ -69,6 +70,13 @@ impl Model {
         self.session.playback.set_stride(stride);
     }
 
+    /// Returns whether flooding's rules are open in free play, where no exchange needs a large picture.
+    pub(crate) fn has_opened_switches(&self) -> bool {
+        self.story.room.shows_rules
+            && self.story.room.switches.is_some()
+            && self.showcase().is_none()
+    }
+
     /// Updates what picture, rules and meter show of the exchange and its protocol.
     pub(super) fn refresh_exchange(&mut self) {
         let run = self.session.run();
@@ -101,8 +109,30 @@ impl Model {
         );
         room.shows_rules = room.rules.is_some()
             && self.story.wants_rules.unwrap_or(showcase.is_some())
+            && !(self.story.hides_rules_for_case && self.story.teller.cases.is_running_in(run))
             && self.stage.view == View::Both
             && self.route.place() != Place::Write;
+        let is_about_other_protocol =
+            showcase.is_some() && room.rules.is_some_and(|entry| !entry.about.floods);
+        let followed = room
+            .followed_news
+            .as_ref()
+            .map(|it| it.audience.news.origin);
+        let mut switches = Switches::of(run, followed, self.session.playback.speed().factor)
+            .filter(|_| !is_about_other_protocol && self.route.place() != Place::Write);
+        // An exchange has a pace of its own, and its caption names one rule at a time.
+        if let Some((switches, exchange)) = switches
+            .as_mut()
+            .zip(room.exchange.as_ref())
+            .filter(|(_, exchange)| !exchange.is_over)
+        {
+            for (number, switch) in (1..).zip(&mut switches.numbered) {
+                switch.is_lit = room.rules.is_some_and(|entry| entry.about.floods)
+                    && exchange.lit_rules.contains(&number);
+            }
+        }
+        room.switches = switches.map(Rc::new);
+
         let is_about_members = showcase.is_some_and(|showcase| {
             showcase.is_about_members() && showcase.entry().is_in(run.choice())
         });

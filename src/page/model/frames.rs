@@ -145,7 +145,11 @@ impl Model {
     fn play_on(&mut self, now_ms: f64, stopwatch: &Stopwatch) {
         let is_late = || stopwatch.is_over(FRAME_BUDGET_MS);
         self.pace_exchange();
-        match self.session.play_on(now_ms, Goal::Nothing, &is_late) {
+        let usual_stop = self.session.stop_at;
+        self.session.stop_at = usual_stop.or(self.story.teller.cases.pause_at(self.session.run()));
+        let progress = self.session.play_on(now_ms, Goal::Nothing, &is_late);
+        self.session.stop_at = usual_stop;
+        match progress {
             Progress::Ended => self.pause(),
             Progress::Stuck(why) => {
                 if !why.is_empty() {

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::Model;
 use super::changes::Change;
+use super::echo::Echo;
 use super::state::Author;
 use crate::command::{Statement, parse, statements};
 use crate::display::geometry::FULL_CARDS_MAX;
@@ -49,6 +50,8 @@ pub(crate) struct StoryState {
     pub(super) followed_on_arrival: Option<Choice>,
     /// Whether the user has asked for the rules or hidden them. Otherwise only a protocol's scenario has them.
     pub(super) wants_rules: Option<bool>,
+    /// While a staged case runs, its picture and its cards get the space of the rules.
+    pub(super) hides_rules_for_case: bool,
 }
 
 impl StoryState {
@@ -111,6 +114,7 @@ impl Model {
             // A lesson has its own story.
             _ if self.route.has_lesson() => return,
             RoomAction::Try(line) => return self.try_line(&line),
+            RoomAction::StageCase => return self.stage_case(),
             RoomAction::NewFavourite(node) => {
                 let line = favourite::command(run, &self.snapshot, node);
                 return line.map_or((), |line| self.try_line(&line));
@@ -131,6 +135,7 @@ impl Model {
             RoomAction::ReplayExchange => return self.replay_exchange(),
             RoomAction::ShowRules(is_wanted) => {
                 self.story.wants_rules = Some(is_wanted);
+                self.story.hides_rules_for_case = false;
                 if is_wanted {
                     self.show_view(View::Both);
                 }
@@ -179,6 +184,10 @@ impl Model {
         if self.bar.echo.refused().is_some() {
             return;
         }
+        // The effect of the last command would hide all the others.
+        if statements(line).nth(2).is_some() {
+            self.bar.echo = Echo::Done(format!("watercooler {line}").into());
+        }
         self.play();
         if self.is_on_stage() {
             self.effects.push(Effect::Focus("stage".to_owned()));
@@ -197,6 +206,24 @@ impl Model {
                 .choose(self.session.run(), Choice::News(news));
             self.tell_choice();
         }
+    }
+
+    /// Gives the commands that show why the rule that was switched last is there, as one action.
+    fn stage_case(&mut self) {
+        let Some((label, line, origin)) =
+            self.with_teller(|teller, situation, _| teller.cases.stage(situation))
+        else {
+            self.refuse("the room has moved on, and that case would not show now".to_owned());
+            return self.changed(Change::Run);
+        };
+
+        self.story.hides_rules_for_case = true;
+        self.story.teller.tracker.stop();
+        self.story
+            .teller
+            .choose(self.session.run(), Choice::BookOf(origin));
+        self.changed(Change::Run);
+        self.try_line_as(&line, &format!("“{label}”"));
     }
 
     /// Gives a node a typed favourite, or one from the shelf. A paused room stays paused.

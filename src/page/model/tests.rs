@@ -18,6 +18,7 @@ mod navigation;
 mod offers;
 mod old_news;
 mod race;
+mod rules;
 mod runs;
 mod seating;
 mod stage;

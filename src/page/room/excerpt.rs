@@ -55,7 +55,8 @@ type RowTest<'a> = &'a dyn Fn(&TableRow) -> bool;
 /// Counts the rows that are worth a look, the most alarming first.
 fn tally(rows: &[&TableRow]) -> String {
     let seems = |row: &TableRow, is| row.seems.as_ref().is_some_and(|seems| seems.is == is);
-    let kinds: [(&str, RowTest<'_>); 6] = [
+    let kinds: [(&str, RowTest<'_>); 7] = [
+        ("disputed", &|row| row.state == RowState::Disputed),
         ("false", &|row| row.state == RowState::Wrong),
         ("suspected", &|row| seems(row, Liveness::Suspect)),
         ("thought dead", &|row| seems(row, Liveness::Dead)),

@@ -134,6 +134,10 @@ pub(super) fn belief(run: &Simulation, holder: NodeId, followed: News) -> Option
     let titled_max = if is_long { TITLED_MAX - 2 } else { TITLED_MAX };
     let is_brief = run.members().len() > titled_max && holder != followed.origin;
     let text = match (flaw, is_brief) {
+        _ if believed.book == newest.book && believed.version > newest.version => {
+            "version too high".to_owned()
+        }
+        (Some(_), _) if believed.book == newest.book => "old version".to_owned(),
         (Some(flaw), false) => format!("{flaw}: {title}"),
         (Some(flaw), true) => format!("{flaw} book"),
         (None, false) if believed.book == BookId::GONE => "book deleted".to_owned(),

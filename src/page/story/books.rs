@@ -99,7 +99,7 @@ fn of_everything(situation: Situation<'_>) -> Story {
         .clone()
         .or(cuts)
         .or_else(|| activity::peculiarity(situation));
-    let plain = if run.choice().about().floods {
+    let plain = if run.choice().about().floods && run.forwards_news() {
         "Everyone passes on what they hear."
     } else {
         "The people are telling their favourites."
@@ -339,8 +339,17 @@ fn of_old_news(situation: Situation<'_>, audience: &Audience) -> Story {
 fn fact(situation: Situation<'_>, news: News) -> String {
     let name = situation.name(news.origin);
     let title = situation.run.directory().title(news.book);
+    // Such a row has the right title, and yet does not count.
+    let mut rows = situation
+        .run
+        .members()
+        .values()
+        .filter_map(|member| member.node.books().get(news.origin));
+    let is_outranked = situation.run.may_renew_news()
+        && rows.any(|row| row.book == news.book && row.version > news.version);
     match news.version {
         _ if news.book == BookId::GONE => format!("{name} has no favourite any more"),
+        version if is_outranked => format!("{name}'s {title} has version {version}"),
         1 => format!("{name} likes {title}"),
         _ => format!("{name} now likes {title}"),
     }

@@ -7,6 +7,7 @@ use crate::analysis::diagnosis::{Barrier, Cause, Remedy, Wording, missing};
 use crate::base::english::counted;
 use crate::command::{Command, Scope};
 use crate::display::caption::YOU;
+use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::news::{Audience, News};
 use crate::message::NodeId;
 use crate::network::{LinkSetting, Loss};
@@ -31,6 +32,7 @@ pub(super) fn story(situation: Situation<'_>, followed: Option<&Audience>) -> Op
         Fate::Blocked(_, Some(remedy)) if change == Change::Repair => {
             left_out::offer(situation, remedy)
         }
+        Fate::Unknown if lacks_rounds(run) => left_out::offer(situation, Remedy::StartGossip),
         _ => Offer {
             label: format!(
                 "Try it: give {} a new book",
@@ -134,7 +136,9 @@ fn has_news_arrived(run: &Simulation, followed: Option<&Audience>, change: &Chan
         .commands()
         .last()
         .is_some_and(|given| last_heard_at < given.moment.at);
-    have_running && (was_earlier || have_all && *change != Change::Repair)
+    // A visitor's own book that has met the fault on its way is the result that the visitor is waiting for.
+    let is_first_book = followed.is_none_or(|audience| audience.news.version == 1);
+    have_running && (was_earlier || have_all && is_first_book && *change != Change::Repair)
 }
 
 /// Returns the sentence about what a command does to messages; empty if the command says it all.
@@ -155,7 +159,7 @@ fn effect(situation: Situation<'_>, command: &Command, change: &Change) -> Strin
             if situation.run.choice().about().floods
                 && situation.run.settings().gossip().is_some() =>
         {
-            "A lost book has to wait for another round.".to_owned()
+            "A lost book has to come by another way, or in another round.".to_owned()
         }
         (Command::Set(_), _) => format!("That {}.", command.meaning()),
         _ => String::new(),
@@ -174,6 +178,13 @@ fn is_unnoticed(run: &Simulation, dead: &[NodeId]) -> bool {
             && dead.iter().any(|node| run.can_tell(id, *node))
     });
     is_unaware && !news.is_custom && !news.is_connected
+}
+
+/// Returns whether a new book would wait for a round that never comes. A larger room may have its rounds off to stay fast.
+fn lacks_rounds(run: &Simulation) -> bool {
+    run.choice().about().floods
+        && run.settings().gossip().is_none()
+        && run.members().len() <= FULL_CARDS_MAX
 }
 
 /// Returns the sentence about the next book.
@@ -223,6 +234,9 @@ fn prospect(situation: Situation<'_>, forecast: &Forecast, change: &Change) -> S
             format!("{book} can reach {everyone}.")
         }
         Fate::Arrives { detour: None } => format!("{book} can still reach {everyone}."),
+        Fate::Unknown if lacks_rounds(run) => {
+            "Without rounds, no book leaves by itself.".to_owned()
+        }
         Fate::Unknown => "Only a new book can show what that changes.".to_owned(),
     }
 }

@@ -12,11 +12,12 @@ use super::rehearsal::Rehearsal;
 use super::{Offer, Situation, Story, favourite, trouble};
 use crate::base::english::{counted, grouped};
 use crate::base::time::Span;
-use crate::command::Command;
+use crate::command::{Command, Setting};
 use crate::display::news::{Audience, News};
 use crate::message::{BookId, NodeId};
 use crate::page::action::{Action, PathAction, RoomAction};
 use crate::scenario::file::SCENARIOS;
+use crate::settings::SWITCHES;
 use crate::simulation::{Simulation, Status};
 
 /// The title for a visitor who types none.
@@ -29,7 +30,8 @@ const MANY: usize = 60;
 const FRIENDS: usize = 3;
 
 /// The settings on which the steps rely.
-const RULES: &str = "set rounds staggered; set repick off; set forget off; set cache 1000";
+const RULES: &str = "set rounds staggered; set repick off; set forget off; set cache 1000; \
+    set forward on; set dedup on; set expire on; set versions on";
 /// The pace of the first room, and that at which news takes five to ten seconds in the grown one.
 const PACE_OF_FEW: &str = "set gossip 6s; latency uniform 700ms..1.1s";
 const PACE_OF_MANY: &str = "set topology random 1; set gossip 12s; latency uniform 1.4s..1.8s";
@@ -263,7 +265,7 @@ impl Path {
     }
 
     /// Returns whether the visitor has left the step for something else than a new favourite. The room then tells its own story.
-    /// While news is to be blocked, only new people are something else.
+    /// While news is to be blocked, only new people and flooding's switches are something else.
     pub(crate) fn has_stepped_back(&self, run: &Simulation) -> bool {
         let mut given = run
             .commands()
@@ -274,8 +276,10 @@ impl Path {
             Step::Spread | Step::Grow => {
                 given.any(|command| !matches!(command, Command::Book { .. }))
             }
-            Step::Block => given
-                .any(|command| matches!(command, Command::New { .. } | Command::NewMany { .. })),
+            Step::Block => given.any(|command| match command {
+                Command::Set(Setting::Number(setting, _)) => SWITCHES.contains(setting),
+                _ => matches!(command, Command::New { .. } | Command::NewMany { .. }),
+            }),
             Step::Crowd => given.next().is_some(),
         }
     }

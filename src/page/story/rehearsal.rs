@@ -8,6 +8,7 @@ use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::message::NodeId;
 use crate::page::joining::{retry_before, welcome};
 use crate::protocol::ProtocolConfig;
+use crate::settings::EXPIRE;
 use crate::simulation::{Simulation, Status, Tellers, Ways};
 
 /// The hops that a raised TTL has to spare: a copy that took a longer way may arrive first.
@@ -144,7 +145,7 @@ impl Rehearsal {
 
     /// Returns a TTL that takes a flood to everyone, if the room's does not.
     pub(super) fn lacking_ttl(&self) -> Option<u8> {
-        if !self.run.choice().about().floods {
+        if !self.run.choice().about().floods || self.run.is_switched_off(EXPIRE) {
             return None;
         }
 

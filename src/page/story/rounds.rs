@@ -20,7 +20,7 @@ pub(super) fn aside(situation: Situation<'_>, audience: &Audience) -> Option<&'s
         let waits = audience.news.first_sent_at(run).is_none() || wait(run, audience).is_some();
         // A script need not do anything in its rounds.
         let waits = waits && (!run.choice().about().is_custom || goes_on_talking(run));
-        let sentence = if run.choice().about().floods {
+        let sentence = if run.choice().about().floods && run.forwards_news() {
             "A node tells its own book each time the bar on its card is full. The others pass it on at once."
         } else {
             "Nodes gossip in rounds: each one when the bar on its card is full."

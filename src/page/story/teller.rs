@@ -7,9 +7,10 @@ use super::dare::Dare;
 use super::exchange::Tracker;
 use super::path::Step;
 use super::results::{self, Sighting};
+use super::rules::Cases;
 use super::showcase::Progress;
 use super::subject::{Circumstances, Subjects};
-use super::{Figures, Situation, Story, rounds, story};
+use super::{Figures, Situation, Story, hidden_rules, preparations, rounds, story};
 use crate::base::time::SimTime;
 use crate::command::Command;
 use crate::display::caption::YOU;
@@ -30,6 +31,7 @@ pub(crate) struct Storyteller {
     subjects: Subjects,
     follower: Follower,
     pub tracker: Tracker,
+    pub cases: Cases,
     /// The label of the task of a protocol's scenario, while the user has done that and nothing else.
     pub done_task: Option<&'static str>,
     /// The act of the step that was told at the last look and whether it was a loss, while an exchange is under way.
@@ -99,6 +101,7 @@ impl Storyteller {
     pub(crate) fn jump(&mut self) {
         self.interrupt();
         self.follower.forget();
+        self.cases.forget_search();
         self.commands = None;
     }
 
@@ -269,6 +272,13 @@ impl Storyteller {
             prospects: Some(&self.follower.prospects),
             ..self.as_chosen(situation)
         };
+        if let Some(story) = self
+            .cases
+            .story(situation, self.followed().map(|it| it.audience.news))
+        {
+            return story;
+        }
+
         let attempt = self
             .dare
             .and_then(|dare| dare.story(situation, [Some(dare.again()), None]))
@@ -289,6 +299,9 @@ impl Storyteller {
             ),
             (None, None) => of_room(),
         };
+        if !story.is_attempt {
+            preparations::remind(situation, &mut story);
+        }
         if let Some(audience) = self.followed().map(|it| &it.audience)
             && situation.is_about_book
             && is_of_room
@@ -297,9 +310,12 @@ impl Storyteller {
             && story.left_out.is_empty()
             && !story.is_trouble
         {
-            story.aside = rounds::aside(situation, audience)
-                .unwrap_or_default()
-                .to_owned();
+            let of_rounds = || {
+                rounds::aside(situation, audience)
+                    .unwrap_or_default()
+                    .to_owned()
+            };
+            story.aside = hidden_rules::introduction(situation).unwrap_or_else(of_rounds);
         }
         match progress {
             Some(progress) => progress.explain(story, situation, is_over),

@@ -493,7 +493,10 @@ fn the_caption_of_the_whole_room_names_who_is_cut_off() {
 fn a_caption_is_about_one_thing() {
     let room = "set gossip 1s\nlatency 100ms\nnew 12\nrun 5s";
     for (lines, says) in [
-        ("kill 8012", " every running node. [Try it: "),
+        (
+            "kill 8012",
+            ". Every running node has heard that Kiran now likes Solaris. ",
+        ),
         (
             "freeze all",
             ". Time passes, but nobody talks. [Thaw everyone]",

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::showcase::Progress;
-use super::{Figures, Offer, Situation, Story, consequence, left_out};
+use super::{Figures, Offer, Situation, Story, consequence, hidden_rules, left_out};
 use crate::analysis::diagnosis::{Cause, Remedy, Wording};
 use crate::base::english::whole;
 use crate::command::Command;
@@ -16,7 +16,7 @@ use crate::page::joining::Joining;
 use crate::page::notices::{newcomers, of_late_answers};
 use crate::protocol::{Forwarding, ProtocolConfig};
 use crate::scenario::showcase::{Objection, Timing};
-use crate::settings::Settings;
+use crate::settings::{DEDUP, Settings};
 use crate::simulation::Simulation;
 
 /// The latest entries of the log in which a message that went round is looked for.
@@ -74,7 +74,11 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
         )
     } else {
         if story.aside.is_empty() && !has_remedy(&story) {
-            story.aside = consequence::standing_faults(situation);
+            let reminders = [
+                hidden_rules::switched_off(situation).unwrap_or_default(),
+                consequence::standing_faults(situation),
+            ];
+            reminders.join(" ").trim().clone_into(&mut story.aside);
         }
         return story;
     };
@@ -206,7 +210,9 @@ fn objection(situation: Situation<'_>) -> Option<Objection> {
 /// Returns the command that lets nodes remember IDs, if one has lately passed the same message on twice.
 fn remedy_of_forgetting(run: &Simulation) -> Option<String> {
     let usual_cache = Settings::default().cache();
-    let line = if run.settings().forget().is_some() {
+    let line = if run.is_switched_off(DEDUP) {
+        return None;
+    } else if run.settings().forget().is_some() {
         "set forget off".to_owned()
     } else if run.settings().cache() < usual_cache {
         format!("set cache {usual_cache}")

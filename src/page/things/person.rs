@@ -8,6 +8,8 @@ use crate::base::time::Span;
 use crate::display::snapshot::{ManualFaults, NodeView, Snapshot, Status};
 use crate::page::action::{Action, RoomAction, Tab};
 
+const RESTART_AT_ONE: &str = "Restart at version 1";
+
 /// The state of the room and the page on which the actions depend.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Features {
@@ -97,6 +99,11 @@ pub(super) fn actions(
     let remove = command(Icon::Drop, "Remove for good", "remove", "");
     if node.status == Status::Dead {
         frequent.push(command(Icon::Power, "Restart blank", "restart", " blank"));
+        frequent.extend(
+            features
+                .has_books
+                .then(|| command(Icon::Power, RESTART_AT_ONE, "restart", " amnesia")),
+        );
         frequent.extend(rest.into_iter().chain([remove]));
         return [frequent, Vec::new()];
     }
@@ -161,6 +168,12 @@ pub(super) fn actions(
     ]);
     if can_change_favourite {
         rest.push(command(Icon::Unlink, "Delete favourite", "delete", ""));
+        rest.push(command(
+            Icon::Power,
+            RESTART_AT_ONE,
+            "kill",
+            &format!("; restart {name} amnesia"),
+        ));
     }
     rest.push(remove);
     [frequent, rest]

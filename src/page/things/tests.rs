@@ -60,7 +60,8 @@ fn commands(run: &Simulation, thing: Thing) -> String {
         };
         for action in actions {
             if let Action::Command(line) = action {
-                give(&mut run.clone(), &line);
+                let mut copy = run.clone();
+                line.split("; ").for_each(|part| give(&mut copy, part));
                 lines.push(line);
             }
         }
@@ -91,7 +92,8 @@ fn only_a_running_person_offers_a_new_favourite() {
 
 #[test]
 fn a_person_offers_the_commands_that_its_state_allows() {
-    let rest = "isolate ada, flap ada up 4s down 1s, slow ada 300ms, drift ada +10%, lie ada version, delete ada, remove ada";
+    let rest = "isolate ada, flap ada up 4s down 1s, slow ada 300ms, drift ada +10%, lie ada version, delete ada, \
+        kill ada; restart ada amnesia, remove ada";
     for (then, frequent) in [
         ("", "freeze ada, kill ada, link ada cyd, gossip ada"),
         ("kill cyd", "freeze ada, kill ada, gossip ada"),
@@ -109,7 +111,7 @@ fn a_person_offers_the_commands_that_its_state_allows() {
 
     assert_eq!(
         commands(&room("kill ada"), ADA),
-        "restart ada, restart ada blank, remove ada"
+        "restart ada, restart ada blank, restart ada amnesia, remove ada"
     );
     assert!(
         commands(&room("freeze ada"), ADA).starts_with("thaw ada, kill ada, link ada cyd, isolate")

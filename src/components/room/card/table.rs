@@ -154,7 +154,7 @@ fn book_row(props: &BooksTableProps, row: &TableRow) -> Html {
 fn state_class(state: RowState) -> &'static str {
     match state {
         RowState::Missing => "missing",
-        RowState::Old | RowState::Wrong => "old",
+        RowState::Old | RowState::Wrong | RowState::Disputed => "old",
         RowState::JustLearnt => "fresh",
         RowState::Current => "",
     }
@@ -185,7 +185,9 @@ fn full_version(row: &TableRow) -> String {
     match row.state {
         _ if version.is_empty() => version,
         RowState::Old => format!("old {version}"),
+        RowState::Wrong if row.has_only_wrong_version => format!("{version} too high"),
         RowState::Wrong => format!("false {version}"),
+        RowState::Disputed => format!("disputed {version}"),
         RowState::JustLearnt => format!("new {version}"),
         RowState::Missing | RowState::Current => version,
     }
@@ -205,6 +207,7 @@ fn version_note(row: &TableRow, title: &str, columns: TableColumns) -> String {
         _ if row.has_only_wrong_version => "too new".to_owned(),
         RowState::Old => full_version,
         RowState::Wrong => "false".to_owned(),
+        RowState::Disputed => "disputed".to_owned(),
         _ if columns.has_versions => short_version(row),
         _ => String::new(),
     }

@@ -134,6 +134,10 @@ impl Legend<'_> {
 
     /// Returns the label of an entry. A puzzle has no menu that names the followed book, and its people can lose the book again.
     fn worded(&self, class: &str, label: &'static str) -> AttrValue {
+        let label = match class {
+            "key-heard" if self.room_view.may_have_lost_news() => "has it",
+            _ => label,
+        };
         match &self.room_view.followed_news {
             Some(followed) if class == "key-heard" && self.is_in_puzzle() => format!(
                 "has {}",

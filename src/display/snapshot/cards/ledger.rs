@@ -299,7 +299,7 @@ impl Ledger {
     }
 }
 
-/// Returns whether an event has changed its node, or was the user's doing.
+/// Returns whether an event has changed its node, was the user's doing, or is the refusal of an old book.
 fn is_change(kind: &EventKind, note: Option<Note>) -> bool {
     let is_from_user = kind.transit().is_some_and(|transit| transit.from.is_none());
     if is_from_user {
@@ -307,6 +307,11 @@ fn is_change(kind: &EventKind, note: Option<Note>) -> bool {
     }
 
     match kind {
+        EventKind::Heard {
+            message,
+            verdict: Verdict::Stale { known },
+            ..
+        } => *known > message.version,
         EventKind::Heard { verdict, .. } => {
             matches!(verdict, Verdict::New { .. } | Verdict::Forged { .. })
         }

@@ -248,7 +248,7 @@ pub(in crate::display::snapshot) fn outcome_of_entry(
                 message, verdict, ..
             },
             _,
-        ) => outcome_of_rumor(message, verdict, wording),
+        ) => return outcome_of_rumor(message, *verdict, wording),
         (EventKind::Introduced { learned, .. }, _) if learned.is_empty() => {
             return ("nobody new".to_owned(), Tone::Old);
         }
@@ -271,13 +271,20 @@ pub(in crate::display::snapshot) fn outcome_of_entry(
 }
 
 /// Returns in a word or two what a node made of a rumor that it heard.
-fn outcome_of_rumor<'a>(rumor: &Message, verdict: &Verdict, wording: &'a Wording) -> &'a str {
-    match verdict {
-        Verdict::Stale { known } if *known != rumor.version => "outdated",
+fn outcome_of_rumor(rumor: &Message, verdict: Verdict, wording: &Wording) -> (String, Tone) {
+    let version = rumor.version;
+    let words = match verdict {
+        Verdict::New {
+            before: Some(before),
+        } if before > version => return (format!("back to v{version}"), Tone::Lost),
+        Verdict::Stale { known } if known > version => &format!("old: v{version}, has v{known}"),
+        // Only a node that does not correct lies, or a script, refuses a higher version.
+        Verdict::Stale { known } if known < version => "ignored",
         Verdict::Stale { .. } => NO_NEWS,
         Verdict::Duplicate => "duplicate",
         Verdict::New { .. } | Verdict::Forged { .. } => &wording.effect,
-    }
+    };
+    (words.to_owned(), wording.tone)
 }
 
 /// Returns the outcome of messages that were sent together. If some were lost, it names the kind of loss where they all have the same.

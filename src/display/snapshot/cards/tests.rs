@@ -148,11 +148,11 @@ fn the_log_says_direction_partner_book_and_outcome() {
     let lines = format!("{LINE}\n{}\nrun 150ms", handed.join("\n"));
     let tod = log(&card(&lines, 82));
     let heard = tod.iter().filter(|line| line.starts_with("from you: "));
-    let outcomes = heard.filter_map(|line| Some(line.rsplit_once(", ")?.1));
+    let outcomes = heard.filter_map(|line| Some(line.split_once(", ")?.1));
     let outcomes: Vec<&str> = outcomes.take(4).collect();
     assert_eq!(
         outcomes,
-        ["outdated", "no news", "duplicate", "new"],
+        ["old: v1, has v2", "no news", "duplicate", "new"],
         "{tod:?}"
     );
     assert!(

@@ -341,6 +341,8 @@ fn of_room(model: &Model) -> Vec<Action> {
     actions.push(Action::Command(add_node_command(&model.snapshot)));
     actions.extend((model.snapshot.nodes.len() > 1).then_some(Action::Split));
     actions.extend([Some(Dialog::Protocol); 2].map(Action::Dialog));
+    let switches = model.story.room.switches.iter().flat_map(|it| &it.numbered);
+    actions.extend(switches.map(|switch| Action::Command(switch.command.clone())));
     actions.extend(model.has_inspector().then_some(Action::Tab(Tab::Log)));
     actions
 }
