@@ -2,10 +2,11 @@
 
 import assert from "node:assert/strict";
 import { axe, test } from "../support/harness.mjs";
-import { becomes, button, caption, gave, open, run } from "../support/page.mjs";
+import { becomes, button, caption, open, run } from "../support/page.mjs";
 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 const rule = (page, name) => page.getByRole("switch", { name });
+const gave = (page, line) => page.locator("#echo", { hasText: `watercooler ${line}:` }).waitFor();
 
 test("rules: the spare cell switches by mouse and keys, stages its case, and has the TTL", async ({ newPage }) => {
   const page = await open(newPage, { viewport: { width: 1280, height: 720 } });
@@ -46,7 +47,7 @@ for (const [where, options, before] of [
     await rule(page, "Keep the newer book").click();
 
     await becomes(() => caption(page), /^Nodes now ignore versions/);
-    assert.ok((await page.locator(".caption").boundingBox()).y >= 0);
+    assert.ok((await page.locator(".caption p").boundingBox()).y >= 0);
     assert.deepEqual((await axe(page)).violations, []);
   });
 }
