@@ -128,7 +128,8 @@ pub const GRAMMAR: &[CommandForm] = &[
     form("sweep", |r| Ok(Statement::Sweep(r.sweep()?)), "sweep NAME VALUE, VALUE … | FROM..TO [by STEP] [, NAME …] [, seeds COUNT]", "runs this room with all combinations of settings, each with several seeds, and compares the results; n is the number of nodes", "sweep loss 0%..50% by 10%, ttl 2..8 by 2, seeds 20"),
     form("at", |r| { r.next -= 1; r.trouble("one at is enough") }, "at TIME COMMAND", "plans a command for a later time; Undo removes it", "at 5s kill grace"),
     form("seed", |r| Ok(Statement::Seed(Seed(r.number("the seed, a whole number", 0, u64::MAX)?))), "seed NUMBER", "sets the seed of a file's random draws; allowed only in its first line", "seed 42"),
-    form("help", |r| Ok(Statement::Help(r.help()?)), "help [COMMAND]", "explains the commands, one of them, a setting or a protocol", "help new"),
+    form("help", |r| Ok(Statement::Help(r.help()?)), "help [COMMAND]",
+        "explains the commands, one of them, a setting or a protocol", "help new"),
 ];
 
 /// Words from other tools, with the command that does the same here.
