@@ -26,7 +26,7 @@ use crate::recording::{Recording, RecordingError, TimedCommand};
 use crate::settings::Settings;
 use crate::topology::Topology;
 
-pub(crate) use book_costs::BookCost;
+pub(crate) use book_costs::{BookCost, BookOutcomes};
 pub use goals::{Goal, StopCondition};
 use mode::RunMode;
 pub(crate) use node_faults::FaultSet;

@@ -3,8 +3,22 @@
 use super::{RunMode, Simulation};
 use crate::base::time::SimTime;
 use crate::message::{NodeId, Packet};
+use crate::network::Flight;
 use crate::node_map::NodeMap;
 use crate::protocol::is_question_about_news;
+
+/// The most nodes among which a book's messages are counted by sender. The memory for that grows with the square of their number.
+const SENDERS_MAX: usize = 24;
+
+/// What has become of the messages that carried one favourite. The others were no news, or are in flight.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct BookOutcomes {
+    pub news: u64,
+    /// Those that were not delivered, for any reason.
+    pub lost: u64,
+    /// The second copies that the network has made. No node has sent them, but they have an outcome too.
+    pub duplicated: u64,
+}
 
 /// The messages for one favourite, since it was picked.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -30,7 +44,7 @@ pub(super) struct BookCosts {
     opaque_packets: u64,
 }
 
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct Account {
     version: u64,
     /// The open questions that came before it, or that count as its copies.
@@ -43,9 +57,25 @@ struct Account {
     at_last_hearing: BookCost,
     /// The time of the first message that carried it.
     first_sent_at: Option<SimTime>,
+    outcomes: BookOutcomes,
+    /// The number of copies that each node has sent; `None` in a large room.
+    senders: Option<Vec<(NodeId, u64)>>,
 }
 
 impl Account {
+    fn count_sender(&mut self, from: NodeId, copies: u64) {
+        let Some(senders) = self.senders.as_mut().filter(|_| copies > 0) else {
+            return;
+        };
+        if let Some((_, count)) = senders.iter_mut().find(|(id, _)| *id == from) {
+            *count += copies;
+        } else if senders.len() < SENDERS_MAX {
+            senders.push((from, copies));
+        } else {
+            self.senders = None;
+        }
+    }
+
     fn cost(&self, open_questions: u64) -> BookCost {
         BookCost {
             questions: self.own.questions + open_questions.saturating_sub(self.uncounted_questions),
@@ -63,8 +93,33 @@ impl BookCosts {
         }
     }
 
+    /// Notes that a message from a node was news of a favourite.
+    pub(super) fn note_news(&mut self, origin: NodeId, version: u64) {
+        if let Some(account) = self.account(origin, version) {
+            account.outcomes.news += 1;
+        }
+    }
+
+    /// Counts an outcome for each favourite in a message. A message by hand has cost nothing.
+    pub(super) fn note_outcome(&mut self, flight: &Flight, count: fn(&mut BookOutcomes)) {
+        for rumor in flight
+            .packet
+            .rumors()
+            .iter()
+            .filter(|_| flight.from.is_some())
+        {
+            if let Some(account) = self.account(rumor.origin, rumor.version) {
+                count(&mut account.outcomes);
+            }
+        }
+    }
+
     pub(super) fn heap_bytes(&self) -> usize {
-        self.accounts.len() * size_of::<Account>()
+        let senders = self
+            .accounts
+            .values()
+            .filter_map(|account| account.senders.as_deref());
+        self.accounts.len() * size_of::<Account>() + senders.map(size_of_val).sum::<usize>()
     }
 
     fn account(&mut self, origin: NodeId, version: u64) -> Option<&mut Account> {
@@ -89,7 +144,7 @@ impl Simulation {
             .accounts
             .get(origin)
             .filter(|account| account.version == version)?;
-        if costs.opaque_packets > account.earlier_opaque_packets {
+        if self.may_hide_book_of(origin) {
             return None;
         }
 
@@ -98,6 +153,25 @@ impl Simulation {
         } else {
             account.cost(costs.open_questions)
         })
+    }
+
+    /// Returns whether a script may have sent a node's newest favourite in a format of its own.
+    pub(crate) fn may_hide_book_of(&self, origin: NodeId) -> bool {
+        let costs = &self.book_costs;
+        costs
+            .accounts
+            .get(origin)
+            .is_some_and(|account| costs.opaque_packets > account.earlier_opaque_packets)
+    }
+
+    /// Returns the outcomes of the messages with a node's newest favourite, and in a small room the number that each node has sent.
+    pub(crate) fn book_outcomes(&self, origin: NodeId) -> Option<(BookOutcomes, &[(NodeId, u64)])> {
+        let account = self.book_costs.accounts.get(origin)?;
+        let senders = account
+            .senders
+            .as_deref()
+            .filter(|_| self.members.len() <= SENDERS_MAX);
+        Some((account.outcomes, senders.unwrap_or_default()))
     }
 
     /// Returns the time at which a message first carried a favourite; `None` if none has yet, or if it is not the newest.
@@ -118,6 +192,7 @@ impl Simulation {
             version,
             uncounted_questions: costs.open_questions,
             earlier_opaque_packets: costs.opaque_packets,
+            senders: (self.members.len() <= SENDERS_MAX).then(Vec::new),
             ..Account::default()
         };
         match costs.accounts.get_mut(origin) {
@@ -149,6 +224,7 @@ impl Simulation {
         for rumor in packet.rumors() {
             if let Some(account) = costs.account(rumor.origin, rumor.version) {
                 account.own.copies += receivers;
+                account.count_sender(from, receivers);
                 account.first_sent_at = account.first_sent_at.or(sent_at);
                 account.uncounted_questions += open_questions;
             }

@@ -469,7 +469,15 @@ impl Simulation {
             done_ppm: flight.progress_ppm(self.now()),
             ..Transit::of(flight)
         };
-        self.log(flight.to, event_kind(transit, flight.packet.clone()));
+        let what = event_kind(transit, flight.packet.clone());
+        if what.loss().is_some() {
+            self.book_costs
+                .note_outcome(flight, |outcomes| outcomes.lost += 1);
+        } else if matches!(what, EventKind::Duplicated { .. }) {
+            self.book_costs
+                .note_outcome(flight, |outcomes| outcomes.duplicated += 1);
+        }
+        self.log(flight.to, what);
     }
 
     /// Logs that a message was dropped or duplicated when it was sent.

@@ -50,6 +50,10 @@ impl Simulation {
         self.set_status(id, Status::Dead);
 
         let lost = self.network.close(id);
+        for flight in &lost {
+            self.book_costs
+                .note_outcome(flight, |outcomes| outcomes.lost += 1);
+        }
         let waiting = count_for_log(lost.len());
         self.log(id, EventKind::Killed { waiting });
         self.notify_peers(ProtocolTimer::BROKEN, id);
@@ -96,6 +100,10 @@ impl Simulation {
         }
 
         let lost = self.network.close(id);
+        for flight in &lost {
+            self.book_costs
+                .note_outcome(flight, |outcomes| outcomes.lost += 1);
+        }
         let waiting = count_for_log(lost.len());
         self.log(id, EventKind::Left { waiting, was_up });
     }

@@ -98,6 +98,9 @@ impl Simulation {
                     );
                     return;
                 }
+                if flight.from.is_some() && matches!(verdict, Verdict::New { .. }) {
+                    self.book_costs.note_news(message.origin, message.version);
+                }
                 EventKind::Heard {
                     transit: transit_of_rumor(flight, message),
                     message: *message,
