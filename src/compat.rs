@@ -6,6 +6,10 @@ mod app;
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 mod card;
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
+mod chart_data;
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+pub(crate) mod charts;
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
 pub(crate) mod components;
 pub(crate) mod contest;
 mod crowd_grid;

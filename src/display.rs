@@ -6,6 +6,8 @@
 pub(crate) mod animation;
 pub(crate) mod band;
 pub(crate) mod bodies;
+pub(crate) mod book_curve;
+pub(crate) mod book_trace;
 pub(crate) mod caption;
 pub(crate) mod chart;
 pub(crate) mod crowd;

@@ -57,16 +57,17 @@ pub mod command {
 pub mod components {
     pub mod charts {
         pub mod curves {
-            pub use crate::components::charts::curves::{
-                CurvesView, CurvesViewProps, rumor_select as rumor_choice,
-            };
+            pub use crate::compat::charts::{CurvesView, rumor_select as rumor_choice};
+            pub use crate::components::charts::curves::CurvesViewProps;
             pub use crate::page::panels::SeedRunsStatus;
         }
         pub mod infection_tree {
-            pub use crate::components::charts::infection_tree::{TreeView, TreeViewProps};
+            pub use crate::compat::charts::TreeView;
+            pub use crate::components::charts::infection_tree::TreeViewProps;
         }
         pub mod lanes {
-            pub use crate::components::charts::lanes::{LanesView, LanesViewProps};
+            pub use crate::compat::charts::LanesView;
+            pub use crate::components::charts::lanes::LanesViewProps;
         }
         pub mod matrix {
             pub use crate::components::charts::matrix::{MatrixView, MatrixViewProps};

@@ -663,15 +663,17 @@ async fn the_matrix_is_a_grid_and_every_cell_can_be_explained() {
     };
     bench.show::<MatrixView>(props).await;
     assert_eq!(bench.count("[role=grid] tbody tr"), 2);
-    assert_eq!(bench.texts("[role=grid] tbody th"), ["ada", "tod"]);
-    assert_eq!(bench.text("tr.selected th"), "ada");
-    assert_eq!(bench.text("td.asked"), "1");
-    assert_eq!(
-        bench.attribute("td.asked", "title"),
-        "tod about ada: knows version 1, the newest"
+    assert_eq!(bench.texts("[role=grid] .person-pill"), ["ada", "tod"]);
+    assert_eq!(bench.text("tr.selected .person-pill"), "ada");
+    assert!(bench.text("td.asked").ends_with("v1"));
+    assert!(
+        bench
+            .attribute("td.asked", "title")
+            .starts_with("tod about ada: knows version 1, the newest (")
     );
     bench.click("td.asked").await;
-    bench.click(".segment:nth-child(2)").await;
+    bench.open(".view-menu").await;
+    bench.click(".view-menu [aria-pressed=false]").await;
     assert_eq!(
         bench.sent(),
         [
@@ -719,7 +721,7 @@ async fn charts_share_a_crosshair_and_have_tables_and_files() {
     };
     bench.show::<CurvesView>(props).await;
     assert_eq!(
-        bench.texts(".charts h2"),
+        bench.texts(".charts h3"),
         ["Coverage", "Messages", "Load per node"]
     );
     let why = bench.text(".why-theory");
@@ -742,10 +744,12 @@ async fn charts_share_a_crosshair_and_have_tables_and_files() {
     );
     // A table costs as much as its chart, so it is rendered only while it is open.
     assert_eq!(bench.count(".numbers"), 0);
-    bench.open(".charts-side figure .chart-more").await;
+    bench.open(".view-menu").await;
+    bench.click(".view-menu [aria-pressed]").await;
     assert_eq!(bench.count(".charts-side .numbers tbody tr"), 2);
     bench.click(".seeds-part button").await;
-    bench.click(".charts-time .chart .saves button").await;
+    bench.open(".view-menu").await;
+    bench.click(".view-exports button").await;
     bench.click(".load-row").await;
     assert_eq!(
         bench.sent(),
@@ -818,8 +822,10 @@ async fn the_tree_has_arrow_keys_and_a_table() {
         format!("tree-{}", second.id.0)
     );
     bench.press(&leaf, "Enter").await;
-    bench.click(".across button:last-child").await;
-    bench.click(".saves button").await;
+    for item in [".across button:last-child", ".view-exports button"] {
+        bench.open(".view-menu").await;
+        bench.click(item).await;
+    }
     assert_eq!(
         bench.sent(),
         [
@@ -829,7 +835,8 @@ async fn the_tree_has_arrow_keys_and_a_table() {
         ]
     );
     assert_eq!(bench.count(".numbers"), 0);
-    bench.open(".tree-side .chart-more:last-child").await;
+    bench.open(".view-menu").await;
+    bench.click(".popover-panel > button:last-of-type").await;
     assert_eq!(
         bench.text(".numbers tbody tr:last-child"),
         format!("{}:{}{}{at}100", second.name, second.id.0, first.name)
@@ -865,13 +872,13 @@ async fn lanes_are_named_and_a_rumor_can_be_followed() {
     assert_eq!(bench.texts(".lane-name"), ["ada", "tod"]);
     assert_eq!(bench.text(".selected .lane-name"), "tod");
     assert_eq!(
-        Some(bench.text(".lanes-note")),
+        Some(bench.text(".view-note")),
         lanes::followed(&lanes, rumor)
     );
     bench.click(".lane-name").await;
     // The actions on the selected node's lane and on the visible part.
     bench.click(".chip.range").await;
-    bench.open(".lane-menu").await;
+    bench.open(".view-menu").await;
     bench.click("[aria-label='Lanes'] button").await;
     bench.click("[aria-label='Next event (→)']").await;
     bench.click("[aria-label='Fit: the whole run (0)']").await;

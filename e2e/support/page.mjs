@@ -70,7 +70,8 @@ const MENUS = {
   Everyone: ".everyone",
   Picture: ".picture-tools",
   Runs: ".runs-menu",
-  Messages: ".lane-menu",
+  View: ".view-menu",
+  Following: ".following",
   Speed: ".speed",
 };
 

@@ -91,6 +91,24 @@ async function tourViews(page, look) {
   }
 }
 
+/** Looks at the views beside the room, by day and in the dark, after a book has met a loss, a frozen node and a dead one. */
+async function tourSideViews(page, look, { task }) {
+  await playAfter(
+    page,
+    `${task}; loss 20%; book 8001 Middlemarch; freeze 8002; gossip 8001; run 2s; kill 8003; run 6s`,
+  );
+  if (await isPlaying(page)) await playButton(page).click();
+  for (const name of ["Knowledge", "Messages", "Tree", "Spread"]) {
+    await view(page, name);
+    for (const colorScheme of ["light", "dark"]) {
+      await page.emulateMedia({ colorScheme });
+      await pass(page, 1);
+      await settle(page);
+      await look(`${name}, ${colorScheme}`);
+    }
+  }
+}
+
 async function tourMenus(page, look) {
   await playAfter(page, "run 4s; book 8001 Middlemarch; run 3s");
   await showMore(page);
@@ -186,10 +204,25 @@ export const KINDS = [
  */
 export const GROWING = { name: "growing", open: openHeld, tour: tourGrowing, subjects: [{ name: "home", query: "" }] };
 
+const crowd = (count) => `remove all; set gossip off; set peers 0; set ttl 20; set topology regular 4; new ${count}`;
+
+/**
+ * The views beside the room, by the number of nodes. Only `make screens` has them.
+ * @type {Kind}
+ */
+const SIDE_VIEWS = {
+  name: "side views",
+  open: openHeld,
+  tour: tourSideViews,
+  subjects: Object.entries({ 5: "run 8s", 12: "new 7; run 14s", 60: crowd(60), 1000: crowd(1000) }).map(
+    ([count, task]) => ({ name: `of ${count}`, query: "explore", task }),
+  ),
+};
+
 /** Each kind with the sizes in which it is checked. */
 export const SERIES = [
   ...WINDOWS.map((size) => ({ kind: GROWING, size })),
-  ...KINDS.flatMap((kind) => SIZES.map((size) => ({ kind, size }))),
+  ...[...KINDS, SIDE_VIEWS].flatMap((kind) => SIZES.map((size) => ({ kind, size }))),
 ];
 
 /** Only a user's own text may make the caption scroll. */

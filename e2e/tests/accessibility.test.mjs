@@ -67,7 +67,9 @@ test("access: axe finds nothing in either theme: every view", async ({ newPage }
   await look("Messages, an event and a stretch");
   for (const name of ["Spread", "Tree"]) {
     await view(page, name);
-    for (const one of await page.getByText("Show as a table, save").all()) await one.click();
+    await look(name);
+    await page.locator(".view-menu > summary").click();
+    await page.getByRole("button", { name: /^As (a table|tables)$/ }).click();
     await look(`${name}, with tables`);
   }
   await compare(page);

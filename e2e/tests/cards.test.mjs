@@ -191,12 +191,9 @@ test("cards: the other views fit a class, and follow what the room follows", asy
   await view(page, "Knowledge");
   assert.equal(await page.locator(".matrix-scroll").evaluate((one) => one.scrollHeight - one.clientHeight), 0);
   const [heard, alive] = (await page.locator(".heard-by").innerText()).split(" of ");
-  assert.match(
-    await (await view(page, "Spread")).innerText(),
-    new RegExp(` ${(100 * heard) / alive}% of running nodes have heard`),
-  );
+  assert.match(await (await view(page, "Spread")).innerText(), new RegExp(` s: ${heard} of ${alive}`));
   await view(page, "Messages");
-  assert.match(await page.locator("#lane-rumor option:checked").innerText(), /Solaris/);
+  assert.match(await page.locator(".following").innerText(), /Solaris/);
 });
 
 test("cards: five are whole on a projector, with their names", async ({ newPage }) => {

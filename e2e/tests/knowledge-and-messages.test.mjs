@@ -2,7 +2,20 @@
 
 import assert from "node:assert/strict";
 import { test } from "../support/harness.mjs";
-import { answer, badge, becomes, button, clock, focused, menu, must, open, run } from "../support/page.mjs";
+import {
+  answer,
+  badge,
+  becomes,
+  button,
+  choose,
+  clock,
+  focused,
+  menu,
+  must,
+  open,
+  run,
+  view,
+} from "../support/page.mjs";
 
 test("matrix: keys move through it, Enter asks why, and a step of the answer seeks", async ({ newPage }) => {
   const page = await open(newPage);
@@ -61,20 +74,54 @@ test("lanes: a click on a line follows its rumor, and frozen and dead times are 
   await run(page, "3s");
   await page.locator("#stage").focus();
   await page.keyboard.press("5");
-  await (await menu(page, "Messages")).getByLabel("Shows").selectOption("whole run");
+  await (await menu(page, "View")).getByLabel("Shows").selectOption("whole run");
   await page.keyboard.press("Escape");
   const drawing = page.locator(".lanes-drawing svg");
   await becomes(() => drawing.getAttribute("aria-label"), / to 12(\.0+)? s\./);
   for (const kind of ["frozen", "dead"])
     assert.equal(await page.locator(`.lanes-drawing .idle.${kind}`).count(), 1, kind);
-  const note = () => page.locator(".lanes-note").innerText();
+  await choose(page, "Following", "Everything at once");
+  const note = () => page.locator(".view-note").innerText();
   for (const kind of ["news", "repeat"]) {
     await drawing.click({ position: await middle(page, kind) });
     await becomes(note, /: \d+ messages? \(\d+ news, /);
-    const chosen = await page.getByLabel("Follow").evaluate((select) => select.selectedOptions[0].label);
-    assert.ok((await note()).startsWith(`${chosen}: `), `${chosen} is chosen`);
+    assert.match(await page.locator(".following").innerText(), /^Following one wave of/);
     // A click beside the lines ends the selection.
     await drawing.click({ position: { x: 4, y: 2 } });
-    await becomes(note, /^A line has the colour of the person/);
+    await becomes(note, /^An arrow has the colour of the person/);
+  }
+});
+
+test("views: Following stands at the same place in each, and Spread counts as the meter does", async ({ newPage }) => {
+  const page = await open(newPage);
+  await must(page, "loss 20%; book ada Kim");
+  await run(page, "20s");
+  const inRoom = await page.locator(".following").boundingBox();
+  for (const name of ["Knowledge", "Messages", "Tree", "Spread"]) {
+    await view(page, name);
+    const { x, y } = await page.locator(".following", { hasText: "Kim" }).boundingBox();
+    assert.ok(Math.hypot(x - inRoom.x, y - inRoom.y) < 6, `${name}: ${x} ${y} against ${inRoom.x} ${inRoom.y}`);
+  }
+  assert.equal(
+    `${await page.locator(".bill-total strong").innerText()} for it`,
+    await page.locator(".sent-so-far").innerText(),
+  );
+});
+
+test("views: a phone's first screen has rows of the first card, and a whole view of six nodes", async ({ newPage }) => {
+  const page = await open(newPage, { path: "", viewport: { width: 390, height: 664 }, hasTouch: true });
+  const bottom = (locator) => locator.evaluate((element) => element.getBoundingClientRect().bottom + scrollY);
+  const fold = async () => (await page.locator(".transport").boundingBox()).y + 1;
+  assert.ok((await bottom(page.locator(".card .books tbody tr").nth(1))) <= (await fold()));
+
+  await page.locator(".add-node").click();
+  for (const [name, last] of [
+    ["Knowledge", ".matrix tbody tr"],
+    ["Messages", ".lane-names li"],
+    ["Spread", ".bill-total"],
+  ]) {
+    await view(page, name);
+    assert.ok((await bottom(page.locator(last).last())) <= (await bottom(page.locator(".view-panel").last())), name);
+    assert.ok((await bottom(page.locator(".following"))) <= (await fold()), name);
   }
 });

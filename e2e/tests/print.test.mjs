@@ -20,7 +20,7 @@ const wrong = (page) =>
     );
     const around = [
       ...document.querySelectorAll(
-        "#stage, .stage, .cards-room, .panel, .rows, .matrix-scroll, .lanes-scroll, .tree-scroll, .curves-room, .table-room",
+        "#stage, .stage, .cards-room, .panel, .rows, .matrix-scroll, .lanes-scroll, .tree-scroll, .view-scroll, .table-room",
       ),
     ];
     const clipped = around.filter(

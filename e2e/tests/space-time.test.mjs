@@ -37,7 +37,7 @@ const times = (page) =>
 
 /** Selects how much time the diagram shows. */
 async function show(page, span) {
-  await (await menu(page, "Messages")).getByLabel("Shows").selectOption(span);
+  await (await menu(page, "View")).getByLabel("Shows").selectOption(span);
   await page.keyboard.press("Escape");
 }
 
@@ -75,7 +75,7 @@ test("lanes: a range is selected by dragging, keys and the wheel, and filters th
   await becomes(async () => (await times(page)).every((at) => at >= from && at <= until + 0.1), true);
   assert.ok((await times(page)).length > 0);
   assert.equal(
-    await (await menu(page, "Messages")).getByLabel("Shows").evaluate((select) => select.selectedOptions[0].label),
+    await (await menu(page, "View")).getByLabel("Shows").evaluate((select) => select.selectedOptions[0].label),
     "a selected range",
   );
   // The chip on the log shows the range, and removes it.
@@ -103,7 +103,7 @@ test("lanes: a range is selected by dragging, keys and the wheel, and filters th
     const [from, until] = await stretch(page);
     assert.ok(Math.abs(from - 1.5) < 0.15 && Math.abs(until - 6) < 0.15, `${from} to ${until}`);
   });
-  await choose(page, "Messages", "Fit: the whole run (0)");
+  await choose(page, "View", "Fit: the whole run (0)");
   await page.keyboard.press("Escape");
   await becomes(() => stretch(page), [0, 9]);
   const axis = await page.locator(".lanes-axis").boundingBox();

@@ -7,8 +7,10 @@ import {
   badge,
   becomes,
   button,
+  choose,
   clock,
   fastEmptyRoom,
+  menu,
   must,
   open,
   rest,
@@ -23,22 +25,18 @@ const RUMOR = JSON.stringify({ uuid: "a", address: "10.0.0.1", port: 80, version
 const crosshair = (page) => page.locator("#crosshair");
 const reading = (page) => crosshair(page).innerText();
 const chart = (page, title) => page.locator(".chart", { has: page.getByRole("heading", { name: title, exact: true }) });
-const titles = (page) => page.locator(".chart h2").allInnerTexts();
-
-/** Opens the table and the file buttons of a chart. */
-async function more(locator) {
-  await locator.getByText("Show as a table, save").click();
-  await locator.locator("table").waitFor();
-}
+const titles = (page) => page.locator(".chart h3").allInnerTexts();
 
 /** Opens the Spread view with the latest rumor instead of all news. */
 async function rumorCurves(page) {
   await view(page, "Spread");
-  await page.locator("#rumor").selectOption({ label: "the rumor that spread last" });
+  await (await menu(page, "Following")).locator("#rumor").selectOption({ index: 1 });
+  await page.keyboard.press("Escape");
 }
 
 /** Clicks a button that saves a file; returns the name and the bytes. */
-async function save(page, locator, label) {
+async function save(page, title, label) {
+  const locator = (await menu(page, "View")).getByRole("group", { name: title });
   const [saved] = await Promise.all([
     page.waitForEvent("download"),
     locator.getByRole("button", { name: label, exact: true }).click(),
@@ -78,9 +76,12 @@ test.inBothBuilds(
     await drawing.click({ position: { x: width - 14, y: 40 } });
     await becomes(() => clock(page), /^0\.[89]\d\d s$/);
 
-    const share = chart(page, "Coverage");
-    await more(share);
-    const instants = await share.locator("tbody th").allInnerTexts();
+    const share = "Coverage";
+    await choose(page, "View", "As tables");
+    const instants = await page
+      .getByRole("region", { name: "Coverage, as a table" })
+      .locator("tbody th")
+      .allInnerTexts();
     assert.equal(new Set(instants).size, 21, instants.join());
     const [csvName, csv] = await save(page, share, "Save as CSV");
     assert.equal(csvName, "empty-room-curve.csv");
@@ -95,8 +96,8 @@ test.inBothBuilds(
 test("curves: runs with other seeds can be stopped, and disappear when the run changes", async ({ newPage }) => {
   const page = await open(newPage);
   await run(page, "6s");
-  await rumorCurves(page);
-  await button(page, "Compare with 200 other seeds").click();
+  await view(page, "Spread");
+  await button(page, "Was it luck? 200 runs").click();
   await becomes(() => page.locator(".chart-key.seeds").innerText(), "5% to 95% of 200 other seeds");
   assert.equal(await page.locator(".chart-drawing .seeds").count(), 1);
   await must(page, "kill 8003");
@@ -105,7 +106,7 @@ test("curves: runs with other seeds can be stopped, and disappear when the run c
   await run(page, "10s");
   await rumorCurves(page);
   await stopSoon(page, ".seeds-part");
-  await button(page, "Compare with 200 other seeds").click();
+  await button(page, "Was it luck? 200 runs").click();
   await becomes(() => page.locator(".seeds-part .note").innerText(), /^\d+ of 200 runs$/);
   await button(page, "Go on").waitFor();
 });
@@ -127,7 +128,7 @@ test("curves: each protocol has its own charts", async ({ newPage }) => {
   for (const said of ["set topology regular 5", "set gossip 1s", "protocol plumtree over hyparview", "new 40"])
     await must(page, said);
   await run(page, "10s");
-  await page.locator("#rumor").selectOption({ label: "all news: agreement" });
+  await choose(page, "Following", "Everything at once");
   await rest(page);
   await becomes(
     () => titles(page),
@@ -176,9 +177,9 @@ test("tree: it follows the pointer and keys, and shows whole names if there is r
   await becomes(() => page.locator(".tree-node.selected").count(), 1);
   await page.locator("#tree-83").hover();
   await becomes(() => page.locator("#tree-83").getAttribute("class"), /\blit\b/);
-  await button(page, "By time").click();
+  await choose(page, "View", "By time");
   await becomes(() => page.locator(".tree-drawing .tick-label").first().innerHTML(), /s$/);
-  await button(page, "By hop").click();
+  await choose(page, "View", "By hop");
 
   await page.setViewportSize({ width: 420, height: 900 });
   await becomes(async () => (await named()).map(({ isWhole }) => isWhole), [true, false, false]);
@@ -195,6 +196,7 @@ test.inBothBuilds("tree: an origin that begins again after amnesia is drawn and 
     await run(page, "2s");
   }
   await view(page, "Tree");
-  assert.match(await page.locator("#tree-numbers").innerText(), /reached 5 of 5 /);
+  await choose(page, "View", "Hops and redundancy");
+  assert.match(await page.locator(".tree-side").innerText(), /reached 5 of 5 /);
   assert.equal(await page.locator(".tree-node").count(), 5);
 });

@@ -246,6 +246,8 @@ pub struct Spread {
     heard: BTreeSet<NodeId>,
     /// The ids of later rumors whose copies count as copies of this one.
     repeats: Vec<u64>,
+    /// Every rumor with the origin and the version of `message` counts, whatever its id.
+    is_of_book: bool,
     next: u64,
 }
 
@@ -269,6 +271,7 @@ impl Spread {
         let mut spread = Self {
             rumor: heading.message.key(),
             repeats: repeats.to_vec(),
+            is_of_book: false,
             message: heading.message,
             is_whole: heading.is_whole && first == heading.entry,
             began_at: journal.get(first)?.at,
@@ -291,8 +294,15 @@ impl Spread {
             happened: Vec::new(),
             heard: BTreeSet::new(),
             repeats: Vec::new(),
+            is_of_book: false,
             next: 0,
         }
+    }
+
+    /// Lets it follow one version of its origin's favourite through all rounds.
+    pub(crate) fn follow_book(&mut self, version: u64) {
+        self.message.version = version;
+        self.is_of_book = true;
     }
 
     pub(crate) fn set_repeats(&mut self, repeats: &[u64]) {
@@ -343,10 +353,16 @@ impl Spread {
 
     fn read_entry(&mut self, entry: &Entry) {
         let is_this = |message: &Message| {
+            if self.is_of_book {
+                return (message.origin, message.version)
+                    == (self.message.origin, self.message.version);
+            }
             message.uuid == self.message.uuid || self.repeats.contains(&message.key())
         };
         let happening = match &entry.what {
-            EventKind::Gossiped { message, .. } if message.uuid == self.message.uuid => {
+            EventKind::Gossiped { message, .. }
+                if is_this(message) && !self.repeats.contains(&message.key()) =>
+            {
                 // The original text: copies may be changed on the way.
                 if self.heard.is_empty() {
                     self.message = *message;

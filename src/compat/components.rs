@@ -4,7 +4,7 @@ pub mod answer {
     pub use crate::components::inspector::why::answer_section as answer;
 }
 pub mod as_table {
-    pub use crate::components::charts::as_table::{
+    pub use crate::compat::chart_data::{
         ChartDataSection as AsTable, ChartDataSectionProps as AsTableProps,
     };
 }
@@ -36,12 +36,12 @@ pub mod contest_dialog {
     pub use crate::compat::frame::contest_dialog;
 }
 pub mod controls {
+    pub use crate::compat::charts::{foldable_classes as foldable, tools_toggle_button as unfold};
     pub use crate::components::widgets::controls::{
-        button, checkbox as check, foldable_classes as foldable, labelled_select as choice,
-        log_filter_field as filter, paragraph as small, save_picture_buttons as save_picture,
-        send_on_click as press, table_cell as cell, table_head as heads, table_row as row,
+        button, checkbox as check, labelled_select as choice, log_filter_field as filter,
+        paragraph as small, save_picture_buttons as save_picture, send_on_click as press,
+        table_cell as cell, table_head as heads, table_row as row,
         table_row_with_last_cells as row_with, toggle_button as toggle,
-        tools_toggle_button as unfold,
     };
 }
 pub mod crowd_dialog {
@@ -49,9 +49,9 @@ pub mod crowd_dialog {
     pub use crate::page::panels::CrowdPageState as CrowdWindow;
 }
 pub mod curves_view {
+    pub use crate::compat::charts::{CurvesView, rumor_select as rumor_choice};
     pub use crate::components::charts::curves::{
-        CurvesView, CurvesViewProps, replay_progress as retelling_part,
-        rumor_select as rumor_choice,
+        CurvesViewProps, replay_progress as retelling_part,
     };
     pub use crate::page::panels::SeedRunsStatus as Seeds;
 }
@@ -81,7 +81,8 @@ pub mod history_panel {
     pub use crate::components::inspector::history::history_panel;
 }
 pub mod lanes_view {
-    pub use crate::components::charts::lanes::{LanesView, LanesViewProps};
+    pub use crate::compat::charts::LanesView;
+    pub use crate::components::charts::lanes::LanesViewProps;
 }
 pub mod lesson_panel {
     pub use crate::compat::texts::{
@@ -211,7 +212,8 @@ pub mod transport {
     pub use crate::compat::wrappers::{Transport, TransportProps};
 }
 pub mod tree_view {
-    pub use crate::components::charts::infection_tree::{TreeView, TreeViewProps};
+    pub use crate::compat::charts::TreeView;
+    pub use crate::components::charts::infection_tree::TreeViewProps;
 }
 pub mod verbs {
     pub use self::frequent as at_hand;

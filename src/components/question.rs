@@ -10,7 +10,7 @@ use crate::components::widgets::context::PageContext;
 use crate::components::widgets::controls::{send_on_click, table_head};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::view_box;
-use crate::components::widgets::size::use_size;
+use crate::components::widgets::size::{type_scale, use_size};
 use crate::display::geometry::{px, segment};
 use crate::display::people::{Colours, initial};
 use crate::display::question::plot::{At, MARKER_RADIUS, Plot, Trace};
@@ -166,27 +166,18 @@ pub(crate) struct ChildrenProps {
     pub children: Html,
 }
 
-/// Properties of the chart of the answers, and of the components that may show it.
+/// Properties of the chart of the answers.
 #[derive(PartialEq, Properties)]
 pub(crate) struct ChartProps {
     /// The factor by which text is scaled.
     pub text: f64,
-    #[prop_or_default]
-    pub children: Html,
 }
 
-/// The chart of the answers above its children, if the answers are numbers.
+/// The chart of the answers, if they are numbers.
 #[component]
-pub(crate) fn WithAnswerChart(props: &ChartProps) -> Html {
+pub(crate) fn NumericAnswers() -> Html {
     let latest_truth = use_question().and_then(|view| view.answers.as_ref()?.history.last()?.truth);
-    match latest_truth {
-        Some(_) => {
-            html! {
-                <div class="matrix-room answers-room"><AnswerChart text={props.text} />{ props.children.clone() }</div>
-            }
-        }
-        None => props.children.clone(),
-    }
+    html! { if latest_truth.is_some() { <AnswerChart text={type_scale().unwrap_or(1.0)} /> } }
 }
 
 /// The answers over time, beside the truth. It fills its parent.

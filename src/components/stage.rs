@@ -9,7 +9,8 @@ use super::charts::curves::CurvesView;
 use super::charts::infection_tree::TreeView;
 use super::charts::lanes::LanesView;
 use super::charts::matrix::MatrixView;
-use super::question::{AnswerChart, WithAnswerChart};
+use super::charts::selector::{Waves, selector};
+use super::question::AnswerChart;
 use super::room::cards::Cards;
 use super::room::picture::{PictureFrame, PictureProps};
 use super::room::rules::BelowRules;
@@ -34,6 +35,7 @@ use crate::page::action::{Action, View};
 use crate::page::panels::{PanelData, SeedRunsStatus};
 use crate::page::room::node_form::NodeFormView;
 use crate::page::room::rounds::RoundBars;
+use crate::page::room::shade::Shade;
 use crate::page::room_view::{RoomView, TypedTitles};
 use crate::protocol::Question;
 
@@ -156,8 +158,7 @@ impl Stage<'_> {
                 crowd_class(snapshot.nodes.len())
             ),
             View::Compare => classes!("stage", "matrix-stage", "compare-stage"),
-            // All charts share the matrix's layout.
-            _ => classes!("stage", "matrix-stage"),
+            _ => classes!("stage", "matrix-stage", "side-view"),
         };
         let content = match view {
             View::Matrix => self.matrix_view(dispatch),
@@ -168,11 +169,49 @@ impl Stage<'_> {
             View::Both | View::Cards | View::Picture => self.room_view(dispatch),
         };
         let colours = Colours::of(snapshot.nodes.iter().map(|node| (node.id, node.port)));
-        let context = ChartContext {
+        let mut context = ChartContext {
             colours,
             ..self.playground.charts.clone()
         };
-        html! { <div {class}><ContextProvider<ChartContext> {context}>{ content }</ContextProvider<ChartContext>></div> }
+        let mut style = None;
+        let is_side_view = !matches!(view.kind(), View::Both | View::Compare);
+        if is_side_view && !context.follows_wave {
+            let room = &self.playground.room;
+            let hearers = snapshot
+                .nodes
+                .iter()
+                .enumerate()
+                .filter(|(index, _)| room.shade(*index) == Shade::Heard(true));
+            context.hearers = hearers.map(|(_, node)| node.id).collect();
+            context.owner = room
+                .followed_news
+                .as_ref()
+                .map(|followed| followed.audience.news.origin);
+            style = room
+                .news_colour()
+                .map(|colour| format!("--rumor: var(--person-{colour})"));
+        }
+
+        html! {
+            <div {class} {style}>
+                <ContextProvider<ChartContext> {context}>{ content }</ContextProvider<ChartContext>>
+                if is_side_view { { self.follow_menu(dispatch) } }
+            </div>
+        }
+    }
+
+    /// The menu of what is followed. It is the same element in all views beside the room.
+    fn follow_menu(&self, dispatch: &Callback<Action>) -> Html {
+        let waves = Waves {
+            offered: if self.view == View::Matrix {
+                &[]
+            } else {
+                self.charts.offered
+            },
+            is_followed: self.playground.charts.follows_wave,
+            rumor: self.following,
+        };
+        selector(dispatch, self.snapshot, &self.playground.room, &waves)
     }
 
     /// The picture, the cards, or both.
@@ -281,18 +320,16 @@ impl Stage<'_> {
             ..
         } = self.charts;
         html! {
-            <WithAnswerChart text={self.text}>
-                <CurvesView
-                    {dispatch}
-                    {curves}
-                    seeds={seeds.clone()}
-                    {retold}
-                    {following}
-                    now={self.snapshot.now}
-                    {selected}
-                    {lit}
-                />
-            </WithAnswerChart>
+            <CurvesView
+                {dispatch}
+                {curves}
+                seeds={seeds.clone()}
+                {retold}
+                {following}
+                now={self.snapshot.now}
+                {selected}
+                {lit}
+            />
         }
     }
 

@@ -16,6 +16,7 @@ pub use kinds::{Caption, Chart, Counted, caption, counted, csv, drawn, keys, she
 
 mod kinds;
 
+pub(crate) mod book;
 pub(crate) mod detection;
 pub(crate) mod overlay;
 pub(crate) mod pauses;
@@ -54,7 +55,7 @@ pub const STYLE: &str = "\
     array:7 4}.theory-sd{fill:none;stroke:#b34a00;stroke-dasharray:1 3}\
     .serf{fill:none;stroke:#525c69;stroke-width:1.5;stroke-dasharray:2 4}\
     .seeds{fill:#00735c;fill-opacity:.16;stroke:none}.seeds-median{fill:none;stroke:#00735c;stroke-width:1.5}\
-    .news{fill:#00735c;stroke:#00735c}.repeats{fill:none;stroke:#525c69}.lost{fill:none;stroke:#a4262c}\
+    .news{fill:#00735c;stroke:#00735c}.repeats{fill:none;stroke:#525c69}.lost{fill:none;stroke:#8a5a00}\
     .sent{fill:#0072b2;stroke:#0072b2}.received{fill:none;stroke:#0072b2}.branch{fill:none;stroke:#7a8592}\
     .branch.lit{stroke:#005fb8;stroke-width:2.5}.again{fill:none;stroke:#7a8592;stroke-opacity:.35;stroke-dashar\
     ray:2 3}.dot{fill:#00735c}";
@@ -225,6 +226,23 @@ impl Plot {
 #[must_use]
 pub fn share(curves: &Curves, plot: &Plot) -> Vec<Shape> {
     let mut shapes = plot.percent_grid(4);
+    shapes.extend(other_seeds(curves, plot));
+    let share = Vec::from_iter(
+        curves
+            .share
+            .iter()
+            .map(|(at, ppm)| (*at, f64::from(*ppm) / 1e6)),
+    );
+    shapes.push(Shape::path("share", plot.steps(&share, curves.now)));
+    // Above it, so that both are visible where they agree.
+    shapes.extend(theory(curves, plot));
+    plot.times(&mut shapes);
+    shapes
+}
+
+/// Returns the range of other seeds, as measured and as theory predicts it.
+fn other_seeds(curves: &Curves, plot: &Plot) -> Vec<Shape> {
+    let mut shapes = Vec::new();
     let mut path = |class, d| shapes.push(Shape::path(class, d));
     if let Some(band) = &curves.band {
         let of = |at: usize| {
@@ -248,21 +266,17 @@ pub fn share(curves: &Curves, plot: &Plot) -> Vec<Shape> {
             );
         }
     }
-    let share = curves.share.iter();
-    let share: Vec<_> = share
-        .map(|(at, ppm)| (*at, f64::from(*ppm) / 1e6))
-        .collect();
-    path("share", plot.steps(&share, curves.now));
-    // Above it, so that both are visible where they agree.
-    if let Some(prediction) = &curves.prediction {
-        let theory = match prediction.kind {
-            TheoryKind::Distances => plot.steps(&prediction.curve, plot.until),
-            TheoryKind::Birth | TheoryKind::Aligned => plot.line(prediction.curve.iter().copied()),
-        };
-        path("theory", theory);
-    }
-    plot.times(&mut shapes);
     shapes
+}
+
+/// Returns the curve that theory predicts.
+fn theory(curves: &Curves, plot: &Plot) -> Option<Shape> {
+    let prediction = curves.prediction.as_ref()?;
+    let theory = match prediction.kind {
+        TheoryKind::Distances => plot.steps(&prediction.curve, plot.until),
+        TheoryKind::Birth | TheoryKind::Aligned => plot.line(prediction.curve.iter().copied()),
+    };
+    Some(Shape::path("theory", theory))
 }
 
 /// Returns the chart of the coverage in two runs, each line with its name and its latest value at its end. The last argument is the text

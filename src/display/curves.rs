@@ -214,19 +214,7 @@ impl Curves {
             None => "this run has not got here yet".to_owned(),
         };
         let mut text = format!("{}: {said}", seconds(instant));
-        let mut beside = Vec::new();
-        if let (Some(theory), Some(prediction)) = (reading.theory, &self.prediction) {
-            beside.push(format!("{} {}", prediction.kind.label(), percent(theory)));
-        }
-        if let Some(serf) = reading.serf {
-            beside.push(format!("Serf {}", percent(serf)));
-        }
-        if let Some([low, median, high]) = reading.band.map(|band| band.map(share)) {
-            beside.push(format!("other seeds {low} to {high}, median {median}"));
-        }
-        if !beside.is_empty() {
-            text.push_str(&format!(" ({})", beside.join("; ")));
-        }
+        text += &self.comparisons_at(instant);
         if let Some(bar) = reading.bar {
             text.push_str(&format!(
                 ". From {} to {}: {} news, {}, {} lost",
@@ -239,6 +227,28 @@ impl Curves {
         }
         text.push('.');
         text
+    }
+
+    /// Returns what theory and other seeds have at an instant, in brackets after a space; empty if there is neither.
+    pub(crate) fn comparisons_at(&self, instant: SimTime) -> String {
+        let reading = self.at(instant);
+        let share = |ppm: u32| percent(f64::from(ppm) / 1e6);
+        let mut beside = Vec::new();
+        if let (Some(theory), Some(prediction)) = (reading.theory, &self.prediction) {
+            beside.push(format!("{} {}", prediction.kind.label(), percent(theory)));
+        }
+        if let Some(serf) = reading.serf {
+            beside.push(format!("Serf {}", percent(serf)));
+        }
+        if let Some([low, median, high]) = reading.band.map(|band| band.map(share)) {
+            beside.push(format!("other seeds {low} to {high}, median {median}"));
+        }
+
+        if beside.is_empty() {
+            String::new()
+        } else {
+            format!(" ({})", beside.join("; "))
+        }
     }
 
     /// Returns what the coverage is a share of, to end a sentence.

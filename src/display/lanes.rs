@@ -29,8 +29,10 @@ mod arrangement;
 mod colours;
 pub(crate) mod drawing;
 mod events;
+pub(crate) mod labels;
 mod messages;
 mod reading;
+pub(crate) mod subject;
 mod window;
 
 /// The most lines of messages that brought news or were not delivered, and of those in flight; if there are more, only every n-th is
@@ -297,22 +299,7 @@ pub fn lanes(run: &Simulation, live: &Simulation, log: &LaneLog, look: &LaneOpti
     let now = run.now();
     let found = LaneUse::of(run, log, look);
     let (seated, merged) = arrangement::seated(look.arrangement, &claims(run, live, look, &found));
-    let mut lanes = Lanes {
-        from,
-        until,
-        now,
-        merged,
-        hidden: look.arrangement.count(LaneSeat::Hidden),
-        event: look.event.and_then(|number| event(live, number)),
-        untold_until: untold_until(live).filter(|at| *at > from),
-        ..Lanes::default()
-    };
-    for id in &seated {
-        lanes.lanes.push(lane(run, live, look, *id, &found));
-    }
-    if merged > 0 {
-        lanes.lanes.push(shared_lane(merged));
-    }
+    let mut lanes = empty_diagram(run, live, look, &found, &seated, merged);
 
     let places = lane_places(run, look.arrangement, &seated, merged);
     let members = run.members();
@@ -331,6 +318,34 @@ pub fn lanes(run: &Simulation, live: &Simulation, log: &LaneLog, look: &LaneOpti
         lanes.told = latest_events(live, (from, until.min(now)), &place_of);
     }
     lanes
+}
+
+/// Returns a diagram without messages. The `seated` nodes have a lane each, and `merged` others share one.
+fn empty_diagram(
+    run: &Simulation,
+    live: &Simulation,
+    look: &LaneOptions<'_>,
+    found: &LaneUse<'_>,
+    seated: &[NodeId],
+    merged: usize,
+) -> Lanes {
+    let (from, until) = look.window;
+    let mut lanes = Vec::from_iter(seated.iter().map(|id| lane(run, live, look, *id, found)));
+    if merged > 0 {
+        lanes.push(shared_lane(merged));
+    }
+
+    Lanes {
+        from,
+        until,
+        now: run.now(),
+        lanes,
+        merged,
+        hidden: look.arrangement.count(LaneSeat::Hidden),
+        event: look.event.and_then(|number| event(live, number)),
+        untold_until: untold_until(live).filter(|at| *at > from),
+        ..Lanes::default()
+    }
 }
 
 /// Returns the lane that `merged` nodes share.

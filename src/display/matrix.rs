@@ -123,7 +123,12 @@ pub struct MatrixRow {
     codes: Vec<u8>,
     /// The versions that do not fit into a byte, with their columns, in order.
     versions: Vec<(u32, u64)>,
+    /// The old and the false titles, with their columns; empty in a room of more than [`TITLED_MAX`] nodes.
+    titles: Vec<(u32, Rc<str>)>,
 }
+
+/// The most nodes in a matrix that has the titles of all cells.
+pub(crate) const TITLED_MAX: usize = 30;
 
 const NOTHING: u8 = 0;
 const NEWEST: u8 = 1;
@@ -184,6 +189,40 @@ impl MatrixRow {
         }
     }
 
+    /// Returns the title that the node believes, in the column at an index.
+    pub(crate) fn title<'a>(&'a self, at: usize, column: &'a Column) -> Option<&'a Rc<str>> {
+        if self.cell(at, column.version).is_newest() {
+            return Some(&column.title);
+        }
+        let (_, title) = self
+            .titles
+            .iter()
+            .find(|(index, _)| *index as usize == at)?;
+        Some(title)
+    }
+
+    /// Returns what is wrong with the node's table of books, such as "1 old, 2 unheard".
+    pub(crate) fn flaws(&self) -> String {
+        let kinds = [
+            (BEHIND..=FAR_BEHIND, "old"),
+            (FOREIGN..=FOREIGN, "false"),
+            (NOTHING..=NOTHING, "unheard"),
+        ];
+        let flaws = Vec::from_iter(kinds.into_iter().filter_map(|(codes, word)| {
+            let count = self
+                .codes
+                .iter()
+                .filter(|code| codes.contains(code))
+                .count();
+            (count > 0).then(|| format!("{count} {word}"))
+        }));
+        if flaws.is_empty() {
+            "up to date".to_owned()
+        } else {
+            flaws.join(", ")
+        }
+    }
+
     /// Returns the CSS classes of all cells, in the order of the columns.
     pub fn names(&self) -> impl Iterator<Item = &'static str> {
         self.codes.iter().map(|code| name(*code))
@@ -221,6 +260,20 @@ pub struct Matrix {
 }
 
 impl Matrix {
+    /// Returns the CSS classes that its cells have.
+    pub(crate) fn classes(&self) -> Vec<&'static str> {
+        let mut is_used = [false; 256];
+        for row in &self.rows {
+            for code in &row.codes {
+                is_used[usize::from(*code)] = true;
+            }
+        }
+        (0..=u8::MAX)
+            .filter(|code| is_used[usize::from(*code)])
+            .map(name)
+            .collect()
+    }
+
     /// Returns a cell.
     #[must_use]
     pub fn cell(&self, row: usize, column: usize) -> Option<Cell> {
@@ -304,6 +357,7 @@ fn row(run: &Simulation, id: NodeId, lag: u32, codes: Vec<u8>) -> MatrixRow {
         lag,
         codes,
         versions: Vec::new(),
+        titles: Vec::new(),
     }
 }
 
@@ -421,6 +475,7 @@ pub fn matrix(run: &Simulation, order: RowOrder, topic: Topic) -> Matrix {
         .map(|(index, (id, member))| {
             let mut codes = vec![NOTHING; newest.len()];
             let mut versions = Vec::new();
+            let mut titles = Vec::new();
             let mut known = 0;
             for (origin, row) in member.node.books().iter() {
                 let Some(place) = members.place(origin) else {
@@ -440,6 +495,9 @@ pub fn matrix(run: &Simulation, order: RowOrder, topic: Topic) -> Matrix {
                 if code == FOREIGN || code == FAR_BEHIND {
                     versions.push((column, row.version));
                 }
+                if code != NEWEST && newest.len() <= TITLED_MAX {
+                    titles.push((column, Rc::clone(run.directory().title(row.book))));
+                }
                 codes[column as usize] = code;
             }
             codes[column_of[index] as usize] = OWN;
@@ -448,6 +506,7 @@ pub fn matrix(run: &Simulation, order: RowOrder, topic: Topic) -> Matrix {
             let lag = u32::try_from(up - known).unwrap_or(u32::MAX);
             Rc::new(MatrixRow {
                 versions,
+                titles,
                 ..row(run, id, lag, codes)
             })
         })

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Target};
-use crate::message::{BookId, NodeId, Packet};
+use crate::message::{BookId, Message, NodeId, Packet};
 use crate::node::Source;
 use crate::simulation::{NodeEntry, Simulation, Status};
 
@@ -45,12 +45,15 @@ impl News {
 
     /// Returns the news in a packet that has a single rumor.
     pub(crate) fn in_packet(packet: &Packet) -> Option<Self> {
-        let message = packet.rumor()?;
-        Some(Self {
+        packet.rumor().map(Self::in_message)
+    }
+
+    pub(crate) fn in_message(message: &Message) -> Self {
+        Self {
             origin: message.origin,
             version: message.version,
             book: message.book,
-        })
+        }
     }
 
     /// Returns the current favourite of the one node whose favourite a command has changed.

@@ -9,6 +9,7 @@ use crate::base::english::{counted, grouped};
 use crate::base::time::{SimTime, Span, elapsed, tenths};
 use crate::base::time_slice::WORK_PER_LOOK;
 use crate::command::{Command, NodeRef, Setting, Target};
+use crate::display::news::News;
 use crate::display::snapshot::bytes;
 use crate::experiments::faults::Faults;
 use crate::experiments::job::JobSpec;
@@ -60,6 +61,9 @@ pub(crate) struct Cost {
     pub(crate) over: Span,
     pub(crate) messages: u64,
     pub(crate) bytes: u64,
+    /// Those of the messages that carried the measured book, alone or in a table; `None` if they cannot be counted.
+    #[serde(default)]
+    pub(crate) with_book: Option<u64>,
 }
 
 /// The figures of a protocol with their cost. As JSON they can be read as the figures alone.
@@ -100,6 +104,8 @@ struct Meter {
     /// The traffic of the run until then.
     before: Cost,
     counted: Cost,
+    /// The measured book, once it is picked.
+    book: Option<News>,
 }
 
 impl Meter {
@@ -110,6 +116,7 @@ impl Meter {
             since,
             before: none,
             counted: none,
+            book: None,
         };
         meter.before = meter.reading(run);
         meter
@@ -127,6 +134,7 @@ impl Meter {
             over: run.now().since(self.since),
             messages: run.network().tally().sent - self.before.messages,
             bytes: run.network().tally_of_bytes().sent - self.before.bytes,
+            with_book: self.book.and_then(|book| book.messages(run)),
         }
     }
 }
@@ -188,6 +196,39 @@ impl ProtocolComparison {
     /// Returns the cost of the protocol with that index, if it is known.
     pub(crate) fn cost(&self, index: usize) -> Option<Cost> {
         *self.costs.get(index)?
+    }
+
+    /// Says how many messages of the cheapest and the dearest protocol carried the measured book; `None` until all have run.
+    pub(crate) fn share_of_book(&self) -> Option<String> {
+        let mut finishers = Vec::new();
+        for (index, entrant) in self.entrants.iter().enumerate() {
+            if entrant.figures?.all_after.is_some() && !entrant.was_stopped {
+                finishers.extend(
+                    self.cost(index)
+                        .map(|cost| (entrant.choice.about().name, cost)),
+                );
+            }
+        }
+
+        let (cheapest, least) = finishers
+            .iter()
+            .min_by_key(|(_, cost)| (cost.messages, cost.bytes))?;
+        let (dearest, most) = finishers
+            .iter()
+            .max_by_key(|(_, cost)| (cost.messages, cost.bytes))?;
+        let share = |cost: &Cost| {
+            Some(format!(
+                "{} of {}",
+                grouped(cost.with_book?),
+                grouped(cost.messages)
+            ))
+        };
+        let sentence = format!(
+            "Those totals include all other talk. The new book was in {} messages with {cheapest}, and in {} with {dearest}.",
+            share(least)?,
+            share(most)?
+        );
+        (least.messages < most.messages).then_some(sentence)
     }
 
     /// Names the fastest, the cheapest and the dearest protocol, and counts those that leave someone out; `None` until all have run.
@@ -447,6 +488,9 @@ impl CandidateRun {
             target: Target::Node(NodeRef::Port(port)),
             title: format!("News {which}"),
         });
+        if let Some(meter) = &mut self.meter {
+            meter.book = News::newest(run, teller);
+        }
         let telling = Box::new(telling.begun(run));
         self.stage = Stage::Rumor(which, telling, None);
         picked.is_err().then(RumorMetrics::default)

@@ -40,6 +40,9 @@ const NTH_MAX: u64 = 100_000;
 struct Subject {
     /// The rumor; `None`: the coverage of all news.
     rumor: Option<Followed>,
+    /// The version of the origin's favourite, if that is followed through all rounds.
+    #[serde(default)]
+    version: Option<u64>,
     from: SimTime,
     window: Span,
     /// The time after which a run in which the rumor has not begun is given up.
@@ -143,11 +146,18 @@ impl BandJob {
         }
         let subject = Subject {
             rumor,
+            version: None,
             from,
             window,
             patience: live.round() + live.round(),
         };
         Ok(Self::of(live.recording(), subject))
+    }
+
+    /// Lets the runs follow a version of the origin's favourite, so that a later round can make up for a lost message.
+    pub(crate) fn with_book(mut self, version: Option<u64>) -> Self {
+        self.subject.version = version;
+        self
     }
 
     fn of(recording: Recording, subject: Subject) -> Self {
@@ -222,7 +232,7 @@ impl JobSpec for BandJob {
 
     fn begin(&self, number: u64) -> BackgroundRun {
         let seed = seed_of(self.recording.seed, number);
-        let spread = self.subject.rumor.map(|rumor| {
+        let mut spread = self.subject.rumor.map(|rumor| {
             let (origin, uuid) = match rumor {
                 Followed::Nth(origin, nth) => (origin, identity(seed, origin, nth)),
                 Followed::Same(origin, (high, low)) => (origin, Uuid::from_u64_pair(high, low)),
@@ -243,6 +253,10 @@ impl JobSpec for BandJob {
                 is_whole: true,
             })
         });
+        if let Some((spread, version)) = spread.as_mut().zip(self.subject.version) {
+            spread.follow_book(version);
+        }
+
         let mut run = Simulation::with_people(seed, self.recording.seed);
         // Only a single rumor is followed through the log.
         if spread.is_none() {

@@ -460,6 +460,15 @@ impl History {
         seen
     }
 
+    /// Returns the latest stored state of the current run before an instant. Before the first instant, that is an empty room.
+    pub(crate) fn checkpoint_before(&self, instant: SimTime) -> Simulation {
+        let run = self.current();
+        if instant == SimTime::ZERO {
+            return run.live().anew();
+        }
+        run.checkpoints.before(is_before(instant)).restored()
+    }
+
     /// Returns whether the position is at the live edge.
     #[must_use]
     pub fn is_live(&self) -> bool {

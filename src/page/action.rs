@@ -584,6 +584,10 @@ pub(crate) enum PageAction {
     Released(Action),
     /// Begins the room again without what the visitor has done.
     StartAfresh,
+    /// Shows or hides the messages beside those of the followed book or exchange.
+    OtherTalk(bool),
+    /// Lets the diagram show the time of the followed book or exchange again.
+    FitSubject,
     /// Gives the commands in a message from the page around a frame.
     FrameCommands(String),
 }

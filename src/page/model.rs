@@ -32,6 +32,7 @@ mod comparison;
 pub(crate) mod echo;
 mod exchange;
 mod first_minute;
+mod followed_book;
 mod frames;
 mod jobs;
 pub(crate) mod keyboard;
@@ -130,6 +131,7 @@ pub(crate) struct Model {
     pub knowledge: Knowledge,
     pub lanes: LaneState,
     pub charts: charts::ChartState,
+    pub book: followed_book::FollowedBook,
     pub comparison: comparison::ComparedRuns,
 }
 
@@ -185,6 +187,7 @@ impl Model {
                 ..LaneState::default()
             },
             charts: charts::ChartState::default(),
+            book: followed_book::FollowedBook::default(),
             comparison: comparison::ComparedRuns::default(),
             env,
         };

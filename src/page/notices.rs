@@ -26,13 +26,13 @@ pub struct Words {
 /// Returns a summary of the room: how far the news has spread, and what happened to the messages.
 #[must_use]
 pub fn state(summary: &Summary, round: u64) -> String {
-    state_with_question(summary, round, None)
+    state_with_question(summary, Some(round), None)
 }
 
 /// The same, with how many nodes are right in place of the news, if they answer a question with one value.
 pub(crate) fn state_with_question(
     summary: &Summary,
-    round: u64,
+    round: Option<u64>,
     question: Option<&QuestionView>,
 ) -> String {
     let at = seconds(SimTime::from_micros(summary.time_us));
@@ -73,8 +73,9 @@ pub(crate) fn state_with_question(
         1 => " and 1 second copy".to_owned(),
         copies => format!(" and {copies} second copies"),
     };
+    let round = round.map_or(String::new(), |round| format!(", round {round}"));
     format!(
-        "{at}, round {round}. {knowledge} {messages} sent{copies}, {}.",
+        "{at}{round}. {knowledge} {messages} sent{copies}, {}.",
         ends.join(", ")
     )
 }

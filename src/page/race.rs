@@ -127,9 +127,14 @@ impl Runner {
         };
 
         let copies = format!("{} with the book", counted(copies, "message"));
-        match questions {
+        let all = match questions {
             0 => copies,
             _ => format!("{copies} + {}", counted(questions, "question")),
+        };
+        if self.followed.audience.is_complete() {
+            all + " until all had heard"
+        } else {
+            all
         }
     }
 

@@ -13,7 +13,7 @@ use crate::components::room::path::PathCaption;
 use crate::components::stage::{Charts, ComparisonData, PlaygroundData, Stage};
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::keys::key_of;
-use crate::page::action::{Action, Place, View, WriteAction};
+use crate::page::action::{Action, PageAction, Place, View, WriteAction};
 use crate::page::model::Model;
 use crate::page::notices::Words;
 use crate::page::room_view::RoomView;
@@ -57,7 +57,7 @@ impl Page {
         let dispatch = &self.dispatch;
         let snapshot = &model.snapshot;
         let refusal = AttrValue::from(Rc::clone(&model.comparison.refused));
-        let stage = stage(model, &refusal, playground(model, layout, room));
+        let stage = stage(model, &refusal, playground(model, layout, room, &self.act));
 
         html! {
             <main
@@ -120,7 +120,12 @@ impl Page {
     }
 }
 
-fn playground(model: &Model, layout: &PageLayout<'_>, room: &Rc<RoomView>) -> PlaygroundData {
+fn playground(
+    model: &Model,
+    layout: &PageLayout<'_>,
+    room: &Rc<RoomView>,
+    act: &Callback<PageAction>,
+) -> PlaygroundData {
     PlaygroundData {
         room: Rc::clone(room),
         cards: layout.cards(model),
@@ -129,7 +134,16 @@ fn playground(model: &Model, layout: &PageLayout<'_>, room: &Rc<RoomView>) -> Pl
         node_form: model.stage.form.view.clone(),
         runs: Some(model.inspector.panel.clone()),
         charts: ChartContext {
+            act: act.clone(),
+            follows_wave: model.selection.follows_wave() && model.stage.view != View::Matrix,
+            missing: Rc::clone(&model.book.missing),
+            curve: model.book.curve.clone(),
+            bill: model.book.bill.clone(),
+            is_replaying: model.book.is_replaying(),
             rumor_colours: Rc::clone(&model.lanes.colours),
+            annotations: Rc::clone(&model.lanes.annotations),
+            has_other_talk: model.lanes.has_other_talk,
+            fits_subject: model.lanes.emphasized.map(|_| !model.lanes.is_span_chosen),
             lacks_books: !room.has_books,
             is_about_answers: room.is_about_answers(),
             ..ChartContext::default()
@@ -164,7 +178,11 @@ fn stage<'a>(model: &'a Model, refusal: &'a AttrValue, playground: PlaygroundDat
         lanes_aspect: &model.lanes.aspect,
         lane_span: model.lanes.span,
         range: model.selection.range,
-        following: model.selection.rumor,
+        following: if model.stage.view == View::Lanes {
+            model.lanes.emphasized
+        } else {
+            model.selection.rumor
+        },
         charts: Charts {
             curves: &charts.curves,
             seeds: &charts.seeds,

@@ -1,26 +1,26 @@
-//! The Spread view: coverage with theory and other seeds, messages, load, and one crosshair through all charts.
+//! The Spread view: how many have heard of the followed book, and what that has cost. Without one book, it has the charts of all news
+//! and of the protocol, with one crosshair through them.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::as_table::ChartDataSection;
+use super::bill::bill_panel;
+use super::frame::{REPLAYING, foot, menu_switch, panel, table_region};
 use super::measure_table::measure_table;
-use crate::base::english::percent;
-use crate::base::time::{SimTime, Span, seconds, tenths};
+use crate::base::time::{SimTime, Span};
 use crate::components::chart_context::ChartContext;
+use crate::components::question::NumericAnswers;
 use crate::components::widgets::controls::{
-    button, labelled_select, number_row, paragraph, save_picture_buttons, send_on_click, table_head,
+    button, paragraph, save_picture_buttons, send_on_click,
 };
 use crate::components::widgets::handlers::{consume_event, send_if_some, state_setter};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::{shape_elements, view_box};
 use crate::components::widgets::size::use_chart_size;
-use crate::components::widgets::toolbar::Toolbar;
-use crate::display::chart::detection::{Table, alarms_table, detection_table, doubt_table};
-use crate::display::chart::overlay::{aftermath_table, costs_table};
+use crate::display::book_curve::BookCurve;
 use crate::display::chart::{self, Chart};
-use crate::display::curves::{Curves, Ranking};
+use crate::display::curves::Curves;
 use crate::display::geometry::px;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::svg::Shape;
@@ -28,6 +28,11 @@ use crate::experiments::seeds::RUNS;
 use crate::message::NodeId;
 use crate::page::action::{Action, Figure, FileKind, TimeAction};
 use crate::page::panels::SeedRunsStatus;
+use book::BookChart;
+use tables::chart_table;
+
+mod book;
+mod tables;
 
 /// The heights of the charts, in CSS pixels.
 const TALL_CHART_PX: f64 = 176.0;
@@ -37,13 +42,8 @@ const SHORT_CHART_PX: f64 = 104.0;
 const ARROW_KEY_STEPS: u64 = 100;
 /// The number of steps in which Page Up and Page Down do.
 const PAGE_KEY_STEPS: u64 = 10;
-/// The number of intervals into which the table of coverage divides the time.
-const COVERAGE_INTERVALS: u64 = 20;
-/// The most rows of a table with a row for each node.
-const NODE_ROWS_MAX: usize = 100;
-
-/// Properties of [`CurvesView`].
-#[derive(PartialEq, Properties)]
+/// Properties of `CurvesView`.
+#[derive(Clone, PartialEq, Properties)]
 pub struct CurvesViewProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
@@ -63,125 +63,186 @@ pub struct CurvesViewProps {
     pub lit: Rc<Highlights>,
 }
 
-/// The select for the rumor on display. The `fixed_options` come first, then the `rumors`, as id and label. If `followed_rumor` is not
-/// among the rumors, the fixed option at `fallback_index` is selected.
-pub fn rumor_select(
-    dispatch: &Callback<Action>,
-    fixed_options: &[(&'static str, Action)],
-    fallback_index: usize,
-    rumors: &[(u64, String)],
-    followed_rumor: Option<u64>,
-) -> Html {
-    let options = fixed_options.iter().map(|(label, _)| (*label).into());
-    let options = options.chain(rumors.iter().map(|(_, label)| label.clone().into()));
-    let selected_index = followed_rumor
-        .and_then(|rumor| rumors.iter().position(|(id, _)| *id == rumor))
-        .map_or(fallback_index, |index| index + fixed_options.len());
-    let on_choice = {
-        let actions: Vec<Action> = fixed_options
-            .iter()
-            .map(|(_, action)| action.clone())
-            .collect();
-        let rumor_ids: Vec<u64> = rumors.iter().map(|(rumor, _)| *rumor).collect();
-        dispatch.reform(move |index: usize| match actions.get(index) {
-            Some(action) => action.clone(),
-            None => Action::Follow(rumor_ids.get(index - actions.len()).copied()),
-        })
-    };
-    let options = options.collect();
-    labelled_select(
-        "rumor",
-        "field follow",
-        "Shows",
-        options,
-        selected_index,
-        on_choice,
-    )
-}
-
 /// The Spread view.
 #[component]
-pub fn CurvesView(props: &CurvesViewProps) -> Html {
-    let dispatch = &props.dispatch;
+pub(crate) fn CurvesView(props: &CurvesViewProps) -> Html {
     let curves = &props.curves;
-    let now = &props.now;
+    let context = use_context::<ChartContext>().unwrap_or_default();
     let crosshair = use_state_eq(|| None::<SimTime>);
-    // A protocol that spreads no books has no charts about news; the stage adds the chart of its answers.
-    let ChartContext {
-        lacks_books,
-        is_about_answers,
-        ..
-    } = use_context().unwrap_or_default();
-    let spreads_books = !lacks_books;
-    let crosshair_time = crosshair
-        .unwrap_or(*now)
-        .clamp(curves.from, curves.until.max(curves.from));
-    let on_crosshair = state_setter(&crosshair);
-    let fixed_options = [
-        ("all news: agreement", Action::AllNews(true)),
-        ("the rumor that spread last", Action::AllNews(false)),
-    ];
-    // The second fixed option if a single rumor is shown, the first for all news.
-    let fallback_index = usize::from(curves.rumor.is_some());
-    let theory_note = curves
+    let shows_tables = use_state_eq(|| false);
+    let shows_all_charts = use_state_eq(|| false);
+
+    // Until a book's first rumor has been found, `curves` is about all news.
+    let is_awaited = context.curve.is_some() && curves.rumor.is_none();
+    let charts = if is_awaited {
+        Vec::new()
+    } else {
+        available_charts(curves, &context)
+    };
+    let controls = html! {
+        <>
+            if !context.is_replaying { { replay_progress(props.retold) } }
+            if !context.lacks_books && !is_awaited { { seeds_controls(&props.dispatch, &props.seeds) } }
+        </>
+    };
+    let menu = html! {
+        <>
+            if is_awaited {
+                { paragraph("group", "Tables and exports follow once the book's first message has been found.") }
+            } else {
+                if context.curve.is_some() { { menu_switch("All charts", &shows_all_charts) } }
+                { menu_switch("As tables", &shows_tables) }
+            }
+            { for charts.iter().map(|chart| export_row(props, *chart)) }
+        </>
+    };
+
+    if let Some(curve) = context
+        .curve
+        .as_ref()
+        .filter(|_| is_awaited || !*shows_all_charts && !*shows_tables)
+    {
+        let keys = Some(chart::keys(curves)).filter(|keys| keys.len() > 1 && !is_awaited);
+        let comparisons = keys.as_ref().map(|_| Rc::clone(curves));
+        return html! {
+            <>
+                <div class="view-pair">
+                    { panel("", "How many have heard", controls, book_chart(props, &context, curve, comparisons)) }
+                    { bill_panel(context.bill.as_deref(), &context.colours) }
+                </div>
+                { foot(legend(&keys.unwrap_or_default()), menu) }
+            </>
+        };
+    }
+
+    let body = all_charts(props, &context, &charts, &crosshair, *shows_tables);
+    html! { <>{ panel("", "How fast, and at what cost", controls, body) }{ foot(Html::default(), menu) }</> }
+}
+
+/// The curve of the followed book, with the notes below it.
+fn book_chart(
+    props: &CurvesViewProps,
+    context: &ChartContext,
+    curve: &Rc<BookCurve>,
+    comparisons: Option<Rc<Curves>>,
+) -> Html {
+    let band = comparisons.as_ref().and_then(|curves| curves.band.as_ref());
+    let seeds_note = band.map(|band| match &*band.notes {
+        "" => "Each other run is counted from its first message.".to_owned(),
+        notes => format!("Each other run is counted from its first message; {notes}."),
+    });
+    let theory_note = comparisons.as_deref().map(theory_note);
+    html! {
+        <>
+            <BookChart
+                dispatch={&props.dispatch}
+                {curve}
+                {comparisons}
+                now={Some(props.now).filter(|now| *now < curve.known_until)}
+            />
+            <p class="view-note">
+                { if context.is_replaying { REPLAYING } else { &context.missing } }
+                { " " }
+                { for seeds_note }
+            </p>
+            { for theory_note }
+        </>
+    }
+}
+
+/// The reason for the curve of theory, if there is such a curve.
+fn theory_note(curves: &Curves) -> Html {
+    let prediction = curves
         .prediction
         .as_ref()
-        .map(|prediction| prediction.why.clone());
+        .filter(|prediction| !prediction.curve.is_empty());
+    prediction.map_or_else(Html::default, |prediction| {
+        paragraph("why-theory", prediction.why.clone())
+    })
+}
 
-    let time_chart = |chart, height| {
+/// Returns the charts that have data, in their order on the page. Failure detection comes first; only some protocols have it.
+fn available_charts(curves: &Curves, context: &ChartContext) -> Vec<Chart> {
+    let all = [
+        (Chart::Detection, curves.detection.is_some()),
+        (Chart::Doubt, curves.doubt.is_some()),
+        (Chart::Alarms, curves.alarms.is_some()),
+        (Chart::Aftermath, curves.aftermath.is_some()),
+        (Chart::Share, !context.lacks_books),
+        // That chart sorts messages by their books.
+        (Chart::Messages, !context.is_about_answers),
+        (Chart::Costs, !curves.costs.is_empty()),
+        (Chart::Accusers, !curves.accusers.nodes.is_empty()),
+        (Chart::InDegree, !curves.known_by.nodes.is_empty()),
+        (Chart::Load, true),
+    ];
+    all.into_iter()
+        .filter_map(|(chart, has_data)| has_data.then_some(chart))
+        .collect()
+}
+
+/// The charts over time, and beside them those by node.
+fn all_charts(
+    props: &CurvesViewProps,
+    context: &ChartContext,
+    charts: &[Chart],
+    crosshair: &UseStateHandle<Option<SimTime>>,
+    shows_tables: bool,
+) -> Html {
+    let CurvesViewProps {
+        dispatch, curves, ..
+    } = props;
+    let on_crosshair = state_setter(crosshair);
+    let time = crosshair
+        .unwrap_or(props.now)
+        .clamp(curves.from, curves.until.max(curves.from));
+    let is_by_node = |chart: &&Chart| chart::counted(curves, **chart).is_some();
+    let is_aside =
+        |chart: &&Chart| is_by_node(chart) && !(context.is_about_answers && **chart == Chart::Load);
+    let figure = |&chart: &Chart| {
+        let height = match chart {
+            Chart::Detection | Chart::Aftermath | Chart::Share => TALL_CHART_PX,
+            Chart::Doubt => MEDIUM_CHART_PX,
+            _ => SHORT_CHART_PX,
+        };
         html! {
-            <TimeChart
-                {dispatch}
-                {curves}
-                {chart}
-                {height}
-                now={*now}
-                crosshair={*crosshair}
-                on_crosshair={on_crosshair.clone()}
-            />
+            <div key={key_of(chart as usize)}>
+                if is_by_node(&&chart) {
+                    <NodeChart {dispatch} {curves} {chart} selected={props.selected} highlights={&props.lit} />
+                } else {
+                    <TimeChart
+                        {dispatch}
+                        {curves}
+                        {chart}
+                        {height}
+                        now={props.now}
+                        crosshair={**crosshair}
+                        on_crosshair={&on_crosshair}
+                    />
+                }
+                if shows_tables {
+                    { table_region(format!("{}, as a table", chart::caption(curves, chart).title), chart_table(curves, chart)) }
+                }
+            </div>
         }
     };
-    let node_chart = |chart| {
-        html! { <NodeChart {dispatch} {curves} {chart} selected={props.selected} highlights={&props.lit} /> }
-    };
+
     html! {
-        <div class="matrix-room curves-room">
-            if spreads_books {
-                <Toolbar class="matrix-top" label="Spread">
-                    { rumor_select(dispatch, &fixed_options, fallback_index, &curves.rumors, props.following) }
-                    { seeds_controls(dispatch, &props.seeds) }
-                    { replay_progress(props.retold) }
-                </Toolbar>
-                { crosshair_slider(dispatch, curves, crosshair_time, &on_crosshair) }
+        <div class="view-scroll" tabindex="0" role="region" aria-label="Charts">
+            <NumericAnswers />
+            if !context.lacks_books {
+                { crosshair_slider(dispatch, (curves.from, curves.until), time, curves.reading(time), &on_crosshair) }
             }
             <div
                 class="charts"
             >
-                <div class="charts-time">
-                    // Failure detection comes first; only some protocols have it.
-                    if curves.detection.is_some() { { time_chart(Chart::Detection, TALL_CHART_PX) } }
-                    if curves.doubt.is_some() { { time_chart(Chart::Doubt, MEDIUM_CHART_PX) } }
-                    if curves.alarms.is_some() { { time_chart(Chart::Alarms, SHORT_CHART_PX) } }
-                    if curves.aftermath.is_some() { { time_chart(Chart::Aftermath, TALL_CHART_PX) } }
-                    if spreads_books { { time_chart(Chart::Share, TALL_CHART_PX) } }
-                    // That chart sorts messages by their books. Without books, the load takes its place.
-                    if is_about_answers {
-                        { node_chart(Chart::Load) }
-                    } else {
-                        { time_chart(Chart::Messages, SHORT_CHART_PX) }
-                    }
-                    if !curves.costs.is_empty() {
-                        { time_chart(Chart::Costs, SHORT_CHART_PX) }
-                    }
-                </div>
+                <div class="charts-time">{ for charts.iter().filter(|chart| !is_aside(chart)).map(figure) }</div>
                 <div class="charts-side">
-                    if let Some(theory_note) = theory_note { <p class="why-theory">{ theory_note }</p> }
-                    if !curves.accusers.nodes.is_empty() { { node_chart(Chart::Accusers) } }
-                    if !curves.known_by.nodes.is_empty() { { node_chart(Chart::InDegree) } }
-                    if !is_about_answers { { node_chart(Chart::Load) } }
-                    if let Some(measures) = curves.measures.filter(|_| spreads_books) {
+                    { theory_note(curves) }
+                    <>{ for charts.iter().filter(is_aside).map(figure) }</>
+                    if let Some(measures) = curves.measures.filter(|_| !context.lacks_books) {
                         <figure class="chart">
-                            <figcaption><h2>{ "Measures" }</h2></figcaption>
+                            <figcaption><h3>{ "Measures" }</h3></figcaption>
                             { measure_table(&["This run".to_owned()], &[measures]) }
                         </figure>
                     }
@@ -189,6 +250,26 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
             </div>
         </div>
     }
+}
+
+/// The buttons that save a chart's data or its picture.
+fn export_row(props: &CurvesViewProps, chart: Chart) -> Html {
+    let title = chart::caption(&props.curves, chart).title;
+    html! {
+        <div class="view-exports" role="group" aria-label={title}>
+            <p>{ title }</p>
+            { button(&props.dispatch, "small", "Save as CSV", Action::Download(FileKind::Table(chart))) }
+            { save_picture_buttons(&props.dispatch, Figure::Chart(chart)) }
+        </div>
+    }
+}
+
+fn legend(keys: &[(&'static str, String)]) -> Html {
+    keys.iter()
+        .map(
+            |(class, label)| html! { <span class={classes!("chart-key", *class)}>{ label }</span> },
+        )
+        .collect()
 }
 
 /// The progress of finding the rumor's beginning, if that is going on.
@@ -221,7 +302,7 @@ fn seeds_controls(dispatch: &Callback<Action>, status: &SeedRunsStatus) -> Html 
         }
     };
     let content = match status {
-        SeedRunsStatus::None => run_button(format!("Compare with {RUNS} other seeds"), true),
+        SeedRunsStatus::None => run_button(format!("Was it luck? {RUNS} runs"), true),
         SeedRunsStatus::Going(done) => {
             html! { <>{ run_button("Stop".to_owned(), false) }{ progress(*done) }</> }
         }
@@ -239,16 +320,15 @@ fn seeds_controls(dispatch: &Callback<Action>, status: &SeedRunsStatus) -> Html 
 /// The values at the crosshair. The element is also a slider: arrow keys move the crosshair, and Enter seeks to it.
 fn crosshair_slider(
     dispatch: &Callback<Action>,
-    curves: &Rc<Curves>,
+    (from, until): (SimTime, SimTime),
     time: SimTime,
+    reading_text: String,
     on_crosshair: &Callback<Option<SimTime>>,
 ) -> Html {
-    let reading_text = curves.reading(time);
     let onkeydown = {
         let dispatch = dispatch.clone();
         let on_crosshair = on_crosshair.clone();
-        let from = curves.from;
-        let until = curves.until;
+
         Callback::from(move |event: KeyboardEvent| {
             let duration_us = until.since(from).as_micros();
             let arrow_step_us = (duration_us / ARROW_KEY_STEPS).max(1);
@@ -282,8 +362,8 @@ fn crosshair_slider(
             role="slider"
             tabindex="0"
             aria-label="Instant in the charts"
-            aria-valuemin={curves.from.as_micros().to_string()}
-            aria-valuemax={curves.until.as_micros().to_string()}
+            aria-valuemin={from.as_micros().to_string()}
+            aria-valuemax={until.as_micros().to_string()}
             aria-valuenow={time.as_micros().to_string()}
             aria-valuetext={reading_text.clone()}
             title="Arrow keys move the crosshair, Enter goes there"
@@ -365,20 +445,16 @@ fn TimeChart(props: &TimeChartProps) -> Html {
             </div>
             if let Some(band) = band_with_notes { { paragraph("note", format!("Of the other seeds: {}.", band.notes)) } }
             if !caption.explained.is_empty() { { paragraph("note", caption.explained) } }
-            { data_section(dispatch, chart, caption.title, curves) }
         </figure>
     }
 }
 
 /// A chart's title and legend.
 fn chart_heading(caption: &chart::Caption) -> Html {
-    let legend = caption.keys.iter().map(|(class, label)| {
-        html! { <span class={classes!("chart-key", *class)}>{ label }</span> }
-    });
     html! {
         <figcaption>
-            <h2>{ caption.title }</h2>
-            { for legend }
+            <h3>{ caption.title }</h3>
+            { legend(&caption.keys) }
             if !caption.note.is_empty() { <span class="note">{ &caption.note }</span> }
         </figcaption>
     }
@@ -453,124 +529,6 @@ fn NodeChart(props: &NodeChartProps) -> Html {
                 }
             </div>
             if !caption.explained.is_empty() { { paragraph("note", caption.explained) } }
-            { data_section(dispatch, chart, caption.title, curves) }
         </figure>
     }
-}
-
-/// A chart's data as a table and as files.
-fn data_section(
-    dispatch: &Callback<Action>,
-    chart: Chart,
-    title: &str,
-    curves: &Rc<Curves>,
-) -> Html {
-    let save_csv = Action::Download(FileKind::Table(chart));
-    let save_buttons = html! {
-        <>
-            { button(dispatch, "small", "Save as CSV", save_csv) }
-            { save_picture_buttons(dispatch, Figure::Chart(chart)) }
-        </>
-    };
-    let curves = Rc::clone(curves);
-    let table = Callback::from(move |()| chart_table(&curves, chart));
-    html! { <ChartDataSection saves={save_buttons} label={format!("{title}, as a table")} {table} /> }
-}
-
-/// The table with a chart's data.
-fn chart_table(curves: &Curves, chart: Chart) -> Html {
-    match chart {
-        Chart::Share => coverage_table(curves),
-        Chart::Messages => messages_table(curves),
-        Chart::Detection => plain_table(detection_table(curves)),
-        Chart::Doubt => plain_table(doubt_table(curves)),
-        Chart::Alarms => plain_table(alarms_table(curves)),
-        Chart::Costs => plain_table(costs_table(curves)),
-        Chart::Aftermath => plain_table(aftermath_table(curves)),
-        Chart::Load | Chart::Accusers | Chart::InDegree => chart::counted(curves, chart)
-            .map_or_else(Html::default, |(ranking, labels)| {
-                node_table(ranking, labels.parts)
-            }),
-    }
-}
-
-/// Formats the instants of a table's rows with enough digits to tell them apart.
-fn time_labels(instants: &[SimTime]) -> Vec<String> {
-    for format in [tenths, seconds] {
-        let labels: Vec<String> = instants.iter().copied().map(format).collect();
-        if labels.windows(2).all(|pair| pair[0] != pair[1]) {
-            return labels;
-        }
-    }
-    instants.iter().map(SimTime::to_string).collect()
-}
-
-/// The coverage over time, beside theory and the quantiles of the other seeds.
-fn coverage_table(curves: &Curves) -> Html {
-    let duration_us = curves.until.since(curves.from).as_micros();
-    let mut instants: Vec<SimTime> = (0..=COVERAGE_INTERVALS)
-        .map(|step| curves.from + Span::from_micros(duration_us * step / COVERAGE_INTERVALS))
-        .collect();
-    instants.dedup();
-    let labels = time_labels(&instants);
-    let rows = instants.into_iter().zip(labels).map(|(time, label)| {
-        let reading = curves.at(time);
-        let share_of_ppm = |ppm: u32| f64::from(ppm) / 1e6;
-        let quantile = |index: usize| reading.band.map(|band| share_of_ppm(band[index]));
-        let shares = [reading.share.map(share_of_ppm), reading.theory];
-        let shares = shares.into_iter().chain([0, 1, 2].map(quantile));
-        let cells = shares.map(|share| share.map_or("-".to_owned(), percent));
-        number_row(label, cells)
-    });
-    html! {
-        <table class="numbers">
-            { table_head("", &["At", "this run", "theory",  "seeds 5%", "50%", "95%"]) }
-            <tbody>{ for rows }</tbody>
-        </table>
-    }
-}
-
-/// The number of messages over time, by outcome.
-fn messages_table(curves: &Curves) -> Html {
-    let starts: Vec<SimTime> = curves.bars.iter().map(|bar| bar.from).collect();
-    let rows = curves
-        .bars
-        .iter()
-        .zip(time_labels(&starts))
-        .map(|(bar, label)| {
-            let cells = [bar.news, bar.repeats, bar.lost].map(|count| count.to_string());
-            number_row(label, cells)
-        });
-    html! {
-        <table class="numbers">
-            { table_head("", &["From", "news", "repeats", "lost"]) }
-            <tbody>{ for rows }</tbody>
-        </table>
-    }
-}
-
-/// A row for each node, with a column for each part of its bar.
-fn node_table(ranking: &Ranking, part_labels: &[&'static str]) -> Html {
-    let rows = ranking.nodes.iter().take(NODE_ROWS_MAX).map(|node| {
-        let numbers = node.parts.iter().take(part_labels.len());
-        let name = format!("{}:{}", node.name, node.id.port().unwrap_or_default());
-        number_row(name, numbers.map(u64::to_string))
-    });
-    let unlisted_count = ranking.nodes.len().saturating_sub(NODE_ROWS_MAX);
-    let headers: Vec<&'static str> = ["Node"].iter().chain(part_labels).copied().collect();
-    html! {
-        <>
-            <table class="numbers">{ table_head("", &headers) }<tbody>{ for rows }</tbody></table>
-            if unlisted_count > 0 { { paragraph("note", format!("The CSV has {unlisted_count} more nodes.")) } }
-        </>
-    }
-}
-
-/// A table whose cells are formatted already; the first of each row is its header.
-fn plain_table((headers, rows): Table) -> Html {
-    let rows = rows.into_iter().map(|cells| {
-        let mut cells = cells.into_iter();
-        number_row(cells.next().unwrap_or_default(), cells)
-    });
-    html! { <table class="numbers">{ table_head("", headers) }<tbody>{ for rows }</tbody></table> }
 }

@@ -1,4 +1,4 @@
-//! The Tree view: the infection tree of a rumor, with its numbers.
+//! The Messages view as a tree: who first heard a rumor from whom, with its numbers.
 
 use std::rc::Rc;
 
@@ -6,8 +6,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
-use super::as_table::ChartDataSection;
-use super::curves::{replay_progress, rumor_select};
+use super::curves::replay_progress;
+use super::frame::{foot, menu_switch, panel, table_region, ways_to_look};
 use crate::base::english::counted;
 use crate::base::time::tenths;
 use crate::components::chart_context::ChartContext;
@@ -18,15 +18,15 @@ use crate::components::widgets::handlers::{consume_event, store_on_click};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::{use_chart_size, use_size};
-use crate::components::widgets::toolbar::Toolbar;
 use crate::display::chart::tree::{Across, Drawn, hops};
 use crate::display::geometry::px;
 use crate::display::highlight::{Highlights, Pointed};
-use crate::display::infection_tree::{DRAWN_MAX, Heard, Tree, TreeLayout};
+use crate::display::infection_tree::{DRAWN_MAX, Heard, NAMED_MAX, Tree, TreeLayout};
 use crate::display::people::Colours;
 use crate::message::NodeId;
-use crate::page::action::{Action, Figure, FileKind};
+use crate::page::action::{Action, Figure, FileKind, View};
 
+const TITLE: &str = "Who first told whom";
 /// The height of a bar in the chart of hops, in CSS pixels.
 const HOP_BAR_HEIGHT_PX: f64 = 22.0;
 /// The height of a name beside its node, in CSS pixels.
@@ -36,8 +36,8 @@ const XHTML_NAMESPACE: &str = "http://www.w3.org/1999/xhtml";
 /// The most rows of the table.
 const TABLE_ROWS_MAX: usize = 400;
 
-/// Properties of [`TreeView`].
-#[derive(PartialEq, Properties)]
+/// Properties of `TreeView`.
+#[derive(Clone, PartialEq, Properties)]
 pub struct TreeViewProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
@@ -64,7 +64,7 @@ type SubtreeChoice = UseStateHandle<Option<(u64, NodeId)>>;
 
 /// The Tree view.
 #[component]
-pub fn TreeView(props: &TreeViewProps) -> Html {
+pub(crate) fn TreeView(props: &TreeViewProps) -> Html {
     let dispatch = &props.dispatch;
     let tree = &props.tree;
     let subtree_choice: SubtreeChoice = use_state_eq(|| None);
@@ -72,83 +72,99 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
         .filter(|(rumor, _)| tree.rumor == Some(*rumor))
         .and_then(|(_, id)| tree.nodes.iter().position(|node| node.id == id));
 
-    if tree.nodes.is_empty() {
-        return html! {
-            <div class="matrix-room">
-                <div class="matrix-top">{ tree_rumor_select(props) }{ replay_progress(props.retold) }</div>
-                if props.retold.is_none() { <p class="lanes-note">{ tree.in_words() }</p> }
-            </div>
-        };
-    }
+    let context = use_context::<ChartContext>().unwrap_or_default();
+    let shows_table = use_state_eq(|| false);
+    let shows_measures = use_state_eq(|| false);
 
-    let layout = tree.layout(subtree_root_index);
-    html! {
-        <div class="matrix-room tree-room">
-            { tree_toolbar(props, subtree_root_index, &subtree_choice) }
-            <p class="lanes-note" id="tree-numbers">{ summary(tree, props.retold.is_some()) }</p>
-            <div class="tree-parts">
-                if let Some(layout) = layout {
-                    <TreeDrawing
-                        {dispatch}
-                        {tree}
-                        layout={Rc::new(layout)}
-                        axis={props.across}
-                        heard_count={props.heard}
-                        selected={props.selected}
-                        highlights={&props.lit}
-                    />
-                } else {
-                    { subtree_list(tree, &subtree_choice) }
-                }
-                { side_panel(dispatch, tree) }
-            </div>
-        </div>
-    }
-}
-
-/// The select for the rumor whose tree is shown.
-fn tree_rumor_select(props: &TreeViewProps) -> Html {
-    let fixed_options = [("the rumor that spread last", Action::Follow(None))];
-    rumor_select(
-        &props.dispatch,
-        &fixed_options,
-        0,
-        &props.rumors,
-        props.following,
-    )
-}
-
-/// The toolbar above the tree: the rumor, the axis, the way back from a subtree, and the legend.
-fn tree_toolbar(
-    props: &TreeViewProps,
-    subtree_root_index: Option<usize>,
-    subtree_choice: &SubtreeChoice,
-) -> Html {
-    html! {
-        <Toolbar class="matrix-top" label="Tree">
-            { tree_rumor_select(props) }
-            <div class="across" role="group" aria-label="From left to right">
-                { axis_toggle(props, "By hop", Across::Hops) }
-                { axis_toggle(props, "By time", Across::Time) }
-            </div>
+    let controls = html! {
+        <>
             { replay_progress(props.retold) }
-            if let Some(subtree_root_index) = subtree_root_index {
+            if let Some(index) = subtree_root_index {
                 <span>
-                    { format!("Heard through {}. ", props.tree.nodes[subtree_root_index].name) }
-                    <button type="button" class="small" onclick={store_on_click(subtree_choice, None)}>
+                    { format!("Heard through {}. ", tree.nodes[index].name) }
+                    <button type="button" class="small" onclick={store_on_click(&subtree_choice, None)}>
                         { "Show all" }
                     </button>
                 </span>
             }
-            <p
-                class="matrix-legend"
-                aria-hidden="true"
+            { ways_to_look(dispatch, View::Tree) }
+        </>
+    };
+    if tree.nodes.is_empty() {
+        let note = if context.owner.is_some() {
+            "Nobody has been told of it yet.".to_owned()
+        } else {
+            tree.in_words()
+        };
+        return panel(
+            "",
+            TITLE,
+            controls,
+            html! { if props.retold.is_none() { { paragraph("view-note", note) } } },
+        );
+    }
+
+    let layout = tree.layout(subtree_root_index).map(Rc::new);
+    let is_drawn = layout.is_some() && !*shows_table;
+    let has_measures = *shows_measures || layout.is_none();
+    let body = html! {
+        <>
+            <div class="tree-parts">
+                if *shows_table {
+                    { table_region("The tree, as a table".to_owned(), tree_table(tree)) }
+                } else if let Some(layout) = layout {
+                    <TreeDrawing
+                        {dispatch}
+                        {tree}
+                        {layout}
+                        axis={props.across}
+                        heard_count={props.heard}
+                        selected={props.selected}
+                        highlights={&props.lit}
+                        colours={context.colours.clone()}
+                    />
+                } else {
+                    { subtree_list(tree, &subtree_choice) }
+                }
+                if has_measures { { side_panel(tree) } }
+            </div>
+            <p class="view-note" id="tree-numbers">{ summary(tree, &context) }</p>
+        </>
+    };
+    let legend = html! {
+        if is_drawn {
+            if props.heard < tree.nodes.len() { <span class="tree-key future">{ "hears later" }</span> }
+            if !tree.repeats.is_empty() && tree.nodes.len() <= NAMED_MAX {
+                <span class="tree-key again">{ "no news (+1 each)" }</span>
+            }
+            <span
+                class="lane-key news"
             >
-                <span class="tree-key">{ "heard it first" }</span>
-                <span class="tree-key again">{ "repeat" }</span>
-                <span class="tree-key future">{ "in the future" }</span>
-            </p>
-        </Toolbar>
+                { "news" }
+            </span>
+        }
+    };
+    html! { <>{ panel("", TITLE, controls, body) }{ foot(legend, menu(props, &shows_measures, &shows_table)) }</> }
+}
+
+fn menu(
+    props: &TreeViewProps,
+    shows_measures: &UseStateHandle<bool>,
+    shows_table: &UseStateHandle<bool>,
+) -> Html {
+    html! {
+        <>
+            <div class="field across" role="group" aria-label="From left to right">
+                { axis_toggle(props, "By hop", Across::Hops) }
+                { axis_toggle(props, "By time", Across::Time) }
+            </div>
+            { menu_switch("Hops and redundancy", shows_measures) }
+            { menu_switch("As a table", shows_table) }
+            <div class="view-exports">
+                { button(&props.dispatch, "small", "Save as CSV", Action::Download(FileKind::TreeTable)) }
+                { save_picture_buttons(&props.dispatch, Figure::Tree) }
+            </div>
+        </>
     }
 }
 
@@ -190,46 +206,62 @@ fn subtree_list(tree: &Tree, subtree_choice: &SubtreeChoice) -> Html {
 
     html! {
         <div class="tree-scroll">
-            <p class="lanes-note">
+            <p class="view-note">
                 { format!("A tree of more than {DRAWN_MAX} nodes is too large to draw. Choose a part of it.") }
             </p>
-            <h2>{ "Nodes that reached the most others" }</h2>
+            <h3>{ "Nodes that reached the most others" }</h3>
             <ul class="fertile">{ for top_spreader_items }</ul>
         </div>
     }
 }
 
-/// The column beside the tree: the chart of hops, the meaning of the numbers, and the data.
-fn side_panel(dispatch: &Callback<Action>, tree: &Rc<Tree>) -> Html {
+/// The column beside the tree: the chart of hops, and the measures with their meaning.
+fn side_panel(tree: &Rc<Tree>) -> Html {
     html! {
         <div class="tree-side">
-            <h2>{ "By hop" }</h2>
+            <h3>{ "By hop" }</h3>
             <HopsChart {tree} />
+            { paragraph("note", format!("Counting only the waves that brought news: {}", tree.numbers_in_words())) }
             <details class="chart-more">
                 <summary>{ "What the numbers mean" }</summary>
                 { paragraph("note", "Reached: out of the living nodes, and the others that heard it. \
-                    Messages: the copies of this rumor, also lost ones and those in flight. \
-                    Messages without it are not counted, nor are \
-                    tables of many favourites that only repeat it. \
-                    Last delivery hop (LDH): the most links that any first copy crossed. \
-                    Relative message redundancy (RMR): messages / (nodes reached - 1) - 1; \
-                    0 if there was no repeat. Both as defined in Leitão, Pereira and Rodrigues, Epidemic \
-                    broadcast trees (Plumtree), 2007.") }
+                        Messages: the copies of this rumor, also lost ones and those in flight. \
+                        Messages without it are not counted, nor are \
+                        tables of many favourites that only repeat it. \
+                        Last delivery hop (LDH): the most links that any first copy crossed. \
+                        Relative message redundancy (RMR): messages / (nodes reached - 1) - 1; \
+                        0 if there was no repeat. Both as defined in Leitão, Pereira and Rodrigues, Epidemic \
+                        broadcast trees (Plumtree), 2007.") }
             </details>
-            { data_section(dispatch, tree) }
         </div>
     }
 }
 
-/// Returns the tree's measures in one line, with a warning if its beginning is missing.
-fn summary(tree: &Tree, is_replaying: bool) -> String {
-    let numbers = tree.numbers_in_words();
-    let warning = if tree.is_whole || is_replaying {
-        " · without later rounds that had no news"
+/// Returns the cost of the followed book as the meter counts it, or else the measures of the tree's waves.
+fn summary(tree: &Tree, context: &ChartContext) -> String {
+    let warning = if tree.is_whole {
+        ""
     } else {
-        " · the log no longer has its beginning"
+        " The log no longer has its beginning."
     };
-    format!("{}: {numbers}{warning}", tree.words)
+    match &context.bill {
+        Some(bill) => format!(
+            "{} {}. {}{warning}",
+            counted(bill.messages, "message"),
+            bill.scope(),
+            context.missing
+        ),
+        None if context.owner.is_some() => format!(
+            "{}, in the waves that brought news: {}.{warning}",
+            tree.words,
+            tree.numbers_in_words()
+        ),
+        None => format!(
+            "{}, in this one wave: {}.{warning}",
+            tree.words,
+            tree.numbers_in_words()
+        ),
+    }
 }
 
 #[derive(PartialEq, Properties)]
@@ -276,6 +308,7 @@ struct TreeDrawingProps {
     heard_count: usize,
     selected: Option<NodeId>,
     highlights: Rc<Highlights>,
+    colours: Colours,
 }
 
 /// Returns the node that a key moves the focus to, as an index into the layout's `seats`; `None` if the key leads nowhere.
@@ -324,7 +357,7 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
     let layout = &props.layout;
     let container = use_node_ref();
     let (size @ (container_width, _), scale) = use_chart_size(&container);
-    let colours = use_context::<ChartContext>().unwrap_or_default().colours;
+
     let focused_node = use_state_eq(|| None::<NodeId>);
 
     let ids = layout.seats.iter().map(|seat| tree.nodes[seat.place].id);
@@ -340,7 +373,7 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
     let branches =
         (0..layout.seats.len()).filter_map(|layout_index| branch(props, &drawing, layout_index));
     let nodes = (0..layout.seats.len())
-        .map(|layout_index| tree_node(props, &drawing, &colours, &focus, layout_index));
+        .map(|layout_index| tree_node(props, &drawing, &focus, layout_index));
 
     html! {
         <div class="tree-scroll" ref={container}>
@@ -386,7 +419,6 @@ fn branch(props: &TreeDrawingProps, drawing: &Drawn, layout_index: usize) -> Opt
 fn tree_node(
     props: &TreeDrawingProps,
     drawing: &Drawn,
-    colours: &Colours,
     focus: &TreeFocus,
     layout_index: usize,
 ) -> Html {
@@ -399,7 +431,7 @@ fn tree_node(
     let is_selected = props.selected == Some(id);
     let class = classes!(
         "tree-node",
-        colours.class(id),
+        props.colours.class(id),
         is_selected.then_some("selected"),
         highlights.has_node(id).then_some("lit"),
         (seat.place >= props.heard_count).then_some("future"),
@@ -521,17 +553,6 @@ fn accessible_name(tree: &Tree, node: &Heard) -> String {
             node.hop
         ),
     }
-}
-
-/// The tree's data as a table and as files.
-fn data_section(dispatch: &Callback<Action>, tree: &Rc<Tree>) -> Html {
-    let save_csv = Action::Download(FileKind::TreeTable);
-    let save_buttons = html! {
-        <>{ button(dispatch, "small", "Save as CSV", save_csv) }{ save_picture_buttons(dispatch, Figure::Tree) }</>
-    };
-    let tree = Rc::clone(tree);
-    let table = Callback::from(move |()| tree_table(&tree));
-    html! { <ChartDataSection saves={save_buttons} label="The tree, as a table" {table} /> }
 }
 
 /// A row for each node that has heard the rumor.

@@ -7,36 +7,35 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 
+use super::frame::{REPLAYING, foot, panel, pill, ways_to_look};
+use crate::base::english::counted;
 use crate::base::time::tenths;
 use crate::components::chart_context::ChartContext;
 use crate::components::inspector::log::range_chip;
-use crate::components::widgets::controls::{
-    button, index_or_zero, labelled_select, named_table_head, paragraph, save_picture_buttons,
-    send_on_click, toggle_button,
-};
+use crate::components::widgets::controls::{named_table_head, send_on_click};
 use crate::components::widgets::handlers::{has_shortcut_modifier, send_on_key, state_setter};
-use crate::components::widgets::icons::{status_icon, status_word};
 use crate::components::widgets::keys::key_of;
-use crate::components::widgets::popover::Popover;
 use crate::components::widgets::shapes::shape_elements;
-use crate::components::widgets::size::use_size;
-use crate::components::widgets::toolbar::Toolbar;
+use crate::components::widgets::size::{type_scale, use_size};
 use crate::display::geometry::px;
 use crate::display::highlight::{Highlights, Pointed};
+use crate::display::lanes::subject::SUBJECT;
 use crate::display::lanes::{
-    Aspect, EventStep, LaneOrder, LaneSeat, Lanes, MessageOutcome, Plan, Range, SPANS, TOLD_MAX,
-    Zoom, followed,
+    Aspect, EventStep, Lanes, MessageLine, MessageOutcome, Plan, Range, TOLD_MAX, Zoom, followed,
 };
-use crate::display::people::{Colours, colour_class};
+use crate::display::people::colour_class;
 use crate::display::snapshot::seconds;
 use crate::display::svg::Shape;
 use crate::message::NodeId;
-use crate::page::action::{Action, Figure, LanesAction, TimeAction};
+use crate::page::action::{Action, LanesAction, TimeAction, View};
 
-/// The smallest height of a lane, in CSS pixels: a touch target.
-const LANE_HEIGHT_MIN_PX: f64 = 24.0;
+mod tools;
+
+/// The smallest height of a lane, and of one whose name is a button, in CSS pixels. The diagram's arrow keys select any lane.
+const LANE_HEIGHT_MIN_PX: f64 = 14.0;
+const TOUCH_TARGET_PX: f64 = 24.0;
 /// The largest height of a lane, in CSS pixels.
-const LANE_HEIGHT_MAX_PX: f64 = 64.0;
+const LANE_HEIGHT_MAX_PX: f64 = 120.0;
 /// The height of the time axis, in CSS pixels.
 const AXIS_HEIGHT_PX: f64 = 26.0;
 /// The baseline of the labels on the time axis, in CSS pixels from its top.
@@ -46,14 +45,14 @@ const HIT_DISTANCE_PX: f64 = 9.0;
 /// The distance that turns a click into a drag, in CSS pixels.
 const DRAG_THRESHOLD_PX: f64 = 4.0;
 
-/// Properties of [`LanesView`].
-#[derive(PartialEq, Properties)]
+/// Properties of `LanesView`.
+#[derive(Clone, PartialEq, Properties)]
 pub struct LanesViewProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// The diagram.
     pub lanes: Rc<Lanes>,
-    /// The duration on display, as an index into [`SPANS`], unless a range is selected.
+    /// The duration on display, as an index into [`SPANS`](crate::display::lanes::SPANS), unless a range is selected.
     pub span: usize,
     /// The selected range of the run.
     pub range: Option<Range>,
@@ -69,229 +68,93 @@ pub struct LanesViewProps {
 
 /// The Messages view.
 #[component]
-pub fn LanesView(props: &LanesViewProps) -> Html {
+pub(crate) fn LanesView(props: &LanesViewProps) -> Html {
     let dispatch = &props.dispatch;
     let lanes = &props.lanes;
     let highlights = &props.lit;
-    let has_books = use_context::<ChartContext>().is_none_or(|charts| !charts.is_about_answers);
-    html! {
-        <div class="lanes-room">
-            <Toolbar class="matrix-top" label="Messages">
-                if has_books { { rumor_select(props) } }
-                <Popover class="lane-menu" title="Time, order, events and exports" face={html! { { "Tools" } }}>
-                    <div data-stays="">{ time_tools(props) }{ event_tools(props) }{ lane_tools(props) }</div>
-                    { export_tools(props) }
-                </Popover>
-                { for props.range.map(|range| range_chip(dispatch, range)) }
-                { legend(lanes, has_books) }
-            </Toolbar>
-            <div class="lanes-words">
-                <p class="lanes-note" role="note">{ diagram_note(lanes, props.following, has_books) }</p>
-                <p id="lane-event" title={lanes.event.as_ref().map(|event| seconds(event.at))}>
-                    { for lanes.event.iter().map(|event| format!("{}: {}", tenths(event.at), event.sentence)) }
-                </p>
-            </div>
+    let context = use_context::<ChartContext>().unwrap_or_default();
+    let controls = html! {
+        <>
+            <p id="lane-event" title={lanes.event.as_ref().map(|event| event.timed.clone())}>
+                { for lanes.event.iter().map(|event| format!("{}: {}", tenths(event.at), event.sentence)) }
+            </p>
+            { for props.range.map(|range| range_chip(dispatch, range)) }
+            if !context.lacks_books { { ways_to_look(dispatch, View::Lanes) } }
+        </>
+    };
+    let note = diagram_note(props, &context);
+    let body = html! {
+        <>
             if props.aspect.is_table {
                 { events_table(dispatch, lanes, highlights) }
             } else {
                 <Diagram {dispatch} {lanes} followed_rumor={props.following} selected={props.selected} {highlights} />
             }
-        </div>
+            if !note.is_empty() {
+                <p class="view-note" role="note">{ note }</p>
+            }
+        </>
+    };
+
+    let class = (props.following == Some(SUBJECT)).then_some("of-subject");
+    html! {
+        <>
+            { panel(class, "Who told whom, and when", controls, body) }
+            { foot(legend(props, &context), tools::menu(props, &context)) }
+        </>
     }
 }
 
-/// Returns the progress of the followed rumor, or else how to read the diagram, and what is not drawn.
-fn diagram_note(lanes: &Lanes, followed_rumor: Option<u64>, has_books: bool) -> String {
-    let omissions = lanes.left_out();
-    match followed_rumor.and_then(|rumor| followed(lanes, rumor)) {
-        Some(progress) => format!("{progress} {omissions}").trim_end().to_owned(),
-        None if omissions.is_empty() && !has_books => {
-            "Each line is a message from one node to another.".to_owned()
+/// Returns the progress of a followed wave or the meaning of the colours, and what is not drawn.
+fn diagram_note(props: &LanesViewProps, context: &ChartContext) -> String {
+    let lanes = &props.lanes;
+    let lead = match props.following {
+        Some(SUBJECT) if context.is_replaying => REPLAYING.to_owned(),
+        Some(SUBJECT) => context.annotations.omissions.clone(),
+        Some(rumor) => followed(lanes, rumor).unwrap_or_default(),
+        None if lanes.lines.iter().any(|line| line.rumor.is_some()) => {
+            "An arrow has the colour of the person whose book it carries.".to_owned()
         }
-        None if omissions.is_empty() => {
-            "A line has the colour of the person whose news it carries; a table without news is grey. \
-            Click it to follow that rumor."
-                .to_owned()
-        }
-        None if has_books => format!("These are the messages of all books. {omissions}"),
-None => omissions,
-    }
+        None => String::new(),
+    };
+    format!("{lead} {}", lanes.left_out()).trim().to_owned()
 }
 
-/// The legend of the kinds of lines on the screen. Kinds that come and go are first, where they do not move the others.
-fn legend(lanes: &Lanes, has_books: bool) -> Html {
-    let other = if has_books {
-        "without a book"
-    } else {
+/// The legend of the marks on the screen. Those that come and go are first, where they do not move the others.
+fn legend(props: &LanesViewProps, context: &ChartContext) -> Html {
+    let is_faded = |line: &&MessageLine| props.following.is_some() && line.rumor != props.following;
+    let lines = || props.lanes.lines.iter().filter(|line| !is_faded(line));
+    let of_fate = |fate: MessageOutcome, meaning| {
+        (fate.name(), meaning, lines().any(|line| line.fate == fate))
+    };
+    let other = if context.is_about_answers || props.following.is_some() {
         "arrived"
+    } else {
+        "without a book"
     };
-    let entries = [
-        (MessageOutcome::InFlight, "in flight"),
-        (MessageOutcome::Lost, "lost"),
-        (MessageOutcome::Other, other),
-        (MessageOutcome::Repeat, "repeat"),
-        (MessageOutcome::News, "news"),
+    let keys = [
+        of_fate(MessageOutcome::InFlight, "on its way"),
+        (
+            "unread",
+            "waits unread",
+            lines().any(|line| line.landed_at < line.until),
+        ),
+        (
+            "faded",
+            "other talk",
+            props.lanes.lines.iter().any(|line| is_faded(&line)),
+        ),
+        of_fate(MessageOutcome::Lost, "never arrived"),
+        of_fate(MessageOutcome::Other, other),
+        of_fate(MessageOutcome::Repeat, "no news"),
+        of_fate(MessageOutcome::News, "news"),
+        ("has-it", "has it", context.annotations.has_holdings()),
     ];
-    let present = entries
+
+    let present = keys
         .into_iter()
-        .filter(|(outcome, _)| lanes.lines.iter().any(|line| line.fate == *outcome));
-    let entries = present.map(|(outcome, meaning)| {
-        html! { <span class={classes!("lane-key", outcome.name())}>{ meaning }</span> }
-    });
-    html! { <p class="matrix-legend" aria-hidden="true">{ for entries }</p> }
-}
-
-/// The select for the rumor to follow.
-fn rumor_select(props: &LanesViewProps) -> Html {
-    let lanes = Rc::clone(&props.lanes);
-    let rumors = lanes.rumors.iter().map(|(_, label)| label.clone().into());
-    let options = std::iter::once("all books".into()).chain(rumors).collect();
-    let followed_index = lanes
-        .rumors
-        .iter()
-        .position(|(id, _)| Some(*id) == props.following);
-    let on_choice = props.dispatch.reform(move |index: usize| {
-        let rumor = index
-            .checked_sub(1)
-            .and_then(|index| lanes.rumors.get(index));
-        Action::Follow(rumor.map(|(id, _)| *id))
-    });
-    labelled_select(
-        "lane-rumor",
-        "field follow",
-        "Follow",
-        options,
-        followed_index.map_or(0, |index| index + 1),
-        on_choice,
-    )
-}
-
-/// The tools that choose the time on display.
-fn time_tools(props: &LanesViewProps) -> Html {
-    let dispatch = &props.dispatch;
-    let mut span_labels: Vec<AttrValue> = SPANS.map(|(_, label)| label.into()).to_vec();
-    span_labels.extend(props.range.map(|_| "a selected range".into()));
-    let selected_index = props.range.map_or(props.span, |_| SPANS.len());
-    let zoom_actions = [
-        ("+", "Zoom in (+)", Zoom::In(None)),
-        ("−", "Zoom out (-)", Zoom::Out(None)),
-        ("Fit", "Fit: the whole run (0)", Zoom::Fit),
-        ("◂", "Earlier (Shift + ←)", Zoom::Earlier),
-        ("▸", "Later (Shift + →)", Zoom::Later),
-    ];
-    let zoom_buttons = zoom_actions.map(|(symbol, label, zoom)| {
-        symbol_button(dispatch, symbol, label, LanesAction::Zoom(zoom))
-    });
-    html! {
-        <>
-            { labelled_select("lane-span", "field", "Shows", span_labels, selected_index, dispatch.reform(Action::LaneSpan)) }
-            <div class="field" role="group" aria-label="Visible time"><span>{ "Zoom" }</span>{ for zoom_buttons }</div>
-        </>
-    }
-}
-
-/// The tools that step through the events of the selected node, or of all nodes.
-fn event_tools(props: &LanesViewProps) -> Html {
-    let dispatch = &props.dispatch;
-    let is_synced = props.aspect.leads;
-    let steps = [
-        ("|‹", "First event (Home)", EventStep::First),
-        ("‹", "Previous event (←)", EventStep::Previous),
-        ("›", "Next event (→)", EventStep::Next),
-        ("›|", "Last event (End)", EventStep::Last),
-    ];
-    let step_buttons = steps.map(|(symbol, label, step)| {
-        symbol_button(dispatch, symbol, label, LanesAction::Step(step))
-    });
-    html! {
-        <div class="field" role="group" aria-label="Events">
-            <span>{ "Events" }</span>
-            { for step_buttons }
-            { toggle_button(dispatch, "small", "Sync time", is_synced, Some(Action::Lanes(LanesAction::Leads(!is_synced)))) }
-        </div>
-    }
-}
-
-/// The tools that order the lanes, and move that of the selected node.
-fn lane_tools(props: &LanesViewProps) -> Html {
-    let dispatch = &props.dispatch;
-    let arrangement = &props.aspect.arrangement;
-    let order_labels = LaneOrder::ALL.map(|order| order.label().into()).to_vec();
-    let order_index = index_or_zero(LaneOrder::ALL, arrangement.order);
-    let on_order =
-        dispatch.reform(|index: usize| Action::Lanes(LanesAction::Order(LaneOrder::ALL[index])));
-    let placements = [
-        (LaneSeat::Pinned, "Pin on top"),
-        (LaneSeat::Merged, "Merge with others"),
-        (LaneSeat::Hidden, "Hide"),
-    ];
-    let placement_toggles = props.selected.into_iter().flat_map(|node| {
-        placements.map(|(placement, label)| {
-            let is_active = arrangement.seat(node) == Some(placement);
-            let action = LanesAction::Seat(node, (!is_active).then_some(placement));
-            toggle_button(
-                dispatch,
-                "small",
-                label,
-                is_active,
-                Some(Action::Lanes(action)),
-            )
-        })
-    });
-    let hidden_count = props.lanes.hidden;
-    let merged_count = arrangement.count(LaneSeat::Merged);
-    let restore_button = |label: String, placement| {
-        button(
-            dispatch,
-            "small",
-            label,
-            Action::Lanes(LanesAction::TakeBack(placement)),
-        )
-    };
-    html! {
-        <>
-            { labelled_select("lane-order", "field", "Order", order_labels, order_index, on_order) }
-            <div class="field" role="group" aria-label="Lanes">
-                <span>{ "Lane" }</span>
-                if props.selected.is_none() { { paragraph("note", "Click a name to pin or hide it.") } }
-                { for placement_toggles }
-                if hidden_count > 0 { { restore_button(format!("Show {hidden_count} hidden"), LaneSeat::Hidden) } }
-                if merged_count > 0 { { restore_button(format!("Unmerge {merged_count}"), LaneSeat::Merged) } }
-            </div>
-        </>
-    }
-}
-
-/// The buttons that show the diagram as a table, and save it as a file.
-fn export_tools(props: &LanesViewProps) -> Html {
-    let dispatch = &props.dispatch;
-    let is_table = props.aspect.is_table;
-    html! {
-        <div class="lane-exports">
-            { toggle_button(dispatch, "small", "As a table", is_table, Some(Action::Lanes(LanesAction::Table(!is_table)))) }
-            { save_picture_buttons(dispatch, Figure::Lanes) }
-        </div>
-    }
-}
-
-/// A button that shows a symbol; `label` is its tooltip and accessible name.
-fn symbol_button(
-    dispatch: &Callback<Action>,
-    symbol: &'static str,
-    label: &'static str,
-    action: LanesAction,
-) -> Html {
-    html! {
-        <button
-            type="button"
-            class="mark-button"
-            title={label}
-            aria-label={label}
-            onclick={send_on_click(dispatch, Action::Lanes(action))}
-        >
-            <span aria-hidden="true">{ symbol }</span>
-        </button>
-    }
+        .filter(|(.., is_present)| *is_present && !props.aspect.is_table);
+    present.map(|(class, meaning, _)| html! { <span class={classes!("lane-key", class)}>{ meaning }</span> }).collect()
 }
 
 /// The diagram's events as sentences.
@@ -357,26 +220,36 @@ fn Diagram(props: &DiagramProps) -> Html {
     let scroll_area = use_node_ref();
     let (width, _) = use_size(&drawing_area);
     let (_, height) = use_size(&scroll_area);
-    let lane_count = lanes.lanes.len().max(1) as f64;
+    let context = use_context::<ChartContext>().unwrap_or_default();
+    let ChartContext {
+        rumor_colours,
+        annotations,
+        ..
+    } = &context;
+    let text = type_scale().unwrap_or(1.0);
+    let fitting_height = (height - AXIS_HEIGHT_PX - 2.0).max(1.0) / lanes.lanes.len().max(1) as f64;
     let geometry = Plan {
         width: (width - 1.0).max(1.0),
-        lane: ((height - AXIS_HEIGHT_PX) / lane_count)
-            .floor()
-            .clamp(LANE_HEIGHT_MIN_PX, LANE_HEIGHT_MAX_PX),
+        lane: if annotations.is_crowd {
+            fitting_height
+        } else {
+            fitting_height
+                .floor()
+                .clamp(LANE_HEIGHT_MIN_PX * text, LANE_HEIGHT_MAX_PX * text)
+        },
     };
     use_ctrl_wheel(
         &scroll_area,
         on_zoom_wheel(dispatch, lanes, &drawing_area, geometry),
     );
-    let rumor_colours = use_context::<ChartContext>()
-        .unwrap_or_default()
-        .rumor_colours;
+
     let drawing = use_memo(
         (
             Rc::clone(lanes),
             geometry,
             followed_rumor,
-            Rc::clone(&rumor_colours),
+            Rc::clone(rumor_colours),
+            Rc::clone(annotations),
         ),
         |_| {
             let messages =
@@ -384,7 +257,14 @@ fn Diagram(props: &DiagramProps) -> Html {
             let messages = messages.into_iter().map(|colour_group| {
             html! { <g class={colour_group.colour.map(colour_class)}>{ shape_elements(&[colour_group.path]) }</g> }
         });
-            html! { <>{ shape_elements(&geometry.background(lanes)) }{ for messages }</> }
+            html! {
+                <>
+                    { shape_elements(&[annotations.bars(lanes, geometry)]) }
+                    { shape_elements(&geometry.background(lanes)) }
+                    <g>{ for messages }</g>
+                    { shape_elements(&annotations.words(lanes, geometry, text)) }
+                </>
+            }
         },
     );
     let line_at_pointer = {
@@ -407,7 +287,10 @@ fn Diagram(props: &DiagramProps) -> Html {
         let line_at_pointer = line_at_pointer.clone();
         Callback::from(move |event: MouseEvent| {
             let nearest_line = line_at_pointer(&event);
-            dispatch.emit(Action::Follow(nearest_line.and_then(|line| line.rumor)));
+            let rumor = nearest_line.and_then(|line| line.rumor);
+            if rumor != Some(SUBJECT) {
+                dispatch.emit(Action::Follow(rumor));
+            }
             let entry_number = nearest_line.and_then(|line| line.entry);
             dispatch.emit(Action::Lanes(LanesAction::Event(entry_number)));
         })
@@ -415,8 +298,7 @@ fn Diagram(props: &DiagramProps) -> Html {
     let onpointermove = dispatch.reform(move |event: PointerEvent| {
         Action::Point(line_at_pointer(&event).map(|line| Pointed::Message(line.number)))
     });
-    let colours = use_context::<ChartContext>().unwrap_or_default().colours;
-    let names = lane_names(props, geometry.lane, &colours);
+    let names = lane_names(props, geometry.lane, &context);
     let marks = geometry.marks(lanes, &|number| highlights.has_message(number));
     html! {
         <div class="lanes-scroll" ref={scroll_area}>
@@ -454,40 +336,50 @@ fn Diagram(props: &DiagramProps) -> Html {
 }
 
 /// The names beside the lanes. A click on one selects its node.
-fn lane_names(props: &DiagramProps, lane_height: f64, colours: &Colours) -> Html {
-    let names = props.lanes.lanes.iter().map(|lane| {
-        let style = format!("height: {}px", px(lane_height));
+fn lane_names(props: &DiagramProps, lane_height: f64, context: &ChartContext) -> Html {
+    if context.annotations.is_crowd {
+        let nodes = counted(props.lanes.lanes.len() as u64, "node");
+        return html! {
+            <div class="crowd-axis">
+                <p>{ "first to hear" }</p>
+                <p>{ nodes }{ ", a thin lane each" }</p>
+                <p>{ "last, or not yet" }</p>
+            </div>
+        };
+    }
+
+    let names = props.lanes.lanes.iter().enumerate().map(|(index, lane)| {
+        let style = format!("--row: {}px", px(lane_height));
         let Some(id) = lane.id else {
             return html! {
                 <li key={key_of(lane.id)} class="others" {style}><span class="lane-name">{ &*lane.name }</span></li>
             };
         };
         let is_selected = props.selected == Some(id);
+let is_button = lane_height >= TOUCH_TARGET_PX;
         let class = classes!(
-            status_word(lane.status),
-            colours.class(id),
+            context.colours.class(id),
             is_selected.then_some("selected"),
             props.highlights.has_node(id).then_some("lit"),
         );
         html! {
             <li key={key_of(lane.id)} {style} {class} data-point={Pointed::Node(id).to_string()}>
-                <button
-                    type="button"
+                <@{if is_button { "button" } else { "span" }}
+                    type={is_button.then_some("button")}
                     class="lane-name"
-                    translate="no"
                     title={lane.name.to_string()}
-                    aria-pressed={is_selected.to_string()}
+                    aria-pressed={is_button.then(|| is_selected.to_string())}
                     onclick={send_on_click(&props.dispatch, Action::Select(Some(id)))}
                 >
-                    { status_icon(lane.status) }
-                    <span>{ &*lane.name }</span>
+                    { pill(&lane.name, lane.status, context.hearers.contains(&id)) }
                     if lane.is_pinned {
                         <span class="pinned" title="pinned on top">
                             { "↑" }
                             <span class="unseen">{ " pinned" }</span>
                         </span>
                     }
-                </button>
+                </@>
+                <span class="unseen">{ context.annotations.description(lane, index) }</span>
             </li>
         }
     });

@@ -4,32 +4,33 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::frame::{foot, panel};
 use crate::components::chart_context::ChartContext;
 use crate::components::question::{answer_table, use_question};
-use crate::components::widgets::controls::{
-    foldable_classes, save_picture_buttons, send_on_click, toggle_button, tools_toggle_button,
-};
-use crate::components::widgets::handlers::{
-    consume_event, has_shortcut_modifier, state_setter, store_on_click,
-};
-use crate::components::widgets::icons::{status_icon, status_word};
-use crate::components::widgets::keys::key_of;
-use crate::components::widgets::toolbar::Toolbar;
+use crate::components::widgets::controls::{paragraph, save_picture_buttons, toggle_button};
+use crate::components::widgets::handlers::{consume_event, has_shortcut_modifier, store_on_click};
+use crate::components::widgets::size::use_chart_size;
 use crate::display::highlight::{Highlights, Pointed};
-use crate::display::matrix::{Cell, Column, Matrix, MatrixRow, RowOrder, Topic};
+use crate::display::matrix::{Cell, Matrix, RowOrder, TITLED_MAX, Topic};
 use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, Figure};
 use crate::protocol::Question;
 use drawing::MatrixDrawing;
+use table::{Detail, MatrixTable, cell_words};
 
 mod drawing;
+mod table;
 
-/// The most nodes for a table, in which each cell is an element that can be read and clicked.
-const TABLE_NODES_MAX: usize = 60;
-/// The same on a projector, where the table must be legible from afar and fit without scrolling.
+/// The most nodes for a table on a projector, where it must be legible from afar.
 const PROJECTOR_TABLE_NODES_MAX: usize = 12;
-/// The most nodes for which cells are wide enough for the titles of books.
-const BOOK_TITLE_NODES_MAX: usize = 8;
+/// For each detail, the least width and height of a cell, and the width of the other columns together, in CSS pixels at the default
+/// text size. In a narrow cell, the version stands below the title.
+const SIZES_PX: [(Detail, (f64, f64), f64); 4] = [
+    (Detail::Titles, (135.0, 26.0), 270.0),
+    (Detail::Titles, (80.0, 40.0), 270.0),
+    (Detail::Words, (36.0, 0.0), 100.0),
+    (Detail::Signs, (17.0, 0.0), 100.0),
+];
 
 /// Properties of [`MatrixView`].
 #[derive(Clone, PartialEq, Properties)]
@@ -54,6 +55,18 @@ pub struct MatrixViewProps {
 
 /// The texts for a topic, which the table and the drawing share.
 struct TopicTexts {
+    /// The question that the view answers.
+    title: &'static str,
+    /// The words after the name of a row and of a column, which make a sentence with their cell.
+    row_verb: &'static str,
+    column_verb: &'static str,
+    /// The names of the axes, where those words have no room.
+    row_axis: &'static str,
+    column_axis: &'static str,
+    /// The words of an empty cell.
+    nothing: &'static str,
+    /// The kinds of cells, with their meanings.
+    keys: &'static [(Cell, &'static str)],
     /// What the cells contain.
     description: &'static str,
     /// The heading of the number that each row has.
@@ -70,6 +83,19 @@ impl TopicTexts {
     fn of(topic: Topic) -> Self {
         match topic {
             Topic::Favourites => Self {
+                title: "What each one believes",
+                row_verb: " believes",
+                column_verb: " likes",
+                row_axis: "who believes",
+                column_axis: "whose book",
+                nothing: "not heard yet",
+                keys: &[
+                    (Cell::Foreign(1), "false book"),
+                    (Cell::Behind(1, 2), "several versions old"),
+                    (Cell::Behind(1, 1), "old book"),
+                    (Cell::Nothing, "not heard yet"),
+                    (Cell::Newest(1), "newest version"),
+                ],
                 description: "The version of each favourite that each node knows",
                 score_label: "behind",
                 score_tooltip: "The number of nodes whose newest favourite it does not know",
@@ -77,6 +103,22 @@ impl TopicTexts {
                 empty_ranking_note: "Everyone knows everything.",
             },
             Topic::Alive => Self {
+                title: "Who each one thinks is alive",
+                row_verb: " thinks",
+                column_verb: " is",
+                row_axis: "who thinks",
+                column_axis: "of whom",
+                nothing: "no opinion",
+                keys: &[
+                    (
+                        Cell::Thinks(Liveness::Dead, false),
+                        "wrong (frozen counts as dead)",
+                    ),
+                    (Cell::Thinks(Liveness::Suspect, true), "suspected"),
+                    (Cell::Thinks(Liveness::Dead, true), "dead"),
+                    (Cell::Nothing, "no opinion"),
+                    (Cell::Thinks(Liveness::Alive, true), "alive"),
+                ],
                 description: "Each node's opinion of the others",
                 score_label: "false alarms",
                 score_tooltip: "The number of times it suspected a node that was up",
@@ -84,6 +126,17 @@ impl TopicTexts {
                 empty_ranking_note: "Nobody has raised a false alarm.",
             },
             Topic::Views => Self {
+                title: "Whom each one knows",
+                row_verb: " knows",
+                column_verb: "",
+                row_axis: "who knows",
+                column_axis: "whom",
+                nothing: "no",
+                keys: &[
+                    (Cell::Nothing, "not in view"),
+                    (Cell::Knows(false), "one way"),
+                    (Cell::Knows(true), "both ways"),
+                ],
                 description: "Each node's view of the others",
                 score_label: "known by",
                 score_tooltip: "The number of nodes that have it in view: its in-degree",
@@ -116,7 +169,7 @@ pub fn MatrixView(props: &MatrixViewProps) -> Html {
         .as_ref()
         .and_then(|question_view| Some((question_view, question_view.answers.as_ref()?)))
     else {
-        return html! { <MatrixWithTools ..props.clone() /> };
+        return html! { <MatrixPanel view={props.clone()} switch={Html::default()} answers={None::<Html>} /> };
     };
     let mode_button = |label: &'static str, selects_matrix: bool| {
         let onclick = store_on_click(&shows_matrix, selects_matrix);
@@ -131,107 +184,168 @@ pub fn MatrixView(props: &MatrixViewProps) -> Html {
             </button>
         }
     };
-    html! {
-        <div class="matrix-room answers-room">
-            <div class="views" role="group" aria-label="Shown">
-                { mode_button("Answers", false) }
-                { mode_button("Tables", true) }
-            </div>
-            if *shows_matrix { <MatrixWithTools ..props.clone() /> } else { { answer_table(question_view, answers) } }
+    let switch = html! {
+        <div class="views" role="group" aria-label="Shown">
+            { mode_button("Answers", false) }
+            { mode_button("Tables", true) }
         </div>
+    };
+    html! {
+        <MatrixPanel
+            view={props.clone()}
+            {switch}
+            answers={(!*shows_matrix).then(|| answer_table(question_view, answers))}
+        />
     }
 }
 
-/// The matrix with its tools.
+#[derive(PartialEq, Properties)]
+struct MatrixPanelProps {
+    view: MatrixViewProps,
+    /// The switch between the answers and the matrix, and the answers while they are shown.
+    switch: Html,
+    answers: Option<Html>,
+}
+
+/// The matrix in as much detail as fits, with its legend and its menu.
 #[component]
-fn MatrixWithTools(props: &MatrixViewProps) -> Html {
-    let dispatch = &props.dispatch;
-    let matrix = &props.matrix;
-    let topic = matrix.topic;
-    let ranking_label = format!("{} first", TopicTexts::of(topic).ranking_title);
+fn MatrixPanel(
+    MatrixPanelProps {
+        view,
+        switch,
+        answers,
+    }: &MatrixPanelProps,
+) -> Html {
+    let matrix = &view.matrix;
+    let container = use_node_ref();
+    let (size, _) = use_chart_size(&container);
+    let detail = fitting_detail(view, size);
+    let has_followed_book =
+        use_context::<ChartContext>().is_some_and(|context| context.owner.is_some());
+    let classes = use_memo(Rc::clone(matrix), |matrix| matrix.classes());
+
+    let controls = html! { <>if matrix.has_views && answers.is_none() { { topic_switch(view) } }{ switch.clone() }</> };
+    let body = html! {
+        <div class={classes!("matrix-room", (matrix.topic == Topic::Views).then_some("of-views"))} ref={container}>
+            if let Some(answers) = answers {
+                { answers.clone() }
+            } else if let Some(detail) = detail {
+                <MatrixTable view={view.clone()} {detail} />
+            } else {
+                <MatrixDrawing ..view.clone() />
+            }
+        </div>
+    };
+    let title = if answers.is_some() {
+        "What each one answers"
+    } else {
+        TopicTexts::of(matrix.topic).title
+    };
+    html! {
+        <>
+            { panel("", title, controls, body) }
+            if answers.is_none() { { foot(legend(matrix.topic, detail, &classes, has_followed_book), menu(view)) } }
+        </>
+    }
+}
+
+/// Returns the most that the cells of a table have room for; `None` if only a raster fits.
+fn fitting_detail(view: &MatrixViewProps, (width, height): (f64, f64)) -> Option<Detail> {
+    let node_count = view.matrix.rows.len();
+    if node_count
+        > if view.is_presenting {
+            PROJECTOR_TABLE_NODES_MAX
+        } else {
+            TITLED_MAX
+        }
+    {
+        return None;
+    }
+
+    let count = node_count as f64;
+    let fitting = SIZES_PX
+        .into_iter()
+        .find(|(_, (cell_width, cell_height), beside_px)| {
+            // Before it is measured, the width is zero.
+            width == 0.0 || count * cell_width + beside_px <= width && count * cell_height <= height
+        });
+    fitting.map(|(detail, ..)| detail)
+}
+
+fn topic_switch(view: &MatrixViewProps) -> Html {
+    let mut topics = vec![
+        (Topic::Favourites, "Favourites"),
+        (Topic::Views, "Membership"),
+    ];
+    if view.matrix.keeps_watch {
+        topics.push((Topic::Alive, "Who is alive"));
+    }
+    let buttons = topics.into_iter().map(|(topic, label)| {
+        toggle_button(
+            &view.dispatch,
+            "segment",
+            label,
+            topic == view.matrix.topic,
+            Some(Action::MatrixTopic(topic)),
+        )
+    });
+    html! { <div class="views" role="group" aria-label="Topic">{ for buttons }</div> }
+}
+
+/// The meanings of the cells that have one of these CSS classes. Cells with titles speak for themselves.
+fn legend(topic: Topic, detail: Option<Detail>, classes: &[&str], has_followed_book: bool) -> Html {
+    let key = |class: &'static str, text: String, meaning: &'static str| {
+        html! { <span class="matrix-key"><span class={classes!("cell-key", class)}>{ text }</span>{ meaning }</span> }
+    };
+    let is_needed =
+        |cell: Cell| detail != Some(Detail::Titles) || matches!(cell, Cell::Thinks(_, false));
+    let present = TopicTexts::of(topic)
+        .keys
+        .iter()
+        .filter(|(cell, _)| classes.contains(&cell.name()) && is_needed(*cell));
+    let keys = present.map(|&(cell, meaning)| {
+        let text = detail
+            .filter(|detail| *detail != Detail::Titles)
+            .map(|detail| cell_words(topic, cell, detail));
+        key(cell.name(), text.unwrap_or_default(), meaning)
+    });
+
+    html! {
+        <>
+            { for keys }
+            if has_followed_book && topic == Topic::Favourites && detail.is_some() {
+                { key("of-news", String::new(), "the followed book") }
+            }
+            <span
+                class="off-narrow"
+            >
+                { "Click a cell to ask why" }
+            </span>
+        </>
+    }
+}
+
+fn menu(view: &MatrixViewProps) -> Html {
+    let ranking_label = format!("{} first", TopicTexts::of(view.matrix.topic).ranking_title);
     let orders = [
         (RowOrder::Created, "By creation".to_owned()),
         (RowOrder::Lag, ranking_label),
     ];
-    let order_buttons = orders.map(|(option, label)| {
-        let action = Some(Action::MatrixOrder(option));
-        toggle_button(dispatch, "segment", label, option == props.order, action)
+    let orders = orders.map(|(order, label)| {
+        toggle_button(
+            &view.dispatch,
+            "",
+            label,
+            order == view.order,
+            Some(Action::MatrixOrder(order)),
+        )
     });
-    let topics = [
-        (Topic::Favourites, "Favourites", true),
-        (Topic::Views, "Membership", matrix.has_views),
-        (Topic::Alive, "Who is alive", matrix.keeps_watch),
-    ];
-    let topics = topics
-        .into_iter()
-        .filter(|(.., is_available)| *is_available);
-    let topic_buttons = topics.map(|(option, label, _)| {
-        let action = Some(Action::MatrixTopic(option));
-        toggle_button(dispatch, "segment", label, option == topic, action)
-    });
-    let (legend_lead, legend_keys): (_, &[_]) = match topic {
-        Topic::Favourites => (
-            "Each cell is a version: ",
-            &[
-                (Cell::Own(1), "its own"),
-                (Cell::Newest(1), "newest version"),
-                (Cell::Behind(1, 1), "one behind"),
-                (Cell::Behind(1, 2), "further behind"),
-                (Cell::Nothing, "nothing"),
-            ],
-        ),
-        Topic::Alive => (
-            "Each row's opinion of the others: ",
-            &[
-                (Cell::Thinks(Liveness::Alive, true), "alive"),
-                (Cell::Thinks(Liveness::Suspect, true), "suspected"),
-                (Cell::Thinks(Liveness::Dead, true), "dead"),
-                (
-                    Cell::Thinks(Liveness::Dead, false),
-                    "wrong (frozen counts as dead)",
-                ),
-                (Cell::Nothing, "no opinion"),
-            ],
-        ),
-        Topic::Views => (
-            "Each row's view of the others: ",
-            &[
-                (Cell::Knows(true), "mutual"),
-                (Cell::Knows(false), "one way"),
-                (Cell::Oneself, "itself"),
-                (Cell::Nothing, "not in view"),
-            ],
-        ),
-    };
-    let legend_keys = legend_keys.iter().map(|&(cell, meaning)| {
-        html! {
-            <span class="matrix-key">
-                <span class={classes!("cell-key", cell.name())}>{ cell.text() }</span>
-                { meaning }
-            </span>
-        }
-    });
-    let table_nodes_max = if props.is_presenting {
-        PROJECTOR_TABLE_NODES_MAX
-    } else {
-        TABLE_NODES_MAX
-    };
-    let are_tools_unfolded = use_state_eq(|| false);
     html! {
-        <div class={foldable_classes("matrix-room", *are_tools_unfolded)}>
-            <Toolbar class="matrix-top" label="Knowledge">
-                if matrix.has_views { <div class="views" role="group" aria-label="Topic">{ for topic_buttons }</div> }
-                <div class="views" role="group" aria-label="Order of the rows">{ for order_buttons }</div>
-                <p class="matrix-legend">{ legend_lead }{ for legend_keys }</p>
-                { tools_toggle_button(&are_tools_unfolded) }
-                { save_picture_buttons(dispatch, Figure::Matrix) }
-            </Toolbar>
-            if matrix.rows.len() <= table_nodes_max {
-                <MatrixTable ..props.clone() />
-            } else {
-                <MatrixDrawing ..props.clone() />
-            }
-        </div>
+        <>
+            { paragraph("group", "Order of the rows") }
+            { for orders }
+            <div class="view-exports">{ save_picture_buttons(&view.dispatch, Figure::Matrix) }</div>
+        </>
     }
 }
 
@@ -301,161 +415,4 @@ fn on_matrix_key(
 /// Returns the two nodes of a cell: the one that knows, and the one it knows about.
 fn cell_nodes(matrix: &Matrix, CellIndex { row, column }: CellIndex) -> Option<(NodeId, NodeId)> {
     Some((matrix.rows.get(row)?.id, matrix.columns.get(column)?.id))
-}
-
-/// The matrix as a table of numbers, with a cursor that the arrow keys move.
-#[component]
-fn MatrixTable(props: &MatrixViewProps) -> Html {
-    let dispatch = &props.dispatch;
-    let matrix = &props.matrix;
-    let highlights = &props.lit;
-    // The keyboard's cell: the whole grid is one Tab stop.
-    let cursor = use_state_eq(CellIndex::default);
-    let node_count = matrix.rows.len();
-    let TopicTexts {
-        description,
-        score_label,
-        score_tooltip,
-        ..
-    } = TopicTexts::of(matrix.topic);
-    let on_move = state_setter(&cursor);
-    let onkeydown = on_matrix_key(dispatch, matrix, *cursor, on_move);
-    let class = classes!(
-        "matrix",
-        (node_count <= BOOK_TITLE_NODES_MAX).then_some("roomy")
-    );
-    let column_headers = matrix.columns.iter().map(|column| {
-        let title = format!(
-            "{}: {} (version {})",
-            column.name, column.title, column.version
-        );
-        let highlight_class = highlights.has_node(column.id).then_some("lit");
-        html! {
-            <th
-                key={key_of(column.id)}
-                scope="col"
-                {title}
-                class={classes!(highlight_class)}
-                data-point={Pointed::Node(column.id).to_string()}
-            >
-                <span>{ &*column.name }</span>
-            </th>
-        }
-    });
-    let rows = matrix.rows.iter().enumerate().map(|(index, row)| {
-        let asked_origin = props
-            .asked
-            .filter(|(node, _)| *node == row.id)
-            .map(|(_, origin)| origin);
-        let highlighted_cells = highlights.cells.iter().filter(|(node, _)| *node == row.id);
-        html! {
-            <TableRow
-                topic={matrix.topic}
-                key={key_of(row.id)}
-                {dispatch}
-                row={Rc::clone(row)}
-                columns={Rc::clone(&matrix.columns)}
-                {asked_origin}
-                cursor_column={(cursor.row == index).then_some(cursor.column)}
-                is_selected={props.selected == Some(row.id)}
-                is_highlighted={highlights.has_node(row.id)}
-                highlighted_origins={highlighted_cells.map(|(_, origin)| *origin).collect::<Vec<_>>()}
-            />
-        }
-    });
-    html! {
-        <div class="matrix-scroll">
-            <table
-                {class}
-                role="grid"
-                tabindex="0"
-                aria-activedescendant="matrix-cursor"
-                style={format!("--rows: {node_count}")}
-                aria-label={format!("{description}; Enter asks why")}
-                {onkeydown}
-            >
-                <thead>
-                    <tr>
-                        <td />
-                        <th scope="col" class="lag" title={score_tooltip}><span>{ score_label }</span></th>
-                        { for column_headers }
-                    </tr>
-                </thead>
-                <tbody>{ for rows }</tbody>
-            </table>
-        </div>
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct TableRowProps {
-    dispatch: Callback<Action>,
-    topic: Topic,
-    row: Rc<MatrixRow>,
-    columns: Rc<Vec<Column>>,
-    /// The keyboard's column.
-    cursor_column: Option<usize>,
-    /// The origin (column) of the cell that "Why?" was asked about, if it is in this row.
-    asked_origin: Option<NodeId>,
-    is_selected: bool,
-    is_highlighted: bool,
-    /// The origins (columns) of the highlighted cells.
-    highlighted_origins: Vec<NodeId>,
-}
-
-/// A row of the table. It is a component, so that pointing at a cell redraws one or two rows, not all.
-#[component]
-fn TableRow(props: &TableRowProps) -> Html {
-    let dispatch = &props.dispatch;
-    let row = &props.row;
-    let columns = &props.columns;
-    let colours = use_context::<ChartContext>().unwrap_or_default().colours;
-    let cells = columns.iter().enumerate().map(|(index, column)| {
-        let cell = row.cell(index, column.version);
-        let is_cursor = props.cursor_column == Some(index);
-        let onclick = send_on_click(dispatch, Action::Ask(row.id, column.id));
-        let class = classes!(
-            cell.name(),
-            is_cursor.then_some("cursor"),
-            (props.asked_origin == Some(column.id)).then_some("asked"),
-            props
-                .highlighted_origins
-                .contains(&column.id)
-                .then_some("lit"),
-        );
-        let book = match cell {
-            Cell::Own(_) | Cell::Newest(_) => Some(column.title.to_string()),
-            Cell::Behind(..) => Some("an older book".to_owned()),
-            _ => None,
-        };
-        html! {
-            <td
-                data-book={book}
-                key={key_of(column.id)}
-                id={is_cursor.then_some("matrix-cursor")}
-                {onclick}
-                title={props.topic.said(&row.name, &column.name, cell)}
-                {class}
-                data-point={Pointed::Cell(row.id, column.id).to_string()}
-            >
-                { cell.text() }
-            </td>
-        }
-    });
-    let class = classes!(
-        status_word(row.status),
-        colours.class(row.id),
-        props.is_selected.then_some("selected"),
-        props.is_highlighted.then_some("lit-row")
-    );
-    html! {
-        <tr {class}>
-            <th scope="row" data-point={Pointed::Node(row.id).to_string()}>
-                { status_icon(row.status) }
-                <span>{ &*row.name }</span>
-            </th>
-            <td class="lag">{ row.lag }</td>
-            { for cells }
-        </tr>
-    }
 }

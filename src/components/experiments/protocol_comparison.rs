@@ -68,11 +68,8 @@ pub(crate) fn comparison_results(
 
     html! {
         <div class="papers contest">
-            <p>
-                { "The same nodes, commands and faults, with one protocol after the other. Once the room has settled, \
-                       the first node gets a new favourite, half a round before its turn to talk. Each protocol runs once. \
-                   How soon has everyone heard, and what does the network carry in ten rounds?" }
-            </p>
+            { conclusion(comparison.conclusion()) }
+            { for comparison.share_of_book().map(|sentence| paragraph("", sentence)) }
             <p class="option">
                 if plot_points.len() < candidates.len() {
                     { stop_or_continue_button(dispatch, is_running, |should_run| Action::Contest(ContestAction::Run(should_run))) }
@@ -83,20 +80,23 @@ pub(crate) fn comparison_results(
                     { progress }
                 </span>
             </p>
-            { conclusion(comparison.conclusion()) }
             { without_faults_button(dispatch, &comparison.faults, Action::Contest(ContestAction::WithoutFaults)) }
             <ComparisonPlot marks={plot_points.clone()} description={plot_description} />
             <p class="axes">
                 <small>{ "Low and to the left is best. Every message counts, with or without this news." }</small>
             </p>
             { results_table(dispatch, comparison) }
+            <p>
+                { "Each protocol runs once, with the same nodes, commands and faults. Once the room has settled, \
+                        the first node gets a new favourite, half a round before its turn to talk." }
+            </p>
             { paragraph("note", "Times count from the new favourite. Half, 90%: of those who heard it at all. \
-                    Hops: the longest way that it took to someone. \
-                    Messages and bytes are all that the nodes send in ten rounds after the news, or longer (Counted for) \
-                if they keep sending it to reach someone. Bytes are those of the JSON, without headers. \
-                    Repeats: repeats per useful message. Busiest: messages sent by the busiest node, relative to the mean. \
-                    These two count only copies of this news, and leave out what a protocol repeats in rounds once everyone has heard. \
-                    Press a protocol to compare your run with the same run under it.".to_owned()) }
+                        Hops: the longest way that it took to someone. \
+                        Messages and bytes are all that the nodes send in ten rounds after the news, or longer (Counted for) \
+                    if they keep sending it to reach someone. Bytes are those of the JSON, without headers. \
+                        Repeats: repeats per useful message. Busiest: messages sent by the busiest node, relative to the mean. \
+                        These two count only copies of this news, and leave out what a protocol repeats in rounds once everyone has heard. \
+                        Press a protocol to compare your run with the same run under it.".to_owned()) }
         </div>
     }
 }
@@ -158,8 +158,11 @@ fn column_headings() -> Html {
                     { "Half, 90%" }
                 </th>
                 <th scope="col" title="Residue: the nodes that never heard the rumor">{ "Never heard" }</th>
-                <th scope="col" title="All messages that were sent, with or without this news">{ "Messages" }</th>
-                <th scope="col" title="Their size as JSON, without headers">{ "Bytes" }</th>
+                <th scope="col" title="All messages that were sent, with or without this news">{ "All messages" }</th>
+                <th scope="col" title="Those of them that carried the new book, alone or in a table">
+                    { "With this book" }
+                </th>
+                <th scope="col" title="The size of all messages as JSON, without headers">{ "Bytes" }</th>
                 <th scope="col" title="The time after the news for which messages and bytes were counted">
                     { "Counted for" }
                 </th>
@@ -219,6 +222,8 @@ fn metric_cells(metrics: &RumorMetrics, cost: Option<Cost>, was_stopped: bool) -
             missing => format!("{missing} of {}", metrics.up),
         },
         grouped(metrics.messages + metrics.control),
+        cost.and_then(|cost| cost.with_book)
+            .map_or("–".to_owned(), grouped),
         cost.map_or("–".to_owned(), |cost| bytes(cost.bytes)),
         cost.map_or("–".to_owned(), |cost| tenths(SimTime::ZERO + cost.over)),
         format!("{:.1}", metrics.redundancy),

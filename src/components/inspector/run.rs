@@ -28,7 +28,7 @@ fn RoomState(props: &RoomStateProps) -> Html {
     let question = use_question();
     paragraph(
         "room-state",
-        state_with_question(&props.summary, props.round, question.as_deref()),
+        state_with_question(&props.summary, Some(props.round), question.as_deref()),
     )
 }
 

@@ -25,8 +25,8 @@ use board::InteractivePicture;
 mod board;
 mod canvas;
 mod canvas_room;
-mod exchange;
-mod following;
+pub(crate) mod exchange;
+pub(crate) mod following;
 mod inset;
 mod layers;
 mod legend;
@@ -75,7 +75,7 @@ const INSET_PX: (f64, f64) = (296.0, 176.0);
 const INSET_ROW_PX: f64 = 18.0;
 /// The smallest space that has tools, in CSS pixels.
 const WIDTH_FOR_TOOLS_PX: f64 = 280.0;
-const HEIGHT_FOR_TOOLS_PX: f64 = 240.0;
+const HEIGHT_FOR_TOOLS_PX: f64 = 226.0;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct PictureFrameProps {

@@ -447,9 +447,13 @@ fn overflow_menu(props: &RoomToolbarProps) -> Html {
 /// The buttons that switch between the views.
 fn view_toolbar(props: &RoomToolbarProps) -> Html {
     let dispatch = &props.dispatch;
-    // The tree is in the menu, and has a button only while it is shown.
-    let kinds =
-        available_view_kinds(props).filter(|kind| *kind != View::Tree || props.view == View::Tree);
+    // The tree is a way to look at the messages.
+    let kinds = available_view_kinds(props).filter(|kind| *kind != View::Tree);
+    let current = if props.view == View::Tree {
+        View::Lanes
+    } else {
+        props.view.kind()
+    };
     let buttons = kinds.map(|kind| {
         // `View::Both` stands for all views of the room.
         let view = if kind == View::Both {
@@ -463,7 +467,7 @@ fn view_toolbar(props: &RoomToolbarProps) -> Html {
                 type="button"
                 class="segment"
                 title={kind.meaning()}
-                aria-pressed={(kind == props.view.kind()).to_string()}
+                aria-pressed={(kind == current).to_string()}
                 onclick={send_on_click(dispatch, Action::View(view))}
             >
                 { kind.kind_label() }

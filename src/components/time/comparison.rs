@@ -74,6 +74,7 @@ pub(crate) fn CompareView(props: &CompareViewProps) -> Html {
             class={classes!("compare-room", race.map(|_| "race"), is_crowded.then_some("crowded"), props.other.as_ref().map(|_| "paired"))}
         >
             if !error.is_empty() { <p id="compare-refused" class="refused">{ error }</p> }
+            { for race.map(|race| race::verdict(race)) }
             { both_sides(props, playground, race) }
             if props.other.is_some() { { differences(props, playground, race) } }
         </div>
@@ -181,16 +182,19 @@ fn differences(props: &CompareViewProps, playground: &RoomView, race: Option<&Rc
 
     html! {
         <div class="compare-below">
-            if let Some(race) = race {
-                { race::verdict(race) }
-            } else if playground.is_under_judge {
-                <div>{ for messages_table.clone() }</div>
-            } else if has_detector {
-                <div>{ measures_table.clone() }{ for messages_table.clone() }</div>
-            } else {
-                <div><AgreementChart {dispatch} {comparison} />{ for messages_table.clone() }</div>
+            if race.is_none() {
+                <div>
+                    if !playground.is_under_judge {
+                        if has_detector { { measures_table.clone() } } else { <AgreementChart {dispatch} {comparison} /> }
+                    }
+                    { for messages_table.clone() }
+                </div>
             }
-            <div class="compare-words" role="group" aria-label="What differs">
+            <div
+                class="compare-words"
+                role="group"
+                aria-label="What differs"
+            >
                 { for sentences }
                 if let Some(time) = comparison.parted_at {
                     { button(dispatch, "small", format!("Go to {}", clock_label(time)), Action::Time(TimeAction::Seek(time))) }

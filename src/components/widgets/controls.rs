@@ -3,7 +3,7 @@
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::handlers::{store_on_click, target_selected_index, target_value};
+use super::handlers::{target_selected_index, target_value};
 use super::keys::{key_of, renewed_with};
 use crate::page::action::{Action, Figure, FileKind, Format, LogAction};
 
@@ -47,23 +47,6 @@ pub fn button(
         &label,
         html! { <button type="button" {class} onclick={send_on_click(dispatch, action)}>{ &label }</button> },
     )
-}
-
-/// The button that shows or hides a view's tools on small screens; on large ones they are always visible.
-pub fn tools_toggle_button(is_unfolded: &UseStateHandle<bool>) -> Html {
-    let shows_tools = **is_unfolded;
-    let onclick = store_on_click(is_unfolded, !shows_tools);
-    html! {
-        <button type="button" class="narrow-only unfold" aria-expanded={shows_tools.to_string()} {onclick}>
-            { "Tools" }
-        </button>
-    }
-}
-
-/// Returns the CSS classes of a view whose tools can be hidden.
-#[must_use]
-pub fn foldable_classes(class: &'static str, is_unfolded: bool) -> Classes {
-    classes!(class, "foldable", is_unfolded.then_some("unfolded"))
 }
 
 /// A section that is closed until its title is clicked.

@@ -50,7 +50,8 @@ pub(crate) fn use_chart_size(element_ref: &NodeRef) -> (Size, f64) {
     ((width / scale, height / scale), scale)
 }
 
-fn type_scale() -> Option<f64> {
+/// Returns the factor by which the page's type is scaled.
+pub(crate) fn type_scale() -> Option<f64> {
     let root = web_sys::window()?.document()?.document_element()?;
     root.dyn_ref::<HtmlElement>()?
         .style()

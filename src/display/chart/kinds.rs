@@ -112,7 +112,10 @@ pub fn caption(curves: &Curves, chart: Chart) -> Caption {
             keys: keys(curves),
             note: curves
                 .rumor
-                .map_or("", |_| "from the first message, without the wait for it")
+                .map_or(
+                    "from samples, which can miss a short dip",
+                    |_| "from the first message, without the wait for it",
+                )
                 .to_owned(),
             said: curves.in_words(),
             ..Caption::default()
@@ -124,8 +127,7 @@ pub fn caption(curves: &Curves, chart: Chart) -> Caption {
                 keys: keys.to_vec(),
                 note: format!("per {}", curves.per),
                 said: format!(
-                    "Messages by outcome, per {}. The table below has the numbers.",
-                    curves.per),
+                    "Messages by outcome, per {}. The menu has it as a table.", curves.per),
 explained: match curves.rumor {
 Some(_) => "Only this rumor, from its first message on. News: the receiver had not heard it. \
                         A table of many books, or a later round of a flood, counts only if it had this news for someone.",
@@ -164,7 +166,7 @@ None => "All books. News told the receiver something new, and a repeat did not. 
                 } else {
                     keys.collect()
                 },
-                said: format!("{}: {note}. The table below has the numbers.", about.title),
+                said: format!("{}: {note}. The menu has it as a table.", about.title),
                 note,
                 explained: about.explained.to_owned(),
             }

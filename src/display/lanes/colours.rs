@@ -25,7 +25,10 @@ impl RumorColours {
             .filter_map(|flight| flight.packet.rumor());
         let in_flight = in_flight.map(|rumor| (rumor.key(), rumor.origin));
 
-        let all = landed.chain(in_flight);
+        // The subject's lines have the colour that the room gives it.
+        let all = landed
+            .chain(in_flight)
+            .filter(|(rumor, _)| *rumor != super::subject::SUBJECT);
         Self(
             all.filter_map(|(rumor, origin)| Some((rumor, people[members.place(origin)?])))
                 .collect(),

@@ -4,17 +4,22 @@ use super::{Lanes, MessageLine, MessageOutcome, followed, ticks};
 use crate::base::english::counted;
 use crate::base::time::tick_label;
 use crate::base::time::{SimTime, seconds};
-use crate::display::geometry::{put_place, px, segment};
+use crate::display::geometry::{put_place, px};
 use crate::display::people::COLOURS;
 use crate::display::svg::{Shape, Svg};
 use crate::simulation::Status;
 
 /// The number of lines above which they are drawn thin.
 const THIN_ABOVE: usize = 400;
+/// The most lanes between which arrows have heads.
+const HEADED_LANES_MAX: usize = 100;
 /// The width of a time label, in pixels.
 const TIME_PX: f64 = 92.0;
-/// The distance between the strokes of a hatched area, in pixels.
-const HATCH_PX: f64 = 7.0;
+/// The length of an arrow's head, in pixels.
+const HEAD_PX: f64 = 9.0;
+/// The least height of a lane that has a rail, and the largest of the block that marks a frozen or dead node, in pixels.
+const RAILED_PX: f64 = 14.0;
+const IDLE_PX: f64 = 24.0;
 
 /// The emphasis of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,6 +69,48 @@ fn class(fate: MessageOutcome, tint: Tint, is_dense: bool) -> &'static str {
     }
 }
 
+/// The path data of some messages.
+#[derive(Default)]
+struct Strokes {
+    slopes: String,
+    /// The parts along a lane, while a message waited there.
+    waits: String,
+    /// The heads, dots and crosses.
+    ends: String,
+}
+
+impl Strokes {
+    fn joined(self) -> String {
+        self.slopes + &self.waits + &self.ends
+    }
+
+    /// Returns the paths with their CSS classes. Faint lines need only one.
+    fn by_class(
+        self,
+        fate: MessageOutcome,
+        tint: Tint,
+        is_dense: bool,
+    ) -> Vec<(&'static str, String)> {
+        let slopes = class(fate, tint, is_dense);
+        if tint != Tint::Plain {
+            return vec![(slopes, self.joined())];
+        }
+
+        let (waits, ends) = match fate {
+            MessageOutcome::News | MessageOutcome::InFlight => {
+                ("line-wait of-news", "line-end of-news")
+            }
+            MessageOutcome::Lost => ("line-wait", "line-end of-loss"),
+            MessageOutcome::Repeat | MessageOutcome::Other => ("line-wait", "line-end"),
+        };
+        vec![
+            (slopes, self.slopes),
+            (waits, self.waits),
+            (ends, self.ends),
+        ]
+    }
+}
+
 /// The lines of messages that look alike.
 pub(crate) struct MessagePath {
     pub(crate) colour: Option<usize>,
@@ -92,7 +139,7 @@ impl Plan {
         self.lane * lanes.lanes.len().max(1) as f64
     }
 
-    fn y(self, lane: f64) -> f64 {
+    pub(super) fn y(self, lane: f64) -> f64 {
         (lane + 0.5) * self.lane
     }
 
@@ -136,29 +183,41 @@ impl Plan {
         following: Option<u64>,
         colour_of: &dyn Fn(&MessageLine) -> Option<usize>,
     ) -> Vec<MessagePath> {
-        let is_dense = lanes.lines.len() > THIN_ABOVE;
+        let unfaded = lanes
+            .lines
+            .iter()
+            .filter(|line| Tint::of(line, following) != Tint::Faded);
+        let is_dense = unfaded.count() > THIN_ABOVE || self.lane < RAILED_PX;
         let mut paths = Vec::new();
         for tint in Tint::ALL {
             for fate in MessageOutcome::ALL {
                 let is_alike =
                     |line: &&MessageLine| line.fate == fate && Tint::of(line, following) == tint;
                 // The last one is for the lines without a colour.
-                let mut by_colour = [const { String::new() }; COLOURS + 1];
+                let mut by_colour: [Strokes; COLOURS + 1] = Default::default();
+                let has_heads = tint == Tint::Plain
+                    && (!is_dense
+                        || fate == MessageOutcome::News && lanes.lanes.len() <= HEADED_LANES_MAX);
                 for line in lanes.lines.iter().filter(is_alike) {
-                    self.slope(
+                    self.add_line(
                         lanes,
                         line,
+                        has_heads,
                         &mut by_colour[colour_of(line).unwrap_or(COLOURS)],
                     );
                 }
-                let drawn = by_colour
-                    .into_iter()
-                    .enumerate()
-                    .filter(|(_, d)| !d.is_empty());
-                paths.extend(drawn.map(|(colour, d)| MessagePath {
-                    colour: (colour < COLOURS).then_some(colour),
-                    path: Shape::path(class(fate, tint, is_dense), d),
-                }));
+
+                for (colour, strokes) in by_colour.into_iter().enumerate() {
+                    let colour = (colour < COLOURS).then_some(colour);
+                    let parts = strokes
+                        .by_class(fate, tint, is_dense)
+                        .into_iter()
+                        .filter(|(_, d)| !d.is_empty());
+                    paths.extend(parts.map(|(class, d)| MessagePath {
+                        colour,
+                        path: Shape::path(class, d),
+                    }));
+                }
             }
         }
         paths
@@ -168,10 +227,11 @@ impl Plan {
     #[must_use]
     pub fn marks(self, lanes: &Lanes, is_lit: &dyn Fn(u64) -> bool) -> Vec<Shape> {
         let mut shapes = Vec::new();
-        let mut d = String::new();
+        let mut strokes = Strokes::default();
         for line in lanes.lines.iter().filter(|line| is_lit(line.number)) {
-            self.slope(lanes, line, &mut d);
+            self.add_line(lanes, line, false, &mut strokes);
         }
+        let d = strokes.joined();
         if !d.is_empty() {
             shapes.push(Shape::path("flown lit", d));
         }
@@ -208,7 +268,7 @@ impl Plan {
         ticks(lanes.from, lanes.until, (self.width / TIME_PX) as u64)
     }
 
-    /// Draws a rail for each lane, with a gap while its node was dead or not yet created, and a hatched block while it was frozen.
+    /// Draws a rail for each lane, with a gap while its node was dead or not yet created, and a block while it was frozen.
     fn rails(self, lanes: &Lanes, shapes: &mut Vec<Shape>) {
         for (at, lane) in lanes.lanes.iter().enumerate() {
             let y = self.y(at as f64);
@@ -224,12 +284,15 @@ impl Plan {
                 Some(_) => "rail",
                 None => "rail shared",
             };
-            shapes.push(Shape::path(class, d));
+            if self.lane >= RAILED_PX {
+                shapes.push(Shape::path(class, d));
+            }
+
             for idle in &lane.idle {
                 let left = x(idle.from);
                 let right = x(idle.until);
-                let top = y - self.lane * 0.32;
-                let high = self.lane * 0.64;
+                let high = (self.lane * 0.7).clamp(3.0, IDLE_PX);
+                let top = y - high / 2.0;
                 let class = match (idle.status, idle.is_to_come) {
                     (Status::Frozen, false) => "idle frozen",
                     (Status::Frozen, true) => "idle frozen to-come",
@@ -238,27 +301,12 @@ impl Plan {
                 };
                 let size = ((right - left).max(1.0), high);
                 shapes.push(Shape::rect(class, (left, top), size));
-                if idle.status == Status::Frozen {
-                    let mut d = String::new();
-                    let mut at = left;
-                    while at < right {
-                        let end = (at + high).min(right);
-                        d.push_str(&segment((at, top + high), (end, top + high - (end - at))));
-                        at += HATCH_PX;
-                    }
-                    let class = if idle.is_to_come {
-                        "hatch to-come"
-                    } else {
-                        "hatch"
-                    };
-                    shapes.push(Shape::path(class, d));
-                }
             }
         }
     }
 
     /// Appends the path of a message: its slope, then along the lane while it waited there, and a mark for its end.
-    fn slope(self, lanes: &Lanes, line: &MessageLine, d: &mut String) {
+    fn add_line(self, lanes: &Lanes, line: &MessageLine, has_head: bool, strokes: &mut Strokes) {
         let ((x1, y1), (x2, y2)) = lanes.ends(line);
         let a = (x1 * self.px_per_thousandth(), self.y(y1));
         let b = (x2 * self.px_per_thousandth(), self.y(y2));
@@ -268,12 +316,28 @@ impl Plan {
             put_place(d, 'L', b);
         };
         if let Some((a, b)) = self.inside(a, b) {
-            put(d, a, b);
+            put(&mut strokes.slopes, a, b);
         }
         if line.landed_at < line.until
             && let Some((a, b)) = self.inside(b, (until, b.1))
         {
-            put(d, a, b);
+            put(&mut strokes.waits, a, b);
+        }
+
+        let d = &mut strokes.ends;
+        // A head that is still on its way would seem to point at the lane that it crosses.
+        let has_landed = line.fate != MessageOutcome::Lost && line.come == 1_000;
+        if has_head && has_landed && (0.0..=self.width).contains(&b.0) {
+            put_head(
+                d,
+                a,
+                b,
+                if self.lane < RAILED_PX {
+                    0.7 * HEAD_PX
+                } else {
+                    HEAD_PX
+                },
+            );
         }
         if !(0.0..=self.width).contains(&until) {
             return;
@@ -286,10 +350,10 @@ impl Plan {
             let b = y + 4.0;
             put(d, (l, t), (r, b));
             put(d, (l, b), (r, t));
-        } else if line.fate == MessageOutcome::News {
+        } else if line.fate == MessageOutcome::News && has_head && self.lane >= RAILED_PX {
             // A dot marks news.
-            put_place(d, 'M', (x, y));
-            d.push_str("h.01");
+            put_place(d, 'M', (x - 3.5, y));
+            d.push_str("a3.5 3.5 0 1 1 7 0a3.5 3.5 0 1 1 -7 0");
         }
     }
 
@@ -310,6 +374,26 @@ impl Plan {
     }
 }
 
+/// Appends the head of an arrow that comes from `start`.
+fn put_head(d: &mut String, start: (f64, f64), tip: (f64, f64), size: f64) {
+    let length = libm::hypot(tip.0 - start.0, tip.1 - start.1);
+    if length < size {
+        return;
+    }
+
+    let x = (tip.0 - start.0) / length * size;
+    let y = (tip.1 - start.1) / length * size;
+    put_place(d, 'M', tip);
+    for side in [0.45, -0.45] {
+        put_place(
+            d,
+            'L',
+            (tip.0 - 1.3 * x - side * y, tip.1 - 1.3 * y + side * x),
+        );
+    }
+    d.push('z');
+}
+
 fn rail(d: &mut String, from: f64, to: f64, y: f64) {
     if from < to {
         d.push_str(&format!("M{} {}H{}", px(from), px(y), px(to)));
@@ -322,11 +406,13 @@ const UNTOLD_WORDS_PX: f64 = 230.0;
 /// The style of the diagram in a file.
 const STYLE: &str = "\
     .rail{stroke:#d5dce4;fill:none}.rail.shared{stroke-dasharray:2 3}.tick{stroke:#d5dce4;stroke-dasharray:2 4}\
-    .idle.frozen{fill:#3a5fcd;opacity:.15}.hatch{stroke:#3a5fcd;opacity:.6}.untold{fill:#525c69;opacity:.14}\
+    .idle.frozen{fill:#3a5fcd;opacity:.15}.untold{fill:#525c69;opacity:.14}\
+    .line-wait{stroke:#525c69;stroke-width:2;stroke-dasharray:2 3}.line-end{fill:#7a8592}.line-end.of-news{fill:#00735c}\
+    .line-end.of-loss{stroke:#8a5a00;stroke-width:2}\
     .idle.dead{fill:none;stroke:#a4262c;stroke-dasharray:4 3}.flown{fill:none;stroke:#525c69}.flown.repeat{opacity:.5}\
     .flown.repeat.thin{opacity:.2}.flown.other{stroke:#7a3e9d;stroke-dasharray:6 3}\
     .flown.news{stroke:#00735c;stroke-width:2.2;stroke-linecap:round}.flown.news.thin{stroke-width:1.3;opacity:.7}\
-    .flown.lost{stroke:#a4262c;stroke-width:1.8}.flown.in-flight{stroke:#005fb8;stroke-width:1.8;stroke-dasharray:1.5 3.5}\
+    .flown.lost{stroke:#8a5a00;stroke-width:1.8}.flown.in-flight{stroke:#005fb8;stroke-width:1.8;stroke-dasharray:1.5 3.5}\
     .flown.faded{opacity:.12}.to-come{opacity:.3}.lane-now{stroke:#1b1f24;stroke-dasharray:3 3}\
     .lane-event{fill:none;stroke:#005fb8;stroke-width:2.5}";
 
@@ -348,7 +434,7 @@ pub fn sheet(lanes: &Lanes, title: &str, following: Option<u64>) -> Svg {
         seconds(lanes.until)
     );
     let followed = following.and_then(|rumor| followed(lanes, rumor));
-    let key = "Green with a dot: news. Grey: repeat. Purple: other message. Cross: lost. Dotted: in flight. Hatched: \
+    let key = "Green with a dot: news. Grey: repeat. Purple: other message. Cross: lost. Dotted: in flight. Blue box: \
         frozen. Red box: dead.";
     let mut shapes = vec![
         Shape::text("heading", (10.0, 22.0), &heading),

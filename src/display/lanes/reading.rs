@@ -50,6 +50,20 @@ pub(super) struct StatusChange {
     pub(super) is_creation: bool,
 }
 
+impl StatusChange {
+    /// Returns a change that is known without its log entry.
+    pub(super) fn to(became: Status, node: NodeId, at: SimTime) -> Self {
+        Self {
+            entry: 0,
+            node,
+            at,
+            was: Status::Up,
+            became,
+            is_creation: false,
+        }
+    }
+}
+
 impl LaneLog {
     /// Reads a whole log.
     #[must_use]
@@ -111,6 +125,13 @@ impl LaneLog {
             });
         }
         self.next - first
+    }
+
+    /// Returns the time from the first copy of a rumor until the end of the last.
+    pub(crate) fn time_of(&self, rumor: u64) -> Option<(SimTime, SimTime)> {
+        let mut ends = self.ends.iter().filter(|end| end.rumor == Some(rumor));
+        let first = ends.next()?;
+        Some((first.sent_at, ends.next_back().unwrap_or(first).at))
     }
 
     /// Returns the ends from an instant on, latest first.

@@ -43,6 +43,8 @@ impl Model {
             }
             PageAction::Released(action) => self.act(action),
             PageAction::StartAfresh => self.start_afresh(),
+            PageAction::OtherTalk(is_shown) => self.show_other_talk(is_shown),
+            PageAction::FitSubject => self.fit_subject(),
             PageAction::FrameCommands(text) => self.enter(&text, &text, Author::Program),
         }
         true
@@ -228,6 +230,7 @@ impl Model {
         // The index after the last of `SPANS` stands for the selected part of the run, which is set already.
         if span < SPANS.len() {
             self.lanes.span = span;
+            self.lanes.is_span_chosen = true;
             self.select_range(None);
         }
     }

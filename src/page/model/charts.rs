@@ -17,8 +17,7 @@ use crate::display::band::{Band, ResilienceCurve};
 use crate::display::chart::tree::Across;
 use crate::display::curves::{ChartInputs, Curves, FalseAlarms, costs, stretch};
 use crate::display::infection_tree::Tree;
-use crate::display::lanes::Lanes;
-use crate::display::news::News;
+
 use crate::display::snapshot::keep_if_equal;
 use crate::experiments::job::Job;
 use crate::experiments::resilience::Resilience;
@@ -27,9 +26,9 @@ use crate::history::log_replay::{LogDigest, LogReplay};
 use crate::history::rumor_replay::RumorReplay;
 use crate::history::runs::{History, PastView, RunId};
 use crate::message::NodeId;
-use crate::page::action::View;
+use crate::page::action::{RoomAction, View};
 use crate::page::panels::SeedRunsStatus;
-use crate::simulation::{Simulation, Status};
+use crate::simulation::Simulation;
 
 /// The most rumors in the selection list.
 const OFFERED_MAX: usize = 30;
@@ -55,8 +54,7 @@ pub(crate) struct ChartState {
     pub offered: Rc<Vec<(u64, String)>>,
     pub seeds: SeedRunsStatus,
     pub across: Across,
-    /// Whether the latest rumor is shown when none is followed; at first the charts show all news.
-    shows_latest: bool,
+
     /// The run that the rest belongs to.
     run: Option<RunId>,
     digest: LogDigest,
@@ -91,10 +89,15 @@ impl ChartState {
     /// Drops everything that belongs to a run, and keeps the display settings.
     pub(super) fn forget(&mut self) {
         *self = Self {
-            shows_latest: self.shows_latest,
             across: self.across,
             ..Self::default()
         };
+    }
+
+    /// Returns the end of the curves of other seeds; zero if there are none.
+    pub(super) fn end_of_other_seeds(&self) -> SimTime {
+        let last = self.band.as_ref().and_then(|band| band.points.last());
+        last.map_or(SimTime::ZERO, |(at, _)| *at)
     }
 
     /// Shows another rumor.
@@ -222,7 +225,7 @@ impl ChartState {
 
 impl Model {
     fn shows_all_news(&self) -> bool {
-        let is_one_rumor = self.charts.shows_latest || self.selection.rumor.is_some();
+        let is_one_rumor = self.selection.rumor.is_some();
         // A curve without its beginning would show a spread that never happened.
         let is_unknown = self.charts.digest.has_gap || self.charts.is_spread_cut;
         self.stage.view == View::Curves && (!is_one_rumor || is_unknown)
@@ -230,7 +233,7 @@ impl Model {
 
     /// Reads the rumors for the views that show one, and lets them follow the room's news unless the user has chosen otherwise.
     pub(super) fn refresh_rumors(&mut self) {
-        if !matches!(self.stage.view, View::Curves | View::Tree | View::Lanes) {
+        if !self.is_view_of_spread() {
             return;
         }
         let run = self.session.history.current();
@@ -251,85 +254,27 @@ impl Model {
         self.selection
             .rumor_chosen_under
             .take_if(|choice| *choice != room_choice);
-        if self.selection.rumor_chosen_under.is_none() {
-            // While a node is doubted, the room is about that, unless the visitor has made a book its subject.
-            let is_about_news =
-                self.story.teller.is_about_book() || self.session.run().doubt().is_none();
-            // A flood repeats news under new ids. The charts begin with the first; the diagram has the latest in sight.
-            self.selection.rumor = self
-                .charted_news()
-                .filter(|_| is_about_news)
-                .and_then(|news| {
-                    let mut rumors = self.charts.digest.rumors.about(news.origin, news.version);
-                    let rumor = if self.stage.view == View::Lanes {
-                        rumors.next_back()
-                    } else {
-                        rumors.next()
-                    };
-                    rumor.map(|heading| heading.message.key())
-                });
+        if !self.selection.follows_wave() {
+            // A flood repeats news under new ids, and the charts begin with the first.
+            let first = self.book_in_view().and_then(|news| {
+                self.charts
+                    .digest
+                    .rumors
+                    .about(news.origin, news.version)
+                    .next()
+            });
+            self.selection.rumor = first.map(|heading| heading.message.key());
+        }
+        if self.stage.view == View::Lanes {
+            self.charts
+                .refresh_offered(run.live(), self.selection.rumor);
         }
     }
 
-    /// Returns the news that the room follows. Without one, Messages picks a book, because all of them at once cannot be read.
-    fn charted_news(&self) -> Option<News> {
-        let run = self.session.run();
-        if self.stage.view != View::Lanes || run.choice().about_membership().keeps_watch {
-            return self.followed_news();
-        }
-
-        let first = || {
-            let (origin, _) = run
-                .members()
-                .iter()
-                .find(|(_, member)| member.status == Status::Up)?;
-            News::newest(run, origin)
-        };
-        self.followed_news()
-            .or_else(|| News::last_changed(run))
-            .or_else(first)
-    }
-
-    /// Lets the diagram follow its book under all ids, unless the user has chosen one rumor. A book that is out of view fades nothing.
-    pub(super) fn follow_book_in(&mut self, lanes: &mut Lanes) {
-        let rumors = &self.charts.digest.rumors;
-        let followed = self
-            .selection
-            .rumor
-            .filter(|_| self.selection.rumor_chosen_under.is_none());
-        let Some(message) = followed
-            .and_then(|rumor| rumors.get(rumor))
-            .map(|heading| heading.message)
-        else {
-            return;
-        };
-
-        let is_of_book = |rumor: u64| {
-            rumors.get(rumor).is_some_and(|it| {
-                (it.message.origin, it.message.version) == (message.origin, message.version)
-            })
-        };
-        for line in lanes
-            .lines
-            .iter_mut()
-            .filter(|line| line.rumor.is_some_and(is_of_book))
-        {
-            line.rumor = followed;
-        }
-
-        if lanes.lines.iter().any(|line| line.rumor == followed) {
-            let words = Narrator::of(self.session.history.current().live()).rumor(&message);
-            lanes.rumors.retain(|(rumor, _)| !is_of_book(*rumor));
-            lanes.rumors.insert(0, (message.key(), words));
-        } else {
-            self.selection.rumor = None;
-        }
-    }
-
-    /// Follows a rumor in the charts, whatever the room follows.
+    /// Follows one wave in the views beside the room, or again what the room follows.
     pub(super) fn choose_rumor(&mut self, rumor: Option<u64>) {
         self.selection.rumor = rumor;
-        self.selection.rumor_chosen_under = Some(self.story.room.follow_choice);
+        self.selection.rumor_chosen_under = rumor.map(|_| self.story.room.follow_choice);
         self.changed(Change::Run);
     }
 
@@ -411,10 +356,13 @@ impl Model {
     /// Chooses the rumor to show: the followed one, or the latest with news. It does not change while
     /// time passes.
     fn find_rumor(&mut self) {
+        // A book that has not left its owner has no rumor yet, and no other stands in for it.
+        let is_awaited = self.book_in_view().is_some() && self.selection.rumor.is_none();
         let live = self.session.history.current().live();
         let charts = &mut self.charts;
-        if charts.digest.has_gap {
+        if charts.digest.has_gap || is_awaited {
             charts.rumor_replay = None;
+            charts.retold = charts.retold.filter(|_| charts.digest.has_gap);
             return charts.follow(None);
         }
 
@@ -522,10 +470,13 @@ impl Model {
         }
     }
 
-    /// Shows all news in the charts, or a single rumor.
+    /// Shows all news in the charts, or the rumor that spread last.
     pub(super) fn all_news(&mut self, is_all: bool) {
-        self.charts.shows_latest = !is_all;
-        self.choose_rumor(None);
+        if is_all {
+            self.act_on_room(RoomAction::FollowAll);
+        } else {
+            self.choose_rumor(self.charts.offered.first().map(|(rumor, _)| *rumor));
+        }
     }
 
     /// Starts or stops runs with other seeds; finished ones are kept until the run changes.
@@ -560,8 +511,9 @@ impl Model {
                 commands: live.commands().len(),
                 rumor: spread.map(|spread| spread.rumor),
             };
+            let version = self.book_in_view().map(|news| news.version);
             match BandJob::new(live, spread, Span::from_micros(whole)) {
-                Ok(job) => self.charts.job = Some((seeds_key, Job::of(job))),
+                Ok(job) => self.charts.job = Some((seeds_key, Job::of(job.with_book(version)))),
                 Err(why) => {
                     self.say(format!("Other seeds cannot be compared: {why}."));
                     self.charts.seeds = SeedRunsStatus::Refused(why);

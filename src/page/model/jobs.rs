@@ -17,6 +17,8 @@ enum Work {
     Experiment,
     /// The other run of a comparison, and the search for the first difference.
     Comparison,
+    /// The replay of the followed book's spread.
+    BookReplay,
     /// The replay of what the log has dropped.
     LogReplay,
     /// The replay of a rumor.
@@ -40,7 +42,7 @@ impl Work {
     fn budget_ms(self) -> f64 {
         match self {
             Self::Comparison => super::comparison::PAUSED_BUDGET_MS,
-            Self::LogReplay | Self::RumorReplay | Self::Rooms => 12.0,
+            Self::BookReplay | Self::LogReplay | Self::RumorReplay | Self::Rooms => 12.0,
             Self::Experiment | Self::Bugs | Self::Puzzle => 9.0,
             Self::Beginning | Self::Failures | Self::Seeds => 5.0,
         }
@@ -72,6 +74,10 @@ impl Model {
                 Work::Puzzle,
             ),
             (self.screens.write.is_trying(), Work::Rooms),
+            (
+                self.book.is_replaying() && self.stage.view != View::Tree,
+                Work::BookReplay,
+            ),
             (has_rumor && charts.log_replay.is_some(), Work::LogReplay),
             (
                 has_rumor && charts.rumor_replay.is_some(),
@@ -95,8 +101,11 @@ impl Model {
 
     /// Advances a replay that the open chart waits for. Unlike other long work, it goes on while the room plays.
     pub(super) fn work_for_chart(&mut self, now_ms: f64) {
-        if self.charts.retold.is_some()
-            && matches!(self.next_work(), Some(Work::LogReplay | Work::RumorReplay))
+        if (self.charts.retold.is_some() || self.book.is_replaying())
+            && matches!(
+                self.next_work(),
+                Some(Work::BookReplay | Work::LogReplay | Work::RumorReplay)
+            )
         {
             self.work(now_ms, &Stopwatch::start(&self.env));
         }
@@ -121,6 +130,7 @@ impl Model {
                 })
             }
             Work::Comparison => self.comparison.work(history, &is_late),
+            Work::BookReplay => self.book.work(history.current().live(), &is_late),
             Work::LogReplay => {
                 let live = history.current().live();
                 charts
@@ -169,7 +179,7 @@ impl Model {
             }
             Work::Experiment | Work::Rooms | Work::Bugs => {}
             Work::Puzzle => self.changed(Change::Run),
-            Work::Beginning => self.changed(Change::Charts),
+            Work::BookReplay | Work::Beginning => self.changed(Change::Charts),
             Work::Comparison => self.changed(Change::OtherRun),
             Work::LogReplay => self.show_log_replay(is_done),
             Work::RumorReplay => self.show_rumor_replay(is_done),

@@ -184,7 +184,9 @@ impl Model {
         self.selection.range = None;
         self.selection.rumor_chosen_under = None;
         self.charts.forget();
+        self.book = super::followed_book::FollowedBook::default();
         self.lanes.forget();
+        self.lanes.is_span_chosen = false;
         self.lanes.aspect = std::rc::Rc::default();
         self.comparison = super::comparison::ComparedRuns::default();
         if is_another && !self.mode.is_embedded {

@@ -200,7 +200,7 @@ impl Model {
         match figure {
             Figure::Chart(chart) => Ok(chart::sheet(&charts.curves, chart, title)),
             Figure::Tree => Ok(chart::tree::sheet(&charts.tree, charts.across, title)),
-            Figure::Lanes => Ok(lanes::sheet(&self.lanes.seen, title, self.selection.rumor)),
+            Figure::Lanes => Ok(lanes::sheet(&self.lanes.seen, title, self.lanes.emphasized)),
             Figure::Matrix => matrix::sheet(&self.matrix(), title, self.session.run().now()),
         }
     }

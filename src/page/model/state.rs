@@ -10,6 +10,7 @@ use crate::base::time::SimTime;
 use crate::command::Completion;
 use crate::display::geometry::Density;
 use crate::display::highlight::{Highlights, Pointed};
+use crate::display::lanes::labels::Annotations;
 use crate::display::lanes::{Aspect, LaneLog, Lanes, RumorColours};
 use crate::display::layout::Layout;
 use crate::display::matrix::{Matrix, RowOrder, Topic};
@@ -171,6 +172,13 @@ pub(crate) struct Knowledge {
 pub(crate) struct LaneState {
     pub seen: Rc<Lanes>,
     pub colours: Rc<RumorColours>,
+    pub annotations: Rc<Annotations>,
+    /// The rumor id of the lines that stand out.
+    pub emphasized: Option<u64>,
+    /// The messages beside those of the followed book or exchange are drawn too.
+    pub has_other_talk: bool,
+    /// The user has chosen `span`. Until then the diagram shows the time of the followed book or exchange.
+    pub is_span_chosen: bool,
     /// The log as read for the diagram, and the run it belongs to.
     pub log: LaneLog,
     pub(super) read: Option<RunId>,
@@ -212,6 +220,13 @@ pub(crate) struct Selection {
     pub(super) rumor_chosen_under: Option<Choice>,
     /// The part of the run.
     pub range: Option<(SimTime, SimTime)>,
+}
+
+impl Selection {
+    /// Returns whether the user has chosen the copies of one message for the views beside the room.
+    pub(crate) fn follows_wave(&self) -> bool {
+        self.rumor_chosen_under.is_some()
+    }
 }
 
 /// The view, and how it is arranged.

@@ -157,6 +157,7 @@ impl Model {
             RoomAction::FollowAll => Some(Choice::Everything),
         };
         if let Some(choice) = choice {
+            self.selection.rumor_chosen_under = None;
             self.story.teller.tracker.stop();
             self.story.teller.choose(self.session.run(), choice);
             self.tell_choice();
@@ -315,10 +316,11 @@ impl Model {
         }
 
         let is_playing = self.session.playback.is_playing;
+        let default_book = self.default_book();
         let has_new_step = self.with_teller(|teller, situation, history| {
             teller.look(situation, is_playing);
             let has_new_step = teller.track(history, situation);
-            teller.match_picture(situation);
+            teller.match_picture(situation, default_book);
             has_new_step
         });
         if has_new_step && is_playing {

@@ -21,6 +21,7 @@ mod race;
 mod rules;
 mod runs;
 mod seating;
+mod side_views;
 mod stage;
 mod subject;
 mod transcripts;

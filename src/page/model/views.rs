@@ -5,8 +5,12 @@ use std::rc::Rc;
 use super::Model;
 use super::changes::Change;
 use super::state::{LOG_ROWS, LaneState};
-use crate::base::time::tenths;
+use crate::base::time::{SimTime, Span, tenths};
+use crate::display::book_trace::BookTrace;
+use crate::display::exchange::Exchange;
 use crate::display::highlight::Pointed;
+use crate::display::lanes::labels::Annotations;
+use crate::display::lanes::subject::{SUBJECT, Subject, carrier_event, carriers_in};
 use crate::display::lanes::{
     self, EventStep, LaneLog, LaneOptions, Range, RumorColours, SPANS, is_of, lanes, step, window,
     zoomed,
@@ -53,8 +57,60 @@ impl Model {
         self.say(said);
     }
 
+    /// Returns the exchange that the room follows, unless the user has chosen a wave for this view.
+    pub(super) fn exchange_in_view(&self) -> Option<&Exchange> {
+        let exchange = self.story.teller.tracker.exchange()?;
+        (self.story.room.exchange.is_some() && !self.selection.follows_wave()).then_some(exchange)
+    }
+
+    /// Returns the book or the exchange that the diagram is about.
+    fn lanes_subject(&self) -> Option<Subject<'_>> {
+        let book = self.book.trace.as_ref();
+        let exchange = self.exchange_in_view();
+        (book.is_some() || exchange.is_some()).then_some(Subject {
+            book,
+            exchange,
+            has_other_talk: self.lanes.has_other_talk,
+        })
+    }
+
+    pub(super) fn show_other_talk(&mut self, is_shown: bool) {
+        self.lanes.has_other_talk = is_shown;
+        self.changed(Change::Run);
+    }
+
+    pub(super) fn fit_subject(&mut self) {
+        self.lanes.is_span_chosen = false;
+        self.selection.range = None;
+        self.changed(Change::Run);
+    }
+
+    /// Returns the time in which the followed exchange, book or wave took place, with a margin before it.
+    fn time_of_subject(&self) -> Option<Range> {
+        let (from, until) = match (self.exchange_in_view(), &self.book.trace) {
+            (Some(exchange), _) => (exchange.start(), exchange.end()),
+            (None, Some(trace)) => {
+                trace.window(trace.last_heard_at, self.session.history.current().live())
+            }
+            (None, None) => self.lanes.log.time_of(
+                self.selection
+                    .rumor
+                    .filter(|_| self.selection.follows_wave())?,
+            )?,
+        };
+        let margin = Span::from_micros(until.since(from).as_micros() / 40 + 1);
+        Some((from - margin, until + margin))
+    }
+
     /// Returns the part of the run that the diagram shows.
-    fn window(&self) -> Range {
+    pub(super) fn lanes_window(&self) -> Range {
+        if self.selection.range.is_none()
+            && !self.lanes.is_span_chosen
+            && let Some(range) = self.time_of_subject()
+        {
+            return range;
+        }
+
         let goes_to = self.session.history.current().goes_to();
         let (span, _) = SPANS[self.lanes.span];
         let now = self.session.run().now();
@@ -65,9 +121,10 @@ impl Model {
         match action {
             LanesAction::Zoom(zoom) => {
                 let goes_to = self.session.history.current().goes_to();
-                let range = zoomed(self.window(), zoom, self.session.run().now(), goes_to);
+                let range = zoomed(self.lanes_window(), zoom, self.session.run().now(), goes_to);
                 if range.is_none() {
                     self.lanes.span = SPANS.len() - 1;
+                    self.lanes.is_span_chosen = true;
                 }
                 return self.select_range(range);
             }
@@ -92,8 +149,8 @@ impl Model {
         let leads = self.lanes.aspect.leads;
         // If the playhead follows, the search covers the whole run.
         let within = match self.selection.range {
-            None if leads => (crate::base::time::SimTime::ZERO, history.live_at()),
-            _ => self.window(),
+            None if leads => (SimTime::ZERO, history.live_at()),
+            _ => self.lanes_window(),
         };
         let arrangement = &self.lanes.aspect.arrangement;
         let selected = self.selection.node;
@@ -104,16 +161,20 @@ impl Model {
         let live = history.current().live();
         let now = self.session.run().now();
         let here = self.lanes.aspect.event;
-        let Some(number) = step(live, within, &wanted, here, now, way) else {
+        let event = match self.lanes_subject().as_ref().and_then(Subject::sole_book) {
+            Some(trace) => self.step_in_book(trace, within, way),
+            None => step(live, within, &wanted, here, now, way)
+                .and_then(|number| lanes::event(live, number)),
+        };
+        let Some(event) = event else {
             let said = match way {
                 EventStep::Next | EventStep::Last => "No later event here.",
                 EventStep::Previous | EventStep::First => "No earlier event here.",
             };
             return self.say(said);
         };
-        let event = lanes::event(live, number);
+        let number = event.number;
         self.aspect().event = Some(number);
-        let Some(event) = event else { return };
         let words = event.timed;
         if leads {
             self.seek(event.at);
@@ -122,6 +183,32 @@ impl Model {
         self.changed(Change::Run);
         self.say(words);
         self.trace(Some(Pointed::Entry(number)));
+    }
+
+    /// Returns the message of a book that is one step away from the selected one. Without a selection, the steps begin at either end.
+    fn step_in_book(
+        &self,
+        trace: &BookTrace,
+        within: Range,
+        way: EventStep,
+    ) -> Option<lanes::Event> {
+        let here = self.lanes.seen.event.as_ref().map(|event| event.number);
+        let mut carriers = carriers_in(trace, within).filter(|carrier| {
+            self.selection
+                .node
+                .is_none_or(|id| carrier.transit.to == id || carrier.transit.from == Some(id))
+        });
+        let carrier = match (way, here) {
+            (EventStep::Next, Some(here)) => carriers.find(|carrier| carrier.entry > here),
+            (EventStep::Previous, Some(here)) => carriers.rfind(|carrier| carrier.entry < here),
+            (EventStep::First | EventStep::Next, _) => carriers.next(),
+            (EventStep::Last | EventStep::Previous, _) => carriers.next_back(),
+        };
+        Some(carrier_event(
+            carrier?,
+            trace,
+            self.session.history.current().live(),
+        ))
     }
 
     /// Updates the space-time diagram.
@@ -135,27 +222,53 @@ impl Model {
             self.lanes.forget();
             self.lanes.read = Some(run.id);
         }
-        self.lanes.log.read(run.live().journal());
+        let needs_log = self
+            .lanes_subject()
+            .is_none_or(|subject| subject.sole_book().is_none());
+        if needs_log {
+            self.lanes.log.read(run.live().journal());
+        } else {
+            self.lanes.forget();
+        }
+
+        let subject = self.lanes_subject();
+        let wave = self
+            .selection
+            .rumor
+            .filter(|_| self.selection.follows_wave());
+        let emphasized = subject.map(|_| SUBJECT).or(wave);
         let nodes = &self.snapshot.nodes;
         let lag = |at: usize| nodes.get(at).map_or(0, |it| it.of.saturating_sub(it.knows));
         let look = LaneOptions {
-            window: self.window(),
+            window: self.lanes_window(),
             arrangement: &self.lanes.aspect.arrangement,
             selected: self.selection.node,
-            following: self.selection.rumor,
+            following: emphasized,
             lag: &lag,
             event: self.lanes.aspect.event,
             wants_words: self.lanes.aspect.is_table,
         };
         let live = self.session.history.current().live();
-        let mut lanes = lanes(self.session.run(), live, &self.lanes.log, &look);
-        self.follow_book_in(&mut lanes);
+        let (lanes, annotations) = if let Some(subject) = subject {
+            subject.diagram(self.session.run(), live, &self.lanes.log, &look)
+        } else {
+            let lanes = lanes(self.session.run(), live, &self.lanes.log, &look);
+            let annotations = if wave.is_some() {
+                Annotations::default()
+            } else {
+                Annotations::of_all_talk(&lanes, live)
+            };
+            (lanes, annotations)
+        };
 
-        let live = self.session.history.current().live();
-        keep_if_equal(
-            &mut self.lanes.colours,
-            RumorColours::of(&lanes, self.session.run(), live),
-        );
+        if needs_log {
+            keep_if_equal(
+                &mut self.lanes.colours,
+                RumorColours::of(&lanes, self.session.run(), live),
+            );
+        }
+        self.lanes.emphasized = emphasized;
+        keep_if_equal(&mut self.lanes.annotations, annotations);
         keep_if_equal(&mut self.lanes.seen, lanes);
     }
 }

@@ -65,11 +65,14 @@ impl Storyteller {
     }
 
     /// Lets the picture of a small room show what the caption counts, unless the user has chosen otherwise.
-    pub(crate) fn match_picture(&mut self, situation: Situation<'_>) {
+    /// If the caption is about no book, the picture shows the `default`.
+    pub(crate) fn match_picture(&mut self, situation: Situation<'_>, default: Option<News>) {
         let is_over = self.tracker.finished_news(situation.run.now()).is_some();
         let is_free =
             self.follower.goes_by_caption() && (is_over || self.tracker.exchange().is_none());
-        let topic = is_free.then(|| self.story(situation).topic).flatten();
+        let topic = is_free
+            .then(|| self.story(situation).topic.or(default))
+            .flatten();
         self.follower.set_captioned(situation.run, topic);
     }
 

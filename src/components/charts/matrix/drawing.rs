@@ -10,10 +10,12 @@ use super::{CellIndex, MatrixViewProps, TopicTexts, cell_nodes, on_matrix_key};
 use crate::base::sort;
 use crate::components::widgets::controls::{number_row, paragraph};
 use crate::components::widgets::handlers::{send_if_some, state_setter};
+use crate::components::widgets::icons::status_word;
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::size::use_size;
 use crate::display::highlight::Pointed;
 use crate::display::matrix::{Cell, Matrix};
+use crate::display::snapshot::Status;
 use crate::message::NodeId;
 use crate::page::action::Action;
 
@@ -24,8 +26,8 @@ const LENS_SIDE_CELLS: usize = 9;
 /// The smallest frame around a cell, in CSS pixels: smaller ones are invisible.
 const FRAME_MIN_PX: f64 = 7.0;
 /// The space for numbers at the left and upper edge of the drawing, in CSS pixels, as in the style sheet.
-const GUTTER_LEFT_PX: f64 = 34.0;
-const GUTTER_TOP_PX: f64 = 26.0;
+const GUTTER_LEFT_PX: f64 = 56.0;
+const GUTTER_TOP_PX: f64 = 42.0;
 /// The smallest distance between two of these numbers, in CSS pixels.
 const TICK_SPACING_MIN_PX: f64 = 44.0;
 
@@ -79,6 +81,8 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
                     />
                     { keyboard_grid(props, current_cell, &cell_description, cell_px, onkeydown) }
                     { ticks(node_count, cell_px) }
+                    <p class="matrix-axis above">{ TopicTexts::of(matrix.topic).column_axis }</p>
+                    <p class="matrix-axis beside">{ TopicTexts::of(matrix.topic).row_axis }</p>
                 </div>
             </div>
             <div class="matrix-side">
@@ -216,7 +220,14 @@ fn ranking(matrix: &Matrix) -> Html {
     sort::sort_by_key(&mut ranked, |row| std::cmp::Reverse(row.lag));
     let unlisted_count = ranked.len().saturating_sub(RANKING_ROWS_MAX);
     let rows = ranked.iter().take(RANKING_ROWS_MAX);
-    let rows = rows.map(|row| number_row(row.name.to_string(), [row.lag.to_string()]));
+    let rows = rows.map(|row| {
+        let name = if row.status == Status::Up {
+            row.name.to_string()
+        } else {
+            format!("{} ({})", row.name, status_word(row.status))
+        };
+        number_row(name, [row.lag.to_string()])
+    });
     html! {
         <div class="matrix-side behind-list" tabindex="0" role="region" aria-label={texts.ranking_title}>
             if ranked.is_empty() {
@@ -280,7 +291,7 @@ fn lens(matrix: &Matrix, CellIndex { row, column }: CellIndex) -> Html {
     let columns = range_around(column, matrix.columns.len());
     let column_headers = columns.clone().map(|index| {
         let name = &matrix.columns[index].name;
-        html! { <th class={classes!((index == column).then_some("here"))}><span>{ &**name }</span></th> }
+        html! { <th class={classes!((index == column).then_some("here"))}><span class="who">{ &**name }</span></th> }
     });
     let rows = range_around(row, matrix.rows.len()).map(|row_index| {
         let cells = columns.clone().map(|index| {
@@ -292,7 +303,7 @@ fn lens(matrix: &Matrix, CellIndex { row, column }: CellIndex) -> Html {
         html! { <tr><th class={classes!(cursor_class)}>{ &*matrix.rows[row_index].name }</th>{ for cells }</tr> }
     });
     html! {
-        <table class="matrix dense lens" aria-hidden="true">
+        <table class="matrix with-signs lens" aria-hidden="true">
             <thead><tr><td />{ for column_headers }</tr></thead>
             <tbody>{ for rows }</tbody>
         </table>
@@ -327,18 +338,19 @@ fn paint_cells(canvas: &HtmlCanvasElement, matrix: &Matrix) -> Option<()> {
         };
         [1, 3, 5].map(|offset| channel_at(offset).unwrap_or(0))
     };
-    let colours = [
-        ("nothing", read_colour("--sunken")),
-        ("newest", read_colour("--up")),
-        ("own", read_colour("--accent")),
-        ("behind", read_colour("--lost")),
-        ("far-behind", read_colour("--dead")),
-        ("foreign", read_colour("--message")),
-        ("right", read_colour("--up")),
-        ("gone", read_colour("--muted")),
-        ("doubted", read_colour("--lost")),
-        ("mistaken", read_colour("--dead")),
+    let classes = [
+        "newest",
+        "nothing",
+        "own",
+        "behind",
+        "far-behind",
+        "foreign",
+        "right",
+        "gone",
+        "doubted",
+        "mistaken",
     ];
+    let colours = classes.map(|class| (class, read_colour(&format!("--cell-{class}"))));
     let mut pixels = Vec::with_capacity(matrix.rows.len() * matrix.rows.len() * 4);
     for row in &matrix.rows {
         for class in row.names() {

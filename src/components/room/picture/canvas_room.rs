@@ -194,7 +194,7 @@ impl LinkLayer {
                 applies_to: |mark| mark.is_held() && !mark.is_cut(),
             },
             LinkStyle {
-                colour: &self.palette.dead,
+                colour: &self.palette.warning,
                 dash: &[2.0, 6.0],
                 width: 1.6,
                 applies_to: LinkMark::is_cut,

@@ -23,7 +23,7 @@ use crate::page::room_view::RoomView;
 const ARM_PX: f64 = 5.0;
 
 /// The button that names the exchange, and its menu.
-pub(super) fn menu(dispatch: &Callback<Action>, exchange: &ExchangeView, room: &RoomView) -> Html {
+pub(crate) fn menu(dispatch: &Callback<Action>, exchange: &ExchangeView, room: &RoomView) -> Html {
     let face = html! {
         <span class="labelled">
             <span class="kind">{ "Following " }</span>

@@ -29,16 +29,22 @@ pub(super) fn follow_menu(
     snapshot: &Snapshot,
     room: &RoomView,
 ) -> Html {
-    let choice = room.follow_choice;
+    html! {
+        <Popover
+            class="following quiet upward"
+            title="Choose the news to follow"
+            face={followed_label(snapshot, room)}
+        >
+            { choices(dispatch, snapshot, room, "Or click any book", MENU_FAVOURITES_MAX) }
+            { button(dispatch, "", "Who heard it from whom, as a tree…", Action::View(View::Tree)) }
+        </Popover>
+    }
+}
+
+/// The words on that button.
+pub(crate) fn followed_label(snapshot: &Snapshot, room: &RoomView) -> Html {
     let followed = room.followed_news.as_ref();
-    let news_label = |title: &str, origin_index: usize| {
-        format!(
-            "{}, from {}",
-            shortened(title, WHOLE_TITLE_LETTERS),
-            short_name(&snapshot.nodes[origin_index])
-        )
-    };
-    let button_content = html! {
+    html! {
         <span class="labelled">
             <span class="kind" data-owner={followed.map(|it| short_name(&snapshot.nodes[it.audience.origin]))}>
                 { "Following " }
@@ -52,23 +58,40 @@ pub(super) fn follow_menu(
                 { "everything" }
             }
         </span>
+    }
+}
+
+/// The rows of that menu. The books come last, below their heading.
+pub(crate) fn choices(
+    dispatch: &Callback<Action>,
+    snapshot: &Snapshot,
+    room: &RoomView,
+    books_heading: &'static str,
+    books_max: usize,
+) -> Html {
+    let choice = room.follow_choice;
+    let news_label = |title: &str, origin_index: usize| {
+        format!(
+            "{}, from {}",
+            shortened(title, WHOLE_TITLE_LETTERS),
+            short_name(&snapshot.nodes[origin_index])
+        )
     };
     let menu_item = |label: String, is_current: bool, action| {
         toggle_button(dispatch, "", label, is_current, Some(Action::Room(action)))
     };
-    let favourites = snapshot.nodes.iter().take(MENU_FAVOURITES_MAX).enumerate().map(|(index, node)| {
+    let favourites = snapshot.nodes.iter().take(books_max).enumerate().map(|(index, node)| {
         let is_current = choice == Choice::BookOf(node.id)
             || matches!(choice, Choice::News(news) if (news.origin, news.version) == (node.id, node.version));
         menu_item(news_label(&node.favourite, index), is_current, RoomAction::Follow { holder: node.id, origin: node.id })
     });
     html! {
-        <Popover class="following quiet upward" title="Choose the news to follow" face={button_content}>
+        <>
             { menu_item("Everything at once".to_owned(), choice == Choice::Everything, RoomAction::FollowAll) }
             { menu_item("The latest change".to_owned(), choice == Choice::Automatic, RoomAction::FollowLatest) }
-            { paragraph("group", "Or click any book") }
+            { paragraph("group", books_heading) }
             { for favourites }
-            { button(dispatch, "", "Who heard it from whom, as a tree…", Action::View(View::Tree)) }
-        </Popover>
+        </>
     }
 }
 

@@ -2,7 +2,6 @@
 
 use super::browser::Tab;
 use super::open;
-use crate::display::lanes::followed;
 use crate::experiments::sweep::Gauge;
 use crate::page::action::{Action, ContestAction, Dialog, SweepAction, View};
 
@@ -66,28 +65,22 @@ fn experiments_name_a_split_and_run_without_it() {
     }
     assert_eq!(tab.model.session.run().commands(), commands);
 
+    // Under flooding, each of the five books has a fifth of the messages.
+    let comparison = &tab.model.screens.experiments.contest.as_ref().unwrap().work;
+    let flooding = comparison.cost(0).unwrap();
+    assert_eq!(
+        flooding
+            .with_book
+            .map(|count| (flooding.messages + count / 2) / count),
+        Some(5)
+    );
+    assert!(comparison.share_of_book().is_some());
+
     tab.act(Action::Contest(ContestAction::Open(0)));
     tab.give("run 1s");
     assert_eq!(tab.model.stage.view, View::Compare);
     assert_eq!(tab.model.snapshot.nodes.len(), 5);
     assert!(tab.model.session.run().network().links.is_whole());
-}
-
-#[test]
-fn messages_opens_on_one_book_until_all_are_asked_for() {
-    let mut tab = open("?explore");
-    tab.give("run 60s");
-    tab.act(Action::View(View::Lanes));
-
-    let note = tab
-        .model
-        .selection
-        .rumor
-        .and_then(|rumor| followed(&tab.model.lanes.seen, rumor));
-    assert!(note.expect("a book").contains("Dune"));
-
-    tab.act(Action::Follow(None));
-    assert_eq!(tab.model.selection.rumor, None);
 }
 
 #[test]

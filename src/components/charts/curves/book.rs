@@ -1,0 +1,91 @@
+//! The curve of the followed book.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::crosshair_slider;
+use crate::base::time::{SimTime, seconds};
+use crate::components::widgets::handlers::state_setter;
+use crate::components::widgets::shapes::{shape_elements, view_box};
+use crate::components::widgets::size::use_chart_size;
+use crate::display::book_curve::BookCurve;
+use crate::display::chart;
+use crate::display::curves::Curves;
+use crate::display::geometry::px;
+use crate::page::action::{Action, TimeAction};
+
+#[derive(PartialEq, Properties)]
+pub(super) struct BookChartProps {
+    pub dispatch: Callback<Action>,
+    pub curve: Rc<BookCurve>,
+    /// The theory and the other seeds, if there are any.
+    pub comparisons: Option<Rc<Curves>>,
+    /// The current instant, if it is before the end of the curve.
+    pub now: Option<SimTime>,
+}
+
+#[component]
+pub(super) fn BookChart(props: &BookChartProps) -> Html {
+    let curve = &props.curve;
+    let container = use_node_ref();
+    let (size @ (width, height), scale) = use_chart_size(&container);
+    let crosshair = use_state_eq(|| None::<SimTime>);
+    let on_crosshair = state_setter(&crosshair);
+    let drawn = use_memo(
+        (Rc::clone(curve), props.comparisons.clone(), size),
+        |(curve, comparisons, size)| {
+            let (plot, shapes) = chart::book::drawn(curve, comparisons.as_deref(), *size);
+            (
+                plot,
+                shape_elements(&shapes),
+                AttrValue::from(curve.in_words()),
+            )
+        },
+    );
+    let (plot, drawing, description) = (*drawn).clone();
+
+    let cursors = [("cursor now", props.now), ("cursor cross", *crosshair)];
+    let cursors = Vec::from_iter(
+        cursors
+            .into_iter()
+            .filter_map(|(class, time)| plot.cursor(class, time?)),
+    );
+    let time_at = move |event: &MouseEvent| plot.instant(f64::from(event.offset_x()) / scale);
+    let time = crosshair
+        .or(props.now)
+        .unwrap_or(curve.known_until)
+        .clamp(curve.from, curve.until);
+    let comparisons = props
+        .comparisons
+        .as_ref()
+        .map(|curves| curves.comparisons_at(time));
+    let reading = format!(
+        "{}: {}{}.",
+        seconds(time),
+        curve.reading(time),
+        comparisons.unwrap_or_default()
+    );
+
+    html! {
+        <div class={classes!("book-chart", crosshair.map(|_| "pointed"))} ref={container}>
+            if width > 0.0 {
+                <svg
+                    class="chart-drawing scaled"
+                    width={px(width * scale)}
+                    height={px(height * scale)}
+                    viewBox={view_box(size)}
+                    role="img"
+                    aria-label={description}
+                    onpointermove={on_crosshair.reform(move |event: PointerEvent| Some(time_at(&event)))}
+                    onpointerleave={on_crosshair.reform(|_| None)}
+                    onclick={props.dispatch.reform(move |event| Action::Time(TimeAction::Seek(time_at(&event))))}
+                >
+                    { drawing }
+                    { shape_elements(&cursors) }
+                </svg>
+            }
+            { crosshair_slider(&props.dispatch, (curve.from, curve.until), time, reading, &on_crosshair) }
+        </div>
+    }
+}

@@ -1,0 +1,174 @@
+//! The menu of the Messages view.
+
+use yew::prelude::*;
+
+use super::LanesViewProps;
+use crate::components::chart_context::ChartContext;
+use crate::components::widgets::controls::{
+    button, checkbox, index_or_zero, labelled_select, paragraph, save_picture_buttons,
+    send_on_click, toggle_button,
+};
+use crate::display::lanes::subject::SUBJECT;
+use crate::display::lanes::{EventStep, LaneOrder, LaneSeat, SPANS, Zoom};
+use crate::page::action::{Action, Figure, LanesAction, PageAction};
+
+pub(super) fn menu(props: &LanesViewProps, context: &ChartContext) -> Html {
+    html! {
+        <>
+            <div data-stays="">
+                if props.following == Some(SUBJECT) {
+                    { checkbox("other-talk", "Show other talk too", context.has_other_talk, context.act.reform(PageAction::OtherTalk)) }
+                }
+                { time_tools(props, context) }
+                { event_tools(props) }
+                { lane_tools(props) }
+            </div>
+            { export_tools(props) }
+        </>
+    }
+}
+
+/// The tools that choose the time on display.
+fn time_tools(props: &LanesViewProps, context: &ChartContext) -> Html {
+    let dispatch = &props.dispatch;
+    let mut span_labels: Vec<AttrValue> = SPANS.map(|(_, label)| label.into()).to_vec();
+    span_labels.extend(context.fits_subject.map(|_| "what is followed".into()));
+    span_labels.extend(props.range.map(|_| "a selected range".into()));
+    let selected_index = if props.range.is_some() || context.fits_subject == Some(true) {
+        span_labels.len() - 1
+    } else {
+        props.span
+    };
+    let on_span = {
+        let dispatch = dispatch.clone();
+        let act = context.act.clone();
+        let subject_index = context.fits_subject.map(|_| SPANS.len());
+        Callback::from(move |index| {
+            if Some(index) == subject_index {
+                act.emit(PageAction::FitSubject);
+            } else {
+                dispatch.emit(Action::LaneSpan(index));
+            }
+        })
+    };
+    let zoom_actions = [
+        ("+", "Zoom in (+)", Zoom::In(None)),
+        ("−", "Zoom out (-)", Zoom::Out(None)),
+        ("Fit", "Fit: the whole run (0)", Zoom::Fit),
+        ("◂", "Earlier (Shift + ←)", Zoom::Earlier),
+        ("▸", "Later (Shift + →)", Zoom::Later),
+    ];
+    let zoom_buttons = zoom_actions.map(|(symbol, label, zoom)| {
+        symbol_button(dispatch, symbol, label, LanesAction::Zoom(zoom))
+    });
+    html! {
+        <>
+            { labelled_select("lane-span", "field", "Shows", span_labels, selected_index, on_span) }
+            <div class="field" role="group" aria-label="Visible time"><span>{ "Zoom" }</span>{ for zoom_buttons }</div>
+        </>
+    }
+}
+
+/// The tools that step through the events of the selected node, or of all nodes.
+fn event_tools(props: &LanesViewProps) -> Html {
+    let dispatch = &props.dispatch;
+    let is_synced = props.aspect.leads;
+    let steps = [
+        ("|‹", "First event (Home)", EventStep::First),
+        ("‹", "Previous event (←)", EventStep::Previous),
+        ("›", "Next event (→)", EventStep::Next),
+        ("›|", "Last event (End)", EventStep::Last),
+    ];
+    let step_buttons = steps.map(|(symbol, label, step)| {
+        symbol_button(dispatch, symbol, label, LanesAction::Step(step))
+    });
+    html! {
+        <div class="field" role="group" aria-label="Events">
+            <span>{ "Events" }</span>
+            { for step_buttons }
+            { toggle_button(dispatch, "small", "Sync time", is_synced, Some(Action::Lanes(LanesAction::Leads(!is_synced)))) }
+        </div>
+    }
+}
+
+/// The tools that order the lanes, and move that of the selected node.
+fn lane_tools(props: &LanesViewProps) -> Html {
+    let dispatch = &props.dispatch;
+    let arrangement = &props.aspect.arrangement;
+    let order_labels = LaneOrder::ALL.map(|order| order.label().into()).to_vec();
+    let order_index = index_or_zero(LaneOrder::ALL, arrangement.order);
+    let on_order =
+        dispatch.reform(|index: usize| Action::Lanes(LanesAction::Order(LaneOrder::ALL[index])));
+    let placements = [
+        (LaneSeat::Pinned, "Pin on top"),
+        (LaneSeat::Merged, "Merge with others"),
+        (LaneSeat::Hidden, "Hide"),
+    ];
+    let placement_toggles = props.selected.into_iter().flat_map(|node| {
+        placements.map(|(placement, label)| {
+            let is_active = arrangement.seat(node) == Some(placement);
+            let action = LanesAction::Seat(node, (!is_active).then_some(placement));
+            toggle_button(
+                dispatch,
+                "small",
+                label,
+                is_active,
+                Some(Action::Lanes(action)),
+            )
+        })
+    });
+    let hidden_count = props.lanes.hidden;
+    let merged_count = arrangement.count(LaneSeat::Merged);
+    let restore_button = |label: String, placement| {
+        button(
+            dispatch,
+            "small",
+            label,
+            Action::Lanes(LanesAction::TakeBack(placement)),
+        )
+    };
+    html! {
+        <>
+            { labelled_select("lane-order", "field", "Order", order_labels, order_index, on_order) }
+            <div class="field" role="group" aria-label="Lanes">
+                <span>{ "Lane" }</span>
+                if props.selected.is_none() { { paragraph("note", "Click a name to pin or hide it.") } }
+                { for placement_toggles }
+                if hidden_count > 0 { { restore_button(format!("Show {hidden_count} hidden"), LaneSeat::Hidden) } }
+                if merged_count > 0 { { restore_button(format!("Unmerge {merged_count}"), LaneSeat::Merged) } }
+            </div>
+        </>
+    }
+}
+
+/// The buttons that show the diagram as a table, and save it as a file.
+fn export_tools(props: &LanesViewProps) -> Html {
+    let dispatch = &props.dispatch;
+    let is_table = props.aspect.is_table;
+    html! {
+        <div class="view-exports">
+            { toggle_button(dispatch, "small", "As a table", is_table, Some(Action::Lanes(LanesAction::Table(!is_table)))) }
+            { save_picture_buttons(dispatch, Figure::Lanes) }
+        </div>
+    }
+}
+
+/// A button that shows a symbol; `label` is its tooltip and accessible name.
+fn symbol_button(
+    dispatch: &Callback<Action>,
+    symbol: &'static str,
+    label: &'static str,
+    action: LanesAction,
+) -> Html {
+    html! {
+        <button
+            type="button"
+            class="mark-button"
+            title={label}
+            aria-label={label}
+            onclick={send_on_click(dispatch, Action::Lanes(action))}
+        >
+            <span aria-hidden="true">{ symbol }</span>
+        </button>
+    }
+}

@@ -1,0 +1,230 @@
+//! The chart of how many have heard of a book, with their names and the visitor's actions.
+
+use super::{Plot, label_width, other_seeds, theory};
+use crate::base::english::grouped;
+use crate::base::time::{SimTime, elapsed, tenths};
+use crate::display::book_curve::BookCurve;
+use crate::display::curves::{Curves, nice};
+use crate::display::geometry::{Area, Size, Spot, px};
+use crate::display::labels::{Placer, moved_into};
+use crate::display::people::{name_in_picture, shortened};
+use crate::display::svg::Shape;
+
+/// The height of a name's pill, and of a line of text, in pixels.
+const PILL_PX: f64 = 21.0;
+const LINE_PX: f64 = 16.0;
+/// The least height between two lines of the grid.
+const GRID_PX: f64 = 26.0;
+/// The most letters of an action.
+const ACTION_LETTERS: usize = 40;
+
+/// Returns the chart, with the theory and the other seeds of `curves`.
+pub(crate) fn drawn(
+    curve: &BookCurve,
+    curves: Option<&Curves>,
+    (width, height): Size,
+) -> (Plot, Vec<Shape>) {
+    let most_alive = curve
+        .counts
+        .iter()
+        .map(|count| count.alive)
+        .max()
+        .unwrap_or(1)
+        .max(1);
+    let alive = curve
+        .count_at(curve.until)
+        .map_or(most_alive, |count| count.alive);
+    let share = |count: usize| count as f64 / most_alive as f64;
+    let top = if curve.hearers.is_empty() {
+        0.0
+    } else {
+        PILL_PX
+    };
+    let mut plot = Plot::new((width - 12.0, height - top), top, curve.from, curve.until);
+    plot.left += 12.0;
+
+    let mut shapes = grid(&plot, alive, most_alive);
+    let steps = Vec::from_iter(
+        curve
+            .counts
+            .iter()
+            .map(|count| (count.at, share(count.heard))),
+    );
+    let line = plot.steps(&steps, curve.known_until);
+    if let Some((began_at, _)) = steps.first().filter(|_| !line.is_empty()) {
+        shapes.push(Shape::path(
+            "heard-area",
+            format!("{line}V{}H{}Z", px(plot.bottom()), px(plot.x(*began_at))),
+        ));
+    }
+
+    // Theory and other seeds give shares of the living.
+    let of_living = Plot {
+        top: plot.y(share(alive)),
+        height: plot.height * share(alive),
+        ..plot
+    };
+    shapes.extend(
+        curves
+            .map(|curves| other_seeds(curves, &of_living))
+            .unwrap_or_default(),
+    );
+    shapes.push(Shape::path("share heard-line", line));
+    shapes.extend(curves.and_then(|curves| theory(curves, &of_living)));
+    plot.times(&mut shapes);
+
+    let bounds = Area {
+        left: plot.left - 2.0,
+        top: 0.0,
+        width: width - plot.left,
+        height: plot.bottom(),
+    };
+    let mut labels = Labels {
+        plot,
+        bounds,
+        placer: Placer::default(),
+        shapes: Vec::new(),
+    };
+    for (at, name) in curve.hearers.iter().filter(|(at, _)| *at <= curve.until) {
+        let heard = curve.count_at(*at).map_or(0, |count| count.heard);
+        labels.add_name(Spot::at(plot.x(*at), plot.y(share(heard))), name);
+    }
+    if let Some((_, lowest)) = steps.first() {
+        // No action's words lie on the first, flat part of the curve.
+        labels.placer.take(Area {
+            top: plot.y(*lowest) - 1.0,
+            height: 2.0,
+            ..bounds
+        });
+    }
+    for (at, words) in &curve.actions {
+        shapes.extend(plot.cursor("action-line", *at));
+        labels.add_action(*at, words);
+    }
+    if let Some((began_at, _)) = steps.first() {
+        let sent_at = curve.first_sent_at.unwrap_or(curve.known_until);
+        shapes.splice(0..0, labels.add_wait(*began_at, sent_at));
+    }
+
+    shapes.extend(labels.shapes);
+    (plot, shapes)
+}
+
+/// Returns the lines at round numbers of nodes, and at the number of the living.
+fn grid(plot: &Plot, alive: usize, most_alive: usize) -> Vec<Shape> {
+    let px_per_node = plot.height / most_alive as f64;
+    let step = nice((GRID_PX / px_per_node).ceil() as u64) as usize;
+    let mut shapes = Vec::new();
+    for count in (0..=most_alive).step_by(step) {
+        if count.abs_diff(alive) as f64 * px_per_node >= LINE_PX {
+            plot.row(
+                count as f64 / most_alive as f64,
+                grouped(count as u64),
+                &mut shapes,
+            );
+        }
+    }
+
+    let count = grouped(alive as u64);
+    let label = if alive == most_alive {
+        format!("all {count}")
+    } else {
+        format!("{count} alive")
+    };
+    plot.row(alive as f64 / most_alive as f64, label, &mut shapes);
+    shapes
+}
+
+/// The words in the chart. None covers another.
+struct Labels {
+    plot: Plot,
+    bounds: Area,
+    placer: Placer,
+    shapes: Vec<Shape>,
+}
+
+impl Labels {
+    fn place(&mut self, centres: &[Spot], size: Size) -> Option<Spot> {
+        let areas = centres
+            .iter()
+            .map(|centre| moved_into(Area::around(*centre, size), self.bounds));
+        let area = self.placer.place(areas)?;
+        Some(Spot::at(
+            area.left + area.width / 2.0,
+            area.top + area.height / 2.0,
+        ))
+    }
+
+    /// Adds a pill above the corner of a step. Nodes that hear at about the same time stand beside the step, one below the other.
+    fn add_name(&mut self, corner: Spot, name: &str) {
+        let name = name_in_picture(name);
+        let width = label_width(&name) + 18.0;
+        let aside = width / 2.0 + 4.0;
+        let above = corner.y - PILL_PX / 2.0 - 3.0;
+        let mut centres = Vec::new();
+        for row in 0..8 {
+            let y = above + f64::from(row) * (PILL_PX + 3.0);
+            centres.extend([corner.x - aside, corner.x + aside].map(|x| Spot::at(x, y)));
+        }
+        let Some(Spot { x, y }) = self.place(&centres, (width + 2.0, PILL_PX + 1.0)) else {
+            return;
+        };
+
+        // A thick line with round ends is a pill.
+        let reach = (width - PILL_PX).max(0.0) / 2.0;
+        self.shapes
+            .insert(0, Shape::line("name-lead", (corner.x, corner.y), (x, y)));
+        self.shapes
+            .push(Shape::circle("heard-dot", (corner.x, corner.y), 3.0));
+        self.shapes
+            .push(Shape::line("name-pill", (x - reach, y), (x + reach, y)));
+        self.shapes
+            .push(Shape::text("name-in-pill", (x, y + 4.0), name));
+    }
+
+    fn add_action(&mut self, at: SimTime, words: &str) {
+        let mut words = shortened(words, ACTION_LETTERS);
+        if at < self.plot.from {
+            words += &format!(" at {}", tenths(at));
+        }
+        let width = label_width(&words) + 8.0;
+        let line_x = self.plot.x(at);
+        let x = if line_x + width <= self.plot.right() {
+            line_x + width / 2.0
+        } else {
+            line_x - width / 2.0
+        };
+        let centres = Vec::from_iter((0..8).map(|row| {
+            Spot::at(
+                x,
+                self.plot.bottom() - 10.0 - f64::from(row) * (LINE_PX + 1.0),
+            )
+        }));
+        if let Some(Spot { x, y }) = self.place(&centres, (width, LINE_PX)) {
+            self.shapes
+                .push(Shape::text("chart-words", (x, y + 4.0), words));
+        }
+    }
+
+    /// Labels the time before the first message, and returns its band; `None` if that is too narrow for words.
+    fn add_wait(&mut self, began_at: SimTime, sent_at: SimTime) -> Option<Shape> {
+        let Plot { top, height, .. } = self.plot;
+        let left = self.plot.x(began_at);
+        let width = self.plot.x(sent_at) - left;
+        let wait = format!("waits {}", elapsed(sent_at.since(began_at)));
+        if width < 0.8 * label_width(&wait) {
+            return None;
+        }
+
+        let centre = Spot::at(left + width / 2.0, top + height * 0.3);
+        let Spot { x, y } = self.place(&[centre], (label_width(&wait), 2.0 * LINE_PX))?;
+        self.shapes
+            .push(Shape::text("tick-label middle", (x, y - 4.0), wait));
+        self.shapes.push(Shape::text(
+            "tick-label middle",
+            (x, y + 12.0),
+            "to be sent",
+        ));
+        Some(Shape::rect("wait-band", (left, top), (width, height)))
+    }
+}

@@ -1,0 +1,325 @@
+//! Tests of Knowledge, Messages and Spread: what they follow, and that they count as the meter does.
+
+use super::browser::Tab;
+use super::open;
+use crate::base::time::SimTime;
+use crate::display::book_trace::Fate;
+use crate::display::lanes::subject::SUBJECT;
+use crate::display::lanes::{EventStep, MessageOutcome, Plan};
+use crate::display::svg::Shape;
+use crate::page::action::{Action, LanesAction, PageAction, RoomAction, View};
+use crate::page::race::Runner;
+use crate::page::room::prospect::Prospects;
+
+fn show(tab: &mut Tab, view: View) {
+    tab.act(Action::View(view));
+    while tab.model.book.is_replaying() {
+        tab.frame();
+    }
+}
+
+fn words(tab: &Tab) -> Vec<String> {
+    let lanes = &tab.model.lanes;
+    let shapes = lanes.annotations.words(
+        &lanes.seen,
+        Plan {
+            width: 1_100.0,
+            lane: 70.0,
+        },
+        1.0,
+    );
+    shapes
+        .into_iter()
+        .filter_map(|shape| match shape {
+            Shape::Text { text, .. } => Some(text),
+            _ => None,
+        })
+        .collect()
+}
+
+fn after_a_loss_and_a_freeze() -> Tab {
+    let mut tab = open("?explore");
+    tab.give("run 12s; loss 100% ada -> leslie; freeze 8004; book ada Kim; run 5s");
+    tab
+}
+
+#[test]
+fn the_views_count_as_the_meter_does() {
+    let protocols = [
+        "flooding",
+        "anti-entropy",
+        "rumor",
+        "plumtree",
+        "gossipsub",
+        "scuttlebutt",
+        "mail over everyone",
+        "piggyback over swim",
+    ];
+    let faults = [
+        "loss 30%",
+        "duplicate 30%",
+        "freeze 8002; run 3s; thaw 8002",
+        "freeze 8002; run 3s; kill 8002",
+        "isolate 8003; run 2s; heal",
+        "run 3s; kill 8002; restart 8002 amnesia",
+        "run 3s; new 2",
+        "run 2s; remove 8003",
+        "run 3s; kill 8001; run 1s; restart 8001",
+    ];
+    for seed in 0..protocols.len() * faults.len() {
+        let protocol = protocols[seed % protocols.len()];
+        let fault = faults[seed % faults.len()];
+        let room = format!("#seed {seed}; protocol {protocol}; new {}", 4 + seed % 7);
+        let mut tab = open(&room);
+        let room = format!("{room}: {fault}");
+        tab.give(&format!(
+            "run {}s; book 8001 Kim; {fault}",
+            1 + seed % 5 * 3
+        ));
+        show(&mut tab, View::Curves);
+
+        for _ in 0..4 {
+            tab.give("run 1730ms");
+            let model = &tab.model;
+            let audience = &model
+                .story
+                .room
+                .followed_news
+                .as_ref()
+                .expect(&room)
+                .audience;
+            let bill = model.book.bill.as_ref().expect(&room);
+            let trace = model.book.trace.as_ref().expect(&room);
+            let drawn = |is_it: fn(Fate) -> bool| {
+                trace.carriers.iter().filter(|it| is_it(it.fate)).count() as u64
+            };
+
+            assert_eq!(
+                (trace.count().heard, trace.count().alive),
+                (audience.heard, audience.alive),
+                "{room}"
+            );
+            assert_eq!(
+                Some(bill.messages),
+                model.story.room.followed_messages,
+                "{room}"
+            );
+            assert_eq!(
+                bill.senders.iter().map(|it| it.2).sum::<u64>(),
+                bill.messages,
+                "{room}"
+            );
+            assert_eq!(
+                bill.outcomes.news,
+                drawn(|fate| fate == Fate::News),
+                "{room}"
+            );
+            // The log has no entry for what waited at a killed node, nor for a known row beside other news.
+            if !fault.ends_with("kill 8002") {
+                assert_eq!(
+                    bill.outcomes.lost,
+                    drawn(|fate| matches!(fate, Fate::Lost(_))),
+                    "{room}"
+                );
+            }
+            let no_news = drawn(|fate| fate == Fate::NoNews);
+            assert!(bill.no_news >= no_news, "{room}");
+            if protocol == "flooding" && !fault.contains("new") && !fault.contains("restart") {
+                assert_eq!(bill.no_news, no_news, "{room}");
+            }
+
+            let runner = Runner::of(
+                "A",
+                model.session.run(),
+                audience.news,
+                &Prospects::default(),
+            )
+            .expect(&room);
+            assert_eq!(
+                runner.cost.unwrap().copies,
+                bill.until_all_heard.unwrap_or(bill.messages),
+                "{room}"
+            );
+            assert_eq!(
+                runner.messages().contains("until all had heard"),
+                bill.until_all_heard.is_some(),
+                "{room}"
+            );
+        }
+    }
+}
+
+#[test]
+fn knowledge_has_the_title_of_an_old_book() {
+    let mut tab = after_a_loss_and_a_freeze();
+    show(&mut tab, View::Matrix);
+    let matrix = &tab.model.knowledge.matrix;
+    let titles = matrix
+        .rows
+        .iter()
+        .map(|row| row.title(0, &matrix.columns[0]).unwrap().to_string());
+    assert_eq!(
+        Vec::from_iter(titles),
+        ["Kim", "Kim", "Kim", "Dune", "Dune"]
+    );
+    assert_eq!(
+        [2, 3].map(|row| matrix.rows[row].flaws()),
+        ["up to date", "1 old"]
+    );
+}
+
+#[test]
+fn messages_tells_the_spread_and_stays_there() {
+    let mut tab = after_a_loss_and_a_freeze();
+    show(&mut tab, View::Lanes);
+    for expected in [
+        "likes Kim",
+        "hears",
+        "frozen",
+        "has not heard",
+        "to leslie: lost",
+    ] {
+        assert!(
+            words(&tab).iter().any(|it| it.contains(expected)),
+            "{expected}: {:?}",
+            words(&tab)
+        );
+    }
+
+    tab.give("thaw barbara; run 10s");
+    let spread = tab.model.lanes.seen.clone();
+    tab.give("run 60s");
+    assert_eq!(tab.model.lanes.seen.lines, spread.lines);
+    assert_eq!(
+        spread
+            .lines
+            .iter()
+            .filter(|line| line.fate == MessageOutcome::News)
+            .count(),
+        4
+    );
+    let barbara = tab.model.lanes.annotations.description(&spread.lanes[3], 3);
+    assert!(
+        barbara.starts_with("heard of Kim from edsger at 17.0 s, shown as frozen"),
+        "{barbara}"
+    );
+
+    tab.act(Action::Lanes(LanesAction::Step(EventStep::Next)));
+    assert!(
+        tab.model
+            .lanes
+            .seen
+            .event
+            .as_ref()
+            .unwrap()
+            .sentence
+            .contains("Kim")
+    );
+    tab.act(PageAction::OtherTalk(true));
+    assert!(tab.model.lanes.seen.lines.len() > spread.lines.len());
+    tab.act(Action::LaneSpan(0));
+    assert!(tab.model.lanes.seen.from > spread.until);
+    tab.act(PageAction::FitSubject);
+    assert_eq!(tab.model.lanes.seen.from, spread.from);
+}
+
+#[test]
+fn the_views_follow_a_book_until_a_wave_or_everything_is_chosen() {
+    let mut tab = open("?explore");
+    tab.give("run 60s");
+    show(&mut tab, View::Lanes);
+    assert!(tab.model.story.room.followed_news.is_some());
+    assert_eq!(tab.model.lanes.emphasized, Some(SUBJECT));
+
+    let (wave, _) = tab.model.charts.offered[0];
+    tab.act(Action::Follow(Some(wave)));
+    assert!(
+        tab.model
+            .lanes
+            .seen
+            .lines
+            .iter()
+            .any(|line| line.rumor == Some(wave))
+    );
+    tab.act(Action::Room(RoomAction::FollowLatest));
+    assert_eq!(tab.model.lanes.emphasized, Some(SUBJECT));
+    tab.act(Action::Room(RoomAction::FollowAll));
+    assert_eq!(tab.model.lanes.emphasized, None);
+}
+
+#[test]
+fn the_arrows_of_an_exchange_have_their_words() {
+    let mut tab = open("?scenario=ping-ask-suspect");
+    tab.give("run 6s");
+    show(&mut tab, View::Lanes);
+    assert!(words(&tab).contains(&"ping Edsger for me".to_owned()));
+}
+
+#[test]
+fn the_curve_names_people_and_actions() {
+    let mut tab = after_a_loss_and_a_freeze();
+    show(&mut tab, View::Curves);
+    let words = tab.model.book.curve.as_ref().unwrap().in_words();
+    assert!(
+        words.contains("At 12.0 s you froze barbara.") && words.contains("edsger has it"),
+        "{words}"
+    );
+    assert_eq!(
+        &*tab.model.book.missing,
+        "Without it now: barbara (frozen) and leslie."
+    );
+    tab.give("new 6");
+    assert!(
+        tab.model.book.missing.ends_with(" and 5 others."),
+        "{}",
+        tab.model.book.missing
+    );
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn other_seeds_get_the_later_rounds_that_this_run_had() {
+    let mut tab = open("?explore");
+    tab.give("run 12s; isolate edsger; book ada Kim; run 12s; heal; run 15s");
+    show(&mut tab, View::Curves);
+    tab.act(Action::Seeds(true));
+    while tab.model.is_working() {
+        tab.frame();
+    }
+    let band = tab.model.charts.curves.band.as_ref().unwrap();
+    assert_eq!(band.points.last().unwrap().1[1], 1_000_000);
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_spread_that_the_log_has_dropped_is_replayed() {
+    let [early, late] = [View::Lanes, View::Both].map(|view| {
+        let mut tab = open("#set ttl 12; new 26");
+        tab.act(Action::View(view));
+        tab.give("run 4s; freeze 8009; run 1s; book 8001 Kim; run 4s; thaw 8009; run 2s");
+        while tab
+            .model
+            .session
+            .run()
+            .journal()
+            .entries()
+            .next()
+            .unwrap()
+            .at
+            < SimTime::from_micros(15_000_000)
+        {
+            tab.give("run 20s");
+        }
+        show(&mut tab, View::Lanes);
+        tab.model.lanes.seen.clone()
+    });
+    assert_eq!(early, late);
+    assert_eq!(
+        late.lines
+            .iter()
+            .filter(|line| line.fate == MessageOutcome::News)
+            .count(),
+        25
+    );
+    assert_eq!(late.lanes[25].idle.len(), 1);
+}
