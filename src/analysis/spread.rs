@@ -219,7 +219,7 @@ pub struct Delivery {
 }
 
 impl Delivery {
-    fn of(transit: &Transit) -> Self {
+    pub(crate) fn of(transit: &Transit) -> Self {
         Self {
             number: transit.number,
             from: transit.from,

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::Callback;
 
 use crate::display::book_curve::{Bill, BookCurve};
+use crate::display::infection_tree::Tree;
 use crate::display::lanes::RumorColours;
 use crate::display::lanes::labels::Annotations;
 use crate::display::people::Colours;
@@ -27,6 +28,8 @@ pub(crate) struct ChartContext {
     /// The sentence about those that do not.
     pub missing: Rc<str>,
     pub curve: Option<Rc<BookCurve>>,
+    /// The tree of its first hearings, and the number of those by the current instant.
+    pub tree: Option<(Rc<Tree>, usize)>,
     pub bill: Option<Rc<Bill>>,
     /// A part of the book's spread is still being read from a replay.
     pub is_replaying: bool,

@@ -67,6 +67,12 @@ impl NodeTrace {
             .is_some_and(|holding| holding.until == SimTime::MAX)
     }
 
+    pub(crate) fn had_book_at(&self, at: SimTime) -> bool {
+        self.holdings
+            .iter()
+            .any(|holding| (holding.from..holding.until).contains(&at))
+    }
+
     pub(crate) fn first_heard_at(&self) -> Option<SimTime> {
         Some(self.holdings.first()?.from)
     }
@@ -96,6 +102,10 @@ pub(crate) struct BookTrace {
     pub last_heard_at: SimTime,
     /// The time up to which the log has been read.
     pub read_until: SimTime,
+    /// A copy of one of its messages has arrived with another version or title.
+    pub has_altered_copies: bool,
+    /// The id of the latest message that had the book.
+    latest_rumor: Option<u64>,
     /// The longest time that a message with news was in flight.
     longest_flight: Span,
     count: Count,
@@ -116,6 +126,8 @@ impl BookTrace {
             first_sent_at: None,
             last_heard_at: SimTime::ZERO,
             read_until: before.now(),
+            has_altered_copies: false,
+            latest_rumor: None,
             longest_flight: Span::ZERO,
             count: Count::default(),
             next: before.journal().length(),
@@ -156,6 +168,9 @@ impl BookTrace {
                 let is_new = matches!(verdict, Verdict::New { .. });
                 if is_book(message) {
                     self.add_carrier(at, transit, if is_new { Fate::News } else { Fate::NoNews });
+                    self.latest_rumor = Some(message.key());
+                } else if self.latest_rumor == Some(message.key()) {
+                    self.has_altered_copies = true;
                 }
                 if is_new {
                     self.set_holding(at, node, is_book(message), transit.from);

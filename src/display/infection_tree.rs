@@ -3,17 +3,19 @@
 //! A node's parent is the sender of the first copy it received. In the layout every leaf has its own row, and a parent is halfway between
 //! its first and last child.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::analysis::narration::Narrator;
-use crate::analysis::spread::{Spread, SpreadEvent, in_flight};
+use crate::analysis::spread::{BegunRumor, Delivery, RumorCost, Spread, SpreadEvent, in_flight};
 use crate::base::english::{capital, counted};
 use crate::base::time::SimTime;
 use crate::base::{csv, sort};
 use crate::directory::Directory;
+use crate::display::book_trace::{BookTrace, Fate};
+use crate::display::news::News;
 use crate::display::snapshot::seconds;
-use crate::message::{BookId, NodeId};
+use crate::message::{BookId, Message, NodeId};
 use crate::simulation::{Simulation, Status};
 
 /// The most nodes with a name in the drawing.
@@ -133,6 +135,45 @@ impl Tree {
             .filter(|id| tree.nodes.iter().all(|node| node.id != *id))
             .count() as u64;
         tree
+    }
+
+    /// Returns the tree of a book's first hearings, without its other messages.
+    pub(crate) fn of_book(trace: &BookTrace, directory: &Directory) -> Self {
+        let News {
+            origin,
+            version,
+            book,
+        } = trace.news;
+        let message = Message {
+            uuid: uuid::Uuid::nil(),
+            origin,
+            version,
+            ttl: 0,
+            book,
+        };
+        let mut spread = Spread::awaited(&BegunRumor {
+            message,
+            entry: 0,
+            news: 0,
+            cost: RumorCost::default(),
+            is_whole: true,
+        });
+        let first_heard_at = |id: NodeId| trace.nodes.get(&id)?.first_heard_at();
+
+        spread
+            .happened
+            .extend(first_heard_at(origin).map(|at| (at, origin, SpreadEvent::Began)));
+        let mut reached = BTreeSet::from([origin]);
+        for carrier in &trace.carriers {
+            if carrier.fate == Fate::News && reached.insert(carrier.transit.to) {
+                spread.happened.push((
+                    carrier.at,
+                    carrier.transit.to,
+                    SpreadEvent::First(Delivery::of(&carrier.transit)),
+                ));
+            }
+        }
+        Self::of(&spread, directory, 0)
     }
 
     fn from_beginning(spread: &Spread, run: &Simulation) -> Self {

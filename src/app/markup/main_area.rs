@@ -138,6 +138,11 @@ fn playground(
             follows_wave: model.selection.follows_wave() && model.stage.view != View::Matrix,
             missing: Rc::clone(&model.book.missing),
             curve: model.book.curve.clone(),
+            tree: model
+                .book
+                .tree
+                .as_ref()
+                .map(|tree| (Rc::clone(tree), tree.heard_by(model.snapshot.now))),
             bill: model.book.bill.clone(),
             is_replaying: model.book.is_replaying(),
             rumor_colours: Rc::clone(&model.lanes.colours),

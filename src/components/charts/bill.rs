@@ -36,8 +36,8 @@ fn outcomes(bill: &Bill) -> Html {
         (
             "under-way",
             bill.in_flight,
-            "is not read yet",
-            "are not read yet",
+            "on its way or unread",
+            "on their way or unread",
         ),
     ];
     let most = parts.iter().map(|(_, count, ..)| *count).max().unwrap_or(0);

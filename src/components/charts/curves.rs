@@ -103,11 +103,20 @@ pub(crate) fn CurvesView(props: &CurvesViewProps) -> Html {
         .filter(|_| is_awaited || !*shows_all_charts && !*shows_tables)
     {
         let keys = Some(chart::keys(curves)).filter(|keys| keys.len() > 1 && !is_awaited);
+        let has_fallen = curve
+            .counts
+            .windows(2)
+            .any(|pair| pair[1].heard < pair[0].heard);
+        let title = if has_fallen {
+            "How many have it"
+        } else {
+            "How many have heard"
+        };
         let comparisons = keys.as_ref().map(|_| Rc::clone(curves));
         return html! {
             <>
                 <div class="view-pair">
-                    { panel("", "How many have heard", controls, book_chart(props, &context, curve, comparisons)) }
+                    { panel("", title, controls, book_chart(props, &context, curve, comparisons)) }
                     { bill_panel(context.bill.as_deref(), &context.colours) }
                 </div>
                 { foot(legend(&keys.unwrap_or_default()), menu) }

@@ -7,7 +7,7 @@ use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
 use super::curves::replay_progress;
-use super::frame::{foot, menu_switch, panel, table_region, ways_to_look};
+use super::frame::{REPLAYING, foot, menu_switch, panel, table_region, ways_to_look};
 use crate::base::english::counted;
 use crate::base::time::tenths;
 use crate::components::chart_context::ChartContext;
@@ -66,19 +66,25 @@ type SubtreeChoice = UseStateHandle<Option<(u64, NodeId)>>;
 #[component]
 pub(crate) fn TreeView(props: &TreeViewProps) -> Html {
     let dispatch = &props.dispatch;
-    let tree = &props.tree;
+    let context = use_context::<ChartContext>().unwrap_or_default();
+    let shows_table = use_state_eq(|| false);
+    let shows_measures = use_state_eq(|| false);
+    // The measures, the table and the exports are those of the waves that brought news, with their repeats.
+    let is_measured = !props.tree.nodes.is_empty();
+    let of_book = context
+        .tree
+        .as_ref()
+        .filter(|_| !(is_measured && (*shows_table || *shows_measures)));
+    let (tree, heard_count) =
+        of_book.map_or((&props.tree, props.heard), |(tree, count)| (tree, *count));
     let subtree_choice: SubtreeChoice = use_state_eq(|| None);
     let subtree_root_index = subtree_choice
         .filter(|(rumor, _)| tree.rumor == Some(*rumor))
         .and_then(|(_, id)| tree.nodes.iter().position(|node| node.id == id));
 
-    let context = use_context::<ChartContext>().unwrap_or_default();
-    let shows_table = use_state_eq(|| false);
-    let shows_measures = use_state_eq(|| false);
-
     let controls = html! {
         <>
-            { replay_progress(props.retold) }
+            if context.is_replaying { { paragraph("note", REPLAYING) } } else { { replay_progress(props.retold) } }
             if let Some(index) = subtree_root_index {
                 <span>
                     { format!("Heard through {}. ", tree.nodes[index].name) }
@@ -100,13 +106,13 @@ pub(crate) fn TreeView(props: &TreeViewProps) -> Html {
             "",
             TITLE,
             controls,
-            html! { if props.retold.is_none() { { paragraph("view-note", note) } } },
+            html! { if props.retold.is_none() && !context.is_replaying { { paragraph("view-note", note) } } },
         );
     }
 
     let layout = tree.layout(subtree_root_index).map(Rc::new);
     let is_drawn = layout.is_some() && !*shows_table;
-    let has_measures = *shows_measures || layout.is_none();
+    let has_measures = is_measured && (*shows_measures || layout.is_none());
     let body = html! {
         <>
             <div class="tree-parts">
@@ -118,7 +124,7 @@ pub(crate) fn TreeView(props: &TreeViewProps) -> Html {
                         {tree}
                         {layout}
                         axis={props.across}
-                        heard_count={props.heard}
+                        {heard_count}
                         selected={props.selected}
                         highlights={&props.lit}
                         colours={context.colours.clone()}
@@ -126,16 +132,16 @@ pub(crate) fn TreeView(props: &TreeViewProps) -> Html {
                 } else {
                     { subtree_list(tree, &subtree_choice) }
                 }
-                if has_measures { { side_panel(tree) } }
+                if has_measures { { side_panel(&props.tree) } }
             </div>
-            <p class="view-note" id="tree-numbers">{ summary(tree, &context) }</p>
+            <p class="view-note" id="tree-numbers">{ summary(&props.tree, &context) }</p>
         </>
     };
     let legend = html! {
         if is_drawn {
-            if props.heard < tree.nodes.len() { <span class="tree-key future">{ "hears later" }</span> }
+            if heard_count < tree.nodes.len() { <span class="tree-key future">{ "hears later" }</span> }
             if !tree.repeats.is_empty() && tree.nodes.len() <= NAMED_MAX {
-                <span class="tree-key again">{ "no news (+1 each)" }</span>
+                <span class="tree-key again">{ "repeats in these waves" }</span>
             }
             <span
                 class="lane-key news"
@@ -152,6 +158,12 @@ fn menu(
     shows_measures: &UseStateHandle<bool>,
     shows_table: &UseStateHandle<bool>,
 ) -> Html {
+    if props.tree.nodes.is_empty() {
+        return paragraph(
+            "group",
+            "Tools and exports follow once the book's first message has been found.",
+        );
+    }
     html! {
         <>
             <div class="field across" role="group" aria-label="From left to right">
@@ -246,11 +258,12 @@ fn summary(tree: &Tree, context: &ChartContext) -> String {
     };
     match &context.bill {
         Some(bill) => format!(
-            "{} {}. {}{warning}",
+            "{} {}. {}",
             counted(bill.messages, "message"),
             bill.scope(),
             context.missing
         ),
+        None if context.tree.is_some() => context.missing.to_string(),
         None if context.owner.is_some() => format!(
             "{}, in the waves that brought news: {}.{warning}",
             tree.words,
@@ -384,7 +397,7 @@ fn TreeDrawing(props: &TreeDrawingProps) -> Html {
                     height={px(height * scale)}
                     viewBox={format!("0 0 {} {}", px(width), px(height))}
                     role="tree"
-                    aria-label={tree.in_words()}
+                    aria-label={format!("{}: who first told whom", tree.words)}
                 >
                     <g aria-hidden="true">{ shape_elements(&drawing.behind) }</g>
                     <g aria-hidden="true">{ for branches }</g>

@@ -305,7 +305,7 @@ fn legend(topic: Topic, detail: Option<Detail>, classes: &[&str], has_followed_b
         .filter(|(cell, _)| classes.contains(&cell.name()) && is_needed(*cell));
     let keys = present.map(|&(cell, meaning)| {
         let text = detail
-            .filter(|detail| *detail != Detail::Titles)
+            .filter(|detail| *detail != Detail::Titles && !cell.is_newest())
             .map(|detail| cell_words(topic, cell, detail));
         key(cell.name(), text.unwrap_or_default(), meaning)
     });

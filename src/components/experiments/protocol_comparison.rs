@@ -155,7 +155,7 @@ fn column_headings() -> Html {
                     scope="col"
                     title="The time until half, and 90%, of the nodes that the rumor reaches have heard it"
                 >
-                    { "Half, 90%" }
+                    { "Half, 90% of hearers" }
                 </th>
                 <th scope="col" title="Residue: the nodes that never heard the rumor">{ "Never heard" }</th>
                 <th scope="col" title="All messages that were sent, with or without this news">{ "All messages" }</th>
@@ -166,7 +166,9 @@ fn column_headings() -> Html {
                 <th scope="col" title="The time after the news for which messages and bytes were counted">
                     { "Counted for" }
                 </th>
-                <th scope="col" title="Relative message redundancy (RMR): repeats per useful message">{ "Repeats" }</th>
+                <th scope="col" title="Relative message redundancy (RMR): repeats per useful message">
+                    { "Repeats while new" }
+                </th>
                 <th scope="col" title="Last delivery hop (LDH): the most links that a first copy crossed">
                     { "Hops" }
                 </th>

@@ -15,8 +15,9 @@ const PILL_PX: f64 = 21.0;
 const LINE_PX: f64 = 16.0;
 /// The least height between two lines of the grid.
 const GRID_PX: f64 = 26.0;
-/// The most letters of an action.
-const ACTION_LETTERS: usize = 40;
+/// The mean width of a letter, and the most letters of an action.
+const LETTER_PX: f64 = 7.0;
+const ACTION_LETTERS: usize = 72;
 
 /// Returns the chart, with the theory and the other seeds of `curves`.
 pub(crate) fn drawn(
@@ -85,6 +86,16 @@ pub(crate) fn drawn(
         placer: Placer::default(),
         shapes: Vec::new(),
     };
+    // No name covers a step.
+    for pair in steps.windows(2).filter(|_| !curve.hearers.is_empty()) {
+        let [before, after] = [pair[0].1, pair[1].1].map(|share| plot.y(share));
+        labels.placer.take(Area {
+            left: plot.x(pair[1].0) - 1.0,
+            top: before.min(after),
+            width: 2.0,
+            height: (before - after).abs(),
+        });
+    }
     for (at, name) in curve.hearers.iter().filter(|(at, _)| *at <= curve.until) {
         let heard = curve.count_at(*at).map_or(0, |count| count.heard);
         labels.add_name(Spot::at(plot.x(*at), plot.y(share(heard))), name);
@@ -115,23 +126,47 @@ fn grid(plot: &Plot, alive: usize, most_alive: usize) -> Vec<Shape> {
     let px_per_node = plot.height / most_alive as f64;
     let step = nice((GRID_PX / px_per_node).ceil() as u64) as usize;
     let mut shapes = Vec::new();
-    for count in (0..=most_alive).step_by(step) {
-        if count.abs_diff(alive) as f64 * px_per_node >= LINE_PX {
-            plot.row(
-                count as f64 / most_alive as f64,
-                grouped(count as u64),
-                &mut shapes,
-            );
+    let top = if alive == most_alive {
+        format!("all {}", grouped(alive as u64))
+    } else {
+        grouped(most_alive as u64)
+    };
+    let round_numbers = (0..most_alive)
+        .step_by(step)
+        .map(|count| (count, grouped(count as u64)));
+    let mut drawn: Vec<usize> = Vec::new();
+    for (count, label) in [
+        (most_alive, top),
+        (alive, format!("{} left", grouped(alive as u64))),
+    ]
+    .into_iter()
+    .chain(round_numbers)
+    {
+        if drawn
+            .iter()
+            .all(|other| count.abs_diff(*other) as f64 * px_per_node >= LINE_PX)
+        {
+            plot.row(count as f64 / most_alive as f64, label, &mut shapes);
+            drawn.push(count);
         }
     }
+    shapes
+}
 
-    let count = grouped(alive as u64);
-    let label = if alive == most_alive {
-        format!("all {count}")
-    } else {
-        format!("{count} alive")
-    };
-    plot.row(alive as f64 / most_alive as f64, label, &mut shapes);
+/// Returns the line at the current instant, and a veil over what comes after it.
+pub(crate) fn future(plot: &Plot, now: SimTime) -> Vec<Shape> {
+    let x = plot.x(now);
+    let mut shapes = vec![Shape::rect(
+        "future-veil",
+        (x, 0.0),
+        (plot.right() - x + 14.0, plot.bottom()),
+    )];
+    if let Some(line) = plot.cursor("cursor now", now) {
+        shapes.extend([
+            line,
+            Shape::text("chart-words", (x, plot.top + plot.height / 2.0), "now"),
+        ]);
+    }
     shapes
 }
 
@@ -162,9 +197,9 @@ impl Labels {
         let aside = width / 2.0 + 4.0;
         let above = corner.y - PILL_PX / 2.0 - 3.0;
         let mut centres = Vec::new();
-        for row in 0..8 {
+        for row in [0, 1, -1, 2, 3, 4, 5, 6] {
             let y = above + f64::from(row) * (PILL_PX + 3.0);
-            centres.extend([corner.x - aside, corner.x + aside].map(|x| Spot::at(x, y)));
+            centres.extend([-1.0, 1.0, -1.6, 1.6].map(|side| Spot::at(corner.x + side * aside, y)));
         }
         let Some(Spot { x, y }) = self.place(&centres, (width + 2.0, PILL_PX + 1.0)) else {
             return;
@@ -183,7 +218,10 @@ impl Labels {
     }
 
     fn add_action(&mut self, at: SimTime, words: &str) {
-        let mut words = shortened(words, ACTION_LETTERS);
+        let mut words = shortened(
+            words,
+            ((self.plot.width / LETTER_PX) as usize).clamp(12, ACTION_LETTERS),
+        );
         if at < self.plot.from {
             words += &format!(" at {}", tenths(at));
         }

@@ -1,6 +1,6 @@
 //! The words in the diagram, and the bars that show from when a node had the book.
 
-use super::{Lane, Lanes, MessageLine, Plan};
+use super::{Lane, Lanes, MessageLine, MessageOutcome, Plan};
 use crate::analysis::narration::Narrator;
 use crate::base::sort;
 use crate::base::time::{SimTime, tenths};
@@ -10,6 +10,7 @@ use crate::display::labels::{Placer, moved_into};
 use crate::display::people::{name_in_picture, shortened};
 use crate::display::svg::Shape;
 use crate::journal::loss::Loss;
+use crate::message::BookId;
 use crate::simulation::{Simulation, Status};
 
 /// The size of a label's letters and its height, in pixels at the default text size.
@@ -19,9 +20,10 @@ const HEIGHT_PX: f64 = 15.0;
 const ROOMY_PX: (f64, f64) = (400.0, 36.0);
 /// The most letters of a label.
 const LETTERS_MAX: usize = 44;
-/// The most lines that have words, and the most losses and rounds. More labels would hide the lines.
+/// The most lines that have words, and the most losses, flights and rounds. More labels would hide the lines.
 const WORDED_LINES_MAX: usize = 40;
-const NAMED_LOSSES_MAX: usize = 10;
+const NAMED_LOSSES_MAX: usize = 8;
+const NAMED_FLIGHTS_MAX: usize = 4;
 const NAMED_ROUNDS_MAX: usize = 4;
 
 /// The kind of a label. Earlier kinds get their places first.
@@ -37,6 +39,8 @@ pub(super) enum Tone {
     Words,
     Loss,
     Aside,
+    /// The receiver of a message in flight.
+    Receiver,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -140,10 +144,59 @@ impl Annotations {
         }
     }
 
+    /// Adds the receivers of a few messages in flight, and what a reader could otherwise get wrong.
+    pub(super) fn add_remarks(&mut self, lanes: &Lanes, trace: &BookTrace) {
+        let flying = || {
+            lanes
+                .lines
+                .iter()
+                .filter(|line| line.fate == MessageOutcome::InFlight && line.come < 1_000)
+        };
+        if flying().count() <= NAMED_FLIGHTS_MAX {
+            for line in flying() {
+                let text = format!("to {}", name_in_picture(&lanes.lanes[line.to].name));
+                self.labels.push(Label {
+                    anchor: lanes.ends(line).1,
+                    tone: Tone::Receiver,
+                    text,
+                });
+            }
+        }
+
+        if lanes
+            .lines
+            .iter()
+            .filter(|line| line.fate == MessageOutcome::Lost)
+            .count()
+            > NAMED_LOSSES_MAX
+        {
+            self.omissions +=
+                "A cross is where a message ended, which may be far from its receiver's lane. ";
+        }
+        if trace.has_altered_copies {
+            self.omissions +=
+                "Copies that were altered on the way are another book, and are not drawn. ";
+        }
+        let present = trace.counts.iter().rfind(|count| count.at <= lanes.now);
+        if let Some(count) = present.filter(|count| count.at > lanes.until) {
+            self.omissions += &format!(
+                "This ends at {}. The names show the present, in which {} of {} have it. ",
+                tenths(lanes.until),
+                count.heard,
+                count.alive
+            );
+        }
+    }
+
     /// Adds when each node had the book, up to the current instant.
     pub(super) fn add_book(&mut self, lanes: &Lanes, trace: &BookTrace, live: &Simulation) {
         let end = lanes.now.min(lanes.until);
         let title = shortened(live.directory().title(trace.news.book), LETTERS_MAX / 2);
+        let pick = if trace.news.book == BookId::GONE {
+            "has no book".to_owned()
+        } else {
+            format!("likes {title}")
+        };
         for (index, lane) in lanes.lanes.iter().enumerate() {
             let Some(node) = lane.id.and_then(|id| trace.nodes.get(&id)) else {
                 self.descriptions.push(String::new());
@@ -182,7 +235,7 @@ impl Annotations {
                         add(
                             holding.from.max(lanes.from),
                             Tone::Picked,
-                            &format!("{name}likes {title}{since}"),
+                            &format!("{name}{pick}{since}"),
                         );
                     }
                     facts.push(format!("picked {title} at {time}"));
@@ -250,9 +303,11 @@ impl Annotations {
                 .filter(|label| label.tone == Tone::Loss)
                 .map(|label| in_px(label.anchor)),
         );
-        if crosses.len() > NAMED_LOSSES_MAX {
-            labels.retain(|label| label.tone != Tone::Loss);
-        }
+        let mut loss_count = 0;
+        labels.retain(|label| {
+            loss_count += usize::from(label.tone == Tone::Loss);
+            label.tone != Tone::Loss || loss_count <= NAMED_LOSSES_MAX
+        });
 
         let bounds = Area::of((plan.width, plan.height(lanes)));
         let mut placer = Placer::avoiding(
@@ -348,6 +403,7 @@ impl Tone {
                     (1.0, -1.0),
                 ],
             ),
+            Self::Receiver => ("lane-words", &[(1.0, 0.0)]),
             Self::Aside => ("lane-words", &[(0.0, -1.0), (1.0, -1.0), (0.0, 1.0)]),
         }
     }

@@ -272,11 +272,26 @@ fn add_book(
         };
         if let Fate::Lost(loss) = fate {
             annotations.add_loss(lanes, &line, loss);
+        } else if !line.is_to_come
+            && !annotations.is_crowd
+            && trace
+                .nodes
+                .get(&transit.to)
+                .is_some_and(|node| !node.had_book_at(at))
+        {
+            annotations.labels.push(Label::on_lane(
+                lanes,
+                to,
+                at,
+                Tone::Aside,
+                "does not accept it",
+            ));
         }
         lanes.lines.push(line);
     }
 
     lanes.messages = message_count as u64;
+    annotations.add_remarks(lanes, trace);
     if every_news > 1 {
         annotations.omissions +=
             &format!("Of the messages with news, 1 in {every_news} is drawn. ");

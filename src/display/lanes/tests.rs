@@ -292,14 +292,21 @@ fn the_line_of_a_waiting_message_continues_along_the_lane() {
     assert_eq!((line.landed_at, line.until), (second(1.0), second(3.0)));
     let shapes = PLAN.shapes(&seen, None);
     let news = paths(&shapes, "flown news")[0];
+    assert!(news.starts_with("M0.0 10.0L100.0 30.0"), "{news}");
+    assert_eq!(
+        paths(&shapes, "line-wait of-news"),
+        ["M100.0 30.0L300.0 30.0"]
+    );
+    // The head is where it arrived, and the dot where it was read.
+    let ends = paths(&shapes, "line-end of-news")[0];
     assert!(
-        news.starts_with("M0.0 10.0L100.0 30.0M100.0 30.0L300.0 30.0M300.0 30.0h.01"),
-        "{news}"
+        ends.starts_with("M100.0 30.0L") && ends.contains("M296.5 30.0a"),
+        "{ends}"
     );
 }
 
 #[test]
-fn rails_have_gaps_for_dead_nodes_and_hatching_for_frozen_ones() {
+fn rails_have_gaps_for_dead_nodes_and_a_block_for_frozen_ones() {
     let run = played(
         "set gossip off\nnew ada:1\nrun 1s\nkill ada\nrun 1s\nrestart ada\nrun 1s\nnew bob:2\nfreeze bob\nrun 1s",
     );
@@ -308,13 +315,14 @@ fn rails_have_gaps_for_dead_nodes_and_hatching_for_frozen_ones() {
         paths(&shapes, "rail"),
         ["M0.0 10.0H100.0M200.0 10.0H400.0", "M300.0 30.0H400.0"]
     );
-    let hatch = paths(&shapes, "hatch");
-    assert_eq!(hatch.len(), 1);
-    assert!(
-        hatch[0].starts_with("M300.0 36.4L312.8 23.6M307.0 36.4"),
-        "{}",
-        hatch[0]
-    );
+    assert!(shapes.iter().any(|shape| matches!(
+        shape,
+        Shape::Rect {
+            class: "idle frozen",
+            at: (300.0, 23.0),
+            ..
+        }
+    )));
     let boxes = rects(&shapes).map(|(class, at, size)| (class, at.0, size.0));
     let boxes: Vec<_> = boxes.collect();
     assert_eq!(
@@ -495,7 +503,7 @@ fn a_sheet_has_the_names_the_lines_and_the_times() {
         "x=\"120.0\" y=\"101.2\">bob</text>",
         "<g transform=\"translate(130.0 58.0)\">",
         "<path style=\"fill:none;stroke:#525c69;stroke:#00735c;stroke-width:2.2;stroke-linecap:round\" d=\"M0.0 \
-         13.0L500.0 39.0M500.0 39.0h.01M0.0 0.0L0.0 13.0M0.0 13.0h.01\"/>",
+         13.0L500.0 39.0M0.0 0.0L0.0 13.0\"/>",
         ">1 s</text>",
     ] {
         assert!(svg.contains(part), "{part} is not in\n{svg}");

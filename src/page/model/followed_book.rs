@@ -8,6 +8,7 @@ use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::command::Command;
 use crate::display::book_curve::{Bill, BookCurve, missing_in_words};
 use crate::display::book_trace::BookTrace;
+use crate::display::infection_tree::Tree;
 use crate::display::news::{Audience, News};
 use crate::history::runs::{History, RunId};
 use crate::page::action::View;
@@ -22,6 +23,7 @@ pub(crate) struct FollowedBook {
     /// An earlier state of the run, and the time up to which the views need its log.
     replay: Option<(Box<Simulation>, SimTime)>,
     pub curve: Option<Rc<BookCurve>>,
+    pub tree: Option<Rc<Tree>>,
     pub bill: Option<Rc<Bill>>,
     /// The sentence about the nodes without the book.
     pub missing: Rc<str>,
@@ -175,6 +177,16 @@ impl Model {
                     history.current().command_source(index)
                 }))
             });
+        let trace = self
+            .book
+            .trace
+            .as_ref()
+            .filter(|_| self.stage.view == View::Tree);
+        let tree = trace.map(|trace| Tree::of_book(trace, live.directory()));
+        if self.book.tree.as_deref() != tree.as_ref() {
+            self.book.tree = tree.map(Rc::new);
+        }
+
         let shown_until = self
             .book
             .curve

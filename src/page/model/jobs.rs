@@ -74,10 +74,7 @@ impl Model {
                 Work::Puzzle,
             ),
             (self.screens.write.is_trying(), Work::Rooms),
-            (
-                self.book.is_replaying() && self.stage.view != View::Tree,
-                Work::BookReplay,
-            ),
+            (self.book.is_replaying(), Work::BookReplay),
             (has_rumor && charts.log_replay.is_some(), Work::LogReplay),
             (
                 has_rumor && charts.rumor_replay.is_some(),

@@ -365,6 +365,10 @@ impl Model {
         room.has_unfolded_tables = self.stage.has_unfolded_tables;
         room.is_bare = self.is_on_stage() && !self.stage.shows_more;
         room.has_inspector = self.has_inspector();
+        if self.selection.follows_wave() && self.is_view_of_spread() {
+            // Below one wave, the meter's figures for a book would be taken for the wave's.
+            room.followed_news = None;
+        }
         room
     }
 

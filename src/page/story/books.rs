@@ -143,7 +143,10 @@ fn of_everything(situation: Situation<'_>) -> Story {
             ),
             None if at > began => (
                 format!("{everyone} knows everything."),
-                format!("It took {}.", elapsed(at.since(began))),
+                format!(
+                    "It took {}.",
+                    elapsed(at.since(last_command_before(run, at)))
+                ),
             ),
             None => (format!("{everyone} still knows everything."), String::new()),
         };
@@ -372,6 +375,14 @@ pub(super) fn count(audience: &Audience, one: &str, many: &str) -> String {
         grouped(audience.heard as u64),
         grouped(audience.alive as u64)
     )
+}
+
+/// Returns the time of the last command before an instant, also if the caption no longer tells of that command.
+fn last_command_before(run: &Simulation, at: SimTime) -> SimTime {
+    let mut times = run.commands().iter().map(|given| given.moment.at);
+    times
+        .rfind(|given_at| *given_at < at)
+        .unwrap_or(SimTime::ZERO)
 }
 
 fn everyone_heard(run: &Simulation, audience: &Audience) -> String {

@@ -45,12 +45,11 @@ pub(super) fn BookChart(props: &BookChartProps) -> Html {
     );
     let (plot, drawing, description) = (*drawn).clone();
 
-    let cursors = [("cursor now", props.now), ("cursor cross", *crosshair)];
-    let cursors = Vec::from_iter(
-        cursors
-            .into_iter()
-            .filter_map(|(class, time)| plot.cursor(class, time?)),
-    );
+    let mut cursors = props
+        .now
+        .map(|now| chart::book::future(&plot, now))
+        .unwrap_or_default();
+    cursors.extend(crosshair.and_then(|time| plot.cursor("cursor cross", time)));
     let time_at = move |event: &MouseEvent| plot.instant(f64::from(event.offset_x()) / scale);
     let time = crosshair
         .or(props.now)

@@ -130,7 +130,7 @@ fn the_lesson_races_at_every_stop_and_takes_its_race_to_the_playground() {
     );
     assert_eq!(
         race(&tab).sides[1].messages(),
-        "161 messages with the book + 419 questions"
+        "161 messages with the book + 419 questions until all had heard"
     );
 
     tab.act(Action::Lesson(LessonAction::Leave));

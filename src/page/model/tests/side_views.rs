@@ -76,6 +76,11 @@ fn the_views_count_as_the_meter_does() {
             "run {}s; book 8001 Kim; {fault}",
             1 + seed % 5 * 3
         ));
+        let origin = crate::message::NodeId(8001);
+        tab.act(Action::Room(RoomAction::Follow {
+            holder: origin,
+            origin,
+        }));
         show(&mut tab, View::Curves);
 
         for _ in 0..4 {
@@ -322,4 +327,40 @@ fn a_spread_that_the_log_has_dropped_is_replayed() {
         25
     );
     assert_eq!(late.lanes[25].idle.len(), 1);
+}
+
+#[test]
+fn the_tree_has_nobody_who_got_only_an_altered_copy() {
+    let mut tab = open("?explore");
+    tab.give("run 10s; lie grace version; book ada Kim; run 8s; book ada Ivanhoe; run 12s");
+    show(&mut tab, View::Tree);
+    let audience = &tab
+        .model
+        .story
+        .room
+        .followed_news
+        .as_ref()
+        .unwrap()
+        .audience;
+    assert!(!audience.is_complete());
+    assert_eq!(
+        tab.model.book.tree.as_ref().unwrap().nodes.len(),
+        audience.heard
+    );
+
+    show(&mut tab, View::Lanes);
+    assert!(tab.model.lanes.annotations.omissions.contains("altered"));
+    assert!(words(&tab).contains(&"does not accept it".to_owned()));
+}
+
+#[test]
+fn the_caption_counts_from_the_last_change_as_the_measures_do() {
+    let mut tab = open("?explore");
+    tab.give("run 10s; book ada Kim; run 20s");
+    tab.act(Action::Room(RoomAction::FollowAll));
+    assert!(
+        super::caption(&tab).contains("It took 5.0 s"),
+        "{}",
+        super::caption(&tab)
+    );
 }
