@@ -12,6 +12,8 @@ use web_sys::{File, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::base::text::printable;
+use crate::components::essay::{LiveFigure, LiveFigureProps};
+use crate::experiments::essay::Topic;
 use crate::page::action::{Action, PageAction};
 use crate::page::env::Effect;
 use crate::page::model::keyboard::KeyMeaning;
@@ -33,6 +35,10 @@ mod workers;
 /// Mounts the page. A panic's message is passed to static/stopped.js, because this module can show
 /// nothing after it.
 pub fn mount() {
+    if browser::has("[data-figure]") && !browser::has("#app") {
+        return mount_figures();
+    }
+
     yew::set_custom_panic_hook(Box::new(|panic| {
         browser::store_for_crash("panic", &panic.to_string());
     }));
@@ -40,6 +46,16 @@ pub fn mount() {
         .get_element_by_id("app")
         .expect("index.html has a place for the app");
     yew::Renderer::<Page>::with_root(root).render();
+}
+
+/// Mounts the figures of *How gossip works*, a page of the manual, over their stills.
+fn mount_figures() {
+    for (topic, name) in Topic::ALL {
+        if let Ok(Some(root)) = document().query_selector(&format!("[data-figure={name}]")) {
+            yew::Renderer::<LiveFigure>::with_root_and_props(root, LiveFigureProps { topic })
+                .render();
+        }
+    }
 }
 
 /// The messages of the root component.

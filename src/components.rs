@@ -5,6 +5,7 @@
 pub(crate) mod chart_context;
 pub(crate) mod charts;
 pub(crate) mod check;
+pub(crate) mod essay;
 pub(crate) mod experiments;
 pub mod inspector;
 pub(crate) mod page_header;

@@ -13,6 +13,7 @@ pub(crate) mod chart;
 pub(crate) mod crowd;
 pub(crate) mod curves;
 pub(crate) mod exchange;
+pub(crate) mod film;
 pub(crate) mod geometry;
 pub(crate) mod highlight;
 pub(crate) mod infection_tree;

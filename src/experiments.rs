@@ -2,6 +2,7 @@
 //! Each is a [job] that any worker can compute.
 
 pub(crate) mod crowd;
+pub(crate) mod essay;
 pub(crate) mod faults;
 pub(crate) mod job;
 pub(crate) mod lab;

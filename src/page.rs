@@ -4,6 +4,7 @@ pub mod action;
 pub(crate) mod announcements;
 pub(crate) mod drawing;
 pub(crate) mod env;
+pub(crate) mod essay;
 pub(crate) mod experiment;
 pub(crate) mod glossary;
 pub(crate) mod joining;

@@ -1,5 +1,6 @@
 // Puts the manual into the built site: `manual.html` with the contents, and `manual-NAME.html` for each document. Trunk runs this after
-// every build (scripts/site/finish.mjs). The pages need no script, except for the search and the theme (static/manual.js).
+// every build (scripts/site/finish.mjs). The pages need no script, except for the search and the theme (static/manual.js), and for live
+// figures (static/essay.js).
 //
 // This script needs only `marked`, takes well under a second, and so is part of every build. The pages have the app's header and font,
 // and no inline script or style, which the content security policy forbids. mdBook would be one more tool to download or compile, with a
@@ -48,11 +49,39 @@ function sizeOf(webp) {
   return `width="${webp.readUIntLE(24, 3) + 1}" height="${webp.readUIntLE(27, 3) + 1}"`;
 }
 
+/** Returns whether a token is the still of a live figure. No other picture is an SVG. */
+const isStill = ({ type, href }) => type === "image" && href.endsWith(".svg");
+
+/** Returns a still with the element on which the program mounts its figure. */
+function liveFigure(path, { href, text }) {
+  const still = read(target(path, href).path);
+  const name = posix.basename(href, ".svg");
+  files.set(`picture-${name}.svg`, still);
+  const [, width, height] = /width="(\d+)[.\d]*" height="(\d+)/.exec(still);
+  const image = `<img src="./picture-${name}.svg" alt="${escape(text)}" width="${width}" height="${height}">`;
+  const note = '<div class="figure-note">Loading the simulator…</div>';
+  return `<figure class="live-figure">${image}<div data-figure="${name}">${note}</div></figure>\n`;
+}
+
+/** Returns the security policy and the script of a page with live figures, which runs the app's program. */
+function withProgram() {
+  const [js, wasm] = ["js", "wasm"].map((kind) => posix.basename(new RegExp(` data-${kind}="([^"]+)"`).exec(app)[1]));
+  return {
+    policy: /content="(default-src[^"]+)"/.exec(app)[1],
+    script: `<script defer src="./essay.js" data-js="./${js}" data-wasm="./${wasm}"></script>`,
+  };
+}
+
 /** Returns the HTML of a document's tokens. Pictures link to their full size. Code and tables take the focus, for scrolling by key. */
 function html({ path }, tokens) {
   const renderer = {
     heading({ tokens, depth, anchor }) {
       return `<h${depth} id="${anchor}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
+    },
+    paragraph(token) {
+      return isStill(token.tokens[0])
+        ? liveFigure(path, token.tokens[0])
+        : Renderer.prototype.paragraph.call(this, token);
     },
     link({ href, tokens }) {
       const [to, label] = [onSite(path, href), this.parser.parseInline(tokens)];
@@ -80,17 +109,17 @@ function html({ path }, tokens) {
 }
 
 /** Returns a whole page. */
-function page(title, main, aside = "") {
+function page(title, main, aside = "", { policy = POLICY, script = "" } = {}) {
   const places = Object.entries(PLACES).map(([place, query]) => `<a href="./${query}">${place}</a>`);
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${POLICY}">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escape(title)}</title>
 <link rel="icon" href="./${/favicon[\w-]*\.svg/.exec(app)[0]}">
 <link rel="stylesheet" href="./manual.css">
-<script src="./manual.js"></script>
+<script src="./manual.js"></script>${script}
 <header class="header">
 <a class="brand" href="./"><svg class="logo" viewBox="0 0 24 24" aria-hidden="true"><path d="${LOGO}"/></svg>Watercooler</a>
 <nav class="places" aria-label="Places">${places.join("")}<a href="./${START}" aria-current="true">Manual</a></nav>
@@ -136,11 +165,15 @@ function documentPage(document) {
   const sections = document.headings.filter(({ depth }) => depth === 2);
   const links = sections.map(({ anchor, tokens }) => `<a href="#${anchor}">${escape(plain(tokens))}</a>`);
   const outline = links.length > 1 ? `<nav class="outline" aria-label="On this page">${list(links)}</nav>` : "";
-  const main = html(document, [title]) + outline + html(document, rest);
+  // A page with figures opens on its first one, and has the outline before its first section.
+  const hasFigures = document.links.some(isStill);
+  const lead = rest.splice(0, hasFigures ? rest.indexOf(sections[0]) : 0);
+  const main = html(document, [title, ...lead]) + outline + html(document, rest);
   return page(
     `${document.title} · Watercooler`,
     main,
     sidebar(document) + forwardsOf(document.name, document.headings),
+    hasFigures ? withProgram() : {},
   );
 }
 
@@ -165,7 +198,7 @@ function startPage() {
 const entryPoints = [fileURLToPath(new URL("static/manual.css", ROOT))];
 const styles = buildSync({ entryPoints, bundle: true, minifyWhitespace: true, external: ["*.woff2"], write: false });
 files.set("manual.css", styles.outputFiles[0].text);
-files.set("manual.js", read("static/manual.js"));
+for (const script of ["manual.js", "essay.js"]) files.set(script, read(`static/${script}`));
 for (const document of all.values()) files.set(address(document).slice(2), documentPage(document));
 for (const moved of released.filter(({ name, then }) => !then.anchor && then.name !== name))
   files.set(address(moved.then).slice(2), movedPage(moved));

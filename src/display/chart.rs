@@ -22,6 +22,7 @@ pub(crate) mod overlay;
 pub(crate) mod pauses;
 pub(crate) mod protocol_comparison;
 pub(crate) mod race;
+pub(crate) mod runs;
 pub(crate) mod sweep;
 pub(crate) mod tree;
 

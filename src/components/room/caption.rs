@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::fitted::Fitted;
 use crate::components::widgets::handlers::send_on_first_click;
+use crate::components::widgets::help::{has_manual, manual_link};
 use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
@@ -18,6 +19,8 @@ use crate::page::story::{Offer, Story};
 pub(crate) enum SecondLine {
     /// What the room is about. A long story takes its place.
     Premise(String),
+    /// The premise of the home page: what a gossip protocol is.
+    Introduction,
     /// The label of the button that opens a visitor's stored run.
     WelcomeBack(String),
 }
@@ -104,10 +107,10 @@ pub(super) fn caption_with(
                     <div class={classes!("caption-aside", is_optional.then_some("optional"))}>
                         { sentence(&bind_units_to_numbers(aside)) }
                     </div>
+                } else if let Some(SecondLine::Introduction) = second_line {
+                    { introduction() }
                 }
-                if content.notes.len() == 1 {
-                    { notes.clone() }
-                }
+                if content.notes.len() == 1 { { notes.clone() } }
                 if let Some(SecondLine::WelcomeBack(label)) = second_line { { welcome_back(dispatch, label) } }
             </Fitted>
             <Toolbar class="caption-buttons" label="What to do next">
@@ -115,6 +118,17 @@ pub(super) fn caption_with(
                 { next_steps }
             </Toolbar>
             if has_row_of_notes { { notes } }
+        </div>
+    }
+}
+
+fn introduction() -> Html {
+    const TERM: &str = "gossip protocol";
+    html! {
+        <div class="caption-aside optional">
+            { "Computers tell their neighbours their favourite books: a " }
+            if has_manual() { { manual_link("manual-gossip.html", TERM) } } else { { TERM } }
+            { ". Each card shows what one believes." }
         </div>
     }
 }

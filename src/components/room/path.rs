@@ -17,7 +17,6 @@ use crate::page::story::Story;
 use crate::page::story::path::{EXAMPLE_TITLE, Step, action};
 
 const HEADLINE: &str = "Nobody is in charge. Everyone finds out.";
-const EXPLANATION: &str = "Computers tell their neighbours their favourite books: a gossip protocol. Each card shows what one believes.";
 
 /// The steps, as buttons that begin them.
 pub(crate) fn path_steps(
@@ -136,12 +135,12 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
     } else {
         (&props.story, "Your favourite book")
     };
-    let explanation = SecondLine::Premise(EXPLANATION.to_owned());
+
     let second_line = match &props.second_line {
         Some(welcome @ SecondLine::WelcomeBack(_)) => Some(welcome),
         // It explains a room that tells of a book.
         _ => (props.step == Step::Spread && !props.has_stepped_back && props.story.topic.is_some())
-            .then_some(&explanation),
+            .then_some(&SecondLine::Introduction),
     };
 
     html! {

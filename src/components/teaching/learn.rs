@@ -7,7 +7,7 @@ use super::thumbnail::{ProtocolThumbnail, PuzzleThumbnail, Thumbnail, crowd_thum
 use super::worksheet::PrintControls;
 use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::deferred::use_deferred;
-use crate::components::widgets::help::manual_link;
+use crate::components::widgets::help::{has_manual, manual_link};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::page::action::{Action, Dialog, DraftsAction, LessonAction, Place, WriteAction};
@@ -83,6 +83,13 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
             <div class="place-top">
                 <div>
                     <h2>{ "How computers spread news" }</h2>
+                    if has_manual() {
+                        <p>
+                            { "New to this? Begin with " }
+                            <strong>{ manual_link("manual-gossip.html", "How gossip works") }</strong>
+                            { ", an essay with figures that you can touch." }
+                        </p>
+                    }
                     <p>
                         { "Guess what will happen, watch it, and learn what it is called. Each lesson takes about a minute." }
                     </p>
@@ -90,7 +97,6 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
                 <div class="learn-actions">
                     <PrintControls series={Series::default()} />
                     { button(dispatch, "", "Open a file…", Action::AskForFile) }
-                    { manual_link("manual-gossip.html", "How gossip works") }
                     { manual_link("manual-teachers.html", "For teachers") }
                     { for resume_button }
                 </div>

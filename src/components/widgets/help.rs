@@ -34,6 +34,7 @@ pub fn help_dialog(dispatch: &Callback<Action>, command_name: Option<&'static st
                 if !is_in_frame() {
                     { button(dispatch, "inline", "Bring back the four steps", path::action(PathAction::Open)) }
                 }
+                { manual_link("manual-gossip.html", "How gossip works") }
                 { manual_link("manual-tour.html", "Take the tour") }
                 { manual_link("manual.html", "Manual") }
                 { manual_link("manual-glossary.html", "Glossary") }
@@ -101,13 +102,16 @@ pub(crate) fn commands_dialog(
     }
 }
 
-/// A link to a page of the manual. A build has a manual if `scripts/site/finish.mjs` has added a `<link rel="help">` to the page; otherwise
-/// this is nothing.
-pub(crate) fn manual_link(page: &'static str, label: &'static str) -> Html {
+/// Returns whether this build has a manual. `scripts/site/finish.mjs` then adds a `<link rel="help">` to the page.
+pub(crate) fn has_manual() -> bool {
     let document = web_sys::window().and_then(|window| window.document());
-    let manual_marker =
-        document.and_then(|document| document.query_selector("link[rel=help]").ok()?);
-    html! { if manual_marker.is_some() { <a href={page} target="_blank" rel="noopener">{ label }</a> } }
+    document
+        .is_some_and(|document| matches!(document.query_selector("link[rel=help]"), Ok(Some(_))))
+}
+
+/// A link to a page of the manual; nothing in a build without one.
+pub(crate) fn manual_link(page: &'static str, label: &'static str) -> Html {
+    html! { if has_manual() { <a href={page} target="_blank" rel="noopener">{ label }</a> } }
 }
 
 /// The button that opens the list of all commands.

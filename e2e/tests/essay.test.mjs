@@ -1,0 +1,50 @@
+// The live figures of "How gossip works".
+
+import assert from "node:assert/strict";
+import { axe, test } from "../support/harness.mjs";
+import { becomes } from "../support/page.mjs";
+
+const path = "manual-gossip.html";
+const figureOf = (page, name) => page.locator(`[data-figure="gossip-${name}"]`);
+const sentence = (figure) => figure.locator("[aria-live]").textContent();
+const dotCount = async (figure) => (await figure.locator(".other-runs").getAttribute("d")).split("M").length - 1;
+
+test.inBothBuilds("essay: a figure works once it is in sight, takes keys, and stores nothing", async ({ newPage }) => {
+  const page = await newPage({ path, reducedMotion: "reduce" });
+  await becomes(() => sentence(figureOf(page, "fanout")), /^This run: 60 of 60 heard in .* in 20 runs/);
+  const flooding = figureOf(page, "flooding");
+  assert.equal(await sentence(flooding), "");
+
+  await flooding.getByRole("slider", { name: "Loss" }).press("End");
+  await becomes(() => dotCount(flooding), 40);
+  assert.match(await flooding.locator(".figure-headline").innerText(), /^Nobody else heard/);
+  await flooding.getByRole("button", { name: "Another run" }).click();
+  await becomes(
+    async () => decodeURIComponent(await flooding.getByRole("link").getAttribute("href")),
+    /#seed 2; .*loss 100%/,
+  );
+  assert.deepEqual(await page.evaluate(() => [localStorage.length, sessionStorage.length]), [0, 0]);
+  assert.deepEqual((await axe(page)).violations, []);
+});
+
+test("essay: nothing moves when the figures come alive, and paper has their stills", async ({ newPage, site }) => {
+  const page = await newPage({ path: "manual.html", viewport: { width: 390, height: 664 } });
+  const policy = () => page.locator("meta[http-equiv]").getAttribute("content");
+  assert.doesNotMatch(await policy(), /wasm/);
+  let onRequest;
+  const request = new Promise((resolve) => (onRequest = resolve));
+  await page.route("**/*.wasm", onRequest);
+  await page.goto(site.url + path);
+  await page.evaluate(() => document.fonts.ready);
+  const size = () => page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]);
+  const [, height] = await size();
+
+  await (await request).continue();
+  await becomes(() => page.locator(".figure-parts").count(), 9);
+  assert.deepEqual(await size(), [390, height]);
+
+  await page.emulateMedia({ media: "print" });
+  assert.equal(await page.locator(".figure-parts:visible").count(), 0);
+  const isShown = (image) => image.naturalWidth > 0 && getComputedStyle(image).opacity === "1";
+  assert.ok(await page.locator(".live-figure img").last().evaluate(isShown));
+});

@@ -1,0 +1,129 @@
+//! The rooms of the figures, in the command language.
+
+use serde::{Deserialize, Serialize};
+
+use crate::base::time::{SimTime, Span};
+use crate::command::statements;
+
+/// The time of a split or a crash. By then the nodes know each other and their books.
+pub(crate) const FAULT_AT: SimTime = SimTime::from_micros(8_000_000);
+
+/// A figure. Each has one control.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Topic {
+    Fanout,
+    Mail,
+    Tree,
+    Flooding,
+    Size,
+    Rumor,
+    AntiEntropy,
+    Split,
+    Swim,
+}
+
+impl Topic {
+    /// The figures, with the names of their stills in docs/pictures/.
+    pub(crate) const ALL: [(Self, &str); 9] = [
+        (Self::Fanout, "gossip-fanout"),
+        (Self::Mail, "gossip-mail"),
+        (Self::Tree, "gossip-tree"),
+        (Self::Flooding, "gossip-flooding"),
+        (Self::Size, "gossip-size"),
+        (Self::Rumor, "gossip-rumor"),
+        (Self::AntiEntropy, "gossip-anti-entropy"),
+        (Self::Split, "gossip-split"),
+        (Self::Swim, "gossip-swim"),
+    ];
+
+    /// Returns the values of its control.
+    pub(crate) fn values(self) -> &'static [u32] {
+        match self {
+            Self::Fanout | Self::Rumor => &[1, 2, 3, 4, 5],
+            Self::Mail | Self::Tree | Self::Flooding => &[
+                0, 5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60, 65, 70, 75, 80, 85, 90, 95, 100,
+            ],
+            Self::Size => &[10, 30, 100, 300, 1_000],
+            Self::AntiEntropy => &[0, 1, 2],
+            Self::Split => &[5, 10, 20, 40, 60],
+            Self::Swim => &[1, 2, 3, 4, 5, 6, 7, 8],
+        }
+    }
+
+    /// Returns whether its protocol goes on until every node has heard.
+    pub(crate) fn repairs(self) -> bool {
+        matches!(self, Self::AntiEntropy | Self::Split)
+    }
+}
+
+/// A figure with its control at one value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Setup {
+    pub topic: Topic,
+    pub value: u32,
+}
+
+impl Setup {
+    /// Returns its lines of commands, in order of time.
+    pub(super) fn timetable(self) -> Vec<(SimTime, String)> {
+        let value = self.value;
+        // Rounds are off, because each would begin another wave.
+        let wave = |room: &str, loss: u32| {
+            format!(
+                "latency 300ms; set gossip off; set ttl 100; {room}; loss {loss}%; book 8001 Emma; gossip 8001"
+            )
+        };
+        let flood = |topology: &str, nodes: u32| {
+            format!("set topology {topology}; protocol flooding over fixed; new {nodes}")
+        };
+        let rounds = |protocol: &str, nodes: u32| {
+            format!("latency 50ms; set gossip 1s; protocol {protocol} over everyone; new {nodes}")
+        };
+
+        let beginning = match self.topic {
+            Topic::Fanout if value == 1 => wave(&flood("ring", 60), 0),
+            Topic::Fanout => wave(&flood(&format!("regular {}", value + 1), 60), 0),
+            Topic::Mail => wave("protocol mail over everyone; new 63", value),
+            Topic::Tree => wave(&flood("tree", 63), value),
+            Topic::Flooding => wave(&flood("regular 4", 100), value),
+            Topic::Size => wave(&flood("regular 4", value), 0),
+            Topic::Rumor => rounds(&format!("rumor counter {value}"), 32) + "; book 8001 Emma",
+            Topic::AntiEntropy => {
+                let direction = ["push", "pull", "push-pull"][value as usize];
+                rounds(&format!("anti-entropy {direction}"), 100) + "; book 8001 Emma"
+            }
+            Topic::Split => rounds("anti-entropy", 24),
+            Topic::Swim => format!(
+                "latency 100ms; set gossip 1s; set topology complete; protocol piggyback over swim suspicion {value}; new 24; loss 20%"
+            ),
+        };
+
+        let mut timetable = vec![(SimTime::ZERO, beginning)];
+        if self.topic == Topic::Split {
+            timetable.push((
+                FAULT_AT,
+                "partition 8001..8012 | 8013..8024; book 8001 Emma".to_owned(),
+            ));
+            timetable.push((FAULT_AT + Span::from_secs(value.into()), "heal".to_owned()));
+        } else if self.topic == Topic::Swim {
+            timetable.push((FAULT_AT, "kill 8001".to_owned()));
+        }
+        timetable
+    }
+
+    /// Returns the scenario of one run, as the playground reads it from an address.
+    pub(crate) fn scenario(self, seed: u64) -> String {
+        let mut lines = vec![format!("seed {seed}")];
+        for (at, commands) in self.timetable() {
+            let when = if at == SimTime::ZERO {
+                String::new()
+            } else {
+                format!("at {} ", at.since(SimTime::ZERO))
+            };
+            lines.extend(
+                statements(&commands).map(|command| format!("{when}{}", command.text.trim())),
+            );
+        }
+        lines.join("; ")
+    }
+}
