@@ -15,7 +15,7 @@ use crate::base::text::printable;
 use crate::components::essay::{LiveFigure, LiveFigureProps};
 use crate::experiments::essay::Topic;
 use crate::page::action::{Action, PageAction};
-use crate::page::env::Effect;
+use crate::page::env::{Effect, Env, Stopwatch};
 use crate::page::model::keyboard::KeyMeaning;
 use crate::page::model::{Event, Model};
 use crate::scenario::loader::check_size;
@@ -50,10 +50,18 @@ pub fn mount() {
 
 /// Mounts the figures of *How gossip works*, a page of the manual, over their stills.
 fn mount_figures() {
+    let env: Rc<dyn Env> = Rc::new(BrowserEnv::new());
+    let start_stopwatch = Callback::from(move |()| Stopwatch::start(&env));
     for (topic, name) in Topic::ALL {
         if let Ok(Some(root)) = document().query_selector(&format!("[data-figure={name}]")) {
-            yew::Renderer::<LiveFigure>::with_root_and_props(root, LiveFigureProps { topic })
-                .render();
+            yew::Renderer::<LiveFigure>::with_root_and_props(
+                root,
+                LiveFigureProps {
+                    start_stopwatch: start_stopwatch.clone(),
+                    topic,
+                },
+            )
+            .render();
         }
     }
 }

@@ -26,7 +26,7 @@ test("tryouts: all protocols are compared in the example room", async ({ newPage
   assert.match(await window.locator(".conclusion").innerText(), /^Everyone heard soonest .* the most /);
   assert.match(
     await window.locator("tr", { hasText: "anti-entropy" }).innerText(),
-    /\s(79|80)\d\s+4\.\d MB\s+10\.0 s\s/,
+    /\s(79|80)\d\s+\d+\s+4\.\d MB\s+10\.0 s\s/,
   );
   for (const row of await window.locator("tbody tr").allInnerTexts()) {
     const [, all, most] = row.match(/([\d.]+) s\s+[\d.]+ s, ([\d.]+) s/) ?? [];

@@ -10,6 +10,7 @@ use super::widgets::shapes::{shape_elements, view_box};
 use crate::display::film;
 use crate::display::geometry::Size;
 use crate::experiments::essay::Topic;
+use crate::page::env::Stopwatch;
 use crate::page::essay::{Figure, words};
 
 /// The time in each frame for other runs, in milliseconds.
@@ -21,6 +22,8 @@ const WATCHED_PX: f64 = 220.0;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct LiveFigureProps {
+    /// Starts a stopwatch, by which the work of a frame is limited.
+    pub start_stopwatch: Callback<(), Stopwatch>,
     pub topic: Topic,
 }
 
@@ -73,7 +76,7 @@ impl LiveFigure {
     }
 
     /// Does the work of a frame; returns whether anything has changed.
-    fn advance(&mut self, now_ms: f64) -> bool {
+    fn advance(&mut self, now_ms: f64, stopwatch: &Stopwatch) -> bool {
         let last_frame_ms = self.last_frame_ms.take();
         let visible_px = self.visible_px();
         let Some(area) = self
@@ -97,8 +100,7 @@ impl LiveFigure {
         );
         let has_new_charts = self.figure.has_work() || size != self.chart_size;
         if has_new_charts {
-            let deadline_ms = js_sys::Date::now() + WORK_MS;
-            self.figure.work(&|| js_sys::Date::now() >= deadline_ms);
+            self.figure.work(&|| stopwatch.is_over(WORK_MS));
             self.chart_size = size;
             self.charts = shape_elements(&self.figure.charts(size));
         }
@@ -142,7 +144,7 @@ impl Component for LiveFigure {
             Message::SkipOrReplay => self.figure.rewind(),
             Message::Frame(now_ms) => {
                 self.next_frame = None;
-                if !self.advance(now_ms) {
+                if !self.advance(now_ms, &ctx.props().start_stopwatch.emit(())) {
                     return false;
                 }
             }

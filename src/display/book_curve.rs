@@ -7,8 +7,9 @@ use super::news::Audience;
 use crate::base::english::{counted, grouped, listed};
 use crate::base::sort;
 use crate::base::time::{SimTime, tenths};
-use crate::command::{Command, NodeRef};
+use crate::command::{Command, NodeRef, Setting};
 use crate::message::NodeId;
+use crate::settings::RETRY_JOIN;
 use crate::simulation::{BookOutcomes, Simulation, Status};
 
 /// The most nodes whose names are on the curve.
@@ -56,8 +57,16 @@ impl BookCurve {
             let at = given.moment.at;
             let is_beginning = at == SimTime::ZERO
                 || Some(at) == trace.began_at() && matches!(given.command, Command::Book { .. });
-            (trace.began_at().unwrap_or(from).min(from)..=until).contains(&at) && !is_beginning
+            // The page gives this one by itself, with the first join.
+            let is_by_page = matches!(given.command, Command::Set(Setting::Number(RETRY_JOIN, _)));
+            (trace.began_at().unwrap_or(from).min(from)..=until).contains(&at)
+                && !is_beginning
+                && !is_by_page
         });
+        let unlisted = commands
+            .clone()
+            .nth(ACTIONS_MAX)
+            .map(|(_, given)| (given.moment.at, "more commands follow".to_owned()));
         let actions = commands.take(ACTIONS_MAX).map(|(index, given)| {
             (
                 given.moment.at,
@@ -76,7 +85,7 @@ impl BookCurve {
             counts: trace.counts.clone(),
             first_sent_at: trace.news.first_sent_at(live).or(trace.first_sent_at),
             hearers,
-            actions: actions.collect(),
+            actions: actions.chain(unlisted).collect(),
         }
     }
 
@@ -134,6 +143,9 @@ impl BookCurve {
 /// Returns a command with names in place of ports, because the chart shows no ports.
 fn with_names(command: &Command, run: &Simulation) -> Command {
     let mut named = command.clone();
+    if let Command::New { join, .. } | Command::NewMany { join, .. } = &mut named {
+        *join = None;
+    }
     named.for_each_node(&mut |node| {
         if let NodeRef::Port(_) = node
             && let Some(id) = run.meant(node)

@@ -211,7 +211,7 @@ impl BookTrace {
             EventKind::Thawed { .. } => self.set_status(at, node, Status::Up),
             EventKind::Frozen => self.set_status(at, node, Status::Frozen),
             EventKind::Killed { .. } | EventKind::Left { .. } => {
-                self.set_status(at, node, Status::Dead)
+                self.set_status(at, node, Status::Dead);
             }
             what => {
                 if let Some(((transit, packet), loss)) = what.undelivered().zip(what.loss())

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::book_trace::{BookTrace, Fate};
-use super::geometry::{Size, Spot, on_circle, px, segment};
+use super::geometry::{Size, Spot, distance, on_circle, px, segment};
 use super::layout::rings::Rings;
 use super::svg::Shape;
 use crate::base::time::{SimTime, Span};
@@ -15,6 +15,8 @@ use crate::simulation::Simulation;
 pub(crate) const SIZE: Size = (380.0, 330.0);
 /// The most messages without news that are drawn at once.
 const MOVING_MAX: usize = 300;
+/// The distance of a cross from its sender, in pixels.
+const NEAR_PX: f64 = 15.0;
 
 /// The arrangement of the nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,7 +39,7 @@ pub(crate) enum Mark {
     Heard,
     /// It runs, but some node suspects it.
     Suspected,
-    /// It runs, but some node thinks that it is dead.
+    /// It runs, but some node has declared it dead. The mark stays, as it does in the count.
     Condemned,
     Crashed,
 }
@@ -106,7 +108,7 @@ impl Film {
                 film.places = [centre()]
                     .into_iter()
                     .chain(in_circle(count - 1, centre(), 150.0))
-                    .collect()
+                    .collect();
             }
             Seats::ByLinks => {
                 let mut links = Vec::new();
@@ -143,14 +145,22 @@ impl Film {
             else {
                 continue;
             };
+            let ended_at = carrier.transit.arrives_at;
+            film.until = film.until.max(ended_at);
             let share = match carrier.fate {
                 Fate::Lost(_) if film.healed_at.is_some() => {
                     (centre().x - from.x) / (to.x - from.x)
                 }
+                // Such a message may go right across the picture, so its cross stays near its sender. Only a loss that mattered has one.
+                Fate::Lost(_) if seats == Seats::ByHops => {
+                    if trace.nodes[&carrier.transit.to].first_heard_at().is_some() {
+                        continue;
+                    }
+                    (NEAR_PX / distance(from, to)).min(0.6)
+                }
                 Fate::Lost(_) => 0.6,
                 Fate::News | Fate::NoNews => 1.0,
             };
-            let ended_at = carrier.transit.arrives_at;
             film.journeys.push(Journey {
                 from,
                 to: from.towards(to, share),
@@ -158,12 +168,6 @@ impl Film {
                 ended_at,
                 fate: carrier.fate,
             });
-            film.until = film.until.max(ended_at);
-        }
-        if seats == Seats::ByHops {
-            // Such messages go right across the picture, and their crosses would hide it.
-            film.journeys
-                .retain(|journey| !matches!(journey.fate, Fate::Lost(_)));
         }
         film
     }
@@ -259,7 +263,7 @@ impl Film {
 
     /// Returns the picture at an instant. Each kind of mark is one path.
     pub(crate) fn shapes(&self, now: SimTime) -> Vec<Shape> {
-        let radius = (46.0 / (self.places.len() as f64).sqrt()).clamp(2.0, 9.0);
+        let radius = (46.0 / (self.places.len() as f64).sqrt()).clamp(2.0, 7.0);
         let dots = |nodes: &mut dyn Iterator<Item = usize>, extra: f64| -> String {
             nodes
                 .map(|node| {
@@ -271,10 +275,11 @@ impl Film {
                 .collect()
         };
         let marked = |mark| {
-            let spells = self
-                .spells
-                .iter()
-                .filter(|spell| spell.mark == mark && (spell.from..spell.until).contains(&now));
+            let spells = self.spells.iter().filter(|spell| {
+                spell.mark == mark
+                    && spell.from <= now
+                    && (now < spell.until || mark == Mark::Condemned)
+            });
             BTreeSet::from_iter(spells.map(|spell| spell.node))
         };
         let heard = marked(Mark::Heard);
@@ -282,6 +287,11 @@ impl Film {
             &mut (0..self.places.len()).filter(|node| !heard.contains(node)),
             0.0,
         );
+        // A rim stays on those who heard only after the split, so that the last picture tells the story too.
+        let late = self.spells.iter().filter(|spell| {
+            self.healed_at
+                .is_some_and(|at| (at..=now).contains(&spell.from))
+        });
         let wall = self
             .healed_at
             .filter(|at| now < *at)
@@ -309,6 +319,7 @@ impl Film {
                 },
                 unheard,
             ),
+            Shape::path("film-old", dots(&mut late.map(|spell| spell.node), 3.0)),
             Shape::path("film-heard", dots(&mut heard.into_iter(), 0.0)),
             Shape::path(
                 "film-crashed",

@@ -280,6 +280,7 @@ impl JobSpec for BandJob {
         let until = match &background.spread {
             None => from + window,
             Some(spread) => match spread.began() {
+                Some(began) if self.subject.version.is_some() => began.max(from) + window,
                 Some(began) => began + window,
                 None => from + patience,
             },
@@ -325,7 +326,20 @@ impl BandJob {
             Some(spread) => {
                 let steps = spread.steps(run.coverage().up());
                 let steps = steps.iter().map(|step| (step.at, step.share_ppm()));
-                (spread.began()?, steps.collect())
+                let began = spread.began()?;
+                if self.subject.version.is_none() {
+                    (began, steps.collect())
+                } else {
+                    // A book's chart marks the commands, so all runs keep their clock. Until its first message, only the owner has it.
+                    let owner = (SimTime::ZERO, 1_000_000 / run.coverage().up().max(1));
+                    (
+                        self.subject.from,
+                        [owner]
+                            .into_iter()
+                            .chain(steps.filter(|(at, _)| *at >= began))
+                            .collect(),
+                    )
+                }
             }
         };
         let share = |offset| {

@@ -136,10 +136,9 @@ fn book_chart(
     comparisons: Option<Rc<Curves>>,
 ) -> Html {
     let band = comparisons.as_ref().and_then(|curves| curves.band.as_ref());
-    let seeds_note = band.map(|band| match &*band.notes {
-        "" => "Each other run is counted from its first message.".to_owned(),
-        notes => format!("Each other run is counted from its first message; {notes}."),
-    });
+    let seeds_note = band
+        .filter(|band| !band.notes.is_empty())
+        .map(|band| format!("Of the other seeds: {}.", band.notes));
     let theory_note = comparisons.as_deref().map(theory_note);
     html! {
         <>
@@ -239,12 +238,18 @@ fn all_charts(
     html! {
         <div class="view-scroll" tabindex="0" role="region" aria-label="Charts">
             <NumericAnswers />
+            if curves.rumor.is_some() {
+                <p class="view-note">
+                    <strong>
+                        { if context.curve.is_some() { "Only the waves that brought news." } else { "Only one wave." } }
+                    </strong>
+                    { " Unlike the meter, these charts count a node from its first copy on, even an old or altered one." }
+                </p>
+            }
             if !context.lacks_books {
                 { crosshair_slider(dispatch, (curves.from, curves.until), time, curves.reading(time), &on_crosshair) }
             }
-            <div
-                class="charts"
-            >
+            <div class="charts">
                 <div class="charts-time">{ for charts.iter().filter(|chart| !is_aside(chart)).map(figure) }</div>
                 <div class="charts-side">
                     { theory_note(curves) }

@@ -84,7 +84,14 @@ pub(crate) fn TreeView(props: &TreeViewProps) -> Html {
 
     let controls = html! {
         <>
-            if context.is_replaying { { paragraph("note", REPLAYING) } } else { { replay_progress(props.retold) } }
+            if context.owner.is_none() && !context.follows_wave && !tree.nodes.is_empty() {
+                { paragraph("note", "No book is followed, so this is the latest rumor.") }
+            }
+            if context.is_replaying {
+                { paragraph("note", REPLAYING) }
+            } else {
+                { replay_progress(props.retold) }
+            }
             if let Some(index) = subtree_root_index {
                 <span>
                     { format!("Heard through {}. ", tree.nodes[index].name) }
@@ -270,7 +277,7 @@ fn summary(tree: &Tree, context: &ChartContext) -> String {
             tree.numbers_in_words()
         ),
         None => format!(
-            "{}, in this one wave: {}.{warning}",
+            "{}, in one wave only: {}. Here a node's first copy counts as news, even if it knew the book.{warning}",
             tree.words,
             tree.numbers_in_words()
         ),

@@ -41,8 +41,8 @@ pub(crate) fn drawn(
     } else {
         PILL_PX
     };
-    let mut plot = Plot::new((width - 12.0, height - top), top, curve.from, curve.until);
-    plot.left += 12.0;
+    let mut plot = Plot::new((width - 16.0, height - top), top, curve.from, curve.until);
+    plot.left += 16.0;
 
     let mut shapes = grid(&plot, alive, most_alive);
     let steps = Vec::from_iter(
@@ -86,6 +86,13 @@ pub(crate) fn drawn(
         placer: Placer::default(),
         shapes: Vec::new(),
     };
+    for (at, words) in &curve.actions {
+        shapes.extend(plot.cursor("action-line", *at));
+        let is_curve_low = curve
+            .count_at(*at)
+            .is_none_or(|count| 2 * count.heard < most_alive);
+        labels.add_action(*at, words, is_curve_low);
+    }
     // No name covers a step.
     for pair in steps.windows(2).filter(|_| !curve.hearers.is_empty()) {
         let [before, after] = [pair[0].1, pair[1].1].map(|share| plot.y(share));
@@ -100,18 +107,7 @@ pub(crate) fn drawn(
         let heard = curve.count_at(*at).map_or(0, |count| count.heard);
         labels.add_name(Spot::at(plot.x(*at), plot.y(share(heard))), name);
     }
-    if let Some((_, lowest)) = steps.first() {
-        // No action's words lie on the first, flat part of the curve.
-        labels.placer.take(Area {
-            top: plot.y(*lowest) - 1.0,
-            height: 2.0,
-            ..bounds
-        });
-    }
-    for (at, words) in &curve.actions {
-        shapes.extend(plot.cursor("action-line", *at));
-        labels.add_action(*at, words);
-    }
+
     if let Some((began_at, _)) = steps.first() {
         let sent_at = curve.first_sent_at.unwrap_or(curve.known_until);
         shapes.splice(0..0, labels.add_wait(*began_at, sent_at));
@@ -137,7 +133,7 @@ fn grid(plot: &Plot, alive: usize, most_alive: usize) -> Vec<Shape> {
     let mut drawn: Vec<usize> = Vec::new();
     for (count, label) in [
         (most_alive, top),
-        (alive, format!("{} left", grouped(alive as u64))),
+        (alive, format!("{} alive", grouped(alive as u64))),
     ]
     .into_iter()
     .chain(round_numbers)
@@ -217,14 +213,13 @@ impl Labels {
             .push(Shape::text("name-in-pill", (x, y + 4.0), name));
     }
 
-    fn add_action(&mut self, at: SimTime, words: &str) {
-        let mut words = shortened(
-            words,
+    /// Adds an action beside its line, at the top or the bottom. It has its time, because the words may stand on either side.
+    fn add_action(&mut self, at: SimTime, words: &str, is_at_top: bool) {
+        let words = shortened(
+            &format!("{}: {words}", tenths(at)),
             ((self.plot.width / LETTER_PX) as usize).clamp(12, ACTION_LETTERS),
         );
-        if at < self.plot.from {
-            words += &format!(" at {}", tenths(at));
-        }
+
         let width = label_width(&words) + 8.0;
         let line_x = self.plot.x(at);
         let x = if line_x + width <= self.plot.right() {
@@ -232,12 +227,15 @@ impl Labels {
         } else {
             line_x - width / 2.0
         };
-        let centres = Vec::from_iter((0..8).map(|row| {
-            Spot::at(
-                x,
-                self.plot.bottom() - 10.0 - f64::from(row) * (LINE_PX + 1.0),
-            )
-        }));
+        let (edge, inward) = if is_at_top {
+            (self.plot.top, 1.0)
+        } else {
+            (self.plot.bottom(), -1.0)
+        };
+        let centres = Vec::from_iter(
+            (0..13)
+                .map(|row| Spot::at(x, edge + inward * (11.0 + f64::from(row) * (LINE_PX + 1.0)))),
+        );
         if let Some(Spot { x, y }) = self.place(&centres, (width, LINE_PX)) {
             self.shapes
                 .push(Shape::text("chart-words", (x, y + 4.0), words));
@@ -254,7 +252,7 @@ impl Labels {
             return None;
         }
 
-        let centre = Spot::at(left + width / 2.0, top + height * 0.3);
+        let centre = Spot::at(left + width / 2.0, top + height * 0.45);
         let Spot { x, y } = self.place(&[centre], (label_width(&wait), 2.0 * LINE_PX))?;
         self.shapes
             .push(Shape::text("tick-label middle", (x, y - 4.0), wait));

@@ -129,7 +129,7 @@ pub fn caption(curves: &Curves, chart: Chart) -> Caption {
                 said: format!(
                     "Messages by outcome, per {}. The menu has it as a table.", curves.per),
 explained: match curves.rumor {
-Some(_) => "Only this rumor, from its first message on. News: the receiver had not heard it. \
+Some(_) => "Only this rumor, from its first message on. News: the first copy that a node got. \
                         A table of many books, or a later round of a flood, counts only if it had this news for someone.",
 None => "All books. News told the receiver something new, and a repeat did not. \
                         Messages without a book show only if they are lost, which here means not delivered for any reason.",

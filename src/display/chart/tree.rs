@@ -16,7 +16,7 @@ const ROW_MAX_PX: f64 = 200.0;
 const SIDE_PX: (f64, f64) = (16.0, 96.0);
 /// The size of a name's letters, and the width of everything around it.
 const NAME_FONT_PX: f64 = 13.0;
-const BESIDE_NAME_PX: f64 = 46.0;
+const BESIDE_NAME_PX: f64 = 58.0;
 /// The largest share of the width for the names in the last column.
 const LAST_SHARE: f64 = 0.3;
 /// The height at the top for hops or times.

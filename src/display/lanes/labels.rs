@@ -215,7 +215,7 @@ impl Annotations {
 
             let mut add = |at, tone, text: &str| {
                 self.labels
-                    .push(Label::on_lane(lanes, index, at, tone, text))
+                    .push(Label::on_lane(lanes, index, at, tone, text));
             };
             let mut facts = Vec::new();
             for holding in holdings {

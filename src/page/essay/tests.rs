@@ -15,7 +15,8 @@ const STILL_STYLE: &str = "\
     .film-wall{stroke:#8a5a00;stroke-width:2;stroke-dasharray:8 5}.film-suspected{fill:none;stroke:#8a5a00;stroke-dasharray:2 3}\
     .film-condemned{fill:none;stroke:#8a5a00;stroke-width:4}.film-crashed{stroke:#a4262c;stroke-width:3}\
     .other-runs{fill:#7a8592;fill-opacity:.7}.other-curve{fill:none;stroke:#7a8592}\
-    .this-curve{fill:none;stroke:#1660cf;stroke-width:2}.this-run{fill:#1660cf}.this-run-label{fill:#1660cf}";
+    .this-curve{fill:none;stroke:#1660cf;stroke-width:2}.this-run{fill:#1660cf}\
+    .this-run-label{fill:#1660cf;stroke:#fff;stroke-width:4;paint-order:stroke}";
 
 fn finish(figure: &mut Figure) {
     while figure.has_work() {
@@ -241,6 +242,15 @@ fn push_and_pull_start_alike_and_both_together_win() {
     let [push, pull] = [0, 1]
         .map(|direction| median_curve(figure.outcomes(direction))[CURVE_STEPS / 2].as_secs_f64());
     assert!((push - pull).abs() < 1.0, "{push} and {pull}");
+
+    let [push, pull, both] = ["push", "pull", "push-pull"].map(|direction| {
+    let room = format!("latency 50ms; set gossip 1s; protocol anti-entropy {direction} over everyone; new 40; loss 40%");
+    series(&format!("{room}; run until converged")).map(|run| run.now().as_micros()).sum::<u64>()
+});
+    assert!(
+        both < push && push < pull,
+        "under loss: {both}, {push}, {pull}"
+    );
 }
 
 #[test]
@@ -301,5 +311,18 @@ fn without_loss_the_verdict_takes_longer_in_a_larger_cluster() {
             "{nodes}: {}",
             times[10]
         );
+    }
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn without_news_a_node_sends_one_ping_and_one_answer_per_round() {
+    for nodes in [6, 48] {
+        let mut run = played(&format!(
+            "set gossip 1s\nset topology complete\nprotocol piggyback over swim\nnew {nodes}\nrun 120s"
+        ));
+        let before = run.network().tally().sent;
+        run.run_until(run.now() + Span::from_secs(10), u64::MAX);
+        assert_eq!(run.network().tally().sent - before, nodes * 2 * 10);
     }
 }

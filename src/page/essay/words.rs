@@ -34,7 +34,7 @@ const COST: Measure = Measure {
     most: 10.0,
 };
 const WRONGLY_DEAD: Measure = Measure {
-    title: "Healthy nodes declared dead, of 23",
+    title: "Healthy nodes ever declared dead",
     of: |outcome| Some(outcome.wrongly_dead as f64),
     most: 23.0,
 };
@@ -86,7 +86,10 @@ impl Design {
                 legend: &[HAS_HEARD, HAS_NOT, ("film-lost", "lost message")],
                 ..wave
             },
-            Topic::Flooding => wave,
+            Topic::Flooding => Self {
+                legend: &[HAS_HEARD, HAS_NOT, ("film-lost", "lost, and missed")],
+                ..wave
+            },
             Topic::Size => Self {
                 control: "Nodes",
                 first_position: 0,
@@ -109,10 +112,11 @@ impl Design {
                 control: "Length of the split",
                 legend: &[
                     ("film-heard", "believes Emma"),
-                    ("film-old", "believes the old book"),
+                    ("film-old", "had the old book while split"),
                 ],
                 measures: &[Measure {
                     title: "Seconds from the repair until all agree",
+                    most: 6.0,
                     ..TIME
                 }],
                 ..rounds
@@ -122,9 +126,9 @@ impl Design {
                 first_position: 3,
                 speed: 3.0,
                 legend: &[
-                    ("film-heard", "knows of the crash"),
+                    ("film-heard", "knows of the ×"),
                     ("film-suspected", "suspected"),
-                    ("film-condemned", "wrongly dead"),
+                    ("film-condemned", "once declared dead"),
                 ],
                 measures: &[
                     Measure {

@@ -58,6 +58,8 @@ pub(crate) struct ChartState {
     /// The run that the rest belongs to.
     run: Option<RunId>,
     digest: LogDigest,
+    /// The latest rumor about a stranger that the views have followed by themselves.
+    stranger_rumor: Option<u64>,
     /// The replay that closes a gap in the digest.
     pub(super) log_replay: Option<LogReplay>,
     /// The detection statistics, with the revision they were computed for.
@@ -98,6 +100,15 @@ impl ChartState {
     pub(super) fn end_of_other_seeds(&self) -> SimTime {
         let last = self.band.as_ref().and_then(|band| band.points.last());
         last.map_or(SimTime::ZERO, |(at, _)| *at)
+    }
+
+    /// Returns the latest rumor once, if it is about nobody in the room. The room cannot follow such a message by hand.
+    fn new_stranger_rumor(&mut self, live: &Simulation) -> Option<u64> {
+        let (rumor, heading) = self.digest.rumors.with_news().next()?;
+        let origin = heading.message.origin;
+        let is_stranger =
+            live.members().get(origin).is_none() && !live.directory().has_left(origin);
+        (is_stranger && self.stranger_rumor.replace(rumor) != Some(rumor)).then_some(rumor)
     }
 
     /// Shows another rumor.
@@ -254,6 +265,12 @@ impl Model {
         self.selection
             .rumor_chosen_under
             .take_if(|choice| *choice != room_choice);
+        if !room_choice.is_book()
+            && let Some(rumor) = self.charts.new_stranger_rumor(run.live())
+        {
+            self.selection.rumor = Some(rumor);
+            self.selection.rumor_chosen_under = Some(room_choice);
+        }
         if !self.selection.follows_wave() {
             // A flood repeats news under new ids, and the charts begin with the first.
             let first = self.book_in_view().and_then(|news| {

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use super::Model;
 use crate::base::time::SimTime;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
-use crate::command::Command;
 use crate::display::book_curve::{Bill, BookCurve, missing_in_words};
 use crate::display::book_trace::BookTrace;
 use crate::display::infection_tree::Tree;
@@ -108,13 +107,7 @@ impl Model {
         let is_about_books = run.tells_favourites()
             && !run.choice().about_membership().keeps_watch
             && self.story.room.standing.is_none();
-        // A message by hand may be about nobody in the room. The views then show all news, or the latest rumor.
-        let has_message_by_hand = || {
-            run.commands()
-                .iter()
-                .any(|given| matches!(given.command, Command::Send { .. }))
-        };
-        if !self.is_view_of_spread() || !is_about_books || has_message_by_hand() {
+        if !self.is_view_of_spread() || !is_about_books {
             return None;
         }
         let shown = self

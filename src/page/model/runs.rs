@@ -182,6 +182,8 @@ impl Model {
         self.texts.is_task_done = false;
         self.story.forget_run(true);
         self.selection.range = None;
+        self.selection.cell = None;
+        self.selection.pointed = None;
         self.selection.rumor_chosen_under = None;
         self.charts.forget();
         self.book = super::followed_book::FollowedBook::default();

@@ -200,7 +200,20 @@ impl Model {
         match figure {
             Figure::Chart(chart) => Ok(chart::sheet(&charts.curves, chart, title)),
             Figure::Tree => Ok(chart::tree::sheet(&charts.tree, charts.across, title)),
-            Figure::Lanes => Ok(lanes::sheet(&self.lanes.seen, title, self.lanes.emphasized)),
+            Figure::Lanes => {
+                let book = self
+                    .book
+                    .trace
+                    .as_ref()
+                    .map(|trace| self.session.run().directory().title(trace.news.book));
+                let title =
+                    book.map_or_else(|| title.to_string(), |book| format!("{title}: {book}"));
+                Ok(lanes::sheet(
+                    &self.lanes.seen,
+                    &title,
+                    self.lanes.emphasized,
+                ))
+            }
             Figure::Matrix => matrix::sheet(&self.matrix(), title, self.session.run().now()),
         }
     }

@@ -252,7 +252,10 @@ impl Model {
         let (lanes, annotations) = if let Some(subject) = subject {
             subject.diagram(self.session.run(), live, &self.lanes.log, &look)
         } else {
-            let lanes = lanes(self.session.run(), live, &self.lanes.log, &look);
+            let mut lanes = lanes(self.session.run(), live, &self.lanes.log, &look);
+            if wave.is_some() && !self.lanes.has_other_talk {
+                lanes.lines.retain(|line| line.rumor == wave);
+            }
             let annotations = if wave.is_some() {
                 Annotations::default()
             } else {

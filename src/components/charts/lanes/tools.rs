@@ -8,7 +8,6 @@ use crate::components::widgets::controls::{
     button, checkbox, index_or_zero, labelled_select, paragraph, save_picture_buttons,
     send_on_click, toggle_button,
 };
-use crate::display::lanes::subject::SUBJECT;
 use crate::display::lanes::{EventStep, LaneOrder, LaneSeat, SPANS, Zoom};
 use crate::page::action::{Action, Figure, LanesAction, PageAction};
 
@@ -16,7 +15,7 @@ pub(super) fn menu(props: &LanesViewProps, context: &ChartContext) -> Html {
     html! {
         <>
             <div data-stays="">
-                if props.following == Some(SUBJECT) {
+                if context.fits_subject.is_some() {
                     { checkbox("other-talk", "Show other talk too", context.has_other_talk, context.act.reform(PageAction::OtherTalk)) }
                 }
                 { time_tools(props, context) }

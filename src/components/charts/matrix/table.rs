@@ -13,8 +13,13 @@ use crate::components::widgets::icons::status_word;
 use crate::components::widgets::keys::key_of;
 use crate::display::highlight::Pointed;
 use crate::display::matrix::{Cell, Column, MatrixRow, Topic};
+use crate::display::people::shortened;
 use crate::message::NodeId;
 use crate::page::action::Action;
+
+/// The most nodes whose rows have gaps and outlined pills, and the most letters of a title.
+const SPACIOUS_MAX: usize = 14;
+const TITLE_LETTERS_MAX: usize = 36;
 
 /// How much a cell has room for.
 #[derive(Clone, Copy, PartialEq)]
@@ -91,7 +96,7 @@ pub(super) fn MatrixTable(MatrixTableProps { view, detail }: &MatrixTableProps) 
     html! {
         <div class="matrix-scroll">
             <table
-                class={classes!("matrix", detail_class, (!is_about_books).then_some("with-scores"))}
+                class={classes!("matrix", detail_class, (matrix.rows.len() > SPACIOUS_MAX).then_some("packed"), (!is_about_books).then_some("with-scores"))}
                 role="grid"
                 tabindex="0"
                 aria-activedescendant="matrix-cursor"
@@ -150,7 +155,10 @@ fn TableRow(props: &TableRowProps) -> Html {
             (props.heard_origin == Some(column.id) && cell.is_newest()).then_some("of-news"),
             is_cursor.then_some("cursor"),
             (props.asked_origin == Some(column.id)).then_some("asked"),
-            props.highlighted_origins.contains(&column.id).then_some("lit"),
+            props
+                .highlighted_origins
+                .contains(&column.id)
+                .then_some("lit"),
         );
         let mut title = props.topic.said(&row.name, &column.name, cell);
         title.extend(book.map(|book| format!(" ({book})")));
@@ -166,7 +174,11 @@ fn TableRow(props: &TableRowProps) -> Html {
                 data-point={Pointed::Cell(row.id, column.id).to_string()}
             >
                 if let Some(book) = book.filter(|_| props.detail == Detail::Titles) {
-                    <div><span translate="no">{ &**book }</span>{ " " }<small>{ words }</small></div>
+                    <div>
+                        <span translate="no">{ shortened(book, TITLE_LETTERS_MAX) }</span>
+                        { " " }
+                        <small>{ words }</small>
+                    </div>
                 } else {
                     { words }
                 }

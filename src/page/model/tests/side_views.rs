@@ -293,6 +293,11 @@ fn other_seeds_get_the_later_rounds_that_this_run_had() {
     }
     let band = tab.model.charts.curves.band.as_ref().unwrap();
     assert_eq!(band.points.last().unwrap().1[1], 1_000_000);
+    let mut isolated = band
+        .points
+        .iter()
+        .filter(|(at, _)| at.as_micros() < 24_000_000);
+    assert!(isolated.all(|(_, [low, _, high])| 200_000 <= *low && *high <= 800_000));
 }
 
 #[test]
