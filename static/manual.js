@@ -185,6 +185,7 @@ function startSearch() {
 }
 
 applyDisplay();
+matchMedia("(prefers-color-scheme: dark)").addEventListener("change", applyDisplay);
 addEventListener("hashchange", forward);
 addEventListener("DOMContentLoaded", () => {
   forward();

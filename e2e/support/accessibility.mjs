@@ -56,6 +56,7 @@ const faint = (page) =>
       const layers = behind(isDrawn ? element.closest("svg").parentElement : element);
       if (element.matches(".inside") && isDrawn)
         layers.push(getComputedStyle(element.closest("g").querySelector(".disc")).fill);
+      if (element.matches(".name-in-pill")) layers.push(getComputedStyle(element.previousElementSibling).stroke);
       if (element.closest(".ailing, .side") && isDrawn)
         layers.push(getComputedStyle(element.closest("g").querySelector("circle, rect")).fill);
       const [above, below] = [luminance(...layers, isDrawn ? style.fill : style.color), luminance(...layers)].toSorted(

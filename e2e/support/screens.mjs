@@ -98,6 +98,7 @@ async function tourSideViews(page, look, { task }) {
     `${task}; loss 20%; book 8001 Middlemarch; freeze 8002; gossip 8001; run 2s; kill 8003; run 6s`,
   );
   if (await isPlaying(page)) await playButton(page).click();
+  await showMore(page);
   for (const name of ["Knowledge", "Messages", "Tree", "Spread"]) {
     await view(page, name);
     for (const colorScheme of ["light", "dark"]) {

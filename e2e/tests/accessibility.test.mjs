@@ -54,6 +54,7 @@ test("access: axe finds nothing in either theme: every view", async ({ newPage }
     'book ada "Solaris"',
     "cut leslie -> ada",
     "hold leslie -> barbara",
+    "gossip ada",
   ])
     await must(page, line);
   await run(page, "3s");

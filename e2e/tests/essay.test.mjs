@@ -18,10 +18,12 @@ test.inBothBuilds("essay: a figure works once it is in sight, takes keys, and st
   await flooding.getByRole("slider", { name: "Loss" }).press("End");
   await becomes(() => dotCount(flooding), 40);
   assert.match(await flooding.locator(".figure-headline").innerText(), /^Nobody else heard/);
+  const first = await flooding.getByRole("link").getAttribute("href");
   await flooding.getByRole("button", { name: "Another run" }).click();
+  await becomes(async () => (await flooding.getByRole("link").getAttribute("href")) === first, false);
   await becomes(
     async () => decodeURIComponent(await flooding.getByRole("link").getAttribute("href")),
-    /#seed 2; .*loss 100%/,
+    /#seed \d+; .*loss 100%/,
   );
   assert.deepEqual(await page.evaluate(() => [localStorage.length, sessionStorage.length]), [0, 0]);
   assert.deepEqual((await axe(page)).violations, []);

@@ -410,7 +410,7 @@ test("keyboard: each toolbar is one stop, with arrow keys inside", async ({ newP
   await card(page, "ada").locator(".card-name").click();
   for (const [view, names] of [
     ["Room", ["Run", "View", "Page", "Play and step", "Everyone", /^Commands on the timeline/]],
-    ["Messages", ["Messages"]],
+    ["Messages", ["View"]],
   ]) {
     await page.getByRole("toolbar", { name: "View" }).getByRole("button", { name: view }).click();
     for (const name of names) {

@@ -115,6 +115,15 @@ pub struct Entry {
     pub previous: Option<u64>,
 }
 
+impl Entry {
+    /// Returns whether a node did, received or sent something here, or a command names it.
+    pub(crate) fn concerns(&self, node: NodeId) -> bool {
+        self.node == node
+            || self.what.transit().and_then(|transit| transit.from) == Some(node)
+            || self.what.names(node)
+    }
+}
+
 /// An event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EventKind {

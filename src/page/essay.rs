@@ -24,7 +24,7 @@ pub(crate) struct Figure {
     pub design: Design,
     /// The place of the control, as an index into the topic's values.
     pub position: usize,
-    seed: u64,
+    pub seed: u64,
     /// The run that plays; `None` until it is computed.
     shown: Option<(Film, Outcome)>,
     /// The instant of the film.
@@ -40,7 +40,7 @@ impl Figure {
             topic,
             design,
             position: 0,
-            seed: 1,
+            seed: words::first_seed(topic),
             shown: None,
             now: SimTime::ZERO,
             tried: Vec::new(),

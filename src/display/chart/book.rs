@@ -91,7 +91,9 @@ pub(crate) fn drawn(
         let is_curve_low = curve
             .count_at(*at)
             .is_none_or(|count| 2 * count.heard < most_alive);
-        labels.add_action(*at, words, is_curve_low);
+        if has_room_for_actions(curve, height) {
+            labels.add_action(*at, words, is_curve_low);
+        }
     }
     // No name covers a step.
     for pair in steps.windows(2).filter(|_| !curve.hearers.is_empty()) {
@@ -115,6 +117,12 @@ pub(crate) fn drawn(
 
     shapes.extend(labels.shapes);
     (plot, shapes)
+}
+
+/// Returns whether a chart of this height has the words of the actions. In a lower one they would hide the curve.
+pub(crate) fn has_room_for_actions(curve: &BookCurve, height: f64) -> bool {
+    const CURVE_PX: f64 = 170.0;
+    curve.actions.is_empty() || height >= CURVE_PX + LINE_PX * curve.actions.len() as f64
 }
 
 /// Returns the lines at round numbers of nodes, and at the number of the living.

@@ -64,7 +64,7 @@ pub(crate) fn dots(
         let label_y = if y < plot.top + 20.0 {
             y + 18.0
         } else {
-            y - 8.0
+            y - 14.0
         };
         shapes.push(Shape::circle("this-run", (x(column), y), 5.5));
         shapes.push(Shape::text(
@@ -85,7 +85,10 @@ pub(crate) fn curves(
     size: Size,
 ) -> Vec<Shape> {
     let until = marked.last().map_or(until, |last| until.max(*last));
-    let (plot, mut shapes) = titled_plot(title, size, until);
+    let (mut plot, mut shapes) = titled_plot(title, size, until);
+    // Each curve has its name above its end.
+    plot.top += 10.0;
+    plot.height -= 10.0;
     shapes.extend(plot.percent_grid(2));
     plot.times(&mut shapes);
     // Of the nodes that hear at the same instant, only the last makes a point.
@@ -107,12 +110,9 @@ pub(crate) fn curves(
     for (label, times) in columns {
         let Some(last) = times.last() else { continue };
         let end = Spot::at(plot.x(*last), plot.top);
-        let areas = [11.0, 24.0, 37.0].map(|down| {
+        let areas = [-11.0, 11.0, 24.0].map(|down| {
             moved_into(
-                Area::around(
-                    Spot::at(end.x + 8.0, end.y + down),
-                    (label_width(label), 12.0),
-                ),
+                Area::around(Spot::at(end.x, end.y + down), (label_width(label), 12.0)),
                 Area::of(size),
             )
         });

@@ -291,7 +291,7 @@ fn a_trees_horizontal_axis_is_hops_or_time() {
         let drawn = Drawn::new(&long, &layout, Across::Hops, (width, 98.0), 0.0);
         (width - drawn.places[2].0).round()
     };
-    assert_eq!([312.0, 500.0, 1_000.0].map(last), [96.0, 150.0, 237.0]);
+    assert_eq!([312.0, 500.0, 1_000.0].map(last), [96.0, 150.0, 249.0]);
     let time = Drawn::new(&tree, &layout, Across::Time, (312.0, 98.0), 0.0);
     let across: Vec<f64> = time.places.iter().map(|(x, _)| *x).collect();
     assert_eq!(across, [16.0, 66.0, 166.0, 216.0]);

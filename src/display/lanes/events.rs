@@ -42,9 +42,7 @@ pub struct Event {
 /// Returns whether an entry concerns a node: the node did, received or sent something, or a command names it.
 #[must_use]
 pub fn is_of(entry: &Entry, node: NodeId) -> bool {
-    entry.node == node
-        || entry.what.transit().and_then(|transit| transit.from) == Some(node)
-        || entry.what.names(node)
+    entry.concerns(node)
 }
 
 /// Returns an event by its number; `None` if the log has no such entry.

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use super::cards::outcome_of_entry;
 use crate::analysis::narration::{LogRow, Narrator};
 use crate::base::time::{SimTime, seconds};
-use crate::display::lanes::is_of;
 use crate::journal::{Entry, EventKind};
 use crate::message::{Liveness, NodeId};
 use crate::node::Verdict;
@@ -59,7 +58,7 @@ fn matching_rows(
     row_of: fn(&Simulation, u64, &Entry) -> LogRow,
 ) -> Vec<Rc<LogRow>> {
     let text = filter.text.to_lowercase();
-    let is_about = |entry: &Entry| filter.node.is_none_or(|node| is_of(entry, node));
+    let is_about = |entry: &Entry| filter.node.is_none_or(|node| entry.concerns(node));
     let contains = |row: &LogRow| {
         text.is_empty()
             || row.sentence.to_lowercase().contains(&text)

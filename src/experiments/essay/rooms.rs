@@ -23,7 +23,7 @@ pub(crate) enum Topic {
 }
 
 impl Topic {
-    /// The figures, with the names of their stills in docs/pictures/.
+    /// The figures in order, with their names in rooms.txt and in docs/pictures/.
     pub(crate) const ALL: [(Self, &str); 9] = [
         (Self::Fanout, "gossip-fanout"),
         (Self::Mail, "gossip-mail"),
@@ -67,36 +67,19 @@ impl Setup {
     /// Returns its lines of commands, in order of time.
     pub(super) fn timetable(self) -> Vec<(SimTime, String)> {
         let value = self.value;
-        // Rounds are off, because each would begin another wave.
-        let wave = |room: &str, loss: u32| {
-            format!(
-                "latency 300ms; set gossip off; set ttl 100; {room}; loss {loss}%; book 8001 Emma; gossip 8001"
-            )
+        let argument = match self.topic {
+            Topic::Fanout if value == 1 => "ring".to_owned(),
+            Topic::Fanout => format!("regular {}", value + 1),
+            Topic::AntiEntropy => ["push", "pull", "push-pull"][value as usize].to_owned(),
+            _ => value.to_string(),
         };
-        let flood = |topology: &str, nodes: u32| {
-            format!("set topology {topology}; protocol flooding over fixed; new {nodes}")
-        };
-        let rounds = |protocol: &str, nodes: u32| {
-            format!("latency 50ms; set gossip 1s; protocol {protocol} over everyone; new {nodes}")
-        };
-
-        let beginning = match self.topic {
-            Topic::Fanout if value == 1 => wave(&flood("ring", 60), 0),
-            Topic::Fanout => wave(&flood(&format!("regular {}", value + 1), 60), 0),
-            Topic::Mail => wave("protocol mail over everyone; new 63", value),
-            Topic::Tree => wave(&flood("tree", 63), value),
-            Topic::Flooding => wave(&flood("regular 4", 100), value),
-            Topic::Size => wave(&flood("regular 4", value), 0),
-            Topic::Rumor => rounds(&format!("rumor counter {value}"), 32) + "; book 8001 Emma",
-            Topic::AntiEntropy => {
-                let direction = ["push", "pull", "push-pull"][value as usize];
-                rounds(&format!("anti-entropy {direction}"), 100) + "; book 8001 Emma"
-            }
-            Topic::Split => rounds("anti-entropy", 24),
-            Topic::Swim => format!(
-                "latency 100ms; set gossip 1s; set topology complete; protocol piggyback over swim suspicion {value}; new 24; loss 20%"
-            ),
-        };
+        let (_, name) = Topic::ALL[self.topic as usize];
+        let below_name = include_str!("rooms.txt")
+            .lines()
+            .skip_while(|line| *line != name)
+            .skip(1);
+        let lines = Vec::from_iter(below_name.take_while(|line| !line.is_empty()));
+        let beginning = lines.join("; ").replace("{}", &argument);
 
         let mut timetable = vec![(SimTime::ZERO, beginning)];
         if self.topic == Topic::Split {

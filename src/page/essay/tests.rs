@@ -31,6 +31,7 @@ fn explored(topic: Topic, last: usize) -> Figure {
         .chain([last])
         .for_each(|position| figure.choose(position));
     finish(&mut figure);
+    assert_eq!(figure.seed, most_typical_seed(&figure));
     figure.skip_to_end();
     if topic == Topic::Split {
         figure.now = FAULT_AT + Span::from_secs(15);
@@ -50,6 +51,24 @@ fn explored(topic: Topic, last: usize) -> Figure {
         "{name}.svg is out of date; BLESS=1 updates it"
     );
     figure
+}
+
+fn most_typical_seed(figure: &Figure) -> u64 {
+    let deviation = |seed: u64| -> f64 {
+        let mut sum = 0.0;
+        for (index, measure) in figure.design.measures.iter().enumerate() {
+            for &value in figure.topic.values() {
+                let result = (measure.of)(&figure.outcomes(value)[seed as usize - 1]).unwrap();
+                let off =
+                    (result - results(figure, index, value)[RUNS as usize / 2]) / measure.most;
+                sum += off * off;
+            }
+        }
+        sum
+    };
+    (1..=RUNS)
+        .min_by(|a, b| deviation(*a).total_cmp(&deviation(*b)))
+        .unwrap()
 }
 
 fn still(figure: &Figure) -> Svg {
@@ -82,7 +101,10 @@ fn still(figure: &Figure) -> Svg {
             Shape::text("muted", (19.0, 12.0), *meaning),
         ];
         shapes.push(Shape::Group {
-            at: (16.0 + 135.0 * index as f64, 382.0),
+            at: (
+                16.0 + 180.0 * (index % 2) as f64,
+                376.0 + 17.0 * (index / 2) as f64,
+            ),
             shapes: key,
         });
     }
@@ -133,6 +155,7 @@ fn series(scenario: &str) -> impl Iterator<Item = Simulation> {
 fn only_the_values_that_were_tried_have_runs() {
     let mut figure = Figure::new(Topic::Tree);
     assert_eq!(figure.in_words(), "");
+    figure.seed = 1;
     figure.choose(6);
     finish(&mut figure);
     assert_eq!(

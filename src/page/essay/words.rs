@@ -87,7 +87,11 @@ impl Design {
                 ..wave
             },
             Topic::Flooding => Self {
-                legend: &[HAS_HEARD, HAS_NOT, ("film-lost", "lost, and missed")],
+                legend: &[
+                    HAS_HEARD,
+                    HAS_NOT,
+                    ("film-lost", "lost message to one of those"),
+                ],
                 ..wave
             },
             Topic::Size => Self {
@@ -112,7 +116,7 @@ impl Design {
                 control: "Length of the split",
                 legend: &[
                     ("film-heard", "believes Emma"),
-                    ("film-old", "had the old book while split"),
+                    ("film-old", "old book (rim: until the repair)"),
                 ],
                 measures: &[Measure {
                     title: "Seconds from the repair until all agree",
@@ -126,7 +130,8 @@ impl Design {
                 first_position: 3,
                 speed: 3.0,
                 legend: &[
-                    ("film-heard", "knows of the ×"),
+                    ("film-heard", "knows of the crash"),
+                    ("film-unheard", "does not"),
                     ("film-suspected", "suspected"),
                     ("film-condemned", "once declared dead"),
                 ],
@@ -150,6 +155,20 @@ impl Design {
         } else {
             "Each dot is one run."
         }
+    }
+}
+
+/// Returns the seed of the run that plays first: of the twenty, the one closest to the medians. An odd run would mislead.
+pub(super) fn first_seed(topic: Topic) -> u64 {
+    match topic {
+        Topic::AntiEntropy | Topic::Size => 2,
+        Topic::Split => 3,
+        Topic::Fanout => 6,
+        Topic::Swim => 8,
+        Topic::Mail => 10,
+        Topic::Rumor => 16,
+        Topic::Flooding => 19,
+        Topic::Tree => 20,
     }
 }
 
@@ -207,16 +226,13 @@ pub(super) fn headline(topic: Topic, film: &Film, outcome: &Outcome, now: SimTim
             _ if outcome.time == Some(Span::ZERO) => {
                 "It was thought dead before it crashed.".to_owned()
             }
-            _ => format!("Crash declared after {time}."),
+            _ => format!("Declared dead {time} after its crash."),
         };
         let wrongly_dead = counted(
             film.count_so_far(Mark::Condemned, now) as u64,
             "healthy node",
         );
-        return [
-            state,
-            format!("{wrongly_dead} declared dead in {}", since(SimTime::ZERO)),
-        ];
+        return [state, format!("Wrongly declared dead: {wrongly_dead}")];
     }
     match film.healed_at {
         Some(_) if heard == outcome.nodes => [

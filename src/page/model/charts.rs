@@ -265,9 +265,7 @@ impl Model {
         self.selection
             .rumor_chosen_under
             .take_if(|choice| *choice != room_choice);
-        if !room_choice.is_book()
-            && let Some(rumor) = self.charts.new_stranger_rumor(run.live())
-        {
+        if let Some(rumor) = self.charts.new_stranger_rumor(run.live()) {
             self.selection.rumor = Some(rumor);
             self.selection.rumor_chosen_under = Some(room_choice);
         }

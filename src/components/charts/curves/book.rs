@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::crosshair_slider;
-use crate::base::time::{SimTime, seconds};
+use crate::base::time::{SimTime, seconds, tenths};
 use crate::components::widgets::handlers::state_setter;
 use crate::components::widgets::shapes::{shape_elements, view_box};
 use crate::components::widgets::size::use_chart_size;
@@ -14,6 +14,9 @@ use crate::display::chart;
 use crate::display::curves::Curves;
 use crate::display::geometry::px;
 use crate::page::action::{Action, TimeAction};
+
+/// The height of the line of actions below a low chart, in pixels.
+const ACTIONS_PX: f64 = 18.0;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct BookChartProps {
@@ -29,7 +32,16 @@ pub(super) struct BookChartProps {
 pub(super) fn BookChart(props: &BookChartProps) -> Html {
     let curve = &props.curve;
     let container = use_node_ref();
-    let (size @ (width, height), scale) = use_chart_size(&container);
+    let ((width, whole_height), scale) = use_chart_size(&container);
+    let lists_actions = !chart::book::has_room_for_actions(curve, whole_height);
+    let height = (whole_height - if lists_actions { ACTIONS_PX } else { 0.0 }).max(1.0);
+    let size = (width, height);
+    let actions = Vec::from_iter(
+        curve
+            .actions
+            .iter()
+            .map(|(at, words)| format!("{}: {words}", tenths(*at))),
+    );
     let crosshair = use_state_eq(|| None::<SimTime>);
     let on_crosshair = state_setter(&crosshair);
     let drawn = use_memo(
@@ -83,6 +95,9 @@ pub(super) fn BookChart(props: &BookChartProps) -> Html {
                     { drawing }
                     { shape_elements(&cursors) }
                 </svg>
+            }
+            if lists_actions {
+                <p class="view-note chart-actions" tabindex="0">{ actions.join(" · ") }</p>
             }
             { crosshair_slider(&props.dispatch, (curve.from, curve.until), time, reading, &on_crosshair) }
         </div>

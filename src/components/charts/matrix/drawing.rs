@@ -25,9 +25,9 @@ const RANKING_ROWS_MAX: usize = 12;
 const LENS_SIDE_CELLS: usize = 9;
 /// The smallest frame around a cell, in CSS pixels: smaller ones are invisible.
 const FRAME_MIN_PX: f64 = 7.0;
-/// The space for numbers at the left and upper edge of the drawing, in CSS pixels, as in the style sheet.
-const GUTTER_LEFT_PX: f64 = 56.0;
-const GUTTER_TOP_PX: f64 = 42.0;
+/// The space for the axes at the left and upper edge of the drawing, and for the overhang of their last numbers, in CSS pixels.
+const GUTTER_LEFT_PX: f64 = 74.0;
+const GUTTER_TOP_PX: f64 = 48.0;
 /// The smallest distance between two of these numbers, in CSS pixels.
 const TICK_SPACING_MIN_PX: f64 = 44.0;
 

@@ -92,11 +92,17 @@ pub(super) fn MatrixTable(MatrixTableProps { view, detail }: &MatrixTableProps) 
         Detail::Words => "with-words",
         Detail::Signs => "with-signs",
     };
+    let class = classes!(
+        "matrix",
+        detail_class,
+        (matrix.rows.len() > SPACIOUS_MAX).then_some("packed"),
+        (!is_about_books).then_some("with-scores")
+    );
 
     html! {
         <div class="matrix-scroll">
             <table
-                class={classes!("matrix", detail_class, (matrix.rows.len() > SPACIOUS_MAX).then_some("packed"), (!is_about_books).then_some("with-scores"))}
+                {class}
                 role="grid"
                 tabindex="0"
                 aria-activedescendant="matrix-cursor"

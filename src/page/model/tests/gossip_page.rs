@@ -11,7 +11,7 @@ fn each_figure_opens_the_run_that_it_plays() {
     for (topic, name) in Topic::ALL {
         let mut figure = Figure::new(topic);
         figure.take_another_seed();
-        let mut trial = Trial::finished(figure.setup(), 2);
+        let mut trial = Trial::finished(figure.setup(), figure.seed);
         let outcome = trial.outcome();
         let end = trial.run.now();
         trial.run.run_until(end, u64::MAX);
