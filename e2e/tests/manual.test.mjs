@@ -95,6 +95,8 @@ test("manual: without a connection it opens and is searched, with the pictures t
   site.close();
   await page.reload();
   await becomes(() => isShown(page.locator("main img").first()), true);
+  await page.goto(`${site.url}manual-gossip.html`);
+  await page.locator(".figure-headline", { hasText: "of 60 heard" }).waitFor();
   await page.goto(`${site.url}${RELEASED}#teachers`, { waitUntil: "commit" });
   await becomes(() => title(page), "For teachers");
   await find(page, "fingerprint", "Glossary › Fingerprint");
