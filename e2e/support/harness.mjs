@@ -293,6 +293,10 @@ const AXE_TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-
  */
 export async function axe(page, rules) {
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(AXE);
+  // Right after a change of theme, a background that fades still has the old theme's colour.
+  await page.evaluate(() => {
+    for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish();
+  });
   const runOnly = rules ? { type: "rule", values: rules } : { type: "tag", values: AXE_TAGS };
   const { violations, incomplete } = await page.evaluate(
     // Without `resultTypes` axe also describes every element that passes.
