@@ -150,7 +150,7 @@ impl Answer {
 pub(crate) struct Pool {
     /// Its name, such as `LAN pool`; empty if the system has only one.
     pub(crate) name: String,
-    /// The part of the system that its figures are about, like `in the ring of the rulers`, if there are several.
+    /// The part of the system that its figures are about, like `in the ring of the rulers`.
     pub(crate) scope: Option<String>,
     /// Its own verdict, without the known mistakes.
     pub(crate) verdict: Verdict,

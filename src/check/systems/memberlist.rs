@@ -59,6 +59,12 @@ const UNCALLED: Fact = fact(
     "join-loop-is-uncalled",
     Holds(|text| are_plain_loops_uncalled(text.code(), "Join")),
 );
+const UNPACED: Fact = fact(
+    "join-loop-has-no-period",
+    Doubt(has_loop_without_period, NO_PERIOD),
+);
+const NO_PERIOD: &str = "a loop repeats Join, but the check cannot tell how often, and so whether a split heals; \
+    let a ticker with a fixed period drive the loop, such as time.Tick(30 * time.Second)";
 const ZEROED: Fact = fact("starts-from-zero", Doubt(starts_from_zero, FROM_ZERO));
 const EMBEDDED: Fact = fact("is-embedded", Doubt(is_embedded, IN_A_LIBRARY));
 const IN_A_LIBRARY: &str = "it configures the memberlist inside another library, which has its own defaults and may call lost nodes; \
@@ -82,7 +88,7 @@ impl Vendor for Memberlist {
                 getters: "EncryptionEnabled IPAllowed IPMustBeChecked",
                 ..Handover::default()
             },
-            facts: &[JOINS, ZEROED, EMBEDDED, UNCALLED],
+            facts: &[JOINS, ZEROED, EMBEDDED, UNCALLED, UNPACED],
             rules: &[late_probe],
             form: Form::Code,
             notation: Notation::Go,
@@ -213,6 +219,10 @@ fn period_of_joins<'a>(lines: &[&'a str]) -> Option<&'a str> {
 fn joins_periodically(text: &Text<'_>) -> bool {
     let join = text.found("Join");
     join.is_some_and(|it| it.value != Amount::Time(0.0))
+}
+
+fn has_loop_without_period(text: &Text<'_>) -> bool {
+    text.found("Join").is_none() && !plain_loops(text.code(), "Join").is_empty()
 }
 
 fn is_embedded(text: &Text<'_>) -> bool {
