@@ -227,16 +227,25 @@ pub(super) fn about_shortcut(run: &Simulation) -> Option<String> {
 
 /// Returns the links in both directions, if the room is built as from a graph file: with `set peers 0`, and `link` for every link.
 fn graph_links(run: &Simulation) -> Option<BTreeSet<(NodeId, NodeId)>> {
-    let find = |node| run.find_some(node).ok()?.first().copied();
+    let pairs = |ones, others| {
+        let mut pairs = Vec::new();
+        for one in run.find_some(ones).unwrap_or_default() {
+            for other in run.find_some(others).unwrap_or_default() {
+                pairs.extend([(one, other), (other, one)]);
+            }
+        }
+        pairs
+    };
     let mut links = BTreeSet::new();
     for given in run.commands().iter() {
         match &given.command {
             Command::NewMany { .. } | Command::New { join: Some(_), .. } | Command::Join { .. } => {
                 return None;
             }
-            Command::Link(one, other) => {
-                if let Some((one, other)) = find(one).zip(find(other)) {
-                    links.extend([(one, other), (other, one)]);
+            Command::Link(ones, others) => links.extend(pairs(ones, others)),
+            Command::Unlink(ones, others) => {
+                for pair in pairs(ones, others) {
+                    links.remove(&pair);
                 }
             }
             _ => {}

@@ -101,12 +101,15 @@ fn nodes_that_talk_beyond_their_graph_get_a_note() {
         "open hub.csv\nrun 1m",
         &hub_with_cuts(),
         &format!("{three}; link c a; run 1m"),
+        &format!("{three}; link a b,c; run 1m"),
         &format!("{three}; loss 100% a <-> c; run 1m"),
         &format!("{three}; link a c; new d join a; run 1m"),
         "protocol mail over memberlist; set peers 0; new 5; run 1m",
     ] {
         assert!(!said_of_hub(&["run", "-"], lines).contains(NOTE), "{lines}");
     }
+    let unlinked = format!("{three}; link a c; unlink a c; run 1m");
+    assert!(said_of_hub(&["run", "-"], &unlinked).contains(NOTE));
 }
 
 #[test]
