@@ -55,7 +55,7 @@ impl OwnJudge {
         self.poll_count + self.program.steps() / STEPS_PER_WORK
     }
 
-    /// Returns the warning about a comparison in it that can never be true, if it has run one.
+    /// Returns the warning about a comparison in it whose sides can never be equal, if it has run one.
     pub(super) fn warning(&self) -> Option<String> {
         const PLACEHOLDER: &str = "an answer that is no number has passed the judge's test of a range, because the judge also looks for \
             that value; if it should fail, test type_of(node.answer) first";
@@ -67,7 +67,7 @@ impl OwnJudge {
                 .then(|| PLACEHOLDER.to_owned());
         };
         Some(format!(
-            "the judge may pass wrong answers, because a comparison in line {} of the exercise can never be true: {}",
+            "the judge may grade wrongly, because the two sides of a comparison in line {} of the exercise can never be equal: {}",
             comparison.place.line, comparison.sentence
         ))
     }

@@ -702,7 +702,7 @@ fn a_doubtful_judge_is_named_once_beside_the_points() {
         let all = format!("{}{}", text(&output.stdout), text(&output.stderr));
         assert_eq!(output.status.code(), Some(0), "{all}");
         assert_eq!(
-            all.matches("line 4 of the exercise can never be true")
+            all.matches("line 4 of the exercise can never be equal")
                 .count(),
             1,
             "{all}"

@@ -695,7 +695,7 @@ fn the_ports_in_an_answer_are_strings_too() {
             u64::MAX,
         );
         let warning = grading.judge_warning().unwrap_or_default();
-        assert_eq!(warning.contains("can never be true"), is_warned, "{test}");
+        assert_eq!(warning.contains("can never be equal"), is_warned, "{test}");
         assert!(grading.passes_step(0), "{test}");
     }
 }
