@@ -297,19 +297,26 @@ fn help_on_protocol(name: &str) -> Option<String> {
 }
 
 fn help_on_setting(name: &str) -> Option<String> {
-    let ((_, values, meaning), setting) = settings()
-        .zip(SETTINGS)
-        .find(|(_, setting)| setting.name == name)?;
-    Some(format!(
-        "set {name} ({values})\n    {meaning}\n    {}\n",
-        setting.extremes
-    ))
+    let (_, values, meaning) = settings().find(|(other, ..)| *other == name)?;
+    let mut text = format!("set {name} ({values})\n    {meaning}\n");
+    if let Some(setting) = SETTINGS.iter().find(|setting| setting.name == name) {
+        let _ = writeln!(text, "    {}", setting.extremes);
+    }
+    Some(text)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::command::parse;
+
+    #[test]
+    fn each_setting_has_its_help() {
+        for name in setting_names() {
+            assert!(parse(&format!("help {name}")).is_ok(), "{name}");
+            assert!(help(Some(name)).is_some(), "{name}");
+        }
+    }
 
     #[test]
     fn each_protocol_has_its_help() {

@@ -315,7 +315,7 @@ impl Reader<'_> {
             return Ok(None);
         }
         let protocols = crate::protocol::guide::entries().map(|entry| entry.about.name);
-        let topics: Vec<&'static str> = verbs().chain(protocols).collect();
+        let topics: Vec<&'static str> = verbs().chain(protocols).chain([TOPOLOGY]).collect();
         let word = self
             .peek()
             .map(|next| next.text().to_lowercase())
