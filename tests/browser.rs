@@ -269,6 +269,15 @@ async fn a_full_card_shows_books_peers_and_the_last_messages() {
 }
 
 #[wasm_bindgen_test]
+async fn a_card_without_a_model_keeps_a_typed_title() {
+    let bench = card(&pair(), 0, Density::Full).await;
+    bench.click(".changes").await;
+    bench.fill(".favourite-field input", "Kim").await;
+    bench.fire(".favourite-field input", "focusout").await;
+    assert_eq!(bench.count(".favourite-field"), 1);
+}
+
+#[wasm_bindgen_test]
 async fn a_cards_buttons_give_commands() {
     let bench = card(&pair(), 0, Density::Compact).await;
     bench.click("[aria-label='Freeze ada']").await;

@@ -106,6 +106,11 @@ test("commands: the bar explains a line, marks errors, completes and recalls", a
   assert.notEqual(await focused(page), "> Command");
   assert.equal(await bar.inputValue(), "");
 
+  await must(page, "freeze 8001..8003");
+  await choose(page, "Everyone", "Freeze all");
+  await becomes(() => page.locator(".cards > .card.frozen").count(), 5);
+  await must(page, "thaw");
+
   // The history contains typed commands, commands from buttons, and refused lines.
   await must(page, "freeze ada");
   await choose(page, "Everyone", "Thaw all");

@@ -420,6 +420,9 @@ fn overflow_menu(props: &RoomToolbarProps) -> Html {
             if summary.has_frozen_nodes && !summary.are_most_frozen {
                 { button(dispatch, "", "Thaw all", command("thaw")) }
             }
+            if summary.has_running_nodes && summary.are_most_frozen {
+                { button(dispatch, "", "Freeze all", command("freeze")) }
+            }
             if summary.has_nodes {
                 { button(dispatch, "narrow-only", split_or_heal.accessible_name, split_or_heal.action) }
             }

@@ -1,4 +1,4 @@
-//! The seats of nodes in a picture, and the places of their names.
+//! The seats of nodes in a picture.
 
 use super::viewport::{Direction, Viewport};
 use super::{Area, Seat, Spot, distance};

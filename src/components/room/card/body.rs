@@ -106,7 +106,7 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
     }
 }
 
-/// The line of peers, or the command that gives the node its first peer. With `has_status`, the peers are followed by the node's status.
+/// The line of peers. With `has_status`, the peers are followed by the node's status.
 fn peers_line(props: &RoomCardProps, content: &CardView, has_status: bool) -> Html {
     /// The gap before the status, relative to the size of the letters.
     const GAP: f64 = 0.5;

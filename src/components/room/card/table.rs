@@ -353,7 +353,9 @@ fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
         }
     });
 
-    let on_leave = set_editing.reform(|()| false);
+    // A program that uses the released cards keeps no draft, so there the text stays in the open field.
+    let has_draft = typed.is_some();
+    let on_leave = set_editing.reform(move |()| !has_draft);
     let tooltip = match &typed {
         Some(draft) => format!("{}: click to go on with your draft, {draft}", props.title),
         None => format!("{}: click to type another", props.title),
