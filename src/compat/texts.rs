@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::components::room::caption::story_caption;
 use crate::components::teaching::lesson::{LessonPage, lesson_toolbar};
-use crate::page::action::{Action, BarAction};
+use crate::page::action::{Action, BarAction, PageAction};
 use crate::page::lesson::LessonView;
 use crate::page::notices::Words;
 use crate::page::story::{Offer, Story};
@@ -27,10 +27,16 @@ pub fn caption(
         .filter(|_| notice.is_none())
         .map(|(label, command)| Offer {
             label: format!("Try: {label}"),
-            action: Action::Bar(BarAction::Try(command)),
+            action: Action::Bar(BarAction::Try(command)).into(),
         });
+    let dispatch = dispatch.clone();
+    let act = Callback::from(move |action| {
+        if let PageAction::Released(action) = action {
+            dispatch.emit(action);
+        }
+    });
     story_caption(
-        dispatch,
+        &act,
         &content,
         &Story {
             offer,

@@ -137,6 +137,8 @@ struct SeekPlan {
     left: Option<RunId>,
     /// The position in that run, if it was not at its live edge.
     past: Option<Box<Simulation>>,
+    /// It can go on after a planned command has failed.
+    outlasts_failures: bool,
 }
 
 /// A step of a seek.

@@ -36,7 +36,7 @@ pub struct Session {
     seek: Option<Seek>,
 }
 
-/// The most failing commands that are skipped on the way to the position at which a file or link opens.
+/// The most failing commands that are skipped in a replay, or on the way to the position at which a file or link opens.
 const FAILURES_SKIPPED_MAX: usize = 100;
 /// Advice after a planned command has failed.
 const GO_ON_OR_UNDO: &str =
@@ -257,6 +257,14 @@ impl Session {
         let deadline = self.history.destination().unwrap_or(self.run().now());
         self.start_seek(SeekGoal::Position, progress_label, deadline)
             .done = done;
+    }
+
+    /// Starts the replay that *Undo* or *Redo* has prepared. A planned command that now fails is reported, and does not cut the run short.
+    pub(crate) fn start_replay(&mut self, progress_label: String, done: String) {
+        self.start_history_seek(progress_label, Some(done));
+        if let Some(seek) = &mut self.seek {
+            seek.failures_left = FAILURES_SKIPPED_MAX;
+        }
     }
 
     /// Lets playback start when the seek in progress has arrived.
@@ -527,11 +535,13 @@ impl Session {
                     self.playback.play();
                 }
                 let skipped_failures = self.skipped_failures(seek.failures_left);
-                skipped_failures.map_or(Progress::Over, |why| {
-                    self.report_opening_problem(why, seek.done)
-                })
+                skipped_failures.map_or(Progress::Over, |why| self.report_problem(why, seek))
             }
-            Progress::Stuck(why) if seek.is_opening => self.report_opening_problem(why, seek.done),
+            Progress::Stuck(why) if seek.is_opening => self.report_problem(why, seek),
+            Progress::Stuck(_) => {
+                self.history.cancel_seek();
+                progress
+            }
             Progress::GoesOn => {
                 if seek.work_left < u64::MAX {
                     // Going back reduces the work done so far.
@@ -549,10 +559,12 @@ impl Session {
         }
     }
 
-    /// Adds what went wrong on the way to an opened run's moment to its notes, and reports it with the message for the arrival.
-    fn report_opening_problem(&mut self, why: String, done: Option<String>) -> Progress {
-        self.notes.push(why.clone());
-        Progress::Stuck(match done {
+    /// Reports what went wrong during a seek, with the message for the arrival. An opened run also keeps it in its notes.
+    fn report_problem(&mut self, why: String, seek: Seek) -> Progress {
+        if seek.is_opening {
+            self.notes.push(why.clone());
+        }
+        Progress::Stuck(match seek.done {
             Some(done) => format!("{why}; {done}"),
             None => why,
         })
@@ -596,9 +608,9 @@ impl Session {
         }
     }
 
-    /// Describes the commands that failed while a file or link was being opened, if any did.
+    /// Describes the commands that failed during a seek that skips them, if any did.
     fn skipped_failures(&self, failures_left: usize) -> Option<String> {
-        // The full allowance means that no command failed. With 0, the seek was not an opening, or has used its allowance up.
+        // The full allowance means that no command failed. With 0, the seek skips none, or has used its allowance up.
         if !(1..FAILURES_SKIPPED_MAX).contains(&failures_left) {
             return None;
         }

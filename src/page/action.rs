@@ -461,8 +461,6 @@ pub enum RoomAction {
     CardsInSight(std::ops::Range<usize>),
     /// Reports the new title in the field on a node's card, or that the field has none.
     TypeFavourite(NodeId, Option<String>),
-    /// Stages the case that shows the use of the rule that was switched last.
-    StageCase,
 }
 
 /// An action of the user.
@@ -584,6 +582,8 @@ pub(crate) enum PageAction {
     Released(Action),
     /// Begins the room again without what the visitor has done.
     StartAfresh,
+    /// Stages the case that shows the use of the rule that was switched last.
+    StageCase,
     /// Shows or hides the messages beside those of the followed book or exchange.
     OtherTalk(bool),
     /// Lets the diagram show the time of the followed book or exchange again.

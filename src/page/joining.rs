@@ -1,6 +1,6 @@
 //! The commands that bring newcomers into a room: into its largest group, onto their introducer's side, and in spite of lost messages.
 
-use crate::command::{Command, Nemesis, NodeRef, Setting};
+use crate::command::{Command, Moment, Nemesis, NodeRef, Setting};
 use crate::display::snapshot::{NodeView, Snapshot, Status};
 use crate::page::drawing::partition;
 use crate::protocol::{Membership, ProtocolConfig};
@@ -108,14 +108,18 @@ fn is_join_one_way(config: &ProtocolConfig) -> bool {
         && !config.knows_everybody()
 }
 
-/// Returns the command that turns `retry-join` on before a visitor's join; `None` for other commands, and once the run has named that
-/// setting.
-pub(crate) fn retry_before(run: &Simulation, command: &Command) -> Option<Command> {
-    let mut given = run.commands().iter();
+/// Returns the command that turns `retry-join` on before a visitor's join; `None` for other commands, and once the run or an earlier
+/// plan has named that setting.
+pub(crate) fn retry_before(
+    run: &Simulation,
+    plans: &[(Moment, &Command)],
+    command: &Command,
+) -> Option<Command> {
+    let given = run.commands().iter().map(|given| &given.command);
+    let mut earlier = given.chain(plans.iter().map(|(_, planned)| *planned));
     let is_needed = is_join(run, command)
         && is_join_answered(run.choice())
-        && !given
-            .any(|given| matches!(given.command, Command::Set(Setting::Number(RETRY_JOIN, _))));
+        && !earlier.any(|earlier| matches!(earlier, Command::Set(Setting::Number(RETRY_JOIN, _))));
     is_needed.then_some(Command::Set(Setting::Number(RETRY_JOIN, 1)))
 }
 

@@ -107,8 +107,8 @@ impl TimeWord {
         let (action, meaning) = match line.trim_start_matches("watercooler").trim_start() {
             "play" => (TimeAction::Play, "lets time pass"),
             "pause" => (TimeAction::Pause, "stops the time"),
-            "undo" => (TimeAction::Undo, "takes back the last command"),
-            "redo" => (TimeAction::Redo, "gives the undone command again"),
+            "undo" => (TimeAction::Undo, "takes back your last action"),
+            "redo" => (TimeAction::Redo, "repeats the action that was undone"),
             _ => return None,
         };
         Some(Self { action, meaning })
@@ -207,7 +207,7 @@ pub const KEYS: [(&str, &str); 25] = [
         "Home and End",
         "to the start of the run, to its live edge, then to the last planned command; on a slider, to its ends",
     ),
-    ("Ctrl + Z, Ctrl + Shift + Z", "undo, redo the last command"),
+    ("Ctrl + Z, Ctrl + Shift + Z", "undo, redo your last action"),
     ("[ and ]", "slower, faster"),
     (
         "1 to 7",

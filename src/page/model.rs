@@ -1,7 +1,7 @@
 //! The model of the page: all its state, and all its decisions.
 //!
 //! It takes an [`Event`], reads the browser only through [`Env`], and returns [`Effect`]s for the app to carry out. Every change to the
-//! run goes through `Model::apply`, as a line of the command language.
+//! run is a line of the command language, which `commands.rs` carries out.
 
 use std::rc::Rc;
 

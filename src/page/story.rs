@@ -14,7 +14,7 @@ use crate::display::news::{Audience, News};
 use crate::display::question::QuestionView;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
-use crate::page::action::Action;
+use crate::page::action::PageAction;
 use crate::page::notices::Words;
 use crate::page::room::prospect::{Prospects, Stop};
 use crate::page::room::switches::Rule;
@@ -98,7 +98,7 @@ pub(crate) enum Figures {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Offer {
     pub label: String,
-    pub action: Action,
+    pub action: PageAction,
 }
 
 impl Story {

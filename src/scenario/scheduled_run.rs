@@ -101,6 +101,8 @@ pub struct ScheduledRun {
     steps: VecDeque<Step>,
     /// The `run` line in progress, and its stop condition.
     goal: Option<(usize, StopCondition)>,
+    /// That line as it is written.
+    goal_until: Option<Until>,
     /// The time at which it started.
     goal_since: SimTime,
     /// The next time at which [`finish_within`](Self::finish_within) checks whether the condition can
@@ -158,6 +160,7 @@ impl ScheduledRun {
             lines: 0,
             steps: VecDeque::new(),
             goal: None,
+            goal_until: None,
             goal_since: SimTime::ZERO,
             next_check: SimTime::ZERO,
             planned: Vec::new(),
@@ -239,6 +242,7 @@ impl ScheduledRun {
             lines: self.lines,
             steps: self.steps.clone(),
             goal: self.goal,
+            goal_until: self.goal_until.clone(),
             goal_since: self.goal_since,
             next_check: self.next_check,
             goes_to: self.goes_to,

@@ -88,7 +88,6 @@ impl Page {
     /// The caption above the room.
     fn view_narration(&self, caption: Caption<'_>, is_bare: bool) -> Html {
         let model = &self.model;
-        let dispatch = &self.dispatch;
         let Caption { words, story, path } = caption;
         let untold = Story::default();
         let second_line = match &model.last_run_offer {
@@ -104,7 +103,7 @@ impl Page {
                 }
                 if let Some(path) = path {
                     <PathCaption
-                        {dispatch}
+                        act={&self.act}
                         step={path.step}
                         has_stepped_back={path.has_stepped_back(model.session.run())}
                         typed_title={model.stage.typed_titles.first.clone()}
@@ -113,7 +112,7 @@ impl Page {
                         story={story.cloned().unwrap_or(untold)}
                     />
                 } else {
-                    { story_caption(dispatch, &words, story.unwrap_or(&untold), second_line.as_ref()) }
+                    { story_caption(&self.act, &words, story.unwrap_or(&untold), second_line.as_ref()) }
                 }
             </div>
         }

@@ -10,7 +10,7 @@ use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, TimeAction};
+use crate::page::action::{Action, PageAction, TimeAction};
 use crate::page::notices::Words;
 use crate::page::story::{Offer, Story};
 
@@ -27,7 +27,7 @@ pub(crate) enum SecondLine {
 
 /// The caption, with a story's aside and its one thing to try.
 pub(crate) fn story_caption(
-    dispatch: &Callback<Action>,
+    act: &Callback<PageAction>,
     content: &Words,
     story: &Story,
     second_line: Option<&SecondLine>,
@@ -39,26 +39,23 @@ pub(crate) fn story_caption(
     };
     let next_steps = html! {
         <>
-            { for story.offer.iter().map(|offer| offer_button(dispatch, class, offer)) }
-            { for other_offer_button(dispatch, story) }
+            { for story.offer.iter().map(|offer| offer_button(act, class, offer)) }
+            { for other_offer_button(act, story) }
         </>
     };
-    caption_with(dispatch, content, story, second_line, next_steps)
+    let dispatch = act.reform(PageAction::from);
+    caption_with(&dispatch, content, story, second_line, next_steps)
 }
 
-pub(super) fn other_offer_button(dispatch: &Callback<Action>, story: &Story) -> Option<Html> {
+pub(super) fn other_offer_button(act: &Callback<PageAction>, story: &Story) -> Option<Html> {
     let Offer { label, action } = story.other_offer.clone()?;
-    let onclick = send_on_click(dispatch, action);
+    let onclick = act.reform(move |_| action.clone());
     Some(html! { <button type="button" class="task inline" {onclick}>{ label }</button> })
 }
 
-pub(super) fn offer_button(
-    dispatch: &Callback<Action>,
-    class: &'static str,
-    offer: &Offer,
-) -> Html {
+pub(super) fn offer_button(act: &Callback<PageAction>, class: &'static str, offer: &Offer) -> Html {
     // A command stays as it is typed.
-    let is_command = matches!(&offer.action, Action::Command(line) if *line == offer.label);
+    let is_command = matches!(&offer.action, PageAction::Released(Action::Command(line)) if *line == offer.label);
     renewed_with(
         "offer",
         html! {
@@ -67,7 +64,7 @@ pub(super) fn offer_button(
                 {class}
                 data-place="next-step"
                 translate={is_command.then_some("no")}
-                onclick={send_on_first_click(dispatch, offer.action.clone())}
+                onclick={send_on_first_click(act, offer.action.clone())}
             >
                 <span>{ sentence(&offer.label) }</span>
             </button>

@@ -264,7 +264,7 @@ fn undo_toolbar(props: &CommandBarProps) -> Html {
         Some(previous_run) if !props.can_undo => {
             format!("Go back to the previous run: {previous_run} (Ctrl+Z)")
         }
-        _ => "Undo the last command (Ctrl+Z)".to_owned(),
+        _ => "Undo your last action (Ctrl+Z)".to_owned(),
     };
 
     html! {
@@ -283,7 +283,7 @@ fn undo_toolbar(props: &CommandBarProps) -> Html {
                 type="button"
                 class={classes!("quiet", hidden_class, "wordless")}
                 disabled={!props.can_redo}
-                title="Redo the last undone command (Ctrl+Shift+Z)"
+                title="Redo the last undone action (Ctrl+Shift+Z)"
                 onclick={send_on_click(dispatch, Action::Time(TimeAction::Redo))}
             >
                 { icon(lucide::REDO) }

@@ -11,7 +11,7 @@ use crate::components::widgets::handlers::{
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, PathAction, RoomAction};
+use crate::page::action::{Action, PageAction, PathAction, RoomAction};
 use crate::page::notices::Words;
 use crate::page::story::Story;
 use crate::page::story::path::{EXAMPLE_TITLE, Step, action};
@@ -60,7 +60,7 @@ pub(crate) fn path_steps(
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct PathCaptionProps {
-    pub dispatch: Callback<Action>,
+    pub act: Callback<PageAction>,
     pub step: Step,
     /// The visitor is doing something else, so the step is not marked, and there is nothing to skip.
     pub has_stepped_back: bool,
@@ -74,7 +74,7 @@ pub(crate) struct PathCaptionProps {
 /// The caption on the path.
 #[component]
 pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
-    let dispatch = &props.dispatch;
+    let dispatch = &props.act.reform(PageAction::from);
     let offer = props.story.offer.as_ref();
     let input = use_node_ref();
     let title = props.typed_title.clone();
@@ -90,13 +90,13 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
     let question = offer.filter(|offer| {
         matches!(
             offer.action,
-            Action::Room(RoomAction::Path(PathAction::Tell(_)))
+            PageAction::Released(Action::Room(RoomAction::Path(PathAction::Tell(_))))
         )
     });
     let onward = props.step.next().action();
     let is_done = props.has_stepped_back
         || props.step == Step::Crowd
-        || offer.is_some_and(|offer| offer.action == onward);
+        || offer.is_some_and(|offer| offer.action == onward.clone().into());
     let offer_class = if props.story.is_offer_early {
         ""
     } else {
@@ -104,8 +104,8 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
     };
     let next_steps = html! {
         if question.is_none() {
-            { for offer.map(|offer| offer_button(dispatch, offer_class, offer)) }
-            { for other_offer_button(dispatch, &props.story) }
+            { for offer.map(|offer| offer_button(&props.act, offer_class, offer)) }
+            { for other_offer_button(&props.act, &props.story) }
             if !is_done {
                 <button type="button" class="quiet skip-step" onclick={send_on_first_click(dispatch, onward)}>
                     { "Skip" }

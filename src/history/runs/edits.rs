@@ -90,7 +90,12 @@ impl History {
 
     /// Gives a run that was opened again the actions that it had.
     pub(crate) fn restore_edits(&mut self, edits: Vec<Edit>) {
-        self.current_mut().edits = edits;
+        let run = self.current_mut();
+        let added = edits.iter().flat_map(|edit| &edit.added);
+        for slot in added.filter(|slot| !slot.is_planned) {
+            run.live.recall_direct(&slot.given);
+        }
+        run.edits = edits;
     }
 
     /// Returns what a command would do to the timetable: at the current position, or planned for a moment.
@@ -126,18 +131,11 @@ impl History {
         }
 
         match run.edits.last_mut() {
-            Some(last) if is_same_action && !edit.has_forked => last.added.extend(edit.added),
+            Some(last) if is_same_action && !edit.has_forked => {
+                last.label = edit.label;
+                last.added.extend(edit.added);
+            }
             _ => run.edits.push(edit),
-        }
-    }
-
-    /// Names the last action after its commands, because the rest of its line was refused.
-    pub(crate) fn shorten_last_edit(&mut self) {
-        if let Some(edit) = self.current_mut().edits.last_mut()
-            && let Some(first) = edit.added.first()
-        {
-            edit.label =
-                super::undo::undone_in_words(first.given.command.to_string(), edit.added.len());
         }
     }
 
@@ -347,6 +345,7 @@ impl History {
     fn plan_replay(&mut self, now: SimTime, live_at: SimTime) {
         self.seek_plan = SeekPlan {
             pending: [SeekStep::Until(live_at.max(now)), SeekStep::Back(now)].into(),
+            outlasts_failures: true,
             ..SeekPlan::default()
         };
     }

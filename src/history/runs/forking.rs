@@ -101,6 +101,7 @@ impl History {
             pending: [SeekStep::Until(now), SeekStep::ClearRedo].into(),
             left: Some(left),
             past,
+            outlasts_failures: false,
         };
         Ok(self.current().name.clone())
     }

@@ -95,7 +95,9 @@ impl History {
                 }
                 Ok(false) => return Ok(false),
                 Err(e) => {
-                    self.turn_back();
+                    if !self.seek_plan.outlasts_failures {
+                        self.turn_back();
+                    }
                     return Err(e.to_string());
                 }
             }

@@ -588,7 +588,7 @@ fn runs_differ_in_events_and_not_in_commands() {
 }
 
 #[test]
-fn the_fork_of_an_undo_is_a_mark_for_programs_but_not_for_visitors() {
+fn the_fork_of_a_programs_undo_is_a_mark() {
     let mut history = lossy();
     run_to(&mut history, 1_000);
     give(&mut history, "freeze 8001");

@@ -34,8 +34,7 @@ impl Model {
             }
             PageAction::Released(Action::Time(TimeAction::Undo)) => {
                 // The commands that still wait for a `run` belong to the action that is taken back.
-                self.bar.queue.clear();
-                self.act_on_time(TimeAction::Undo);
+                self.instead_of_waiting(|model| model.act_on_time(TimeAction::Undo));
             }
             // The pointer often moves without leaving the thing that it points at.
             PageAction::Released(Action::Point(pointed)) if pointed == self.selection.pointed => {
@@ -43,6 +42,7 @@ impl Model {
             }
             PageAction::Released(action) => self.act(action),
             PageAction::StartAfresh => self.start_afresh(),
+            PageAction::StageCase => self.stage_case(),
             PageAction::OtherTalk(is_shown) => self.show_other_talk(is_shown),
             PageAction::FitSubject => self.fit_subject(),
             PageAction::FrameCommands(text) => self.enter(&text, &text, Author::Program),

@@ -15,7 +15,6 @@ use crate::command::{
     UsualLine, complete, parse, split_titles, statements,
 };
 use crate::display::geometry::FULL_CARDS_MAX;
-use crate::display::people::shortened;
 use crate::display::snapshot;
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::Action;
@@ -27,8 +26,6 @@ use crate::page::story::rehearsal::{Growth, growth};
 
 /// The most lines in the command bar's history.
 const HISTORY_MAX: usize = 200;
-/// The most characters of an action's name.
-const LABEL_CHARS_MAX: usize = 80;
 
 /// Returns the first title of a text that `;` cuts.
 fn title_split_by_semicolon(text: &str) -> Option<SplitTitle> {
@@ -133,29 +130,45 @@ impl Model {
 
     /// Gives a single line of the visitor's, which may have semicolons in it.
     pub(super) fn apply(&mut self, line: &str) {
-        self.begin_input(line, Author::Visitor);
+        let earlier = std::mem::replace(&mut self.bar.input, Input::named(line, Author::Visitor));
         self.apply_line(line);
+        // The rest of an earlier line still waits for its `run`, and becomes an action of its own.
+        if !self.bar.queue.is_empty() {
+            self.bar.input = Input {
+                is_listed: false,
+                ..earlier
+            };
+        }
     }
 
-    /// Lets the commands from now on belong to a new action, which is named after what its author meant.
-    fn begin_input(&mut self, meant: &str, author: Author) {
-        let line = meant.trim().trim_start_matches("watercooler ");
-        let label = if line.contains('\n') {
-            "the pasted lines".to_owned()
-        } else {
-            shortened(&printable(line), LABEL_CHARS_MAX)
-        };
-        self.bar.input = Input {
-            label,
-            author,
-            is_listed: false,
-        };
+    /// Drops the commands that wait for a `run`, and then does something else. The command bar names them, unless they are a lesson's.
+    pub(super) fn instead_of_waiting(&mut self, act: impl FnOnce(&mut Self)) {
+        let waiting = Vec::from(std::mem::take(&mut self.bar.queue));
+        let are_visitors = self.bar.input.author == Author::Visitor && !self.route.has_lesson();
+        act(self);
+        if are_visitors && !waiting.is_empty() {
+            let lines = printable(&waiting.join("; ")).into_owned();
+            let clause = format!("skipped what was still waiting: {lines}");
+            self.add_to_echo(&clause);
+            if let Some(done) = self.session.done_message() {
+                self.session.set_done_message(format!("{done}; {clause}"));
+            }
+        }
     }
 
     /// Gives the commands of a text as one action, which *Undo* calls by what was `meant`.
     pub(super) fn enter(&mut self, text: &str, meant: &str, author: Author) {
-        self.begin_input(meant, author);
+        self.instead_of_waiting(|model| {
+            let is_one_line = text == meant && !text.trim().contains('\n');
+            model.bar.input = Input {
+                is_named_by_commands: is_one_line && statements(text).nth(1).is_some(),
+                ..Input::named(meant, author)
+            };
+            model.apply_statements(text);
+        });
+    }
 
+    fn apply_statements(&mut self, text: &str) {
         // A semicolon may belong to a book's title that has no quotation marks. If the words after it are no command, the line is
         // refused. Otherwise the commands are given, with a note.
         let split_title = title_split_by_semicolon(text);
@@ -204,9 +217,6 @@ impl Model {
 
     /// Drops the waiting commands if the last line was refused, and adds their number to the refusal.
     fn drop_queue_if_refused(&mut self) {
-        if self.bar.echo.refused().is_some() && self.bar.input.is_listed {
-            self.session.history.shorten_last_edit();
-        }
         if let Echo::Refused(why) = &self.bar.echo
             && !self.bar.queue.is_empty()
         {
@@ -341,23 +351,25 @@ impl Model {
                 |moment| moment.at >= run.now(),
             )
         };
-        let retry = retry_before(run, command).filter(|_| is_free_play && is_accepted());
+        let mut earlier_plans = self.session.history.current().to_come();
+        earlier_plans.retain(|(planned, _)| moment.is_some_and(|moment| planned.at <= moment.at));
+        let retry =
+            retry_before(run, &earlier_plans, command).filter(|_| is_free_play && is_accepted());
+        let label = self.bar.input.label_with(command, moment);
 
         let mut remarks = retry
             .as_ref()
             .map(|retry| format!("; with {retry}"))
             .unwrap_or_default();
         for command in retry.iter().chain([command]) {
-            let edit = self
-                .session
-                .history
-                .edit_for(&self.bar.input.label, command, moment);
+            let edit = self.session.history.edit_for(&label, command, moment);
             let fork_name = match moment {
                 None => self.session.apply(command)?,
                 Some(moment) => self.session.schedule(moment, command.clone())?,
             };
             let is_same_action = std::mem::replace(&mut self.bar.input.is_listed, true);
             self.session.history.note_edit(edit, is_same_action);
+            self.bar.input.label.clone_from(&label);
             self.restarts.undone.clear();
 
             if let Some(name) = fork_name {

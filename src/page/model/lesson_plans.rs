@@ -2,7 +2,7 @@
 
 use super::Model;
 use crate::base::time::SimTime;
-use crate::page::action::{Action, LessonAction};
+use crate::page::action::{Action, LessonAction, PageAction};
 use crate::page::keys::Focus;
 use crate::page::lesson_plan::is_at_end;
 use crate::page::route::Route;
@@ -126,11 +126,11 @@ impl Model {
     /// Lets a story offer the next part of the plan instead of another scenario.
     pub(super) fn with_plan_offer(&self, mut story: Story) -> Story {
         if let (Some(plan), Some(offer)) = (self.route.plan(), &mut story.offer)
-            && matches!(offer.action, Action::Scenario(_))
+            && matches!(offer.action, PageAction::Released(Action::Scenario(_)))
         {
             *offer = Offer {
                 label: plan.onward_label().to_owned(),
-                action: Action::Lesson(LessonAction::Open(plan.at + 1)),
+                action: Action::Lesson(LessonAction::Open(plan.at + 1)).into(),
             };
         }
         story

@@ -89,7 +89,10 @@ impl Model {
     /// Keeps the run that a restart has replaced, after those of `earlier` restarts.
     fn keep_for_undo(&mut self, mut earlier: Vec<ParkedRun>, left: Option<ParkedRun>) {
         self.keep_as_previous(left.as_ref());
-        if let Some(mut left) = left.filter(|left| left.stored_at.is_some()) {
+        // A run in a lesson plan is never stored.
+        let is_worth_keeping =
+            |left: &ParkedRun| left.stored_at.is_some() || !left.session.history.edits().is_empty();
+        if let Some(mut left) = left.filter(is_worth_keeping) {
             left.session.pause();
             left.session.history.forget_undone_edits();
             earlier.push(left);

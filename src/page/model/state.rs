@@ -6,14 +6,17 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use super::echo::Echo;
+use crate::base::text::printable;
 use crate::base::time::SimTime;
 use crate::command::Completion;
+use crate::command::{Command, Moment};
 use crate::display::geometry::Density;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::lanes::labels::Annotations;
 use crate::display::lanes::{Aspect, LaneLog, Lanes, RumorColours};
 use crate::display::layout::Layout;
 use crate::display::matrix::{Matrix, RowOrder, Topic};
+use crate::display::people::shortened;
 use crate::display::snapshot::{LogFilter, Preview};
 use crate::history::runs::RunId;
 use crate::history::session::Session;
@@ -61,9 +64,45 @@ pub(super) struct StoredAt {
 pub(super) struct Input {
     /// Its name for *Undo*.
     pub(super) label: String,
+    /// It is a line of several statements. Its name lists only the commands that were accepted, because *Undo* takes back no others.
+    pub(super) is_named_by_commands: bool,
     pub(super) author: Author,
     /// One of its commands was accepted, so the others join that entry in the list of actions.
     pub(super) is_listed: bool,
+}
+
+impl Input {
+    /// The most characters of a name.
+    const LABEL_CHARS_MAX: usize = 80;
+
+    /// Returns an action that is named after what its author meant.
+    pub(super) fn named(meant: &str, author: Author) -> Self {
+        let line = meant.trim().trim_start_matches("watercooler ");
+        let label = if line.contains('\n') {
+            "the pasted lines".to_owned()
+        } else {
+            shortened(&printable(line), Self::LABEL_CHARS_MAX)
+        };
+        Self {
+            label,
+            author,
+            ..Self::default()
+        }
+    }
+
+    /// Returns its name once a further command of it is accepted.
+    pub(super) fn label_with(&self, command: &Command, moment: Option<Moment>) -> String {
+        if !self.is_named_by_commands {
+            return self.label.clone();
+        }
+        let mut label = String::new();
+        if self.is_listed {
+            label += &format!("{}; ", self.label);
+        }
+        label.extend(moment.map(|moment| format!("at {moment} ")));
+        label += &command.to_string();
+        shortened(&printable(&label), Self::LABEL_CHARS_MAX)
+    }
 }
 
 /// The source of commands.

@@ -114,7 +114,6 @@ impl Model {
             // A lesson has its own story.
             _ if self.route.has_lesson() => return,
             RoomAction::Try(line) => return self.try_line(&line),
-            RoomAction::StageCase => return self.stage_case(),
             RoomAction::NewFavourite(node) => {
                 let line = favourite::command(run, &self.snapshot, node);
                 return line.map_or((), |line| self.try_line(&line));
@@ -210,7 +209,7 @@ impl Model {
     }
 
     /// Gives the commands that show why the rule that was switched last is there, as one action.
-    fn stage_case(&mut self) {
+    pub(super) fn stage_case(&mut self) {
         let Some((label, line, origin)) =
             self.with_teller(|teller, situation, _| teller.cases.stage(situation))
         else {
@@ -268,7 +267,7 @@ impl Model {
         let (label, line) = self.open_task()?;
         Some(Offer {
             label: format!("Try: {label}"),
-            action: Action::Room(RoomAction::Try(line.to_owned())),
+            action: Action::Room(RoomAction::Try(line.to_owned())).into(),
         })
     }
 

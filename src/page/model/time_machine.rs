@@ -189,7 +189,7 @@ impl Model {
         self.is_greeting = false;
         self.bar.input.is_listed = false;
 
-        self.session.start_history_seek(what, Some(done));
+        self.session.start_replay(what, done);
         if was_playing {
             self.session.play_after_seek();
         }

@@ -241,7 +241,7 @@ pub(super) fn of_news(situation: Situation<'_>, audience: &Audience) -> Story {
     } else if audience.heard == 1 && news.wait(run).is_some_and(|wait| wait >= LONG_WAIT) {
         story.offer = Some(Offer {
             label: format!("Skip to {}'s turn to talk", situation.name(news.origin)),
-            action: Action::Room(RoomAction::Hurry(news.origin)),
+            action: Action::Room(RoomAction::Hurry(news.origin)).into(),
         });
     }
     story
@@ -331,7 +331,7 @@ fn of_old_news(situation: Situation<'_>, audience: &Audience) -> Story {
         outcome: (audience.heard == 0).then(|| "Nobody believes it any more.".to_owned()),
         offer: Some(Offer {
             label: format!("Follow {name}'s current favourite"),
-            action,
+            action: action.into(),
         }),
         named: vec![origin],
         ..Story::default()

@@ -38,7 +38,7 @@ pub(super) fn story(situation: Situation<'_>, followed: Option<&Audience>) -> Op
                 "Try it: give {} a new book",
                 situation.name(forecast.origin)
             ),
-            action: Action::Room(RoomAction::NewFavourite(forecast.origin)),
+            action: Action::Room(RoomAction::NewFavourite(forecast.origin)).into(),
         },
     };
     Some(Story {
@@ -286,6 +286,6 @@ fn repair(situation: Situation<'_>, command: &Command, change: &Change) -> Optio
     };
     Some(Offer {
         label: label.to_owned(),
-        action: Action::Room(RoomAction::Try(opposite.to_string())),
+        action: Action::Room(RoomAction::Try(opposite.to_string())).into(),
     })
 }

@@ -31,7 +31,8 @@ impl Dare {
             action: Action::Room(RoomAction::Dare {
                 origin: self.before.origin,
                 outsider: self.outsider,
-            }),
+            })
+            .into(),
         }
     }
 
@@ -183,6 +184,6 @@ fn wake(situation: Situation<'_>, node: NodeId) -> Option<Remedy> {
 fn puzzles() -> Offer {
     Offer {
         label: "Try the puzzles".to_owned(),
-        action: Action::Lesson(LessonAction::Puzzle(0)),
+        action: Action::Lesson(LessonAction::Puzzle(0)).into(),
     }
 }

@@ -171,7 +171,7 @@ impl Tracker {
             left_out,
             offer: Some(Offer {
                 label: "Watch it again".to_owned(),
-                action: Action::Room(RoomAction::ReplayExchange),
+                action: Action::Room(RoomAction::ReplayExchange).into(),
             }),
             ..story
         })

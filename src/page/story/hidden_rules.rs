@@ -40,7 +40,8 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
             action: Action::Runs(RunAction::Vary(
                 Side::Current,
                 Rule::Peers.command(situation.run, false).to_string(),
-            )),
+            ))
+            .into(),
         });
     }
     story

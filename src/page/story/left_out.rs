@@ -134,7 +134,7 @@ pub(super) fn help(situation: Situation<'_>, blockage: &Blockage) -> Option<Offe
         let action = Action::Write(WriteAction::Bugs(BugAction::Search));
         return Some(Offer {
             label: "Find a bug".to_owned(),
-            action,
+            action: action.into(),
         });
     }
     Some(offer(situation, finding.remedy(situation.run)?))
@@ -176,5 +176,8 @@ pub(super) fn offer(situation: Situation<'_>, remedy: Remedy) -> Offer {
         _ => remedy.line(situation.run),
     };
     let action = Action::Room(RoomAction::Try(line));
-    Offer { label, action }
+    Offer {
+        label,
+        action: action.into(),
+    }
 }

@@ -27,7 +27,7 @@ pub(super) fn dare(situation: Situation<'_>, audience: &Audience) -> Option<Offe
             "Can you keep the next one from {}?",
             situation.name(outsider)
         ),
-        action: Action::Room(RoomAction::Dare { origin, outsider }),
+        action: Action::Room(RoomAction::Dare { origin, outsider }).into(),
     })
 }
 
@@ -36,7 +36,7 @@ pub(super) fn new_favourite(situation: Situation<'_>, preferred: Option<NodeId>)
     let node = running_node(situation, preferred)?;
     Some(Offer {
         label: format!("Give {} a new favourite", situation.name(node.id)),
-        action: Action::Room(RoomAction::NewFavourite(node.id)),
+        action: Action::Room(RoomAction::NewFavourite(node.id)).into(),
     })
 }
 
@@ -45,7 +45,7 @@ pub(super) fn request(situation: Situation<'_>) -> Option<Offer> {
     let node = running_node(situation, None)?;
     Some(Offer {
         label: format!("Give {} a request", situation.name(node.id)),
-        action: Action::Room(RoomAction::Try(format!("request {}", called(node)))),
+        action: Action::Room(RoomAction::Try(format!("request {}", called(node)))).into(),
     })
 }
 

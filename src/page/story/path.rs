@@ -74,7 +74,7 @@ impl Step {
     fn offer(self) -> Offer {
         Offer {
             label: format!("Next: {}", self.label().to_lowercase()),
-            action: self.action(),
+            action: self.action().into(),
         }
     }
 }
@@ -434,7 +434,7 @@ impl Path {
         let name = name.map_or("someone".to_owned(), |id| situation.name(id));
         let offer = Some(Offer {
             label: format!("Tell {name}"),
-            action: action(PathAction::Tell(String::new())),
+            action: action(PathAction::Tell(String::new())).into(),
         });
 
         if situation.last_command().is_some() || situation.is_about_book {
@@ -463,7 +463,7 @@ impl Path {
 
         Offer {
             label: label.to_owned(),
-            action: Step::Block.action(),
+            action: Step::Block.action().into(),
         }
     }
 }
@@ -475,11 +475,11 @@ fn ending() -> Story {
         lead: "That is gossip: each tells a few, and a crowd finds out.".to_owned(),
         offer: Some(Offer {
             label: "Back to five people".to_owned(),
-            action: Step::Spread.action(),
+            action: Step::Spread.action().into(),
         }),
         other_offer: empty_room.map(|index| Offer {
             label: "Build your own room".to_owned(),
-            action: Action::Scenario(index),
+            action: Action::Scenario(index).into(),
         }),
         is_attempt: true,
         ..Story::default()
@@ -518,7 +518,7 @@ fn tell_growth(story: &mut Story, audience: &Audience, few: usize, hops_of_few: 
 fn again(label: &str) -> Offer {
     Offer {
         label: label.to_owned(),
-        action: action(PathAction::Again),
+        action: action(PathAction::Again).into(),
     }
 }
 

@@ -4,7 +4,7 @@ use super::path::{Path, Step, action};
 use super::tests::Visit;
 use crate::base::time::Span;
 use crate::display::news::{Audience, News};
-use crate::page::action::{Action, PathAction, TimeAction};
+use crate::page::action::{Action, PageAction, PathAction, TimeAction};
 use crate::test_support::cases;
 
 fn arrive() -> Visit {
@@ -17,7 +17,7 @@ fn path(visit: &Visit) -> &Path {
     visit.tab.model.story.path.as_ref().expect("a path")
 }
 
-fn next_step(visit: &Visit) -> Option<Action> {
+fn next_step(visit: &Visit) -> Option<PageAction> {
     Some(visit.teller().shown()?.offer.clone()?.action)
 }
 
@@ -206,7 +206,7 @@ fn meddle(visit: &mut Visit, lines: &str) {
 }
 
 /// Waits as long as a visitor would have to, and returns the next step.
-fn wait_for_next_step(visit: &mut Visit) -> Option<Action> {
+fn wait_for_next_step(visit: &mut Visit) -> Option<PageAction> {
     (0..32).find_map(|_| {
         visit.wait(1);
         next_step(visit)
@@ -227,8 +227,8 @@ fn finish_step(visit: &mut Visit, context: &str) -> Action {
         let Some(next) = wait_for_next_step(visit) else {
             panic!("no next step after {context}: {}", visit.caption());
         };
-        if next == onward {
-            return next;
+        if next == onward.clone().into() {
+            return onward;
         }
 
         let story = visit.teller().shown().expect("a story");

@@ -109,7 +109,7 @@ pub(super) fn repair(run: &Simulation, rules: &[Rule]) -> Option<Offer> {
     let line = Vec::from_iter(commands.iter().map(Command::to_string)).join("; ");
     Some(Offer {
         label: label.to_owned(),
-        action: Action::Room(RoomAction::Try(line)),
+        action: Action::Room(RoomAction::Try(line)).into(),
     })
 }
 

@@ -35,7 +35,7 @@ impl Rehearsal {
                 continue;
             };
             // The page would add this command, and the first minute counts commands.
-            if let Some(retry) = retry_before(&self.run, &command) {
+            if let Some(retry) = retry_before(&self.run, &[], &command) {
                 self.give(&retry.to_string());
             }
             if self.run.apply(&command).is_ok() {

@@ -11,7 +11,7 @@ use crate::base::time::SimTime;
 use crate::display::caption::YOU;
 use crate::display::news::News;
 use crate::message::NodeId;
-use crate::page::action::{Action, RoomAction, TimeAction};
+use crate::page::action::{Action, PageAction, TimeAction};
 use crate::page::room::prospect::{Dated, refreshed};
 use crate::page::room::switches::Rule;
 use crate::simulation::{Simulation, Status};
@@ -128,7 +128,7 @@ impl Cases {
             aside,
             offer: is_possible.then(|| Offer {
                 label: case_label(run, case_rule).to_owned(),
-                action: Action::Room(RoomAction::StageCase),
+                action: PageAction::StageCase,
             }),
             ..Story::default()
         })
@@ -269,7 +269,7 @@ fn of_storm(situation: Situation<'_>) -> Story {
     };
     let undo = situation.has_visitor_acted().then(|| Offer {
         label: "Undo".to_owned(),
-        action: Action::Time(TimeAction::Undo),
+        action: Action::Time(TimeAction::Undo).into(),
     });
     Story {
         lead: "A storm:".to_owned(),
@@ -318,7 +318,7 @@ fn of_case(situation: Situation<'_>, case: &Case) -> Story {
             .clone_into(&mut story.aside);
         story.other_offer = story.offer.replace(Offer {
             label: "Go on".to_owned(),
-            action: Action::Time(TimeAction::Play),
+            action: Action::Time(TimeAction::Play).into(),
         });
     }
     story

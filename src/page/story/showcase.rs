@@ -98,7 +98,7 @@ impl Progress {
                 let next = showcase.next();
                 let offer = Offer {
                     label: format!("Next: {}", next.guide.title),
-                    action: Action::Scenario(Showcase::of(&next).index),
+                    action: Action::Scenario(Showcase::of(&next).index).into(),
                 };
                 (showcase.effect_of_task(), is_exchange_over.then_some(offer))
             }

@@ -3,7 +3,7 @@
 use super::*;
 use crate::base::time::Span;
 use crate::history::session::Session;
-use crate::page::action::{RoomAction, TimeAction};
+use crate::page::action::{Action, PageAction, RoomAction, TimeAction};
 use crate::page::model::tests::browser::{Browser, Tab};
 use crate::test_support::{give, played};
 
@@ -80,7 +80,7 @@ impl Visit {
         self.press(offer.expect("an offer").action)
     }
 
-    pub(super) fn press(&mut self, action: Action) -> String {
+    pub(super) fn press(&mut self, action: impl Into<PageAction>) -> String {
         self.tab.act(action);
         assert_eq!(self.tab.model.bar.echo.refused(), None);
         self.caption()

@@ -11,7 +11,7 @@ use crate::command::Command;
 use crate::display::caption::YOU;
 use crate::journal::EventKind;
 use crate::message::NodeId;
-use crate::page::action::{Action, RoomAction};
+use crate::page::action::{Action, PageAction, RoomAction};
 use crate::page::joining::Joining;
 use crate::page::notices::{newcomers, of_late_answers};
 use crate::protocol::{Forwarding, ProtocolConfig};
@@ -92,8 +92,12 @@ pub(super) fn add(situation: Situation<'_>, mut story: Story) -> Story {
 
 /// Returns whether a story names an obstacle, and offers to remove it.
 fn has_remedy(story: &Story) -> bool {
-    let is_remedy =
-        |offer: &Offer| !matches!(offer.action, Action::Room(RoomAction::NewFavourite(_)));
+    let is_remedy = |offer: &Offer| {
+        !matches!(
+            offer.action,
+            PageAction::Released(Action::Room(RoomAction::NewFavourite(_)))
+        )
+    };
     story.offer.as_ref().is_some_and(is_remedy) && !story.left_out.is_empty()
 }
 
@@ -117,7 +121,7 @@ fn untold_lack(situation: Situation<'_>, story: &Story) -> Option<(String, Optio
 fn trying(label: &str, line: String) -> Offer {
     Offer {
         label: label.to_owned(),
-        action: Action::Room(RoomAction::Try(line)),
+        action: Action::Room(RoomAction::Try(line)).into(),
     }
 }
 
@@ -272,7 +276,7 @@ pub(super) fn loners(situation: Situation<'_>) -> Option<Story> {
                 "Let {who} join through {}",
                 situation.name(joining.introducer.id)
             ),
-            action: Action::Command(lines.join("; ")),
+            action: Action::Command(lines.join("; ")).into(),
         }),
         is_trouble: true,
         ..Story::default()

@@ -1,10 +1,10 @@
 //! Edits a run's timetable: takes commands out and puts them back, for *Undo* and *Redo*.
 
-use super::ScheduledRun;
+use super::{ScenarioAction, ScheduledRun, Step};
 use crate::base::time::SimTime;
-use crate::command::Command;
+use crate::command::{Command, Moment};
 use crate::recording::{COMMANDS_MAX, TimedCommand};
-use crate::simulation::Simulation;
+use crate::simulation::{Simulation, StopCondition};
 
 /// A user's command with its place in a timetable.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,7 +43,38 @@ impl ScheduledRun {
         }) {
             refused.steps += 1;
         }
+        if earlier.now() <= self.goal_since {
+            whole.postpone_wait();
+        }
         whole.resumed_at(earlier)
+    }
+
+    /// Lets the `run until` in progress begin again at its time. Its condition may also have held earlier in the run.
+    fn postpone_wait(&mut self) {
+        if let Some((line, StopCondition::When(_))) = self.goal
+            && let Some(until) = self.goal_until.take()
+        {
+            self.goal = Some((line, StopCondition::At(Moment::end_of(self.goal_since))));
+            self.steps.push_front(Step {
+                line,
+                at: None,
+                action: ScenarioAction::Run(until),
+            });
+        }
+    }
+
+    /// Notes that a command was given directly before its run was stored. An opened run has all its commands as plans.
+    pub(crate) fn recall_direct(&mut self, given: &TimedCommand) {
+        let is_it = |other: &TimedCommand| {
+            other.moment.at == given.moment.at && other.command == given.command
+        };
+        let commands = self.simulation.commands();
+        let mut planned = self.planned.iter();
+        if let Some(at) = planned.position(|(index, line)| *line == 0 && is_it(&commands[*index])) {
+            self.planned.remove(at);
+        } else if self.waiting.iter().any(|(_, other)| is_it(other)) {
+            self.direct.push((given.moment.at, given.command.clone()));
+        }
     }
 
     /// Returns the commands that were given directly after the first `given`.
@@ -75,7 +106,7 @@ impl ScheduledRun {
         given_at(here, here.now()) + failed.count()
     }
 
-    /// Takes a command of the user's out of those that wait. Of equal ones at one instant, it takes that with the nearest rank.
+    /// Takes a command out of those that wait. Of equal ones at one instant, it prefers the user's, and then the nearest rank.
     pub(crate) fn take_out(&mut self, slot: &Slot) -> Option<Slot> {
         let at = slot.given.moment.at;
         // The names in a plan get the room's spelling when its time comes.
@@ -87,9 +118,9 @@ impl ScheduledRun {
             .skip(self.waiting_before(at));
         let of_instant = later.take_while(|(_, (_, other))| other.moment.at == at);
         let ranked = (given_at(&self.simulation, at)..).zip(of_instant);
-        let equal = ranked
-            .filter(|(_, (_, (line, other)))| *line == 0 && words(other) == words(&slot.given));
-        let (rank, (index, _)) = equal.min_by_key(|(rank, _)| rank.abs_diff(slot.rank))?;
+        let equal = ranked.filter(|(_, (_, (_, other)))| words(other) == words(&slot.given));
+        let (rank, (index, _)) =
+            equal.min_by_key(|(rank, (_, (line, _)))| (*line > 0, rank.abs_diff(slot.rank)))?;
 
         let (_, given) = self.waiting.remove(index)?;
         self.held_up_by -= usize::from(index < self.held_up_by);

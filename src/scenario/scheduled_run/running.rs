@@ -65,6 +65,7 @@ impl ScheduledRun {
                     let ending = self.simulation.ending(&until);
                     let ending = ending.map_err(|sentence| ScenarioError { line, sentence })?;
                     self.goal = Some((line, ending));
+                    self.goal_until = Some(until);
                     self.goal_since = self.simulation.now();
                     self.next_check = self.goal_since;
                 }

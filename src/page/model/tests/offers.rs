@@ -93,6 +93,10 @@ pub(super) fn private_buttons(model: &Model) -> Vec<PageAction> {
     if has_toolbar && model.can_start_afresh() {
         actions.push(PageAction::StartAfresh);
     }
+    if has_toolbar {
+        let offered = offered_by_story(model);
+        actions.extend(offered.filter(|action| !matches!(action, PageAction::Released(_))));
+    }
     actions
 }
 
@@ -288,6 +292,12 @@ fn of_lesson(model: &Model) -> Vec<Action> {
         .collect()
 }
 
+fn offered_by_story(model: &Model) -> impl Iterator<Item = PageAction> {
+    let shown = model.story.teller.shown().into_iter();
+    let offers = shown.flat_map(|story| story.offer.iter().chain(&story.other_offer));
+    offers.map(|offer| offer.action.clone())
+}
+
 fn of_caption(model: &Model) -> Vec<Action> {
     let words = model.caption_with_notes();
     let mut actions: Vec<Action> = words
@@ -296,13 +306,11 @@ fn of_caption(model: &Model) -> Vec<Action> {
         .map(|(_, action)| action)
         .collect();
     if actions.is_empty() {
-        let offers = model
-            .story
-            .teller
-            .shown()
-            .into_iter()
-            .flat_map(|story| story.offer.iter().chain(&story.other_offer));
-        actions.extend(offers.map(|offer| offer.action.clone()));
+        for action in offered_by_story(model) {
+            if let PageAction::Released(action) = action {
+                actions.push(action);
+            }
+        }
     }
 
     actions.extend(model.last_run_offer.as_ref().map(|_| Action::OpenKept));

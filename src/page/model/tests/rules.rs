@@ -7,14 +7,14 @@ use crate::command::Command;
 use crate::display::news::News;
 use crate::display::snapshot::cards::RowState;
 use crate::message::NodeId;
-use crate::page::action::{Action, RoomAction, TimeAction};
+use crate::page::action::{Action, PageAction, RoomAction, TimeAction};
 use crate::page::room::switches::{Rule, Switch};
 use crate::page::story::Story;
 use crate::recording::TimedCommand;
 use crate::simulation::{Simulation, Status};
 use crate::test_support::{cases, played};
 
-const STAGE: Action = Action::Room(RoomAction::StageCase);
+const STAGE: PageAction = PageAction::StageCase;
 
 fn settled() -> Tab {
     let mut tab = open("");

@@ -2,7 +2,7 @@
 
 use super::browser::Tab;
 use super::{caption, open};
-use crate::page::action::{Action, BarAction, PathAction, RoomAction, TimeAction};
+use crate::page::action::{Action, BarAction, PageAction, PathAction, RoomAction, TimeAction};
 use crate::page::env::Effect;
 use crate::page::model::Event;
 use crate::page::story::path;
@@ -13,7 +13,7 @@ fn pictured(tab: &Tab) -> Option<(&str, usize)> {
     Some((&audience.title, audience.heard))
 }
 
-fn offer(tab: &Tab) -> (String, Action) {
+fn offer(tab: &Tab) -> (String, PageAction) {
     let story = tab.model.story.teller.shown().expect("a story");
     let offer = story.offer.clone().expect("an offer");
     (offer.label, offer.action)

@@ -7,7 +7,7 @@ use super::browser::Tab;
 use super::{open, scenario};
 use crate::base::english::percent;
 use crate::base::time::{SimTime, tenths};
-use crate::page::action::{Action, TimeAction};
+use crate::page::action::{Action, PageAction, TimeAction};
 use crate::page::model::Model;
 use crate::page::story::path::Step;
 use crate::protocol::guide::entries;
@@ -121,7 +121,7 @@ impl Transcript {
         self.read();
     }
 
-    fn press(&mut self, label: &str, action: Action) {
+    fn press(&mut self, label: &str, action: impl Into<PageAction>) {
         self.tab.act(action);
         self.note(label);
     }

@@ -4,7 +4,7 @@ use super::browser::Tab;
 use super::{UNDO, open};
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::time::{SimTime, Span};
-use crate::page::action::{Action, RunAction, TimeAction};
+use crate::page::action::{Action, BarAction, RunAction, TimeAction};
 use crate::page::model::Event;
 use crate::test_support::cases;
 
@@ -221,4 +221,113 @@ fn a_line_that_was_refused_halfway_is_named_by_what_it_did() {
         tab.model.session.history.next_to_undo().unwrap(),
         "kill ada"
     );
+}
+
+#[test]
+fn a_line_is_named_by_its_own_commands_that_undo_takes_back() {
+    for (line, name) in [
+        ("new 1; kill nobody", "new 1"),
+        ("run 1s; kill ada; run 1s", "kill ada"),
+        (
+            "kill ada; at 9s freeze grace",
+            "kill ada; at 9s freeze grace",
+        ),
+    ] {
+        let mut tab = open("?explore");
+        tab.try_to_give(line);
+        assert_eq!(tab.model.session.history.next_to_undo().unwrap(), name);
+    }
+}
+
+/// Returns a tab in the middle of a line's `run`.
+fn amid_a_line() -> Tab {
+    let mut tab = open("?explore");
+    let line = "freeze leslie; run 3000s; kill ada".to_owned();
+    tab.send(Event::Act(Action::Bar(BarAction::Paste(line)).into()));
+    assert!(tab.model.session.is_seeking());
+    tab
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn the_rest_of_a_line_neither_joins_another_action_nor_vanishes_in_silence() {
+    let mut tab = amid_a_line();
+    tab.act(Action::Command("freeze grace".to_owned()));
+    for name in ["kill ada", "freeze grace", "freeze leslie"] {
+        tab.act(UNDO);
+        assert_eq!(*tab.model.bar.echo.text(), format!("undid {name}"));
+    }
+
+    let mut tab = amid_a_line();
+    tab.act(UNDO);
+    assert_eq!(
+        &*tab.model.bar.echo.text(),
+        "undid freeze leslie; skipped what was still waiting: kill ada"
+    );
+
+    let mut tab = amid_a_line();
+    tab.send(Event::Act(
+        Action::Bar(BarAction::Paste("kill grace".to_owned())).into(),
+    ));
+    assert!(tab.model.bar.echo.text().ends_with("waiting: kill ada"));
+}
+
+#[test]
+fn undo_does_not_let_an_earlier_agreement_end_the_wait_of_a_file() {
+    let mut tab = open(
+        "#latency 1s; set gossip 6s; new 5; run 20s; book 8001 Kim; run until converged; kill 8002",
+    );
+    drag(&mut tab, 0);
+    tab.give("run 20500ms; freeze 8005");
+    tab.act(UNDO);
+    assert_eq!(recording(&tab), [r#"20s book 8001 "Kim""#]);
+
+    tab.give("run 30s");
+    assert!(recording(&tab)[1].ends_with("kill 8002"));
+}
+
+#[test]
+fn undo_removes_the_line_of_a_file_that_has_failed() {
+    let mut tab = open("#new 3; at 1s remove 8002; at 2s kill 8002");
+    assert!(tab.try_to_give("run 10s").unwrap().contains("undo back to"));
+    tab.act(UNDO);
+    assert_eq!(recording(&tab), ["1s remove 8002"]);
+}
+
+#[test]
+fn undo_keeps_the_length_of_a_run_in_which_a_plan_now_fails() {
+    let mut tab = after(&["at 10s kill jimmy", "new jimmy", "run 60s"]);
+    tab.act(UNDO);
+
+    let echo = tab.model.bar.echo.text();
+    assert!(
+        echo.contains("undid new jimmy") && echo.contains("kill jimmy failed"),
+        "{echo}"
+    );
+    assert_eq!(tab.model.snapshot.now.to_string(), "1m");
+    assert_eq!(tab.model.session.notes, [""; 0]);
+}
+
+#[test]
+fn a_reload_does_not_turn_commands_into_plans() {
+    let mut tab = after(&["run 5s; kill ada; at 7s kill leslie; run 5s"]);
+    tab.reload();
+    drag(&mut tab, 2_000);
+    tab.give("freeze grace");
+    assert_eq!(recording(&tab), ["2s freeze grace", "7s kill leslie"]);
+}
+
+#[test]
+fn a_planned_join_respects_an_earlier_plan_for_its_setting() {
+    let tab = after(&["at 5s set retry-join off", "at 10s new jimmy join ada"]);
+    assert_eq!(recording(&tab).len(), 2);
+
+    let tab = after(&[
+        "at 5s new jimmy join ada",
+        "at 9s new tod join ada",
+        "at 2s new kim join ada",
+    ]);
+    let mut added = recording(&tab);
+    added.retain(|line| line.contains("retry-join"));
+    assert_eq!(added, ["2s set retry-join on", "5s set retry-join on"]);
 }

@@ -1,9 +1,9 @@
 //! Tests of lectures from files, and of the remote in a plan.
 
-use crate::page::action::{Action, Dialog, LessonAction, Place};
+use crate::page::action::{Action, Dialog, LessonAction, PageAction, Place};
 use crate::page::model::Event;
 use crate::page::model::tests::browser::{BASE, Tab};
-use crate::page::model::tests::{caption, open, status};
+use crate::page::model::tests::{UNDO, caption, open, status};
 use crate::page::route::Route;
 use crate::simulation::Status;
 use crate::teaching::lesson::lint::describe_problems;
@@ -244,4 +244,16 @@ fn a_race_has_the_total_of_its_picture() {
         "{counts:?}"
     );
     assert!(counts.iter().any(|count| count == "All 60"), "{counts:?}");
+}
+
+#[test]
+fn start_afresh_can_be_undone_in_a_plan() {
+    let mut tab = open("?lesson=swim&present=1");
+    tab.give("kill 8002");
+    tab.act(PageAction::StartAfresh);
+    assert_eq!(tab.model.snapshot.nodes[1].status, Status::Up);
+
+    tab.act(UNDO);
+    assert_eq!(tab.model.snapshot.nodes[1].status, Status::Dead);
+    assert!(tab.model.route.plan().is_some());
 }
