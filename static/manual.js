@@ -38,8 +38,8 @@ const textOf = (element) => element.textContent.replace(/\s+/g, " ").trim();
 /** Returns the sections of a page: title, address, and the paragraphs, items, rows and blocks of code. */
 async function sectionsOf(link) {
   const { href, textContent: label } = link;
-  // The last list of the contents is for contributors, whose pages seldom answer a user's question.
-  const rank = link.matches("ul:last-child a") ? 0.5 : 1;
+  // The last group of the contents is for contributors, whose pages seldom answer a user's question.
+  const rank = link.matches(".contents > :last-child a") ? 0.5 : 1;
   const response = await fetch(href);
   if (!response.ok) throw new Error(`${response.status} for ${href}`);
   const page = new DOMParser().parseFromString(await response.text(), "text/html");

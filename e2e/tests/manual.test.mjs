@@ -1,6 +1,7 @@
 // Help and the manual on the site: its pages, its search, released addresses, and reading it without a connection.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { axe, test } from "../support/harness.mjs";
 import { becomes, button, must, open } from "../support/page.mjs";
 
@@ -37,6 +38,7 @@ test("manual: the search finds sections, and released addresses lead to theirs",
     ["manual-homework.html", "manual-teachers.html#homework"],
     ["manual-settings.html#consul", "manual-known-settings.html#consul"],
     ["manual-lessons.html#fixes", "manual-authors.html#fixes"],
+    ["manual-check.html#json", "manual-output.html#the-json-of-check"],
   ]) {
     const visitor = await newPage({ path: then });
     await visitor.waitForURL(site.url + now);
@@ -61,7 +63,13 @@ test("manual: the search finds sections, and released addresses lead to theirs",
 test("manual: its pages are accessible, also dark and on a phone", async ({ newPage, site }) => {
   for (const options of [{}, { colorScheme: "dark", viewport: { width: 360, height: 740 } }]) {
     const page = await newPage({ path: null, ...options });
-    for (const name of ["manual", "manual-tour", "manual-scripts"]) {
+    for (const name of [
+      "manual",
+      "manual-tour",
+      "manual-commands",
+      "manual-scripts",
+      "manual-file-protocols-swim-rhai",
+    ]) {
       await page.goto(`${site.url}${name}.html`);
       assert.deepEqual((await axe(page)).violations, [], name);
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), name);
@@ -74,7 +82,7 @@ test("manual: its pages are accessible, also dark and on a phone", async ({ newP
   }
 });
 
-test("manual: without a connection it opens and is searched, with the pictures that were seen", async ({
+test("manual: without a connection it opens and is searched, with its examples and the pictures that were seen", async ({
   newPage,
   serve,
 }) => {
@@ -100,6 +108,17 @@ test("manual: without a connection it opens and is searched, with the pictures t
   await page.goto(`${site.url}${RELEASED}#teachers`, { waitUntil: "commit" });
   await becomes(() => title(page), "For teachers");
   await find(page, "fingerprint", "Glossary › Fingerprint");
+  await page.keyboard.press("Escape");
+
+  await page.getByRole("link", { name: "This example lecture" }).click();
+  await becomes(() => title(page), "examples/lecture.txt");
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("link", { name: "Download lecture.txt" }).click(),
+  ]);
+  assert.equal(download.suggestedFilename(), "lecture.txt");
+  const example = new URL("../../examples/lecture.txt", import.meta.url);
+  assert.equal(readFileSync(await download.path(), "utf8"), readFileSync(example, "utf8"));
 });
 
 /** The habits of two hosts, by their documentation. Both answer for a page without its ".html". */

@@ -13,13 +13,41 @@ export const read = (path) => readFileSync(new URL(path, ROOT), "utf8");
 /** Returns the text of inline tokens, without markup. */
 export const plain = (tokens) => tokens.map((token) => (token.tokens ? plain(token.tokens) : token.text)).join("");
 
-/** Reads a document. Each heading gets the `anchor` that GitHub gives it, so that one link works there and on the site. */
+/** Returns the commands in the grammar's table, each with an `anchor`, which the cell of its first row gets too. */
+function commandsOf({ header, rows }) {
+  if (header.map(({ text }) => text).join() !== "command,effect,example") return [];
+  const commands = new Map();
+  for (const [cell] of rows) {
+    const [label] = plain(cell.tokens).split(" ");
+    if (commands.has(label)) continue;
+    cell.anchor = `command-${label}`;
+    commands.set(label, { label, anchor: cell.anchor });
+  }
+  return [...commands.values()];
+}
+
+/** Returns the sections of a document, each with its `parts`: its subsections, or the commands that it lists. */
+function sectionsOf(tokens) {
+  const sections = [];
+  const entry = (heading) => ({ label: plain(heading.tokens), anchor: heading.anchor });
+  for (const token of tokens) {
+    if (token.depth === 2) sections.push({ ...entry(token), parts: [] });
+    if (token.depth === 3) sections.at(-1)?.parts.push(entry(token));
+    if (token.type === "table") sections.at(-1)?.parts.push(...commandsOf(token));
+  }
+  return sections;
+}
+
+/**
+ * Reads a document. Each heading gets the `anchor` that GitHub gives it, so that one link works there and on the site.
+ * Each link gets the heading that it is `under`.
+ */
 export function documentAt(path) {
   const marked = new Marked();
   const tokens = marked.lexer(read(path));
   const [headings, links, counts] = [[], [], new Map()];
   marked.walkTokens(tokens, (token) => {
-    if (token.type === "link" || token.type === "image") links.push(token);
+    if (token.type === "link" || token.type === "image") links.push(Object.assign(token, { under: headings.at(-1) }));
     if (token.type !== "heading") return;
     const anchor = plain(token.tokens)
       .toLowerCase()
@@ -30,7 +58,7 @@ export function documentAt(path) {
     headings.push(Object.assign(token, { anchor: before ? `${anchor}-${before}` : anchor }));
   });
   const name = posix.basename(path, ".md").toLowerCase();
-  return { path, name, title: plain(headings[0].tokens), tokens, headings, links };
+  return { path, name, title: plain(headings[0].tokens), tokens, headings, links, sections: sectionsOf(tokens) };
 }
 
 /** Returns all documents that are pages of the manual. */
@@ -47,18 +75,16 @@ export function target(from, href) {
   return { path: file ? posix.join(posix.dirname(from), file) : from, anchor };
 }
 
-/** Returns the rows of the README's table under "Documentation": readers, and the labels and paths of their documents. */
+/** Returns the groups of the README's section "Documentation": each heading, with the labels and paths of the documents below it. */
 export function groups() {
-  const { tokens } = documentAt("README.md");
-  const section = tokens.slice(tokens.findIndex(({ anchor }) => anchor === "documentation"));
-  return section
-    .find(({ type }) => type === "table")
-    .rows.map(([readers, links]) => ({
-      readers: plain(readers.tokens),
-      entries: links.tokens
-        .filter(({ href }) => href)
-        .map(({ href, tokens }) => ({ label: plain(tokens), path: href })),
-    }));
+  const { headings, links } = documentAt("README.md");
+  const first = headings.findIndex(({ anchor }) => anchor === "documentation") + 1;
+  return headings.slice(first).map((heading) => ({
+    title: plain(heading.tokens),
+    entries: links
+      .filter(({ under, href }) => under === heading && href.endsWith(".md"))
+      .map(({ href, tokens }) => ({ label: plain(tokens), path: href })),
+  }));
 }
 
 /** Returns the released pages and anchors, each with the document and the heading that it means today. */

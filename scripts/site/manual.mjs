@@ -1,13 +1,13 @@
-// Puts the manual into the built site: `manual.html` with the contents, and `manual-NAME.html` for each document. Trunk runs this after
-// every build (scripts/site/finish.mjs). The pages need no script, except for the search and the theme (static/manual.js), and for live
-// figures (static/essay.js).
+// Puts the manual into the built site: `manual.html` with the contents, `manual-NAME.html` for each document, and `manual-file-PATH.html`
+// for each other file that a document links to. Trunk runs this after every build (scripts/site/finish.mjs). The pages need no script,
+// except for the search and the theme (static/manual.js), and for live figures (static/essay.js).
 //
 // This script needs only `marked`, takes well under a second, and so is part of every build. The pages have the app's header and font,
 // and no inline script or style, which the content security policy forbids. mdBook would be one more tool to download or compile, with a
 // theme to replace.
 
 import { createHash } from "node:crypto";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import { buildSync } from "../../editor/node_modules/esbuild/lib/main.js";
@@ -19,6 +19,8 @@ const START = "manual.html";
 const RELEASED = "manual-43e500a515d53624.html";
 /** The most characters of code in a sentence that are kept on one line. */
 const UNBROKEN_MAX = 16;
+/** From this number of subsections or commands on, the outline of a page names them too. */
+const DETAILS_MIN = 8;
 const POLICY = "default-src 'self'; object-src 'none'; base-uri 'none'; form-action 'none'";
 const PLACES = { Playground: "", Learn: "?learn", Write: "?write", Check: "?check", Experiments: "?experiments" };
 const LOGO = "M12 22a7 7 0 0 0 7-7c0-2-1-3.9-3-5.5s-3.5-4-4-6.5c-.5 2.5-2 4.9-4 6.5S5 13 5 15a7 7 0 0 0 7 7";
@@ -34,12 +36,16 @@ const escape = (text) => text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(
 const list = (items) => `<ul>${items.map((item) => `<li>${item}</li>`).join("")}</ul>`;
 const address = ({ name, anchor }) => `./manual-${name}.html${anchor ? `#${anchor}` : ""}`;
 
-/** Returns where a link of a document leads on the site; nothing for a source file, which the site does not have. */
+/** Returns where a link of a document leads on the site. A linked file that is no document gets a page here. */
 function onSite(from, href) {
   if (href.startsWith(APP)) return `./${href.slice(APP.length)}`;
   if (href.startsWith("https:")) return href;
   const { path, anchor } = target(from, href);
-  return all.has(path) ? address({ name: all.get(path).name, anchor }) : undefined;
+  if (all.has(path)) return address({ name: all.get(path).name, anchor });
+  if (anchor) throw new Error(`${from} links to ${href}, but the site has no such heading.`);
+  const to = address({ name: `file-${path.replace(/\W+/g, "-")}` });
+  files.set(to.slice(2), filePage(path));
+  return to;
 }
 
 /** Returns the width and height of a WebP file as Chromium writes it, with a colour profile and thus the extended header. */
@@ -87,7 +93,7 @@ function html({ path }, tokens) {
       const [to, label] = [onSite(path, href), this.parser.parseInline(tokens)];
       // The app opens beside the manual, whose instructions the reader still needs.
       const tab = href.startsWith(APP) ? ' target="_blank"' : "";
-      return to ? `<a href="${escape(to)}"${tab}>${label}</a>` : label;
+      return `<a href="${escape(to)}"${tab}>${label}</a>`;
     },
     image({ href, text }) {
       const picture = readFileSync(new URL(target(path, href).path, ROOT));
@@ -98,6 +104,10 @@ function html({ path }, tokens) {
     codespan: ({ text }) =>
       `<code translate="no"${text.length <= UNBROKEN_MAX ? ' class="short"' : ""}>${escape(text)}</code>`,
     code: ({ text }) => `<pre tabindex="0" translate="no"><code>${escape(text)}</code></pre>\n`,
+    tablecell(cell) {
+      const html = Renderer.prototype.tablecell.call(this, cell);
+      return cell.anchor ? html.replace("<td", `<td id="${cell.anchor}"`) : html;
+    },
     table(token) {
       const table = Renderer.prototype.table.call(this, token).replaceAll("<th></th>", "<td></td>");
       return `<div class="table" tabindex="0">${table}</div>\n`;
@@ -133,12 +143,31 @@ function page(title, main, aside = "", { policy = POLICY, script = "" } = {}) {
 `;
 }
 
-/** Returns the list of all documents, with one of them marked as the open one. */
-function sidebar(open) {
+/** Returns the list of all documents, with the one at `current` marked. Only the guides and that document's group are unfolded. */
+function sidebar(current) {
   const link = ({ label, path }) =>
-    `<a href="${address(all.get(path))}"${path === open.path ? ' aria-current="page"' : ""}>${escape(label)}</a>`;
-  const lists = contents.map(({ readers, entries }) => `<h2>${readers}</h2>${list(entries.map(link))}`);
+    `<a href="${address(all.get(path))}"${path === current ? ' aria-current="page"' : ""}>${escape(label)}</a>`;
+  const lists = contents.map(({ title, entries }, index) => {
+    const open = index === 0 || entries.some(({ path }) => path === current) ? " open" : "";
+    return `<details${open}><summary>${title}</summary>${list(entries.map(link))}</details>`;
+  });
   return `<nav class="contents" aria-label="Contents">${lists.join("")}</nav>`;
+}
+
+/** Returns a file's text with a link that saves it. The link contains the file, because a download may bypass the service worker. */
+function shownFile(path) {
+  const [name, text] = [posix.basename(path), read(path)];
+  const data = `data:text/plain;charset=utf-8;base64,${Buffer.from(text).toString("base64")}`;
+  const download = `<p><a href="${data}" download="${escape(name)}">Download ${escape(name)}</a></p>`;
+  return `${download}<pre class="file" translate="no"><code>${escape(text)}</code></pre>`;
+}
+
+/** Returns the page of a text file of the repository, or of all files in a folder. Every host serves a page, unlike a .rhai file. */
+function filePage(path) {
+  const url = new URL(path, ROOT);
+  const names = statSync(url).isDirectory() ? readdirSync(url).sort() : [""];
+  const shown = names.map((name) => shownFile(posix.join(path, name)));
+  return page(`${path} · Watercooler`, `<h1 translate="no">${escape(path)}</h1>${shown.join("")}`, sidebar(path));
 }
 
 /** Returns hidden links that lead from released anchors to today's pages; static/manual.js follows them. */
@@ -160,19 +189,26 @@ function movedPage(moved) {
   return page("Moved · Watercooler", main, forwardsOf(moved.then.name));
 }
 
+/** Returns the links to the sections of a page. If it has many subsections or commands, they follow their section. */
+function outlineOf(sections) {
+  if (sections.length < 2) return "";
+  const link = ({ anchor, label }) => `<a href="#${anchor}">${escape(label)}</a>`;
+  const isLong = sections.flatMap(({ parts }) => parts).length >= DETAILS_MIN;
+  const item = (section) => link(section) + (isLong && section.parts.length > 0 ? list(section.parts.map(link)) : "");
+  return `<nav class="outline${isLong ? " long" : ""}" aria-label="On this page">${list(sections.map(item))}</nav>`;
+}
+
 function documentPage(document) {
   const [title, ...rest] = document.tokens;
-  const sections = document.headings.filter(({ depth }) => depth === 2);
-  const links = sections.map(({ anchor, tokens }) => `<a href="#${anchor}">${escape(plain(tokens))}</a>`);
-  const outline = links.length > 1 ? `<nav class="outline" aria-label="On this page">${list(links)}</nav>` : "";
+  const outline = outlineOf(document.sections);
   // A page with figures opens on its first one, and has the outline before its first section.
   const hasFigures = document.links.some(isStill);
-  const lead = rest.splice(0, hasFigures ? rest.indexOf(sections[0]) : 0);
+  const lead = rest.splice(0, hasFigures ? rest.findIndex(({ depth }) => depth === 2) : 0);
   const main = html(document, [title, ...lead]) + outline + html(document, rest);
   return page(
     `${document.title} · Watercooler`,
     main,
-    sidebar(document) + forwardsOf(document.name, document.headings),
+    sidebar(document.path) + forwardsOf(document.name, document.headings),
     hasFigures ? withProgram() : {},
   );
 }
@@ -184,7 +220,7 @@ function startPage() {
     const [sentence] = first.type === "paragraph" ? plain(first.tokens).split(/(?<=\.)\s/) : [""];
     return `<a href="${address(all.get(path))}">${escape(label)}</a> ${escape(sentence)}`;
   };
-  const lists = contents.map(({ readers, entries }) => `<h2>${readers}</h2>${list(entries.map(entry))}`);
+  const lists = contents.map(({ title, entries }) => `<section><h2>${title}</h2>${list(entries.map(entry))}</section>`);
   const title = "The manual of Watercooler";
   const licences = `<p><a href="./licenses.txt">Licences of the font, the icons and the libraries</a></p>`;
   const main = `<h1>${title}</h1><div class="contents">${lists.join("")}</div>${licences}`;
