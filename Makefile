@@ -23,7 +23,8 @@ run_suites = scripts/test.sh $(foreach lane,site tests linters,"$(filter $1,$(LA
 TEST_WASM := cargo test $(WASM) --profile dev
 # With their folders, which change when a file is deleted.
 SITE_SOURCES := Cargo.lock Cargo.toml Makefile Trunk.toml index.html $(wildcard *.md) \
-	$(shell find .cargo docs editor lessons protocols scenarios scripts src static -name node_modules -prune -o -print | sed 's/ /\\ /g')
+	$(wildcard tests/bugs/* tests/comparisons/examples/*) tests/data/timers.txt tests/released/README.md \
+	$(shell find .cargo docs editor examples lessons protocols scenarios scripts src static -name node_modules -prune -o -print | sed 's/ /\\ /g')
 
 # Runs the tests that are compiled to WebAssembly.
 export CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER := wasm-bindgen-test-runner

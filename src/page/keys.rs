@@ -211,7 +211,7 @@ pub const KEYS: [(&str, &str); 25] = [
     ("[ and ]", "slower, faster"),
     (
         "1 to 7",
-        "change the view: both, cards, picture, knowledge, messages, spread, tree",
+        "change the view: both, cards, picture, knowledge, messages, spread, messages as a tree",
     ),
     ("Arrows", "in a row of buttons: from one to the next"),
     (
