@@ -104,7 +104,7 @@ pub(crate) const ALL: [Measure; COUNT] = [
     measure(MeasureId::Time, "time_s", "Length of the run", Unit::Seconds,
         "the length of the run in simulated seconds",
         |of| Some(of.run.now().as_micros())),
-    about_failures(MeasureId::FalseAlarms, "false_alarms_per_node_hour", "False alarms per node and hour", Unit::Rate,
+    about_failures(MeasureId::FalseAlarms, "false_alarms_per_node_hour", "False deaths per node and hour", Unit::Rate,
         "how often a node declared a running one dead by itself, per node and simulated hour",
         |of| of.per_node(of.absences.false_deaths().len() as u64, HOUR)),
     about_failures(MeasureId::FalseSuspicions, "false_suspicions_per_node_hour", "False suspicions per node and hour", Unit::Rate,

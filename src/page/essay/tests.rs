@@ -266,10 +266,14 @@ fn push_and_pull_start_alike_and_both_together_win() {
         .map(|direction| median_curve(figure.outcomes(direction))[CURVE_STEPS / 2].as_secs_f64());
     assert!((push - pull).abs() < 1.0, "{push} and {pull}");
 
-    let [push, pull, both] = ["push", "pull", "push-pull"].map(|direction| {
-    let room = format!("latency 50ms; set gossip 1s; protocol anti-entropy {direction} over everyone; new 40; loss 40%");
-    series(&format!("{room}; run until converged")).map(|run| run.now().as_micros()).sum::<u64>()
-});
+    let total_time = |direction: &str, loss: u32| -> u64 {
+        let protocol = format!("protocol anti-entropy {direction} over everyone");
+        let room = format!("latency 50ms; set gossip 1s; {protocol}; new 40; loss {loss}%");
+        let scenario = format!("{room}; run until converged");
+        series(&scenario).map(|run| run.now().as_micros()).sum()
+    };
+    let [push, pull, both] = ["push", "pull", "push-pull"].map(|it| total_time(it, 40));
+    assert!(both > 2 * total_time("push-pull", 0));
     assert!(
         both < push && push < pull,
         "under loss: {both}, {push}, {pull}"

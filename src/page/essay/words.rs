@@ -90,7 +90,7 @@ impl Design {
                 legend: &[
                     HAS_HEARD,
                     HAS_NOT,
-                    ("film-lost", "lost message to one of those"),
+                    ("film-lost", "loss that left a node out"),
                 ],
                 ..wave
             },
@@ -116,7 +116,7 @@ impl Design {
                 control: "Length of the split",
                 legend: &[
                     ("film-heard", "believes Emma"),
-                    ("film-old", "old book (rim: until the repair)"),
+                    ("film-old", "had the old book during the split"),
                 ],
                 measures: &[Measure {
                     title: "Seconds from the repair until all agree",
