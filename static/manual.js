@@ -7,8 +7,10 @@
 const RESULTS_MAX = 20;
 /** The length of a result's excerpt, in characters. */
 const EXCERPT = 160;
+/** The factor for the scores of the guides, of the reference, and of the pages for contributors, which seldom answer a user. */
+const GROUP_RANKS = [1.15, 1, 0.5];
 /** Words of a question that say nothing about its subject. */
-const FILLERS = new Set("a an and are can do does how i in is it my of on or the to what where why with".split(" "));
+const FILLERS = new Set("a an and are can do does how i in is it many my of on or the to what where why with".split(" "));
 /** The fewest letters of a word in which a typing error is looked for. */
 const TYPO_LETTERS_MIN = 5;
 
@@ -38,8 +40,8 @@ const textOf = (element) => element.textContent.replace(/\s+/g, " ").trim();
 /** Returns the sections of a page: title, address, and the paragraphs, items, rows and blocks of code. */
 async function sectionsOf(link) {
   const { href, textContent: label } = link;
-  // The last group of the contents is for contributors, whose pages seldom answer a user's question.
-  const rank = link.matches(".contents > :last-child a") ? 0.5 : 1;
+  const group = link.closest(".contents > *");
+  const rank = GROUP_RANKS[[...group.parentElement.children].indexOf(group)];
   const response = await fetch(href);
   if (!response.ok) throw new Error(`${response.status} for ${href}`);
   const page = new DOMParser().parseFromString(await response.text(), "text/html");
@@ -68,9 +70,9 @@ function allSections() {
   return loaded.then((pages) => pages.flat());
 }
 
-/** Returns the words of a query that matter. An option keeps its dashes. */
+/** Returns the words of a query that matter. An option keeps its dashes, and a word such as one-way its hyphen. */
 function wordsOf(query) {
-  const all = query.toLowerCase().match(/(?:--)?[\p{L}\p{N}_]+/gu) ?? [];
+  const all = query.toLowerCase().match(/(?:--)?[\p{L}\p{N}_]+(?:-[\p{L}\p{N}_]+)*/gu) ?? [];
   const telling = all.filter((word) => !FILLERS.has(word));
   return telling.length > 0 ? telling : all;
 }
@@ -93,27 +95,40 @@ const typos = (word) =>
 /** Returns a pattern for the words that begin with this one, in British or American spelling; if the manual has none, for similar ones. */
 function patternOf(word, sections) {
   const beginning = (source) => new RegExp(`(?<![\\p{L}\\p{N}])(?:${source})`, "iu");
-  const exact = beginning(word.replace(/(?<=\p{L}{3})ou?r/u, "ou?r"));
+  const exact = beginning(word.replace(/(?<=\p{L}{3})ou?r/u, "ou?r").replace(/(?<=\w)-/g, "[- ]"));
   const isTypo = word.length >= TYPO_LETTERS_MIN && !sections.some((section) => has(section, exact));
   return isTypo ? beginning(typos(word).join("|")) : exact;
 }
 
 const has = ({ title, blocks }, word) => word.test(title) || blocks.some(({ text }) => word.test(text));
 
+/** Returns the weight of each word, 1 on average. A word that most sections have, such as "room", says little. */
+function rarities(sections, words) {
+  const logs = words.map((word) => {
+    const count = sections.filter((section) => has(section, word)).length;
+    return Math.log((sections.length + 2) / (count + 1));
+  });
+  const mean = logs.reduce((sum, log) => sum + log, 0) / logs.length;
+  return logs.map((log) => log / mean);
+}
+
 /** Returns the sections that have any of the words, best first, each with its best block. */
 function search(sections, words) {
-  const count = (text) => words.filter((word) => word.test(text)).length;
+  const weights = rarities(sections, words);
+  const total = (isFound) => words.reduce((sum, word, index) => sum + (isFound(word) ? weights[index] : 0), 0);
+  const count = (text) => total((word) => word.test(text));
   const begins = (text) => words.some((word) => text.search(word) === 0);
   const weight = ({ text }) => 2 * count(text) + (begins(text) ? 1 : 0);
   const results = sections.map((section) => {
-    const found = words.filter((word) => has(section, word)).length;
+    const found = total((word) => has(section, word));
     const hits = section.blocks.filter(({ text }) => count(text) > 0).sort((a, b) => weight(b) - weight(a));
     const inHeading = count(section.heading);
     // A heading that is nothing but the words comes first: a term of the glossary, or a protocol.
     const heading = inHeading * (6 + 4 / section.heading.split(" ").length);
     const score = 4 * found + heading + (hits[0] ? 2 * weight(hits[0]) : 0) + Math.min(hits.length, 4) / 4;
     const block = hits[0] ?? section.blocks[0];
-    return { ...section, block, isHeading: inHeading === words.length, score: found && score * section.rank };
+    const isHeading = words.every((word) => word.test(section.heading));
+    return { ...section, block, isHeading, score: found && score * section.rank };
   });
   return results.filter(({ score }) => score > 0).sort((a, b) => b.score - a.score);
 }

@@ -54,6 +54,8 @@ test("manual: the search finds sections, and released addresses lead to theirs",
   await find(page, "favorite", "Glossary › Favourite");
   await find(page, "partiton", "Glossary › Partition");
   await find(page, "how do I share a run?", "The page › Share a run");
+  await find(page, "privacy", "Hosting › Privacy");
+  await find(page, "share a room", "The page › Share a run");
   await find(page, "--shard slurm", "Experiments › On many machines");
   await find(page, "SLURM", "Experiments › On many machines");
   await page.keyboard.press("Enter");

@@ -44,7 +44,7 @@ function onSite(from, href) {
   if (all.has(path)) return address({ name: all.get(path).name, anchor });
   if (anchor) throw new Error(`${from} links to ${href}, but the site has no such heading.`);
   const to = address({ name: `file-${path.replace(/\W+/g, "-")}` });
-  files.set(to.slice(2), filePage(path));
+  files.set(to.slice(2), filePage(path, all.get(from)));
   return to;
 }
 
@@ -163,11 +163,13 @@ function shownFile(path) {
 }
 
 /** Returns the page of a text file of the repository, or of all files in a folder. Every host serves a page, unlike a .rhai file. */
-function filePage(path) {
+function filePage(path, citing) {
   const url = new URL(path, ROOT);
   const names = statSync(url).isDirectory() ? readdirSync(url).sort() : [""];
   const shown = names.map((name) => shownFile(posix.join(path, name)));
-  return page(`${path} · Watercooler`, `<h1 translate="no">${escape(path)}</h1>${shown.join("")}`, sidebar(path));
+  const source = `<p>This belongs to <a href="${address({ name: citing.name })}">${escape(citing.title)}</a>.</p>`;
+  const main = `<h1 translate="no">${escape(path)}</h1>${source}${shown.join("")}`;
+  return page(`${path} · Watercooler`, main, sidebar(path));
 }
 
 /** Returns hidden links that lead from released anchors to today's pages; static/manual.js follows them. */
