@@ -1,8 +1,14 @@
 // The benchmark of playback: the CPU time of the page's main thread for a frame, and for a long seek, by the size of the room.
 
+import { quantile } from "./views.mjs";
+
 const SIZES = [5, 12, 24, 60, 200];
 /** The lines before `new N`, by the name of the protocol. */
 const PROTOCOLS = { flooding: "", SWIM: "protocol flooding over swim; " };
+/** The key of each view beside the room. */
+const VIEW_KEYS = { Knowledge: "4", Messages: "5", Spread: "6", Tree: "7" };
+const VIEW_SIZES = [5, 12, 60, 200];
+const VIEW_ROUNDS = 3;
 const PLAY_MS = 6_000;
 
 /** Opens a paused room in a new profile. Returns its page, and a function that reads the main thread's CPU time in milliseconds. */
@@ -20,9 +26,10 @@ async function openRoom(browser, site, lines) {
   return { page, cpuMs };
 }
 
-/** Plays a room. Returns the CPU milliseconds for a frame, and the frames in a second. */
-async function play(browser, site, lines) {
+/** Plays a room, in the view of a key if one is given. Returns the CPU milliseconds for a frame, and the frames in a second. */
+async function play(browser, site, lines, viewKey) {
   const { page, cpuMs } = await openRoom(browser, site, lines);
+  if (viewKey) await page.locator("#stage").press(viewKey);
   await page.click(".play");
   const before = await cpuMs();
   const frameCount = await page.evaluate(async (ms) => {
@@ -34,7 +41,7 @@ async function play(browser, site, lines) {
   }, PLAY_MS);
   const spent = (await cpuMs()) - before;
   await page.context().close();
-  return `${(spent / frameCount).toFixed(1)} (${Math.round((frameCount * 1000) / PLAY_MS)})`;
+  return { ms: spent / frameCount, rate: Math.round((frameCount * 1000) / PLAY_MS) };
 }
 
 /** Returns the CPU seconds of `run 25s` among 200 nodes. */
@@ -53,16 +60,37 @@ async function seek(browser, site) {
   return (spent / 1000).toFixed(1);
 }
 
+const row = (name, cells) => console.log(name.padEnd(20) + cells.map((cell) => `${cell}`.padStart(12)).join(""));
+const rowName = (name, index) => (index === 0 ? name : "  the other");
+
+/** Measures the views beside the room on the sites in turn, and prints a row for each. */
+export async function viewFrames(browser, sites) {
+  console.log(`\nCPU milliseconds of the main thread for a frame of a view, under flooding (median of ${VIEW_ROUNDS})`);
+  row("nodes", VIEW_SIZES);
+  for (const [name, key] of Object.entries(VIEW_KEYS)) {
+    const rows = sites.map(() => []);
+    for (const size of VIEW_SIZES) {
+      const times = sites.map(() => []);
+      for (let round = 0; round < VIEW_ROUNDS; round += 1) {
+        for (const [index, site] of sites.entries()) times[index].push((await play(browser, site, `new ${size}`, key)).ms);
+      }
+      times.forEach((ms, index) => rows[index].push(quantile(ms, 0.5).toFixed(1)));
+    }
+    rows.forEach((cells, index) => row(rowName(name, index), cells));
+  }
+}
+
 /** Measures the sites in turn, and prints a row for each. */
 export async function frames(browser, sites) {
-  const row = (name, cells) => console.log(name.padEnd(20) + cells.map((cell) => `${cell}`.padStart(12)).join(""));
-  const rowName = (name, index) => (index === 0 ? name : "  the other");
   console.log("\nCPU milliseconds of the main thread for a frame (frames in a second)");
   row("nodes", SIZES);
   for (const [name, setup] of Object.entries(PROTOCOLS)) {
     const rows = sites.map(() => []);
     for (const size of SIZES) {
-      for (const [index, site] of sites.entries()) rows[index].push(await play(browser, site, `${setup}new ${size}`));
+      for (const [index, site] of sites.entries()) {
+        const { ms, rate } = await play(browser, site, `${setup}new ${size}`);
+        rows[index].push(`${ms.toFixed(1)} (${rate})`);
+      }
     }
     rows.forEach((cells, index) => row(rowName(name, index), cells));
   }

@@ -9,7 +9,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { arrival } from "./arrival.mjs";
-import { frames } from "./frames.mjs";
+import { frames, viewFrames } from "./frames.mjs";
 import { grader } from "./grader.mjs";
 import { launch, serve } from "../support/harness.mjs";
 import { longest } from "./longest-task.mjs";
@@ -301,6 +301,7 @@ const PARTS = {
   frames: inBrowser(async (browser, site) => {
     const others = process.env.OTHER_SITE ? [await serve([], resolve(process.env.OTHER_SITE))] : [];
     await frames(browser, [site, ...others]);
+    await viewFrames(browser, [site, ...others]);
     for (const other of others) other.close();
   }),
   crowd: inBrowser(crowd),

@@ -53,7 +53,7 @@ const WORK = [
       await scenario(page, "Fifty people");
       await run(page, "10s");
       await view(page, "Spread");
-      return timed(page, () => button(page, "Compare with 200 other seeds").click(), ".seeds-part", "^Hide");
+      return timed(page, () => button(page, "Was it luck? 200 runs").click(), ".seeds-part", "^Hide");
     },
   },
   {
