@@ -187,6 +187,9 @@ impl NodeLayout {
             Layout::Groups
         } else if grid_columns.is_some() && node_count > layout::LEVEL_NAMES_MAX {
             Layout::Grid
+        } else if snapshot.choice.knows_everybody() && node_count > layout::CIRCLE_MAX {
+            // Such a room has no links to draw, and without links the forces give a lopsided heap.
+            Layout::Grid
         } else {
             Layout::automatic(node_count)
         });
