@@ -210,11 +210,29 @@ pub(crate) fn own_commands(
 
 /// Says what the user did in only one of two runs.
 pub(crate) fn what_differs(names: [&str; 2], a: &Run, b: &Run) -> String {
-    describe_differences(
-        names,
-        &own_commands(a, b, |command| Some(command.past_tense())),
-        "you",
-    )
+    let only_in = own_commands(a, b, |command| Some(command.past_tense()));
+    let mut text = describe_differences(names, &only_in, "you");
+
+    // A protocol without `over` also replaces the membership protocol.
+    let [of_a, of_b] = [a, b].map(last_membership);
+    if of_a != of_b {
+        let [a, b] = names;
+        text += &format!(" So the membership differs too: {of_a} in {a}, and {of_b} in {b}.");
+    }
+    text
+}
+
+/// Returns the name of the membership protocol at the end of a run's timetable.
+fn last_membership(run: &Run) -> &'static str {
+    let mut latest_first = run.to_come().into_iter().rev();
+    let planned = latest_first.find_map(|(_, command)| match command {
+        Command::Protocol(config) => Some(config),
+        _ => None,
+    });
+    planned
+        .unwrap_or(run.live().choice())
+        .about_membership()
+        .name
 }
 
 /// Describes what is only in one of two runs, each list after the words `lead`.

@@ -208,17 +208,23 @@ impl Race {
         }
 
         let title = if of_b < of_a { a } else { b }.subject();
+        let has_questions = |runner: &Runner| runner.cost.is_some_and(|cost| cost.questions > 0);
+        let messages = if self.sides.iter().any(has_questions) {
+            "messages and questions for this book"
+        } else {
+            "messages for this book"
+        };
         match (most * 10 + least / 2).checked_div(least) {
-            None => format!("Only {title} has sent messages for this book."),
-            Some(10) => "Both have sent about as many messages for this book.".to_owned(),
-            Some(20) => format!("{title} has sent twice as many messages for this book."),
+            None => format!("Only {title} has sent {messages}."),
+            Some(10) => format!("Both have sent about as many {messages}."),
+            Some(20) => format!("{title} has sent twice as many {messages}."),
             Some(tenths @ ..100) if tenths % 10 > 0 => format!(
-                "{title} has sent {}.{} times as many messages for this book.",
+                "{title} has sent {}.{} times as many {messages}.",
                 tenths / 10,
                 tenths % 10
             ),
             Some(tenths) => format!(
-                "{title} has sent {} times as many messages for this book.",
+                "{title} has sent {} times as many {messages}.",
                 grouped((tenths + 5) / 10)
             ),
         }

@@ -94,7 +94,7 @@ pub(crate) fn comparison_results(
                         Hops: the longest way that it took to someone. \
                         Messages and bytes are all that the nodes send in ten rounds after the news, or longer (Counted for) \
                     if they keep sending it to reach someone. Bytes are those of the JSON, without headers. \
-                        Repeats: repeats per useful message. Busiest: messages sent by the busiest node, relative to the mean. \
+                        Repeats: repeated or lost messages per useful message. Busiest: messages sent by the busiest node, relative to the mean. \
                         These two count only copies of this news, and leave out what a protocol repeats in rounds once everyone has heard. \
                         Press a protocol to compare your run with the same run under it.".to_owned()) }
         </div>
@@ -166,7 +166,7 @@ fn column_headings() -> Html {
                 <th scope="col" title="The time after the news for which messages and bytes were counted">
                     { "Counted for" }
                 </th>
-                <th scope="col" title="Relative message redundancy (RMR): repeats per useful message">
+                <th scope="col" title="Relative message redundancy (RMR): repeated or lost messages per useful message">
                     { "Repeats while new" }
                 </th>
                 <th scope="col" title="Last delivery hop (LDH): the most links that a first copy crossed">
@@ -216,9 +216,17 @@ fn metric_cells(metrics: &RumorMetrics, cost: Option<Cost>, was_stopped: bool) -
     };
     // The times until 50%, 90% and 99% have heard.
     let [median, percentile_90, _] = metrics.arrivals.map(elapsed);
+    // These figures are about the hearers, so they mean nothing if the book has not left its owner.
+    let of_hearers = |text: String| {
+        if metrics.hops > 0 {
+            text
+        } else {
+            "–".to_owned()
+        }
+    };
     vec![
         time_to_reach_all,
-        format!("{median}, {percentile_90}"),
+        of_hearers(format!("{median}, {percentile_90}")),
         match metrics.missing {
             0 => "nobody".to_owned(),
             missing => format!("{missing} of {}", metrics.up),
@@ -228,7 +236,7 @@ fn metric_cells(metrics: &RumorMetrics, cost: Option<Cost>, was_stopped: bool) -
             .map_or("–".to_owned(), grouped),
         cost.map_or("–".to_owned(), |cost| bytes(cost.bytes)),
         cost.map_or("–".to_owned(), |cost| tenths(SimTime::ZERO + cost.over)),
-        format!("{:.1}", metrics.redundancy),
+        of_hearers(format!("{:.1}", metrics.redundancy)),
         metrics.hops.to_string(),
         format!("{:.1}×", metrics.busiest),
     ]

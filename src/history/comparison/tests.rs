@@ -5,6 +5,8 @@ use std::rc::Rc;
 use crate::command::{Command, Moment, Statement, parse};
 use crate::display::snapshot::Snapshotter;
 use crate::recording::TimedCommand;
+use crate::scenario::scheduled_run::ScheduledRun;
+use crate::test_support::played;
 
 fn given(line: &str) -> (Option<Moment>, Command) {
     let parsed = parse(line).expect(line).expect(line);
@@ -280,6 +282,22 @@ fn a_failing_variation_changes_nothing() {
     assert_eq!(history.runs().len(), 1);
     assert!(history.is_live(), "it went elsewhere");
     assert_eq!(history.simulation().summary(), before);
+}
+
+#[test]
+fn a_protocol_that_also_replaces_the_membership_is_not_the_only_difference() {
+    for (protocol, is_named) in [("mail", true), ("mail over everyone", false)] {
+        let room = played("protocol rumor over everyone\nnew 3");
+        let mut history = History::new(ScheduledRun::of(room));
+        let other = vary_aside(&mut history, &[&format!("protocol {protocol}")]);
+
+        let text = what_differs(["A", "B"], history.current(), history.run(other).unwrap());
+        assert_eq!(
+            text.ends_with("everyone in A, and introducer in B."),
+            is_named,
+            "{text}"
+        );
+    }
 }
 
 #[test]

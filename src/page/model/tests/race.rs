@@ -40,7 +40,7 @@ fn both_rooms_follow_the_same_book_and_count_for_themselves() {
         race(&tab).verdict(),
         [
             "Push is ahead.",
-            "Pull has sent 10 times as many messages for this book."
+            "Pull has sent 10 times as many messages and questions for this book."
         ]
     );
 
