@@ -108,6 +108,17 @@ test("views: Following stands at the same place in each, and Spread counts as th
   );
 });
 
+test("views: Knowledge has the titles of twelve nodes on a laptop", async ({ newPage }) => {
+  const page = await open(newPage, { viewport: { width: 1280, height: 650 } });
+  await must(page, "new 7");
+  await run(page, "30s");
+  await must(page, "book ada Kim");
+  await view(page, "Knowledge");
+  const ofAda = page.locator(".matrix tbody td:first-of-type");
+  await becomes(() => ofAda.first().innerText(), "Kim");
+  assert.equal(await ofAda.last().innerText(), "old: Dune");
+});
+
 test("views: a phone's first screen has rows of the first card, and a whole view of six nodes", async ({ newPage }) => {
   const page = await open(newPage, { path: "", viewport: { width: 390, height: 664 }, hasTouch: true });
   const bottom = (locator) => locator.evaluate((element) => element.getBoundingClientRect().bottom + scrollY);

@@ -29,7 +29,7 @@ pub(crate) struct BookCurve {
     pub first_sent_at: Option<SimTime>,
     /// The nodes in the order in which they heard; empty in a large room.
     pub hearers: Vec<(SimTime, Rc<str>)>,
-    /// The commands in this range of time, in words.
+    /// The commands in this range of time, and in a small room the nodes that lost the book, in words.
     pub actions: Vec<(SimTime, String)>,
 }
 
@@ -42,13 +42,16 @@ impl BookCurve {
         giver: &dyn Fn(usize) -> &'static str,
     ) -> Self {
         let mut hearers = Vec::new();
+        let mut losses = Vec::new();
         if trace.nodes.len() <= NAMED_MAX {
             for (id, node) in &trace.nodes {
-                hearers.extend(
-                    node.holdings
-                        .iter()
-                        .map(|holding| (holding.from, live.directory().label(*id))),
-                );
+                let name = live.directory().label(*id);
+                for holding in &node.holdings {
+                    hearers.push((holding.from, Rc::clone(&name)));
+                    if (from..=until).contains(&holding.until) {
+                        losses.push((holding.until, format!("{name} no longer has it")));
+                    }
+                }
             }
             sort::sort_by_key(&mut hearers, |(at, _)| *at);
         }
@@ -78,6 +81,9 @@ impl BookCurve {
             )
         });
 
+        let mut actions = Vec::from_iter(actions.chain(unlisted).chain(losses));
+        sort::sort_by_key(&mut actions, |(at, _)| *at);
+
         Self {
             from,
             until,
@@ -85,7 +91,7 @@ impl BookCurve {
             counts: trace.counts.clone(),
             first_sent_at: trace.news.first_sent_at(live).or(trace.first_sent_at),
             hearers,
-            actions: actions.chain(unlisted).collect(),
+            actions,
         }
     }
 
@@ -240,7 +246,7 @@ impl Bill {
     pub(crate) fn scope(&self) -> String {
         match self.until_all_heard {
             Some(count) => format!(
-                "for it so far, {} of them until all had heard",
+                "for it so far. It took {} until all had heard",
                 grouped(count)
             ),
             None => "for it so far".to_owned(),

@@ -201,14 +201,19 @@ impl MatrixRow {
         Some(title)
     }
 
-    /// Returns what is wrong with the node's table of books, such as "1 old, 2 unheard".
+    /// Returns what is wrong with the node and its table of books, such as "frozen, 1 old, 2 unheard".
     pub(crate) fn flaws(&self) -> String {
         let kinds = [
             (BEHIND..=FAR_BEHIND, "old"),
             (FOREIGN..=FOREIGN, "false"),
             (NOTHING..=NOTHING, "unheard"),
         ];
-        let flaws = Vec::from_iter(kinds.into_iter().filter_map(|(codes, word)| {
+        let mut flaws = match self.status {
+            Status::Up => Vec::new(),
+            Status::Frozen => vec!["frozen".to_owned()],
+            Status::Dead => vec!["dead".to_owned()],
+        };
+        flaws.extend(kinds.into_iter().filter_map(|(codes, word)| {
             let count = self
                 .codes
                 .iter()

@@ -155,8 +155,18 @@ impl BandJob {
     }
 
     /// Lets the runs follow a version of the origin's favourite, so that a later round can make up for a lost message.
-    pub(crate) fn with_book(mut self, version: Option<u64>) -> Self {
-        self.subject.version = version;
+    /// The curves begin when it was picked, because under another seed it is sent at another time of the round.
+    pub(crate) fn with_book(mut self, version: u64, picked_at: SimTime, round: Span) -> Self {
+        let subject = &mut self.subject;
+        let from = subject.from.min(picked_at);
+        let until = subject.from.max(from + round) + subject.window;
+        *subject = Subject {
+            version: Some(version),
+            from,
+            window: until.since(from),
+            patience: subject.patience + subject.from.since(from),
+            ..*subject
+        };
         self
     }
 

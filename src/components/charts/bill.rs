@@ -46,15 +46,16 @@ fn outcomes(bill: &Bill) -> Html {
     });
 
     let copies = plural(bill.outcomes.duplicated, "extra copy", "extra copies");
+    let with_copies = bill.messages + bill.outcomes.duplicated;
     let questions = counted(bill.questions, "message");
 
     html! {
         <>
             <p class="bill-total"><strong>{ counted(bill.messages, "message") }</strong>{ " " }{ bill.scope() }</p>
-            <ul class="bill-bars">{ for rows }</ul>
             if bill.outcomes.duplicated > 0 {
-                { paragraph("note", format!("These include {copies} that the network made.")) }
+                { paragraph("note", format!("The network added {copies}. Of all {}:", grouped(with_copies))) }
             }
+            <ul class="bill-bars">{ for rows }</ul>
             if bill.questions > 0 {
                 { paragraph("note", format!("Not counted: {questions} that only asked for news or announced it.")) }
             }

@@ -108,14 +108,15 @@ pub(crate) fn LanesView(props: &LanesViewProps) -> Html {
 /// Returns the progress of a followed wave or the meaning of the colours, and what is not drawn.
 fn diagram_note(props: &LanesViewProps, context: &ChartContext) -> String {
     let lanes = &props.lanes;
+    let omissions = &context.annotations.omissions;
     let lead = match props.following {
         Some(SUBJECT) if context.is_replaying => REPLAYING.to_owned(),
-        Some(SUBJECT) => context.annotations.omissions.clone(),
+        Some(SUBJECT) => omissions.clone(),
         Some(rumor) => followed(lanes, rumor).unwrap_or_default(),
         None if lanes.lines.iter().any(|line| line.rumor.is_some()) => {
-            "An arrow has the colour of the person whose book it carries.".to_owned()
+            format!("An arrow has the colour of the person whose book it carries. {omissions}")
         }
-        None => String::new(),
+        None => omissions.clone(),
     };
     format!("{lead} {}", lanes.left_out()).trim().to_owned()
 }
@@ -133,10 +134,10 @@ fn legend(props: &LanesViewProps, context: &ChartContext) -> Html {
         "without a book"
     };
     let keys = [
-        of_fate(MessageOutcome::InFlight, "on its way"),
+        of_fate(MessageOutcome::InFlight, "not read yet"),
         (
             "unread",
-            "waits unread",
+            "waits there",
             lines().any(|line| line.landed_at < line.until),
         ),
         (

@@ -25,9 +25,10 @@ mod table;
 const PROJECTOR_TABLE_NODES_MAX: usize = 12;
 /// For each detail, the least width and height of a cell, and the width of the other columns together, in CSS pixels at the default
 /// text size. In a narrow cell, the version stands below the title.
-const SIZES_PX: [(Detail, (f64, f64), f64); 4] = [
+const SIZES_PX: [(Detail, (f64, f64), f64); 5] = [
     (Detail::Titles, (135.0, 26.0), 270.0),
     (Detail::Titles, (80.0, 40.0), 270.0),
+    (Detail::BareTitles, (76.0, 0.0), 230.0),
     (Detail::Words, (36.0, 0.0), 100.0),
     (Detail::Signs, (17.0, 0.0), 100.0),
 ];
@@ -313,8 +314,8 @@ fn legend(topic: Topic, detail: Option<Detail>, classes: &[&str], has_followed_b
     html! {
         <>
             { for keys }
-            if has_followed_book && topic == Topic::Favourites && detail.is_some() {
-                { key("of-news", String::new(), "the followed book") }
+            if has_followed_book && topic == Topic::Favourites {
+                { key(if detail.is_some() { "of-news" } else { "framed" }, String::new(), "the followed book") }
             }
             <span
                 class="off-narrow"

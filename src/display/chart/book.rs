@@ -44,7 +44,8 @@ pub(crate) fn drawn(
     let mut plot = Plot::new((width - 16.0, height - top), top, curve.from, curve.until);
     plot.left += 16.0;
 
-    let mut shapes = grid(&plot, alive, most_alive);
+    let is_anyone_missing = curve.counts.iter().any(|count| count.alive < most_alive);
+    let mut shapes = grid(&plot, most_alive, is_anyone_missing);
     let steps = Vec::from_iter(
         curve
             .counts
@@ -86,6 +87,19 @@ pub(crate) fn drawn(
         placer: Placer::default(),
         shapes: Vec::new(),
     };
+    if is_anyone_missing {
+        let living = Vec::from_iter(
+            curve
+                .counts
+                .iter()
+                .map(|count| (count.at, share(count.alive))),
+        );
+        shapes.push(Shape::path(
+            "alive-line",
+            plot.steps(&living, curve.known_until),
+        ));
+        labels.add_alive(Spot::at(plot.x(curve.known_until), plot.y(share(alive))));
+    }
     for (at, words) in &curve.actions {
         shapes.extend(plot.cursor("action-line", *at));
         let is_curve_low = curve
@@ -125,27 +139,21 @@ pub(crate) fn has_room_for_actions(curve: &BookCurve, height: f64) -> bool {
     curve.actions.is_empty() || height >= CURVE_PX + LINE_PX * curve.actions.len() as f64
 }
 
-/// Returns the lines at round numbers of nodes, and at the number of the living.
-fn grid(plot: &Plot, alive: usize, most_alive: usize) -> Vec<Shape> {
+/// Returns the lines at round numbers of nodes, and at the most that were alive.
+fn grid(plot: &Plot, most_alive: usize, is_anyone_missing: bool) -> Vec<Shape> {
     let px_per_node = plot.height / most_alive as f64;
     let step = nice((GRID_PX / px_per_node).ceil() as u64) as usize;
     let mut shapes = Vec::new();
-    let top = if alive == most_alive {
-        format!("all {}", grouped(alive as u64))
-    } else {
+    let top = if is_anyone_missing {
         grouped(most_alive as u64)
+    } else {
+        format!("all {}", grouped(most_alive as u64))
     };
     let round_numbers = (0..most_alive)
         .step_by(step)
         .map(|count| (count, grouped(count as u64)));
     let mut drawn: Vec<usize> = Vec::new();
-    for (count, label) in [
-        (most_alive, top),
-        (alive, format!("{} alive", grouped(alive as u64))),
-    ]
-    .into_iter()
-    .chain(round_numbers)
-    {
+    for (count, label) in [(most_alive, top)].into_iter().chain(round_numbers) {
         if drawn
             .iter()
             .all(|other| count.abs_diff(*other) as f64 * px_per_node >= LINE_PX)
@@ -221,6 +229,18 @@ impl Labels {
             .push(Shape::text("name-in-pill", (x, y + 4.0), name));
     }
 
+    /// Names the line of the living nodes at its end.
+    fn add_alive(&mut self, end: Spot) {
+        const WORD: &str = "alive";
+        let width = label_width(WORD);
+        let centres =
+            [-0.6, 0.6].map(|lines| Spot::at(end.x - width / 2.0, end.y + lines * LINE_PX));
+        if let Some(Spot { x, y }) = self.place(&centres, (width, LINE_PX)) {
+            self.shapes
+                .push(Shape::text("chart-words", (x, y + 4.0), WORD));
+        }
+    }
+
     /// Adds an action beside its line, at the top or the bottom. It has its time, because the words may stand on either side.
     fn add_action(&mut self, at: SimTime, words: &str, is_at_top: bool) {
         let words = shortened(
@@ -255,7 +275,12 @@ impl Labels {
         let Plot { top, height, .. } = self.plot;
         let left = self.plot.x(began_at);
         let width = self.plot.x(sent_at) - left;
-        let wait = format!("waits {}", elapsed(sent_at.since(began_at)));
+        // The chart leaves out most of a long wait.
+        let wait = if began_at < self.plot.from {
+            format!("waits since {}", tenths(began_at))
+        } else {
+            format!("waits {}", elapsed(sent_at.since(began_at)))
+        };
         if width < 0.8 * label_width(&wait) {
             return None;
         }

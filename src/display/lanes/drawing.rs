@@ -321,7 +321,8 @@ impl Plan {
         if line.landed_at < line.until
             && let Some((a, b)) = self.inside(b, (until, b.1))
         {
-            put(&mut strokes.waits, a, b);
+            // From the end, which the messages that wait at one node share. Their dots then coincide, and make no solid line.
+            put(&mut strokes.waits, b, a);
         }
 
         let d = &mut strokes.ends;

@@ -80,6 +80,7 @@ impl Annotations {
     pub(crate) fn of_all_talk(lanes: &Lanes, live: &Simulation) -> Self {
         let mut annotations = Self::default();
         if lanes.lines.len() > WORDED_LINES_MAX {
+            annotations.omissions += "Zoom in to read the messages. ";
             return annotations;
         }
 
@@ -252,7 +253,7 @@ impl Annotations {
                 }
             }
             if facts.is_empty() && !is_owner {
-                add(lanes.until, Tone::Unheard, "has not heard");
+                add(end, Tone::Unheard, "has not heard");
                 facts.push(format!("has not heard of {title}"));
             }
             if is_owner && !self.is_crowd {
@@ -297,10 +298,11 @@ impl Annotations {
         }
         sort::sort_by_key(&mut labels, |label| label.tone);
         let in_px = |(x, lane): (f64, f64)| Spot::at(x * plan.px_per_thousandth(), plan.y(lane));
-        let crosses = Vec::from_iter(
+        // No label covers a cross, or the dot at which a node hears.
+        let marks = Vec::from_iter(
             labels
                 .iter()
-                .filter(|label| label.tone == Tone::Loss)
+                .filter(|label| matches!(label.tone, Tone::Loss | Tone::Heard))
                 .map(|label| in_px(label.anchor)),
         );
         let mut loss_count = 0;
@@ -311,9 +313,9 @@ impl Annotations {
 
         let bounds = Area::of((plan.width, plan.height(lanes)));
         let mut placer = Placer::avoiding(
-            crosses
+            marks
                 .iter()
-                .map(|cross| Area::around(*cross, (8.0, 8.0)))
+                .map(|mark| Area::around(*mark, (8.0, 8.0)))
                 .collect::<Vec<_>>(),
         );
         let mut shapes = Vec::new();

@@ -81,7 +81,7 @@ impl Subject<'_> {
             if look.wants_words {
                 let latest = carriers()
                     .rev()
-                    .filter(|carrier| carrier.at <= run.now())
+                    .filter(|carrier| carrier.at <= run.now().min(lanes.until))
                     .take(TOLD_MAX);
                 lanes.told = latest
                     .map(|carrier| carrier_event(carrier, trace, live))

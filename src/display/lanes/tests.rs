@@ -295,7 +295,7 @@ fn the_line_of_a_waiting_message_continues_along_the_lane() {
     assert!(news.starts_with("M0.0 10.0L100.0 30.0"), "{news}");
     assert_eq!(
         paths(&shapes, "line-wait of-news"),
-        ["M100.0 30.0L300.0 30.0"]
+        ["M300.0 30.0L100.0 30.0"]
     );
     // The head is where it arrived, and the dot where it was read.
     let ends = paths(&shapes, "line-end of-news")[0];

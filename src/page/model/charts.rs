@@ -96,10 +96,12 @@ impl ChartState {
         };
     }
 
-    /// Returns the end of the curves of other seeds; zero if there are none.
-    pub(super) fn end_of_other_seeds(&self) -> SimTime {
-        let last = self.band.as_ref().and_then(|band| band.points.last());
-        last.map_or(SimTime::ZERO, |(at, _)| *at)
+    /// Returns a range of time, widened to hold the curves of other seeds.
+    pub(super) fn with_other_seeds(&self, range: (SimTime, SimTime)) -> (SimTime, SimTime) {
+        let points = self.band.iter().flat_map(|band| &band.points);
+        points.fold(range, |(from, until), (at, _)| {
+            (from.min(*at), until.max(*at))
+        })
     }
 
     /// Returns the latest rumor once, if it is about nobody in the room. The room cannot follow such a message by hand.
@@ -526,9 +528,15 @@ impl Model {
                 commands: live.commands().len(),
                 rumor: spread.map(|spread| spread.rumor),
             };
-            let version = self.book_in_view().map(|news| news.version);
+            let trace = self.book.trace.as_ref().filter(|_| spread.is_some());
+            let book = trace.and_then(|trace| Some((trace.news.version, trace.began_at()?)));
             match BandJob::new(live, spread, Span::from_micros(whole)) {
-                Ok(job) => self.charts.job = Some((seeds_key, Job::of(job.with_book(version)))),
+                Ok(mut job) => {
+                    if let Some((version, picked_at)) = book {
+                        job = job.with_book(version, picked_at, live.round());
+                    }
+                    self.charts.job = Some((seeds_key, Job::of(job)));
+                }
                 Err(why) => {
                     self.say(format!("Other seeds cannot be compared: {why}."));
                     self.charts.seeds = SeedRunsStatus::Refused(why);

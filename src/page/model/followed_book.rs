@@ -161,11 +161,10 @@ impl Model {
             .as_ref()
             .filter(|_| self.stage.view == View::Curves)
             .map(|trace| {
-                let (from, until) = trace.window(trace.count().at, live);
-                let window = self
-                    .selection
-                    .range
-                    .unwrap_or((from, until.max(self.charts.end_of_other_seeds())));
+                let fitting = self
+                    .charts
+                    .with_other_seeds(trace.window(trace.count().at, live));
+                let window = self.selection.range.unwrap_or(fitting);
                 Rc::new(BookCurve::of(trace, live, window, &|index| {
                     history.current().command_source(index)
                 }))

@@ -8,13 +8,14 @@ use yew::prelude::*;
 
 use super::{CellIndex, MatrixViewProps, TopicTexts, cell_nodes, on_matrix_key};
 use crate::base::sort;
+use crate::components::chart_context::ChartContext;
 use crate::components::widgets::controls::{number_row, paragraph};
 use crate::components::widgets::handlers::{send_if_some, state_setter};
 use crate::components::widgets::icons::status_word;
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::size::use_size;
 use crate::display::highlight::Pointed;
-use crate::display::matrix::{Cell, Matrix};
+use crate::display::matrix::{Cell, Matrix, Topic};
 use crate::display::snapshot::Status;
 use crate::message::NodeId;
 use crate::page::action::Action;
@@ -41,6 +42,13 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
     let (width, height) = use_size(&container);
     let cursor = use_state_eq(CellIndex::default);
     use_painted_cells(&canvas, matrix, props.is_dark);
+
+    let owner = use_context::<ChartContext>().and_then(|context| context.owner);
+    let owner = owner.filter(|_| matrix.topic == Topic::Favourites);
+    let followed_column = matrix
+        .columns
+        .iter()
+        .position(|column| Some(column.id) == owner);
 
     let node_count = matrix.rows.len();
     let cell_px = cell_size(node_count, (width - GUTTER_LEFT_PX, height - GUTTER_TOP_PX));
@@ -80,6 +88,7 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
                         {onpointermove}
                     />
                     { keyboard_grid(props, current_cell, &cell_description, cell_px, onkeydown) }
+                    { for followed_column.map(|index| column_mark(index, cell_px)) }
                     { ticks(node_count, cell_px) }
                     <p class="matrix-axis above">{ TopicTexts::of(matrix.topic).column_axis }</p>
                     <p class="matrix-axis beside">{ TopicTexts::of(matrix.topic).row_axis }</p>
@@ -92,6 +101,15 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
             { ranking(matrix) }
         </div>
     }
+}
+
+/// The frame around the column of the followed book.
+fn column_mark(index: usize, cell_px: f64) -> Html {
+    let style = format!(
+        "left: {:.2}px; width: {cell_px:.2}px",
+        index as f64 * cell_px
+    );
+    html! { <div class="followed-column" {style} /> }
 }
 
 /// Paints the cells onto the canvas whenever the matrix or the theme changes.

@@ -25,6 +25,8 @@ const TITLE_LETTERS_MAX: usize = 36;
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Detail {
     Titles,
+    /// A title without its version.
+    BareTitles,
     /// A word or a version.
     Words,
     Signs,
@@ -89,6 +91,7 @@ pub(super) fn MatrixTable(MatrixTableProps { view, detail }: &MatrixTableProps) 
     });
     let detail_class = match detail {
         Detail::Titles => "with-titles",
+        Detail::BareTitles => "with-words with-bare-titles",
         Detail::Words => "with-words",
         Detail::Signs => "with-signs",
     };
@@ -185,6 +188,9 @@ fn TableRow(props: &TableRowProps) -> Html {
                         { " " }
                         <small>{ words }</small>
                     </div>
+                } else if let Some(book) = book.filter(|_| props.detail == Detail::BareTitles) {
+                    if !cell.is_newest() { <small>{ words }{ ": " }</small> }
+                    <span translate="no">{ shortened(book, TITLE_LETTERS_MAX) }</span>
                 } else {
                     { words }
                 }
@@ -209,9 +215,9 @@ pub(super) fn cell_words(topic: Topic, cell: Cell, detail: Detail) -> String {
     match (cell, detail) {
         (_, Detail::Signs) => cell.text(),
         (Cell::Own(version) | Cell::Newest(version), _) => format!("v{version}"),
-        (Cell::Behind(..), Detail::Words) => "old".to_owned(),
-        (Cell::Foreign(_), Detail::Words) => "false".to_owned(),
-        (_, Detail::Words) | (Cell::Oneself, _) => cell.text(),
+        (Cell::Behind(..), Detail::BareTitles | Detail::Words) => "old".to_owned(),
+        (Cell::Foreign(_), Detail::BareTitles | Detail::Words) => "false".to_owned(),
+        (_, Detail::BareTitles | Detail::Words) | (Cell::Oneself, _) => cell.text(),
         (Cell::Behind(version, _), _) => format!("old v{version}"),
         (Cell::Foreign(version), _) => format!("false v{version}"),
         (Cell::Thinks(is, true), _) => is.word().to_owned(),

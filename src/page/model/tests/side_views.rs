@@ -5,7 +5,7 @@ use super::open;
 use crate::base::time::SimTime;
 use crate::display::book_trace::Fate;
 use crate::display::lanes::subject::SUBJECT;
-use crate::display::lanes::{EventStep, MessageOutcome, Plan};
+use crate::display::lanes::{EventStep, MessageOutcome, Plan, Zoom};
 use crate::display::svg::Shape;
 use crate::page::action::{Action, LanesAction, PageAction, RoomAction, View};
 use crate::page::race::Runner;
@@ -169,7 +169,7 @@ fn knowledge_has_the_title_of_an_old_book() {
     );
     assert_eq!(
         [2, 3].map(|row| matrix.rows[row].flaws()),
-        ["up to date", "1 old"]
+        ["up to date", "frozen, 1 old"]
     );
 }
 
@@ -298,6 +298,60 @@ fn other_seeds_get_the_later_rounds_that_this_run_had() {
         .iter()
         .filter(|(at, _)| at.as_micros() < 24_000_000);
     assert!(isolated.all(|(_, [low, _, high])| 200_000 <= *low && *high <= 800_000));
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn other_seeds_are_shown_from_the_pick_until_all_have_heard() {
+    let mut tab = open("?explore");
+    tab.give("run 20s; book ada Kim; run 15s");
+    show(&mut tab, View::Curves);
+    tab.act(Action::Seeds(true));
+    while tab.model.is_working() {
+        tab.frame();
+    }
+
+    let points = &tab.model.charts.curves.band.as_ref().unwrap().points;
+    let picked_at = SimTime::from_micros(20_000_000);
+    assert_eq!(points[0], (picked_at, [200_000; 3]));
+    assert_eq!(points.last().unwrap().1, [1_000_000; 3]);
+    assert_eq!(tab.model.book.curve.as_ref().unwrap().from, picked_at);
+}
+
+#[test]
+fn the_table_of_messages_stays_within_its_range() {
+    let mut tab = open("?explore");
+    tab.give("run 20s; protocol anti-entropy; book ada Kim; run 30s");
+    show(&mut tab, View::Lanes);
+    tab.act(Action::Lanes(LanesAction::Table(true)));
+    for _ in 0..4 {
+        let lanes = &tab.model.lanes.seen;
+        assert!(lanes.told.iter().all(|event| event.at <= lanes.until));
+        tab.act(Action::Lanes(LanesAction::Zoom(Zoom::In(None))));
+    }
+}
+
+#[test]
+fn the_curve_says_who_has_lost_the_book_and_when_fewer_are_alive() {
+    let mut tab = open("?explore");
+    tab.give("run 10s; book ada Kim; run 10s; kill leslie; run 1s; restart leslie blank; kill grace; run 200ms");
+    show(&mut tab, View::Curves);
+    let curve = tab.model.book.curve.as_ref().unwrap();
+    assert!(
+        curve
+            .in_words()
+            .contains("At 21.0 s leslie no longer has it.")
+    );
+
+    let (_, shapes) = crate::display::chart::book::drawn(curve, None, (800.0, 400.0));
+    assert!(
+        shapes
+            .iter()
+            .any(|it| matches!(it, Shape::Text { text, .. } if text == "alive"))
+    );
+
+    show(&mut tab, View::Matrix);
+    assert_eq!(tab.model.knowledge.matrix.rows[1].flaws(), "dead");
 }
 
 #[test]
