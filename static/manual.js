@@ -10,7 +10,9 @@ const EXCERPT = 160;
 /** The factor for the scores of the guides, of the reference, and of the pages for contributors, which seldom answer a user. */
 const GROUP_RANKS = [1.15, 1, 0.5];
 /** Words of a question that say nothing about its subject. */
-const FILLERS = new Set("a an and are can do does how i in is it many my of on or the to what where why with".split(" "));
+const FILLERS = new Set(
+  "a an and are can do does how i in is it many my of on or the to what where why with".split(" "),
+);
 /** The fewest letters of a word in which a typing error is looked for. */
 const TYPO_LETTERS_MIN = 5;
 

@@ -72,7 +72,8 @@ export async function viewFrames(browser, sites) {
     for (const size of VIEW_SIZES) {
       const times = sites.map(() => []);
       for (let round = 0; round < VIEW_ROUNDS; round += 1) {
-        for (const [index, site] of sites.entries()) times[index].push((await play(browser, site, `new ${size}`, key)).ms);
+        for (const [index, site] of sites.entries())
+          times[index].push((await play(browser, site, `new ${size}`, key)).ms);
       }
       times.forEach((ms, index) => rows[index].push(quantile(ms, 0.5).toFixed(1)));
     }

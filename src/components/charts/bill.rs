@@ -55,7 +55,11 @@ fn outcomes(bill: &Bill) -> Html {
             if bill.outcomes.duplicated > 0 {
                 { paragraph("note", format!("The network added {copies}. Of all {}:", grouped(with_copies))) }
             }
-            <ul class="bill-bars">{ for rows }</ul>
+            <ul
+                class="bill-bars"
+            >
+                { for rows }
+            </ul>
             if bill.questions > 0 {
                 { paragraph("note", format!("Not counted: {questions} that only asked for news or announced it.")) }
             }

@@ -94,7 +94,8 @@ pub(crate) fn comparison_results(
                         Hops: the longest way that it took to someone. \
                         Messages and bytes are all that the nodes send in ten rounds after the news, or longer (Counted for) \
                     if they keep sending it to reach someone. Bytes are those of the JSON, without headers. \
-                        Repeats: repeated or lost messages per useful message. Busiest: messages sent by the busiest node, relative to the mean. \
+                        Repeats: repeated or lost messages per useful message. \
+                        Busiest: messages sent by the busiest node, relative to the mean. \
                         These two count only copies of this news, and leave out what a protocol repeats in rounds once everyone has heard. \
                         Press a protocol to compare your run with the same run under it.".to_owned()) }
         </div>
@@ -166,7 +167,10 @@ fn column_headings() -> Html {
                 <th scope="col" title="The time after the news for which messages and bytes were counted">
                     { "Counted for" }
                 </th>
-                <th scope="col" title="Relative message redundancy (RMR): repeated or lost messages per useful message">
+                <th
+                    scope="col"
+                    title="Relative message redundancy (RMR): repeated or lost messages per useful message"
+                >
                     { "Repeats while new" }
                 </th>
                 <th scope="col" title="Last delivery hop (LDH): the most links that a first copy crossed">

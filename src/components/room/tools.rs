@@ -426,7 +426,9 @@ fn overflow_menu(props: &RoomToolbarProps) -> Html {
             if summary.has_nodes {
                 { button(dispatch, "narrow-only", split_or_heal.accessible_name, split_or_heal.action) }
             }
-            if summary.has_dead_nodes { { button(dispatch, "", "Restart all", command("restart all")) } }
+            if summary.has_dead_nodes {
+                { button(dispatch, "", "Restart all", command("restart all")) }
+            }
             if summary.has_running_nodes || summary.has_frozen_nodes {
                 { button(dispatch, "danger", "Stop all", command("stop")) }
             }
