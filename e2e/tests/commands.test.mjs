@@ -106,11 +106,6 @@ test("commands: the bar explains a line, marks errors, completes and recalls", a
   assert.notEqual(await focused(page), "> Command");
   assert.equal(await bar.inputValue(), "");
 
-  await must(page, "freeze 8001..8003");
-  await choose(page, "Everyone", "Freeze all");
-  await becomes(() => page.locator(".cards > .card.frozen").count(), 5);
-  await must(page, "thaw");
-
   // The history contains typed commands, commands from buttons, and refused lines.
   await must(page, "freeze ada");
   await choose(page, "Everyone", "Thaw all");
@@ -160,4 +155,11 @@ test("commands: pasted lines run one after the other and are undone as one", asy
   await give(page, "freeze ada; kill nobody; kill grace");
   await becomes(() => echo(page), /there is no node named nobody.*; 1 command after it was skipped/);
   await becomes(() => card(page, "ada").innerText(), /frozen/i);
+});
+
+test("commands: while most nodes are frozen, the menu freezes the rest", async ({ newPage }) => {
+  const page = await open(newPage);
+  await must(page, "freeze 8001..8003");
+  await choose(page, "Everyone", "Freeze all");
+  await becomes(() => page.locator(".cards > .card.frozen").count(), 5);
 });

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::band::Band;
 use super::book_trace::{BookTrace, Count};
 use super::news::Audience;
 use crate::base::english::{counted, grouped, listed};
@@ -71,13 +72,10 @@ impl BookCurve {
             .nth(ACTIONS_MAX)
             .map(|(_, given)| (given.moment.at, "more commands follow".to_owned()));
         let actions = commands.take(ACTIONS_MAX).map(|(index, given)| {
+            let deed = deed(&given.command, live);
             (
                 given.moment.at,
-                format!(
-                    "{} {}",
-                    giver(index).to_lowercase(),
-                    with_names(&given.command, live).past_tense()
-                ),
+                format!("{} {deed}", giver(index).to_lowercase()),
             )
         });
 
@@ -98,6 +96,61 @@ impl BookCurve {
     pub(crate) fn count_at(&self, at: SimTime) -> Option<Count> {
         let later = self.counts.partition_point(|count| count.at <= at);
         Some(self.counts[later.checked_sub(1)?])
+    }
+
+    /// Returns the numbers of nodes that had heard under other seeds: the 5th, 50th and 95th percentile at each instant.
+    ///
+    /// The band has shares of the living, whose number can change.
+    pub(crate) fn counts_of(&self, band: &Band) -> Vec<(SimTime, [usize; 3])> {
+        let points = band.points.iter().filter_map(|(at, shares)| {
+            let alive = self.count_at(*at)?.alive;
+            Some((
+                *at,
+                shares.map(|ppm| (f64::from(ppm) * alive as f64 / 1e6).round() as usize),
+            ))
+        });
+        points.collect()
+    }
+
+    /// Says where this run differs most from those with other seeds, and whether it leaves their range there.
+    pub(crate) fn luck_in_words(&self, band: &Band) -> String {
+        let known = self
+            .counts_of(band)
+            .into_iter()
+            .filter(|(at, _)| *at <= self.known_until);
+        let readings =
+            known.filter_map(|(at, others)| Some((at, self.count_at(at)?.heard, others)));
+        let furthest = readings.max_by_key(|&(_, heard, [low, median, high])| {
+            (
+                heard.abs_diff(heard.clamp(low, high)),
+                heard.abs_diff(median),
+            )
+        });
+        let Some((at, heard, [low, median, high])) = furthest else {
+            return String::new();
+        };
+        let at = tenths(at);
+
+        if heard == median {
+            return "This run is typical: it follows the median of the other runs.".to_owned();
+        }
+        // The range can be wide, as where a rumor often dies young. So the median is named too.
+        if (low..=high).contains(&heard) {
+            return format!(
+                "This run stays in the range of 9 of 10 other runs. It is furthest from their median at {at}, \
+                 when {heard} had heard instead of {median}."
+            );
+        }
+
+        let luck = if heard < low { "unlucky" } else { "lucky" };
+        let range = if low == high {
+            low.to_string()
+        } else {
+            format!("{low} to {high}")
+        };
+        format!(
+            "This run was {luck}: at {at}, {heard} had heard, against {range} in 9 of 10 other runs."
+        )
     }
 
     /// Returns the count at an instant, in words.
@@ -146,11 +199,15 @@ impl BookCurve {
     }
 }
 
-/// Returns a command with names in place of ports, because the chart shows no ports.
-fn with_names(command: &Command, run: &Simulation) -> Command {
+/// Returns a command in the past tense, with names in place of ports, because the chart shows no ports.
+fn deed(command: &Command, run: &Simulation) -> String {
     let mut named = command.clone();
-    if let Command::New { join, .. } | Command::NewMany { join, .. } = &mut named {
-        *join = None;
+    match &mut named {
+        Command::NewMany { count, .. } => {
+            return format!("added {}", counted((*count).into(), "node"));
+        }
+        Command::New { join, .. } => *join = None,
+        _ => {}
     }
     named.for_each_node(&mut |node| {
         if let NodeRef::Port(_) = node
@@ -159,41 +216,37 @@ fn with_names(command: &Command, run: &Simulation) -> Command {
             *node = NodeRef::Name(run.directory().label(id).to_string());
         }
     });
-    named
+    named.past_tense()
 }
 
-/// Returns a sentence that names the nodes without the book; empty if there are none.
+/// Returns sentences about the nodes without the book, and about the dead, which the meter does not count; empty if there are none.
 pub(crate) fn missing_in_words(run: &Simulation, audience: &Audience) -> String {
-    let missing = run
-        .members()
-        .iter()
-        .zip(&audience.hearings)
-        .filter(|(_, hearing)| hearing.is_none());
-    let mut missing = Vec::from_iter(missing.map(|((id, member), _)| (id, member.status)));
-    // Frozen and dead nodes come first, because they may explain the others.
-    sort::sort_by_key(&mut missing, |(_, status)| *status == Status::Up);
-    let named_count = if missing.len() > LISTED_MAX {
-        LISTED_MAX - 1
-    } else {
-        missing.len()
-    };
-    let mut names = Vec::from_iter(missing[..named_count].iter().map(|&(id, status)| {
+    let mut missing = Vec::new();
+    let mut dead = Vec::new();
+    for ((id, member), hearing) in run.members().iter().zip(&audience.hearings) {
         let name = run.directory().label(id);
-        match status {
-            Status::Up => name.to_string(),
-            Status::Frozen => format!("{name} (frozen)"),
-            Status::Dead => format!("{name} (dead)"),
+        match (member.status, hearing) {
+            (Status::Dead, _) => dead.push(name.to_string()),
+            // Frozen nodes come first, because they may explain the others.
+            (Status::Frozen, None) => missing.insert(0, format!("{name} (frozen)")),
+            (Status::Up, None) => missing.push(name.to_string()),
+            (_, Some(_)) => {}
         }
-    }));
-    if names.is_empty() {
-        return String::new();
     }
 
-    let other_count = (missing.len() - named_count) as u64;
-    if other_count > 0 {
-        names.push(counted(other_count, "other"));
+    let lists = [("Without it now", missing), ("Dead, and not counted", dead)];
+    let lists = lists.into_iter().filter(|(_, names)| !names.is_empty());
+    let sentences = lists.map(|(lead, names)| format!("{lead}: {}.", short_list(names)));
+    Vec::from_iter(sentences).join(" ")
+}
+
+/// Returns a list in words, with a number in place of its later names if it is long.
+fn short_list(mut names: Vec<String>) -> String {
+    if names.len() > LISTED_MAX {
+        let others = names.split_off(LISTED_MAX - 1);
+        names.push(counted(others.len() as u64, "other"));
     }
-    format!("Without it now: {}.", listed(&names))
+    listed(&names)
 }
 
 /// The messages that have carried a book up to the current instant.
@@ -203,6 +256,8 @@ pub(crate) struct Bill {
     pub messages: u64,
     /// The number that Compare shows once all have heard.
     pub until_all_heard: Option<u64>,
+    /// All had heard once before. Then a node came, or forgot the book.
+    pub had_all_heard_earlier: bool,
     /// The messages that only asked for news or announced it. They are not among the others.
     pub questions: u64,
     pub outcomes: BookOutcomes,
@@ -214,10 +269,10 @@ pub(crate) struct Bill {
 
 impl Bill {
     /// Returns `None` unless the book is its owner's newest, and its messages can be counted.
-    pub(crate) fn of(run: &Simulation, audience: &Audience) -> Option<Self> {
+    pub(crate) fn of(run: &Simulation, audience: &Audience, counts: &[Count]) -> Option<Self> {
         let news = audience.news;
-        let cost = run.book_cost(news.origin, news.version, false)?;
-        let at_last_hearing = run.book_cost(news.origin, news.version, true)?;
+        let cost = news.cost(run, false)?;
+        let at_last_hearing = news.cost(run, true)?;
         let (outcomes, senders) = run.book_outcomes(news.origin)?;
         let flights = run.network().flights_unsorted();
         let in_flight = flights
@@ -233,6 +288,9 @@ impl Bill {
         Some(Self {
             messages: cost.copies,
             until_all_heard: audience.is_complete().then_some(at_last_hearing.copies),
+            had_all_heard_earlier: counts.iter().any(|count| {
+                count.at < audience.last_heard_at() && count.heard > 1 && count.heard == count.alive
+            }),
             questions: cost.questions,
             no_news: (cost.copies + outcomes.duplicated)
                 .saturating_sub(outcomes.news + outcomes.lost + in_flight),
@@ -244,9 +302,14 @@ impl Bill {
 
     /// Returns the words that follow the number of messages.
     pub(crate) fn scope(&self) -> String {
+        let again = if self.had_all_heard_earlier {
+            " again"
+        } else {
+            ""
+        };
         match self.until_all_heard {
             Some(count) => format!(
-                "for it so far. It took {} until all had heard",
+                "for it so far. It took {} until all had heard{again}",
                 grouped(count)
             ),
             None => "for it so far".to_owned(),

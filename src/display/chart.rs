@@ -227,7 +227,10 @@ impl Plot {
 #[must_use]
 pub fn share(curves: &Curves, plot: &Plot) -> Vec<Shape> {
     let mut shapes = plot.percent_grid(4);
-    shapes.extend(other_seeds(curves, plot));
+    let points = curves.band.iter().flat_map(|band| &band.points);
+    let points = points.map(|(at, shares)| (*at, shares.map(|ppm| f64::from(ppm) / 1e6)));
+    shapes.extend(other_seeds(&Vec::from_iter(points), plot));
+    shapes.extend(beside_theory(curves, plot));
     let share = Vec::from_iter(
         curves
             .share
@@ -241,22 +244,30 @@ pub fn share(curves: &Curves, plot: &Plot) -> Vec<Shape> {
     shapes
 }
 
-/// Returns the range of other seeds, as measured and as theory predicts it.
-fn other_seeds(curves: &Curves, plot: &Plot) -> Vec<Shape> {
+/// Returns the band of other seeds and their median. Each point has the 5th, 50th and 95th percentile, as shares of the plot's height.
+fn other_seeds(points: &[(SimTime, [f64; 3])], plot: &Plot) -> Vec<Shape> {
+    if points.is_empty() {
+        return Vec::new();
+    }
+    let of = |index: usize| points.iter().map(move |(at, shares)| (*at, shares[index]));
+    let high = plot.line(of(2));
+    let low = plot.line(of(0).rev());
+
+    let mut shapes = Vec::new();
+    if !high.is_empty() {
+        shapes.push(Shape::path(
+            "seeds",
+            format!("{high}L{}Z", low.trim_start_matches('M')),
+        ));
+    }
+    shapes.push(Shape::path("seeds-median", plot.line(of(1))));
+    shapes
+}
+
+/// Returns Serf's estimate, and the lines one standard deviation from the theory.
+fn beside_theory(curves: &Curves, plot: &Plot) -> Vec<Shape> {
     let mut shapes = Vec::new();
     let mut path = |class, d| shapes.push(Shape::path(class, d));
-    if let Some(band) = &curves.band {
-        let of = |at: usize| {
-            let points = band.points.iter();
-            points.map(move |(instant, shares)| (*instant, f64::from(shares[at]) / 1e6))
-        };
-        let high = plot.line(of(2));
-        let low = plot.line(of(0).rev());
-        if !high.is_empty() {
-            path("seeds", format!("{high}L{}Z", low.trim_start_matches('M')));
-        }
-        path("seeds-median", plot.line(of(1)));
-    }
     if let Some(prediction) = &curves.prediction {
         path("serf", plot.line(prediction.serf.iter().copied()));
         for sign in [-1.0, 1.0] {

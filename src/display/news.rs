@@ -10,7 +10,7 @@ use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Target};
 use crate::message::{BookId, Message, NodeId, Packet};
 use crate::node::Source;
-use crate::simulation::{NodeEntry, Simulation, Status};
+use crate::simulation::{BookCost, NodeEntry, Simulation, Status};
 
 /// One version of a node's favourite.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
@@ -82,7 +82,7 @@ impl News {
     /// Returns whether a packet carries it.
     pub(crate) fn is_in(self, packet: &Packet) -> bool {
         let mut rumors = packet.rumors().iter();
-        rumors.any(|it| it.origin == self.origin && it.version == self.version)
+        rumors.any(|it| Self::in_message(it) == self)
     }
 
     /// Returns whether a message that carries it is in flight.
@@ -102,9 +102,15 @@ impl News {
         Some(at.since(run.now()))
     }
 
+    /// Returns its cost until the last node had heard it, or so far; `None` if it is outdated, or if its messages cannot be counted.
+    pub(crate) fn cost(self, run: &Simulation, have_all_heard: bool) -> Option<BookCost> {
+        let cost = run.book_cost(self.origin, self.version, have_all_heard);
+        cost.filter(|_| run.counts_book(self.origin, self.book))
+    }
+
     /// Returns the number of messages that have carried it; `None` if it is outdated, or if they cannot be counted.
     pub(crate) fn messages(self, run: &Simulation) -> Option<u64> {
-        Some(run.book_cost(self.origin, self.version, false)?.copies)
+        Some(self.cost(run, false)?.copies)
     }
 
     /// Returns the time at which it left its origin; `None` if it has not, or is outdated.

@@ -192,7 +192,7 @@ impl BandJob {
             notes.push(format!("more than {} would take too long", some(self.runs)));
         }
         for (runs, what) in [
-            (self.without_rumor, "the rumor never began"),
+            (self.without_rumor, "it was never sent"),
             (self.with_failures, "a command failed and was skipped"),
         ] {
             notes.extend((runs > 0).then(|| format!("in {} {what}", some(runs.into()))));

@@ -162,8 +162,9 @@ impl Figure {
         for measure in self.design.measures {
             let results = sorted_results(outcomes, measure);
             if let (Some(least), Some(most)) = (results.first(), results.last()) {
+                // The headline's time is rounded down too.
                 let [least, median, most] = [*least, results[results.len() / 2], *most]
-                    .map(|result| (result * 10.0).round() / 10.0);
+                    .map(|result| (result * 10.0 + 1e-6).floor() / 10.0);
                 text += &format!(
                     " {}, in {} runs: {least} to {most}, with a median of {median}.",
                     measure.title,

@@ -84,7 +84,7 @@ impl Runner {
             start,
             heard_at,
             title: printable(&capital(title)).into_owned(),
-            cost: run.book_cost(news.origin, news.version, audience.is_complete()),
+            cost: news.cost(run, audience.is_complete()),
             followed: Rc::new(Followed::of(run, audience, prospects)),
         })
     }

@@ -2,7 +2,7 @@
 
 use super::{RunMode, Simulation};
 use crate::base::time::SimTime;
-use crate::message::{NodeId, Packet};
+use crate::message::{BookId, Message, NodeId, Packet};
 use crate::network::Flight;
 use crate::node_map::NodeMap;
 use crate::protocol::is_question_about_news;
@@ -47,6 +47,8 @@ pub(super) struct BookCosts {
 #[derive(Clone, Debug, Default)]
 struct Account {
     version: u64,
+    /// After a restart, one version can stand for two books.
+    book: Option<BookId>,
     /// The open questions that came before it, or that count as its copies.
     uncounted_questions: u64,
     /// The opaque packets that came before it. Any later one may have carried it.
@@ -94,8 +96,8 @@ impl BookCosts {
     }
 
     /// Notes that a message from a node was news of a favourite.
-    pub(super) fn note_news(&mut self, origin: NodeId, version: u64) {
-        if let Some(account) = self.account(origin, version) {
+    pub(super) fn note_news(&mut self, message: &Message) {
+        if let Some(account) = self.account_of(message) {
             account.outcomes.news += 1;
         }
     }
@@ -108,7 +110,7 @@ impl BookCosts {
             .iter()
             .filter(|_| flight.from.is_some())
         {
-            if let Some(account) = self.account(rumor.origin, rumor.version) {
+            if let Some(account) = self.account_of(rumor) {
                 count(&mut account.outcomes);
             }
         }
@@ -120,6 +122,11 @@ impl BookCosts {
             .values()
             .filter_map(|account| account.senders.as_deref());
         self.accounts.len() * size_of::<Account>() + senders.map(size_of_val).sum::<usize>()
+    }
+
+    fn account_of(&mut self, message: &Message) -> Option<&mut Account> {
+        self.account(message.origin, message.version)
+            .filter(|account| account.book == Some(message.book))
     }
 
     fn account(&mut self, origin: NodeId, version: u64) -> Option<&mut Account> {
@@ -155,6 +162,12 @@ impl Simulation {
         })
     }
 
+    /// Returns whether it is this book whose messages are counted for a node.
+    pub(crate) fn counts_book(&self, origin: NodeId, book: BookId) -> bool {
+        let account = self.book_costs.accounts.get(origin);
+        account.is_some_and(|account| account.book == Some(book))
+    }
+
     /// Returns whether a script may have sent a node's newest favourite in a format of its own.
     pub(crate) fn may_hide_book_of(&self, origin: NodeId) -> bool {
         let costs = &self.book_costs;
@@ -183,13 +196,18 @@ impl Simulation {
     /// Starts to count for a node's favourite, unless that has begun. Only a run with a whole log counts.
     pub(super) fn open_book_account(&mut self, origin: NodeId) {
         let version = self.member(origin).node.version();
+        let book = Some(self.member(origin).node.favourite());
         let costs = &mut self.book_costs;
-        if self.mode != RunMode::Full || costs.account(origin, version).is_some() {
+        let is_open = costs
+            .account(origin, version)
+            .is_some_and(|account| account.book == book);
+        if self.mode != RunMode::Full || is_open {
             return;
         }
 
         let account = Account {
             version,
+            book,
             uncounted_questions: costs.open_questions,
             earlier_opaque_packets: costs.opaque_packets,
             senders: (self.members.len() <= SENDERS_MAX).then(Vec::new),
@@ -222,7 +240,7 @@ impl Simulation {
             costs.opaque_packets += receivers;
         }
         for rumor in packet.rumors() {
-            if let Some(account) = costs.account(rumor.origin, rumor.version) {
+            if let Some(account) = costs.account_of(rumor) {
                 account.own.copies += receivers;
                 account.count_sender(from, receivers);
                 account.first_sent_at = account.first_sent_at.or(sent_at);
@@ -266,6 +284,17 @@ mod tests {
             (copies.new + copies.duplicates, 0)
         );
         assert_eq!(run.book_cost(NodeId(8001), 1, false), None);
+    }
+
+    #[test]
+    fn a_book_is_not_charged_for_an_older_one_with_its_version() {
+        let run = played(
+            "latency 1s\nset gossip off\nset topology ring\nnew 4\nbook 8001 Kim\ngossip 8001\nkill 8002\n\
+             kill 8001\nrestart 8001 amnesia\nbook 8001 Jazz\nrun 5s",
+        );
+        let cost = run.book_cost(NodeId(8001), 2, false).expect("the newest");
+        let (outcomes, _) = run.book_outcomes(NodeId(8001)).expect("an account");
+        assert_eq!((cost.copies, outcomes), (0, BookOutcomes::default()));
     }
 
     #[test]

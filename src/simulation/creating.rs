@@ -44,7 +44,7 @@ impl Simulation {
         };
         if present.saturating_add(count) > most {
             return Err(format!(
-                "the room holds {most} nodes and has {present}; there is room for {} more",
+                "the room can hold {most} nodes and has {present}; there is room for {} more",
                 most - present
             ));
         }

@@ -139,6 +139,9 @@ fn book_chart(
     let seeds_note = band
         .filter(|band| !band.notes.is_empty())
         .map(|band| format!("Of the other seeds: {}.", band.notes));
+    let luck = band
+        .filter(|_| props.seeds == SeedRunsStatus::Done)
+        .map(|band| curve.luck_in_words(band) + " ");
     let theory_note = comparisons.as_deref().map(theory_note);
     html! {
         <>
@@ -149,6 +152,7 @@ fn book_chart(
                 now={Some(props.now).filter(|now| *now < curve.known_until)}
             />
             <p class="view-note">
+                { for luck }
                 { if context.is_replaying { REPLAYING } else { &context.missing } }
                 { " " }
                 { for seeds_note }

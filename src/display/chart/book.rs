@@ -1,6 +1,6 @@
 //! The chart of how many have heard of a book, with their names and the visitor's actions.
 
-use super::{Plot, label_width, other_seeds, theory};
+use super::{Plot, beside_theory, label_width, other_seeds, theory};
 use crate::base::english::grouped;
 use crate::base::time::{SimTime, elapsed, tenths};
 use crate::display::book_curve::BookCurve;
@@ -60,7 +60,13 @@ pub(crate) fn drawn(
         ));
     }
 
-    // Theory and other seeds give shares of the living.
+    if let Some(band) = curves.and_then(|curves| curves.band.as_ref()) {
+        let points = curve.counts_of(band).into_iter();
+        let points = points.map(|(at, counts)| (at, counts.map(share)));
+        shapes.extend(other_seeds(&Vec::from_iter(points), &plot));
+    }
+
+    // Theory gives shares of the living.
     let of_living = Plot {
         top: plot.y(share(alive)),
         height: plot.height * share(alive),
@@ -68,7 +74,7 @@ pub(crate) fn drawn(
     };
     shapes.extend(
         curves
-            .map(|curves| other_seeds(curves, &of_living))
+            .map(|curves| beside_theory(curves, &of_living))
             .unwrap_or_default(),
     );
     shapes.push(Shape::path("share heard-line", line));
@@ -276,10 +282,16 @@ impl Labels {
         let left = self.plot.x(began_at);
         let width = self.plot.x(sent_at) - left;
         // The chart leaves out most of a long wait.
-        let wait = if began_at < self.plot.from {
-            format!("waits since {}", tenths(began_at))
+        let [wait, rest] = if began_at < self.plot.from {
+            [
+                format!("picked at {}", tenths(began_at)),
+                "and not sent yet".to_owned(),
+            ]
         } else {
-            format!("waits {}", elapsed(sent_at.since(began_at)))
+            [
+                format!("waits {}", elapsed(sent_at.since(began_at))),
+                "to be sent".to_owned(),
+            ]
         };
         if width < 0.8 * label_width(&wait) {
             return None;
@@ -289,11 +301,8 @@ impl Labels {
         let Spot { x, y } = self.place(&[centre], (label_width(&wait), 2.0 * LINE_PX))?;
         self.shapes
             .push(Shape::text("tick-label middle", (x, y - 4.0), wait));
-        self.shapes.push(Shape::text(
-            "tick-label middle",
-            (x, y + 12.0),
-            "to be sent",
-        ));
+        self.shapes
+            .push(Shape::text("tick-label middle", (x, y + 12.0), rest));
         Some(Shape::rect("wait-band", (left, top), (width, height)))
     }
 }

@@ -275,7 +275,7 @@ fn push_and_pull_start_alike_and_both_together_win() {
     let [push, pull, both] = ["push", "pull", "push-pull"].map(|it| total_time(it, 40));
     assert!(both > 2 * total_time("push-pull", 0));
     assert!(
-        both < push && push < pull,
+        both < push && (1.6..2.4).contains(&(pull as f64 / push as f64)),
         "under loss: {both}, {push}, {pull}"
     );
 }
@@ -352,4 +352,34 @@ fn without_news_a_node_sends_one_ping_and_one_answer_per_round() {
         run.run_until(run.now() + Span::from_secs(10), u64::MAX);
         assert_eq!(run.network().tally().sent - before, nodes * 2 * 10);
     }
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_slow_network_causes_false_verdicts_without_loss() {
+    let room = "latency 1500ms; set gossip 1s; set topology complete; protocol piggyback over swim; new 24; run 30s";
+    for run in series(room) {
+        let film = Film::of_crash(&run, NodeId(8001), (FAULT_AT, run.now()));
+        assert!(film.first(Mark::Condemned).is_some());
+    }
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn news_from_a_small_side_takes_almost_as_long_as_a_fresh_spread() {
+    let room = "latency 50ms; set gossip 1s; protocol anti-entropy over everyone; new 40; run 10s";
+    let total_time = |before: &str| -> f64 {
+        let scenario = format!("{room}; {before}; run until converged");
+        let since_last_command =
+            |run: Simulation| run.now().since(run.commands().last().unwrap().moment.at);
+        series(&scenario)
+            .map(|run| since_last_command(run).as_secs_f64())
+            .sum()
+    };
+    let fresh = total_time("book 8001 Emma");
+    let repaired = total_time("partition 8001..8002 | 8003..8040; book 8001 Emma; run 30s; heal");
+    assert!(
+        (0.7..1.0).contains(&(repaired / fresh)),
+        "{repaired} against {fresh}"
+    );
 }

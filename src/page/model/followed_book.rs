@@ -146,9 +146,14 @@ impl Model {
         let run = self.session.run();
         let present = Audience::of(run, audience.news).filter(|_| self.stage.view != View::Lanes);
         self.book.read(history, &audience);
+        let counts = self
+            .book
+            .trace
+            .as_ref()
+            .map_or(&[][..], |trace| &trace.counts);
         self.book.bill = present
             .as_ref()
-            .and_then(|present| Bill::of(run, present))
+            .and_then(|present| Bill::of(run, present, counts))
             .map(Rc::new);
         self.book.missing = present
             .map(|present| missing_in_words(run, &present))

@@ -208,6 +208,7 @@ impl Things<'_> {
             _ => nodes[other].name.to_string(),
         };
         let in_words = |(person, others): (usize, &BTreeSet<usize>)| match others.len() {
+            0 if nodes[person].knows_everybody => "knows everyone".to_owned(),
             0 if nodes[person].peer_count() > 0 => {
                 counted(nodes[person].peer_count() as u64, "peer")
             }

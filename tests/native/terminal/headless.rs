@@ -270,7 +270,10 @@ fn without_a_log_a_run_may_have_more_nodes() {
     let crowd = "set gossip off\nprotocol rumor push over everyone\nset topology ring\nnew 6000\nset gossip 1s\nbook 8001 Dune\nrun 3s";
     let crowd = file("crowd.txt", crowd);
     let why = refused(&[&crowd]);
-    assert!(why.contains("the room holds 5000 nodes and has 0"), "{why}");
+    assert!(
+        why.contains("the room can hold 5000 nodes and has 0"),
+        "{why}"
+    );
     let summary = summary(&[&crowd, "--no-log"]);
     assert_eq!(summary["nodes"], 6_000);
     assert_eq!(summary["violations"], json!([]));

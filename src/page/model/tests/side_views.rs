@@ -1,8 +1,12 @@
 //! Tests of Knowledge, Messages and Spread: what they follow, and that they count as the meter does.
 
+use std::rc::Rc;
+
 use super::browser::Tab;
 use super::open;
 use crate::base::time::SimTime;
+use crate::display::band::Band;
+use crate::display::book_curve::BookCurve;
 use crate::display::book_trace::Fate;
 use crate::display::lanes::subject::SUBJECT;
 use crate::display::lanes::{EventStep, MessageOutcome, Plan, Zoom};
@@ -286,12 +290,7 @@ fn the_curve_names_people_and_actions() {
 fn other_seeds_get_the_later_rounds_that_this_run_had() {
     let mut tab = open("?explore");
     tab.give("run 12s; isolate edsger; book ada Kim; run 12s; heal; run 15s");
-    show(&mut tab, View::Curves);
-    tab.act(Action::Seeds(true));
-    while tab.model.is_working() {
-        tab.frame();
-    }
-    let band = tab.model.charts.curves.band.as_ref().unwrap();
+    let (_, band) = with_other_seeds(&mut tab);
     assert_eq!(band.points.last().unwrap().1[1], 1_000_000);
     let mut isolated = band
         .points
@@ -305,17 +304,83 @@ fn other_seeds_get_the_later_rounds_that_this_run_had() {
 fn other_seeds_are_shown_from_the_pick_until_all_have_heard() {
     let mut tab = open("?explore");
     tab.give("run 20s; book ada Kim; run 15s");
-    show(&mut tab, View::Curves);
+    let (curve, band) = with_other_seeds(&mut tab);
+
+    let points = &band.points;
+    let picked_at = SimTime::from_micros(20_000_000);
+    assert_eq!(points[0], (picked_at, [200_000; 3]));
+    assert_eq!(points.last().unwrap().1, [1_000_000; 3]);
+    assert_eq!(curve.from, picked_at);
+    let bill = tab.model.book.bill.as_ref().unwrap();
+    assert!(bill.scope().ends_with("all had heard"));
+}
+
+/// Returns the curve of Spread with the band of other seeds.
+fn with_other_seeds(tab: &mut Tab) -> (Rc<BookCurve>, Rc<Band>) {
+    show(tab, View::Curves);
     tab.act(Action::Seeds(true));
     while tab.model.is_working() {
         tab.frame();
     }
+    let curve = tab.model.book.curve.clone().unwrap();
+    (curve, tab.model.charts.curves.band.clone().unwrap())
+}
 
-    let points = &tab.model.charts.curves.band.as_ref().unwrap().points;
-    let picked_at = SimTime::from_micros(20_000_000);
-    assert_eq!(points[0], (picked_at, [200_000; 3]));
-    assert_eq!(points.last().unwrap().1, [1_000_000; 3]);
-    assert_eq!(tab.model.book.curve.as_ref().unwrap().from, picked_at);
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn other_seeds_count_no_more_nodes_than_were_alive() {
+    let mut tab = open("?explore");
+    tab.give("run 20s; book ada Kim; run 8s; new 5; run 12s");
+    let ada = crate::message::NodeId(8001);
+    tab.act(Action::Room(RoomAction::Follow {
+        holder: ada,
+        origin: ada,
+    }));
+    let (curve, band) = with_other_seeds(&mut tab);
+
+    let counts = curve.counts_of(&band);
+    assert_eq!(counts[0].1, [1; 3]);
+    let before_growth = counts.iter().rfind(|(at, _)| at.as_micros() < 28_000_000);
+    assert_eq!(before_growth.unwrap().1, [5; 3]);
+    assert!(
+        tab.model
+            .book
+            .bill
+            .as_ref()
+            .unwrap()
+            .scope()
+            .ends_with("heard again")
+    );
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn the_other_seeds_say_whether_it_was_luck() {
+    let mut tab = open("?explore");
+    tab.give("run 20s; partition ada,grace | edsger,barbara,leslie; book ada Kim; run 15s");
+    show(&mut tab, View::Curves);
+    let curve = tab.model.book.curve.clone().unwrap();
+    let at = SimTime::from_micros(23_000_000);
+    let heard = curve.count_at(at).unwrap().heard;
+    assert_eq!(heard, 2);
+    let luck_among = |counts: [u32; 3]| {
+        let band = Band {
+            points: vec![(at, counts.map(|count| count * 200_000))],
+            ..Band::default()
+        };
+        curve.luck_in_words(&band)
+    };
+
+    assert_eq!(
+        luck_among([4, 5, 5]),
+        "This run was unlucky: at 23.0 s, 2 had heard, against 4 to 5 in 9 of 10 other runs."
+    );
+    assert_eq!(
+        luck_among([1, 1, 1]),
+        "This run was lucky: at 23.0 s, 2 had heard, against 1 in 9 of 10 other runs."
+    );
+    assert!(luck_among([2, 5, 5]).ends_with("median at 23.0 s, when 2 had heard instead of 5."));
+    assert!(luck_among([1, 2, 5]).starts_with("This run is typical"));
 }
 
 #[test]
@@ -352,6 +417,11 @@ fn the_curve_says_who_has_lost_the_book_and_when_fewer_are_alive() {
 
     show(&mut tab, View::Matrix);
     assert_eq!(tab.model.knowledge.matrix.rows[1].flaws(), "dead");
+    show(&mut tab, View::Tree);
+    assert_eq!(
+        &*tab.model.book.missing,
+        "Without it now: leslie. Dead, and not counted: grace."
+    );
 }
 
 #[test]
