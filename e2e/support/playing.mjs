@@ -21,10 +21,13 @@ export async function press(page, name) {
   await skip(page);
 }
 
-/** Skips ahead while time runs. Looking and pressing are one step, because the button changes its meaning when time stops. */
-async function skip(page) {
+/**
+ * Skips ahead while time runs. Looking and pressing are one step, because the button changes its meaning when time stops.
+ * @param {Page} page
+ */
+export async function skip(page) {
   const pressSkip = (all) => {
-    const button = all.find(({ textContent }) => textContent === "Skip ahead");
+    const button = all.find(({ textContent }) => /^skip ahead$/i.test(textContent));
     button?.click();
     return button !== undefined;
   };

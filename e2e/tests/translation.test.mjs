@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "../support/harness.mjs";
-import { becomes, card, eventually, must, open, rest, run } from "../support/page.mjs";
+import { becomes, card, eventually, must, open, run } from "../support/page.mjs";
+import { skip } from "../support/playing.mjs";
 
 const SOLUTION = readFileSync(new URL("../../tests/scripts/solution.rhai", import.meta.url), "utf8");
 
@@ -69,8 +70,7 @@ test("translation: the short plan shows the same facts at every stop", async ({ 
   while (await translated.locator(".lesson").count()) {
     await both(async (page) => {
       await page.keyboard.press("PageDown");
-      await page.locator(".primary").evaluateAll(([main]) => /^skip ahead$/i.test(main?.textContent) && main.click());
-      await rest(page);
+      await skip(page);
     });
   }
 });
