@@ -360,7 +360,7 @@ fn the_other_seeds_say_whether_it_was_luck() {
     tab.give("run 20s; partition ada,grace | edsger,barbara,leslie; book ada Kim; run 15s");
     show(&mut tab, View::Curves);
     let curve = tab.model.book.curve.clone().unwrap();
-    let at = SimTime::from_micros(23_000_000);
+    let at = SimTime::from_micros(30_000_000);
     let heard = curve.count_at(at).unwrap().heard;
     assert_eq!(heard, 2);
     let luck_among = |counts: [u32; 3]| {
@@ -373,13 +373,13 @@ fn the_other_seeds_say_whether_it_was_luck() {
 
     assert_eq!(
         luck_among([4, 5, 5]),
-        "This run was unlucky: at 23.0 s, 2 had heard, against 4 to 5 in 9 of 10 other runs."
+        "This run was unlucky: at 30.0 s, 2 had heard, against 4 to 5 in 9 of 10 other runs."
     );
     assert_eq!(
         luck_among([1, 1, 1]),
-        "This run was lucky: at 23.0 s, 2 had heard, against 1 in 9 of 10 other runs."
+        "This run was lucky: at 30.0 s, 2 had heard, against 1 in 9 of 10 other runs."
     );
-    assert!(luck_among([2, 5, 5]).ends_with("median at 23.0 s, when 2 had heard instead of 5."));
+    assert!(luck_among([2, 5, 5]).ends_with("median at 30.0 s, when 2 had heard instead of 5."));
     assert!(luck_among([1, 2, 5]).starts_with("This run is typical"));
 }
 
