@@ -99,7 +99,7 @@ impl Simulation {
                     return;
                 }
                 if flight.from.is_some() && matches!(verdict, Verdict::New { .. }) {
-                    self.book_costs.note_news(&message);
+                    self.book_costs.note_news(message);
                 }
                 EventKind::Heard {
                     transit: transit_of_rumor(flight, message),
