@@ -20,7 +20,14 @@ pub fn LanesView(props: &LanesViewProps) -> Html {
         &props.lanes.rumors,
         props.following,
     );
-    html! { <div class="side-view">{ select }<lanes::LanesView ..props.clone() /></div> }
+    let view = LanesViewProps {
+        dispatch: props.dispatch.clone(),
+        lanes: props.lanes.clone(),
+        aspect: props.aspect.clone(),
+        lit: props.lit.clone(),
+        ..*props
+    };
+    html! { <div class="side-view">{ select }<lanes::LanesView ..view /></div> }
 }
 
 /// The Spread view.
@@ -38,7 +45,14 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
         &props.curves.rumors,
         props.following,
     );
-    html! { <div class="side-view">{ select }<curves::CurvesView ..props.clone() /></div> }
+    let view = CurvesViewProps {
+        dispatch: props.dispatch.clone(),
+        curves: props.curves.clone(),
+        seeds: props.seeds.clone(),
+        lit: props.lit.clone(),
+        ..*props
+    };
+    html! { <div class="side-view">{ select }<curves::CurvesView ..view /></div> }
 }
 
 /// The Tree view.
@@ -46,7 +60,14 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
 pub fn TreeView(props: &TreeViewProps) -> Html {
     let latest = [("the rumor that spread last", Action::Follow(None))];
     let select = rumor_select(&props.dispatch, &latest, 0, &props.rumors, props.following);
-    html! { <div class="side-view">{ select }<infection_tree::TreeView ..props.clone() /></div> }
+    let view = TreeViewProps {
+        dispatch: props.dispatch.clone(),
+        tree: props.tree.clone(),
+        rumors: props.rumors.clone(),
+        lit: props.lit.clone(),
+        ..*props
+    };
+    html! { <div class="side-view">{ select }<infection_tree::TreeView ..view /></div> }
 }
 
 /// The select for the rumor on display. The `fixed_options` come first, then the `rumors`, as id and label. If `followed_rumor` is not

@@ -43,7 +43,7 @@ const ARROW_KEY_STEPS: u64 = 100;
 /// The number of steps in which Page Up and Page Down do.
 const PAGE_KEY_STEPS: u64 = 10;
 /// Properties of `CurvesView`.
-#[derive(Clone, PartialEq, Properties)]
+#[derive(PartialEq, Properties)]
 pub struct CurvesViewProps {
     /// The action callback.
     pub dispatch: Callback<Action>,

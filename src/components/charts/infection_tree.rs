@@ -37,7 +37,7 @@ const XHTML_NAMESPACE: &str = "http://www.w3.org/1999/xhtml";
 const TABLE_ROWS_MAX: usize = 400;
 
 /// Properties of `TreeView`.
-#[derive(Clone, PartialEq, Properties)]
+#[derive(PartialEq, Properties)]
 pub struct TreeViewProps {
     /// The action callback.
     pub dispatch: Callback<Action>,

@@ -46,7 +46,7 @@ const HIT_DISTANCE_PX: f64 = 9.0;
 const DRAG_THRESHOLD_PX: f64 = 4.0;
 
 /// Properties of `LanesView`.
-#[derive(Clone, PartialEq, Properties)]
+#[derive(PartialEq, Properties)]
 pub struct LanesViewProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
