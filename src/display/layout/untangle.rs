@@ -39,6 +39,9 @@ const STEPS: &[f64] = &[0.08, 0.16, 0.08, 0.3, 0.16, 0.5, 0.08, 0.9, 0.3, 0.16, 
 const DRAFTS: usize = 16;
 /// The mean distance that people move to save one crossing, in CSS pixels.
 const WAY_PER_CROSSING: f64 = 25.0;
+/// The mean distance beyond which the user loses track of people, and the further distance that is then as bad as one more crossing.
+const FAR_WAY: f64 = 60.0;
+const FAR_WAY_PER_CROSSING: f64 = 10.0;
 /// The stress that is as bad as one crossing.
 const STRESS_PER_CROSSING: f64 = 0.01;
 /// The most people among whom the line between any two can be kept clear, for links and messages that nobody foresees.
@@ -98,9 +101,11 @@ impl Graph {
             }
             search.fill_with(&turned);
 
+            let way = movement(last, &search.spots);
             let cost = crossings(&search.spots, &self.links) as f64 * self.crossing_cost()
                 / CROSSING
-                + movement(last, &search.spots) / WAY_PER_CROSSING
+                + way / WAY_PER_CROSSING
+                + (way - FAR_WAY).max(0.0) / FAR_WAY_PER_CROSSING
                 + hops.stress(&relaxed) / STRESS_PER_CROSSING;
             if cost < best.0 {
                 best = (cost, search.spots.clone());

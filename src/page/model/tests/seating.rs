@@ -111,6 +111,25 @@ fn a_room_that_grows_stays_tidy() {
 }
 
 #[test]
+fn no_newcomer_makes_everyone_jump() {
+    let mut tab = open("");
+    tab.give("run 1100ms");
+    for count in 6..=12 {
+        let before: Vec<Option<Spot>> = picture(&tab).spots().into_iter().map(Some).collect();
+        tab.act(Action::Command(add_node_command(&tab.model.snapshot)));
+        tab.give("run 600ms");
+
+        let way = movement(&before, &picture(&tab).spots());
+        assert!(way <= 90.0, "{way} px for node {count}");
+        match count {
+            6 => tab.give("freeze grace; run 600ms; kill edsger; run 600ms"),
+            9 => tab.give("run 1200ms"),
+            _ => {}
+        }
+    }
+}
+
+#[test]
 fn jimmy_sits_beside_the_ring_and_undo_closes_it() {
     let mut tab = open("");
     let ring = picture(&tab);
