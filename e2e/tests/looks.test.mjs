@@ -297,11 +297,13 @@ async function drawsTextAlike(newPage) {
   return (await difference(page, "sample-of-text", newPage)) === undefined;
 }
 
+/** A promise, which tests that begin together share: they would otherwise write and read the same file at once. */
 let isComparable;
 for (const [name, options, arrange] of LOOKS) {
   test(`looks: ${name}`, async ({ newPage }) => {
-    isComparable ??= await drawsTextAlike(newPage);
-    if (!isComparable) throw new Skipped("this browser draws text differently from the one that made the pictures");
+    isComparable ??= drawsTextAlike(newPage);
+    if (!(await isComparable))
+      throw new Skipped("this browser draws text differently from the one that made the pictures");
     const page = await open(newPage, { reducedMotion: "reduce", init: drawTextExactly, ...options });
     await arrange(page);
     await rest(page);
