@@ -116,7 +116,7 @@ test("views: Knowledge has the titles of twelve nodes on a laptop", async ({ new
   await view(page, "Knowledge");
   const ofAda = page.locator(".matrix tbody td:first-of-type");
   await becomes(() => ofAda.first().innerText(), "Kim");
-  assert.equal(await ofAda.last().innerText(), "old: Dune");
+  assert.equal(await ofAda.last().textContent(), "old: Dune");
 });
 
 test("views: a phone's first screen has rows of the first card, and a whole view of six nodes", async ({ newPage }) => {
