@@ -286,17 +286,6 @@ impl Run {
         self.recorded_end().is_some() && !self.is_own
     }
 
-    /// Returns the commands given by hand after the first `given`, each moved to the end of its instant.
-    fn spontaneous_after(&self, given: usize) -> Vec<TimedCommand> {
-        let later = self.live().commands().iter().enumerate().skip(given);
-        let unplanned = later.filter(|(place, _)| self.live.planned(*place).is_none());
-        let loose = |(_, given): (usize, &TimedCommand)| TimedCommand {
-            moment: Moment::end_of(given.moment.at),
-            command: given.command.clone(),
-        };
-        unplanned.map(loose).collect()
-    }
-
     /// Returns the latest plan that still waits or has failed, with the number of steps taken when it
     /// was made; 0 for plans that came with the run.
     pub(crate) fn last_plan(&self) -> Option<(u64, TimedCommand)> {

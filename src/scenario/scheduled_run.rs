@@ -192,11 +192,29 @@ impl ScheduledRun {
     /// without the next `without` commands.
     #[must_use]
     pub fn resumed_with(&self, simulation: Simulation, given: usize, without: usize) -> Self {
-        let later = self.planned.iter();
-        let later = later.filter(|(place, _)| *place >= given.saturating_add(without));
+        let mut later = self.planned.clone();
+        later.retain(|(place, _)| *place >= given.saturating_add(without));
+        self.repeating(&later, simulation, given)
+    }
+
+    /// Does the same as [`resumed_with`](Self::resumed_with), but also plans the commands that were given directly. All keep their order.
+    pub(crate) fn repeated_with(
+        &self,
+        simulation: Simulation,
+        given: usize,
+        without: usize,
+    ) -> Self {
+        let places = given + without..self.simulation.commands().len();
+        let later = Vec::from_iter(places.map(|place| (place, self.planned(place).unwrap_or(0))));
+        self.repeating(&later, simulation, given)
+    }
+
+    /// Returns the timetable as it was after `given` commands, in which the `later` ones wait again. Those are indices, with their lines.
+    fn repeating(&self, later: &[(usize, usize)], simulation: Simulation, given: usize) -> Self {
         let steps_before = self.steps_before_commands();
-        let steps_of_later = Vec::from_iter(later.clone().map(|(place, _)| steps_before[*place]));
+        let steps_of_later = Vec::from_iter(later.iter().map(|(place, _)| steps_before[*place]));
         let mut again: Vec<(usize, TimedCommand)> = later
+            .iter()
             .map(|&(place, line)| (line, self.simulation.commands()[place].clone()))
             .collect();
         // Commands that failed are tried again; they may succeed now.

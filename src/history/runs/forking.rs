@@ -74,10 +74,13 @@ impl History {
             // Computed first, so that a refusal changes nothing.
             let here = self.simulation().clone();
             let place = (here.now(), here.steps());
-            let run = self.current();
-            let later = run.spontaneous_after(here.commands().len());
-            let mut live = run.live.resumed_at(here);
-            live.schedule_all(&later)?;
+            let count = here.commands().len();
+            let old = &self.current().live;
+            let mut live = old.repeated_with(here, count, 0);
+            // A command that was given directly is repeated at the end of its instant.
+            if let Some(first) = old.direct_after(count).first() {
+                live.loosen(first.given.moment.at);
+            }
             live.plan(&given)?;
             Some(self.add(live, format!("at {moment} {}", given.command), place))
         };
@@ -199,7 +202,7 @@ impl History {
             varied.first += 1;
         }
         let changes = &run.varied;
-        let mut live = run.live.resumed_with(beginning, given, changes.first);
+        let mut live = run.live.repeated_with(beginning, given, changes.first);
         if let Some((_, given)) = &begun {
             live.forget_plans_from(*given);
         }
@@ -208,8 +211,6 @@ impl History {
         for given in &changes.later {
             live.take_back(given);
         }
-        let again = live.schedule_all(&run.spontaneous_after(given + changes.first));
-        again.map_err(|e| e.sentence)?;
         for (moment, command) in under {
             if let Some(moment) = *moment {
                 let scheduled = live.schedule(moment, command.clone());

@@ -878,6 +878,30 @@ fn a_plan_in_the_past_keeps_later_commands() {
 }
 
 #[test]
+fn a_new_run_keeps_the_order_of_direct_and_planned_commands_of_one_instant() {
+    let forks: [fn(&mut History); 2] = [
+        |history| {
+            history.seek_start();
+            plan(history, "8s", "heal");
+        },
+        |history| drop(history.vary(&[(None, command("loss 1%"))]).unwrap()),
+    ];
+    for fork in forks {
+        let mut history = history("new 4");
+        run_to(&mut history, 3_000);
+        give(&mut history, "book 8001 \"Emma\"");
+        plan(&mut history, "3s", "kill 8001");
+        run_to(&mut history, 5_000);
+
+        fork(&mut history);
+        run_to(&mut history, 5_000);
+        let mut lines = timetable(&history);
+        lines.retain(|line| line.starts_with("3s"));
+        assert_eq!(lines, ["3s book 8001 \"Emma\"", "3s kill 8001"]);
+    }
+}
+
+#[test]
 fn a_command_in_the_middle_of_a_recording_keeps_the_rest_of_it() {
     let mut original = history("latency 10ms\nset gossip 100ms\nnew 6");
     run_to(&mut original, 3_000);
