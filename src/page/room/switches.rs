@@ -127,9 +127,12 @@ impl Rule {
 
     /// Returns the rule that the run's last command has switched off, or on again.
     pub(crate) fn last_switched(run: &Simulation) -> Option<Self> {
-        let (earlier, last) = run
-            .commands()
-            .split_at(run.commands().len().checked_sub(1)?);
+        Self::switched_by_last(run.commands()).filter(|rule| rule.applies_to(run))
+    }
+
+    /// Returns the rule that the last of a run's first commands switches off, or on again.
+    pub(crate) fn switched_by_last(commands: &[TimedCommand]) -> Option<Self> {
+        let (earlier, last) = commands.split_at(commands.len().checked_sub(1)?);
         let rule = Self::NUMBERED
             .into_iter()
             .chain(Self::MORE)
@@ -141,7 +144,8 @@ impl Rule {
             .next()
             .unwrap_or(setting.info().usual)
             == off;
-        (rule.applies_to(run) && (was_off || !rule.is_on(run))).then_some(rule)
+        let is_off = rule.values_in(last).next() == Some(off);
+        (was_off || is_off).then_some(rule)
     }
 
     /// Returns whether it has acted in an event on the books of an origin.

@@ -12,12 +12,12 @@ use super::rehearsal::Rehearsal;
 use super::{Offer, Situation, Story, favourite, trouble};
 use crate::base::english::{counted, grouped};
 use crate::base::time::Span;
-use crate::command::{Command, Setting};
+use crate::command::Command;
 use crate::display::news::{Audience, News};
 use crate::message::{BookId, NodeId};
 use crate::page::action::{Action, PathAction, RoomAction};
+use crate::page::room::switches::Rule;
 use crate::scenario::file::SCENARIOS;
-use crate::settings::SWITCHES;
 use crate::simulation::{Simulation, Status};
 
 /// The title for a visitor who types none.
@@ -276,10 +276,13 @@ impl Path {
             Step::Spread | Step::Grow => {
                 given.any(|command| !matches!(command, Command::Book { .. }))
             }
-            Step::Block => given.any(|command| match command {
-                Command::Set(Setting::Number(setting, _)) => SWITCHES.contains(setting),
-                _ => matches!(command, Command::New { .. } | Command::NewMany { .. }),
-            }),
+            Step::Block => {
+                let commands = run.commands();
+                let has_switched = (self.since..commands.len())
+                    .any(|index| Rule::switched_by_last(&commands[..=index]).is_some());
+                has_switched
+                    || given.any(|it| matches!(it, Command::New { .. } | Command::NewMany { .. }))
+            }
             Step::Crowd => given.next().is_some(),
         }
     }

@@ -246,6 +246,19 @@ fn finish_step(visit: &mut Visit, context: &str) -> Action {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_rule_that_is_switched_while_news_is_blocked_leaves_a_way_on() {
+    for switch in ["set gossip off", "set forward off", "set refute off"] {
+        let mut visit = arrive();
+        visit.press(Step::Block.action());
+        meddle(&mut visit, "partition ada,grace | edsger,barbara,leslie");
+        visit.give(switch);
+
+        finish_step(&mut visit, switch);
+    }
+}
+
+#[test]
 #[ignore = "slow"]
 fn after_any_commands_there_is_a_next_step_and_it_helps() {
     for case in 0..cases(12, 2 * MISCHIEF.len() as u64) {
