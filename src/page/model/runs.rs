@@ -123,11 +123,12 @@ impl Model {
         self.session.pause();
         behind.push(self.resume(parked));
         self.restarts = restarts;
+        // Playback begins with a caption, which needs the subject of this run.
+        self.changed(Change::Run);
         if was_playing {
             self.play();
         }
         self.bar.echo = Echo::Done(format!("{done}: {}", self.session.title).into());
-        self.changed(Change::Run);
         self.say_echo();
         true
     }

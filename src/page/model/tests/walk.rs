@@ -13,8 +13,8 @@ use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::message::NodeId;
 use crate::page::action::{
-    Action, BarAction, Dialog, Display, HomeworkAction, LessonAction, PathAction, Place,
-    RoomAction, TimeAction,
+    Action, BarAction, Dialog, Display, HomeworkAction, LessonAction, PageAction, PathAction,
+    Place, RoomAction, TimeAction, View,
 };
 use crate::test_support::cases;
 
@@ -260,6 +260,25 @@ fn visits_that_once_failed_keep_every_promise() {
                 holder: NodeId(8005),
                 origin: NodeId(8005),
             })),
+        ],
+        vec![
+            Open("?scenario=lossy-room"),
+            Step::Wait(700),
+            Press(Action::View(View::Tree)),
+            try_line("loss 50%"),
+            Step::Wait(700),
+            Press(Action::Dialog(Some(Dialog::Help(None)))),
+        ],
+        vec![
+            Open(HOMEWORK),
+            go(Place::Playground),
+            try_line("book ada \"Persuasion\""),
+            Press(Action::Room(RoomAction::Follow {
+                holder: NodeId(8005),
+                origin: NodeId(8005),
+            })),
+            Step::PressPrivate(PageAction::StartAfresh),
+            Press(UNDO),
         ],
     ];
 

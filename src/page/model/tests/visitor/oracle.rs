@@ -38,6 +38,10 @@ pub(crate) fn check(model: &Model, list: &mut Checklist) -> Result<(), Fault> {
         list.same("all parts have the same subject", subject_row, lit_row)?;
     }
 
+    // Between two refreshes of playback, the run is a frame ahead of the page.
+    if model.session.playback.is_playing && model.snapshot.now < model.session.run().now() {
+        return Ok(());
+    }
     followed.map_or(Ok(()), |followed| {
         check_facts(model.session.run(), followed, list)
     })
