@@ -77,9 +77,8 @@ impl History {
             let count = here.commands().len();
             let old = &self.current().live;
             let mut live = old.repeated_with(here, count, 0);
-            // A command that was given directly is repeated at the end of its instant.
-            if let Some(first) = old.direct_after(count).first() {
-                live.loosen(first.given.moment.at);
+            for direct in old.direct_after(count) {
+                live.move_to_end_of_instant(&direct.given);
             }
             live.plan(&given)?;
             Some(self.add(live, format!("at {moment} {}", given.command), place))

@@ -902,6 +902,34 @@ fn a_new_run_keeps_the_order_of_direct_and_planned_commands_of_one_instant() {
 }
 
 #[test]
+fn a_plan_in_the_past_moves_only_direct_commands_and_the_rest_of_their_instants() {
+    // Each of these instants has several rounds.
+    let mut history = history("set rounds synchronous; set gossip 1s; new 4");
+    plan(&mut history, "2s#1", "book 8001 \"Emma\"");
+    let middle = Moment::parse("2s#2").unwrap();
+    assert_eq!(history.run_to_in(middle, u64::MAX), Ok(true));
+    give(&mut history, "book 8002 \"Kim\"");
+    plan(&mut history, "2s#3", "book 8003 \"We\"");
+    plan(&mut history, "4s#1", "book 8004 \"Dune\"");
+    run_to(&mut history, 5_000);
+
+    history.seek_start();
+    plan(&mut history, "8s", "heal");
+    run_to(&mut history, 5_000);
+    let mut lines = timetable(&history);
+    lines.retain(|line| line.contains("book"));
+    assert_eq!(
+        lines,
+        [
+            "2s#1 book 8001 \"Emma\"",
+            "2s book 8002 \"Kim\"",
+            "2s book 8003 \"We\"",
+            "4s#1 book 8004 \"Dune\"",
+        ]
+    );
+}
+
+#[test]
 fn a_command_in_the_middle_of_a_recording_keeps_the_rest_of_it() {
     let mut original = history("latency 10ms\nset gossip 100ms\nnew 6");
     run_to(&mut original, 3_000);

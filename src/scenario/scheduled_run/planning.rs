@@ -238,4 +238,19 @@ impl ScheduledRun {
             moment.events = None;
         }
     }
+
+    /// Moves a planned command to the end of its instant. Those after it in that instant move too, because
+    /// their moments would have passed.
+    pub(crate) fn move_to_end_of_instant(&mut self, given: &TimedCommand) {
+        let at = given.moment.at;
+        let start = self
+            .waiting
+            .partition_point(|(_, other)| other.moment.at < at);
+        let later = self.waiting.range_mut(start..).map(|(_, other)| other);
+        let of_instant = later.take_while(|other| other.moment.at == at);
+
+        for moved in of_instant.skip_while(|other| *other != given) {
+            moved.moment.events = None;
+        }
+    }
 }
