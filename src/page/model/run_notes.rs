@@ -201,7 +201,7 @@ mod tests {
 
     #[test]
     fn a_note_with_a_list_of_actions_is_read_and_written_whole() {
-        let json = include_str!("../../../tests/released/1.4.0/run-notes.json");
+        let json = include_str!("../../../tests/released/8b1c917/run-notes.json");
         let notes: Vec<RunNote> = serde_json::from_str(json).expect("notes");
         assert_eq!(
             serde_json::to_string(&notes).expect("text"),

@@ -164,6 +164,11 @@ fn the_fields_and_columns_of_f7b1473_are_kept() {
 }
 
 #[test]
+fn the_fields_and_columns_of_8b1c917_are_kept() {
+    check("8b1c917");
+}
+
+#[test]
 fn only_additions_are_compatible() {
     let missed = |released: &str, today: &str| missing(&shape(released), &shape(today));
     let json = r#"{"a":1,"b":[{"c":"x"}],"d":null}"#;
