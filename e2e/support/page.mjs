@@ -45,6 +45,9 @@ export async function rest(page) {
   await drawn(page);
 }
 
+/** Waits until the people in the picture have glided to their seats. */
+export const settled = (page) => becomes(() => page.locator(".picture.settling").count(), 0);
+
 // ---- Reading the page ----
 
 const text = async (locator) => (await locator.innerText()).replace(/\s+/g, " ").trim();

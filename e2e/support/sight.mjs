@@ -1,4 +1,4 @@
-// The one check of a screen. It knows no class names: only text, controls, and what the browser has drawn.
+// The one check of a screen. It judges by no class names: only by text, controls, and what the browser has drawn.
 
 import { drawn } from "./harness.mjs";
 
@@ -15,7 +15,13 @@ export async function faultsOfSight(page) {
 }
 
 /** Runs in the page. */
-function findFaults() {
+async function findFaults() {
+  // People pass each other while they glide to new seats. A test that moves the clock by hand chooses its own moment.
+  while (!window.clock_ && document.querySelector(".settling")) {
+    await new Promise(requestAnimationFrame);
+    await window.drawn_?.();
+  }
+
   const CONTROLS = "button, a[href], input, select, textarea, summary, [role=button], [role=tab]";
   /** A text of up to so many letters has to be whole, except in a log. */
   const WHOLE_LETTERS_MAX = 18;

@@ -14,6 +14,7 @@ import {
   patches,
   playButton,
   run,
+  settled,
   view,
 } from "../support/page.mjs";
 
@@ -272,7 +273,7 @@ test("cards: a partition is a wall between the sides, and the legend lists only 
   const page = await open(newPage);
   assert.deepEqual(await texts(page.locator(".legend span")), []);
   await must(page, "partition ada,edsger | grace,barbara,leslie");
-  await becomes(() => page.locator(".picture.settling").count(), 0);
+  await settled(page);
   const wall = await page
     .locator(".wall")
     .evaluate((line) => [line.x1.baseVal.value, line.y1.baseVal.value, line.x2.baseVal.value]);

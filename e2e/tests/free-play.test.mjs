@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { axe, test } from "../support/harness.mjs";
-import { becomes, button, caption, card, cards, must, open, run } from "../support/page.mjs";
+import { becomes, button, caption, card, cards, must, open, run, settled } from "../support/page.mjs";
 
 test.inBothBuilds(
   "free play: a kill breaks links, has its button beside its sentence, and Start afresh ends it",
@@ -86,7 +86,7 @@ test("free play: nobody moves under a pressed pointer, and then all glide to the
   const before = await seat();
   await button(page, "Add node").dispatchEvent("click");
   await page.locator("#disc-8006").waitFor();
-  await becomes(() => page.locator(".picture.settling").count(), 0);
+  await settled(page);
   assert.equal(await seat(), before);
 
   await page.evaluate(() => {

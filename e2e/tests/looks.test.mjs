@@ -13,7 +13,19 @@ import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { saveScreenshot, Skipped, test } from "../support/harness.mjs";
-import { becomes, fastEmptyRoom, inspect, menu, must, open, rest, run, scenario, view } from "../support/page.mjs";
+import {
+  becomes,
+  fastEmptyRoom,
+  inspect,
+  menu,
+  must,
+  open,
+  rest,
+  run,
+  scenario,
+  settled,
+  view,
+} from "../support/page.mjs";
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -140,7 +152,7 @@ const LOOKS = [
       await must(page, "new 200");
       await run(page, "3s");
       await view(page, "Picture");
-      await becomes(() => page.locator(".picture.settling").count(), 0);
+      await settled(page);
     },
   ],
   [

@@ -17,6 +17,7 @@ import {
   patches,
   playButton,
   run,
+  settled,
 } from "../support/page.mjs";
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -28,6 +29,7 @@ const gave = (page, line) => becomes(() => page.locator("#echo").textContent(), 
 const cuts = (page) => page.locator(".sign-cut").count();
 
 async function person(page, port) {
+  await settled(page);
   const { x, y, width, height } = await page.locator(`#disc-${port} .disc`).boundingBox();
   return [x + width / 2, y + height / 2];
 }

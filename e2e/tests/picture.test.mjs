@@ -16,6 +16,7 @@ import {
   open,
   run,
   scenario,
+  settled,
   view,
 } from "../support/page.mjs";
 
@@ -27,7 +28,6 @@ const layout = async (page, name) => {
   await (await chooser(page)).selectOption({ label: name });
   await page.keyboard.press("Escape");
 };
-const settled = (page) => becomes(() => picture(page).evaluate((one) => one.classList.contains("settling")), false);
 const names = (page) => page.locator(".picture text.name").count();
 const tip = (page) => page.locator(".tip").innerText();
 

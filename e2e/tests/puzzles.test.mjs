@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { axe, shot, test } from "../support/harness.mjs";
-import { becomes, button, go, must } from "../support/page.mjs";
+import { becomes, button, go, must, settled } from "../support/page.mjs";
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const [ADA, GRACE, EDSGER, BARBARA, LESLIE, FRANCES, TONY, DONALD] = [8001, 8002, 8003, 8004, 8005, 8006, 8007, 8008];
@@ -20,6 +20,7 @@ async function puzzle(newPage, path, options = {}) {
 
 /** Returns the point at a share of the way between two people. */
 async function point(page, from, to = from, share = 0.5) {
+  await settled(page);
   const [a, b] = await Promise.all([from, to].map((port) => page.locator(`#disc-${port} .disc`).boundingBox()));
   const between = (start, end) => start + (end - start) * share;
   return [between(a.x + a.width / 2, b.x + b.width / 2), between(a.y + a.height / 2, b.y + b.height / 2)];

@@ -45,3 +45,18 @@ test("sight: each kind of fault is found, and menus, scrolling and moving messag
     assert.equal((await faultsOfSight(page))[0], fault, markup);
   }
 });
+
+test("sight: people who glide are checked at their seats, and not on their way", async ({ newPage }) => {
+  const page = await newPage({ path: null });
+  await page.setContent(`<!doctype html><body style="margin: 0">ada<br>grace
+    <div class="settling" style="${ON_TOP}">leslie</div>`);
+  await page.locator(".settling").evaluate((person) => {
+    const glide = (frames) => {
+      if (frames > 0) return requestAnimationFrame(() => glide(frames - 1));
+      person.style.top = "1lh";
+      person.className = "";
+    };
+    glide(30);
+  });
+  assert.deepEqual(await faultsOfSight(page), ['"grace" lies on "leslie"']);
+});
