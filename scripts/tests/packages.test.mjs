@@ -19,6 +19,7 @@ import {
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
@@ -80,6 +81,20 @@ async function freePort() {
   return port;
 }
 
+/** Waits until a server answers. Trunk prints its address before it listens there. */
+async function untilListening(server, address) {
+  const ASK_AGAIN_MS = 50;
+  for (;;) {
+    try {
+      return await fetch(address, { method: "HEAD" });
+    } catch (error) {
+      const hasEnded = server.exitCode !== null || server.signalCode !== null;
+      if (hasEnded || error.cause?.code !== "ECONNREFUSED") throw error;
+      await sleep(ASK_AGAIN_MS);
+    }
+  }
+}
+
 /** Starts a server in a folder, calls `use` with the address that it prints, and ends it. */
 async function whileServing(cwd, program, given, use) {
   const env = { ...process.env, CARGO_TARGET_DIR: TARGET };
@@ -96,6 +111,7 @@ async function whileServing(cwd, program, given, use) {
       server.stderr.on("data", read);
       server.on("exit", () => fail(new Error(`It ended: ${text}`)));
     });
+    await untilListening(server, address);
     await use(address);
   } finally {
     server.kill();
