@@ -55,6 +55,10 @@ impl Follower {
         self.history.simulation()
     }
 
+    pub(crate) fn history(&self) -> &History {
+        &self.history
+    }
+
     /// Returns the copy at its live edge.
     #[must_use]
     pub fn run(&self) -> &Run {

@@ -82,6 +82,8 @@ pub struct Run {
     edits: Vec<Edit>,
     /// What *Undo* has taken back since, the latest last.
     undone_edits: Vec<edits::Undone>,
+    /// If the visitor has made it by a restart with other commands: the number of edits that its parent had then.
+    restarted_after: Option<usize>,
 }
 
 /// Commands to restart a run with, each with a time if it is not for the beginning.
@@ -139,6 +141,8 @@ struct SeekPlan {
     past: Option<Box<Simulation>>,
     /// It can go on after a planned command has failed.
     outlasts_failures: bool,
+    /// In a replay of *Undo* or *Redo*, the time up to which the visitor has seen this very run before.
+    seen_until: Option<SimTime>,
 }
 
 /// A step of a seek.
@@ -348,6 +352,7 @@ impl History {
             is_own: false,
             edits: Vec::new(),
             undone_edits: Vec::new(),
+            restarted_after: None,
         };
         Self::of(run, 1)
     }

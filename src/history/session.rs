@@ -111,11 +111,7 @@ impl Session {
         } else {
             SCENARIOS.iter().position(is_empty).unwrap_or_default()
         };
-        let session = Self::of_script(SCENARIOS[place].script(), seed)?;
-        Ok(Self {
-            scenario: Some(place),
-            ..session
-        })
+        Self::of_script(SCENARIOS[place].script(), seed, Some(place))
     }
 
     /// Returns a short file in the command language at its first instant.
@@ -124,27 +120,37 @@ impl Session {
     /// The first line that cannot be read or carried out, and why.
     pub fn of_text(text: &str) -> Result<Self, String> {
         let script = ScenarioFile::parse(text).map_err(|e| e.to_string())?;
-        Self::of_script(script, None)
+        Self::of_script(script, None, None)
     }
 
     /// Returns a scenario file at its first instant, with its room set up. A given `seed` replaces the file's own.
-    fn of_script(script: ScenarioFile, seed: Option<Seed>) -> Result<Self, String> {
+    fn of_script(
+        script: ScenarioFile,
+        seed: Option<Seed>,
+        scenario: Option<usize>,
+    ) -> Result<Self, String> {
         let begun = script.begin(seed, &[]).and_then(|mut room| {
             room.set_up()?;
             Ok(room)
         });
         let begun = begun.map_err(|e| e.to_string())?;
-        Ok(Self::new(begun, script.title, script.story))
+        Ok(Self::new(begun, script.title, script.story, scenario))
     }
 
     /// Returns a session with one run, no notes and no seek.
-    fn new(live: ScheduledRun, title: String, story: Vec<String>) -> Self {
+    fn new(
+        mut live: ScheduledRun,
+        title: String,
+        story: Vec<String>,
+        scenario: Option<usize>,
+    ) -> Self {
+        live.yields_to_visitor = scenario.is_some();
         Self {
             history: History::new(live),
             title,
             story,
             notes: Vec::new(),
-            scenario: None,
+            scenario,
             playback: Playback::default(),
             stop_at: None,
             seek: None,
@@ -157,6 +163,7 @@ impl Session {
             self.history.unedited(),
             self.title.clone(),
             self.story.clone(),
+            None,
         )
     }
 
@@ -166,8 +173,12 @@ impl Session {
     pub fn opened(opened: LoadedRun) -> Self {
         let mut session = Self {
             notes: opened.notes,
-            scenario: opened.scenario,
-            ..Self::new(opened.beginning, opened.title, opened.story)
+            ..Self::new(
+                opened.beginning,
+                opened.title,
+                opened.story,
+                opened.scenario,
+            )
         };
         if let Some(moment) = opened.moment {
             let progress_label = format!("Running {} to {moment}", session.title);
@@ -382,7 +393,10 @@ impl Session {
     /// Stops time if a storm has grown from that [traffic](Self::live_traffic). The simulator's own limit would come when a page no
     /// longer answers.
     fn stop_at_storm(&mut self, traffic: Option<usize>) -> Option<Progress> {
-        if !self.run().has_storm_grown(traffic?) || self.run().is_amid_command() {
+        if self.history.is_retracing_edit()
+            || !self.run().has_storm_grown(traffic?)
+            || self.run().is_amid_command()
+        {
             return None;
         }
         self.history.cancel_seek();

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use crate::base::english::{capital, counted, grouped};
-use crate::base::sort;
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span, elapsed};
 use crate::command::{Command, Scope};
+use crate::display::book_trace::Count;
 use crate::display::caption::settings::in_prose;
 use crate::display::news::{Audience, News};
 use crate::display::snapshot::Snapshot;
@@ -34,9 +34,11 @@ pub(crate) struct Runner {
     pub followed: Rc<Followed>,
     /// The messages for this book; `None` if its origin has another by now.
     pub cost: Option<BookCost>,
-    /// The time at which the book began, and those at which the living heard of it, in order.
+    /// The time at which the book began, and that at which the last of the living heard of it.
     pub start: SimTime,
-    pub heard_at: Vec<SimTime>,
+    last_heard_at: Option<SimTime>,
+    /// Each change of the number of living nodes that had the book.
+    pub counts: Vec<Count>,
     /// A node was added or restarted between the start and the last hearing.
     has_latecomer: bool,
     /// The name of the book's owner, unless that node is dead.
@@ -51,6 +53,7 @@ impl Runner {
         title: &str,
         run: &Simulation,
         news: News,
+        counts: Vec<Count>,
         prospects: &Prospects,
     ) -> Option<Self> {
         let audience = Audience::of(run, news)?;
@@ -64,15 +67,12 @@ impl Runner {
             .values()
             .zip(&audience.hearings)
             .filter(|(member, _)| member.status != Status::Dead);
-        let mut heard_at: Vec<SimTime> = living
-            .filter_map(|(_, hearing)| Some((*hearing)?.at))
-            .collect();
-        sort::sort(&mut heard_at);
+        let last_heard_at = living.filter_map(|(_, hearing)| Some((*hearing)?.at)).max();
 
         let mut meanwhile = run
             .commands()
             .iter()
-            .filter(|given| start < given.moment.at && Some(&given.moment.at) <= heard_at.last());
+            .filter(|given| start < given.moment.at && Some(given.moment.at) <= last_heard_at);
         Some(Self {
             has_latecomer: meanwhile.any(|given| given.command.adds_nodes()),
             owner: run
@@ -82,7 +82,8 @@ impl Runner {
                 .map(|_| capital(&printable(&run.directory().label(news.origin)))),
             counts_others: false,
             start,
-            heard_at,
+            last_heard_at,
+            counts,
             title: printable(&capital(title)).into_owned(),
             cost: news.cost(run, audience.is_complete()),
             followed: Rc::new(Followed::of(run, audience, prospects)),
@@ -140,7 +141,7 @@ impl Runner {
 
     /// Returns the time from the book's start until the last node had heard, once all have.
     fn finish(&self) -> Option<Span> {
-        let last = self.heard_at.last()?;
+        let last = self.last_heard_at?;
         self.followed
             .audience
             .is_complete()

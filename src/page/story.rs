@@ -163,7 +163,9 @@ impl Story {
 pub(crate) struct Situation<'a> {
     pub run: &'a Simulation,
     pub snapshot: &'a Snapshot,
-    /// The number of commands that are not told: they have set the room up.
+    /// The number of commands that have set the room up.
+    pub set_up: usize,
+    /// The number of commands that are not told: those of the set-up, and those before the visitor's last choice.
     pub opening: usize,
     /// A new favourite among them is told too.
     pub tells_opening_news: bool,

@@ -121,6 +121,8 @@ pub struct ScheduledRun {
     direct: Vec<(SimTime, Command)>,
     /// The known end of the run, if what was opened has one.
     goes_to: Option<Moment>,
+    /// The file is a built-in scenario on the page. Its commands fail only because of what the visitor has done, which is no error.
+    pub(crate) yields_to_visitor: bool,
 }
 
 /// A planned command that failed when its time came; it stays in the timetable.
@@ -169,6 +171,7 @@ impl ScheduledRun {
             typed: Vec::new(),
             direct: Vec::new(),
             goes_to: None,
+            yields_to_visitor: false,
         }
     }
 
@@ -263,6 +266,7 @@ impl ScheduledRun {
             goal_until: self.goal_until.clone(),
             goal_since: self.goal_since,
             next_check: self.next_check,
+            yields_to_visitor: self.yields_to_visitor,
             goes_to: self.goes_to,
         }
     }

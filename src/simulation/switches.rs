@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::Simulation;
 use crate::invariants::Invariant;
-use crate::settings::{DEDUP, SettingId};
+use crate::settings::{DEDUP, SettingId, Settings};
 
 /// The fewest messages in flight that make a storm, and the number from which any needless copies do.
 const STORM_MIN: usize = 256;
@@ -29,7 +29,10 @@ impl Simulation {
     /// Returns whether many messages are in flight because nodes pass duplicates on. Otherwise a message crosses each link at most once
     /// in each direction, and passes each node once.
     pub(crate) fn has_storm(&self) -> bool {
-        if !self.is_switched_off(DEDUP) || self.network.in_flight() < STORM_MIN {
+        let may_forget =
+            self.settings.forget().is_some() || self.settings.cache() < Settings::default().cache();
+        let may_repeat = self.is_switched_off(DEDUP) || self.choice.about().floods && may_forget;
+        if !may_repeat || self.network.in_flight() < STORM_MIN {
             return false;
         }
 

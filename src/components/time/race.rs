@@ -63,10 +63,8 @@ pub(super) fn RaceChart(RaceChartProps { race }: &RaceChartProps) -> Html {
     let container = use_node_ref();
     let (size @ (width, height), scale) = use_chart_size(&container);
     let [a, b] = &race.sides;
-    let everyone = a.followed.audience.alive.max(b.followed.audience.alive);
     let shapes = chart::race::shapes(
-        [&a.heard_at, &b.heard_at],
-        everyone,
+        [&a.counts, &b.counts],
         (a.start.min(b.start), race.now),
         size,
     );

@@ -2,22 +2,26 @@
 
 use super::Plot;
 use crate::base::english::grouped;
-
 use crate::base::time::{SimTime, Span};
-
+use crate::display::book_trace::Count;
 use crate::display::svg::Shape;
 
 /// The shortest time axis, and the smallest step by which it grows.
 const SPAN_MIN: Span = Span::from_millis(500);
 
-/// Returns a curve for each ordered list of the times at which some of `everyone` heard, over the time since `from`, up to `now`.
+/// Returns a curve for each run of how many living nodes had the book, over the time since `from`, up to `now`.
 pub(crate) fn shapes(
-    times: [&[SimTime]; 2],
-    everyone: usize,
+    runs: [&[Count]; 2],
     (from, now): (SimTime, SimTime),
     size: (f64, f64),
 ) -> Vec<Shape> {
-    let last = times.into_iter().flatten().copied().max().unwrap_or(now);
+    let everyone = runs
+        .into_iter()
+        .flatten()
+        .map(|count| count.alive)
+        .max()
+        .unwrap_or(0);
+    let last = runs.into_iter().filter_map(last_step).max().unwrap_or(now);
     // The axis grows in steps, and only with the curves, so that they do not shrink while nothing happens.
     let mut span = SPAN_MIN;
     while span <= last.since(from) {
@@ -33,15 +37,21 @@ pub(crate) fn shapes(
     for count in [0, everyone / 2, everyone] {
         plot.row(share(count), grouped(count as u64), &mut shapes);
     }
-    for (times, class) in times.iter().zip(["share", "share other"]) {
-        let counts = times
+    for (counts, class) in runs.iter().zip(["share", "share other"]) {
+        let counts = counts
             .iter()
-            .zip(1..)
-            .map(|(at, count)| (since_start(*at), share(count)));
+            .map(|count| (since_start(count.at), share(count.heard)));
         let points: Vec<(SimTime, f64)> =
             [(SimTime::ZERO, 0.0)].into_iter().chain(counts).collect();
         shapes.push(Shape::path(class, plot.steps(&points, since_start(now))));
     }
     plot.times(&mut shapes);
     shapes
+}
+
+/// Returns the time at which a curve last goes up or down.
+fn last_step(counts: &[Count]) -> Option<SimTime> {
+    let heard = counts.last()?.heard;
+    let level = counts.iter().rev().take_while(|count| count.heard == heard);
+    Some(level.last()?.at)
 }

@@ -2,10 +2,12 @@
 //!
 //! An [`Edit`] has the commands that one action added to the run's timetable, and those that it dropped by forking in the past. *Undo*
 //! and *Redo* exchange the two, and replay the run from a checkpoint. They keep no second run, unlike the library's `undo.rs`.
+//!
+//! A restart with other commands is an action too. It changes no timetable, but adds a run, which *Undo* removes.
 
 use serde::{Deserialize, Serialize};
 
-use super::{Fork, History, RunId, SeekPlan, SeekStep, Varied, is_before};
+use super::{Fork, History, Run, RunId, SeekPlan, SeekStep, Varied, is_before};
 use crate::base::time::SimTime;
 use crate::command::{Command, Moment, Statement, parse_recorded};
 use crate::recording::TimedCommand;
@@ -27,18 +29,26 @@ pub(crate) struct Edit {
 
 /// An action that *Undo* has taken back.
 #[derive(Clone, Debug)]
-pub(super) struct Undone {
-    edit: Edit,
-    /// The run that has gone with it.
-    run: Option<FormerRun>,
+pub(super) enum Undone {
+    Edit {
+        edit: Edit,
+        /// The run that has gone with it.
+        run: Option<FormerRun>,
+        /// The live edge of the run that had it.
+        live_at: SimTime,
+    },
+    Restart {
+        run: Box<Run>,
+        /// The visitor was in that run, and not beside it in a comparison.
+        was_current: bool,
+    },
 }
 
 #[derive(Clone, Debug)]
-struct FormerRun {
+pub(super) struct FormerRun {
     name: String,
     fork: Fork,
     bookmarks: Vec<(SimTime, String)>,
-    live_at: SimTime,
 }
 
 impl Edit {
@@ -68,6 +78,11 @@ impl Edit {
             .map(|slot| slot.given.moment.at);
         instants.min().unwrap_or(SimTime::MAX)
     }
+}
+
+fn restart_label(run: &Run) -> String {
+    let commands = run.fork.as_ref().map_or("", |fork| &fork.why);
+    format!("the run with {commands}")
 }
 
 /// Takes commands out of a timetable and puts others in. Updates the former with the places that they had.
@@ -139,12 +154,43 @@ impl History {
         }
     }
 
+    /// Lists the restart that has just made a run as the visitor's last action.
+    pub(crate) fn note_restart(&mut self, id: RunId) {
+        let place = self.place(id);
+        let run = &mut self.runs[place];
+        run.restarted_after = Some(run.edits.len());
+        if let Some(parent) = run.parent() {
+            let place = self.place(parent);
+            self.runs[place].undone_edits.clear();
+        }
+    }
+
+    /// Returns the run whose restart is the visitor's last action: the current one, or one beside it. A run stays once the visitor has
+    /// acted in it or forked it.
+    fn restart_to_undo(&self) -> Option<&Run> {
+        let edit_count = self.edits().len();
+        self.runs.iter().rfind(|run| {
+            let parent = run.parent().filter(|parent| self.run(*parent).is_some());
+            let is_near = parent.is_some_and(|parent| [run.id, parent].contains(&self.current));
+            let is_last_action =
+                run.restarted_after == Some(edit_count) && run.edits.len() == edit_count;
+            is_near && is_last_action && !self.has_forks(run.id)
+        })
+    }
+
+    fn has_forks(&self, id: RunId) -> bool {
+        self.runs.iter().any(|run| run.parent() == Some(id))
+    }
+
     pub(crate) fn forget_undone_edits(&mut self) {
         self.current_mut().undone_edits.clear();
     }
 
     /// Returns the name of the action that *Undo* would take back.
     pub(crate) fn next_to_undo(&self) -> Option<String> {
+        if let Some(run) = self.restart_to_undo() {
+            return Some(restart_label(run));
+        }
         let listed = self.edits().last().map(|edit| edit.label.clone());
         listed.or_else(|| Some(self.unlisted_edit()?.label))
     }
@@ -171,6 +217,10 @@ impl History {
 
     /// Takes the last action back, and starts the seek to the same time without it. Returns its name.
     pub(crate) fn begin_undo_edit(&mut self) -> Option<String> {
+        if let Some(run) = self.restart_to_undo() {
+            return self.undo_restart(run.id);
+        }
+
         let mut edit = self
             .current_mut()
             .edits
@@ -182,40 +232,103 @@ impl History {
         let mut timetable = self.rewound_before(edit.since());
         exchange(&mut timetable, &mut edit.added, &edit.dropped);
         let mut undone = std::mem::take(&mut self.current_mut().undone_edits);
-        let run = edit
-            .has_forked
-            .then(|| self.return_to_parent(live_at))
-            .flatten();
+        let run = edit.has_forked.then(|| self.return_to_parent()).flatten();
         if run.is_some() {
-            self.plan_replay(now, self.live_at());
+            self.plan_replay(now, self.live_at(), self.live_at());
         } else {
             let last_dropped = edit.dropped.last().map(|slot| slot.given.moment.at);
+            let last_dropped = last_dropped.unwrap_or_default();
             self.replace_current(timetable, edit.since());
-            self.plan_replay(now, live_at.max(last_dropped.unwrap_or_default()));
+            self.plan_replay(
+                now,
+                live_at.max(last_dropped),
+                edit.since().max(last_dropped),
+            );
         }
 
         edit.has_forked = run.is_some();
-        undone.push(Undone { edit, run });
+        undone.push(Undone::Edit { edit, run, live_at });
         self.current_mut().undone_edits = undone;
         Some(label)
     }
 
     /// Does the action again that was taken back last, and starts the seek to the same time with it. Returns its name.
     pub(crate) fn begin_redo_edit(&mut self) -> Option<String> {
-        let Undone { mut edit, run } = self.current_mut().undone_edits.pop()?;
+        match self.current_mut().undone_edits.pop()? {
+            Undone::Edit { edit, run, live_at } => Some(self.redo_edit(edit, run, live_at)),
+            Undone::Restart { run, was_current } => Some(self.redo_restart(*run, was_current)),
+        }
+    }
+
+    /// `seen_until` is the live edge that the run had with the edit.
+    fn redo_edit(
+        &mut self,
+        mut edit: Edit,
+        former: Option<FormerRun>,
+        seen_until: SimTime,
+    ) -> String {
         let label = edit.label.clone();
-        let (now, mut live_at) = self.position_and_edge();
+        let (mut now, mut live_at) = self.position_and_edge();
+        if former.is_some() {
+            live_at = seen_until;
+        } else if live_at < seen_until {
+            // The run without the edit has stopped earlier, in a storm.
+            now = seen_until;
+            live_at = seen_until;
+        }
 
         let mut timetable = self.rewound_before(edit.since());
         exchange(&mut timetable, &mut edit.dropped, &edit.added);
-        if let Some(former) = run {
-            live_at = former.live_at;
+        if let Some(former) = former {
             self.fork_again(former);
         }
         self.replace_current(timetable, edit.since());
-        self.plan_replay(now, live_at);
+        self.plan_replay(now, live_at, seen_until);
         self.current_mut().edits.push(edit);
+        label
+    }
+
+    fn undo_restart(&mut self, id: RunId) -> Option<String> {
+        let parent = self.run(id)?.parent()?;
+        let (now, mut live_at) = self.position_and_edge();
+        let run = Box::new(self.runs.remove(self.place(id)));
+        let label = restart_label(&run);
+
+        let was_current = id == self.current;
+        if was_current {
+            self.current = parent;
+            live_at = self.live_at();
+        }
+        self.past = None;
+        self.plan_replay(now, live_at, live_at);
+        self.current_mut()
+            .undone_edits
+            .push(Undone::Restart { run, was_current });
         Some(label)
+    }
+
+    fn redo_restart(&mut self, mut run: Run, was_current: bool) -> String {
+        let (now, mut live_at) = self.position_and_edge();
+        let label = restart_label(&run);
+        // The parent has a new id if an earlier edit was undone meanwhile.
+        if let Some(fork) = &mut run.fork {
+            fork.parent = self.current;
+        }
+        self.drop_oldest_run();
+        if was_current {
+            self.current = run.id;
+            live_at = run.live().now();
+        }
+        self.runs.push(run);
+
+        self.past = None;
+        self.plan_replay(now, live_at, live_at);
+        label
+    }
+
+    /// Returns whether *Undo* or *Redo* is replaying a time that the visitor has seen before. A storm must not stop that halfway.
+    pub(crate) fn is_retracing_edit(&self) -> bool {
+        self.seek_plan.seen_until >= Some(self.simulation().now())
     }
 
     /// Returns the current run at its beginning, without the visitor's actions.
@@ -289,7 +402,7 @@ impl History {
     }
 
     /// Deletes the current run and goes to the one that it was forked from, unless that has gone or changed, or others depend on it.
-    fn return_to_parent(&mut self, live_at: SimTime) -> Option<FormerRun> {
+    fn return_to_parent(&mut self) -> Option<FormerRun> {
         let run = self.current();
         let fork = run.fork.clone()?;
         let commands = |edits: &[Edit]| {
@@ -301,8 +414,7 @@ impl History {
             )
         };
         let is_as_left = commands(&self.run(fork.parent)?.edits) == commands(&run.edits);
-        let has_forks = self.runs.iter().any(|other| other.parent() == Some(run.id));
-        if !is_as_left || has_forks {
+        if !is_as_left || self.has_forks(run.id) {
             return None;
         }
 
@@ -313,7 +425,6 @@ impl History {
             name: run.name,
             fork,
             bookmarks: run.bookmarks,
-            live_at,
         })
     }
 
@@ -330,6 +441,7 @@ impl History {
             ..former.fork
         });
         run.bookmarks = former.bookmarks;
+        run.restarted_after = None;
         self.current = run.id;
         self.runs.push(run);
     }
@@ -342,10 +454,11 @@ impl History {
     }
 
     /// Starts the seek that takes the current run to a live edge, and then goes to a position.
-    fn plan_replay(&mut self, now: SimTime, live_at: SimTime) {
+    fn plan_replay(&mut self, now: SimTime, live_at: SimTime, seen_until: SimTime) {
         self.seek_plan = SeekPlan {
             pending: [SeekStep::Until(live_at.max(now)), SeekStep::Back(now)].into(),
             outlasts_failures: true,
+            seen_until: Some(seen_until),
             ..SeekPlan::default()
         };
     }

@@ -103,7 +103,7 @@ impl History {
             pending: [SeekStep::Until(now), SeekStep::ClearRedo].into(),
             left: Some(left),
             past,
-            outlasts_failures: false,
+            ..SeekPlan::default()
         };
         Ok(self.current().name.clone())
     }
@@ -310,6 +310,7 @@ impl History {
             is_own: self.current().is_own,
             edits: self.current().edits.clone(),
             undone_edits: Vec::new(),
+            restarted_after: None,
             live,
         };
         self.runs.push(run);

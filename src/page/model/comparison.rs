@@ -8,6 +8,7 @@ use std::rc::Rc;
 use super::Model;
 use super::changes::Change;
 use super::echo::Echo;
+use super::followed_book::FollowedBook;
 use crate::analysis::detection::Absences;
 use crate::analysis::measures::Values;
 use crate::base::text::printable;
@@ -61,6 +62,8 @@ struct Other {
     setting: Option<([usize; 2], String)>,
     /// The same for the titles of a race.
     own_commands: Option<([usize; 2], OwnCommands)>,
+    /// The traces of the raced book, in the current run and in the other one.
+    books: [FollowedBook; 2],
     /// Why news stops in it.
     prospects: Prospects,
     /// The first difference, with the number of steps each had when it was searched for.
@@ -82,6 +85,7 @@ impl Other {
             absences: Default::default(),
             setting: None,
             own_commands: None,
+            books: Default::default(),
             prospects: Prospects::default(),
             difference: None,
             search: None,
@@ -93,7 +97,14 @@ impl Other {
         in_slices(is_late, || {
             self.follower.follow(history, WORK_PER_LOOK).then_some(())
         });
-        self.follower.is_there()
+        let [ours, theirs] = &mut self.books;
+        ours.work(history.current().live(), is_late);
+        theirs.work(self.follower.run().live(), is_late);
+        self.has_followed()
+    }
+
+    fn has_followed(&self) -> bool {
+        self.follower.is_there() && !self.books.iter().any(FollowedBook::is_replaying)
     }
 
     /// Starts to search for the first difference, unless it is known up to the end of both runs.
@@ -154,10 +165,18 @@ impl Other {
             .get_or_insert_with(|| (lengths, OwnCommands::of(a, b)));
 
         let [ours, theirs] = race::titles([&a.name, &b.name], [current, &self.snapshot], commands);
+        let our_counts = self.books[0].counts(history, news);
+        let their_counts = self.books[1].counts(self.follower.history(), news);
         let race = Race {
             sides: [
-                Runner::of(&ours, history.simulation(), news, prospects)?,
-                Runner::of(&theirs, self.follower.simulation(), news, &self.prospects)?,
+                Runner::of(&ours, history.simulation(), news, our_counts, prospects)?,
+                Runner::of(
+                    &theirs,
+                    self.follower.simulation(),
+                    news,
+                    their_counts,
+                    &self.prospects,
+                )?,
             ],
             now: current.now,
         };
@@ -245,14 +264,14 @@ impl ComparedRuns {
 
     /// Returns whether there is still work to do for it.
     pub(crate) fn is_working(&self) -> bool {
-        let is_working = |other: &Other| !other.follower.is_there() || other.search.is_some();
+        let is_working = |other: &Other| !other.has_followed() || other.search.is_some();
         self.other.as_ref().is_some_and(is_working)
     }
 
     /// Lets the other run follow, or searches for the first difference, until `is_late` returns true; returns whether that is done.
     pub(super) fn work(&mut self, history: &History, is_late: &dyn Fn() -> bool) -> bool {
         self.other.as_mut().is_none_or(|other| {
-            if other.follower.is_there() {
+            if other.has_followed() {
                 other.advance_search(history, is_late)
             } else {
                 other.follow(history, is_late)
@@ -358,6 +377,9 @@ impl Model {
                 Some(Err(why)) => comparison.sentences.insert(0, why),
                 None => {}
             }
+            if self.story.room.race.is_none() {
+                other.books = Default::default();
+            }
             comparison.measures = other.measures(history);
             if let Some((_, Difference::At { at, .. })) = other.difference {
                 comparison.parted_at = Some(at);
@@ -420,6 +442,17 @@ impl Model {
         let lines = printable(lines.trim());
         match varied {
             Ok((name, other)) => {
+                // The rival in a lesson's race is not the visitor's action.
+                if !self.route.has_lesson() {
+                    let history = &mut self.session.history;
+                    let made = if side == Side::Other {
+                        other
+                    } else {
+                        history.current().id
+                    };
+                    history.note_restart(made);
+                    self.restarts.undone.clear();
+                }
                 if side == Side::Other
                     || self.stage.view != View::Compare
                     || self.comparison.wanted.is_none()

@@ -6,7 +6,7 @@ use super::Model;
 use crate::base::time::SimTime;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::display::book_curve::{Bill, BookCurve, missing_in_words};
-use crate::display::book_trace::BookTrace;
+use crate::display::book_trace::{BookTrace, Count};
 use crate::display::infection_tree::Tree;
 use crate::display::news::{Audience, News};
 use crate::history::runs::{History, RunId};
@@ -44,7 +44,27 @@ impl FollowedBook {
             trace.read(past);
             (trace.can_read(live) || trace.read_until > *needed_until).then_some(())
         };
-        in_slices(is_late, slice).is_some()
+        let is_done = in_slices(is_late, slice).is_some();
+        if is_done {
+            self.replay = None;
+        }
+        is_done
+    }
+
+    /// Reads on, and returns how many living nodes had a book at each instant up to the position. A replay may have to fill a gap first.
+    pub(super) fn counts(&mut self, history: &History, news: News) -> Vec<Count> {
+        let Some(audience) = Audience::of(history.current().live(), news) else {
+            return Vec::new();
+        };
+        let now = history.simulation().now();
+        self.read(history, &audience);
+        self.plan_replay(history, &audience, SimTime::ZERO);
+
+        let counts = self.trace.iter().flat_map(|trace| &trace.counts);
+        counts
+            .take_while(|count| count.at <= now)
+            .copied()
+            .collect()
     }
 
     /// Reads on in the log, or begins another trace. `audience` is that of the live edge.

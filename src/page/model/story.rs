@@ -282,6 +282,7 @@ impl Model {
         let situation = Situation {
             run: self.session.run(),
             snapshot: &self.snapshot,
+            set_up: history.beginning().commands().len(),
             opening: history.beginning().commands().len(),
             giver: &|place| history.current().command_source(place),
             task: task.as_ref(),

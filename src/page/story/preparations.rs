@@ -91,15 +91,23 @@ fn opposites(run: &Simulation) -> Vec<Command> {
 }
 
 /// Offers to take all changes back, and to switch some rules on; `None` if there is nothing to do.
-pub(super) fn repair(run: &Simulation, rules: &[Rule]) -> Option<Offer> {
+pub(super) fn repair(situation: Situation<'_>, rules: &[Rule]) -> Option<Offer> {
+    let run = situation.run;
     let mut commands = opposites(run);
     commands.reverse();
-    let off = Vec::from_iter(rules.iter().filter(|rule| !rule.is_on(run)));
+    let mut off = Vec::from_iter(rules.iter().copied().filter(|rule| !rule.is_on(run)));
     let label = match (&commands[..], &off[..]) {
         ([], []) => return None,
         ([], [_]) => "Switch the rule on again",
-        _ if commands.iter().all(|it| matches!(it, Command::Set(_))) => "Put the rules back",
-        _ => "Put rules and links back",
+        _ => {
+            // These labels promise all rules. The given ones come last, because the caption goes on with the last switch.
+            off.splice(0..0, switched_off(situation));
+            if commands.iter().all(|it| matches!(it, Command::Set(_))) {
+                "Put the rules back"
+            } else {
+                "Put rules and links back"
+            }
+        }
     };
     for command in off.into_iter().map(|rule| rule.command(run, true)) {
         commands.retain(|it| *it != command);
@@ -111,6 +119,17 @@ pub(super) fn repair(run: &Simulation, rules: &[Rule]) -> Option<Offer> {
         label: label.to_owned(),
         action: Action::Room(RoomAction::Try(line)).into(),
     })
+}
+
+/// Returns the numbered rules that the visitor has switched off. A room that was set up without rounds stays so.
+fn switched_off(situation: Situation<'_>) -> impl Iterator<Item = Rule> {
+    let run = situation.run;
+    let mut commands = run.commands().iter();
+    let last_set = commands
+        .rposition(|given| matches!(given.command, Command::Set(Setting::Number(GOSSIP, _))));
+    let has_stopped_rounds = last_set.is_some_and(|index| index >= situation.set_up);
+    let rules = Rule::NUMBERED.into_iter().filter(|rule| !rule.is_on(run));
+    rules.filter(move |rule| *rule != Rule::Rounds || has_stopped_rounds)
 }
 
 /// Returns the changes as a list, such as "no rounds and 2 more links"; `None` if there are none.
@@ -147,6 +166,6 @@ pub(super) fn remind(situation: Situation<'_>, story: &mut Story) {
         .trim_start()
         .clone_into(&mut story.aside);
     if story.other_offer.is_none() {
-        story.other_offer = repair(situation.run, &[]);
+        story.other_offer = repair(situation, &[]);
     }
 }

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use super::case::{Case, Harm};
-use super::{Figures, Offer, Situation, Story, preparations};
+use super::{Figures, Offer, Situation, Story, preparations, trouble};
 use crate::analysis::diagnosis::missing;
 use crate::base::english::{counted, grouped};
 use crate::base::text::isolated;
@@ -258,14 +258,22 @@ fn hops(run: &Simulation) -> String {
 
 fn of_storm(situation: Situation<'_>) -> Story {
     let run = situation.run;
+    let lack = if Rule::Uuid.is_on(run) {
+        "Nodes forget UUIDs, so"
+    } else {
+        "Without the UUID,"
+    };
     let cause = if Rule::Ttl.is_on(run) {
         format!(
-            "Without the UUID, copies multiply in the loops, until the TTL ends them after {}.",
+            "{lack} copies multiply in the loops, until the TTL ends them after {}.",
             hops(run)
         )
     } else {
-        "Without the UUID, copies multiply in the loops. Without the TTL, they never end."
-            .to_owned()
+        format!("{lack} copies multiply in the loops. Without the TTL, they never end.")
+    };
+    let offer = match trouble::remembering(run) {
+        Some(line) => Some(trouble::trying("Let them remember", line)),
+        None => preparations::repair(situation, &[Rule::Uuid, Rule::Ttl]),
     };
     let undo = situation.has_visitor_acted().then(|| Offer {
         label: "Undo".to_owned(),
@@ -279,7 +287,7 @@ fn of_storm(situation: Situation<'_>) -> Story {
         ),
         left_out: cause,
         aside: "Time stops whenever the storm has doubled. Press Play to go on.".to_owned(),
-        offer: preparations::repair(run, &[Rule::Uuid, Rule::Ttl]),
+        offer,
         other_offer: undo,
         ..Story::default()
     }
@@ -312,7 +320,7 @@ fn of_case(situation: Situation<'_>, case: &Case) -> Story {
     if matches!(case.harm, Harm::Copies { .. } | Harm::Storm) && !unreached.is_empty() {
         story.left_out = format!("It has not reached {}.", situation.names(&unreached));
     }
-    story.offer = preparations::repair(run, &[case.rule]);
+    story.offer = preparations::repair(situation, &[case.rule]);
     if case.rule == Rule::Version && run.now() == case.result_at && Rule::Rounds.is_on(run) {
         "Each telling has a new UUID, so this was no duplicate. Time has stopped, so that you can read the cards."
             .clone_into(&mut story.aside);

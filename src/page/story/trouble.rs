@@ -118,7 +118,7 @@ fn untold_lack(situation: Situation<'_>, story: &Story) -> Option<(String, Optio
     }
 }
 
-fn trying(label: &str, line: String) -> Offer {
+pub(super) fn trying(label: &str, line: String) -> Offer {
     Offer {
         label: label.to_owned(),
         action: Action::Room(RoomAction::Try(line)).into(),
@@ -211,18 +211,22 @@ fn objection(situation: Situation<'_>) -> Option<Objection> {
         .filter(|_| is_by_user)
 }
 
-/// Returns the command that lets nodes remember IDs, if one has lately passed the same message on twice.
-fn remedy_of_forgetting(run: &Simulation) -> Option<String> {
+/// Returns the commands that let nodes remember IDs as usual; `None` if they do, or check none.
+pub(super) fn remembering(run: &Simulation) -> Option<String> {
     let usual_cache = Settings::default().cache();
-    let line = if run.is_switched_off(DEDUP) {
-        return None;
-    } else if run.settings().forget().is_some() {
-        "set forget off".to_owned()
-    } else if run.settings().cache() < usual_cache {
-        format!("set cache {usual_cache}")
-    } else {
-        return None;
-    };
+    let mut lines = Vec::new();
+    if run.settings().forget().is_some() {
+        lines.push("set forget off".to_owned());
+    }
+    if run.settings().cache() < usual_cache {
+        lines.push(format!("set cache {usual_cache}"));
+    }
+    (!lines.is_empty() && !run.is_switched_off(DEDUP)).then(|| lines.join("; "))
+}
+
+/// Returns the commands that let nodes remember IDs, if one has lately passed the same message on twice.
+fn remedy_of_forgetting(run: &Simulation) -> Option<String> {
+    let line = remembering(run)?;
 
     let mut passed_on = BTreeSet::new();
     let mut recent = run.journal().latest_first().take(RECENT_ENTRIES);

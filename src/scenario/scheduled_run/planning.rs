@@ -151,8 +151,14 @@ impl ScheduledRun {
         command: Command,
     ) -> Result<(), ScenarioError> {
         let Some(moment) = at else {
-            let given = self.begin(line, &command);
-            return given.map_err(|sentence| wrong(line, &command, sentence));
+            return match self.begin(line, &command) {
+                Ok(()) => Ok(()),
+                Err(why) if self.yields_to_visitor => {
+                    let moment = Moment::end_of(self.simulation.now());
+                    self.keep_refused(line, TimedCommand { moment, command }, why)
+                }
+                Err(why) => Err(wrong(line, &command, why)),
+            };
         };
         self.check_time(line, moment)?;
         let given = TimedCommand { moment, command };
@@ -198,6 +204,7 @@ impl ScheduledRun {
                 self.retried.remove(place);
                 Ok(())
             }
+            None if line > 0 && self.yields_to_visitor => Ok(()),
             None => Err(ScenarioError { line, sentence }),
         }
     }

@@ -2,8 +2,11 @@
 
 use super::browser::Tab;
 use super::open;
+use crate::base::time::SimTime;
 use crate::message::NodeId;
-use crate::page::action::{Action, LessonAction, Place, RoomAction, RunAction, Side, View};
+use crate::page::action::{
+    Action, LessonAction, Place, RoomAction, RunAction, Side, TimeAction, View,
+};
 use crate::page::race::{Race, Runner};
 
 const THIRTY: &str = "?present=1#set gossip 1s; protocol anti-entropy push over everyone; new 30; at 15s book 8001 Ulysses";
@@ -185,7 +188,7 @@ fn a_race_leaves_out_the_dead_and_mentions_a_latecomer() {
     }));
     compare(&mut tab, "set ttl 5");
 
-    assert_eq!(race(&tab).sides[0].heard_at.len(), 5);
+    assert_eq!(race(&tab).sides[0].count(), "5 of 5");
     assert!(race(&tab).verdict()[1].contains("a node that came later"));
 }
 
@@ -200,4 +203,31 @@ fn a_setting_that_is_upheld_against_a_later_one_is_named_once() {
         sentences.contains("in B you set loss to 30%."),
         "{sentences}"
     );
+}
+
+#[test]
+fn the_curves_of_a_race_part_only_where_the_runs_do() {
+    let forked_at = SimTime::from_micros(5_400_000);
+    for fault in [
+        "kill barbara",
+        "remove barbara",
+        "kill barbara; restart barbara blank",
+    ] {
+        let mut tab = open("?explore");
+        let ada = NodeId(8001);
+        tab.act(Action::Room(RoomAction::Follow {
+            holder: ada,
+            origin: ada,
+        }));
+        tab.give("run 7s");
+        tab.act(Action::Time(TimeAction::Seek(forked_at)));
+        tab.give(&format!("{fault}; run 1s"));
+        tab.act(Action::View(View::Compare));
+        tab.wait(2_000);
+
+        let [ours, theirs] = race(&tab).sides.each_ref().map(|runner| &runner.counts[..]);
+        let (last, earlier) = ours.split_last().unwrap();
+        assert_eq!(earlier, theirs, "{fault}");
+        assert_eq!((last.at, last.heard), (forked_at, 4), "{fault}");
+    }
 }

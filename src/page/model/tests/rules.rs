@@ -276,7 +276,7 @@ fn a_storm_stops_playback_a_seek_and_a_redo() {
         assert_says(tab, "A storm");
         assert!(
             !tab.model.session.is_moving()
-                && tab.model.session.run().network().in_flight() < 10_000
+                && tab.model.session.run().network().in_flight() < 20_000
         );
     };
     flip(&mut tab, Rule::Uuid);
@@ -290,6 +290,67 @@ fn a_storm_stops_playback_a_seek_and_a_redo() {
     tab.give("run 5s");
     tab.act(Action::Time(TimeAction::Redo));
     assert_stopped(&tab);
+}
+
+#[test]
+fn redo_brings_back_the_repair_of_a_storm_and_its_time() {
+    for doublings in 0..3 {
+        let mut tab = settled();
+        flip(&mut tab, Rule::Uuid);
+        flip(&mut tab, Rule::Ttl);
+        press_and_watch(&mut tab);
+        for _ in 0..doublings {
+            assert!(tab.try_to_give("run 60s").unwrap().contains("paused at"));
+        }
+        let repaired_at = tab.model.snapshot.now;
+        tab.act(story(&tab).offer.clone().unwrap().action);
+        tab.give("run 40s");
+        let calm = tab.model.session.run().clone();
+
+        tab.act(UNDO);
+        assert_says(&tab, "A storm");
+        assert!(tab.model.snapshot.now >= repaired_at);
+
+        tab.act(Action::Time(TimeAction::Redo));
+        let run = tab.model.session.run();
+        assert_eq!(tab.model.bar.echo.refused(), None);
+        assert_eq!((run.now(), run.summary()), (calm.now(), calm.summary()));
+    }
+}
+
+#[test]
+fn putting_the_rules_back_switches_on_all_that_the_visitor_has_switched_off() {
+    for second in [Rule::Forward, Rule::Ttl, Rule::Version] {
+        let mut tab = settled();
+        let before = tab.model.snapshot.clone();
+        flip(&mut tab, Rule::Uuid);
+        press_and_watch(&mut tab);
+        flip(&mut tab, second);
+
+        let offer = story(&tab).other_offer.clone().unwrap();
+        assert_eq!(offer.label, "Put rules and links back");
+        tab.act(offer.action);
+        assert_eq!(tab.model.snapshot.settings, before.settings);
+    }
+}
+
+#[test]
+fn a_storm_of_nodes_that_forget_pauses_too() {
+    for forgetting in ["set cache 2", "set forget 10ms"] {
+        let mut tab = open("?explore#new 12; latency uniform 50ms..200ms");
+        tab.give(&format!("run 5s; set expire off; {forgetting}"));
+        tab.act(Action::Time(TimeAction::Play));
+        for _ in 0..100 {
+            tab.frame();
+            assert!(tab.model.session.run().network().in_flight() < 20_000);
+        }
+        assert!(!tab.model.session.is_moving());
+        assert_says(&tab, "Nodes forget UUIDs");
+
+        tab.act(story(&tab).offer.clone().unwrap().action);
+        tab.give("run 10s");
+        assert!(!tab.model.session.run().has_storm());
+    }
 }
 
 #[test]

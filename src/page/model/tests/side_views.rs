@@ -141,6 +141,7 @@ fn the_views_count_as_the_meter_does() {
                 "A",
                 model.session.run(),
                 audience.news,
+                Vec::new(),
                 &Prospects::default(),
             )
             .expect(&room);

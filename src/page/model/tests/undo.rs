@@ -4,7 +4,7 @@ use super::browser::Tab;
 use super::{UNDO, open};
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::time::{SimTime, Span};
-use crate::page::action::{Action, BarAction, RunAction, TimeAction};
+use crate::page::action::{Action, BarAction, RunAction, Side, TimeAction};
 use crate::page::model::Event;
 use crate::test_support::cases;
 
@@ -330,4 +330,66 @@ fn a_planned_join_respects_an_earlier_plan_for_its_setting() {
     let mut added = recording(&tab);
     added.retain(|line| line.contains("retry-join"));
     assert_eq!(added, ["2s set retry-join on", "5s set retry-join on"]);
+}
+
+#[test]
+fn undo_takes_back_a_restart_with_another_setting_before_the_earlier_actions() {
+    for (side, current) in [(Side::Current, "B"), (Side::Other, "A")] {
+        let mut tab = after(&["run 10s", "book ada Kim", "run 20s"]);
+        tab.act(Action::Runs(RunAction::Vary(side, "loss 30%".to_owned())));
+        tab.give("run 1s; kill grace");
+        tab.act(UNDO);
+        tab.act(UNDO);
+        assert_eq!(&*tab.model.bar.echo.text(), "undid the run with loss 30%");
+        assert_eq!(run_names(&tab), ["A"]);
+        assert_eq!(recording(&tab), ["10s book ada \"Kim\""]);
+        assert_eq!(tab.model.snapshot.now.to_string(), "31s");
+
+        tab.act(UNDO);
+        assert!(recording(&tab).is_empty());
+
+        for _ in 0..3 {
+            tab.act(REDO);
+        }
+        assert_eq!(run_names(&tab), ["A", "B"]);
+        assert_eq!(tab.model.session.history.current().name, current);
+        assert_eq!(recording(&tab).last().unwrap(), "31s kill grace");
+    }
+}
+
+#[test]
+fn undo_keeps_a_restarted_run_in_which_the_visitor_has_acted() {
+    let mut tab = after(&["run 10s", "book ada Kim", "run 1s"]);
+    tab.act(Action::Runs(RunAction::Vary(
+        Side::Current,
+        "loss 30%".to_owned(),
+    )));
+    tab.give("kill grace");
+    let first = tab.model.session.history.runs()[0].id;
+    tab.act(Action::Runs(RunAction::Switch(first)));
+    tab.act(UNDO);
+    assert_eq!(run_names(&tab), ["A", "B"]);
+}
+
+#[test]
+fn a_scenario_goes_on_if_the_visitor_has_done_its_command_already() {
+    for lines in ["restart 8012", "remove 8012"] {
+        let mut tab = open("?scenario=the-deleted-book");
+        tab.give(&format!("run 25s; {lines}"));
+        tab.act(Action::Time(TimeAction::Play));
+        tab.wait(7_000);
+        assert_eq!(tab.model.bar.echo.refused(), None);
+        assert!(tab.model.session.playback.is_playing);
+
+        tab.reload();
+        assert_eq!(tab.model.bar.echo.refused(), None);
+    }
+
+    let mut tab = open("?scenario=the-deleted-book");
+    tab.give("run 25s; restart 8012; run 10s");
+    tab.act(UNDO);
+    assert_eq!(recording(&tab).last().unwrap(), "30s restart 8012");
+    tab.act(REDO);
+    assert_eq!(tab.model.bar.echo.refused(), None);
+    assert!(tab.try_to_give("at 40s restart 8012; run 10s").is_some());
 }
