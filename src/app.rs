@@ -23,6 +23,7 @@ use crate::scenario::loader::check_size;
 pub use crate::compat::renamed::app::*;
 use browser::document;
 use env::BrowserEnv;
+use waker::Waker;
 
 mod browser;
 mod env;
@@ -30,6 +31,7 @@ mod focus;
 mod listeners;
 mod marking;
 mod markup;
+mod waker;
 mod workers;
 
 /// Mounts the page. A panic's message is passed to static/stopped.js, because this module can show
@@ -74,6 +76,8 @@ pub(crate) enum PageMsg {
     Key(KeyboardEvent),
     /// A file was chosen.
     Picked(File),
+    /// Long work can go on before the next frame: a worker has answered, or the tab is hidden.
+    Wake,
 }
 
 impl From<Event> for PageMsg {
@@ -102,6 +106,7 @@ pub(crate) struct Page {
     /// The same for components that send only released actions.
     dispatch: Callback<Action>,
     focus: focus::FocusKeeper,
+    waker: Rc<Waker>,
     // These end when they are dropped.
     next_frame: Option<AnimationFrame>,
     settling: Option<Timeout>,
@@ -116,6 +121,10 @@ impl Component for Page {
 
     fn create(ctx: &Context<Self>) -> Self {
         let env = Rc::new(BrowserEnv::new());
+        let link = ctx.link().clone();
+        let waker = Rc::new(Waker::new(move || link.send_message(PageMsg::Wake)));
+        env.workers.borrow_mut().waker = Rc::downgrade(&waker);
+
         let model = Model::new(env.clone());
         let mut page = Self {
             _listeners: listeners::listen(ctx, model.mode.is_embedded),
@@ -124,6 +133,7 @@ impl Component for Page {
             dispatch: ctx.link().callback(PageMsg::from),
             act: ctx.link().callback(Event::Act),
             focus: focus::FocusKeeper::new(),
+            waker,
             next_frame: None,
             settling: None,
             leave_guard: None,
@@ -168,6 +178,8 @@ impl Page {
             PageMsg::Picked(file) => read_file(ctx, &file)
                 .err()
                 .map(|why| Event::Act(Action::Refuse(why).into())),
+            PageMsg::Wake if self.model.is_busy() => self.env.now_ms().map(Event::Frame),
+            PageMsg::Wake => None,
         }
     }
 
@@ -184,14 +196,17 @@ impl Page {
         }
 
         if !self.model.is_working() {
-            self.env.close_workers();
+            self.env.workers.borrow_mut().close();
         }
         if self.model.needs_frame() && self.next_frame.is_none() {
             self.request_frame(ctx);
         }
 
-        // End-to-end tests wait for work that ends by itself, such as a seek, instead of a fixed time.
-        let is_busy = self.next_frame.is_some() && !self.model.session.playback.is_playing;
+        let is_busy = self.model.is_busy();
+        if is_busy && document().hidden() && !self.env.workers.borrow().awaits_answer() {
+            self.waker.wake();
+        }
+        // End-to-end tests wait for such work, instead of a fixed time.
         browser::mark_root("data-busy", is_busy);
     }
 

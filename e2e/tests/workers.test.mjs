@@ -1,9 +1,9 @@
-// Long computations must give the same results with and without workers.
+// Long computations must give the same results with and without workers, and in a hidden tab.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "../support/harness.mjs";
-import { becomes, button, rest, sweepOver } from "../support/page.mjs";
+import { becomes, button, open, rest, sweepOver } from "../support/page.mjs";
 
 /**
  * Runs in a page before its own scripts. Sets the number of cores (no workers if it is 0), and counts the messages of the workers.
@@ -78,4 +78,64 @@ test("workers: without workers the page computes everything", async ({ newPage, 
   const page = await sweep(newPage, 2, { site, allow: [/worker|404|NetworkError/] });
   assert.equal((await table(page)).split("\n").length, 502);
   assert.equal(await page.evaluate(() => window.said), 0);
+});
+
+/**
+ * Runs in a page before its own scripts. After `hide()`, the page gets no frame and no timer, which is harsher than any browser. Each look
+ * at `Date` is a second later, so Yew always wants to wait for a timer. `longestQueue` is the most pieces that a worker has had.
+ */
+function withHiding() {
+  window.hide = () => {
+    Object.defineProperty(document, "hidden", { value: true });
+    window.requestAnimationFrame = window.setTimeout = () => 0;
+    let now = Date.now();
+    Date.now = () => (now += 1000);
+    document.dispatchEvent(new Event("visibilitychange"));
+  };
+  window.longestQueue = 0;
+  if (!window.Worker) return;
+  window.Worker = class extends Worker {
+    #queue = 0;
+    constructor(...all) {
+      super(...all);
+      this.addEventListener("message", () => (this.#queue -= 1));
+    }
+    postMessage(message) {
+      if (!message.js) window.longestQueue = Math.max(window.longestQueue, (this.#queue += 1));
+      super.postMessage(message);
+    }
+  };
+}
+
+/** Presses a button and hides the tab in the same moment. Returns a function that reads the text of the page. */
+async function pressAndHide(page, locator) {
+  await locator.evaluate((pressed) => {
+    pressed.click();
+    window.hide();
+  });
+  return () => page.evaluate(() => document.getElementById("app").textContent);
+}
+
+for (const [who, init] of [
+  ["workers", withHiding],
+  ["the page", `delete window.Worker; (${withHiding})()`],
+]) {
+  test(`workers: in a hidden tab, ${who} can finish a sweep`, async ({ newPage }) => {
+    const page = await open(newPage, { path: "?experiments=sweep", init });
+    await page.locator("#vary").fill("loss 0%..40% by 10%, ttl 2..5, seeds 50");
+    await becomes(await pressAndHide(page, button(page, "Run")), /All 1,000 runs are done/);
+    const longest = await page.evaluate(() => window.longestQueue);
+    assert.ok(who === "workers" ? longest >= 2 && longest <= 64 : longest === 0, `${longest} pieces`);
+  });
+}
+
+test("workers: in a hidden tab, a search goes on to shrink its case, and a script is graded", async ({ newPage }) => {
+  const search = await open(newPage, { path: "?experiments=bugs", init: withHiding });
+  await search.locator("#hunted").selectOption({ label: "infect-and-die" });
+  await becomes(await pressAndHide(search, button(search, "Find a bug")), /The nodes never agree/);
+
+  const grading = await open(newPage, { path: "?learn", init: withHiding });
+  await grading.getByRole("button", { name: /^Counter/ }).click();
+  const tryRooms = grading.getByRole("button", { name: /^Try / });
+  await becomes(await pressAndHide(grading, tryRooms), /answers 0, but the sum is/);
 });

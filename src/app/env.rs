@@ -15,7 +15,7 @@ use crate::scenario::storage::backend::{Refusal, Storage};
 
 pub(super) struct BrowserEnv {
     clock: Option<web_sys::Performance>,
-    workers: RefCell<WorkerPool>,
+    pub(super) workers: RefCell<WorkerPool>,
 }
 
 impl BrowserEnv {
@@ -24,10 +24,6 @@ impl BrowserEnv {
             clock: window().performance(),
             workers: RefCell::default(),
         }
-    }
-
-    pub(super) fn close_workers(&self) {
-        self.workers.borrow_mut().close();
     }
 }
 

@@ -6,7 +6,7 @@ use web_sys::File;
 use yew::html::Scope;
 use yew::prelude::*;
 
-use super::browser::document;
+use super::waker::next_task;
 use crate::components::teaching::homework::marking::{marks_page, students_page};
 use crate::page::action::{Action, HomeworkAction};
 use crate::page::marking::Marking;
@@ -117,12 +117,9 @@ async fn read(sources: Vec<Source>, desk: Scope<MarkingDesk>) {
     for source in sources {
         let inside = unpacked(&source.path(), source.bytes().await);
         desk.send_message(MarkingMsg::Found(inside.len() - 1));
-        for (index, file) in inside.into_iter().enumerate() {
-            // Timers are slow in a tab that is out of sight.
-            if index > 0 && !document().hidden() {
-                files::pause().await;
-            }
+        for file in inside {
             desk.send_message(MarkingMsg::Read(file));
+            next_task().await;
         }
     }
 }

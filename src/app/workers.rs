@@ -1,31 +1,35 @@
-//! Runs long jobs in web workers, or between two frames on the page while there are none.
+//! Runs long jobs in web workers, or in time slices on the page while there are none.
 
 use std::cell::RefCell;
-use std::collections::VecDeque;
-use std::rc::Rc;
+use std::collections::{BTreeSet, VecDeque};
+use std::rc::{Rc, Weak};
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
-use web_sys::{MessageEvent, Worker};
+use web_sys::{Event, MessageEvent, Worker};
 
 use super::browser::{self, window};
+use super::waker::Waker;
 use crate::experiments::job::AnyJob;
 
 /// The most workers: each has a memory of its own.
 const WORKERS_MAX: f64 = 8.0;
-/// The number of frames after which workers are started: for shorter jobs they would come too late.
-const FRAMES_OF_SHORT: u32 = 3;
-/// The least number of pieces queued for a worker, so that it is busy while the page is drawn.
-const AHEAD_MIN: usize = 2;
-/// The number of pieces queued for each one completed since the last frame: frames are not evenly spaced.
-const AHEAD_PER_DONE: usize = 3;
+/// The time slice in which workers are started: for shorter jobs they would come too late.
+const FIRST_SHARED_SLICE: u32 = 3;
+/// A worker's queue holds as many pieces as it has finished in this time, in milliseconds. That keeps it busy while the page draws.
+const QUEUED_MS: f64 = 100.0;
+/// The fewest and the most pieces in that queue.
+const QUEUE_MIN: usize = 2;
+const QUEUE_MAX: usize = 64;
 
 /// The pool of workers. It lives as long as one job, which frees the workers' memory at the end.
 #[derive(Default)]
 pub(super) struct WorkerPool {
+    /// Wakes the page when a worker answers.
+    pub waker: Weak<Waker>,
     /// The text that describes the current job to the workers.
     order: Option<Rc<str>>,
-    frames: u32,
+    slices: u32,
     workers: Vec<WorkerHandle>,
     /// Whether the browser offers no workers, or they have failed.
     is_alone: bool,
@@ -34,16 +38,22 @@ pub(super) struct WorkerPool {
 /// A worker and its queue.
 struct WorkerHandle {
     worker: Worker,
-    /// Its answers since the last frame; `None` means that it has failed.
-    answers: Rc<RefCell<Vec<Option<String>>>>,
+    /// The answers that have not been collected.
+    answers: Rc<RefCell<Vec<Answer>>>,
     /// Whether it has answered that it is ready.
     is_ready: bool,
-    /// Pieces sent to it and not completed, in order.
+    /// Pieces sent to it and not collected, in order.
     pending: VecDeque<u64>,
-    /// The number of pieces that its queue should hold.
-    ahead: usize,
+    /// The times of its answers within [`QUEUED_MS`] of the last one.
+    answered_ms: VecDeque<f64>,
     /// Kept because they stop listening when dropped.
     _listeners: [EventListener; 2],
+}
+
+struct Answer {
+    at_ms: f64,
+    /// `None` if the worker has failed.
+    text: Option<String>,
 }
 
 impl WorkerPool {
@@ -59,102 +69,116 @@ impl WorkerPool {
             self.close();
             self.order = Some(Rc::clone(order));
         }
-        self.frames += 1;
-        if self.frames == FRAMES_OF_SHORT && !self.is_alone {
-            let cores = window().navigator().hardware_concurrency();
-            // If the browser reports no number, one core is assumed.
-            let cores = (cores.clamp(1.0, WORKERS_MAX) as usize).max(1);
-            self.workers = (0..cores)
-                .map_while(|_| WorkerHandle::start(order))
-                .collect();
-            self.is_alone = self.workers.is_empty();
+        self.slices += 1;
+        if self.slices == FIRST_SHARED_SLICE && !self.is_alone {
+            self.start_workers(order);
         }
+
         let before = self.workers.len();
         self.workers
             .retain_mut(|worker| worker.collect_outcomes(work));
         self.is_alone |= before > 0 && self.workers.is_empty();
-        if !self.workers.iter().any(|worker| worker.is_ready) {
-            return work.go_on(is_late);
-        }
-        // One at a time, so that the pieces needed first are started first.
-        while let Some(idle) = self.idle() {
-            let is_out = |number| {
-                self.workers
-                    .iter()
-                    .any(|worker| worker.pending.contains(&number))
-            };
-            let Some(number) = work.hand_out(&is_out) else {
-                break;
-            };
-            self.workers[idle].send(number);
+
+        if !work.is_running() {
+            // The job's next stage must not wait for pieces that are no longer needed.
+            self.close();
+        } else if self.workers.iter().any(|worker| worker.is_ready) {
+            self.fill_queues(work);
+        } else {
+            work.go_on(is_late);
         }
     }
 
-    /// Returns the ready worker with the shortest queue, if that is too short.
-    fn idle(&self) -> Option<usize> {
-        let ready = self.workers.iter().enumerate();
-        let idle =
-            ready.filter(|(_, worker)| worker.is_ready && worker.pending.len() < worker.ahead);
-        idle.min_by_key(|(_, worker)| worker.pending.len())
-            .map(|(place, _)| place)
+    fn start_workers(&mut self, order: &str) {
+        let cores = window().navigator().hardware_concurrency();
+        // If the browser reports no number, one core is assumed.
+        let cores = (cores.clamp(1.0, WORKERS_MAX) as usize).max(1);
+        self.workers = (0..cores)
+            .map_while(|_| WorkerHandle::start(order, &self.waker))
+            .collect();
+        self.is_alone = self.workers.is_empty();
+    }
+
+    /// Sends one piece at a time to the worker with the shortest queue, so that the pieces needed first are started first.
+    fn fill_queues(&mut self, work: &mut dyn AnyJob) {
+        let pending = self.workers.iter().flat_map(|worker| &worker.pending);
+        let mut out: BTreeSet<u64> = pending.copied().collect();
+        loop {
+            let hungry = self.workers.iter_mut().filter(|worker| worker.wants_more());
+            let Some(worker) = hungry.min_by_key(|worker| worker.pending.len()) else {
+                return;
+            };
+            let Some(number) = work.hand_out(&|number| out.contains(&number)) else {
+                return;
+            };
+            worker.send(number);
+            out.insert(number);
+        }
+    }
+
+    /// Returns whether a worker is computing a piece, and so will wake the page.
+    pub(super) fn awaits_answer(&self) -> bool {
+        let mut workers = self.workers.iter();
+        workers.any(|worker| worker.pending.len() > worker.answers.borrow().len())
     }
 
     /// Terminates all workers; their unfinished pieces are computed again later.
     pub(super) fn close(&mut self) {
         self.order = None;
-        self.frames = 0;
+        self.slices = 0;
         self.workers.clear();
     }
 }
 
 impl WorkerHandle {
     /// Starts a worker with a job; `None` if the browser does not allow it.
-    fn start(order: &str) -> Option<Self> {
+    fn start(order: &str, waker: &Weak<Waker>) -> Option<Self> {
         let worker: Worker = browser::call("startWorker")?;
         let answers = Rc::<RefCell<Vec<_>>>::default();
-        let received = Rc::clone(&answers);
-        let failed = Rc::clone(&answers);
-        let listeners = [
-            EventListener::new(&worker, "message", move |event| {
-                let data = event.dyn_ref().map(MessageEvent::data);
-                received
-                    .borrow_mut()
-                    .push(data.and_then(|data| data.as_string()));
-            }),
-            EventListener::new(&worker, "error", move |_| failed.borrow_mut().push(None)),
-        ];
+        let listeners = ["message", "error"].map(|name| {
+            let answers = Rc::clone(&answers);
+            let waker = waker.upgrade();
+            EventListener::new(&worker, name, move |event| {
+                answers.borrow_mut().push(Answer::of(event));
+                waker.iter().for_each(|waker| waker.wake());
+            })
+        });
         worker.post_message(&order.into()).ok()?;
         Some(Self {
             worker,
             answers,
             is_ready: false,
             pending: VecDeque::new(),
-            ahead: AHEAD_MIN,
+            answered_ms: VecDeque::new(),
             _listeners: listeners,
         })
     }
 
     /// Collects its outcomes; returns whether it still works.
     fn collect_outcomes(&mut self, work: &mut dyn AnyJob) -> bool {
-        let answers = self.answers.take();
-        let done = answers.len();
-        for answer in answers {
-            let Some(answer) = answer else {
+        for Answer { at_ms, text } in self.answers.take() {
+            let Some(text) = text else {
                 return false;
             };
             if !std::mem::replace(&mut self.is_ready, true) {
                 continue;
             }
             let number = self.pending.pop_front();
-            if number.is_none_or(|number| work.bring(number, &answer).is_err()) {
+            if number.is_none_or(|number| work.bring(number, &text).is_err()) {
                 return false;
             }
+            self.answered_ms.push_back(at_ms);
+            while self
+                .answered_ms
+                .pop_front_if(|ms| at_ms - *ms > QUEUED_MS)
+                .is_some()
+            {}
         }
-        // Adapts slowly, so that a single short frame does not empty the queue.
-        self.ahead = (self.ahead - self.ahead / 8)
-            .max(done * AHEAD_PER_DONE)
-            .max(AHEAD_MIN);
         true
+    }
+
+    fn wants_more(&self) -> bool {
+        self.is_ready && self.pending.len() < self.answered_ms.len().clamp(QUEUE_MIN, QUEUE_MAX)
     }
 
     fn send(&mut self, number: u64) {
@@ -167,5 +191,16 @@ impl WorkerHandle {
 impl Drop for WorkerHandle {
     fn drop(&mut self) {
         self.worker.terminate();
+    }
+}
+
+impl Answer {
+    /// Reads a worker's message or error.
+    fn of(event: &Event) -> Self {
+        let data = event.dyn_ref().map(MessageEvent::data);
+        Self {
+            at_ms: event.time_stamp(),
+            text: data.and_then(|data| data.as_string()),
+        }
     }
 }

@@ -67,7 +67,7 @@ const FIRST_LANE_SPAN: usize = 2;
 #[derive(Debug)]
 pub(crate) enum Event {
     Act(PageAction),
-    /// An animation frame, with its time in milliseconds.
+    /// An animation frame, with its time in milliseconds. While the model [is busy](Model::is_busy), the app may send more.
     Frame(f64),
     /// The system's theme or its reduced-motion setting changed, or another tab has stored a win.
     System,

@@ -1,6 +1,5 @@
 //! The files that a teacher picks or drops, also in folders.
 
-use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -107,14 +106,6 @@ impl Source {
             );
         }
     }
-}
-
-/// Lets the browser draw and take input.
-pub(super) async fn pause() {
-    let later = |done: Function, _| {
-        Timeout::new(0, move || drop(done.call0(&JsValue::NULL))).forget();
-    };
-    answer(later).await;
 }
 
 /// Waits for a call that takes one callback for its result and one for an error.

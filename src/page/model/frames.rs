@@ -58,6 +58,11 @@ impl Model {
         self.session.is_moving() || self.is_opening() || self.is_working()
     }
 
+    /// Returns whether there is work that ends by itself, such as a seek or a sweep. Unlike playback, it goes on in a hidden tab.
+    pub(crate) fn is_busy(&mut self) -> bool {
+        self.needs_frame() && !self.session.playback.is_playing
+    }
+
     pub(super) fn on_frame(&mut self, now_ms: f64) -> bool {
         let stopwatch = Stopwatch::start(&self.env);
         if self.is_opening() {
