@@ -1,4 +1,5 @@
 // A typical visit in the browser that the argument names, firefox or webkit: the first lesson, a fault, going back, a link and a menu.
+// Firefox also takes the program in Brotli, and finishes a sweep in a hidden tab.
 
 import assert from "node:assert/strict";
 import { mkdirSync } from "node:fs";
@@ -110,12 +111,39 @@ async function walk(browser, site) {
   assert.deepEqual([...page.problems, ...other.problems], [], "nothing on the console");
 }
 
+async function sweepUnseen(browser, site) {
+  const page = await browser.page(`${site.url}?experiments=sweep`);
+  await isMounted(page);
+  await page.evaluate(() => (document.getElementById("vary").value = ""));
+  await page.enter("#vary", "loss 0%..40% by 10%, ttl 5..8, seeds 200");
+  await browser.page("about:blank");
+  const state = () =>
+    page.evaluate(() => [document.hidden, document.querySelector(".sweep [role=status]").textContent]);
+  await becomes(state, [true, "All 4,000 runs are done."]);
+}
+
+async function visitOffline(browser, site) {
+  const page = await browser.page(site.url);
+  await becomes(() => page.evaluate(() => Boolean(navigator.serviceWorker.controller)), true);
+  assert.deepEqual(
+    site.asked.flatMap((path) => /\.(wasm|bin)$/.exec(path)?.[1] ?? []),
+    ["bin"],
+  );
+  site.close();
+  await isMounted(await browser.page(site.url));
+}
+
 mkdirSync(OUT, { recursive: true });
 const site = await serve();
 const browser = await { firefox: launchFirefox, webkit: launchWebKit }[name]();
 let failure;
 try {
   await walk(browser, site);
+  if (name === "firefox") {
+    await sweepUnseen(browser, site);
+    const fresh = await serve();
+    await visitOffline(browser, fresh).finally(fresh.close);
+  }
 } catch (error) {
   failure = error;
 }

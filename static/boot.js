@@ -1,4 +1,4 @@
-// The loader: downloads the app, shows the progress, starts the app, and explains errors.
+// Starts the app: lets static/loader.js download it, and shows the progress and any fault on the loading screen.
 // Not a module, though it loads one: where a browser refuses modules, as in a page opened from a file, this script
 // still has to run and say so.
 
@@ -10,8 +10,8 @@ const isReleased = document.getElementById("boot").hasAttribute("data-rest");
 const loading = document.getElementById("loading");
 const bar = loading.querySelector("progress");
 
-/** The time without a byte after which a download is called stalled, in milliseconds. */
-const STALLED_AFTER = 15_000;
+/** How long *Try again* waits for the host, in milliseconds. */
+const PATIENCE = 15_000;
 
 /** Resolves a path against the page; `import()` alone would resolve it against this script. */
 const fromPage = (path) => new URL(path, document.baseURI).href;
@@ -39,12 +39,6 @@ addEventListener("click", (event) => {
     form.dispatchEvent(new SubmitEvent("submit", { submitter, bubbles: true, cancelable: true }));
 });
 
-/** Compiles a program, while it is downloaded if the server sends the right content type. */
-async function compile(response) {
-  const isNamed = response.headers.get("content-type") === "application/wasm";
-  return isNamed ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
-}
-
 /**
  * Shows a problem below the progress bar, in place of an earlier one.
  * @param {...(string | Node)} sentence
@@ -64,60 +58,26 @@ const hideProblem = () => loading.querySelector("[role=alert]")?.remove();
 async function retry() {
   showProblem("Trying again…");
   try {
-    await fetch(location.href, { method: "HEAD", cache: "no-store", signal: AbortSignal.timeout(STALLED_AFTER) });
+    await fetch(location.href, { method: "HEAD", cache: "no-store", signal: AbortSignal.timeout(PATIENCE) });
     location.reload();
   } catch {
-    showProblem("There is still no connection.", retryButton());
+    showProblem("The host still does not answer.", retryButton());
   }
 }
 
 const retryButton = () =>
   Object.assign(document.createElement("button"), { type: "button", textContent: "Try again", onclick: retry });
 
-let stallTimer;
-/**
- * Shows how much of the program has arrived, and reports a stall if nothing follows.
- * @param {number} bytes After decompression. A response has only its compressed length, so the build writes the size into the page.
- */
-function showProgress(bytes) {
+/** Shows how much of the program has arrived, from 0 to 1. */
+function showProgress(share) {
   // An error has taken its place.
   if (!bar.isConnected) return;
 
   if (size) {
-    bar.value = bytes / size;
+    bar.value = share;
     loading.querySelector(".loading-percent").textContent = `: ${Math.floor(bar.value * 100)}%`;
   }
-
-  const stalled = "The download has stalled. It goes on when the connection is back.";
-  if (bytes > 0) hideProblem();
-  clearTimeout(stallTimer);
-  stallTimer = setTimeout(showProblem, STALLED_AFTER, stalled, retryButton());
-}
-
-/**
- * Downloads the program.
- * @returns {Promise<{program: Promise<WebAssembly.Module>}>} `program` rejects if this browser cannot compile it.
- */
-async function download() {
-  showProgress(0);
-  const response = await fetch(fromPage(wasm));
-  if (!response.ok) throw new Error(`${response.status} for ${response.url}`);
-
-  const reader = response.clone().body.getReader();
-  const program = compile(response);
-  // The caller handles the error; this prevents a report of an unhandled rejection until then.
-  program.catch(() => {});
-
-  let received = 0;
-  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
-    // Some servers send an HTML page in place of a missing file. A program begins with a zero byte, a page does not.
-    if (received === 0 && chunk.value[0] > 0) throw new Error("What was downloaded is not a program.");
-    received += chunk.value.length;
-    showProgress(received);
-  }
-
-  if (received < size) throw new Error(`The download ended after ${received} of ${size} bytes.`);
-  return { program };
+  if (share !== 0) hideProblem();
 }
 
 /** Waits for the style sheets that index.html has stopped waiting for. */
@@ -163,48 +123,29 @@ function apart() {
   ];
 }
 
-/** Replaces the progress bar with an error message, and logs the cause on the console. */
-function giveUp(cause, ...sentence) {
-  if (cause) console.error(cause);
-  clearTimeout(stallTimer);
+/** Replaces the progress bar with a fault of the loader, unless a reload brings the files of a newer version. */
+async function giveUp(fault) {
+  if ((await isOutdated()) && window.renew?.()) return;
+  console.error(fault, fault.cause);
   bar.parentElement.remove();
-  showProblem(...sentence);
+  const advice = fault.isUnanswered && apart();
+  showProblem(...(advice || ["Watercooler cannot start. ", fault.message, fault.mayPass ? retryButton() : ""]));
 }
 
 async function boot() {
-  if (typeof WebAssembly !== "object") {
-    return giveUp(
-      undefined,
-      "Watercooler needs WebAssembly, which this browser does not have or has switched off. " +
-        "Please try a current Firefox, Chrome, Edge or Safari.",
-    );
-  }
-
-  let glue, app;
+  const listeners = { onProgress: showProgress, onStall: (sentence) => showProblem(sentence, retryButton()) };
+  let loaded;
   try {
-    [glue, app] = await Promise.all([import(fromPage(js)), download(), styles()]);
-  } catch (cause) {
-    if ((await isOutdated()) && window.renew()) return undefined;
-    // A TypeError means that no response could be read. Any response, even an error, shows that the page may read its files.
-    const why = cause instanceof TypeError && apart();
-    const again = "Watercooler could not be downloaded. Please check your connection, or try again in a few minutes.";
-    return giveUp(cause, ...(why || [again, retryButton()]));
+    [loaded] = await Promise.all([window.watercooler.load({ js, wasm, size, isReleased }, listeners), styles()]);
+  } catch (fault) {
+    // index.html explains a missing script, such as the loader itself.
+    return window.watercooler.load && !window.missingPart && giveUp(fault);
   }
-  clearTimeout(stallTimer);
+  const { glue, program, keepOffline } = loaded;
   hideProblem();
 
-  let program;
-  try {
-    program = await app.program;
-  } catch (cause) {
-    return giveUp(
-      cause,
-      "This browser seems to be too old for Watercooler. Please update it, or try a current Firefox, Chrome, Edge or Safari.",
-    );
-  }
-
-  // index.html has said in its place that a file is missing.
-  if (!bar.isConnected) return undefined;
+  // index.html says that a file is missing.
+  if (window.missingPart) return undefined;
 
   try {
     // Runs main(), which mounts the app.
@@ -218,6 +159,7 @@ async function boot() {
   loading.remove();
   if (/[?&]embed\b/.test(location.search)) import(fromPage(embed));
   if (!navigator.connection?.saveData) (window.requestIdleCallback ?? setTimeout)(prefetch);
+  (window.requestIdleCallback ?? setTimeout)(keepOffline);
 }
 
 /** Waits until the app, still hidden, has drawn itself. That takes several frames, since parts of it are measured before they are drawn. */
@@ -235,11 +177,9 @@ async function drawn() {
     before = parts.length;
 }
 
-/** Fetches the script of workers, which an update may remove from the server, and keeps the page for visits without a connection. */
+/** Fetches the script of workers, which an update may remove from the server. */
 function prefetch() {
   document.head.append(Object.assign(document.createElement("link"), { rel: "prefetch", href: fromPage(worker) }));
-  // A page in a frame is not what the visitor came for.
-  if (isReleased && parent === window) navigator.serviceWorker?.register(fromPage("offline.js")).catch(() => {});
 }
 
 boot();

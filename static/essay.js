@@ -2,15 +2,22 @@
 
 "use strict";
 
-/** @param {DOMStringMap} files The addresses of the program and of its JavaScript. */
-async function startFigures({ js, wasm }) {
+/** Shows a text below each still. */
+function showNote(text) {
+  for (const note of document.querySelectorAll(".figure-note")) if (note.textContent !== text) note.textContent = text;
+}
+
+/** @param {DOMStringMap} files The addresses of the program and of its JavaScript, its size, and whether the site is released. */
+async function startFigures({ js, wasm, size, released }) {
+  const onProgress = (share) => showNote(`Loading the simulator${share > 0 ? `: ${Math.floor(share * 100)}%` : "…"}`);
   try {
-    const glue = await import(new URL(js, document.baseURI).href);
-    await glue.default({ module_or_path: new URL(wasm, document.baseURI) });
-  } catch {
-    for (const note of document.querySelectorAll(".figure-note"))
-      note.textContent =
-        "This is a still picture, because the simulator could not be loaded. Reload the page to try again.";
+    const files = { js, wasm, size, isReleased: released !== undefined };
+    const { glue, program, keepOffline } = await window.watercooler.load(files, { onProgress, onStall: showNote });
+    await glue.default({ module_or_path: program });
+    keepOffline();
+  } catch (fault) {
+    console.error(fault);
+    showNote(`This is a still picture. ${window.watercooler ? fault.message : "The simulator's loader is missing."}`);
   }
 }
 

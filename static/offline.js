@@ -1,4 +1,4 @@
-// The service worker, which keeps the released page for visits without a connection. Only released pages register it (static/boot.js).
+// The service worker, which keeps the released page for visits without a connection. Only released pages register it (static/loader.js).
 //
 // The page itself always comes from the server if that answers in time. All of its files have a checksum in their names, so a kept file is
 // the right one for whatever page asks. A new version is stored whole, beside the last one, which open pages may still need: they load the
@@ -152,9 +152,16 @@ async function visitApp(event) {
 }
 
 /** The first page stands in for a released address, whose anchors it knows. Some hosts leave out ".html". */
-async function visitManual(url, request) {
+async function visitManual(url, event) {
+  const answer = fetch(event.request);
+  event.waitUntil(answer.then((response) => keepIfLive(response.clone())).catch(() => {}));
   const page = (await kept(url.replace(/(\.html)?$/, ".html"))) ?? (await kept(MANUAL));
-  return answerOr(fetch(request), page);
+  return answerOr(answer, page);
+}
+
+/** Stores the site's newest version if a page of the manual has live figures, which need the program anyway. */
+async function keepIfLive(response) {
+  if ((await response.text()).includes(" data-released>")) await keepNext(await fetch(PAGE, { cache: "no-cache" }));
 }
 
 /** Fetches a file that is not kept. A picture of the manual is then kept, as long as the newest version. */
@@ -178,7 +185,7 @@ addEventListener("fetch", (event) => {
   if (mode === "navigate" && [PAGE, `${PAGE}index.html`].includes(path)) {
     event.respondWith(visitApp(event));
   } else if (/^manual[\w-]*(\.html)?$/.test(path.slice(PAGE.length))) {
-    event.respondWith(visitManual(path, event.request));
+    event.respondWith(visitManual(path, event));
   } else if (path.match(NAMED)) {
     event.respondWith(caches.match(path).then((file) => file ?? fetchFile(path, event)));
   }

@@ -10,6 +10,10 @@ import { Tab } from "./tab.mjs";
 
 /** Preferences that prevent network requests and the question about the default browser. */
 const PREFERENCES = {
+  // A driven Firefox would otherwise not slow the timers of a hidden tab down.
+  "dom.min_background_timeout_value": 1000,
+  "dom.min_background_timeout_value_without_budget_throttling": 1000,
+  "dom.timeout.enable_budget_timer_throttling": true,
   "app.normandy.enabled": false,
   "app.update.disabledForTesting": true,
   "browser.safebrowsing.downloads.remote.enabled": false,

@@ -58,12 +58,13 @@ const MIME = {
  * `hold` (a promise to await before the response), `pause` (a promise to await after half of the body), `delay` (ms),
  * `status`, `body`, `headers`, `gzip: true`, `cut: true` (the connection breaks after half of the body).
  * `file` maps the path to that of another file, `rewrite` changes the text, and `redirect` maps the path to that of a 308.
- * Assigning another `dist` updates the site.
+ * Assigning another `dist` updates the site. `asked` has the paths of all requests.
  */
 export async function serve(rules = [], dist = DIST) {
-  const site = { dist };
+  const site = { dist, asked: [] };
   const server = createServer(async (request, response) => {
     const { pathname } = new URL(request.url, "http://localhost");
+    site.asked.push(pathname);
     const rule = Object.assign({}, ...rules.filter(({ match }) => match.test(pathname)));
     if (rule.delay || LAG) await sleep((rule.delay ?? 0) + Math.random() * LAG);
     await rule.hold;

@@ -50,3 +50,21 @@ test("essay: nothing moves when the figures come alive, and paper has their stil
   const isShown = (image) => image.naturalWidth > 0 && getComputedStyle(image).opacity === "1";
   assert.ok(await page.locator(".live-figure img").last().evaluate(isShown));
 });
+
+test("essay: a still tells of the download, of a stall, and of the host's fault", async ({ newPage, serve }) => {
+  const rules = [{ match: /\.wasm$/, pause: new Promise(() => {}) }];
+  const site = await serve(rules);
+  const page = await newPage({ site, path: null, allow: [/./] });
+  const note = () => page.locator(".figure-note").first().innerText();
+  await page.clock.install();
+  await page.goto(site.url + path);
+  await becomes(note, /^Loading the simulator: (49|50)%/);
+  await becomes(async () => {
+    await page.clock.fastForward(15_000);
+    return note();
+  }, /has stalled/);
+
+  rules[0] = { match: /\.wasm$/, status: 404 };
+  await page.reload();
+  await becomes(note, /^This is a still picture\. The host answers with status 404 for \S+wasm/);
+});

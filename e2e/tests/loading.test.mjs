@@ -3,11 +3,12 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { constants, gunzipSync, gzipSync } from "node:zlib";
+import { brotliDecompressSync, constants, gunzipSync, gzipSync } from "node:zlib";
 import { axe, DIST, shot, test } from "../support/harness.mjs";
 import { becomes, button, caption, card, cards, must, open, view } from "../support/page.mjs";
 
 const WASM = /\.wasm$/;
+const BROTLI = /\.bin$/;
 const GLUE = /watercooler-[^/]*\.js$/;
 
 /** Returns the bytes of the site's only program. */
@@ -117,7 +118,7 @@ test("loading: trying again without a connection keeps the page and its button",
 
   site.close();
   await button(page, "Try again").click();
-  await becomes(() => page.getByRole("alert").innerText(), /still no connection\.\s*Try again/);
+  await becomes(() => page.getByRole("alert").innerText(), /still does not answer\.\s*Try again/);
 });
 
 test("loading: once the page can be seen, it needs no network", async ({ newPage }) => {
@@ -155,22 +156,116 @@ test("loading: a link opens with its room drawn at once", async ({ newPage }) =>
   assert.deepEqual(await page.evaluate(() => window.seen), 50);
 });
 
+const typed = (type, more) => ({ headers: { "content-type": type, ...more } });
+const policy = (text) => ({ match: /./, headers: { "content-security-policy": text } });
+const WEB_PAGE = { body: "<!doctype html>", ...typed("text/html") };
+
 const failures = () => [
-  ["the host has only a part of it", { match: WASM, body: program().subarray(0, 1000) }, /could not be downloaded/],
-  ["the program is missing", { match: WASM, status: 404 }, /could not be downloaded.*try again/],
-  ["the connection breaks halfway", { match: WASM, cut: true }, /could not be downloaded.*try again/],
-  ["its script is missing", { match: GLUE, status: 500 }, /could not be downloaded.*try again/],
   [
-    "the server sends a page in the place of the program",
-    { match: WASM, body: "<!doctype html>" },
-    /could not be downloaded.*try again/,
+    "a part of the program",
+    { match: WASM, body: program().subarray(0, 1000) },
+    /only 1000 of the \d+ bytes of \S+wasm/,
   ],
+  ["no program", { match: WASM, status: 404 }, /status 404 for \S+wasm\. It must serve/],
+  ["a broken connection", { match: WASM, cut: true }, /\.wasm did not arrive.*connection/],
+  ["a host that is out of order", { match: GLUE, status: 500 }, /status 500 for \S+js\. Please try again/],
+  ["a page for the program", { match: WASM, ...WEB_PAGE }, /a web page in place of \S+wasm/],
+  ["a page for its script", { match: GLUE, ...WEB_PAGE }, /a web page in place of \S+js/],
+  ["a program that is still packed", { match: WASM, body: gzipSync("\0asm") }, /\.wasm is no WebAssembly program/],
+  ["scripts as text", { match: /\.js$/, ...typed("text/plain") }, /\.js with the type text\/plain.*text\/javascript/],
+  ["no WebAssembly", policy("default-src 'self' 'unsafe-inline' data:"), /policy forbids.*'wasm-unsafe-eval'/],
+  ["no requests", policy("connect-src 'none'"), /policy blocks \S+wasm.*'self' in connect-src/],
   [
-    "the browser cannot run the program",
+    "a program that the browser cannot run",
     { match: WASM, body: program().fill("\0asm of a later time") },
-    /seems to be too old.*update.*current/,
+    /cannot be compiled.*damaged.*too old.*update/,
   ],
 ];
+
+test("loading: a missing script or style sheet is named, with its status or type", async ({ newPage, serve }) => {
+  const strictText = typed("text/plain", { "x-content-type-options": "nosniff" });
+  for (const [rule, sentence] of [
+    [{ match: /loader-\w+\.js$/, status: 403 }, /status 403 for \S+loader-/],
+    [{ match: /\.js$/, ...strictText }, /\.js with the type text\/plain, instead of text\/javascript/],
+    [{ match: /\.css$/, ...strictText }, /\.css with the type text\/plain, instead of text\/css/],
+  ]) {
+    const page = await newPage({ site: await serve([rule]), allow: [/./] });
+    await page.getByText(sentence).waitFor();
+  }
+});
+
+test("loading: an address without the last slash gets one, unless the host takes it away", async ({
+  newPage,
+  serve,
+}) => {
+  const rules = [{ match: /path$/, file: (path) => `${path}/` }];
+  const site = await serve(rules);
+  const page = await newPage({ site, path: null, allow: [/./] });
+  const bare = site.url.slice(0, -1);
+  await page.goto(`${bare}?explore#new 7`, { waitUntil: "commit" });
+  await page.waitForURL(`${site.url}?explore#*`);
+  await becomes(() => cards(page).count(), 7);
+
+  rules.push({ match: /path\/$/, redirect: (path) => path.slice(0, -1) });
+  await page.goto(bare, { waitUntil: "commit" });
+  await page.getByText(/status 404 for \/some\/sub\/[\w-]+\.css/).waitFor();
+});
+
+test("loading: the copy in Brotli is the program, and a fifth smaller than in gzip", () => {
+  const copy = readFileSync(
+    join(
+      DIST,
+      readdirSync(DIST).find((name) => BROTLI.test(name)),
+    ),
+  );
+  assert.ok(brotliDecompressSync(copy).equals(program()));
+  assert.ok(copy.length < 0.8 * gzipSync(program()).length);
+});
+
+/** Runs in a page before its own scripts. Chromium cannot unpack Brotli, so gzip stands in for it. */
+function withGzipAsBrotli() {
+  window.DecompressionStream = class extends DecompressionStream {
+    constructor(format) {
+      super(format === "brotli" ? "gzip" : format);
+    }
+  };
+}
+
+const isStored = (page, site) => page.evaluate(async (url) => Boolean(await caches.match(url)), site.url);
+const programsAsked = (site) => site.asked.flatMap((path) => /\.(wasm|bin)$/.exec(path)?.[1] ?? []);
+
+test("loading: a first visit downloads one program once, also for offline use", async ({ newPage, serve }) => {
+  for (const [path, init, expected, ready] of [
+    ["", withGzipAsBrotli, "bin", "#app > .app"],
+    ["manual-gossip.html", undefined, "wasm", ".figure-parts"],
+  ]) {
+    const site = await serve([
+      { match: /./, headers: { "cache-control": "no-store" } },
+      { match: BROTLI, body: gzipSync(program(), { level: 1 }) },
+    ]);
+    const page = await newPage({ site, path, init, isKept: true, allow: [/ERR_CONNECTION_REFUSED/] });
+    await page.waitForFunction(() => navigator.serviceWorker.controller);
+    assert.ok(await isStored(page, site));
+    await page.reload();
+    await page.locator(ready).first().waitFor();
+    assert.deepEqual(programsAsked(site), [expected]);
+    assert.equal(await page.evaluate(async () => (await caches.keys()).length), 1);
+
+    site.close();
+    await page.reload();
+    await page.locator(ready).first().waitFor();
+  }
+});
+
+test("loading: the usual program follows any failure of its smaller copy", async ({ newPage, serve }) => {
+  const short = gzipSync(program().subarray(0, 1e6));
+  for (const rule of [{ status: 404 }, WEB_PAGE, { body: short }, { body: short, cut: true }]) {
+    const site = await serve([{ match: BROTLI, ...rule }]);
+    const page = await newPage({ site, init: withGzipAsBrotli, allow: [/\.bin/] });
+    await page.locator("#loading").waitFor({ state: "detached" });
+    assert.deepEqual(programsAsked(site), ["bin", "wasm"]);
+  }
+});
 
 test("loading: a sentence says what to do if the app cannot start", async ({ newPage, serve }) => {
   for (const [what, rule, sentence] of failures()) {
@@ -178,6 +273,7 @@ test("loading: a sentence says what to do if the app cannot start", async ({ new
     assert.match(await page.getByRole("alert").innerText(), sentence, what);
     assert.equal(await page.locator("progress").count(), 0, what);
     assert.ok(await page.getByRole("heading", { name: "Watercooler" }).isVisible(), what);
+    assert.equal(await page.getByText(/connection|too old/).count(), Number(/connection|too old/.test(sentence)), what);
     if (rule.cut) assert.deepEqual((await axe(page)).violations, []);
   }
   const old = await newPage({ init: () => delete window.WebAssembly });

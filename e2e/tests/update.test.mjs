@@ -27,7 +27,7 @@ const CHANGES = {
 function nextVersion() {
   const folder = mkdtempSync(join(tmpdir(), "watercooler-next-"));
   const site = pathToFileURL(`${folder}/`);
-  const isUnnamed = (path) => /[/\\](boot|stopped|offline)\.js$/.test(path);
+  const isUnnamed = (path) => /[/\\](boot|stopped|offline)\.js$|\.bin$/.test(path);
   cpSync(DIST, site, { recursive: true, filter: (path) => !isUnnamed(path) });
   for (const file of readdirSync(site)) {
     const path = new URL(file, site);
@@ -175,7 +175,7 @@ test("update: a page without its files says so, and reloads only once", async ({
   ]);
   // The reload can interrupt the first download.
   const page = await newPage({ site, allow: [/404/, /Failed to fetch/] });
-  const sentence = page.getByText("A part of Watercooler is missing. Please reload the page in a few minutes.");
+  const sentence = page.getByText(/^A part of Watercooler is missing\. The host answers with status 404 for \S+\.css/);
   await sentence.waitFor();
   // The program arrives after the sentence has replaced its progress bar.
   release();
@@ -246,6 +246,14 @@ testUpdate(
     assert.ok(await late());
   },
 );
+
+testUpdate("the live figures store a new version too", [], async ({ newPage, site, update }) => {
+  const page = await newPage({ site, path: "manual-gossip.html", isKept: true });
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  update();
+  await page.reload();
+  await becomes(() => storedVersions(page, site), 2);
+});
 
 test("update: where the code editor cannot be loaded, the page says so above a plain field", async ({
   newPage,

@@ -5,6 +5,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { brotliCompressSync, constants } from "node:zlib";
 import { nameByContent } from "./names.mjs";
 import { pictureTags } from "./preview.mjs";
 
@@ -34,11 +35,24 @@ function replaceInPage(part, replacement) {
   writeFileSync(page, html.replace(part, replacement));
 }
 
+const programName = () => readdirSync(site).find((name) => name.endsWith(".wasm"));
+
+/**
+ * Adds the program in Brotli, for browsers that unpack that themselves (static/loader.js). Hosts would decode or relabel a name with
+ * ".br". No page names the copy, or the service workers of earlier releases would download it too.
+ */
+function addBrotliCopy() {
+  const name = programName();
+  const params = { [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS };
+  writeFileSync(
+    join(site, name.replace(/\.wasm$/, ".bin")),
+    brotliCompressSync(readFileSync(join(site, name)), { params }),
+  );
+}
+
 /** Adds what a web host needs: the security policy, the licences, names with checksums, and the service worker. */
 async function finishRelease() {
   replaceInPage('name="release-csp"', 'http-equiv="Content-Security-Policy"');
-  // The service workers of all releases know our page by this attribute, and unregister without it.
-  replaceInPage(" data-wasm=", ' data-rest="" data-wasm=');
 
   // With `--public-url`, Trunk writes that before each name. The page's <base> has it too.
   const html = readFileSync(page, "utf8");
@@ -52,6 +66,7 @@ async function finishRelease() {
   const { joinStyles } = await import("./styles.mjs");
   joinStyles(folder);
   nameByContent(folder);
+  addBrotliCopy();
   replaceInPage("</head>", `${pictureTags(process.env.SITE_URL, readdirSync(site))}</head>`);
 
   // Browsers look for updates of a service worker at its old address.
@@ -60,8 +75,10 @@ async function finishRelease() {
   for (const name of ["boot.js", "stopped.js"]) copyFileSync("static/first-release.js", join(site, name));
 }
 
-const program = readdirSync(site).find((name) => name.endsWith(".wasm"));
-replaceInPage(" data-wasm=", ` data-size="${statSync(join(site, program)).size}" data-wasm=`);
+replaceInPage(" data-wasm=", ` data-size="${statSync(join(site, programName())).size}" data-wasm=`);
+
+// The service workers of all releases know our page by this attribute, and unregister without it.
+if (isRelease) replaceInPage(" data-wasm=", ' data-rest="" data-wasm=');
 
 if (installPackages()) {
   const { buildSync } = await import("../../editor/node_modules/esbuild/lib/main.js");

@@ -72,9 +72,12 @@ function liveFigure(path, { href, text }) {
 /** Returns the security policy and the script of a page with live figures, which runs the app's program. */
 function withProgram() {
   const [js, wasm] = ["js", "wasm"].map((kind) => posix.basename(new RegExp(` data-${kind}="([^"]+)"`).exec(app)[1]));
+  const [size = ""] = / data-size="\d+"/.exec(app) ?? [];
+  const released = app.includes(" data-rest=") ? " data-released" : "";
+  const essay = `<script defer src="./essay.js" data-js="./${js}" data-wasm="./${wasm}"${size}${released}></script>`;
   return {
     policy: /content="(default-src[^"]+)"/.exec(app)[1],
-    script: `<script defer src="./essay.js" data-js="./${js}" data-wasm="./${wasm}"></script>`,
+    script: `<script defer src="./loader.js"></script>${essay}`,
   };
 }
 
