@@ -1,7 +1,7 @@
 // The element <water-cooler>: Watercooler in a frame, which the browser loads once it is about to be seen.
 
 /** The attributes that become parameters of the frame's address (docs/embed.md). */
-const PARAMETERS = ["view", "controls", "lesson", "theme", "autoplay"];
+const PARAMETERS = ["view", "controls", "lesson", "theme", "autoplay", "remote"];
 
 class WaterCooler extends HTMLElement {
   static observedAttributes = ["src", "scenario", ...PARAMETERS];

@@ -6,7 +6,11 @@ const isNode = typeof process === "object" && Boolean(process.versions?.node);
 /** Reads a file of the built site. */
 async function read(url) {
   if (isNode) return (await import("node:fs/promises")).readFile(url);
-  const response = await fetch(url);
+  const response = await fetch(url).catch((cause) => {
+    const isElsewhere = url.origin !== location.origin;
+    const advice = isElsewhere ? " A site on another origin must send the header Access-Control-Allow-Origin." : "";
+    throw new Error(`${url} could not be read.${advice}`, { cause });
+  });
   if (!response.ok) throw new Error(`${response.status} for ${url}`);
   return new Uint8Array(await response.arrayBuffer());
 }
@@ -33,6 +37,15 @@ async function findParts(folder) {
   }
 }
 
+/** Starts a worker. Browsers refuse a script from another origin, but let a local one import it. */
+function startWorker(script) {
+  if (new URL(script).origin === location.origin) return new Worker(script, { type: "module" });
+  const importer = URL.createObjectURL(new Blob([`import ${JSON.stringify(script)};`], { type: "text/javascript" }));
+  const worker = new Worker(importer, { type: "module" });
+  worker.addEventListener("message", () => URL.revokeObjectURL(importer), { once: true });
+  return worker;
+}
+
 let started;
 /** Starts the program; returns a function that sends it a message and returns the reply, and one that ends it. */
 async function start(site) {
@@ -41,7 +54,7 @@ async function start(site) {
     return { ask: await started, end() {} };
   }
   const { worker: script, ...program } = await findParts(site);
-  const worker = new Worker(script, { type: "module" });
+  const worker = startWorker(script);
   worker.postMessage(program);
   const ask = (message) =>
     new Promise((reply, fail) => {

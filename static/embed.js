@@ -15,8 +15,12 @@
     }
   };
 
+  /** The least height that suits a lesson or an experiment, in CSS pixels. */
+  const HEIGHT_MIN = 500;
+  const parameters = new URLSearchParams(location.search);
+
   /** The origins that the frame's address allows to give commands. Only these schemes: the origins of all others are the same, "null". */
-  const hosts = new URLSearchParams(location.search)
+  const hosts = parameters
     .getAll("host")
     .filter((host) => /^https?:/.test(host) && isAddress(host))
     .map((host) => new URL(host).origin);
@@ -37,8 +41,20 @@
   const postSize = () => {
     if (innerWidth === width) return;
     width = innerWidth;
-    const stage = document.querySelector(".stage").clientHeight;
-    post("resize", { width, height: Math.round(innerHeight - stage + width * 0.6) });
+    // Only the playground has a stage, with a caption above it and controls below.
+    const stage = document.querySelector(".stage");
+    const height = stage ? innerHeight - stage.clientHeight + width * 0.6 : Math.max(HEIGHT_MIN, width * 0.7);
+    post("resize", { width, height: Math.round(height) });
+  };
+
+  /** Leaves the keys of a presentation clicker to the slides around the frame, which get no keys once the frame has the focus. */
+  const postRemote = (event) => {
+    if (!["PageDown", "PageUp"].includes(event.key)) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    post("key", { key: event.key });
+    // The next slide needs the keys.
+    parent.focus();
   };
 
   addEventListener("message", ({ data, origin, source }) => {
@@ -52,5 +68,6 @@
     postSize();
     new MutationObserver(postMoment).observe(root, { attributeFilter: ["data-moment"] });
     addEventListener("resize", postSize);
+    if (parameters.get("remote") === "host") addEventListener("keydown", postRemote, { capture: true });
   }
 }

@@ -9,6 +9,7 @@ import {
   badge,
   becomes,
   caption,
+  card,
   clock,
   eventually,
   header,
@@ -152,6 +153,113 @@ test("embed: a host page hears of the run and gives commands", async ({ newPage,
 
   await page.evaluate(() => document.querySelector("water-cooler").tell("heal"));
   await eventually(async () => assert.equal((await last("finished"))?.agreement, 1));
+});
+
+test("embed: the module runs a room from another origin, or says what that must send", async ({ newPage, serve }) => {
+  const module = readFileSync(new URL("../../package/run.mjs", import.meta.url), "utf8");
+  const host = await serve([
+    { match: /\/$/, body: "<!doctype html><title>x</title><link rel='icon' href='data:,' />" },
+    { match: /boot\.js$/, body: module },
+  ]);
+  const page = await newPage({ site: host, allow: [/./] });
+  const runAt = ({ url }) => page.evaluate(async (site) => (await import("./boot.js")).run("new 12", { site }), url);
+  const open = await serve([{ match: /./, headers: { "access-control-allow-origin": "*" } }]);
+  assert.equal((await runAt(open)).nodes, 12);
+  await assert.rejects(runAt(await serve()), /could not be read.*Access-Control-Allow-Origin/);
+});
+
+// ---- In a course page ----
+
+/**
+ * Opens a long page with the focus in a field and a frame far below it. `heard` has the frame's messages. Both have one origin, because
+ * Chromium itself keeps other frames from taking the focus.
+ */
+async function course({ newPage, serve }, query) {
+  const body = `<!doctype html><title>Week 3</title><link rel="icon" href="data:," />
+    <script>heard = []; onmessage = ({ data }) => heard.push(data);</script>
+    <textarea></textarea><script>document.querySelector("textarea").focus();</script><div style="height: 2500px"></div>
+    <iframe src="./?${query}" width="900" height="560"></iframe>`;
+  const page = await newPage({ site: await serve([{ match: /manual\.html$/, body }]), path: "manual.html" });
+  const frame = page.frameLocator("iframe");
+  await frame.locator("#app > .app").waitFor({ state: "attached" });
+  await frame.locator("#loading").waitFor({ state: "detached" });
+  const heard = (name) => page.evaluate((name) => window.heard.filter((data) => data.watercooler === name), name);
+  return { page, frame, heard };
+}
+
+/** Returns the host's focus and scroll position, after the timers by which the frame moves its focus. */
+async function hostState(page) {
+  await page.frames()[1].evaluate(async () => {
+    for (let turn = 0; turn < 5; turn += 1) await new Promise((later) => setTimeout(later));
+  });
+  return page.evaluate(() => [document.activeElement.localName, scrollY]);
+}
+
+/** For each documented parameter, a query with it and what the frame then shows. */
+const IN_A_FRAME = [
+  ["embed=1&explore&controls=all&view=cards&theme=dark", "[data-theme=dark] #command-input"],
+  ["embed=1&scenario=a-flood&view=lanes&autoplay=1", "[aria-label=Pause]"],
+  ["embed=1&present=1&view=compare&remote=host&host=https://example.org", "[data-room=projector] .compare-stage"],
+  ["embed=1&lesson=ttl", ".app.lesson"],
+  ["embed=1&lesson=ttl,swim", ".app.lesson"],
+  ["embed=1&lesson=bridge&room=2&moves=", ".app.puzzle"],
+  ["embed=1&check", "text=Is my setting safe?"],
+  ["embed=1&experiments=sweep", "#vary"],
+  ["embed=1&crowd&book=Kim", "text=Kim"],
+  ["crowd", "text=A rumor among 100,000"],
+  ["learn", "main[aria-label=Learn]"],
+  ["write", "code-editor .cm-content"],
+];
+
+test("embed: each documented parameter is tested in a frame", () => {
+  const manual = readFileSync(new URL("../../docs/embed.md", import.meta.url), "utf8");
+  const [, table] = /## Parameters([^]*?)\n## /.exec(manual);
+  const documented = Array.from(table.matchAll(/^\| `(\w+)`/gm), ([, name]) => name);
+  const tested = IN_A_FRAME.flatMap(([query]) => [...new URLSearchParams(query).keys()]);
+  assert.deepEqual(new Set(tested), new Set(documented));
+});
+
+for (const [query, shown] of IN_A_FRAME) {
+  test(`embed: ${query} works in a frame, and leaves the focus alone`, async (tools) => {
+    const { page, frame, heard } = await course(tools, query);
+    await frame.locator(shown).first().waitFor({ state: "attached" });
+    if (query.includes("embed")) {
+      await eventually(async () => assert.ok((await heard("resize"))[0]?.height >= 500));
+      assert.equal((await heard("ready")).length, 1);
+      assert.ok((await heard("moment")).length > 0);
+    }
+    assert.deepEqual(await hostState(page), ["textarea", 0]);
+  });
+}
+
+test("embed: a lesson tells its host how it goes on", async (tools) => {
+  const { frame, heard } = await course(tools, "embed=1&lesson=ttl");
+  await frame.getByRole("button", { name: "Start", exact: true }).click();
+  await eventually(async () => assert.ok((await heard("moment")).at(-1).messages > 0));
+});
+
+test("embed: a frame does not take the focus back when its focused button goes", async (tools) => {
+  const { page, frame } = await course(tools, "embed=1&view=cards#new ada; new grace");
+  await card(frame, "grace")
+    .getByRole("button", { name: /^Freeze/ })
+    .focus();
+  await page.locator("textarea").click();
+  await page.frames()[1].evaluate(() => dispatchEvent(new CustomEvent("told", { detail: "remove grace" })));
+  await card(frame, "grace").waitFor({ state: "detached" });
+  assert.deepEqual(await hostState(page), ["textarea", 0]);
+});
+
+test("embed: with remote=host, a clicker's keys go to the slides", async (tools) => {
+  for (const [query, keys, time] of [
+    ["remote=host", ["PageDown"], /^0\.0 s/],
+    ["", [], /^[1-9]/],
+  ]) {
+    const { page, frame, heard } = await course(tools, `embed=1&present=1&${query}`);
+    await frame.locator(".narration").click({ position: { x: 5, y: 5 } });
+    await page.keyboard.press("PageDown");
+    await becomes(async () => (await heard("key")).map(({ key }) => key), keys);
+    await becomes(() => frame.locator("#scrubber").getAttribute("aria-valuetext"), time);
+  }
 });
 
 // ---- On a projector ----

@@ -11,6 +11,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  readFileSync,
   rmSync,
   statSync,
   utimesSync,
@@ -131,6 +132,9 @@ const tests = {
     );
     const summary = JSON.parse(run(project, process.execPath, "index.js"));
     assert.equal(summary.nodes, 12, JSON.stringify(summary));
+
+    const packed = (file) => readFileSync(join(project, "node_modules/watercooler/package", file), "utf8");
+    for (const stem of ["element", "run"]) assert.equal(packed(`${stem}.js`), packed(`${stem}.mjs`));
   },
 
   async "the command can be installed from a git URL, and serves the page that was packed into it"() {

@@ -11,6 +11,7 @@ use web_sys::{
     Url,
 };
 
+use crate::components::widgets::size::may_move_focus;
 use crate::page::action::Action;
 use crate::page::keys::Focus;
 use crate::page::model::keyboard::KeyPress;
@@ -190,6 +191,9 @@ pub(super) fn focus_field(id: &str, selects_text: bool) -> bool {
 
 fn try_focus(id: String, retries: u32) {
     Timeout::new(0, move || {
+        if !may_move_focus() {
+            return;
+        }
         let element = document().get_element_by_id(&id);
         // An element that cannot take the focus changes nothing.
         let _ = element.as_ref().map(|element| match element.dyn_ref() {

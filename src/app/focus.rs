@@ -9,6 +9,7 @@ use web_sys::{Element, FocusOptions, HtmlElement};
 
 use super::browser::{document, window};
 use crate::components::widgets::handlers::is_simulated;
+use crate::components::widgets::size::may_move_focus;
 
 /// Elements that can be pressed: focus does not move to text fields.
 const PRESSED: &str = "button:not([disabled]), summary, a[href]";
@@ -65,7 +66,7 @@ impl FocusKeeper {
         let is_lost = document().active_element().is_none_or(|element| {
             element.tag_name() == "BODY" || element.has_attribute("disabled")
         });
-        if !is_lost {
+        if !is_lost || !may_move_focus() {
             return;
         }
         let Some(last) = self.last.take() else {

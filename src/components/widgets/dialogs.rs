@@ -4,6 +4,7 @@ use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use super::controls::{button, checkbox, index_or_zero, labelled_select};
+use super::size::may_move_focus;
 use crate::display::geometry::Density;
 use crate::page::action::{Action, Display, TEXT_SIZES, Theme};
 
@@ -32,9 +33,11 @@ pub fn ModalDialog(props: &ModalDialogProps) -> Html {
         let dialog = dialog.clone();
         use_effect_with((), move |()| {
             let element = dialog.cast::<HtmlDialogElement>();
-            if let Some(element) = &element {
+            match &element {
                 // This fails only if the dialog is open already.
-                let _ = element.show_modal();
+                Some(element) if may_move_focus() => drop(element.show_modal()),
+                Some(element) => element.set_open(true),
+                None => {}
             }
             move || {
                 if let Some(element) = element {

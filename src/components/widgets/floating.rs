@@ -8,6 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusOptions, HtmlElement, Node};
 use yew::prelude::*;
 
+use super::size::may_move_focus;
 use crate::display::geometry::{Area, Size, Spot, px};
 use crate::message::NodeId;
 use crate::page::things::reach::{Anchor, within_window};
@@ -164,12 +165,16 @@ pub(crate) fn use_focus_return(panel: &NodeRef) {
 
 /// Gives the focus to the first element that matches a selector, of HTML or SVG.
 pub(crate) fn focus_first(within: &NodeRef, selector: &str) -> Option<()> {
-    let element = within.cast::<Element>()?.query_selector(selector).ok()??;
+    let within = within.cast::<Element>().filter(|_| may_move_focus())?;
+    let element = within.query_selector(selector).ok()??;
     element.unchecked_into::<HtmlElement>().focus().ok()
 }
 
 /// Gives an element the focus, without scrolling to it.
 pub(crate) fn focus_in_place(element: &Element) {
+    if !may_move_focus() {
+        return;
+    }
     let options = FocusOptions::new();
     options.set_prevent_scroll(true);
     // An element that cannot take the focus leaves it where it is.

@@ -61,6 +61,13 @@ pub(crate) fn type_scale() -> Option<f64> {
         .ok()
 }
 
+/// Returns whether the page may move the focus by itself. In a frame that the user is not working in, that would take the keyboard from
+/// the page around it, and scroll that page.
+pub(crate) fn may_move_focus() -> bool {
+    let document = web_sys::window().and_then(|window| window.document());
+    !is_in_frame() || document.is_some_and(|document| document.has_focus() == Ok(true))
+}
+
 /// Returns whether the page is in a frame of another page.
 pub(crate) fn is_in_frame() -> bool {
     web_sys::window()
