@@ -162,8 +162,13 @@ fn the_values_of_8b1c917_are_kept() {
 }
 
 #[test]
+fn the_values_of_16dc17a_are_kept() {
+    check("16dc17a");
+}
+
+#[test]
 fn each_correction_belongs_to_one_pinned_command() {
-    let pins = pins("f7b1473") + &pins("ea5b190") + &pins("8b1c917");
+    let pins = pins("f7b1473") + &pins("ea5b190") + &pins("8b1c917") + &pins("16dc17a");
     for (arguments, _) in blocks(&corrections()) {
         let count = pins.lines().filter(|line| *line == arguments).count();
         assert_eq!(count, 1, "{arguments}");
