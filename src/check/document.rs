@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 mod comments;
 mod handover;
 mod helper;
+mod lists;
 mod loops;
 mod programs;
 mod statements;
@@ -18,7 +19,7 @@ mod words;
 mod yaml;
 
 pub(crate) use handover::{Handover, OtherCode, Unclear};
-pub(crate) use loops::{are_plain_loops_uncalled, pauses_of_plain_loops, plain_loops};
+pub(crate) use loops::{are_plain_loops_uncalled, may_repeat, pauses_of_plain_loops, plain_loops};
 pub(crate) use programs::{Call, calls, options, written_names};
 pub(crate) use words::is_variable_name;
 

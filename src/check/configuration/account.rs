@@ -17,6 +17,8 @@ use crate::check::document::{Form, OtherCode, Unclear, written_names};
 
 /// The most places of a program that are named.
 const UNCLEAR_MAX: usize = 20;
+/// A time between two calls to lost nodes with which a split heals.
+const EXAMPLE_RECONNECT_MILLIS: f64 = 30e3;
 
 /// What several doubts can have in common.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -318,7 +320,7 @@ impl Configuration {
         let line = found.line;
         let key = found.key;
         let sections = name[..name.len() - leaf.len()].trim_end_matches('.');
-        let example = self.written(key, &self.default_amount(name));
+        let example = self.written(key, &self.example_amount(found));
         let needed = self.needed(key);
         let value = value.map(Found::understood);
         let why = match found.gap().unwrap_or(Gap::Unread) {
@@ -354,6 +356,16 @@ impl Configuration {
             _ => format!("cannot be read as {needed}; write it like {example}"),
         };
         format!("{name} in line {line} {why}")
+    }
+
+    /// Returns a value that shows how to write a setting: its default, unless that turns the calls to lost nodes off.
+    fn example_amount(&self, found: &Found) -> Amount {
+        let concept = found.key.concept.map(|it| it.name);
+        let calls_lost_nodes = matches!(concept, Some("reconnect-interval" | "reconnect-time"));
+        match self.default_amount(found.name) {
+            Amount::Time(0.0) if calls_lost_nodes => Amount::Time(EXAMPLE_RECONNECT_MILLIS),
+            usual => usual,
+        }
     }
 
     /// Returns the kind of value that a setting takes, in words.

@@ -309,6 +309,12 @@ pub(crate) struct Setup {
     pub(crate) method: Vec<String>,
     #[serde(skip)]
     pub(crate) cures: Vec<Cure>,
+    /// Whether the program may already do what the cures advise, in a form that is not read.
+    #[serde(skip)]
+    pub(crate) may_be_cured: bool,
+    /// What has to hold for a split to heal, although the text cannot prove it, to follow "if".
+    #[serde(skip)]
+    pub(crate) healing_condition: Option<String>,
 }
 
 impl Setup {
@@ -331,6 +337,8 @@ impl Setup {
             notes: Vec::new(),
             method: Vec::new(),
             cures: Vec::new(),
+            may_be_cured: false,
+            healing_condition: None,
         }
     }
 

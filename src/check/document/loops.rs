@@ -1,5 +1,6 @@
 //! Tells whether a program in Go repeats a call for as long as it runs. Any form that is not listed here may skip the call.
 
+use super::lists::{self, Change, Effect};
 use super::tokens::{Tokens, is_word};
 
 /// The words that begin a block.
@@ -10,12 +11,18 @@ const EXITS: &str = "break goto return panic Exit Goexit Fatal Fatalf Fatalln";
 const OF_SHUTDOWN: [&str; 8] = [
     "done", "stop", "quit", "shutdown", "clos", "exit", "sigc", "sigs",
 ];
+/// The words with which a loop waits for the clock, beside those of a ticker.
+const PAUSES: &str = "Sleep After Reset NewTimer";
+/// The functions of common libraries that call their argument again and again.
+const SCHEDULERS: &str = "Until UntilWithContext JitterUntil Forever AddFunc";
 /// The standard packages whose function `Join` joins texts or errors.
 const STANDARD_PACKAGES: &str = "strings bytes path filepath errors";
 /// The most tokens before a brace that are read as its head, the most blocks around a call, and the most calls.
 const HEAD_MAX: usize = 200;
 const DEPTH_MAX: usize = 16;
 const CALLS_MAX: usize = 20;
+/// The most variables that are followed from the arguments of a call.
+const LISTS_MAX: usize = 10;
 
 /// Returns the lines that call a method in each turn of a loop that only a shutdown ends.
 pub(crate) fn plain_loops(code: &str, method: &str) -> Vec<usize> {
@@ -61,7 +68,107 @@ pub(crate) fn are_plain_loops_uncalled(code: &str, method: &str) -> bool {
     loops.peek().is_some() && loops.all(is_uncalled)
 }
 
-/// Returns the places of the calls in such loops, each with the body of its loop.
+/// Returns whether a timer may repeat a call for as long as the program runs, in any form. A retry until the first success does not.
+pub(crate) fn may_repeat(code: &str, method: &str) -> bool {
+    let code = Tokens::of(code);
+    let calls = code.inside(0).filter(|at| is_call(&code, *at, method));
+    calls.take(CALLS_MAX).any(|call| {
+        let mut places = std::iter::once(call).chain(callers(&code, call));
+        places.any(|at| is_in_timed_loop(&code, at) || is_scheduled(&code, at))
+    })
+}
+
+/// Returns the other mentions of the named function around a place.
+fn callers(code: &Tokens<'_>, at: usize) -> Vec<usize> {
+    // A function that creates the node makes a new one with each call.
+    let keeps_node = |block: &usize| !code.inside(*block).any(|it| code.is(it, "Create"));
+    let mut blocks = blocks_around(code, at).into_iter().take_while(keeps_node);
+    let Some(name) = blocks.find_map(|it| function_name(code, it)) else {
+        return Vec::new();
+    };
+    let mentions = code
+        .inside(0)
+        .filter(|it| *it != name && code.text(*it) == code.text(name));
+    mentions.take(CALLS_MAX).collect()
+}
+
+/// Returns the place of the name of the function with that body, or of the variable that holds it.
+fn function_name(code: &Tokens<'_>, body: usize) -> Option<usize> {
+    let start = keyword(code, body).filter(|at| code.is(*at, "func"))?;
+    let name = if code.is(start - 1, "= :=") {
+        start - 2
+    } else if code.is(start + 1, "(") {
+        code.get(start + 1).next
+    } else {
+        start + 1
+    };
+    (is_word(code.text(name)) && code.is(name + 1, "( = :=")).then_some(name)
+}
+
+/// Returns whether a place is in a loop that waits for the clock, and that only a shutdown or an error ends.
+fn is_in_timed_loop(code: &Tokens<'_>, at: usize) -> bool {
+    blocks_around(code, at).into_iter().any(|body| {
+        let start = keyword(code, body).unwrap_or(body);
+        let mut whole = start..code.get(body).next;
+        runs_until_shutdown(code, body)
+            && whole.any(|it| code.is(it, PAUSES) || is_ticker(code.text(it)))
+            && !code.inside(body).any(|it| gives_up(code, it, body))
+    })
+}
+
+/// Returns whether a block is the body of a loop whose head ends it at most at a shutdown.
+fn runs_until_shutdown(code: &Tokens<'_>, body: usize) -> bool {
+    let is_about_running =
+        |word: &&str| names_shutdown(word) || word.to_lowercase().contains("running");
+    match &head(code, body)[..] {
+        _ if is_endless(code, body) => true,
+        ["for", "true"] => true,
+        // `for !done` usually waits for a success.
+        ["for", "!", "done"] => false,
+        ["for", rest @ ..] => {
+            rest.windows(2).any(|it| it == [";", ";"]) || rest.iter().any(is_about_running)
+        }
+        _ => false,
+    }
+}
+
+/// Returns whether a word ends a loop for another reason than a shutdown or an error, such as the first success.
+fn gives_up(code: &Tokens<'_>, at: usize, body: usize) -> bool {
+    if !code.is(at, EXITS) && !announces_shutdown(code, at) {
+        return false;
+    }
+
+    let inner = blocks_around(code, at).into_iter().filter(|it| *it > body);
+    let mut keywords = inner.filter_map(|it| keyword(code, it));
+    let stays_in_loop = match code.text(at) {
+        "break" if !has_label(code, at) => keywords.any(|it| code.is(it, "for switch select")),
+        "return" => keywords.any(|it| code.is(it, "func")),
+        _ => false,
+    };
+    let parent = code.get(at).parent;
+    let condition = head(code, parent);
+    let is_forced = condition.ends_with(&["!=", "nil"]) || condition.iter().any(names_shutdown);
+
+    !(stays_in_loop || parent != body && is_forced || is_at_shutdown(code, at))
+}
+
+/// Returns whether a place is handed to a scheduler, or to a timer that is set again when it fires.
+fn is_scheduled(code: &Tokens<'_>, at: usize) -> bool {
+    let around = blocks_around(code, at);
+    let is_this_function = |block: &usize| {
+        function_name(code, *block).is_some_and(|name| code.text(name) == code.text(at))
+    };
+    let sets_timer_again = |timer: usize| {
+        around.iter().any(is_this_function) || code.inside(timer).any(|it| code.is(it, "Reset"))
+    };
+
+    let mut brackets = brackets_around(code, at).filter(|it| code.is(*it, "("));
+    brackets.any(|it| {
+        code.is(it - 1, SCHEDULERS) || code.is(it - 1, "AfterFunc") && sets_timer_again(it)
+    })
+}
+
+/// Returns the places of the calls in plain loops, each with the body of its loop.
 fn repeated_calls(code: &Tokens<'_>, method: &str) -> impl Iterator<Item = (usize, usize)> {
     let calls = code
         .inside(0)
@@ -152,6 +259,7 @@ fn loop_of(code: &Tokens<'_>, call: usize) -> Option<usize> {
         && !wrappers
             .iter()
             .any(|it| has_changing_seeds(code, *it, *body))
+        && !loses_addresses(code, call, wrappers, *body)
         && is_endless(code, *body)
         && !code.inside(*body).any(|at| interrupts(code, at, call))
         && outer.iter().all(|it| is(&it, "func"))
@@ -196,6 +304,55 @@ fn has_changing_seeds(code: &Tokens<'_>, block: usize, body: usize) -> bool {
     list.any(|name| assignments(code, name, body).next().is_some())
 }
 
+/// Returns whether a loop empties or shortens the list from which a call gets its addresses, and does not fill it again.
+fn loses_addresses(code: &Tokens<'_>, call: usize, wrappers: &[usize], body: usize) -> bool {
+    let mut names = lists::variables(code, code.inside(call + 1));
+    for wrapper in wrappers {
+        let places = if is_called_at_once(code, *wrapper) {
+            code.inside(code.get(*wrapper).next)
+        } else {
+            keyword(code, *wrapper).unwrap_or(*wrapper)..*wrapper
+        };
+        names.extend(lists::variables(code, places));
+    }
+    names.truncate(LISTS_MAX);
+    let sources = Vec::from_iter(names.iter().flat_map(|it| lists::sources(code, it, body)));
+
+    names
+        .iter()
+        .chain(sources.iter().take(LISTS_MAX))
+        .any(|name| {
+            let changes = lists::changes(code, name, body);
+            let (fills, losses): (Vec<Change>, _) = changes
+                .into_iter()
+                .partition(|it| it.effect == Effect::Fills);
+            let mut losses = losses.into_iter().filter(|it| !is_at_shutdown(code, it.at));
+            losses.any(|loss| {
+                !fills
+                    .iter()
+                    .any(|fill| makes_up_for(code, fill.at, loss, call))
+            })
+        })
+}
+
+/// Returns whether a statement fills a list again after a loss, in time for the next call.
+fn makes_up_for(code: &Tokens<'_>, fill: usize, loss: Change, call: usize) -> bool {
+    if code.leads_to(loss.at, fill) && fill < call {
+        return true;
+    }
+
+    // A fresh list may be shortened before the call, for example by the node's own address.
+    let is_undone = loss.effect == Effect::Empties && (fill..call).contains(&loss.at);
+    let is_apart = |block: &usize| {
+        !code.inside(*block).contains(&call) && !code.inside(*block).contains(&loss.at)
+    };
+    let outermost = blocks_around(code, fill).into_iter().rfind(is_apart);
+    let is_in_branch = outermost.is_some_and(|it| head(code, it).first() != Some(&"for"));
+    let is_in_other_case = case_of(code, fill).is_some_and(|it| Some(it) != case_of(code, call));
+
+    !(is_undone || is_in_branch || is_in_other_case)
+}
+
 /// Returns the places of the values that a variable gets in a block.
 fn assignments(code: &Tokens<'_>, name: &str, block: usize) -> impl Iterator<Item = usize> {
     let mentions = code
@@ -204,11 +361,16 @@ fn assignments(code: &Tokens<'_>, name: &str, block: usize) -> impl Iterator<Ite
     mentions.filter_map(|at| code.assigned(at))
 }
 
-/// Returns the braces around a place, the innermost first.
-fn blocks_around(code: &Tokens<'_>, at: usize) -> Vec<usize> {
+/// Returns the brackets of all kinds around a place, the innermost first.
+fn brackets_around(code: &Tokens<'_>, at: usize) -> impl Iterator<Item = usize> {
     let brackets =
         std::iter::successors(Some(code.get(at).parent), |it| Some(code.get(*it).parent));
-    let brackets = brackets.take_while(|it| *it > 0).take(DEPTH_MAX);
+    brackets.take_while(|it| *it > 0).take(DEPTH_MAX)
+}
+
+/// Returns the braces around a place, the innermost first.
+fn blocks_around(code: &Tokens<'_>, at: usize) -> Vec<usize> {
+    let brackets = brackets_around(code, at);
     brackets.filter(|it| code.is(*it, "{")).collect()
 }
 
@@ -243,13 +405,23 @@ fn is_ticker(word: &str) -> bool {
     word == "C" || word.to_lowercase().contains("tick")
 }
 
+fn names_shutdown(word: &&str) -> bool {
+    let word = word.to_lowercase();
+    OF_SHUTDOWN.iter().any(|it| word.contains(it))
+}
+
+/// Returns whether a call causes what looks like a shutdown. A loop may end itself in that way.
+fn announces_shutdown(code: &Tokens<'_>, at: usize) -> bool {
+    code.is(at, "cancel close") && code.is(at + 1, "(")
+}
+
+/// Returns whether a `break` or a `continue` names its loop.
+fn has_label(code: &Tokens<'_>, at: usize) -> bool {
+    code.get(at + 1).line == code.get(at).line && !code.is(at + 1, "} ;")
+}
+
 /// Returns whether a place runs only at a shutdown.
 fn is_at_shutdown(code: &Tokens<'_>, at: usize) -> bool {
-    let names_shutdown = |word: &&str| {
-        OF_SHUTDOWN
-            .iter()
-            .any(|it| word.to_lowercase().contains(it))
-    };
     case_of(code, at).is_some_and(|case| case.iter().any(names_shutdown))
 }
 
@@ -312,12 +484,10 @@ fn interrupts(code: &Tokens<'_>, at: usize, call: usize) -> bool {
     }
 
     // With a label, `continue` may leave this loop for an outer one.
-    let has_label = code.get(at + 1).line == code.get(at).line && !code.is(at + 1, "} ;");
-    let skips = code.is(at, "continue") && (at < call || has_label);
+    let skips = code.is(at, "continue") && (at < call || has_label(code, at));
     let stops_ticker = code.is(at, "Stop Reset") && code.is(at - 1, ".");
-    // The loop may itself cause what looks like a shutdown.
-    let announces_shutdown = code.is(at, "cancel close") && code.is(at + 1, "(");
-    (skips || stops_ticker || announces_shutdown || code.is(at, EXITS)) && !is_at_shutdown(code, at)
+    (skips || stops_ticker || announces_shutdown(code, at) || code.is(at, EXITS))
+        && !is_at_shutdown(code, at)
 }
 
 /// Returns whether the rest of a function can keep its loop from starting or going on.
@@ -507,6 +677,106 @@ mod tests {
             "defer t.Stop()¶go func() { for range t.C { JOIN } }()",
         ] {
             assert!(!is_plain(body), "{body}");
+        }
+    }
+
+    #[test]
+    fn a_loop_that_loses_its_addresses_is_not_plain() {
+        for body in [
+            "if n, _ := JOIN; n > 0 {¶peers = nil¶}",
+            "JOIN¶peers = []string{}",
+            "JOIN¶peers = make([]string, 0)",
+            "JOIN¶peers = peers[:0]",
+            "JOIN¶clear(peers)",
+            "JOIN¶peers = peers[1:]",
+            "JOIN¶joined, peers = true, nil",
+            "JOIN¶peers, joined = peers[:len(peers)-1], true",
+            "JOIN¶peers = append(peers[:i], peers[i+1:]...)",
+            "JOIN¶peers = slices.DeleteFunc(peers, isMember)",
+            "JOIN¶var rest []string¶for _, p := range peers {¶if !known(p) { rest = append(rest, p) }¶}¶peers = rest",
+            "list.Join(n.peers)¶n.peers = nil",
+            "list.Join(resolve(names))¶names = nil",
+            "peers := append([]string{}, seeds...)¶JOIN¶seeds = nil",
+            "go func(peers []string) { JOIN }(seeds)¶seeds = nil",
+            "for id, p := range pending {¶list.Join([]string{p})¶delete(pending, id)¶}",
+            "peers := lookup()¶if joined { peers = peers[:0] }¶JOIN",
+            "JOIN¶peers = nil¶if alone() { peers = lookup() }",
+            "select {¶case p := <-found:¶peers = append(peers, p)¶case <-t.C:¶JOIN¶peers = nil¶}",
+        ] {
+            assert!(!is_plain(&format!("for range t.C {{¶{body}¶}}")), "{body}");
+        }
+    }
+
+    #[test]
+    fn a_loop_that_renews_or_keeps_its_addresses_is_plain() {
+        for body in [
+            "peers, _ = net.LookupHost(name)¶JOIN",
+            "JOIN¶peers = resolve(peers)",
+            "JOIN¶peers = removeDuplicates(lookup())",
+            "if fresh := lookup(); len(fresh) > 0 { peers = fresh }¶JOIN",
+            "peers = peers[:0]¶for _, ip := range lookup() {¶if ip != self { peers = append(peers, ip) }¶}¶JOIN",
+            "peers = nil¶if local { peers = near() } else { peers = far() }¶JOIN",
+            "for _, ip := range lookup() { peers = append(peers, ip) }¶JOIN¶peers = nil",
+            "peers := lookup()¶peers = without(peers, self)¶JOIN",
+            "peers := []string{}¶fill(&peers)¶JOIN",
+            "JOIN¶peers = append(peers[:0], lookup()...)",
+            "JOIN¶peers = append(peers[1:], peers[0])",
+            "JOIN¶peers = append(peers[1:], peers[:1]...)",
+            "JOIN¶peers = peers[:]",
+            "JOIN¶peers = append(peers[:n], peers[n-1])",
+            "JOIN¶peers, err = lookup(), nil",
+            "JOIN¶var next []string¶for _, p := range peers {¶if ip := resolve(p); ip != none { next = append(next, ip) }¶}¶peers = next",
+            "JOIN¶var next []string¶for _, p := range peers { next = append(next, p) }¶peers = next",
+            "JOIN¶errors = nil¶old.peers = nil",
+            "select {¶case <-stop:¶peers = nil¶return nil¶case <-t.C:¶JOIN¶}",
+        ] {
+            assert!(is_plain(&format!("for range t.C {{¶{body}¶}}")), "{body}");
+        }
+    }
+
+    #[test]
+    fn a_timer_may_repeat_a_call_in_a_form_that_is_not_plain() {
+        for body in [
+            "for {¶<-timer.C¶JOIN¶timer.Reset(d)¶}",
+            "for {¶select {¶case <-ctx.Done():¶return nil¶case <-timer.C:¶JOIN¶timer.Reset(d)¶}¶}",
+            "for {¶if due() { JOIN }¶time.Sleep(d)¶}",
+            "for {¶if ctx.Err() != nil { return nil }¶JOIN¶time.Sleep(d)¶}",
+            "for {¶if n.stopped { break }¶JOIN¶time.Sleep(d)¶}",
+            "for {¶for range 3 {¶if n, _ := JOIN; n > 0 { break }¶}¶time.Sleep(d)¶}",
+            "for {¶go func() {¶if busy { return }¶JOIN¶}()¶time.Sleep(d)¶}",
+            "for n.running.Load() {¶JOIN¶time.Sleep(d)¶}",
+            "for range t.C {¶if due() { JOIN }¶}",
+            "for true {¶JOIN¶time.Sleep(d)¶}",
+            "for i := 0; ; i++ {¶JOIN¶time.Sleep(d)¶}",
+            "greet := func() { JOIN }¶for {¶greet()¶time.Sleep(d)¶}",
+            "go wait.Until(func() { JOIN }, d, stop)",
+            "timer = time.AfterFunc(d, func() {¶JOIN¶timer.Reset(d)¶})",
+            "JOIN¶time.AfterFunc(d, n.run)",
+        ] {
+            assert!(!is_plain(body), "{body}");
+            assert!(may_repeat(&in_function(body), "Join"), "{body}");
+        }
+    }
+
+    #[test]
+    fn a_call_at_the_start_or_on_demand_is_not_repeated() {
+        for body in [
+            "JOIN¶for {¶report()¶time.Sleep(d)¶}",
+            "for _, peers := range seeds {¶JOIN¶time.Sleep(d)¶}",
+            "for i := 0; i < 5; i++ {¶JOIN¶time.Sleep(d)¶}",
+            "for !done {¶done = try(JOIN)¶time.Sleep(d)¶}",
+            "for {¶if _, err := JOIN; err == nil { break }¶time.Sleep(d)¶}",
+            "for {¶if _, err := JOIN; err != nil {¶time.Sleep(d)¶continue¶}¶return nil¶}",
+            "for !n.stopped {¶if _, err := JOIN; err != nil {¶time.Sleep(d)¶continue¶}¶break¶}",
+            "retry:¶for {¶select {¶case <-t.C:¶if n, _ := JOIN; n > 0 { break retry }¶}¶}",
+            "for {¶select {¶case <-ctx.Done():¶return nil¶case <-time.After(d):¶if n, _ := JOIN; n > 0 { cancel() }¶}¶}",
+            "for {¶peers := <-requests¶JOIN¶}",
+            "serve := func() {¶list, _ := memberlist.Create(c)¶JOIN¶}¶for {¶serve()¶time.Sleep(d)¶}",
+            "time.AfterFunc(d, func() { JOIN })",
+            "greet := func() { JOIN }¶time.AfterFunc(d, greet)",
+            "for {¶log.Print(strings.Join(peers, sep))¶time.Sleep(d)¶}",
+        ] {
+            assert!(!may_repeat(&in_function(body), "Join"), "{body}");
         }
     }
 }

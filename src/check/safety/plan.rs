@@ -132,12 +132,14 @@ impl<'a> Planner<'a> {
             // The answer lists the mistake itself.
             fixes.push(Advice::new(paste, "This mends only the known error."));
         }
-        let cures = values.with(&base).setup().map(|it| it.cures);
-        for cure in cures.unwrap_or_default() {
+        let setup = values.with(&base).setup();
+        let may_be_cured = setup.as_ref().is_ok_and(|it| it.may_be_cured);
+        for cure in setup.map(|it| it.cures).unwrap_or_default() {
             let paste = config.paste(cure.name, cure.value);
             base.push((cure.name, paste.amount.clone()));
             fixes.retain(|fix| fix.paste.name != paste.name);
-            fixes.extend(is_settled(config, cure.name).then(|| Advice::new(paste, cure.why)));
+            let is_needed = !may_be_cured && is_settled(config, cure.name);
+            fixes.extend(is_needed.then(|| Advice::new(paste, cure.why)));
         }
         let refusal = config
             .why_no_cluster()
@@ -199,6 +201,7 @@ impl<'a> Planner<'a> {
             times_in_doubt: self.are_times_in_doubt(&doubts),
             split_in_doubt: match self.yours.as_ref().map_or(&[][..], |it| &it.cures) {
                 [] => !doubts.is_empty(),
+                _ if self.yours.as_ref().is_ok_and(|it| it.may_be_cured) => true,
                 cures => !cures.iter().all(|cure| is_settled(config, cure.name)),
             },
             fixes: self.fixes.clone(),

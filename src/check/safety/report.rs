@@ -435,7 +435,7 @@ impl SafetyCheck {
             curve: curve(plan.yours).unwrap_or_default(),
             default_curve: curve(plan.default).unwrap_or_default(),
             notes: self
-                .caveats(plan)
+                .caveats(plan, verdict)
                 .into_iter()
                 .chain(notes)
                 .chain(self.way_out(plan))
@@ -451,7 +451,7 @@ impl SafetyCheck {
     }
 
     /// Returns what the doubts about the text mean for the figures, a sentence each.
-    fn caveats(&self, plan: &PoolPlan) -> Vec<String> {
+    fn caveats(&self, plan: &PoolPlan, verdict: Verdict) -> Vec<String> {
         let findings = &plan.findings;
         let Some(yours) = self.tried(plan.yours) else {
             return Vec::new();
@@ -463,11 +463,17 @@ impl SafetyCheck {
         // Otherwise the verdict says so.
         if let (Split::Stays(why), true) = (
             &yours.setup.split,
-            findings.split_in_doubt && yours.figures.failing.is_some(),
+            findings.split_in_doubt && yours.figures.failing.is_some() && !yours.setup.may_be_cured,
         ) {
             all.push(format!(
                 "With what was read, a long split never heals: {why}."
             ));
+        }
+        // The verdict "safe" states the condition itself.
+        if let Some(condition) = &yours.setup.healing_condition
+            && verdict != Verdict::Safe
+        {
+            all.push(format!("A split heals only if {condition}."));
         }
         all
     }

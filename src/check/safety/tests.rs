@@ -11,6 +11,7 @@ use crate::scenario::file::ScenarioFile;
 mod advice;
 mod cases;
 mod figures;
+mod joins;
 mod timers;
 
 const RESOLVER: &str =

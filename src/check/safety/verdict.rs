@@ -204,9 +204,11 @@ impl Tried<'_> {
         let length = length.unwrap_or_default();
         let scope = self.setup.scope.as_ref().map(|scope| format!("{scope}, "));
         let scope = scope.unwrap_or_default();
+        let condition = self.setup.healing_condition.as_ref();
+        let condition = condition.map(|it| format!(" if {it}")).unwrap_or_default();
         Some(format!(
             "{scope}a node survives a pause of {survived} (you need {pause} s{although}), a crash is noticed after {crash}, and a \
-            split{length} {split}"
+            split{length} {split}{condition}"
         ))
     }
 

@@ -1,7 +1,9 @@
 //! memberlist, the library in Go, with the model and the rules that the programs built on it share.
 
 use super::prelude::*;
-use crate::check::document::{are_plain_loops_uncalled, calls, pauses_of_plain_loops, plain_loops};
+use crate::check::document::{
+    are_plain_loops_uncalled, calls, may_repeat, pauses_of_plain_loops, plain_loops,
+};
 use crate::protocol::{Layer, ProtocolConfig};
 
 const KEYS: &[Row] = keys! {
@@ -65,6 +67,12 @@ const UNPACED: Fact = fact(
 );
 const NO_PERIOD: &str = "a loop repeats Join, but the check cannot tell how often, and so whether a split heals; \
     let a ticker with a fixed period drive the loop, such as time.Tick(30 * time.Second)";
+const UNREAD_LOOP: Fact = fact(
+    "join-loop-is-unread",
+    Obstacle(has_unread_loop, NOT_FOLLOWED),
+);
+const NOT_FOLLOWED: &str = "a timer repeats Join, but the check cannot tell whether it goes on with the other side's addresses, and so \
+    whether a split heals; call list.Join with all seed nodes in a loop like for range time.Tick(30 * time.Second)";
 const ZEROED: Fact = fact("starts-from-zero", Doubt(starts_from_zero, FROM_ZERO));
 const EMBEDDED: Fact = fact("is-embedded", Doubt(is_embedded, IN_A_LIBRARY));
 const IN_A_LIBRARY: &str = "it configures the memberlist inside another library, which has its own defaults and may call lost nodes; \
@@ -88,7 +96,7 @@ impl Vendor for Memberlist {
                 getters: "EncryptionEnabled IPAllowed IPMustBeChecked",
                 ..Handover::default()
             },
-            facts: &[JOINS, ZEROED, EMBEDDED, UNCALLED, UNPACED],
+            facts: &[JOINS, ZEROED, EMBEDDED, UNCALLED, UNPACED, UNREAD_LOOP],
             rules: &[late_probe],
             form: Form::Code,
             notation: Notation::Go,
@@ -110,8 +118,12 @@ impl Vendor for Memberlist {
         match values.number("Join") {
             0.0 if values.config.has(&JOINS) && is_own => {}
             0.0 => setup.never_calls("Join", 30.0, "no node calls one that it has declared dead"),
-            every => setup.split = Split::Heals(Some(every)),
+            every => {
+                setup.split = Split::Heals(Some(every));
+                setup.healing_condition = Some(healing_condition(values.config));
+            }
         }
+        setup.may_be_cured = values.config.has(&UNREAD_LOOP);
         if values.config.has(&UNCALLED) {
             setup = setup.noting("Nothing in this text calls the function that repeats Join. Unless other code does, a split never heals.");
         }
@@ -170,8 +182,8 @@ impl Vendor for Memberlist {
     }
 
     fn why_conditional(&self, key: &Key) -> Option<&'static str> {
-        let why = "has a ticker, but it may skip the call, stop, or call only current members, and then a split never heals; \
-            call list.Join with the seed nodes on every tick until shutdown";
+        let why = "has a ticker, but it may skip the call, stop, lose addresses, or call only current members, and then a split \
+            never heals; call list.Join with the seed nodes on every tick until shutdown";
         (key.names == ["Join"]).then_some(why)
     }
 
@@ -223,6 +235,23 @@ fn joins_periodically(text: &Text<'_>) -> bool {
 
 fn has_loop_without_period(text: &Text<'_>) -> bool {
     text.found("Join").is_none() && !plain_loops(text.code(), "Join").is_empty()
+}
+
+fn has_unread_loop(text: &Text<'_>) -> bool {
+    let code = text.code();
+    text.found("Join").is_none() && plain_loops(code, "Join").is_empty() && may_repeat(code, "Join")
+}
+
+/// Returns what the check cannot prove of a loop that it trusts.
+fn healing_condition(config: &Configuration) -> String {
+    let lines = plain_loops(&config.document.code, "Join");
+    let period = config.found_as("Join").map_or(0, |it| it.line);
+    // A link has the period, but not the program.
+    let call = match lines.into_iter().min_by_key(|line| line.abs_diff(period)) {
+        Some(line) => format!("the Join in line {line}"),
+        None => "the repeated Join".to_owned(),
+    };
+    format!("{call} keeps running, with the other side's addresses")
 }
 
 fn is_embedded(text: &Text<'_>) -> bool {
