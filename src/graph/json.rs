@@ -1,6 +1,8 @@
 //! Reads graphs in JSON: the nodes and links of D3, NetworkX, vis.js, Cytoscape.js, graphology and the
 //! JSON Graph Format, and lists of neighbours or pairs.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Map, Value};
 
 use super::builder::{GraphBuilder, Location, Read, Refusal, refusal, refuse, too_many};
@@ -220,9 +222,17 @@ fn read_object(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
             && lists.len() == listed.len()
             && json_doubts::is_surely_matrix(lists.iter()))
     {
+        let items = lists.iter().filter_map(Value::as_array).flatten();
+        let naming = Naming::of(&Vec::from_iter(items.map(id_of)), true, builder);
+        if is_matrix(lists) && lists.len() == listed.len() {
+            builder.note_if(
+                json_doubts::has_repeat(lists.iter()),
+                json_doubts::OF_ADJACENCY,
+            );
+        }
         for (at, list) in lists.iter().enumerate().take(listed.len()) {
             for item in list.as_array().ok_or_else(unknown)? {
-                let b = end(id_of(item), at, true, builder)?;
+                let b = end(id_of(item), at, naming, builder)?;
                 if let Some(map) = item.as_object() {
                     skip_fields(map, &[IDS], builder);
                 }
@@ -301,7 +311,9 @@ fn read_list(a: usize, list: &Value, builder: &mut GraphBuilder) -> Read {
     let id_of = |item: &Value| {
         let inner = item.as_object();
         let id = inner.and_then(|map| get(map, TARGETS).or_else(|| get(map, IDS)));
-        scalar(id.unwrap_or(item)).ok_or_else(unknown)
+        let id = id.unwrap_or(item);
+        let known = spellings(id).find(|it| builder.found(it).is_some());
+        known.or_else(|| scalar(id)).ok_or_else(unknown)
     };
     let ids: Vec<String> = match list {
         Value::Object(inner) => inner.keys().cloned().collect(),
@@ -371,14 +383,17 @@ fn read_links<'a>(
     has_nodes: bool,
     builder: &mut GraphBuilder,
 ) -> Read {
-    for (at, link) in links.into_iter().enumerate() {
-        let (source, target) = match link {
-            Value::Array(pair) if pair.len() >= 2 => (&pair[0], &pair[1]),
-            _ if let Some(ends) = inside(link).and_then(ends) => ends,
-            _ => return no_link(at, "no source and target"),
+    let links = Vec::from_iter(links.into_iter().map(|link| (link, ends_of_link(link))));
+    let pairs = links.iter().filter_map(|(_, ends)| *ends);
+    let all_ends = Vec::from_iter(pairs.flat_map(|(a, b)| [id_of(a), id_of(b)]));
+    let naming = Naming::of(&all_ends, has_nodes, builder);
+
+    for (at, (link, ends)) in links.into_iter().enumerate() {
+        let Some((source, target)) = ends else {
+            return no_link(at, "no source and target");
         };
-        let a = end(id_of(source), at, has_nodes, builder)?;
-        let b = end(id_of(target), at, has_nodes, builder)?;
+        let a = end(id_of(source), at, naming, builder)?;
+        let b = end(id_of(target), at, naming, builder)?;
         builder.edge(a, b, Location::File)?;
 
         for data in link.as_array().into_iter().flatten().skip(2) {
@@ -394,6 +409,14 @@ fn read_links<'a>(
     Ok(())
 }
 
+/// Returns the two ends of a link that is a list or an object.
+fn ends_of_link(link: &Value) -> Option<(&Value, &Value)> {
+    match link {
+        Value::Array(pair) => pair.first().zip(pair.get(1)),
+        _ => ends(inside(link)?),
+    }
+}
+
 /// Returns the two ends of a link: by the usual keys, in a list, or by other keys that would name them in a table.
 fn ends(map: &Map<String, Value>) -> Option<(&Value, &Value)> {
     if let Some([a, b]) = list_of(map, ENDS).map(Vec::as_slice) {
@@ -407,27 +430,73 @@ fn ends(map: &Map<String, Value>) -> Option<(&Value, &Value)> {
     })
 }
 
+/// How the ends of a file's links name their nodes. Programs write the same number as `2` in one column, and as `2.0` in another.
+#[derive(Clone, Copy)]
+enum Naming {
+    /// There is no list of nodes, and each end is a name.
+    AsWritten,
+    /// The same, but some number is written in both ways. So `2.0` is the node `2`.
+    WithoutPoint,
+    /// Every end is the id of a listed node, in one of its spellings.
+    Ids,
+    /// Some end is no id. Then `2` is not the id `2.0`, but an index in the list.
+    IdsOrIndexes,
+}
+
+impl Naming {
+    fn of(ends: &[&Value], has_nodes: bool, builder: &GraphBuilder) -> Self {
+        if has_nodes {
+            let is_id = |end: &&Value| spellings(end).any(|it| builder.found(&it).is_some());
+            return if ends.iter().all(is_id) {
+                Self::Ids
+            } else {
+                Self::IdsOrIndexes
+            };
+        }
+
+        let integers = BTreeSet::from_iter(ends.iter().filter_map(|it| it.as_u64()));
+        let floats = ends.iter().filter(|it| it.is_f64());
+        if floats
+            .filter_map(|it| whole_number(it))
+            .any(|it| integers.contains(&it))
+        {
+            Self::WithoutPoint
+        } else {
+            Self::AsWritten
+        }
+    }
+}
+
 /// Returns the node at an end of a link, by its id or its index.
-fn end(value: &Value, at: usize, has_nodes: bool, builder: &mut GraphBuilder) -> Read<usize> {
+fn end(value: &Value, at: usize, naming: Naming, builder: &mut GraphBuilder) -> Read<usize> {
     let Some(id) = scalar(value) else {
         return no_link(at, "an end that is not a name");
     };
-    if let Some(node) = builder.found(&id) {
-        return Ok(node);
-    }
-    if !has_nodes {
-        return builder.node(&id, Location::File);
-    }
-
     let number = whole_number(value);
-    if let Some(node) = number.and_then(|it| builder.found(&it.to_string())) {
-        return Ok(node);
-    }
-    let place = number.and_then(|place| usize::try_from(place).ok());
-    match place.filter(|place| *place < builder.labels.len()) {
-        Some(place) => Ok(place),
+    let plain = number.map_or_else(|| id.clone(), |it| it.to_string());
+
+    let node = match naming {
+        Naming::AsWritten => return builder.node(&id, Location::File),
+        Naming::WithoutPoint => return builder.node(&plain, Location::File),
+        Naming::Ids => spellings(value).find_map(|it| builder.found(&it)),
+        Naming::IdsOrIndexes => {
+            let index = number.and_then(|it| usize::try_from(it).ok());
+            let index = index.filter(|it| *it < builder.labels.len());
+            builder.found(&id).or(builder.found(&plain)).or(index)
+        }
+    };
+    match node {
+        Some(node) => Ok(node),
         None => no_link(at, &format!("the end {id:.40}, but there is no such node")),
     }
+}
+
+/// Returns the ids that a value can stand for: itself, and then a whole number without and with its point.
+fn spellings(value: &Value) -> impl Iterator<Item = String> {
+    let of_number = whole_number(value).map(|it| [it.to_string(), format!("{it}.0")]);
+    scalar(value)
+        .into_iter()
+        .chain(of_number.into_iter().flatten())
 }
 
 /// Returns a whole number from 0 on, also in the form `2.0`, which programs write for a column of floats.

@@ -4,6 +4,8 @@ use serde_json::{Map, Value};
 
 const LINK_FORM: &str = r#"write each link as {"source": "a", "target": "b"}"#;
 const MATRIX_FORM: &str = r#"write {"nodes": […], "matrix": […]}"#;
+/// The note for a square of numbers with a repeat that is read as lists.
+pub(super) const OF_ADJACENCY: &str = "each row of adjacency is read as the neighbours of a node; if it is a matrix, rename it to matrix";
 /// Words that head the columns of a table of links, or the parts of a graph.
 const HEADINGS: [&str; 11] = [
     "source",
@@ -29,20 +31,32 @@ fn cells(row: &Value) -> impl Iterator<Item = &Value> {
     of_list.chain(row.as_object().into_iter().flat_map(Map::values))
 }
 
-/// Returns whether rows form a square of numbers with zeros on its diagonal, in which some row repeats a number. No lists of neighbours
-/// do that.
-pub(super) fn is_surely_matrix<'a>(rows: impl ExactSizeIterator<Item = &'a Value>) -> bool {
+/// Returns a row's numbers. `true` is 1, and `false` is 0.
+fn numbers(row: &Value) -> Option<Vec<f64>> {
+    let number = |cell: &Value| cell.as_f64().or(cell.as_bool().map(f64::from));
+    cells(row).map(number).collect()
+}
+
+/// Returns whether some row repeats a number. A list of neighbours does that only in a graph with parallel links.
+pub(super) fn has_repeat<'a>(rows: impl Iterator<Item = &'a Value>) -> bool {
+    rows.filter_map(numbers)
+        .any(|row| (1..row.len()).any(|at| row[..at].contains(&row[at])))
+}
+
+/// Returns whether rows form a square of numbers with a repeat, and with another mark of a matrix: zeros on its diagonal, only the
+/// values 0 and 1, or symmetry.
+pub(super) fn is_surely_matrix<'a>(rows: impl ExactSizeIterator<Item = &'a Value> + Clone) -> bool {
     let size = rows.len();
-    let mut has_repeat = false;
-    for (at, row) in rows.enumerate() {
-        let numbers = Vec::from_iter(cells(row).map(Value::as_f64));
-        if numbers.len() != size || numbers.contains(&None) || numbers[at] != Some(0.0) {
-            return false;
-        }
-        has_repeat =
-            has_repeat || (1..size).any(|index| numbers[..index].contains(&numbers[index]));
-    }
-    has_repeat
+    let full_row = |row| numbers(row).filter(|it| it.len() == size);
+    let Some(square) = rows.clone().map(full_row).collect::<Option<Vec<_>>>() else {
+        return false;
+    };
+
+    let has_no_loops = (0..size).all(|at| square[at][at] == 0.0);
+    let is_binary = square.iter().flatten().all(|it| [0.0, 1.0].contains(it));
+    let is_symmetric = (0..size).all(|i| (0..i).all(|j| square[i][j] == square[j][i]));
+    // The lists of two nodes have only the values 0 and 1 too.
+    (has_no_loops || size > 2 && (is_binary || is_symmetric)) && has_repeat(rows)
 }
 
 /// Returns the note for rows that are read as a matrix. Three links with weights are a square too.
@@ -123,6 +137,14 @@ mod tests {
             ("[[0,1,2,3],[1,2,3,4]]", "all sources"),
             (r#"[["Source","Target"],["a","b"]]"#, "a heading"),
             (
+                r#"{"a":[1,1,0],"b":[1,1,1],"c":[0,1,1]}"#,
+                "looks like a matrix",
+            ),
+            (
+                r#"{"nodes":["a","b","c"],"adjacency":[[1,1,2],[0,0,2],[0,1,2]]}"#,
+                "if it is a matrix",
+            ),
+            (
                 r#"{"source":[0,1,2],"target":[1,2,3]}"#,
                 "source is read as a node",
             ),
@@ -154,6 +176,11 @@ mod tests {
             r#"{"source":["a"],"a":["target"],"target":[]}"#,
             r#"{"0":[1,2],"1":[0,2],"2":[0,1]}"#,
             r#"{"ann":["bo","cy"]}"#,
+            r#"{"0":[1,1],"1":[0,0]}"#,
+            r#"{"nodes":["a","b","c"],"adjacency":[[0,1,2],[0,1,2],[0,1,2]]}"#,
+            r#"{"nodes":["a","b","c"],"adjacency":[[1,2,0],[2,0,1],[0,1,2]]}"#,
+            r#"{"nodes":["a","b","c"],"adjacency":[[1,1],[0,0],[]]}"#,
+            r#"{"nodes":["a","b","c"],"adjacency":[[1,1,0],[1,1,1],[0,1,1]]}"#,
         ] {
             let notes = read(text).notes.concat();
             assert!(
@@ -168,6 +195,12 @@ mod tests {
         for (rows, links) in [
             ("[[0,1,0],[1,0,1],[0,1,0]]", 2),
             ("[[0,0,1],[0,0,0],[1,0,0]]", 1),
+            ("[[1,0,0],[0,1,0],[0,0,1]]", 0),
+            ("[[1,0,0],[0,1,0],[1,0,1]]", 1),
+            ("[[true,true,false],[true,true,true],[false,true,true]]", 2),
+            ("[[5,5,0],[5,5,1],[0,1,5]]", 2),
+            ("[[0,5,0],[0,0,1],[0,0,0]]", 2),
+            ("[[1,2,0],[2,0,1],[0,1,2]]", 3),
             ("[[1],[0,2],[1]]", 2),
             ("[[1,2],[0,2],[0,1]]", 3),
             ("[[0,1,2],[0,1,2],[0,1,2]]", 3),

@@ -291,3 +291,37 @@ fn the_name_of_a_graph_is_not_taken_for_those_of_its_nodes() {
         ["the field graph.name left out"]
     );
 }
+
+#[test]
+fn a_number_in_json_names_the_same_node_with_and_without_its_point() {
+    let listed =
+        |rest: &str| format!(r#"{{"nodes":[{{"id":1.0}},{{"id":2.0}},{{"id":3.0}}],{rest}}}"#);
+
+    for (text, expected) in [
+        (&*listed(r#""links":[[1,2],[2,3]]"#), "1.0 2.0, 2.0 3.0"),
+        (
+            &listed(r#""adjacency":[[{"id":2}],[{"id":1}],[]]"#),
+            "1.0 2.0",
+        ),
+        ("[[1.0,2],[2.0,3],[3.0,4]]", "1 2, 2 3, 3 4"),
+        (r#"{"1":[2.0],"2":[1.0]}"#, "1 2"),
+        (r#"{"1.0":[2],"2.0":[1]}"#, "1.0 2.0"),
+        // These have only one reading.
+        (&listed(r#""links":[[0,1],[1,2]]"#), "1.0 2.0, 2.0 3.0"),
+        ("[[1.0,2.0],[2.0,3.0]]", "1.0 2.0, 2.0 3.0"),
+        ("[[1.0,2],[3.0,2]]", "1.0 2, 2 3.0"),
+        ("[[1.5,1],[1,2]]", "1.5 1, 1 2"),
+        (r#"[["1.0","1"],["1","2"]]"#, "1.0 1, 1 2"),
+        (r#"{"1":["1.0"]}"#, "1 1.0"),
+        (
+            r#"{"nodes":[{"id":1.0},{"id":1}],"links":[[1.0,1]]}"#,
+            "1.0 1",
+        ),
+    ] {
+        assert_eq!(
+            links(&graph(GraphForm::Json, text)).join(", "),
+            expected,
+            "{text}"
+        );
+    }
+}
