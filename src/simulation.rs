@@ -53,6 +53,7 @@ mod lifecycle;
 mod mode;
 mod node_faults;
 mod node_inputs;
+pub(crate) mod overflow;
 mod pending;
 pub(crate) mod question;
 mod reachability;
@@ -193,6 +194,7 @@ pub struct Simulation {
     events: u64,
     /// The number of times that a node declared a silent one dead on its own evidence.
     found_dead: u64,
+    overflows: overflow::Overflows,
     /// The number of mistakes that nodes made whose protocol is a script.
     mistakes: u64,
     /// The latest of them. The log may have dropped it.
@@ -285,6 +287,7 @@ impl Simulation {
             pending: None,
             events: 0,
             found_dead: 0,
+            overflows: overflow::Overflows::default(),
             mistakes: 0,
             latest_mistake: None,
             script_warnings: Vec::new(),

@@ -1,6 +1,7 @@
 //! Event processing: network events become inputs of nodes, whose outputs are carried out, checked and logged.
 
 use super::node_faults;
+use super::overflow::Limit;
 use super::trail::Trigger;
 use super::{
     Cause, FaultSet, Goal, NodeEntry, RunMode, STEPS_PER_HEADROOM, Simulation, traffic_of,
@@ -158,7 +159,10 @@ impl Simulation {
                 self.log_end(flight, EventKind::Dead);
                 self.break_connection(flight);
             }
-            NetworkEvent::Dropped(flight) => self.log_end(flight, EventKind::Dropped),
+            NetworkEvent::Dropped(flight) => {
+                self.count_overflow(Limit::Waiting);
+                self.log_end(flight, EventKind::Dropped);
+            }
         }
         self.outputs = outputs;
     }
@@ -483,7 +487,10 @@ impl Simulation {
     /// Logs that a message was dropped or duplicated when it was sent.
     pub(super) fn log_outcome(&mut self, outcome: &SendOutcome) {
         match outcome {
-            SendOutcome::Dropped(flight) => self.log_message(flight, EventKind::Dropped),
+            SendOutcome::Dropped(flight) => {
+                self.count_overflow(Limit::InFlight);
+                self.log_message(flight, EventKind::Dropped);
+            }
             SendOutcome::Crowded(flight) => self.log_message(flight, EventKind::Crowded),
             SendOutcome::Duplicated { copy, of } => {
                 let of = *of;

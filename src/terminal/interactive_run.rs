@@ -6,7 +6,10 @@ use std::path::Path;
 use super::input::{is_script, opened, opened_lines, script_line};
 use super::output::{print_notes, say};
 use super::progress::{Progress, WORK_PER_UPDATE};
-use super::run::{about_broken, about_caveat, about_mistake, about_shortcut, about_warning};
+use super::run::{
+    about_broken, about_caveat, about_mistake, about_overflow, about_shortcut, about_storm,
+    about_warning,
+};
 use crate::base::text::{printable, quoted};
 use crate::base::time::SimTime;
 use crate::command::{
@@ -20,6 +23,7 @@ use crate::scenario::loader::to_script;
 use crate::scenario::scheduled_run::{
     Checks, ScenarioError, ScheduledRun, StopReason, WORK_MAX, causes, gave_up,
 };
+use crate::simulation::overflow::Limit;
 use crate::simulation::{Goal, Simulation, StopCondition};
 
 mod questions;
@@ -189,10 +193,18 @@ impl InteractiveRun {
         if let Some(caveat) = about_caveat(run, before.commands().len()) {
             say(self.program, &caveat);
         }
-        if let Some(note) = about_shortcut(run)
-            && about_shortcut(before).is_none()
-        {
-            say(self.program, &note);
+        let notes: [fn(&Simulation) -> Option<String>; 4] = [
+            about_shortcut,
+            about_storm,
+            |run| about_overflow(run, Limit::InFlight),
+            |run| about_overflow(run, Limit::Waiting),
+        ];
+        for note_about in notes {
+            if let Some(note) = note_about(run)
+                && note_about(before).is_none()
+            {
+                say(self.program, &note);
+            }
         }
 
         let known = about_broken(before);

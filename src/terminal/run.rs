@@ -11,12 +11,14 @@ use super::puzzle::{PuzzleReport, check_puzzles};
 use crate::analysis::detection::Absences;
 use crate::analysis::diagnosis::joins;
 use crate::analysis::measures::Values;
+use crate::base::english::{counted, grouped};
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, seconds};
 use crate::command::{Command, Moment, Setting, Until, Variation};
 use crate::display::question::script::describe;
 use crate::display::snapshot::Snapshotter;
 use crate::message::NodeId;
+use crate::network::{IN_FLIGHT_MAX, WAITING_MAX};
 use crate::page::notices::{newcomers, of_late_answers};
 use crate::protocol::script::{Diagnostic, Finding};
 use crate::recording::TimedCommand;
@@ -25,6 +27,7 @@ use crate::scenario::loader::{Content, LoadedRun};
 use crate::scenario::scheduled_run::{
     ScenarioAction, ScenarioError, ScheduledRun, Step, StopReason,
 };
+use crate::simulation::overflow::Limit;
 use crate::simulation::{Goal, Simulation};
 use crate::teaching::exercise::is_exercise;
 use crate::teaching::lesson::lecture::first_lesson_if_several;
@@ -154,6 +157,9 @@ pub(super) fn run_to_mistake(request: &Request) -> Result<FinishedRun, String> {
         .chain(about_broken(&ended.run))
         .chain(about_loners(&ended.run))
         .chain(about_shortcut(&ended.run))
+        .chain(about_storm(&ended.run))
+        .chain(about_overflow(&ended.run, Limit::InFlight))
+        .chain(about_overflow(&ended.run, Limit::Waiting))
     {
         say(request.program, &sentence);
     }
@@ -189,6 +195,33 @@ pub(super) fn about_loners(run: &Simulation) -> Option<String> {
     let notice = newcomers(&Snapshotter::default().snapshot(run, 0))?;
     let commands: Vec<String> = notice.buttons.into_iter().map(|(line, _)| line).collect();
     Some(format!("{} Type: {}", notice.text, commands.join("; ")))
+}
+
+/// Returns a note if the room has a storm, or had one when it reached a limit of the simulator.
+pub(super) fn about_storm(run: &Simulation) -> Option<String> {
+    let overflows = [Limit::InFlight, Limit::Waiting].map(|it| run.overflow(it));
+    let had_storm = overflows.iter().flatten().any(|it| it.is_of_storm);
+    (had_storm || run.has_storm()).then(|| {
+        "a storm: with set dedup off, nodes pass on every copy of a message, so copies multiply in the loops of the network; \
+         set dedup on prevents that"
+            .to_owned()
+    })
+}
+
+/// Returns a note if the simulator has dropped messages at one of its own limits.
+pub(super) fn about_overflow(run: &Simulation, limit: Limit) -> Option<String> {
+    let overflow = run.overflow(limit)?;
+    let (most, which) = match limit {
+        Limit::InFlight => (IN_FLIGHT_MAX, "in flight"),
+        Limit::Waiting => (WAITING_MAX, "that wait at one frozen or slow node"),
+    };
+    Some(format!(
+        "at {} the run reached the simulator's limit of {} messages {which}, and has dropped {} there; \
+         so its results are not those of the protocol alone",
+        seconds(overflow.since),
+        grouped(most as u64),
+        counted(overflow.dropped, "message")
+    ))
 }
 
 /// Returns a note if the membership protocol has made peers of two nodes that the room's graph keeps apart.

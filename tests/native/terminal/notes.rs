@@ -149,3 +149,69 @@ fn a_search_says_how_long_its_runs_are() {
         "{said}"
     );
 }
+
+/// Returns the notes of a run of these lines.
+fn notes_of(arguments: &[&str], lines: &str) -> String {
+    text(&fed(arguments, lines).stderr).to_owned()
+}
+
+const STORM: &str = "a storm: with set dedup off";
+const LIMIT: &str = "the simulator's limit";
+const FIVE: &str = "set topology complete\nnew 5";
+
+#[test]
+fn a_storm_is_named_with_the_limit_that_it_has_hit() {
+    let storm = format!("{FIVE}\nset dedup off\nset expire off");
+
+    // The note outlasts the storm.
+    let notes = notes_of(
+        &["run", "-"],
+        &format!("{storm}\nrun 1600ms\nset dedup on\nrun 1s"),
+    );
+    assert!(notes.contains(STORM), "{notes}");
+    assert!(
+        notes.contains("the simulator's limit of 250,000 messages in flight"),
+        "{notes}"
+    );
+
+    for arguments in [&["run", "-"][..], &[]] {
+        let notes = notes_of(
+            arguments,
+            &format!("{storm}\ngossip 8001\nrun 800ms\nrun 100ms"),
+        );
+        assert_eq!(notes.matches(STORM).count(), 1, "{notes}");
+        assert!(!notes.contains(LIMIT), "{notes}");
+    }
+}
+
+#[test]
+fn a_limit_is_named_without_a_storm() {
+    let lines = format!("set gossip 10ms\n{FIVE}\nfreeze 8001\nrun 10s\nrun 1s");
+    for arguments in [&["run", "-"][..], &[]] {
+        let notes = notes_of(arguments, &lines);
+        assert_eq!(
+            notes.matches("limit of 10,000 messages that wait").count(),
+            1,
+            "{notes}"
+        );
+        assert!(!notes.contains(STORM), "{notes}");
+    }
+}
+
+#[test]
+fn other_losses_and_other_switches_are_no_storm() {
+    for lines in [
+        &*format!("{FIVE}\nset expire off"),
+        &format!("{FIVE}\nset dedup off\nset ttl 2"),
+        &format!("{FIVE}\nloss 50%\nfreeze 8001"),
+        &format!("{FIVE}\nbandwidth 1kB/s queue 0"),
+        &format!("protocol anti-entropy\n{FIVE}\nset dedup off\nset expire off"),
+        "set peers 0\nset topology line\nnew 5\nset dedup off\nset expire off",
+    ] {
+        assert_eq!(
+            notes_of(&["run", "-"], &format!("{lines}\nrun 5s")),
+            "",
+            "{lines}"
+        );
+    }
+}

@@ -1,0 +1,45 @@
+//! The messages that a run has dropped at the simulator's own limits. A real network would not have lost them.
+
+use super::Simulation;
+use crate::base::time::SimTime;
+
+/// The messages that were dropped at one limit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Overflow {
+    /// The time of the first drop.
+    pub since: SimTime,
+    pub dropped: u64,
+    /// Whether the room had a [storm](Simulation::has_storm) at that time. It may be over when the run ends.
+    pub is_of_storm: bool,
+}
+
+/// A limit of the simulator.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Limit {
+    /// [`IN_FLIGHT_MAX`](crate::network::IN_FLIGHT_MAX).
+    InFlight,
+    /// [`WAITING_MAX`](crate::network::WAITING_MAX).
+    Waiting,
+}
+
+/// The overflow at each [`Limit`].
+pub(super) type Overflows = [Option<Overflow>; 2];
+
+impl Simulation {
+    /// Counts a message that was dropped at a limit.
+    #[cold]
+    pub(super) fn count_overflow(&mut self, limit: Limit) {
+        let mut overflow = self.overflow(limit).unwrap_or_else(|| Overflow {
+            since: self.now(),
+            dropped: 0,
+            is_of_storm: self.has_storm(),
+        });
+        overflow.dropped += 1;
+        self.overflows[limit as usize] = Some(overflow);
+    }
+
+    /// Returns what was dropped at a limit; `None` if the run has never reached it.
+    pub(crate) fn overflow(&self, limit: Limit) -> Option<Overflow> {
+        self.overflows[limit as usize]
+    }
+}
