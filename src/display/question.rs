@@ -170,9 +170,8 @@ impl QuestionView {
 
     fn of_doubt(run: &Simulation, doubt: Doubt) -> Option<Self> {
         let name = name(run, doubt.about);
-        let [alive, suspect, dead] =
-            [Liveness::Alive, Liveness::Suspect, Liveness::Dead].map(|is| doubt.count(is));
-        let all = Some(alive + suspect + dead).filter(|all| *all > 0)?;
+        let [suspect, dead] = [Liveness::Suspect, Liveness::Dead].map(|is| doubt.count(is));
+        let all = Some(doubt.witnesses.len() + doubt.strangers.len()).filter(|all| *all > 0)?;
         let is_up = doubt.status == Some(Status::Up);
         let (count, verbs) = match dead {
             0 => (
@@ -201,7 +200,7 @@ impl QuestionView {
                 strong: format!("{name} {state}."),
                 rest: opinions(run, &doubt),
             },
-            is_settled: !is_up && dead == all,
+            is_settled: !is_up && dead == doubt.witnesses.len(),
             doubt: Some(doubt),
             answers: None,
             takes_requests: false,
@@ -290,8 +289,8 @@ fn about(run: &Simulation, nodes: &[NodeId], [one, many]: [&str; 2]) -> Option<S
 /// Returns who thinks what of a node that is down or suspected.
 fn opinions(run: &Simulation, doubt: &Doubt) -> String {
     let name = name(run, doubt.about);
-    let all = doubt.witnesses.len();
-    if doubt.count(Liveness::Alive) == all {
+    let all = doubt.witnesses.len() + doubt.strangers.len();
+    if !doubt.witnesses.is_empty() && doubt.count(Liveness::Alive) == doubt.witnesses.len() {
         return "Nobody is told: the others have to find out.".to_owned();
     }
     if doubt.count(Liveness::Dead) == all
@@ -316,7 +315,9 @@ fn opinions(run: &Simulation, doubt: &Doubt) -> String {
         _ => ["has not noticed", "have not noticed"],
     };
     let declared = ["has", "have"].map(|has| format!("{has} declared {name} dead"));
-    let unlisted = ["does", "do"].map(|does| format!("{does} not list {name}"));
+    let forgotten =
+        ["has", "have"].map(|has| format!("{has} declared {name} dead, and then forgotten {name}"));
+    let unconcerned = ["has", "have"].map(|has| format!("{has} no opinion of {name}"));
     let suspects =
         ["suspects", "suspect"].map(|suspect| format!("got no answer, and {suspect} {name}"));
     let sentences = [
@@ -326,7 +327,7 @@ fn opinions(run: &Simulation, doubt: &Doubt) -> String {
         ),
         group(
             &|it| !it.is_listing,
-            unlisted.each_ref().map(String::as_str),
+            forgotten.each_ref().map(String::as_str),
         ),
         group(
             &|it| it.is == Liveness::Suspect && it.is_first_hand,
@@ -337,6 +338,11 @@ fn opinions(run: &Simulation, doubt: &Doubt) -> String {
             ["has heard the suspicion", "have heard the suspicion"],
         ),
         group(&|it| it.is == Liveness::Alive, unaware),
+        about(
+            run,
+            &doubt.strangers,
+            unconcerned.each_ref().map(String::as_str),
+        ),
     ];
     sentences
         .into_iter()

@@ -1,6 +1,8 @@
 //! A node's view of which other nodes are alive, suspect or dead, kept by protocols that detect
 //! failures.
 
+use std::collections::BTreeSet;
+
 use super::{Context, Protocol};
 use crate::base::english::{counted, plural};
 use crate::base::time::{SimTime, Span};
@@ -47,6 +49,8 @@ pub struct Belief {
 #[derive(Clone, Debug, Default)]
 pub struct MemberView {
     all: Vec<Belief>,
+    /// The nodes that it thought dead when it forgot them. Only the observer reads this, so it is no part of the node's memory.
+    forgotten_dead: BTreeSet<NodeId>,
     /// The number of times it has probed another node.
     pub asked: u32,
     /// The number of probes without an answer. In SWIM's words, these probes failed: they got no ack.
@@ -102,7 +106,10 @@ impl MemberView {
     pub(super) fn put(&mut self, belief: Belief) {
         match self.search(belief.said.about) {
             Ok(at) => self.all[at] = belief,
-            Err(at) => self.all.insert(at, belief),
+            Err(at) => {
+                self.all.insert(at, belief);
+                self.forgotten_dead.remove(&belief.said.about);
+            }
         }
     }
 
@@ -123,9 +130,18 @@ impl MemberView {
 
     /// Removes the belief about a node.
     pub(super) fn forget(&mut self, about: NodeId) {
-        if let Ok(at) = self.search(about) {
-            self.all.remove(at);
+        let Ok(at) = self.search(about) else {
+            return;
+        };
+        let belief = self.all.remove(at);
+        if belief.said.is == Liveness::Dead {
+            self.forgotten_dead.insert(about);
         }
+    }
+
+    /// Returns whether it has declared a node dead, and then forgotten it.
+    pub(crate) fn has_forgotten_dead(&self, about: NodeId) -> bool {
+        self.forgotten_dead.contains(&about)
     }
 
     /// Returns the counts as phrases for the node's card, in two parts each.
@@ -143,5 +159,32 @@ impl MemberView {
     #[must_use]
     pub fn heap_bytes(&self) -> usize {
         size_of_val(&*self.all)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_latest_belief_counts_when_a_node_is_forgotten() {
+        let about = NodeId(8001);
+        let mut view = MemberView::default();
+
+        for (is, is_forgotten_dead) in [(Liveness::Dead, true), (Liveness::Alive, false)] {
+            let said = Opinion {
+                about,
+                is,
+                number: 0,
+                by: NodeId(8002),
+            };
+            view.put(Belief {
+                said,
+                because: Reason::Word,
+                since: SimTime::ZERO,
+            });
+            view.forget(about);
+            assert_eq!(view.has_forgotten_dead(about), is_forgotten_dead, "{is:?}");
+        }
     }
 }

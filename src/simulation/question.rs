@@ -88,8 +88,22 @@ pub(crate) struct Witness {
     pub is: Liveness,
     /// It has noticed the silence itself, and was not just told.
     pub is_first_hand: bool,
-    /// It has an opinion of its own. Otherwise it has forgotten the node, or never heard of it.
+    /// It still lists the node. Otherwise it has declared the node dead, and then forgotten it.
     pub is_listing: bool,
+}
+
+impl Witness {
+    /// Returns what a node with that view thinks of another; `None` if it has no opinion.
+    fn of(node: NodeId, view: &MemberView, about: NodeId) -> Option<Self> {
+        let belief = view.get(about);
+        let forgotten = view.has_forgotten_dead(about).then_some(Liveness::Dead);
+        Some(Self {
+            node,
+            is: belief.map(|belief| belief.said.is).or(forgotten)?,
+            is_listing: belief.is_some(),
+            is_first_hand: belief.is_some_and(|belief| belief.because == Reason::Silence),
+        })
+    }
 }
 
 /// A node that is down or suspected, and what the others think of it.
@@ -98,8 +112,10 @@ pub(crate) struct Doubt {
     pub about: NodeId,
     /// `None` if it has left.
     pub status: Option<Status>,
-    /// The other nodes that are neither dead nor frozen, in order of creation.
+    /// The other nodes that are neither dead nor frozen and have an opinion of it, in order of creation.
     pub witnesses: Vec<Witness>,
+    /// Those that have no opinion, for example because they have never heard from it.
+    pub strangers: Vec<NodeId>,
 }
 
 impl Doubt {
@@ -267,32 +283,22 @@ impl Simulation {
     }
 
     fn doubt_about(&self, about: NodeId) -> Doubt {
-        let status = self.status(about);
-        let witness = |(node, member): (NodeId, &NodeEntry)| {
-            let belief = member.node.membership().members()?.get(about);
-            // A detector may forget the dead.
-            let forgotten = (status != Some(Status::Up)).then_some(Liveness::Dead);
-            Some(Witness {
-                node,
-                is: belief.map(|belief| belief.said.is).or(forgotten)?,
-                is_listing: belief.is_some(),
-                is_first_hand: belief.is_some_and(|belief| belief.because == Reason::Silence),
-            })
-        };
-        let mut witnesses: Vec<Witness> = self
-            .awake()
-            .filter(|(node, _)| *node != about)
-            .filter_map(witness)
-            .collect();
-        // While others still wait for it, a node that does not list it has never heard of it.
-        if witnesses.iter().any(|it| it.is != Liveness::Dead) {
-            witnesses.retain(|it| it.is_listing);
-        }
-        Doubt {
+        let mut doubt = Doubt {
             about,
-            status,
-            witnesses,
+            status: self.status(about),
+            witnesses: Vec::new(),
+            strangers: Vec::new(),
+        };
+        for (node, member) in self.awake().filter(|(node, _)| *node != about) {
+            let Some(view) = member.node.membership().members() else {
+                continue;
+            };
+            match Witness::of(node, view, about) {
+                Some(witness) => doubt.witnesses.push(witness),
+                None => doubt.strangers.push(node),
+            }
         }
+        doubt
     }
 
     /// Returns the running node that the most others suspect or think dead; of several, the first.

@@ -66,10 +66,36 @@ fn a_node_that_never_heard_of_the_dead_has_declared_nothing() {
         "protocol flooding over swim\nnew 6\nrun 5s\nkill 8002",
     ));
     assert!(
-        caption.starts_with("0 of ")
-            && !caption.starts_with("0 of 5")
-            && !caption.contains("declared"),
+        caption.starts_with("0 of 5 suspect") && !caption.contains("declared"),
         "{caption}"
+    );
+}
+
+#[test]
+fn a_node_that_has_forgotten_the_dead_still_counts() {
+    let after = |then| told(&room("mail over heartbeat", &format!("run 20s\n{then}")));
+    assert_eq!(
+        [
+            "kill edsger\nrun 5m",
+            "kill edsger\nrun 5m\nnew zoe join ada\nrun 1m"
+        ]
+        .map(after),
+        [
+            "4 of 4 think Edsger is dead | Edsger has crashed. 4 nodes have declared Edsger dead, and then forgotten Edsger. | true",
+            "4 of 5 think Edsger is dead | Edsger has crashed. 4 nodes have declared Edsger dead, and then forgotten Edsger. \
+             Zoe has no opinion of Edsger. | true"
+        ]
+    );
+}
+
+#[test]
+fn a_node_that_was_unlinked_from_the_living_has_declared_nothing() {
+    let run = played(
+        "protocol mail over phi\nnew ada\nnew edsger\nlink ada edsger\nrun 1500ms\nunlink ada edsger\nkill edsger\nrun 1m",
+    );
+    assert_eq!(
+        told(&run),
+        "0 of 1 suspect Edsger | Edsger has crashed. Ada has no opinion of Edsger. | true"
     );
 }
 

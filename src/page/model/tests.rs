@@ -8,6 +8,7 @@ use browser::{Browser, Tab};
 
 pub(crate) mod browser;
 mod captions;
+mod counts;
 mod figures;
 mod first_minute;
 mod free_play;
