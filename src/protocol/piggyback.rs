@@ -18,6 +18,7 @@
 //! - A favourite that does not fit into a packet waits, and smaller favourites overtake it, as in memberlist's queue. A favourite that
 //!   is larger than `budget` is never sent. If several favourites have been sent equally often, the oldest goes first, whereas
 //!   memberlist prefers the longest.
+//! - memberlist's messages have no TTL. Here a favourite whose TTL is spent is stored, but not sent, so the node's card does not count it.
 
 use super::guide::{Guide, Options, Purpose, gossip_retransmit_mult};
 use super::{
@@ -147,17 +148,14 @@ impl Protocol for State {
 
     fn mark(&self, about: NodeId, now: Circumstances<'_>) -> Option<Mark> {
         let of = retransmit_limit(now.me, now.config);
-        let news = self
-            .news
-            .iter()
-            .find(|(message, _)| message.origin == about);
+        let news = self.sendable().find(|(message, _)| message.origin == about);
         let left = news.map_or(0, |(_, sent)| of.saturating_sub(*sent));
         Some(Mark::Tries { left, of })
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
-        let phrase = || ("still tells", counted(self.news.len() as u64, "rumor"));
-        Vec::from_iter(self.has_news().then(phrase))
+        let count = self.sendable().count() as u64;
+        Vec::from_iter((count > 0).then(|| ("still tells", counted(count, "rumor"))))
     }
 
     fn heap_bytes(&self) -> usize {
@@ -171,10 +169,7 @@ impl Reach for State {
     }
 
     fn retransmission(&self, origin: NodeId, _: Circumstances<'_>) -> Retransmission {
-        let is_queued = self
-            .news
-            .iter()
-            .any(|(message, _)| message.origin == origin && message.ttl > 0);
+        let is_queued = self.sendable().any(|(message, _)| message.origin == origin);
         if is_queued && self.is_crowded_out {
             return Retransmission::IfThereIsRoom;
         }
@@ -199,6 +194,11 @@ fn retransmit_limit(me: &NodeState, config: &ProtocolConfig) -> u32 {
 }
 
 impl State {
+    /// Returns the news that the node will send. News whose TTL is spent takes its turns in the queue, but is never sent.
+    fn sendable(&self) -> impl Iterator<Item = &(Message, u32)> {
+        self.news.iter().filter(|(message, _)| message.ttl > 0)
+    }
+
     /// Adds news to send, in place of older news of the same origin.
     fn queue_broadcast(&mut self, message: Message) {
         self.news

@@ -22,6 +22,8 @@
 //!   left out: a limit on a node's connections, retries with another partner (hunting), and choosing partners by distance.
 //! - Feedback is a message, which takes time and can be lost. So a node evaluates all the feedback of a round at the start of the next
 //!   round, and decides then whether it loses interest.
+//! - The paper's rumors have no TTL. Here a rumor whose TTL is spent is stored, but not sent, so the node's card does not count it.
+//!   For example, the favourites that an introducer gives to a newcomer have a TTL for only that one hop.
 
 use super::guide::{Guide, NO_RULE, Options, Purpose, TeachingScript};
 use super::{
@@ -234,7 +236,7 @@ impl Protocol for State {
 
     fn mark(&self, about: NodeId, now: Circumstances<'_>) -> Option<Mark> {
         let (stop, of) = now.config.option(Layer::Dissemination, STOP);
-        let hot = self.hot.iter().find(|hot| hot.message.origin == about);
+        let hot = self.sendable().find(|hot| hot.message.origin == about);
         let used = match (hot, stop) {
             (None, _) => of,
             (Some(hot), COUNTER) => hot.unnecessary_contacts,
@@ -246,7 +248,7 @@ impl Protocol for State {
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
-        let count = match self.hot.len() {
+        let count = match self.sendable().count() {
             0 => "nothing".to_owned(),
             count => counted(count as u64, "rumor"),
         };
@@ -294,12 +296,7 @@ impl Reach for State {
     }
 
     fn retransmission(&self, origin: NodeId, at: Circumstances<'_>) -> Retransmission {
-        // A rumor without hops stays hot, but is never sent.
-        if self
-            .hot
-            .iter()
-            .any(|hot| hot.message.origin == origin && hot.message.ttl > 0)
-        {
+        if self.sendable().any(|hot| hot.message.origin == origin) {
             return Retransmission::By(self.routes(at.config));
         }
 
@@ -352,6 +349,11 @@ fn rule_for_options(number: u8, options: Options<'_>) -> Option<&'static str> {
 }
 
 impl State {
+    /// Returns the rumors that the node will send. One whose TTL is spent stays hot, but is never sent.
+    fn sendable(&self) -> impl Iterator<Item = &Hot> {
+        self.hot.iter().filter(|hot| hot.message.ttl > 0)
+    }
+
     fn make_hot(&mut self, message: Message, cx: &Context<'_>) {
         let hot = Hot {
             message,

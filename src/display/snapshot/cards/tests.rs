@@ -534,6 +534,26 @@ fn a_dead_node_does_not_still_tell_rumors() {
 }
 
 #[test]
+fn a_card_counts_only_the_rumors_that_the_node_will_send() {
+    for protocol in ["rumor", "piggyback"] {
+        // Ada gives the newcomer her favourite with a TTL for one hop. Only the newcomer's own favourite can travel.
+        let lines = format!(
+            "protocol {protocol}\nlatency 10ms\nset gossip 1h\nnew ada\nnew zoe join ada\nrun 1s"
+        );
+        let card = card(&lines, 8002);
+        assert!(
+            played(&lines).coverage().pairs().0 > 2,
+            "{protocol}: Zoe has heard"
+        );
+        assert!(
+            card.facts.concat().contains("still tells 1 rumor"),
+            "{protocol}: {:?}",
+            card.facts
+        );
+    }
+}
+
+#[test]
 fn the_log_keeps_the_line_in_which_the_followed_book_arrived() {
     let changes = "book flo Emma\nrun 2s\n".repeat(ledger::LINES_MAX);
     for protocol in ["flooding", "anti-entropy", "scuttlebutt"] {

@@ -2,6 +2,7 @@
 
 use super::browser::Tab;
 use super::caption;
+use crate::message::NodeId;
 use crate::test_support::played;
 
 #[test]
@@ -23,4 +24,15 @@ fn nodes_without_an_opinion_do_not_think_a_node_dead() {
         ),
         "{caption}"
     );
+}
+
+#[test]
+fn a_newcomer_does_not_still_tell_rumors_whose_ttl_is_spent() {
+    let lines =
+        include_str!("../../../../tests/released/16dc17a/runs/rumor-newcomer-never-tells.txt");
+    let tab = Tab::with_room(played(lines));
+
+    let cards = tab.model.snapshotter.cards();
+    let facts = &cards.get(NodeId(8006)).expect("the newcomer's card").facts;
+    assert!(facts.concat().contains("still tells nothing"), "{facts:?}");
 }
