@@ -64,7 +64,7 @@ mod schedules;
 mod state;
 mod stored;
 mod summary;
-mod switches;
+pub(crate) mod switches;
 pub(crate) mod trail;
 pub(crate) mod watchers;
 mod work;

@@ -126,7 +126,7 @@ function apart() {
 /** Replaces the progress bar with a fault of the loader, unless a reload brings the files of a newer version. */
 async function giveUp(fault) {
   if ((await isOutdated()) && window.renew?.()) return;
-  console.error(fault, fault.cause);
+  if (fault.cause) console.error(fault.cause);
   bar.parentElement.remove();
   const advice = fault.isUnanswered && apart();
   showProblem(...(advice || ["Watercooler cannot start. ", fault.message, fault.mayPass ? retryButton() : ""]));

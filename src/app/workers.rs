@@ -38,8 +38,7 @@ pub(super) struct WorkerPool {
 /// A worker and its queue.
 struct WorkerHandle {
     worker: Worker,
-    /// The answers that have not been collected.
-    answers: Rc<RefCell<Vec<Answer>>>,
+    inbox: Rc<RefCell<Inbox>>,
     /// Whether it has answered that it is ready.
     is_ready: bool,
     /// Pieces sent to it and not collected, in order.
@@ -48,6 +47,14 @@ struct WorkerHandle {
     answered_ms: VecDeque<f64>,
     /// Kept because they stop listening when dropped.
     _listeners: [EventListener; 2],
+}
+
+#[derive(Default)]
+struct Inbox {
+    /// The answers that have not been collected.
+    answers: Vec<Answer>,
+    /// The number of them that wakes the page: half the worker's queue. Waking it for each small piece would slow the job down.
+    wakes_at: usize,
 }
 
 struct Answer {
@@ -119,7 +126,7 @@ impl WorkerPool {
     /// Returns whether a worker is computing a piece, and so will wake the page.
     pub(super) fn awaits_answer(&self) -> bool {
         let mut workers = self.workers.iter();
-        workers.any(|worker| worker.pending.len() > worker.answers.borrow().len())
+        workers.any(|worker| worker.pending.len() > worker.inbox.borrow().answers.len())
     }
 
     /// Terminates all workers; their unfinished pieces are computed again later.
@@ -134,19 +141,24 @@ impl WorkerHandle {
     /// Starts a worker with a job; `None` if the browser does not allow it.
     fn start(order: &str, waker: &Weak<Waker>) -> Option<Self> {
         let worker: Worker = browser::call("startWorker")?;
-        let answers = Rc::<RefCell<Vec<_>>>::default();
+        let inbox = Rc::<RefCell<Inbox>>::default();
         let listeners = ["message", "error"].map(|name| {
-            let answers = Rc::clone(&answers);
+            let inbox = Rc::clone(&inbox);
             let waker = waker.upgrade();
             EventListener::new(&worker, name, move |event| {
-                answers.borrow_mut().push(Answer::of(event));
-                waker.iter().for_each(|waker| waker.wake());
+                let answer = Answer::of(event);
+                let has_failed = answer.text.is_none();
+                let mut inbox = inbox.borrow_mut();
+                inbox.answers.push(answer);
+                if has_failed || inbox.answers.len() >= inbox.wakes_at {
+                    waker.iter().for_each(|waker| waker.wake());
+                }
             })
         });
         worker.post_message(&order.into()).ok()?;
         Some(Self {
             worker,
-            answers,
+            inbox,
             is_ready: false,
             pending: VecDeque::new(),
             answered_ms: VecDeque::new(),
@@ -156,7 +168,7 @@ impl WorkerHandle {
 
     /// Collects its outcomes; returns whether it still works.
     fn collect_outcomes(&mut self, work: &mut dyn AnyJob) -> bool {
-        for Answer { at_ms, text } in self.answers.take() {
+        for Answer { at_ms, text } in self.inbox.take().answers {
             let Some(text) = text else {
                 return false;
             };
@@ -185,6 +197,7 @@ impl WorkerHandle {
         // Numbers and texts can always be sent.
         let _ = self.worker.post_message(&(number as f64).into());
         self.pending.push_back(number);
+        self.inbox.borrow_mut().wakes_at = self.pending.len() / 2;
     }
 }
 

@@ -144,7 +144,11 @@ impl Session {
         story: Vec<String>,
         scenario: Option<usize>,
     ) -> Self {
-        live.yields_to_visitor = scenario.is_some();
+        if let Some(index) = scenario
+            && let Some(Ok(original)) = SCENARIOS.get(index).map(|it| it.script().begin(None, &[]))
+        {
+            live.make_optional(&original);
+        }
         Self {
             history: History::new(live),
             title,

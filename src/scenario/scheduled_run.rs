@@ -5,6 +5,7 @@
 
 use std::collections::VecDeque;
 use std::fmt;
+use std::rc::Rc;
 
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
@@ -121,8 +122,8 @@ pub struct ScheduledRun {
     direct: Vec<(SimTime, Command)>,
     /// The known end of the run, if what was opened has one.
     goes_to: Option<Moment>,
-    /// The file is a built-in scenario on the page. Its commands fail only because of what the visitor has done, which is no error.
-    pub(crate) yields_to_visitor: bool,
+    /// On the page, the later commands of a built-in scenario. They fail only because of what the visitor has done, which is no error.
+    optional: Rc<[(SimTime, Command)]>,
 }
 
 /// A planned command that failed when its time came; it stays in the timetable.
@@ -171,7 +172,7 @@ impl ScheduledRun {
             typed: Vec::new(),
             direct: Vec::new(),
             goes_to: None,
-            yields_to_visitor: false,
+            optional: Rc::default(),
         }
     }
 
@@ -266,7 +267,7 @@ impl ScheduledRun {
             goal_until: self.goal_until.clone(),
             goal_since: self.goal_since,
             next_check: self.next_check,
-            yields_to_visitor: self.yields_to_visitor,
+            optional: Rc::clone(&self.optional),
             goes_to: self.goes_to,
         }
     }

@@ -1,6 +1,7 @@
 //! The messages that a run has dropped at the simulator's own limits. A real network would not have lost them.
 
 use super::Simulation;
+use super::switches::StormCause;
 use crate::base::time::SimTime;
 
 /// The messages that were dropped at one limit.
@@ -9,8 +10,8 @@ pub(crate) struct Overflow {
     /// The time of the first drop.
     pub since: SimTime,
     pub dropped: u64,
-    /// Whether the room had a [storm](Simulation::has_storm) at that time. It may be over when the run ends.
-    pub is_of_storm: bool,
+    /// The room's storm at that time, if it had one. It may be over when the run ends.
+    pub storm: Option<StormCause>,
 }
 
 /// A limit of the simulator.
@@ -32,7 +33,7 @@ impl Simulation {
         let mut overflow = self.overflow(limit).unwrap_or_else(|| Overflow {
             since: self.now(),
             dropped: 0,
-            is_of_storm: self.has_storm(),
+            storm: self.storm_cause(),
         });
         overflow.dropped += 1;
         self.overflows[limit as usize] = Some(overflow);

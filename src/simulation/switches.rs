@@ -12,6 +12,15 @@ const HEAVY_TRAFFIC: usize = 4_096;
 /// The copies of one message for each link that make a storm in lighter traffic.
 const COPIES_PER_LINK: usize = 10;
 
+/// The reason why nodes pass on copies of a message that they have had before.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum StormCause {
+    /// They check no UUIDs.
+    Unchecked,
+    /// They forget UUIDs too soon.
+    Forgotten,
+}
+
 impl Simulation {
     /// Returns whether the room floods without the rule of one of the [switches](crate::settings::SWITCHES).
     #[inline]
@@ -61,6 +70,16 @@ impl Simulation {
         let most = copies.values().copied().max().unwrap_or(0);
         let is_heavy = copies.values().sum::<usize>() >= HEAVY_TRAFFIC;
         most / COPIES_PER_LINK > link_count || is_heavy && (most > link_count || has_circled)
+    }
+
+    /// Returns the cause of the room's storm, if it has one.
+    pub(crate) fn storm_cause(&self) -> Option<StormCause> {
+        let cause = if self.is_switched_off(DEDUP) {
+            StormCause::Unchecked
+        } else {
+            StormCause::Forgotten
+        };
+        self.has_storm().then_some(cause)
     }
 
     /// Returns whether it has a storm, whose messages in flight have passed a power of two since there were `before` of them.

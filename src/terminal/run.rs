@@ -28,6 +28,7 @@ use crate::scenario::scheduled_run::{
     ScenarioAction, ScenarioError, ScheduledRun, Step, StopReason,
 };
 use crate::simulation::overflow::Limit;
+use crate::simulation::switches::StormCause;
 use crate::simulation::{Goal, Simulation};
 use crate::teaching::exercise::is_exercise;
 use crate::teaching::lesson::lecture::first_lesson_if_several;
@@ -200,12 +201,20 @@ pub(super) fn about_loners(run: &Simulation) -> Option<String> {
 /// Returns a note if the room has a storm, or had one when it reached a limit of the simulator.
 pub(super) fn about_storm(run: &Simulation) -> Option<String> {
     let overflows = [Limit::InFlight, Limit::Waiting].map(|it| run.overflow(it));
-    let had_storm = overflows.iter().flatten().any(|it| it.is_of_storm);
-    (had_storm || run.has_storm()).then(|| {
-        "a storm: with set dedup off, nodes pass on every copy of a message, so copies multiply in the loops of the network; \
-         set dedup on prevents that"
-            .to_owned()
-    })
+    let earlier = overflows.iter().flatten().find_map(|it| it.storm);
+    let (cause, remedy) = match earlier.or_else(|| run.storm_cause())? {
+        StormCause::Unchecked => (
+            "with set dedup off, nodes pass on every copy of a message",
+            "set dedup on prevents",
+        ),
+        StormCause::Forgotten => (
+            "nodes forget UUIDs, and pass the same message on again",
+            "a larger cache and set forget off prevent",
+        ),
+    };
+    Some(format!(
+        "a storm: {cause}, so copies multiply in the loops of the network; {remedy} that"
+    ))
 }
 
 /// Returns a note if the simulator has dropped messages at one of its own limits.

@@ -153,7 +153,7 @@ impl ScheduledRun {
         let Some(moment) = at else {
             return match self.begin(line, &command) {
                 Ok(()) => Ok(()),
-                Err(why) if self.yields_to_visitor => {
+                Err(why) if self.is_optional(self.simulation.now(), &command) => {
                     let moment = Moment::end_of(self.simulation.now());
                     self.keep_refused(line, TimedCommand { moment, command }, why)
                 }
@@ -180,6 +180,23 @@ impl ScheduledRun {
         Ok(())
     }
 
+    /// Lets the run go on without an error if a later command of a scenario fails. A link has them as planned commands, without their lines.
+    pub(crate) fn make_optional(&mut self, scenario: &Self) {
+        let later = scenario
+            .to_come()
+            .into_iter()
+            .filter(|(moment, _)| moment.at > SimTime::ZERO);
+        self.optional = later
+            .map(|(moment, command)| (moment.at, command.clone()))
+            .collect();
+    }
+
+    fn is_optional(&self, at: SimTime, command: &Command) -> bool {
+        self.optional
+            .iter()
+            .any(|(time, optional)| (*time, optional) == (at, command))
+    }
+
     /// Keeps a failed command in the timetable, and reports it the first time.
     pub(super) fn keep_refused(
         &mut self,
@@ -192,6 +209,7 @@ impl ScheduledRun {
             .retried
             .iter()
             .position(|(at, command)| (*at, command) == (given.moment.at, &given.command));
+        let is_optional = self.is_optional(given.moment.at, &given.command);
         self.refused.push(Refused {
             meant: self.meant(given.moment.at, &given.command, &self.simulation),
             given,
@@ -204,7 +222,7 @@ impl ScheduledRun {
                 self.retried.remove(place);
                 Ok(())
             }
-            None if line > 0 && self.yields_to_visitor => Ok(()),
+            None if is_optional => Ok(()),
             None => Err(ScenarioError { line, sentence }),
         }
     }

@@ -185,6 +185,14 @@ fn a_storm_is_named_with_the_limit_that_it_has_hit() {
 }
 
 #[test]
+fn a_storm_of_nodes_that_forget_is_not_blamed_on_dedup() {
+    let lines =
+        "new 12\nlatency uniform 50ms..200ms\nrun 5s\nset expire off\nset cache 2\nrun 1500ms";
+    let notes = notes_of(&["run", "-"], lines);
+    assert!(notes.contains("a storm: nodes forget UUIDs"), "{notes}");
+}
+
+#[test]
 fn a_limit_is_named_without_a_storm() {
     let lines = format!("set gossip 10ms\n{FIVE}\nfreeze 8001\nrun 10s\nrun 1s");
     for arguments in [&["run", "-"][..], &[]] {
