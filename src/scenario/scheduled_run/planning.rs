@@ -180,7 +180,7 @@ impl ScheduledRun {
         Ok(())
     }
 
-    /// Lets the run go on without an error if a later command of a scenario fails. A link has them as planned commands, without their lines.
+    /// Lets the run go on without an error if a later command of a scenario fails. A link has these as plans, without their lines.
     pub(crate) fn make_optional(&mut self, scenario: &Self) {
         let later = scenario
             .to_come()
