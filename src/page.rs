@@ -2,10 +2,12 @@
 
 pub mod action;
 pub(crate) mod announcements;
+pub(crate) mod caption;
 pub(crate) mod drawing;
 pub(crate) mod env;
 pub(crate) mod essay;
 pub(crate) mod experiment;
+pub mod first_minute;
 pub(crate) mod glossary;
 pub(crate) mod joining;
 pub mod keys;
@@ -30,7 +32,7 @@ pub(crate) mod route;
 pub(crate) mod scenario_groups;
 pub(crate) mod screens;
 pub(crate) mod sliders;
-pub(crate) mod story;
+pub(crate) mod subject;
 pub(crate) mod things;
 pub(crate) mod wins;
 pub mod writing;

@@ -16,7 +16,6 @@ use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::Action;
 
 use layout::PageLayout;
-use main_area::Caption;
 
 mod dock;
 mod layout;
@@ -34,7 +33,7 @@ impl Page {
         let layout = PageLayout::of(model);
         let class = layout.root_classes(model);
         let room = Rc::new(model.room_view());
-        let caption = Caption::of(model);
+        let caption = model.caption();
         let has_strong_caption = caption.is_strong();
 
         let page = html! {

@@ -71,9 +71,10 @@ pub(crate) mod page {
         pub use crate::compat::strokes::{CUTS_MAX, DrawingArea as Paper, Stroke};
         pub use crate::page::drawing::{NAMED_MAX, Tool, halves};
     }
-    pub mod first_minute {
-        pub use crate::page::notices::Words;
-    }
+}
+
+pub(crate) mod page_first_minute {
+    pub use crate::page::notices::Words;
 }
 
 pub(crate) mod page_keys {

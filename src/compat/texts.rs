@@ -2,12 +2,14 @@
 
 use yew::prelude::*;
 
-use crate::components::room::caption::story_caption;
+use crate::components::room::caption::{buttons, caption_with};
 use crate::components::teaching::lesson::{LessonPage, lesson_toolbar};
-use crate::page::action::{Action, BarAction, PageAction};
+use crate::components::widgets::controls::send_on_click;
+use crate::components::widgets::keys::renewed_with;
+use crate::page::action::{Action, BarAction, PageAction, TimeAction};
+use crate::page::caption::{Button, Caption};
 use crate::page::lesson::LessonView;
 use crate::page::notices::Words;
-use crate::page::story::{Offer, Story};
 
 /// The caption. `offer` is the label and the command of a thing to try. A notice adds its text, and its buttons take the offer's place.
 pub fn caption(
@@ -23,27 +25,52 @@ pub fn caption(
     }
 
     // `Try` gives the command and starts the time, so that the effect is seen.
-    let offer = offer
-        .filter(|_| notice.is_none())
-        .map(|(label, command)| Offer {
-            label: format!("Try: {label}"),
-            action: Action::Bar(BarAction::Try(command)).into(),
-        });
-    let dispatch = dispatch.clone();
-    let act = Callback::from(move |action| {
-        if let PageAction::Released(action) = action {
-            dispatch.emit(action);
-        }
+    let offer = offer.filter(|_| notice.is_none());
+    let mut caption = Caption::plain(&content.text);
+    caption.notes.clone_from(&content.notes);
+    caption.button = offer.map(|(label, command)| {
+        Button::new(
+            format!("Try: {label}"),
+            Action::Bar(BarAction::Try(command)),
+        )
     });
-    story_caption(
-        &act,
-        &content,
-        &Story {
-            offer,
-            ..Story::default()
-        },
-        None,
-    )
+
+    let act = dispatch.filter_reform(|action| match action {
+        PageAction::Released(action) => Some(action),
+        _ => None,
+    });
+    let act = Callback::from(move |action| {
+        act.emit(action);
+    });
+    let buttons =
+        html! { <>{ for action_buttons(dispatch, &content) }{ buttons(&act, &caption) }</> };
+    caption_with(&act, &caption, buttons)
+}
+
+/// The buttons that belong to a caption.
+fn action_buttons<'a>(
+    dispatch: &'a Callback<Action>,
+    content: &'a Words,
+) -> impl Iterator<Item = Html> + 'a {
+    let buttons = content.buttons.iter().enumerate();
+    buttons.map(move |(index, (label, action))| {
+        let class = (content.primary == Some(index)).then_some("primary");
+        // Once it is pressed, the pause button takes its place.
+        let focus_slot = (*action == Action::Time(TimeAction::Play)).then_some("play");
+        renewed_with(
+            label,
+            html! {
+                <button
+                    type="button"
+                    {class}
+                    data-place={focus_slot}
+                    onclick={send_on_click(dispatch, action.clone())}
+                >
+                    { label }
+                </button>
+            },
+        )
+    })
 }
 
 /// The toolbar during a lesson, without the buttons that print.

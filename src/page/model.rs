@@ -25,6 +25,7 @@ use state::{
 
 mod actions;
 mod appearance;
+mod caption;
 mod changes;
 mod charts;
 mod commands;

@@ -2,6 +2,7 @@
 
 pub(crate) mod dragged_seats;
 pub(crate) mod excerpt;
+pub(crate) mod favourite;
 pub(crate) mod following;
 pub(crate) mod forecast;
 pub(crate) mod implied_links;
@@ -10,6 +11,7 @@ pub(crate) mod node_form;
 pub(crate) mod notes;
 pub(crate) mod opinion;
 pub(crate) mod prospect;
+pub(crate) mod rehearsal;
 pub(crate) mod rounds;
 pub(crate) mod seat_plan;
 pub(crate) mod shade;

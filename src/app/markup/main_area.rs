@@ -7,43 +7,16 @@ use yew::prelude::*;
 use super::layout::PageLayout;
 use crate::app::Page;
 use crate::components::chart_context::ChartContext;
-use crate::components::room::caption::{SecondLine, story_caption};
+use crate::components::room::caption;
 use crate::components::room::node_menu::NodeMenu;
 use crate::components::room::path::PathCaption;
 use crate::components::stage::{Charts, ComparisonData, PlaygroundData, Stage};
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::keys::key_of;
 use crate::page::action::{Action, PageAction, Place, View, WriteAction};
+use crate::page::caption::Caption;
 use crate::page::model::Model;
-use crate::page::notices::Words;
 use crate::page::room_view::RoomView;
-use crate::page::story::Story;
-use crate::page::story::path::Path;
-
-/// The content of the caption above the room.
-pub(super) struct Caption<'a> {
-    words: Words,
-    story: Option<&'a Story>,
-    /// The path through the first minute, while the visitor is on it.
-    path: Option<&'a Path>,
-}
-
-impl<'a> Caption<'a> {
-    /// Returns the caption that the model has now.
-    pub(super) fn of(model: &'a Model) -> Self {
-        let words = model.caption_with_notes();
-        let story = model.story_in(&words);
-        let path = model.path_in_sight();
-        Self { words, story, path }
-    }
-
-    /// Returns whether the caption asks for attention, so that Play is not the page's primary button.
-    pub(super) fn is_strong(&self) -> bool {
-        self.words.primary.is_some()
-            || self.path.is_some()
-            || self.story.is_some_and(|story| story.is_trouble)
-    }
-}
 
 impl Page {
     /// The lesson or the room, and a node's menu if one is open.
@@ -51,7 +24,7 @@ impl Page {
         &self,
         layout: &PageLayout<'_>,
         room: &Rc<RoomView>,
-        caption: Caption<'_>,
+        caption: Caption,
     ) -> Html {
         let model = &self.model;
         let dispatch = &self.dispatch;
@@ -86,33 +59,24 @@ impl Page {
     }
 
     /// The caption above the room.
-    fn view_narration(&self, caption: Caption<'_>, is_bare: bool) -> Html {
+    fn view_narration(&self, caption: Caption, is_bare: bool) -> Html {
         let model = &self.model;
-        let Caption { words, story, path } = caption;
-        let untold = Story::default();
-        let second_line = match &model.last_run_offer {
-            Some(label) => Some(SecondLine::WelcomeBack(label.to_string())),
-            None => model.premise().map(SecondLine::Premise),
-        };
 
         html! {
-            <div class={classes!("narration", path.map(|_| "on-path"))}>
+            <div class={classes!("narration", caption.steps.as_ref().map(|_| "on-path"))}>
                 // Elsewhere the header says it.
                 if let Some(plan) = model.route.plan().filter(|_| is_bare) {
                     <p class="plan-part">{ plan.position() }</p>
                 }
-                if let Some(path) = path {
+                if let Some(steps) = caption.steps.clone() {
                     <PathCaption
                         act={&self.act}
-                        step={path.step}
-                        has_stepped_back={path.has_stepped_back(model.session.run())}
+                        {caption}
+                        {steps}
                         typed_title={model.stage.typed_titles.first.clone()}
-                        {words}
-                        {second_line}
-                        story={story.cloned().unwrap_or(untold)}
                     />
                 } else {
-                    { story_caption(&self.act, &words, story.unwrap_or(&untold), second_line.as_ref()) }
+                    { caption::caption(&self.act, &caption) }
                 }
             </div>
         }

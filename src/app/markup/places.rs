@@ -16,9 +16,9 @@ use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::lucide::{self, icon};
 use crate::page::action::{Action, Place};
 use crate::page::experiment::{Experiment, ExperimentPage};
+use crate::page::first_minute::Step;
 use crate::page::lesson::progress;
 use crate::page::route::Route;
-use crate::page::story::path::Step;
 
 impl Page {
     /// The page of a place without the room.

@@ -2,7 +2,6 @@
 
 use yew::prelude::*;
 
-use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::fitted::Fitted;
 use crate::components::widgets::handlers::send_on_first_click;
 use crate::components::widgets::help::{has_manual, manual_link};
@@ -10,52 +9,42 @@ use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, PageAction, TimeAction};
-use crate::page::notices::Words;
-use crate::page::story::{Offer, Story};
+use crate::page::action::{Action, PageAction};
+use crate::page::caption::parts::{Kind, LineStyle, Look};
+use crate::page::caption::{Button, Caption};
 
-/// What a caption says below its story.
-#[derive(Clone, PartialEq)]
-pub(crate) enum SecondLine {
-    /// What the room is about. A long story takes its place.
-    Premise(String),
-    /// The premise of the home page: what a gossip protocol is.
-    Introduction,
-    /// The label of the button that opens a visitor's stored run.
-    WelcomeBack(String),
+pub(crate) fn caption(act: &Callback<PageAction>, caption: &Caption) -> Html {
+    caption_with(act, caption, buttons(act, caption))
 }
 
-/// The caption, with a story's aside and its one thing to try.
-pub(crate) fn story_caption(
-    act: &Callback<PageAction>,
-    content: &Words,
-    story: &Story,
-    second_line: Option<&SecondLine>,
-) -> Html {
-    let class = if story.is_trouble {
-        "task primary"
-    } else {
-        "task inline"
+/// The caption's two buttons.
+pub(crate) fn buttons(act: &Callback<PageAction>, caption: &Caption) -> Html {
+    let look = match caption.look {
+        Look::Link => "inline",
+        Look::Outlined => "",
+        Look::Strong => "primary",
     };
-    let next_steps = html! {
+    // The editor and a narrow frame have no space for a `task`.
+    let task = (caption.kind != Kind::Work).then_some("task");
+    let other_button = caption.other_button.clone().map(|Button { label, action }| {
+        html! {
+            <button type="button" class={classes!(task, "inline")} onclick={act.reform(move |_| action.clone())}>
+                { label }
+            </button>
+        }
+    });
+
+    html! {
         <>
-            { for story.offer.iter().map(|offer| offer_button(act, class, offer)) }
-            { for other_offer_button(act, story) }
+            { for caption.button.iter().map(|button| first_button(act, classes!(task, look), button)) }
+            { for other_button }
         </>
-    };
-    let dispatch = act.reform(PageAction::from);
-    caption_with(&dispatch, content, story, second_line, next_steps)
+    }
 }
 
-pub(super) fn other_offer_button(act: &Callback<PageAction>, story: &Story) -> Option<Html> {
-    let Offer { label, action } = story.other_offer.clone()?;
-    let onclick = act.reform(move |_| action.clone());
-    Some(html! { <button type="button" class="task inline" {onclick}>{ label }</button> })
-}
-
-pub(super) fn offer_button(act: &Callback<PageAction>, class: &'static str, offer: &Offer) -> Html {
+fn first_button(act: &Callback<PageAction>, class: Classes, button: &Button) -> Html {
     // A command stays as it is typed.
-    let is_command = matches!(&offer.action, PageAction::Released(Action::Command(line)) if *line == offer.label);
+    let is_command = matches!(&button.action, PageAction::Released(Action::Command(line)) if *line == button.label);
     renewed_with(
         "offer",
         html! {
@@ -64,83 +53,63 @@ pub(super) fn offer_button(act: &Callback<PageAction>, class: &'static str, offe
                 {class}
                 data-place="next-step"
                 translate={is_command.then_some("no")}
-                onclick={send_on_first_click(act, offer.action.clone())}
+                onclick={send_on_first_click(act, button.action.clone())}
             >
-                <span>{ sentence(&offer.label) }</span>
+                <span>{ sentence(&button.label) }</span>
             </button>
         },
     )
 }
 
-/// The words of a caption before its buttons. A story with a lead takes the place of the text; its lead is bold.
-pub(super) fn caption_with(
-    dispatch: &Callback<Action>,
-    content: &Words,
-    story: &Story,
-    second_line: Option<&SecondLine>,
-    next_steps: Html,
-) -> Html {
-    let (lead, rest) = story.in_caption(content);
-    let (aside, is_optional) = match second_line {
-        Some(SecondLine::Premise(premise)) if story.aside.is_empty() || story.aside == *premise => {
-            (premise, true)
-        }
-        _ => (&story.aside, false),
-    };
-
+/// The words of a caption, before some buttons.
+pub(crate) fn caption_with(act: &Callback<PageAction>, caption: &Caption, buttons: Html) -> Html {
     let notes =
-        html! { <ul>{ for content.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul> };
+        html! { <ul>{ for caption.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul> };
     // A row of its own would move the room down. Only the notes on a file can be too many for the caption's.
-    let has_row_of_notes = content.notes.len() > 1;
+    let has_row_of_notes = caption.notes.len() > 1;
 
     html! {
         <div class="caption">
             <Fitted class="caption-text">
-                <p>
-                    if !lead.is_empty() { <strong>{ sentence(&bind_units_to_numbers(&lead)) }</strong> }
-                    { sentence(&bind_units_to_numbers(&rest)) }
-                </p>
-                if !aside.is_empty() {
-                    <div class={classes!("caption-aside", is_optional.then_some("optional"))}>
-                        { sentence(&bind_units_to_numbers(aside)) }
-                    </div>
-                } else if let Some(SecondLine::Introduction) = second_line {
-                    { introduction() }
-                }
-                if content.notes.len() == 1 { { notes.clone() } }
-                if let Some(SecondLine::WelcomeBack(label)) = second_line { { welcome_back(dispatch, label) } }
+                <p>if !caption.lead.is_empty() { <strong>{ prose(&caption.lead) }</strong> }{ prose(&caption.rest()) }</p>
+                if !caption.second_line.is_empty() { { second_line(act, caption) } }
+                if caption.notes.len() == 1 { { notes.clone() } }
             </Fitted>
-            <Toolbar class="caption-buttons" label="What to do next">
-                { for action_buttons(dispatch, content) }
-                { next_steps }
-            </Toolbar>
+            <Toolbar class="caption-buttons" label="What to do next">{ buttons }</Toolbar>
             if has_row_of_notes { { notes } }
         </div>
     }
 }
 
-fn introduction() -> Html {
-    const TERM: &str = "gossip protocol";
-    html! {
-        <div class="caption-aside optional">
-            { "Computers tell their neighbours their favourite books: a " }
-            if has_manual() { { manual_link("manual-gossip.html", TERM) } } else { { TERM } }
-            { ". Each card shows what one believes." }
-        </div>
+fn second_line(act: &Callback<PageAction>, caption: &Caption) -> Html {
+    let text = &caption.second_line;
+    match caption.line_style.clone() {
+        LineStyle::Plain => html! { <div class="caption-aside">{ prose(text) }</div> },
+        LineStyle::Introduction(term)
+            if has_manual()
+                && let Some((before, after)) = text.split_once(term) =>
+        {
+            html! {
+                <div class="caption-aside optional">{ before }{ manual_link("manual-gossip.html", term) }{ after }</div>
+            }
+        }
+        LineStyle::Optional | LineStyle::Introduction(_) => {
+            html! { <div class="caption-aside optional">{ prose(text) }</div> }
+        }
+        LineStyle::WithLink(Button { label, action }) => html! {
+            <div class="greeting">
+                { format!("{text} ") }
+                <button type="button" class="inline" onclick={act.reform(move |_| action.clone())}>
+                    { label }
+                    { icon(lucide::ARROW_RIGHT) }
+                </button>
+            </div>
+        },
     }
 }
 
-/// The line that offers a visitor their stored run.
-fn welcome_back(dispatch: &Callback<Action>, label: &str) -> Html {
-    html! {
-        <div class="greeting">
-            { "Welcome back. " }
-            <button type="button" class="inline" onclick={send_on_click(dispatch, Action::OpenKept)}>
-                { label.to_owned() }
-                { icon(lucide::ARROW_RIGHT) }
-            </button>
-        </div>
-    }
+fn prose(text: &str) -> Html {
+    sentence(&bind_units_to_numbers(text))
 }
 
 /// Returns the text with a no-break space between each number and its unit.
@@ -161,30 +130,4 @@ pub(crate) fn bind_units_to_numbers(text: &str) -> String {
         joined.push_str(word);
     }
     joined
-}
-
-/// The buttons that belong to a caption.
-fn action_buttons<'a>(
-    dispatch: &'a Callback<Action>,
-    content: &'a Words,
-) -> impl Iterator<Item = Html> + 'a {
-    let buttons = content.buttons.iter().enumerate();
-    buttons.map(move |(index, (label, action))| {
-        let class = (content.primary == Some(index)).then_some("primary");
-        // Once it is pressed, the pause button takes its place.
-        let focus_slot = (*action == Action::Time(TimeAction::Play)).then_some("play");
-        renewed_with(
-            label,
-            html! {
-                <button
-                    type="button"
-                    {class}
-                    data-place={focus_slot}
-                    onclick={send_on_click(dispatch, action.clone())}
-                >
-                    { label }
-                </button>
-            },
-        )
-    })
 }

@@ -1,9 +1,9 @@
-//! The home page's headline, and the caption that leads through the first minute.
+//! The caption of the first minute, with its steps and the field for a title.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::caption::{SecondLine, caption_with, offer_button, other_offer_button};
+use super::caption::{buttons, caption_with};
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::{
     field_value, send_on_first_click, send_on_submit, target_value,
@@ -11,12 +11,10 @@ use crate::components::widgets::handlers::{
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, PageAction, PathAction, RoomAction};
-use crate::page::notices::Words;
-use crate::page::story::Story;
-use crate::page::story::path::{EXAMPLE_TITLE, Step, action};
-
-const HEADLINE: &str = "Nobody is in charge. Everyone finds out.";
+use crate::page::action::{Action, PageAction, PathAction};
+use crate::page::caption::Caption;
+use crate::page::caption::parts::Steps;
+use crate::page::first_minute::{EXAMPLE_TITLE, Step, action};
 
 /// The steps, as buttons that begin them.
 pub(crate) fn path_steps(
@@ -61,12 +59,8 @@ pub(crate) fn path_steps(
 #[derive(PartialEq, Properties)]
 pub(crate) struct PathCaptionProps {
     pub act: Callback<PageAction>,
-    pub step: Step,
-    /// The visitor is doing something else, so the step is not marked, and there is nothing to skip.
-    pub has_stepped_back: bool,
-    pub words: Words,
-    pub story: Story,
-    pub second_line: Option<SecondLine>,
+    pub caption: Caption,
+    pub steps: Steps,
     /// The text that the field had when it was last seen.
     pub typed_title: String,
 }
@@ -75,7 +69,11 @@ pub(crate) struct PathCaptionProps {
 #[component]
 pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
     let dispatch = &props.act.reform(PageAction::from);
-    let offer = props.story.offer.as_ref();
+    let Steps {
+        current,
+        request,
+        skip_to,
+    } = &props.steps;
     let input = use_node_ref();
     let title = props.typed_title.clone();
     // From then on the browser keeps the text, so that no late update overtakes a key.
@@ -87,32 +85,17 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
     let oninput =
         dispatch.reform(|event: InputEvent| action(PathAction::Type(target_value(&event))));
 
-    let question = offer.filter(|offer| {
-        matches!(
-            offer.action,
-            PageAction::Released(Action::Room(RoomAction::Path(PathAction::Tell(_))))
-        )
-    });
-    let onward = props.step.next().action();
-    let is_done = props.has_stepped_back
-        || props.step == Step::Crowd
-        || offer.is_some_and(|offer| offer.action == onward.clone().into());
-    let offer_class = if props.story.is_offer_early {
-        ""
-    } else {
-        "primary"
-    };
     let next_steps = html! {
-        if question.is_none() {
-            { for offer.map(|offer| offer_button(&props.act, offer_class, offer)) }
-            { for other_offer_button(&props.act, &props.story) }
-            if !is_done {
-                <button type="button" class="quiet skip-step" onclick={send_on_first_click(dispatch, onward)}>
+        if request.is_none() {
+            { buttons(&props.act, &props.caption) }
+            if let Some(step) = skip_to {
+                <button type="button" class="quiet skip-step" onclick={send_on_first_click(dispatch, step.action())}>
                     { "Skip" }
                 </button>
             }
         }
     };
+    let submit = props.caption.button.as_ref().filter(|_| request.is_some());
 
     let onsubmit = {
         let input = input.clone();
@@ -125,32 +108,14 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
         })
     };
 
-    // Until the visitor does something, the request stands beside its field, and the headline has the caption.
-    let headline = Story {
-        lead: HEADLINE.to_owned(),
-        ..Story::default()
-    };
-    let (story, request) = if question.is_some() && props.story.is_attempt {
-        (&headline, props.story.lead.as_str())
-    } else {
-        (&props.story, "Your favourite book")
-    };
-
-    let second_line = match &props.second_line {
-        Some(welcome @ SecondLine::WelcomeBack(_)) => Some(welcome),
-        // It explains a room that tells of a book.
-        _ => (props.step == Step::Spread && !props.has_stepped_back && props.story.topic.is_some())
-            .then_some(&SecondLine::Introduction),
-    };
-
     html! {
         <>
             // A phone's header has no room for the name.
             <p class="site-name" translate="no" aria-hidden="true">{ "Watercooler" }</p>
-            { path_steps(dispatch, (!props.has_stepped_back).then_some(props.step), true) }
-            { caption_with(dispatch, &props.words, story, second_line, next_steps) }
-            <form class="path-field" hidden={question.is_none()} {onsubmit}>
-                <label for="path-title">{ sentence(request) }</label>
+            { path_steps(dispatch, *current, true) }
+            { caption_with(&props.act, &props.caption, next_steps) }
+            <form class="path-field" hidden={request.is_none()} {onsubmit}>
+                <label for="path-title">{ sentence(request.as_deref().unwrap_or_default()) }</label>
                 <input
                     ref={input}
                     {oninput}
@@ -162,7 +127,7 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
                     translate="no"
                 />
                 <button type="submit" class="primary">
-                    <span>{ sentence(question.map_or("", |offer| &offer.label)) }</span>
+                    <span>{ sentence(submit.map_or("", |button| &button.label)) }</span>
                 </button>
             </form>
         </>

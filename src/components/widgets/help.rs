@@ -8,8 +8,8 @@ use super::size::is_in_frame;
 use crate::command::placeholders::PLACEHOLDERS;
 use crate::command::{GRAMMAR, settings};
 use crate::page::action::{Action, Dialog, PathAction};
+use crate::page::first_minute;
 use crate::page::keys::KEYS;
-use crate::page::story::path;
 use crate::protocol;
 
 const FIRST_STEPS: [&str; 4] = [
@@ -32,7 +32,7 @@ pub fn help_dialog(dispatch: &Callback<Action>, command_name: Option<&'static st
             <ol class="first-steps">{ for FIRST_STEPS.map(|step| html! { <li>{ step }</li> }) }</ol>
             <p class="help-links">
                 if !is_in_frame() {
-                    { button(dispatch, "inline", "Bring back the four steps", path::action(PathAction::Open)) }
+                    { button(dispatch, "inline", "Bring back the four steps", first_minute::action(PathAction::Open)) }
                 }
                 { manual_link("manual-gossip.html", "How gossip works") }
                 { manual_link("manual-tour.html", "Take the tour") }

@@ -1,7 +1,7 @@
 //! Replays a part of the current run, and a little of its future, to record a trail: which rule each node applied, and why.
 //!
 //! A normal run records neither rules nor causes. So when the user follows an exchange (a message and all that it causes), this module
-//! replays some seconds with a trail (`simulation/trail.rs`), up to a little beyond the present. `page/story/exchange/search.rs` decides
+//! replays some seconds with a trail (`simulation/trail.rs`), up to a little beyond the present. `page/subject/exchange/search.rs` decides
 //! how far the replay goes. `display/exchange.rs` then reads the steps and messages of the exchange from the trail, never from the log.
 
 use std::ops::RangeInclusive;

@@ -13,7 +13,7 @@ use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::room::implied_links::implied_links;
 use crate::page::room::seat_plan::SeatPlan;
-use crate::page::story::exchange::find;
+use crate::page::subject::exchange::find;
 use crate::scenario::showcase::Showcase;
 use crate::simulation::Simulation;
 use crate::teaching::lesson::presentation::{Arrangement, LessonPresentation, PictureOptions};

@@ -20,7 +20,6 @@ use crate::page::action::{
 };
 use crate::page::drawing::halves;
 use crate::page::env::Effect;
-use crate::page::notices::Words;
 
 impl Model {
     /// Carries out an action of the page. Returns whether that may have changed anything.
@@ -140,7 +139,7 @@ impl Model {
     fn toggle_presenting(&mut self) {
         // *Present* hides the first minute's path, whose caption has chosen the book so far. The picture keeps that book.
         if self.path_in_sight().is_some() {
-            self.story.teller.keep_pictured();
+            self.story.subject.keep_pictured();
         }
 
         self.mode.is_presenting = !self.mode.is_presenting;
@@ -152,7 +151,7 @@ impl Model {
         }
 
         self.stage.shows_more = false;
-        self.story.teller.interrupt();
+        self.story.pacer.interrupt();
         self.apply_display();
         self.changed(Change::Run);
     }
@@ -362,7 +361,6 @@ impl Model {
                 }
             }
             TimeAction::StepRound => {
-                self.texts.words = Words::default();
                 // If it fails, the command bar says why.
                 let _ = self.seek_until(&Until::Rounds(1));
             }

@@ -44,7 +44,7 @@ const PARTS: &[Part] = &[
     (Model::refresh_lanes, &[Change::Selection, Change::Charts]),
     (Model::refresh_charts, &[Change::Charts]),
     (Model::refresh_comparison, &[Change::OtherRun]),
-    (Model::refresh_words, &[Change::Status]),
+    (Model::refresh_caption, &[Change::Status]),
     // The cards of the people whom the caption names.
     (Model::refresh_panel, &[Change::Selection, Change::Panel]),
     (Model::refresh_form, &[Change::Form]),

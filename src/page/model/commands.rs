@@ -21,8 +21,8 @@ use crate::page::action::Action;
 use crate::page::env::Effect;
 use crate::page::joining::{called, introducer, join_of_newest, retry_before};
 use crate::page::keys::TimeWord;
+use crate::page::room::rehearsal::{Growth, growth};
 use crate::page::room_view::NamedCard;
-use crate::page::story::rehearsal::{Growth, growth};
 
 /// The most lines in the command bar's history.
 const HISTORY_MAX: usize = 200;
@@ -271,7 +271,7 @@ impl Model {
 
     /// Marks the scenario's task as done if a line has the same verb as the task's command.
     fn note_task_done_by(&mut self, line: &str) {
-        if let Some((_, task_command)) = self.texts.task
+        if let Some((_, task_command)) = self.open_task()
             && verb_of(task_command) == verb_of(line)
         {
             self.texts.is_task_done = true;

@@ -361,7 +361,12 @@ impl Model {
                 comparison.sentences.splice(0..0, compared);
             }
             let race = news.and_then(|news| {
-                other.race(&self.snapshot, history, news, self.story.teller.prospects())
+                other.race(
+                    &self.snapshot,
+                    history,
+                    news,
+                    self.story.subject.prospects(),
+                )
             });
             match race {
                 Some(Ok(mut race)) => {
@@ -396,10 +401,10 @@ impl Model {
             return News::newest(run, find_node(run, open.lesson().about.as_deref())?);
         }
 
-        let teller = &self.story.teller;
+        let subject = &self.story.subject;
         let has_detector = run.choice().about_membership().keeps_watch;
-        let news = teller.pictured()?.audience.news;
-        (!has_detector || news.version > 1 || teller.choice() != Choice::Automatic).then_some(news)
+        let news = subject.pictured()?.audience.news;
+        (!has_detector || news.version > 1 || subject.choice() != Choice::Automatic).then_some(news)
     }
 
     pub(super) fn refresh_other_frame(&self) {

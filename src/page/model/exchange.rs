@@ -15,7 +15,7 @@ use crate::protocol::guide::running;
 impl Model {
     /// Follows the exchange for a target. Returns whether there is one.
     pub(super) fn follow_exchange(&mut self, target: Option<Target>) -> bool {
-        let tracker = &mut self.story.teller.tracker;
+        let tracker = &mut self.story.subject.tracker;
         let is_found = !self.route.has_lesson()
             && target.is_some_and(|target| tracker.choose(&self.session.history, target));
         if is_found {
@@ -27,7 +27,7 @@ impl Model {
     pub(super) fn replay_exchange(&mut self) {
         if let Some(start) = self
             .story
-            .teller
+            .subject
             .tracker
             .exchange()
             .map(|exchange| exchange.start())
@@ -45,7 +45,7 @@ impl Model {
         let now = self.session.run().now();
         let stop = self
             .story
-            .teller
+            .subject
             .tracker
             .exchange()
             .and_then(|exchange| match way {
@@ -63,7 +63,7 @@ impl Model {
         let now = self.session.run().now();
         let stride = self
             .story
-            .teller
+            .subject
             .tracker
             .exchange()
             .and_then(|exchange| exchange.stride(now));
@@ -81,17 +81,17 @@ impl Model {
     pub(super) fn refresh_exchange(&mut self) {
         let run = self.session.run();
         let showcase = self.showcase();
-        let exchange = self.story.teller.tracker.exchange();
+        let exchange = self.story.subject.tracker.exchange();
         let room = &mut self.story.room;
         // In a plan the result comes next, and old arrows would bury it.
         let view = exchange
             .filter(|exchange| self.route.showcase().is_none() || run.now() < exchange.end())
-            .filter(|_| room.is_interactive && !self.story.teller.has_left_exchange(run))
+            .filter(|_| room.is_interactive && !self.story.subject.has_left_exchange(run))
             .map(|exchange| ExchangeView::of(exchange, run));
         if room.exchange.as_deref() != view.as_ref() {
             room.exchange = view.map(Rc::new);
         }
-        room.done_task = self.story.teller.done_task;
+        room.done_task = self.story.subject.done_task;
         let membership = run.choice().about_membership();
         let layer = match showcase {
             Some(showcase) => showcase.layer(),
@@ -109,7 +109,8 @@ impl Model {
         );
         room.shows_rules = room.rules.is_some()
             && self.story.wants_rules.unwrap_or(showcase.is_some())
-            && !(self.story.hides_rules_for_case && self.story.teller.cases.is_running_in(run))
+            && !(self.story.hides_rules_for_case
+                && self.story.subject.cases.running_in(run).is_some())
             && self.stage.view == View::Both
             && self.route.place() != Place::Write;
         let is_about_other_protocol =

@@ -9,9 +9,9 @@ use crate::display::news::News;
 use crate::message::PAYLOAD_CHARS_MAX;
 use crate::page::action::{Action, PathAction, Place, View};
 use crate::page::env::Effect;
+use crate::page::first_minute::{EXAMPLE_TITLE, Path, Step};
 use crate::page::room::following::Choice;
 use crate::page::route::Route;
-use crate::page::story::path::{EXAMPLE_TITLE, Path, Step};
 
 /// The storage key that is set while the visitor has closed the path.
 const CLOSED_KEY: &str = "watercooler.path-closed";
@@ -114,7 +114,7 @@ impl Model {
 
         self.show_room();
         self.select(None);
-        self.story.teller.tracker.stop();
+        self.story.subject.tracker.stop();
         let before = self.session.run().commands().len();
         if !lines.is_empty() {
             self.try_line_as(&lines, &meant);
@@ -134,7 +134,7 @@ impl Model {
         let given = run.commands().get(before..).and_then(<[_]>::last);
         let news = given.and_then(|given| News::changed_by(run, &given.command));
         self.story
-            .teller
+            .subject
             .choose(run, news.map_or(Choice::Automatic, Choice::News));
         self.tell_choice();
     }

@@ -34,7 +34,7 @@ impl Model {
     pub(super) fn play(&mut self) {
         self.pace.is_waiting = false;
         self.session.play();
-        self.story.teller.interrupt();
+        self.story.pacer.interrupt();
         self.changed(Change::Status);
     }
 
@@ -105,7 +105,7 @@ impl Model {
                 self.store_link_for_crash();
             }
             if self.session.playback.is_playing && !self.route.has_lesson() {
-                self.advance_story(now_ms);
+                self.advance_caption(now_ms);
             }
             // Refreshing the state and rendering the page take a frame each, so that playback stays
             // smooth. If playback has stopped there is no next frame: a lesson may have paused it.
@@ -151,7 +151,7 @@ impl Model {
         let is_late = || stopwatch.is_over(FRAME_BUDGET_MS);
         self.pace_exchange();
         let usual_stop = self.session.stop_at;
-        self.session.stop_at = usual_stop.or(self.story.teller.cases.pause_at(self.session.run()));
+        self.session.stop_at = usual_stop.or(self.story.subject.cases.pause_at(self.session.run()));
         let progress = self.session.play_on(now_ms, Goal::Nothing, &is_late);
         self.session.stop_at = usual_stop;
         match progress {
@@ -194,7 +194,7 @@ impl Model {
             Progress::GoesOn => Ok(()),
             Progress::Asks => {
                 self.changed(Change::Status);
-                self.say(self.texts.words.text.clone());
+                self.say_caption();
                 Ok(())
             }
             Progress::Over | Progress::GoalReached | Progress::Ended => {

@@ -2,11 +2,10 @@
 
 use super::Model;
 use crate::base::time::SimTime;
-use crate::page::action::{Action, LessonAction, PageAction};
+use crate::page::action::{Action, LessonAction};
 use crate::page::keys::Focus;
 use crate::page::lesson_plan::is_at_end;
 use crate::page::route::Route;
-use crate::page::story::{Offer, Story};
 use crate::teaching::lesson::part::Part;
 
 impl Model {
@@ -121,18 +120,5 @@ impl Model {
         } else {
             LessonAction::Next
         }))
-    }
-
-    /// Lets a story offer the next part of the plan instead of another scenario.
-    pub(super) fn with_plan_offer(&self, mut story: Story) -> Story {
-        if let (Some(plan), Some(offer)) = (self.route.plan(), &mut story.offer)
-            && matches!(offer.action, PageAction::Released(Action::Scenario(_)))
-        {
-            *offer = Offer {
-                label: plan.onward_label().to_owned(),
-                action: Action::Lesson(LessonAction::Open(plan.at + 1)).into(),
-            };
-        }
-        story
     }
 }

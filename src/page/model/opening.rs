@@ -13,8 +13,8 @@ use crate::check::safety::{LINK as CHECK, Question};
 use crate::display::snapshot::seconds;
 use crate::history::session::Session;
 use crate::page::action::{Action, Place, SafetyAction, TimeAction};
+use crate::page::caption::Work;
 use crate::page::env::{Stopwatch, Visit};
-use crate::page::notices::Words;
 use crate::page::route::{Address, part_in};
 use crate::scenario::loader::{LoadProgress, LoadedRun, Loader, is_script, is_script_name};
 use crate::scenario::storage::SavedRun;
@@ -167,7 +167,7 @@ impl Model {
             }
             Ok(LoadProgress::Asks) => {
                 self.changed(Change::Status);
-                self.say(self.texts.words.text.clone());
+                self.say_caption();
             }
             Ok(LoadProgress::Opened(opened)) => {
                 if let Some(being_opened) = self.opening.take() {
@@ -203,7 +203,7 @@ impl Model {
                 self.show_stored_run(opened, returning);
                 self.session.history.mark_as_own();
                 self.story.path = path;
-                self.story.teller.interrupt();
+                self.story.pacer.interrupt();
                 self.changed(Change::Run);
             }
             OpenedFrom::Link(false) => {
@@ -252,7 +252,7 @@ impl Model {
         let title = &self.session.title;
         let sentence = format!("{}; this is {title} instead", capital(&why));
         self.bar.echo = Echo::Refused(why.into());
-        self.caption(format!("{sentence}."));
+        self.notify(format!("{sentence}."));
         self.say(sentence);
     }
 
@@ -285,7 +285,7 @@ impl Model {
     }
 
     /// Describes the opening or the seek in progress, with a button to stop it.
-    pub(super) fn progress_caption(&self) -> Option<Words> {
+    pub(super) fn work_in_progress(&self) -> Option<Work> {
         let (sentence, asks, stop) = if let Some(being_opened) = &self.opening {
             let opening = &being_opened.opening;
             let (doing, percent) = opening.progress();
@@ -306,17 +306,11 @@ impl Model {
             let stop = ("Stop here", Action::Time(TimeAction::Pause));
             (sentence, self.session.asks(), stop)
         };
-        let mut words = Words {
-            text: sentence,
-            ..Words::default()
-        };
-        if asks {
-            words.text = format!("This may take a while. {}", words.text);
-            words.buttons.push(("Go on".to_owned(), Action::GoOn));
-            words.primary = Some(0);
-        }
-        words.buttons.push((stop.0.to_owned(), stop.1));
-        Some(words)
+        Some(Work {
+            sentence,
+            asks,
+            stop,
+        })
     }
 
     /// Shows what was opened; `stored_at` is its key and link in the browser's storage, if it is there

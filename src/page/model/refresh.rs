@@ -210,7 +210,7 @@ impl Model {
         LogFocus {
             book: news.map(|news| (news.origin, news.version)),
             title: news.map(|news| news.book),
-            is_about_book: self.story.teller.is_about_book(),
+            is_about_book: self.story.subject.is_about_book(),
             is_under_judge: self.is_under_judge(),
             exchange: arrows
                 .filter_map(|arrow| {
@@ -316,8 +316,7 @@ impl Model {
 
         // Right after a command or a suspicion the caption tells of that event, so the event's nodes come first.
         let mut named = nodes_of_present_entry(self.session.run());
-        let shown = self.story.teller.shown();
-        named.extend(shown.iter().flat_map(|story| &story.named));
+        named.extend(&self.story.pacer.shown().named);
         named
     }
 

@@ -40,7 +40,7 @@ impl Model {
         }
         self.screens.experiments.close(&*self.env);
         // The path is told in the playground alone.
-        self.story.teller.interrupt();
+        self.story.pacer.interrupt();
         self.close_puzzle();
 
         if !next.place().has_room() || next.has_own_room() {

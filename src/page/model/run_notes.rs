@@ -11,8 +11,8 @@ use super::changes::Change;
 use super::state::StoredAt;
 use crate::history::runs::Edit;
 use crate::page::action::{Place, View};
+use crate::page::first_minute::Path;
 use crate::page::room::following::Choice;
-use crate::page::story::path::Path;
 use crate::scenario::link::Extent;
 use crate::scenario::storage::backend::Storage;
 
@@ -120,7 +120,7 @@ impl Model {
             batch: None,
             path: self.story.path.clone(),
             view: self.stage.view,
-            followed: self.story.teller.choice(),
+            followed: self.story.subject.choice(),
         })
     }
 
@@ -151,7 +151,7 @@ impl Model {
         if self.place() != Place::Write {
             self.show_view(note.view);
         }
-        self.story.teller.interrupt();
+        self.story.pacer.interrupt();
         self.changed(Change::Run);
     }
 

@@ -147,7 +147,7 @@ impl Model {
             session: std::mem::replace(&mut self.session, session),
             view: self.stage.view,
             selected: self.selection.node,
-            followed: self.story.teller.choice(),
+            followed: self.story.subject.choice(),
 
             is_greeting: self.is_greeting,
             path: self.story.path.take(),
@@ -166,7 +166,8 @@ impl Model {
         self.show_view(parked.view);
 
         if parked.followed != Choice::Automatic {
-            self.story.teller.restore(parked.followed);
+            self.story.subject.restore(parked.followed);
+            self.story.pacer.interrupt();
         }
         self.resume_run(parked.stored_at);
         left

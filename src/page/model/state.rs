@@ -24,12 +24,11 @@ use crate::message::NodeId;
 use crate::page::action::{Display, Tab, View};
 use crate::page::announcements::Announcer;
 use crate::page::env::Stopwatch;
-use crate::page::notices::Words;
+use crate::page::first_minute::Path;
 use crate::page::panels::PanelData;
 use crate::page::room::following::Choice;
 use crate::page::room::node_form::{NodeDraft, NodeFormView};
 use crate::page::room_view::TypedTitles;
-use crate::page::story::path::Path;
 
 /// The number of log rows shown at first, and of those that "more" adds.
 pub(super) const LOG_ROWS: usize = 40;
@@ -138,12 +137,8 @@ pub(crate) struct BarState {
 /// The page's texts: the caption, and announcements for screen readers.
 #[derive(Default)]
 pub(crate) struct Texts {
-    /// The caption.
-    pub words: Words,
     /// Notes on what was opened. They stay below the caption until the user moves on, whatever the command bar says meanwhile.
     pub notes: Vec<String>,
-    /// What the scenario asks the user to try, and its command.
-    pub(super) task: Option<(&'static str, &'static str)>,
     pub(super) is_task_done: bool,
 
     pub spoken: Rc<str>,

@@ -6,25 +6,28 @@ use super::Model;
 use super::changes::Change;
 use super::echo::Echo;
 use super::state::Author;
-use crate::command::{Statement, parse, statements};
+use crate::command::{Moment, Statement, parse, statements};
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::geometry::card::SHARED_ROW_COUNT;
 use crate::display::geometry::pane::open_cards;
 use crate::display::news::News;
 use crate::display::snapshot::{CutLinks, ManualFaults, keep_if_equal};
-use crate::history::runs::History;
 use crate::message::NodeId;
-use crate::page::action::{Action, Place, RoomAction, View};
+use crate::page::action::{RoomAction, View};
+use crate::page::caption::rules::case_label;
+use crate::page::caption::{self, Caption, Pacer};
 use crate::page::env::Effect;
-use crate::page::notices::Words;
+use crate::page::first_minute::{Path, Step};
+use crate::page::room::favourite;
 use crate::page::room::following::Choice;
 use crate::page::room::implied_links::implied_links;
-use crate::page::room::rounds::{RoundBars, countdown, watchable_round};
+use crate::page::room::rounds::{RoundBars, countdown};
 use crate::page::room::seat_plan::Planner;
 use crate::page::room::suspicions::suspicions;
 use crate::page::room_view::RoomView;
-use crate::page::story::path::Path;
-use crate::page::story::{Figures, Offer, Situation, Story, Storyteller, favourite};
+use crate::page::subject::actions::Actions;
+use crate::page::subject::showcase::Progress;
+use crate::page::subject::{Attention, Subject};
 use crate::scenario::file::SCENARIOS;
 use crate::scenario::showcase::Showcase;
 
@@ -35,7 +38,10 @@ const LABELLED_MAX: usize = 4;
 /// The state of the story.
 #[derive(Default)]
 pub(crate) struct StoryState {
-    pub teller: Storyteller,
+    pub subject: Subject,
+    pub pacer: Pacer,
+    /// The moment of the run at which the visitor last chose the subject.
+    pub(super) chosen_at: Option<Moment>,
     planner: Planner,
     /// What the parts of the room are told of it.
     pub room: RoomView,
@@ -57,7 +63,10 @@ pub(crate) struct StoryState {
 impl StoryState {
     /// Forgets what belongs to the run that is left.
     pub(super) fn forget_run(&mut self, is_another_run: bool) {
+        self.pacer.interrupt();
         *self = Self {
+            // A short seek leaves the last caption on the page.
+            pacer: std::mem::take(&mut self.pacer),
             cards_fit: self.cards_fit,
             room: RoomView {
                 opening_count: self.room.opening_count + u64::from(is_another_run),
@@ -125,7 +134,7 @@ impl Model {
                 return self.hurry(News::newest(self.session.run(), node));
             }
             RoomAction::Dare { origin, outsider } => {
-                self.story.teller.dare(run, origin, outsider);
+                self.story.subject.dare(run, origin, outsider);
                 return self.tell_choice();
             }
             RoomAction::Follow { holder, origin } => follow(News::in_table(run, holder, origin)),
@@ -157,19 +166,10 @@ impl Model {
         };
         if let Some(choice) = choice {
             self.selection.rumor_chosen_under = None;
-            self.story.teller.tracker.stop();
-            self.story.teller.choose(self.session.run(), choice);
+            self.story.subject.tracker.stop();
+            self.story.subject.choose(self.session.run(), choice);
             self.tell_choice();
         }
-    }
-
-    /// Tells the story after a choice of the user, even if the run is paused at a command or at its start.
-    pub(super) fn tell_choice(&mut self) {
-        self.changed(Change::Run);
-        let story = self.current_story();
-        self.show_story(story);
-        self.changed(Change::Panel);
-        self.say(self.texts.words.text.clone());
     }
 
     /// Gives commands and lets time pass, so that their effect is seen. New news leaves without a wait.
@@ -202,7 +202,7 @@ impl Model {
             && let Some(news) = news
         {
             self.story
-                .teller
+                .subject
                 .choose(self.session.run(), Choice::News(news));
             self.tell_choice();
         }
@@ -210,17 +210,22 @@ impl Model {
 
     /// Gives the commands that show why the rule that was switched last is there, as one action.
     pub(super) fn stage_case(&mut self) {
-        let Some((label, line, origin)) =
-            self.with_teller(|teller, situation, _| teller.cases.stage(situation))
-        else {
+        let run = self.session.run();
+        let Some(case) = self.story.subject.cases.stage(run, &self.snapshot) else {
             self.refuse("the room has moved on, and that case would not show now".to_owned());
             return self.changed(Change::Run);
         };
 
+        let (label, line, origin) = (
+            case_label(run, case.rule),
+            case.lines.join("; "),
+            case.news.origin,
+        );
+
         self.story.hides_rules_for_case = true;
-        self.story.teller.tracker.stop();
+        self.story.subject.tracker.stop();
         self.story
-            .teller
+            .subject
             .choose(self.session.run(), Choice::BookOf(origin));
         self.changed(Change::Run);
         self.try_line_as(&line, &format!("“{label}”"));
@@ -262,43 +267,37 @@ impl Model {
         (!is_refused).then_some((label, line))
     }
 
-    /// Returns the scenario's task as something to try.
-    pub(super) fn task_offer(&self) -> Option<Offer> {
-        let (label, line) = self.open_task()?;
-        Some(Offer {
-            label: format!("Try: {label}"),
-            action: Action::Room(RoomAction::Try(line.to_owned())).into(),
-        })
-    }
-
-    /// Lets the storyteller read the run.
-    pub(super) fn with_teller<T>(
-        &mut self,
-        read: impl FnOnce(&mut Storyteller, Situation<'_>, &History) -> T,
-    ) -> T {
+    /// Lets the subject take note of the run, and the picture show what the caption counts.
+    fn refresh_subject(&mut self) {
+        let is_playing = self.session.playback.is_playing;
+        let default_book = self.default_book();
         let history = &self.session.history;
-        let task = self.task_offer();
-        let has_path = self.path_in_sight().is_some();
-        let situation = Situation {
-            run: self.session.run(),
-            snapshot: &self.snapshot,
-            set_up: history.beginning().commands().len(),
-            opening: history.beginning().commands().len(),
-            giver: &|place| history.current().command_source(place),
-            task: task.as_ref(),
-            showcase: self.showcase(),
-            path: self.story.path.as_ref().filter(|_| has_path),
-            tried: None,
-            tells_opening_news: false,
-            is_about_book: false,
-            is_about_everything: false,
-            is_under_judge: self.is_under_judge(),
-            is_beside_editor: self.place() == Place::Write,
-            prospects: None,
-            has_round_bars: watchable_round(self.session.run(), self.session.playback.speed())
-                .is_some(),
+        let source = |index| history.current().command_source(index);
+        let actions = Actions::of(history, &source);
+        let has_dare_of_path = self
+            .path_in_sight()
+            .is_some_and(|path| path.step == Step::Block && !path.has_stepped_back(actions.run));
+        let attention = Attention {
+            is_playing,
+            is_guided: has_dare_of_path || self.showcase().is_some(),
+            ..self.story.pacer.attention()
         };
-        read(&mut self.story.teller, situation, history)
+        let progress = Progress::of(self.showcase(), actions);
+
+        let is_urgent = self.story.subject.look(actions, &self.snapshot, attention);
+        let has_new_step = self.story.subject.track(history, actions, progress);
+        if is_urgent || has_new_step {
+            self.story.pacer.interrupt();
+        }
+
+        let is_free = self.story.subject.goes_by_caption(actions.run);
+        let topic = is_free.then(|| self.with_facts(None, caption::topic).or(default_book));
+        self.story
+            .subject
+            .set_captioned(self.session.run(), topic.flatten());
+        if has_new_step && is_playing {
+            self.announce(&self.with_facts(None, Caption::of));
+        }
     }
 
     /// Updates the news that is followed.
@@ -312,39 +311,27 @@ impl Model {
         }
         let has_arrived = !self.session.is_seeking();
         if let Some(choice) = self.story.followed_on_arrival.take_if(|_| has_arrived) {
-            self.story.teller.restore(choice);
+            self.story.subject.restore(choice);
+            self.story.pacer.interrupt();
         }
+        self.refresh_subject();
 
-        let is_playing = self.session.playback.is_playing;
-        let default_book = self.default_book();
-        let has_new_step = self.with_teller(|teller, situation, history| {
-            teller.look(situation, is_playing);
-            let has_new_step = teller.track(history, situation);
-            teller.match_picture(situation, default_book);
-            has_new_step
-        });
-        if has_new_step && is_playing {
-            let headlines = self.current_story().headlines();
-            if let Some(news) = self.texts.announcer.news(headlines) {
-                self.say(news);
-            }
-        }
         let is_under_judge = self.is_under_judge();
-        let teller = &self.story.teller;
+        let subject = &self.story.subject;
         let room = &mut self.story.room;
         // The two pictures of a comparison have to look alike.
         room.is_interactive = self.stage.view != View::Compare;
-        room.followed_news = teller.pictured().cloned();
+        room.followed_news = subject.pictured().cloned();
         let speed = self.session.playback.speed();
-        let audience = teller.pictured().map(|followed| &followed.audience);
+        let audience = subject.pictured().map(|followed| &followed.audience);
         room.countdown =
             audience.and_then(|audience| countdown(self.session.run(), audience, speed));
         room.followed_messages =
             audience.and_then(|audience| audience.news.messages(self.session.run()));
         room.has_books = self.session.run().tells_favourites();
         room.is_under_judge = is_under_judge;
-        room.follow_choice = teller.choice();
-        let shows_doubts = room.is_interactive && !teller.is_about_book();
+        room.follow_choice = subject.choice();
+        let shows_doubts = room.is_interactive && !subject.is_about_book();
         room.asks_who_is_alive = shows_doubts && self.session.run().doubt().is_some();
         let lines = shows_doubts.then(|| suspicions(self.session.run()));
         keep_if_equal(&mut room.suspicions, lines.unwrap_or_default());
@@ -392,45 +379,6 @@ impl Model {
         }
     }
 
-    /// Returns the story of the room as it is now.
-    pub(super) fn current_story(&mut self) -> Story {
-        if let Some(ruling) = self.ruling() {
-            return Story {
-                lead: ruling.to_owned(),
-                is_attempt: true,
-                figures: Figures::Everywhere,
-                ..Story::default()
-            };
-        }
-
-        let story = self.with_teller(|teller, situation, _| teller.story(situation));
-        self.with_plan_offer(self.as_lectured(story))
-    }
-
-    /// Puts a story into the caption at once.
-    pub(super) fn show_story(&mut self, story: Story) {
-        self.texts.words = Words {
-            text: story.text(),
-            ..Words::default()
-        };
-        self.story.teller.show(story);
-    }
-
-    /// Lets the story go on while time runs.
-    pub(super) fn advance_story(&mut self, now_ms: f64) {
-        let story = self.current_story();
-        let is_new = self.story.teller.advance(story, now_ms);
-        let shown = self.story.teller.shown();
-        self.texts.words.text = shown.map(Story::text).unwrap_or_default();
-        if is_new {
-            self.texts.words.notes.clear();
-            let headlines = shown.map(Story::headlines).unwrap_or_default();
-            if let Some(news) = self.texts.announcer.news(headlines) {
-                self.say(news);
-            }
-        }
-    }
-
     /// Decides whose cards are open in a large room, whose rows all cards show, and whose names the picture shows.
     pub(super) fn refresh_open_cards(&mut self, selected: Option<NodeId>) {
         let nodes = &self.snapshot.nodes;
@@ -438,10 +386,10 @@ impl Model {
         if let Some(node) = selected {
             state.pick(node);
         }
-        state.room.outsider = state.teller.shown().and_then(|story| story.outsider);
+        state.room.outsider = state.pacer.shown().outsider;
         let followed = state.room.followed_news.as_deref();
         let origin = followed.map(|it| it.audience.news.origin);
-        let story = state.teller.shown().map_or(&[][..], |story| &story.named);
+        let story = &state.pacer.shown().named;
         let actors = state
             .room
             .exchange

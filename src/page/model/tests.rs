@@ -1,6 +1,7 @@
 //! Tests that drive the real model in a fake browser.
 
 use crate::page::action::{Action, TimeAction};
+use crate::page::caption::Caption;
 use crate::scenario::file::SCENARIOS;
 use crate::simulation::Status;
 
@@ -42,7 +43,24 @@ fn scenario(slug: &str) -> Action {
 }
 
 fn caption(tab: &Tab) -> String {
-    tab.model.caption_with_notes().text
+    tab.model.caption().headline()
+}
+
+/// Returns the headline of a caption with its buttons in brackets, after the label of its field if it has one.
+pub(crate) fn printed(caption: &Caption) -> String {
+    let request = caption
+        .steps
+        .as_ref()
+        .and_then(|steps| steps.request.clone());
+    let buttons = caption
+        .button
+        .iter()
+        .chain(&caption.other_button)
+        .map(|button| format!("[{}]", button.label));
+    let parts = std::iter::once(caption.headline())
+        .chain(request)
+        .chain(buttons);
+    Vec::from_iter(parts).join(" ")
 }
 
 fn status(tab: &Tab, port: u16) -> Status {

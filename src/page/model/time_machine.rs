@@ -9,7 +9,6 @@ use crate::display::caption::event_since;
 use crate::history::runs::RunId;
 use crate::history::timeline::neighbour;
 use crate::page::action::{Travel, View};
-use crate::page::notices::Words;
 
 impl Model {
     pub(super) fn step_event(&mut self) {
@@ -26,7 +25,7 @@ impl Model {
                 };
                 let sentence = format!("At {}", sentence.unwrap_or_else(nothing));
                 self.changed(Change::Run);
-                self.caption(sentence.clone());
+                self.notify(sentence.clone());
                 self.say(sentence);
                 self.trace(None);
             }
@@ -53,7 +52,7 @@ impl Model {
             return;
         }
         let at = clock_label(self.session.run().now());
-        self.caption(format!("Back at {at}.{what}"));
+        self.notify(format!("Back at {at}.{what}"));
         self.say(format!("Back at {at}.{what}"));
     }
 
@@ -220,13 +219,11 @@ impl Model {
     pub(super) fn jumped(&mut self) {
         self.close_message();
         self.snapshotter.forget();
-        self.story.teller.jump();
+        self.story.subject.jump();
+        self.story.pacer.interrupt();
         self.inspector.log.filter.before = None;
         self.pace.seek_since_ms = None;
         self.pace.is_unseen = self.session.history.is_seeking();
-        if !self.pace.is_unseen {
-            self.texts.words = Words::default();
-        }
         self.changed(Change::Run);
     }
 }

@@ -59,7 +59,7 @@ impl Model {
 
     /// Returns the exchange that the room follows, unless the user has chosen a wave for this view.
     pub(super) fn exchange_in_view(&self) -> Option<&Exchange> {
-        let exchange = self.story.teller.tracker.exchange()?;
+        let exchange = self.story.subject.tracker.exchange()?;
         (self.story.room.exchange.is_some() && !self.selection.follows_wave()).then_some(exchange)
     }
 
@@ -178,7 +178,7 @@ impl Model {
         let words = event.timed;
         if leads {
             self.seek(event.at);
-            self.caption(words.clone());
+            self.notify(words.clone());
         }
         self.changed(Change::Run);
         self.say(words);

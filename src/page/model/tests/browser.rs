@@ -8,12 +8,12 @@ use crate::base::time::SimTime;
 use crate::experiments::job::AnyJob;
 use crate::history::session::Session;
 use crate::page::action::{Action, BarAction, PageAction};
+use crate::page::caption::Caption;
 use crate::page::env::{Device, Effect, Env, Location, Visit};
 use crate::page::keys::Focus;
 use crate::page::model::echo::Echo;
 use crate::page::model::keyboard::{KeyMeaning, KeyPress};
 use crate::page::model::{Event, Model};
-use crate::page::notices::Words;
 use crate::scenario::loader::LoadedRun;
 use crate::scenario::scheduled_run::ScheduledRun;
 use crate::scenario::storage::backend::Storage;
@@ -120,7 +120,7 @@ impl Env for Window {
 pub(super) struct Rendering {
     title: String,
     now: SimTime,
-    caption: Words,
+    caption: Caption,
     lesson: String,
     echo: Echo,
     asks_before_leaving: bool,
@@ -131,7 +131,7 @@ impl Rendering {
         Self {
             title: model.title(),
             now: model.snapshot.now,
-            caption: model.caption_with_notes(),
+            caption: model.caption(),
             lesson: model.screens.lesson.view.text.clone(),
             echo: model.bar.echo.clone(),
             asks_before_leaving: model.has_something_to_lose(),

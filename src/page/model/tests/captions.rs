@@ -3,7 +3,7 @@
 use super::browser::Tab;
 use super::{caption, open};
 use crate::page::action::{Action, RoomAction, TimeAction, WriteAction};
-use crate::page::story::path::Step;
+use crate::page::first_minute::Step;
 use crate::test_support::played;
 
 const LEADER: &str = include_str!("../../../../tests/scripts/leader.rhai");
@@ -17,8 +17,8 @@ fn a_switch_to_the_users_script_is_told_in_plain_words() {
         tab.act(Action::Write(WriteAction::Edit(code.to_owned())));
         tab.act(Action::Write(WriteAction::Run));
 
-        let text = caption(&tab);
-        assert!(text.starts_with("The room now runs your script."), "{text}");
+        let text = caption(&tab) + &tab.model.caption().second_line;
+        assert!(text.contains("The room now runs your script."), "{text}");
         assert!(!text.contains("mine"), "{text}");
     }
 }
@@ -57,7 +57,7 @@ fn the_ending_of_the_first_minute_outlasts_a_reload_and_leads_to_an_empty_room()
     tab.reload();
     tab.back();
 
-    let offer = tab.model.story.teller.shown().unwrap().other_offer.clone();
+    let offer = tab.model.story.pacer.shown().other_button.clone();
     tab.act(offer.expect("an ending").action);
     assert!(tab.model.snapshot.nodes.is_empty() && tab.model.path_in_sight().is_none());
 }

@@ -3,11 +3,11 @@
 use super::browser::{BASE, Browser, Tab};
 use super::{UNDO, caption, open, scenario};
 use crate::page::action::{Action, Dialog, LessonAction, PathAction, Place};
-use crate::page::story::path::{self, Step};
+use crate::page::first_minute::{self, Step};
 use crate::scenario::link::Extent;
 
 fn tell(title: &str) -> Action {
-    path::action(PathAction::Tell(title.to_owned()))
+    first_minute::action(PathAction::Tell(title.to_owned()))
 }
 
 fn step(tab: &Tab) -> Option<Step> {
@@ -87,12 +87,12 @@ fn it_belongs_to_the_bare_address_stays_closed_and_help_brings_it_back() {
 
     tab.act(Step::Grow.action());
     tab.act(Step::Block.action());
-    tab.act(path::action(PathAction::Close));
+    tab.act(first_minute::action(PathAction::Close));
     tab.act(UNDO);
     assert_eq!((step(&tab), step(&browser.open(""))), (None, None));
 
     tab.act(scenario("fifty-people"));
-    tab.act(path::action(PathAction::Open));
+    tab.act(first_minute::action(PathAction::Open));
     assert_eq!(
         (step(&tab), tab.model.snapshot.nodes.len()),
         (Some(Step::Spread), 5)

@@ -7,10 +7,10 @@ use super::{UNDO, caption, open};
 use crate::analysis::diagnosis::missing;
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::page::action::{Action, Dialog, PageAction, Place, RoomAction, WriteAction};
+use crate::page::caption::Caption;
+use crate::page::first_minute::Step;
 use crate::page::joining::add_node_command;
 use crate::page::room::forecast::Fate;
-use crate::page::story::Story;
-use crate::page::story::path::Step;
 use crate::protocol::Membership;
 use crate::scenario::link::Extent;
 use crate::simulation::Status;
@@ -27,15 +27,15 @@ fn add_node(tab: &mut Tab) {
     tab.act(Action::Command(add_node_command(&tab.model.snapshot)));
 }
 
-fn story(tab: &Tab) -> &Story {
-    tab.model.story.teller.shown().unwrap()
+fn story(tab: &Tab) -> &Caption {
+    tab.model.story.pacer.shown()
 }
 
 /// Presses the caption's button, which has this label, and lets its effect come.
 #[track_caller]
 fn press_offer(tab: &mut Tab, label: &str) {
     let offer = story(tab)
-        .offer
+        .button
         .clone()
         .unwrap_or_else(|| panic!("{}", caption(tab)));
     assert_eq!(offer.label, label, "{}", caption(tab));
@@ -151,10 +151,10 @@ fn a_kill_and_one_press_show_the_way_around_it() {
         caption(&tab),
         "You killed Grace. Messages to Grace are lost, and no sender notices. Ada's next book can still go round by Leslie."
     );
-    assert_eq!(story(&tab).aside, "");
+    assert_eq!(story(&tab).second_line, "");
 
     press_offer(&mut tab, "Try it: give Ada a new book");
-    assert_eq!(story(&tab).aside, "It went round by Leslie.");
+    assert_eq!(story(&tab).second_line, "It went round by Leslie.");
     press_offer(&mut tab, "Restart Grace");
     assert!(agrees(&tab));
 }
@@ -236,7 +236,7 @@ fn the_first_minute_steps_back_and_returns_with_its_step() {
     assert!(!format!("{:?}", story(&tab)).contains("Tell"));
 
     tab.act(Step::Spread.action());
-    assert_eq!(story(&tab).lead, "Give Ada your favourite book.");
+    assert_eq!(story(&tab).lead, "Nobody is in charge. Everyone finds out.");
 }
 
 #[test]
@@ -285,7 +285,9 @@ fn a_cluster_that_has_not_formed_says_so() {
     let mut tab = open("#protocol piggyback over swim; new 24");
     tab.give("run 20s");
     assert!(
-        story(&tab).aside.starts_with("The cluster has not formed"),
+        story(&tab)
+            .second_line
+            .starts_with("The cluster has not formed"),
         "{:?}",
         story(&tab)
     );
@@ -299,12 +301,14 @@ fn a_heal_that_does_not_reunite_says_so_and_offers_what_does() {
     tab.act(Action::Split);
     tab.give("run 30s; heal; run 1s");
     assert!(
-        story(&tab).aside.ends_with("whom Ada has declared dead."),
+        story(&tab)
+            .second_line
+            .ends_with("whom Ada has declared dead."),
         "{:?}",
         story(&tab)
     );
 
-    tab.act(story(&tab).offer.clone().unwrap().action);
+    tab.act(story(&tab).button.clone().unwrap().action);
     tab.give("book ada Kim; run 30s");
     assert!(agrees(&tab));
 }
@@ -366,7 +370,7 @@ fn a_forecast_comes_true_when_it_is_tried_out() {
                 let Some(forecast) = tab
                     .model
                     .story
-                    .teller
+                    .subject
                     .prospects()
                     .forecast(tab.model.session.run())
                 else {
@@ -437,9 +441,9 @@ fn a_fault_that_still_holds_is_named_after_another_action() {
     ] {
         let mut tab = settled();
         tab.give(fault);
-        assert_eq!(story(&tab).aside, "");
+        assert_eq!(story(&tab).second_line, "");
         tab.give(then);
-        assert_eq!(story(&tab).aside, aside);
+        assert_eq!(story(&tab).second_line, aside);
     }
 }
 
@@ -450,7 +454,7 @@ fn a_dead_node_is_not_blamed_for_sides_that_have_given_each_other_up() {
     tab.act(Action::Split);
     tab.give("run 30s");
     tab.give("heal");
-    let said = format!("{} {}", caption(&tab), story(&tab).aside);
+    let said = format!("{} {}", caption(&tab), story(&tab).second_line);
     assert!(
         said.contains("no chain of peers") && !said.contains("depend on"),
         "{said}"

@@ -10,11 +10,11 @@ use crate::page::action::{
     HomeworkAction, LessonAction, MenuAt, PageAction, PathAction, Place, RoomAction, SafetyAction,
     SweepAction, Tab, TimeAction, View, WriteAction,
 };
+use crate::page::first_minute::{self, Step};
 use crate::page::joining::add_node_command;
 use crate::page::model::Model;
 use crate::page::model::overlays::Modal;
 use crate::page::route::Route;
-use crate::page::story::path::{self, Step};
 use crate::page::things::menu::Menu;
 use crate::page::things::{Effect, ThingAction};
 use crate::protocol::guide::entries;
@@ -124,7 +124,7 @@ pub(super) fn typings(model: &Model) -> Vec<Vec<Action>> {
     if model.path_in_sight().is_some() {
         groups.push(
             [PathAction::Type, PathAction::Tell]
-                .map(|action| path::action(action("Kim & <b>#1".to_owned())))
+                .map(|action| first_minute::action(action("Kim & <b>#1".to_owned())))
                 .to_vec(),
         );
     }
@@ -192,7 +192,7 @@ fn of_dialog(model: &Model, dialog: Modal) -> Vec<Action> {
             Action::Download(FileKind::Scenario),
         ],
         Modal::Share(_) | Modal::Code => vec![copy],
-        Modal::Help(None) => vec![all_commands, path::action(PathAction::Open)],
+        Modal::Help(None) => vec![all_commands, first_minute::action(PathAction::Open)],
         Modal::Help(Some(_)) => vec![all_commands],
         Modal::Display => vec![
             Action::Display(Display {
@@ -293,23 +293,16 @@ fn of_lesson(model: &Model) -> Vec<Action> {
 }
 
 fn offered_by_story(model: &Model) -> impl Iterator<Item = PageAction> {
-    let shown = model.story.teller.shown().into_iter();
-    let offers = shown.flat_map(|story| story.offer.iter().chain(&story.other_offer));
+    let caption = model.story.pacer.shown();
+    let offers = caption.button.iter().chain(&caption.other_button);
     offers.map(|offer| offer.action.clone())
 }
 
 fn of_caption(model: &Model) -> Vec<Action> {
-    let words = model.caption_with_notes();
-    let mut actions: Vec<Action> = words
-        .buttons
-        .into_iter()
-        .map(|(_, action)| action)
-        .collect();
-    if actions.is_empty() {
-        for action in offered_by_story(model) {
-            if let PageAction::Released(action) = action {
-                actions.push(action);
-            }
+    let mut actions = Vec::new();
+    for action in offered_by_story(model) {
+        if let PageAction::Released(action) = action {
+            actions.push(action);
         }
     }
 
@@ -344,7 +337,7 @@ fn of_time(model: &Model) -> Vec<Action> {
 fn of_room(model: &Model) -> Vec<Action> {
     let mut actions = SCENARIO_SLUGS.map(scenario).to_vec();
     actions.extend([View::Both, View::Matrix, View::Lanes, View::Tree].map(Action::View));
-    actions.extend([PathAction::Open, PathAction::Close].map(path::action));
+    actions.extend([PathAction::Open, PathAction::Close].map(first_minute::action));
     actions.push(Action::Dialog(Some(Dialog::Share(Extent::Commands))));
     actions.push(Action::Command(add_node_command(&model.snapshot)));
     actions.extend((model.snapshot.nodes.len() > 1).then_some(Action::Split));

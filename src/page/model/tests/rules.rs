@@ -8,8 +8,8 @@ use crate::display::news::News;
 use crate::display::snapshot::cards::RowState;
 use crate::message::NodeId;
 use crate::page::action::{Action, PageAction, RoomAction, TimeAction};
+use crate::page::caption::Caption;
 use crate::page::room::switches::{Rule, Switch};
-use crate::page::story::Story;
 use crate::recording::TimedCommand;
 use crate::simulation::{Simulation, Status};
 use crate::test_support::{cases, played};
@@ -22,8 +22,8 @@ fn settled() -> Tab {
     tab
 }
 
-fn story(tab: &Tab) -> &Story {
-    tab.model.story.teller.shown().unwrap()
+fn story(tab: &Tab) -> &Caption {
+    tab.model.story.pacer.shown()
 }
 
 fn switch(tab: &Tab, rule: Rule) -> &Switch {
@@ -43,14 +43,14 @@ fn flip(tab: &mut Tab, rule: Rule) {
 /// Presses the caption's button, and watches until it has another.
 #[track_caller]
 fn press_and_watch(tab: &mut Tab) {
-    let offer = story(tab).offer.clone();
+    let offer = story(tab).button.clone();
     tab.act(
         offer
             .unwrap_or_else(|| panic!("no button: {}", caption(tab)))
             .action,
     );
     for _ in 0..60 {
-        if story(tab).offer.is_none() {
+        if story(tab).button.is_none() {
             tab.wait(500);
         }
     }
@@ -58,8 +58,8 @@ fn press_and_watch(tab: &mut Tab) {
 
 #[track_caller]
 fn assert_says(tab: &Tab, words: &str) {
-    let said =
-        format!("{} {}", caption(tab), story(tab).aside).replace(['\u{2068}', '\u{2069}'], "");
+    let said = format!("{} {}", caption(tab), story(tab).second_line)
+        .replace(['\u{2068}', '\u{2069}'], "");
     assert!(said.contains(words), "{said}");
 }
 
@@ -132,7 +132,7 @@ fn the_way_back_outlasts_a_reload_and_other_cases() {
         &tab,
         "The room still has no rounds, a TTL of 4 and 2 more links.",
     );
-    assert!(story(&tab).other_offer.is_some());
+    assert!(story(&tab).other_button.is_some());
 
     flip(&mut tab, Rule::Uuid);
     flip(&mut tab, Rule::Ttl);
@@ -143,7 +143,7 @@ fn the_way_back_outlasts_a_reload_and_other_cases() {
         (&tab.model.snapshot.settings, &tab.model.snapshot.links),
         (&before.settings, &before.links)
     );
-    assert_eq!(story(&tab).other_offer, None);
+    assert_eq!(story(&tab).other_button, None);
 }
 
 /// Gives commands to a run at their times. Returns the most running nodes that have lost the new book again, and the run after 12 s.
@@ -206,7 +206,7 @@ fn in_generated_rooms_a_case_hurts_only_without_its_rule() {
             let mut tab = Tab::with_room(before.clone());
             flip(&mut tab, rule);
             if story(&tab)
-                .offer
+                .button
                 .as_ref()
                 .is_none_or(|offer| offer.action != STAGE)
             {
@@ -259,7 +259,7 @@ fn a_room_without_the_case_has_no_button_and_another_protocol_no_switch() {
     let mut tab = open("#new 3");
     flip(&mut tab, Rule::Ttl);
     assert_says(&tab, "Nodes now ignore the TTL.");
-    assert_eq!(story(&tab).offer, None);
+    assert_eq!(story(&tab).button, None);
 
     tab.give("protocol flooding over swim");
     flip(&mut tab, Rule::Rounds);
@@ -286,7 +286,7 @@ fn a_storm_stops_playback_a_seek_and_a_redo() {
     assert!(tab.try_to_give("run 60s").unwrap().contains("paused at"));
     assert_stopped(&tab);
 
-    tab.act(story(&tab).other_offer.clone().unwrap().action);
+    tab.act(story(&tab).other_button.clone().unwrap().action);
     tab.give("run 5s");
     tab.act(Action::Time(TimeAction::Redo));
     assert_stopped(&tab);
@@ -303,7 +303,7 @@ fn redo_brings_back_the_repair_of_a_storm_and_its_time() {
             assert!(tab.try_to_give("run 60s").unwrap().contains("paused at"));
         }
         let repaired_at = tab.model.snapshot.now;
-        tab.act(story(&tab).offer.clone().unwrap().action);
+        tab.act(story(&tab).button.clone().unwrap().action);
         tab.give("run 40s");
         let calm = tab.model.session.run().clone();
 
@@ -327,7 +327,7 @@ fn putting_the_rules_back_switches_on_all_that_the_visitor_has_switched_off() {
         press_and_watch(&mut tab);
         flip(&mut tab, second);
 
-        let offer = story(&tab).other_offer.clone().unwrap();
+        let offer = story(&tab).other_button.clone().unwrap();
         assert_eq!(offer.label, "Put rules and links back");
         tab.act(offer.action);
         assert_eq!(tab.model.snapshot.settings, before.settings);
@@ -347,7 +347,7 @@ fn a_storm_of_nodes_that_forget_pauses_too() {
         assert!(!tab.model.session.is_moving());
         assert_says(&tab, "Nodes forget UUIDs");
 
-        tab.act(story(&tab).offer.clone().unwrap().action);
+        tab.act(story(&tab).button.clone().unwrap().action);
         tab.give("run 10s");
         assert!(!tab.model.session.run().has_storm());
     }
@@ -479,6 +479,6 @@ fn added_peers_are_named_where_they_stretch_a_ttl() {
     tab.give("run 9s; book 8001 Kim; run 9s");
     assert_says(&tab, "would reach only 7 of 15");
 
-    tab.act(story(&tab).other_offer.clone().unwrap().action);
+    tab.act(story(&tab).other_button.clone().unwrap().action);
     assert_eq!(tab.model.session.run().coverage().holders(NodeId(8001)), 7);
 }

@@ -149,7 +149,7 @@ fn a_damaged_stored_run_is_reported_and_deleted() {
         (browser.storage.get(PREFIX), &tab.model.last_run_offer),
         (None, &None)
     );
-    assert!(caption(&tab).starts_with("Give Ada your favourite book"));
+    assert!(caption(&tab).starts_with("Nobody is in charge."));
 }
 
 #[test]
@@ -180,7 +180,7 @@ fn a_button_that_grows_the_room_raises_the_ttl_and_says_so_and_a_typed_line_does
         "A TTL of 4 would not reach everyone, so it is now {}.",
         ttl(&tab)
     );
-    assert_eq!(tab.model.caption_with_notes().notes, [note]);
+    assert_eq!(tab.model.caption().notes, [note]);
     assert!(
         echo(&tab).ends_with(&format!("; with set ttl {}", ttl(&tab))),
         "{}",
@@ -368,8 +368,8 @@ fn one_press_introduces_at_most_twenty_nodes() {
         tab.give(&format!("new n{port}:{port}"));
     }
 
-    let story = tab.model.story.teller.shown().expect("a story");
-    let offer = story.offer.clone().expect("a button");
+    let story = tab.model.story.pacer.shown();
+    let offer = story.button.clone().expect("a button");
     assert_eq!(offer.label, "Let 20 of them join through N81");
     tab.act(offer.action);
     assert_eq!(tab.model.snapshot.links.len(), 20);
@@ -433,13 +433,11 @@ fn one_button_introduces_all_who_are_alone_before_the_caption_suggests_start() {
         assert!(!caption(&tab).contains("Start"), "{}", caption(&tab));
     }
 
-    let offer = tab
-        .model
-        .story
-        .teller
-        .shown()
-        .and_then(|story| story.offer.clone());
+    let offer = tab.model.caption().button;
     tab.act(offer.expect("a button").action);
     assert_eq!(tab.model.snapshot.links.len(), 2);
-    assert!(caption(&tab).contains("Start"), "{}", caption(&tab));
+    assert_eq!(
+        tab.model.caption().second_line,
+        "Press Start to let time run."
+    );
 }

@@ -4,8 +4,8 @@ use super::browser::Tab;
 use super::{caption, open};
 use crate::page::action::{Action, BarAction, PageAction, PathAction, RoomAction, TimeAction};
 use crate::page::env::Effect;
+use crate::page::first_minute;
 use crate::page::model::Event;
-use crate::page::story::path;
 
 /// Returns the book that the picture follows, and the number of filled discs.
 fn pictured(tab: &Tab) -> Option<(&str, usize)> {
@@ -14,8 +14,8 @@ fn pictured(tab: &Tab) -> Option<(&str, usize)> {
 }
 
 fn offer(tab: &Tab) -> (String, PageAction) {
-    let story = tab.model.story.teller.shown().expect("a story");
-    let offer = story.offer.clone().expect("an offer");
+    let story = tab.model.story.pacer.shown();
+    let offer = story.button.clone().expect("an offer");
     (offer.label, offer.action)
 }
 
@@ -91,16 +91,24 @@ fn a_large_room_turns_to_a_planned_favourite() {
 
 #[test]
 fn the_caption_names_a_switch_of_protocol_when_it_happens() {
-    const SWITCH: &str = "Now the protocol is Anti-entropy (push). ";
+    const SWITCH: &str = "Now the protocol is Anti-entropy (push).";
     let mut tab = open("?scenario=to-tell-or-to-ask&present=1");
     tab.give("run to 14.5s");
     tab.act(Action::Time(TimeAction::Play));
     assert!(!caption(&tab).contains("protocol"), "{}", caption(&tab));
 
     tab.wait(1_000);
-    assert!(caption(&tab).starts_with(SWITCH), "{}", caption(&tab));
+    assert!(
+        tab.model.caption().second_line.starts_with(SWITCH),
+        "{:?}",
+        tab.model.caption()
+    );
     tab.give("run to 25s");
-    assert!(caption(&tab).starts_with(SWITCH), "{}", caption(&tab));
+    assert!(
+        tab.model.caption().second_line.starts_with(SWITCH),
+        "{:?}",
+        tab.model.caption()
+    );
 
     tab.give("book 8002 Kim; run 1s");
     assert!(!caption(&tab).contains("protocol"), "{}", caption(&tab));
@@ -108,15 +116,7 @@ fn the_caption_names_a_switch_of_protocol_when_it_happens() {
 
 #[test]
 fn the_caption_says_when_forgotten_ids_cost_messages() {
-    let aside = |tab: &Tab| {
-        tab.model
-            .story
-            .teller
-            .shown()
-            .expect("a story")
-            .aside
-            .clone()
-    };
+    let aside = |tab: &Tab| tab.model.story.pacer.shown().second_line.clone();
 
     for (line, is_costly) in [
         ("set forget 1ms", true),
@@ -209,7 +209,7 @@ fn a_repair_gives_nobody_the_book_of_another() {
     let mut tab = open("");
     tab.give("new jimmy:81 join ada; book jimmy Kim; kill jimmy");
 
-    tab.act(path::action(PathAction::Again));
+    tab.act(first_minute::action(PathAction::Again));
     assert_eq!(
         [favourite(&tab, "ada"), favourite(&tab, "jimmy")],
         ["Dune", "Kim"]
@@ -219,18 +219,20 @@ fn a_repair_gives_nobody_the_book_of_another() {
 #[test]
 fn the_third_step_compares_its_hops_with_those_of_the_small_room() {
     let mut tab = open("");
-    tab.act(path::Step::Block.action());
+    tab.act(first_minute::Step::Block.action());
     tab.give("freeze grace");
-    tab.act(path::Step::Grow.action());
+    tab.act(first_minute::Step::Grow.action());
     tab.wait(16_000);
 
-    let story = tab.model.story.teller.shown().expect("a story");
+    let story = tab.model.story.pacer.shown();
     assert!(
-        story.text().starts_with("12 times the people, and only "),
+        story
+            .headline()
+            .starts_with("12 times the people, and only "),
         "{}",
-        story.text()
+        story.headline()
     );
-    assert!(!story.aside.contains("TTL"), "{}", story.aside);
+    assert!(!story.second_line.contains("TTL"), "{}", story.second_line);
 }
 
 #[test]
@@ -269,25 +271,29 @@ fn a_button_that_opens_or_breaks_a_room_leaves_the_keys_to_the_stage() {
 #[test]
 fn the_premise_outlasts_the_start_and_the_timetable_but_not_a_command() {
     let mut tab = open("?scenario=a-rumor-at-a-wall");
-    assert_eq!(tab.model.premise(), None, "the introduction has it");
+    assert_eq!(
+        tab.model.caption().second_line,
+        "",
+        "the introduction has it"
+    );
 
     tab.give("run 14s");
-    let premise = tab.model.premise().expect("a premise");
+    let premise = tab.model.caption().second_line;
     assert!(
         premise.starts_with("Twelve people spread each rumor"),
         "{premise}"
     );
 
     tab.give("kill 8002");
-    assert_eq!(tab.model.premise(), None);
+    assert_ne!(tab.model.caption().second_line, premise);
     tab.reload();
-    assert_eq!(tab.model.premise(), None);
+    assert_ne!(tab.model.caption().second_line, premise);
 }
 
 #[test]
 fn a_newcomer_in_the_first_minute_is_followed() {
     let mut tab = open("");
-    tab.act(path::action(PathAction::Tell("Kim".to_owned())));
+    tab.act(first_minute::action(PathAction::Tell("Kim".to_owned())));
     tab.give("new momo book Momo join ada");
 
     assert!(

@@ -8,7 +8,8 @@ use crate::base::rng::{Purpose, Seed, Stream};
 use crate::display::snapshot::cards::RowState;
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction, TimeAction};
-use crate::page::story::path::Step;
+use crate::page::caption::parts::Look;
+use crate::page::first_minute::Step;
 use crate::test_support::played;
 
 /// Returns the owner of the book that the room is about, after checking that caption, picture and cards agree.
@@ -17,7 +18,7 @@ fn subject(tab: &Tab) -> Option<u16> {
     let pictured = model.story.room.followed_news.as_ref();
     let origin = pictured.map(|followed| followed.audience.news.origin);
 
-    let story = model.story.teller.shown().expect("a story");
+    let story = model.story.pacer.shown();
     assert_eq!(
         story.topic.map(|news| news.origin),
         origin,
@@ -145,11 +146,11 @@ fn a_choice_holds_until_the_next_news_and_outlasts_a_reload() {
 fn a_protocol_that_does_not_suit_the_timing_offers_a_button() {
     let mut tab = playing("?explore");
     press(&mut tab, "protocol anti-entropy");
-    let offer = |tab: &Tab| tab.model.story.teller.shown()?.offer.clone();
+    let offer = |tab: &Tab| tab.model.story.pacer.shown().button.clone();
 
     let adjust = offer(&tab).expect("a button");
     assert_eq!(adjust.label, "Adjust the timing");
-    assert_eq!(tab.model.caption_with_notes().notes, [""; 0]);
+    assert_eq!(tab.model.caption().notes, [""; 0]);
     tab.act(adjust.action);
     assert_ne!(offer(&tab).map(|offer| offer.label), Some(adjust.label));
 }
@@ -271,15 +272,7 @@ fn an_action_gets_the_same_sentence_whether_the_room_plays_or_not() {
 
 #[test]
 fn the_result_tells_waiting_from_spreading_and_why_messages_still_fly() {
-    let aside = |tab: &Tab| {
-        tab.model
-            .story
-            .teller
-            .shown()
-            .expect("a story")
-            .aside
-            .clone()
-    };
+    let aside = |tab: &Tab| tab.model.story.pacer.shown().second_line.clone();
     for (protocol, result, goes_on) in [
         (
             "flooding",
@@ -334,11 +327,11 @@ fn a_long_wait_for_a_peer_is_not_blamed_on_a_round() {
 fn an_undone_subject_does_not_return_with_the_scenarios_next_command() {
     let mut tab = open("?scenario=a-false-alarm");
     tab.give("book 8001 Kim");
-    assert!(tab.model.story.teller.is_about_book());
+    assert!(tab.model.story.subject.is_about_book());
 
     tab.act(UNDO);
     tab.give("run to 16s");
-    assert!(!tab.model.story.teller.is_about_book());
+    assert!(!tab.model.story.subject.is_about_book());
     assert!(
         caption(&tab).contains("Edsger is back"),
         "{}",
@@ -394,19 +387,22 @@ fn a_quick_spread_is_told_in_milliseconds() {
 fn the_dare_marks_its_outsider_and_names_only_those_who_can_tell() {
     let mut tab = playing("");
     tab.act(Step::Block.action());
-    let story = |tab: &Tab| tab.model.story.teller.shown().expect("a story").clone();
-    assert!(story(&tab).is_offer_early);
+    let story = |tab: &Tab| tab.model.story.pacer.shown().clone();
+    assert_eq!(story(&tab).look, Look::Outlined);
     assert_eq!(
         tab.model.story.room.outsider.and_then(NodeId::port),
         Some(8004)
     );
 
     press(&mut tab, "freeze leslie");
-    assert_eq!(story(&tab).aside, "Barbara can still hear it from Edsger.");
-    assert!(!story(&tab).is_offer_early);
+    assert_eq!(
+        story(&tab).second_line,
+        "Barbara can still hear it from Edsger."
+    );
+    assert_eq!(story(&tab).look, Look::Strong);
     press(&mut tab, "kill grace");
     assert_eq!(
-        story(&tab).aside,
+        story(&tab).second_line,
         "Nobody can pass the news on to Barbara now."
     );
 }
@@ -420,7 +416,7 @@ fn a_scenarios_command_does_not_stop_the_count_of_the_visitors_book() {
 
     while tab.model.snapshot.now.as_micros() < 13_000_000 {
         tab.wait(500);
-        let story = tab.model.story.teller.shown().expect("a story");
+        let story = tab.model.story.pacer.shown();
         let count = tab
             .model
             .story
@@ -429,7 +425,7 @@ fn a_scenarios_command_does_not_stop_the_count_of_the_visitors_book() {
             .expect("a book");
         let words = format!("{} of {}", count.heard, count.alive);
         assert!(
-            story.outcome.is_some() || story.progress.starts_with(&words),
+            count.heard == count.alive || story.headline().contains(&words),
             "{words}: {story:?}"
         );
     }

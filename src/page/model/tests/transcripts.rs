@@ -4,12 +4,12 @@
 //! what the visitor does. Of lines that differ only in their numbers, the first and the last are kept.
 
 use super::browser::Tab;
-use super::{open, scenario};
+use super::{open, printed, scenario};
 use crate::base::english::percent;
 use crate::base::time::{SimTime, tenths};
 use crate::page::action::{Action, PageAction, TimeAction};
+use crate::page::first_minute::Step;
 use crate::page::model::Model;
-use crate::page::story::path::Step;
 use crate::protocol::guide::entries;
 use crate::scenario::file::{SCENARIOS, Scenario};
 use crate::test_support::played;
@@ -26,27 +26,11 @@ struct Reading {
 
 impl Reading {
     fn of(model: &Model) -> Self {
-        let words = model.caption_with_notes();
-        let story = model.story_in(&words).cloned().unwrap_or_default();
-        let (lead, rest) = story.in_caption(&words);
-
-        let own = words.buttons.iter().map(|(label, _)| label.as_str());
-        let offers = story.offer.iter().chain(&story.other_offer);
-        let labels = own.chain(offers.map(|offer| offer.label.as_str()));
-        let buttons = Vec::from_iter(labels.map(|label| format!(" [{label}]")));
-        // The first minute has its own second line.
-        let premise = model
-            .premise()
-            .filter(|_| story.aside.is_empty() && model.path_in_sight().is_none());
-
+        let caption = model.caption();
         Self {
             meter: meter(model),
-            caption: lead + &rest + &buttons.concat(),
-            aside: format!(
-                "{} {}",
-                premise.unwrap_or(story.aside),
-                words.notes.join(" ")
-            ),
+            caption: printed(&caption),
+            aside: format!("{} {}", caption.second_line, caption.notes.join(" ")),
         }
     }
 
@@ -127,8 +111,8 @@ impl Transcript {
     }
 
     fn accept_offer(&mut self) {
-        let story = self.tab.model.story.teller.shown().expect("a story");
-        let offer = story.offer.clone().expect("an offer");
+        let story = self.tab.model.story.pacer.shown();
+        let offer = story.button.clone().expect("an offer");
         self.press(&offer.label, offer.action);
     }
 
@@ -175,7 +159,7 @@ fn play(room: &Scenario) -> Transcript {
     visit.press(&room.title(), scenario(room.slug));
     visit.watch(played(room.text).now().as_micros() / 1_000_000 + 6);
 
-    if let Some(task) = visit.tab.model.task_offer() {
+    if let Some(task) = visit.tab.model.task_button() {
         visit.press(&task.label, task.action);
         visit.watch(25);
     } else {

@@ -10,11 +10,12 @@ use crate::page::action::{
     Action, BarAction, DraftAction, FormAction, LessonAction, PageAction, PathAction, Place,
     RoomAction, TimeAction, View, WriteAction,
 };
+use crate::page::caption::parts::Kind;
+use crate::page::first_minute;
 use crate::page::model::Model;
 use crate::page::model::overlays::Modal;
 use crate::page::room_view::TypedTitles;
 use crate::page::route::Route;
-use crate::page::story::path;
 use crate::page::wins::is_of_win;
 use crate::protocol::Question;
 use crate::scenario::link::{Extent, Link};
@@ -253,12 +254,7 @@ fn is_free_play(model: &Model) -> bool {
     let is_spreading = run.tells_favourites()
         && !run.choice().about().is_custom
         && run.news_question() == Question::Books;
-    let has_task = model
-        .story
-        .teller
-        .shown()
-        .is_none_or(|story| story.is_attempt)
-        || model.session.history.has_more();
+    let has_task = model.caption().kind == Kind::Attempt || model.session.history.has_more();
     model.route == Place::Playground.into()
         && is_spreading
         && !has_task
@@ -440,7 +436,7 @@ struct Sight {
     screen: String,
     /// The link to the run and its moment. Lessons, plans and the greeting begin again.
     run: Option<String>,
-    step: Option<path::Step>,
+    step: Option<first_minute::Step>,
     /// The view of the playground.
     view: Option<View>,
     student: Option<String>,

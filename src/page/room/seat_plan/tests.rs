@@ -1,4 +1,4 @@
-//! Tests of when people change seats. The geometry of whole pictures is tested in `page/story/geometry_tests.rs`.
+//! Tests of when people change seats. The geometry of whole pictures is tested in `page/subject/exchange/geometry_tests.rs`.
 
 use super::*;
 use crate::display::layout::untangle::crossings;

@@ -113,7 +113,7 @@ fn a_mistake_is_shown_even_if_the_first_part_is_no_lesson() {
     drop_file(&mut tab, "# part: swim\n# part: averagin");
     assert!(
         tab.model
-            .caption_with_notes()
+            .caption()
             .notes
             .concat()
             .contains("did you mean averaging?")
@@ -186,14 +186,14 @@ fn the_effect_of_a_task_comes_with_its_result_and_leads() {
 
         let mut stories = Vec::new();
         while tab.model.route.plan().is_some() {
-            stories.extend(tab.model.story.teller.shown().cloned());
+            stories.push(tab.model.caption());
             tab.press("PageDown");
         }
 
         assert_eq!(stories.pop().expect(name).lead, effect);
         for story in stories {
             assert!(
-                !(story.text() + &story.aside).contains(&effect),
+                !(story.headline() + &story.second_line).contains(&effect),
                 "{story:?}"
             );
         }

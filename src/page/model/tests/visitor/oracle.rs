@@ -16,9 +16,10 @@ pub(crate) fn check(model: &Model, list: &mut Checklist) -> Result<(), Fault> {
         && model.stage.view != View::Compare
         && room.exchange.is_none()
         && !model.session.is_seeking();
-    let Some(story) = model.story.teller.shown().filter(|_| is_playground) else {
+    if !is_playground {
         return Ok(());
-    };
+    }
+    let story = model.story.pacer.shown();
 
     // The picture, the legend and the meter read the same field.
     let followed = room.followed_news.as_deref();
@@ -65,8 +66,8 @@ pub(crate) fn check_recovery(tab: &mut Tab, list: &mut Checklist) -> Result<(), 
     }
 
     let run = tab.model.session.run();
-    let story = tab.model.story.teller.shown().expect("a story");
-    let said = format!("{} {}", story.text(), story.aside).to_lowercase();
+    let story = tab.model.story.pacer.shown();
+    let said = format!("{} {}", story.headline(), story.second_line).to_lowercase();
     let is_explained = lacks.iter().any(|&(node, origin)| {
         let diagnosis = diagnose(run, Lack::Rumor(origin));
         let cause = match &diagnosis.of(node).expect("a cause").cause {

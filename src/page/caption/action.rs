@@ -1,0 +1,87 @@
+//! The sentence about the last action: "You froze Edsger."
+
+use super::facts::Facts;
+use super::switch;
+use crate::base::english::{capital, counted};
+use crate::command::{Command, Memory, NodeRef, Target};
+use crate::display::geometry::FULL_CARDS_MAX;
+use crate::message::NodeId;
+use crate::page::room::switches::Rule;
+use crate::page::subject::showcase::Progress;
+
+impl Facts<'_> {
+    /// Returns the last action as a sentence; `None` if there has been none since the subject was chosen.
+    pub(super) fn action(&self) -> Option<String> {
+        if let Some(label) = self.progress.and_then(Progress::tried) {
+            return Some(format!("You tried this: {label}."));
+        }
+        let command = &self.actions.last()?.command;
+        if let Some(sentence) = switch::to_own_script(command) {
+            return Some(sentence);
+        }
+        if let Some(rule) = Rule::last_switched(self.run) {
+            return Some(switch::of_rule(self.run, rule).to_owned());
+        }
+
+        let several = |verb: &str, nodes: &NodeRef| {
+            let ids = self.run.members().ids().iter().copied();
+            let meant: Vec<NodeId> = ids.filter(|id| self.run.means(nodes, *id)).collect();
+            format!("{verb} {}", self.names(&meant))
+        };
+        let is_few = self.run.members().len() <= FULL_CARDS_MAX;
+        let newcomer = || self.run.members().ids().last().map(|id| self.name(*id));
+        let did = match command {
+            _ if self.actions.newcomer_count() == Some(1) => format!("added {}", newcomer()?),
+            _ if let Some(count) = self.actions.newcomer_count() => {
+                format!("added {}", counted(count.into(), "node"))
+            }
+            Command::Kill(Target::Node(nodes)) if is_few => several("killed", nodes),
+            Command::Freeze(Target::Node(nodes)) if is_few => several("froze", nodes),
+            Command::Thaw(Target::Node(nodes)) if is_few => several("thawed", nodes),
+            Command::Restart {
+                target: Target::Node(nodes),
+                memory: Memory::Amnesia,
+            } if is_few && self.run.tells_favourites() => {
+                several("restarted", nodes) + " at version 1"
+            }
+            Command::Partition(_) => "split the room".to_owned(),
+            Command::Restart {
+                target: Target::All,
+                memory: Memory::Books,
+            } => "restarted all dead nodes".to_owned(),
+            Command::Cut(link)
+                if link.both_ways
+                    && let Some((a, b)) =
+                        self.run.meant(&link.from).zip(self.run.meant(&link.to)) =>
+            {
+                format!("cut the link between {} and {}", self.name(a), self.name(b))
+            }
+            Command::Protocol(_) => format!(
+                "switched to {}",
+                switch::name(self, self.run.commands().len() - 1)
+            ),
+            Command::Send { .. } => "sent a message by hand".to_owned(),
+            Command::Message { .. } | Command::Intercept { .. } => {
+                "intercepted a message".to_owned()
+            }
+            _ => self.with_names(command).past_tense(),
+        };
+        Some(format!(
+            "{} {did}.",
+            (self.actions.source)(self.run.commands().len() - 1)
+        ))
+    }
+
+    /// Returns a command with names in place of ports.
+    fn with_names(&self, command: &Command) -> Command {
+        let mut command = command.clone();
+        command.for_each_node(&mut |node| {
+            if let Some(id) = self.run.meant(node) {
+                *node = NodeRef::Name(self.name(id));
+            } else if let NodeRef::Name(name) = node {
+                *name = capital(name);
+            }
+        });
+        command
+    }
+}

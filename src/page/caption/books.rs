@@ -1,0 +1,445 @@
+//! Rules for a room that spreads favourite books: for one book, or for all at once.
+
+use super::facts::Facts;
+use super::parts::{Button, Headline, Pace};
+use super::{activity, buttons, causes, faults, rounds};
+use crate::analysis::diagnosis::{Remedy, is_quiet, missing};
+use crate::base::english::{counted, grouped, percent};
+use crate::base::time::{SimTime, clock_label, elapsed};
+use crate::display::news::{Audience, News};
+use crate::message::{BookId, NodeId};
+use crate::page::action::{Action, RoomAction};
+use crate::page::room::following::UNFOLLOWED_MAX;
+use crate::page::room::prospect::{Divide, Stop};
+use crate::page::subject::showcase::Progress;
+use crate::simulation::{Simulation, Status};
+
+pub(super) fn all_frozen(facts: &Facts<'_>) -> Option<Headline> {
+    let summary = &facts.snapshot.summary;
+    let are_all_frozen = summary.frozen > 0 && summary.frozen == summary.up as usize;
+    (are_all_frozen && facts.run.tells_favourites()).then(|| {
+        Headline::new(
+            facts
+                .action()
+                .unwrap_or_else(|| "Everyone is frozen.".to_owned()),
+        )
+        .result("Time passes, but nobody talks.")
+        .button(buttons::remedy(facts, Remedy::Thaw(None)))
+    })
+}
+
+/// Tells that another book is stuck, although the followed one has reached everyone. Otherwise the room would seem to agree.
+pub(super) fn other_book_stuck(facts: &Facts<'_>) -> Option<Headline> {
+    let audience = facts.followed.filter(|audience| audience.is_complete())?;
+    let divide = causes::left_behind(facts)?;
+    let headline = spread(facts, audience)
+        .because(format!("But {}", causes::of_other_book(facts, &divide)))
+        .remedy(buttons::for_finding(facts, &divide.finding));
+    Some(headline.button(after_success(facts, audience)))
+}
+
+/// Tells that one node has nobody to talk to. "Everyone has heard" would be said of one person.
+pub(super) fn too_few(facts: &Facts<'_>) -> Option<Headline> {
+    let summary = &facts.snapshot.summary;
+    let has_other_headline = match (facts.followed, &facts.book) {
+        (Some(audience), _) => facts.stop(audience).is_some(),
+        (None, book) => book.is_some(),
+    };
+    if summary.up > 1 || has_other_headline || !facts.run.tells_favourites() {
+        return None;
+    }
+
+    let headline = Headline::new(facts.action().unwrap_or_default())
+        .result("Gossip needs at least two running nodes.")
+        .button((summary.nodes > 1).then(|| buttons::remedy(facts, Remedy::Restart(None))));
+    Some(
+        headline
+            .about(facts.followed.map(|audience| audience.news))
+            .naming(down(facts.run)),
+    )
+}
+
+/// Tells who still has a favourite that its owner does not have.
+pub(super) fn old_book(facts: &Facts<'_>) -> Option<Headline> {
+    let audience = facts
+        .followed
+        .filter(|audience| !audience.news.is_newest(facts.run))?;
+    let News {
+        origin, version, ..
+    } = audience.news;
+    let name = facts.name(origin);
+    let follow = Action::Room(RoomAction::Follow {
+        holder: origin,
+        origin,
+    });
+
+    let headline = Headline::new(format!(
+        "{}, version {version}, is not what {name} says now.",
+        audience.title
+    ))
+    .progress(format!(
+        "{} it.",
+        count(audience, "still believes", "still believe")
+    ))
+    .button(Button::new(
+        format!("Follow {name}'s current favourite"),
+        follow,
+    ))
+    .about(audience.news)
+    .naming([origin]);
+    Some(if audience.heard == 0 {
+        headline.result("Nobody believes it any more.")
+    } else {
+        headline
+    })
+}
+
+/// Tells how the followed book spreads, or else the latest new one.
+pub(super) fn one_book(facts: &Facts<'_>) -> Option<Headline> {
+    let audience = facts.book.as_ref()?;
+    let headline = spread(facts, audience);
+    let repair = facts
+        .followed
+        .filter(|_| headline.has_result())
+        .and_then(|audience| faults::repair_after(facts, audience));
+
+    Some(match facts.stop(audience) {
+        _ if repair.is_some() => headline.button(repair),
+        Some(stop) => after_stop(facts, audience, &stop, headline),
+        None if audience.is_complete() => headline.button(after_success(facts, audience)),
+        None => headline.button(buttons::skip_wait(facts, audience)),
+    })
+}
+
+/// Tells that everyone knows every favourite.
+pub(super) fn all_known(facts: &Facts<'_>) -> Option<Headline> {
+    let run = facts.run;
+    let at = run
+        .coverage()
+        .converged_at()
+        .filter(|_| run.tells_favourites())?;
+    let summary = &facts.snapshot.summary;
+    let everyone = if summary.up as usize == summary.nodes {
+        "Everyone"
+    } else {
+        "Everyone else"
+    };
+    let began = facts
+        .actions
+        .last()
+        .map_or(SimTime::ZERO, |given| given.moment.at);
+    let (knows, remark) = match activity::unrest(facts) {
+        // The sentence stays for some seconds, and has to be true for as long.
+        Some(unrest) => (
+            format!(
+                "{everyone} knew everything at {}.",
+                clock_label(at.max(began))
+            ),
+            unrest,
+        ),
+        None if at > began => {
+            let time = elapsed(at.since(last_command_before(run, at)));
+            (
+                format!("{everyone} knows everything."),
+                format!("It took {time}."),
+            )
+        }
+        None => (format!("{everyone} still knows everything."), String::new()),
+    };
+
+    let headline = match facts.action() {
+        Some(action) => Headline::new(action).result(knows),
+        None => Headline::new(knows).result(remark),
+    };
+    let button = facts
+        .page
+        .task
+        .clone()
+        .or_else(|| buttons::new_favourite(facts, None));
+    Some(
+        headline
+            .progress(coverage(facts))
+            .button(button)
+            .naming(down(run)),
+    )
+}
+
+/// Turns to the book that the fewest have heard, once the room has stopped learning.
+pub(super) fn least_known(facts: &Facts<'_>) -> Option<Headline> {
+    let run = facts.run;
+    let is_still = is_quiet(run, run.coverage().progressed_at()) || missing(run).next().is_none();
+    let audience = (is_still && run.tells_favourites()).then(|| rarest_book(run))??;
+    let stop = facts.stop(&audience)?;
+    let origin = audience.news.origin;
+
+    let headline = if facts.is_about_everything() {
+        let heard = format!(
+            "Only {} heard {}'s news.",
+            count(&audience, "has", "have"),
+            facts.name(origin)
+        );
+        of_all_books(facts)
+            .because(format!("{heard} {}", causes::of_stop(facts, &stop, origin)))
+            .naming([origin])
+            .naming(left_out(&stop))
+    } else {
+        spread(facts, &audience)
+    };
+    Some(after_stop(facts, &audience, &stop, headline))
+}
+
+/// Tells how much of all favourites the room knows, and what divides it.
+pub(super) fn all_books(facts: &Facts<'_>) -> Option<Headline> {
+    let headline = facts
+        .run
+        .tells_favourites()
+        .then(|| of_all_books(facts).naming(down(facts.run)))?;
+    let Some(Divide { origin, finding }) = facts.prospects.cut_off(facts.run) else {
+        return Some(headline);
+    };
+    let headline = headline
+        .because(causes::of_finding(facts, Some(origin), &finding))
+        .remedy(buttons::for_finding(facts, &finding));
+    Some(headline.naming([finding.nodes[0]]))
+}
+
+fn of_all_books(facts: &Facts<'_>) -> Headline {
+    let run = facts.run;
+    let usual = if run.choice().about().floods && run.forwards_news() {
+        "Everyone passes on what they hear."
+    } else {
+        "The people are telling their favourites."
+    };
+    let headline = match (facts.action(), activity::scheduled_cuts(run)) {
+        (Some(action), _) => Headline::new(action),
+        (None, Some(cuts)) => Headline::new(cuts).live(),
+        (None, None) => {
+            Headline::new(activity::peculiarity(facts).unwrap_or_else(|| usual.to_owned()))
+        }
+    };
+    headline.progress(coverage(facts))
+}
+
+pub(super) fn coverage(facts: &Facts<'_>) -> String {
+    format!(
+        "The room knows {} of all favourites.",
+        percent(facts.snapshot.summary.coverage)
+    )
+}
+
+/// Returns the nodes that are frozen or dead.
+fn down(run: &Simulation) -> Vec<NodeId> {
+    run.ids_where(|member| member.status != Status::Up)
+}
+
+/// Returns one node for each cause of a stop.
+fn left_out(stop: &Stop) -> impl Iterator<Item = NodeId> {
+    stop.diagnosis
+        .findings
+        .iter()
+        .map(|finding| finding.nodes[0])
+}
+
+/// Returns the audience of the favourite that the fewest have heard; if possible, that of a running node.
+pub(super) fn rarest_book(run: &Simulation) -> Option<Audience> {
+    let coverage = run.coverage();
+    let unheard = run.members().iter().filter(|(id, member)| {
+        member.status != Status::Dead && coverage.holders(*id) < coverage.up()
+    });
+    let (origin, _) =
+        unheard.min_by_key(|(id, member)| (member.status != Status::Up, coverage.holders(*id)))?;
+    Audience::of(run, News::newest(run, origin)?)
+}
+
+/// Returns the headline about a node's current favourite, without a button.
+pub(super) fn spread(facts: &Facts<'_>, audience: &Audience) -> Headline {
+    let news = audience.news;
+    let fact = fact(facts, news);
+    let action = facts.action().filter(|_| is_action_later(facts, audience));
+    // The book is named once: in the lead, or else after the count.
+    let that = action
+        .as_ref()
+        .map(|_| format!(" that {fact}"))
+        .unwrap_or_default();
+    let lead = action.clone().unwrap_or_else(|| format!("{fact}."));
+
+    let headline = match facts.stop(audience) {
+        Some(stop) if stop.has_reached_all_running() => {
+            Headline::new(lead).result(hearers(facts, audience, &that))
+        }
+        Some(_) => stopped(facts, audience, action),
+        None if !audience.is_complete() => Headline::new(lead),
+        None if action.is_none() => Headline::new(lead).result(everyone_heard(facts.run, audience)),
+        None => Headline::new(lead).result(
+            match scenario_acted_at(facts).filter(|at| *at < audience.last_heard_at()) {
+                Some(at) => format!(
+                    "After {}, everyone had heard{that}.",
+                    elapsed(audience.last_heard_at().since(at))
+                ),
+                None => format!("Everyone has heard{that}."),
+            },
+        ),
+    };
+    let headline = headline
+        .progress(format!("{} heard{that}.", count(audience, "has", "have")))
+        .about(news)
+        .naming([news.origin]);
+    match facts.stop(audience) {
+        Some(stop) => headline
+            .because(causes::of_stop(facts, &stop, news.origin))
+            .naming(left_out(&stop)),
+        None => headline,
+    }
+}
+
+/// Returns who has heard a book that only frozen and dead nodes lack. `that` names the book, or is empty.
+fn hearers(facts: &Facts<'_>, audience: &Audience, that: &str) -> String {
+    let ids = facts.run.members().ids();
+    let hearers = audience.hearers().map(|(index, _)| ids[index]);
+    let hearers: Vec<NodeId> = hearers.filter(|id| *id != audience.news.origin).collect();
+    match hearers.len() {
+        0 => format!("Nobody else has heard{that}."),
+        1..=3 => format!("{} heard{that}.", facts.names_with(&hearers, "has", "have")),
+        _ => format!("Every running node has heard{that}."),
+    }
+}
+
+/// Returns the headline of a book that running nodes will not get. `action` is the sentence about a later action.
+fn stopped(facts: &Facts<'_>, audience: &Audience, action: Option<String>) -> Headline {
+    let news = audience.news;
+    // In a small room nothing else says whose first favourite it is.
+    let what = if news.book == BookId::GONE
+        || news.version == 1 && facts.run.members().len() <= UNFOLLOWED_MAX
+    {
+        format!("{}'s news", facts.name(news.origin))
+    } else {
+        audience.title.to_string()
+    };
+    let stopped = format!(
+        "{what} has stopped at {} of {}.",
+        grouped(audience.heard as u64),
+        grouped(audience.alive as u64)
+    );
+
+    // Without it, an action that does not help would seem not to have happened.
+    let names_action = scenario_acted_at(facts).is_none()
+        && facts.actions.newcomer_count().is_none()
+        && facts.progress.and_then(Progress::tried).is_none();
+    let lead = match action.filter(|_| names_action) {
+        Some(action) => format!("{action} {stopped}"),
+        None => stopped,
+    };
+    Headline::new(lead).result("").pace(Pace::UntilCountChanges)
+}
+
+/// Adds the remedy for a book that has stopped, and something to try in case there is none.
+fn after_stop(facts: &Facts<'_>, audience: &Audience, stop: &Stop, headline: Headline) -> Headline {
+    let task = scenario_acted_at(facts).and(facts.page.task.clone());
+    let button = task.or_else(|| buttons::new_favourite(facts, Some(audience.news.origin)));
+    headline
+        .remedy(buttons::for_stop(facts, stop))
+        .button(button)
+}
+
+/// Returns what to try after everyone has heard a book.
+fn after_success(facts: &Facts<'_>, audience: &Audience) -> Option<Button> {
+    let task = facts
+        .page
+        .task
+        .clone()
+        .filter(|_| audience.news.version == 1);
+    task.or_else(|| buttons::dare(facts, audience))
+        .or_else(|| buttons::new_favourite(facts, Some(audience.news.origin)))
+}
+
+/// Returns the time of the last command, unless that is the visitor's.
+fn scenario_acted_at(facts: &Facts<'_>) -> Option<SimTime> {
+    let last = facts
+        .actions
+        .last()
+        .filter(|_| facts.actions.last_of_visitor().is_none())?;
+    Some(last.moment.at)
+}
+
+/// Returns the most hops that a book has taken to a node.
+pub(super) fn longest_way(audience: &Audience) -> u32 {
+    audience
+        .hearers()
+        .map(|(_, hearing)| hearing.hops)
+        .max()
+        .unwrap_or(0)
+}
+
+/// Returns news as a clause: "Ada now likes Solaris".
+fn fact(facts: &Facts<'_>, news: News) -> String {
+    let name = facts.name(news.origin);
+    let title = facts.run.directory().title(news.book);
+    // Such a row has the right title, and yet does not count.
+    let mut rows = facts
+        .run
+        .members()
+        .values()
+        .filter_map(|member| member.node.books().get(news.origin));
+    let is_outranked = facts.run.may_renew_news()
+        && rows.any(|row| row.book == news.book && row.version > news.version);
+    match news.version {
+        _ if news.book == BookId::GONE => format!("{name} has no favourite any more"),
+        version if is_outranked => format!("{name}'s {title} has version {version}"),
+        1 => format!("{name} likes {title}"),
+        _ => format!("{name} now likes {title}"),
+    }
+}
+
+/// Returns whether the last command is something else than the news, and not older.
+fn is_action_later(facts: &Facts<'_>, audience: &Audience) -> bool {
+    let born = audience.hearings[audience.origin].map(|hearing| hearing.at);
+    facts.actions.last().is_some_and(|given| {
+        News::changed_by(facts.run, &given.command) != Some(audience.news)
+            && Some(given.moment.at) >= born
+    })
+}
+
+/// Returns the size of an audience as the subject of a verb: "41 of 60 have".
+pub(super) fn count(audience: &Audience, one: &str, many: &str) -> String {
+    let verb = if audience.heard == 1 { one } else { many };
+    format!(
+        "{} of {} {verb}",
+        grouped(audience.heard as u64),
+        grouped(audience.alive as u64)
+    )
+}
+
+/// Returns the time of the last command before an instant, also if the caption no longer tells of that command.
+fn last_command_before(run: &Simulation, at: SimTime) -> SimTime {
+    let mut times = run.commands().iter().map(|given| given.moment.at);
+    times
+        .rfind(|given_at| *given_at < at)
+        .unwrap_or(SimTime::ZERO)
+}
+
+fn everyone_heard(run: &Simulation, audience: &Audience) -> String {
+    let born = audience.hearings[audience.origin].map_or(SimTime::ZERO, |hearing| hearing.at);
+    // After amnesia an origin can tell the same news again, which the others heard in its earlier life.
+    if audience.hearers().any(|(_, hearing)| hearing.at < born) {
+        return "Everyone has heard.".to_owned();
+    }
+
+    // In a script's own format, the simulation sees neither when the news left nor how far it has come.
+    if run.choice().about().is_custom && audience.news.messages(run).is_none() {
+        let time = elapsed(audience.last_heard_at().since(born));
+        return format!("Everyone has heard. It took {time}.");
+    }
+
+    let hops = counted(longest_way(audience).into(), "hop");
+    match rounds::wait(run, audience) {
+        Some(wait) => format!(
+            "Everyone has heard. It waited {} for a round, and then took {} and {hops}.",
+            elapsed(wait),
+            elapsed(audience.last_heard_at().since(born + wait))
+        ),
+        None => format!(
+            "Everyone has heard. It took {} and {hops}.",
+            elapsed(audience.last_heard_at().since(born))
+        ),
+    }
+}

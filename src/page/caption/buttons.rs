@@ -1,0 +1,134 @@
+//! Buttons that several rules offer: things to try, and the remedies of causes.
+
+use super::facts::Facts;
+use super::parts::Button;
+use crate::analysis::diagnosis::{Barrier, Blockage, Cause, Finding, Remedy};
+use crate::base::time::Span;
+use crate::display::news::Audience;
+use crate::display::snapshot::{NodeView, Status};
+use crate::message::NodeId;
+use crate::page::action::{Action, BugAction, RoomAction, WriteAction};
+use crate::page::joining::called;
+use crate::page::room::prospect::Stop;
+use crate::page::room::switches::Rule;
+
+/// The shortest wait for a node's round that is worth skipping.
+const LONG_WAIT: Span = Span::from_secs(6);
+
+/// Dares the user to keep the next news from the last node that has heard this one. It takes a third node to stand in between.
+pub(super) fn dare(facts: &Facts<'_>, audience: &Audience) -> Option<Button> {
+    let nodes = &facts.snapshot.nodes;
+    let running = || {
+        audience
+            .hearers()
+            .filter(|(at, _)| nodes[*at].status == Status::Up)
+    };
+    if running().count() < 3 || nodes[audience.origin].status != Status::Up {
+        return None;
+    }
+    let others = running().filter(|(at, _)| *at != audience.origin);
+    let (last, _) = others.max_by_key(|(_, hearing)| (hearing.hops, hearing.at))?;
+    let origin = audience.news.origin;
+    let outsider = nodes[last].id;
+    let label = format!("Can you keep the next one from {}?", facts.name(outsider));
+    Some(Button::new(
+        label,
+        Action::Room(RoomAction::Dare { origin, outsider }),
+    ))
+}
+
+/// Offers a new favourite for a running node: the preferred one, or else the first.
+pub(super) fn new_favourite(facts: &Facts<'_>, preferred: Option<NodeId>) -> Option<Button> {
+    let node = running_node(facts, preferred)?;
+    let label = format!("Give {} a new favourite", facts.name(node.id));
+    Some(Button::new(
+        label,
+        Action::Room(RoomAction::NewFavourite(node.id)),
+    ))
+}
+
+/// Offers a request for the first running node.
+pub(super) fn request(facts: &Facts<'_>) -> Option<Button> {
+    let node = running_node(facts, None)?;
+    Some(Button::giving(
+        format!("Give {} a request", facts.name(node.id)),
+        format!("request {}", called(node)),
+    ))
+}
+
+/// Offers to skip the time until a book leaves its owner, if that is long.
+pub(super) fn skip_wait(facts: &Facts<'_>, audience: &Audience) -> Option<Button> {
+    let origin = audience.news.origin;
+    audience
+        .news
+        .wait(facts.run)
+        .filter(|wait| audience.heard == 1 && *wait >= LONG_WAIT)?;
+    let label = format!("Skip to {}'s turn to talk", facts.name(origin));
+    Some(Button::new(label, Action::Room(RoomAction::Hurry(origin))))
+}
+
+/// Returns the preferred node if it runs, or else the first that does.
+fn running_node<'a>(facts: &Facts<'a>, preferred: Option<NodeId>) -> Option<&'a NodeView> {
+    let nodes = facts.snapshot.nodes.iter();
+    let mut running = nodes.filter(|node| node.status == Status::Up);
+    let preferred = running.clone().find(|node| Some(node.id) == preferred);
+    preferred.or_else(|| running.next()).map(|node| &**node)
+}
+
+pub(super) fn for_stop(facts: &Facts<'_>, stop: &Stop) -> Option<Button> {
+    Some(remedy(facts, stop.remedy?))
+}
+
+pub(super) fn for_finding(facts: &Facts<'_>, finding: &Finding) -> Option<Button> {
+    Some(remedy(facts, finding.remedy(facts.run)?))
+}
+
+/// Offers the remedy for the first obstacle to the right answer, or the search for a bug if a script has gone silent.
+pub(super) fn for_blockage(facts: &Facts<'_>, blockage: &Blockage) -> Option<Button> {
+    let finding = &blockage.diagnosis.findings[0];
+    match finding.cause {
+        Cause::Silent { .. } => Some(Button::new(
+            "Find a bug",
+            Action::Write(WriteAction::Bugs(BugAction::Search)),
+        )),
+        _ => for_finding(facts, finding),
+    }
+}
+
+pub(super) fn remedy(facts: &Facts<'_>, remedy: Remedy) -> Button {
+    let who = |node: Option<NodeId>| node.map_or("everyone".to_owned(), |id| facts.name(id));
+    let label = match remedy {
+        Remedy::Thaw(node) => format!("Thaw {}", who(node)),
+        Remedy::Restart(None) => "Restart all".to_owned(),
+        Remedy::Restart(node) => format!("Restart {}", who(node)),
+        Remedy::Remove(Barrier::Cut) => "Heal the network".to_owned(),
+        Remedy::Remove(Barrier::Hold(..) | Barrier::HeldMessage(_)) => {
+            "Release what is held".to_owned()
+        }
+        Remedy::Remove(Barrier::Loss(_)) => "Turn the loss off".to_owned(),
+        Remedy::Link(from, to) => {
+            format!("Link {} and {}", facts.name(from), facts.name(to))
+        }
+        Remedy::Join(node, introducer) => format!(
+            "Let {} join through {}",
+            facts.name(node),
+            facts.name(introducer)
+        ),
+        Remedy::JoinAll => "Let all join through one node".to_owned(),
+        Remedy::Forward => "Let nodes pass it on".to_owned(),
+        Remedy::RetryJoin => "Let newcomers ask again".to_owned(),
+        Remedy::RaiseTtl(ttl) => format!("Raise the TTL to {ttl}"),
+        Remedy::Renew { origin, .. } => format!("Raise {}'s version", facts.name(origin)),
+        Remedy::MakeHonest(liar) => format!("Make {} honest", facts.name(liar)),
+        Remedy::StartGossip => "Turn gossip on".to_owned(),
+        Remedy::RepairAmongAll => "Let everyone compare with everyone".to_owned(),
+        Remedy::Repair => "Switch to a protocol that repairs".to_owned(),
+    };
+    let line = match remedy {
+        Remedy::StartGossip if facts.run.choice().about().floods => {
+            Rule::Rounds.command(facts.run, true).to_string()
+        }
+        _ => remedy.line(facts.run),
+    };
+    Button::giving(label, line)
+}

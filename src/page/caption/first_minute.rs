@@ -1,0 +1,252 @@
+//! Rules for the steps of the first minute, and their controls. `dare.rs` tells the second step.
+
+use super::facts::Facts;
+use super::parts::{Button, Caption, Headline, Kind, Line, LineStyle, Steps};
+use super::{books, rounds};
+use crate::base::english::{counted, grouped};
+use crate::base::time::Span;
+use crate::display::news::{Audience, News};
+use crate::page::action::{Action, PathAction};
+use crate::page::first_minute::{Path, Step, action, first_running};
+use crate::scenario::file::SCENARIOS;
+
+/// The time after which news that is still on its way is no longer waited for.
+const PATIENCE: Span = Span::from_secs(25);
+
+/// Sums up after the last step.
+pub(super) fn ending(facts: &Facts<'_>) -> Option<Headline> {
+    facts.path().filter(|path| path.step == Step::Crowd)?;
+    let empty_room = SCENARIOS.iter().position(|it| it.slug == "empty-room");
+    let headline = Headline::new("That is gossip: each tells a few, and a crowd finds out.")
+        .button(Button::new("Back to five people", Step::Spread.action()))
+        .other_button(
+            empty_room.map(|index| Button::new("Build your own room", Action::Scenario(index))),
+        );
+    Some(headline.kind(Kind::Attempt))
+}
+
+/// Tells the lesson of the grown room: many more people need only a few more hops.
+pub(super) fn growth(facts: &Facts<'_>) -> Option<Headline> {
+    let (path, audience) =
+        book_in_grown_room(facts).filter(|(_, audience)| audience.is_complete())?;
+    let (few, hops_of_few) = path.small_room?;
+    let hops = books::longest_way(&audience);
+    let times = audience.alive / few;
+    let more = hops.saturating_sub(hops_of_few);
+    if times < 2 || more == 0 {
+        return None;
+    }
+
+    let over = if audience.alive.is_multiple_of(few) {
+        ""
+    } else {
+        "Over "
+    };
+    let headline = Headline::new(format!(
+        "{over}{times} times the people, and only {}.",
+        counted(more.into(), "more hop")
+    ))
+    .progress(count_anew(facts, &audience))
+    .result(format!(
+        "Everyone has heard after {hops} hops. Among {few} people, {hops_of_few} were enough."
+    ))
+    .naming([audience.news.origin]);
+    Some(attempt(facts, path, &audience, headline))
+}
+
+/// Counts who has heard in the grown room.
+pub(super) fn growing(facts: &Facts<'_>) -> Option<Headline> {
+    let (path, audience) =
+        book_in_grown_room(facts).filter(|(_, audience)| !audience.is_complete())?;
+    let people = grouped(audience.alive as u64);
+    let headline = Headline::new(format!(
+        "Now there are {people} people, each with only a few peers."
+    ))
+    .progress(count_anew(facts, &audience))
+    .naming([audience.news.origin]);
+    Some(attempt(facts, path, &audience, headline))
+}
+
+/// Tells how the visitor's favourite spreads.
+pub(super) fn spreading(facts: &Facts<'_>) -> Option<Headline> {
+    let (path, audience) = own_book(facts)?;
+    Some(attempt(
+        facts,
+        path,
+        &audience,
+        books::spread(facts, &audience),
+    ))
+}
+
+/// Greets the visitor, while the field beside it asks for a title.
+pub(super) fn invitation(facts: &Facts<'_>) -> Option<Headline> {
+    let run = facts.run;
+    facts
+        .path()
+        .filter(|path| path.step == Step::Spread && path.news(run).is_none())?;
+    if facts.actions.last().is_some() || facts.subject.is_about_book() {
+        return None;
+    }
+
+    // The picture begins with one book.
+    let followed = facts.followed.map(|audience| audience.news.origin);
+    let owner = followed
+        .or(run.members().ids().first().copied())
+        .filter(|_| !facts.is_about_everything());
+    let headline = Headline::new("Nobody is in charge. Everyone finds out.").button(tell(facts));
+    Some(
+        headline
+            .about(owner.and_then(|owner| News::newest(run, owner)))
+            .kind(Kind::Attempt),
+    )
+}
+
+/// Says what was done to get the room ready for the step.
+pub(super) fn preparation(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    let path = facts
+        .path()
+        .filter(|path| headline.kind == Kind::Attempt && !path.preparation.is_empty())?;
+    Some(Line::new(&path.preparation))
+}
+
+/// Says what the page is, during the first step.
+pub(super) fn introduction(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    facts
+        .path()
+        .filter(|path| path.step == Step::Spread && headline.topic.is_some())?;
+    let text = "Computers tell their neighbours their favourite books: a gossip protocol. Each card shows what one believes.";
+    Some(Line::new(text).style(LineStyle::Introduction("gossip protocol")))
+}
+
+/// Explains the rounds below a step's headline.
+pub(super) fn rounds(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    facts.path().filter(|_| headline.kind == Kind::Attempt)?;
+    rounds::go_on(facts, headline).or_else(|| rounds::come_first(facts, headline))
+}
+
+/// Returns the way back to the steps, if the headline is about the room although the visitor has not left the first minute.
+pub(super) fn onward(facts: &Facts<'_>, headline: &Headline) -> Option<Button> {
+    let run = facts.run;
+    let path = facts.path().filter(|_| headline.kind == Kind::Room)?;
+    let has_book = match path.step {
+        Step::Block => {
+            path.since <= run.commands().len() && path.dare.is_some_and(|dare| dare.fits(run))
+        }
+        _ => path.news(run).is_some(),
+    };
+
+    match path.step {
+        // The visitor has turned to another subject.
+        _ if has_book => (!headline.has_reason()).then(|| next(path.step.next())),
+        Step::Spread => Some(tell(facts)),
+        // The visitor has undone the step, or gone back in time.
+        step if run.commands().len() < path.since => Some(next(step)),
+        _ => fresh_start(facts, true),
+    }
+}
+
+/// Returns the controls beside a caption, while the first minute is in sight.
+pub(super) fn steps(facts: &Facts<'_>, caption: &Caption) -> Option<Steps> {
+    facts.page.path?;
+    let current = facts.path().map(|path| path.step);
+    let asks_for_title = caption.button == Some(tell(facts));
+    let request = if caption.kind == Kind::Attempt {
+        format!("Give {} your favourite book.", first_name(facts))
+    } else {
+        "Your favourite book".to_owned()
+    };
+
+    let has_way_on =
+        |step: &Step| *step == Step::Crowd || caption.button == Some(next(step.next()));
+    Some(Steps {
+        current,
+        request: asks_for_title.then_some(request),
+        skip_to: current
+            .filter(|step| !asks_for_title && !has_way_on(step))
+            .map(Step::next),
+    })
+}
+
+pub(super) fn next(step: Step) -> Button {
+    Button::new(
+        format!("Next: {}", step.label().to_lowercase()),
+        step.action(),
+    )
+}
+
+pub(super) fn again(label: &str) -> Button {
+    Button::new(label, action(PathAction::Again))
+}
+
+/// Offers the step from its beginning in a repaired room, if it `has_failed`, or if its book is long overdue.
+pub(super) fn fresh_start(facts: &Facts<'_>, has_failed: bool) -> Option<Button> {
+    const LABEL: &str = "Repair the room, and try again";
+    let run = facts.run;
+    let is_overdue = run
+        .commands()
+        .last()
+        .is_some_and(|given| run.now().since(given.moment.at) > PATIENCE);
+    Some(
+        match facts.path().filter(|_| has_failed || is_overdue)?.step {
+            Step::Block => Button::new(LABEL, Step::Block.action()),
+            _ => again(LABEL),
+        },
+    )
+}
+
+/// Returns the button that sends the title in the field.
+fn tell(facts: &Facts<'_>) -> Button {
+    Button::new(
+        format!("Tell {}", first_name(facts)),
+        action(PathAction::Tell(String::new())),
+    )
+}
+
+/// Returns the name of the node that gets the visitor's favourite.
+fn first_name(facts: &Facts<'_>) -> String {
+    let node = first_running(facts.run).or(facts.run.members().ids().first().copied());
+    node.map_or("someone".to_owned(), |id| facts.name(id))
+}
+
+/// Returns the step and who has heard the favourite that was given in it, while that is the subject.
+fn own_book<'a>(facts: &Facts<'a>) -> Option<(&'a Path, Audience)> {
+    let followed = facts.followed.map(|audience| audience.news.origin);
+    let path = facts
+        .path()
+        .filter(|path| path.step != Step::Block && !path.is_left_for(followed, facts.run))?;
+    Some((path, Audience::of(facts.run, path.news(facts.run)?)?))
+}
+
+/// Returns the same in the third step, unless the visitor has given another book or this one has stopped.
+fn book_in_grown_room<'a>(facts: &Facts<'a>) -> Option<(&'a Path, Audience)> {
+    let (path, audience) = own_book(facts)?;
+    let is_undisturbed =
+        facts.run.commands().len() == path.since + 1 && facts.stop(&audience).is_none();
+    (path.step == Step::Grow && is_undisturbed).then_some((path, audience))
+}
+
+/// Counts who has heard. "Anew" is needed because the people of the small room may have the same title from the first step.
+fn count_anew(facts: &Facts<'_>, audience: &Audience) -> String {
+    let name = facts.name(audience.news.origin);
+    format!(
+        "{name} tells {} anew, and {} heard.",
+        audience.title,
+        books::count(audience, "has", "have")
+    )
+}
+
+/// Marks a headline as a step's, and offers the next step once all who run have heard.
+fn attempt(facts: &Facts<'_>, path: &Path, audience: &Audience, headline: Headline) -> Headline {
+    let has_reached_all = facts.stop(audience).map_or(audience.is_complete(), |stop| {
+        stop.has_reached_all_running()
+    });
+    let button = if has_reached_all && audience.heard > 1 {
+        Some(next(path.step.next()))
+    } else {
+        fresh_start(facts, headline.has_result())
+    };
+    headline
+        .about(audience.news)
+        .button(button)
+        .kind(Kind::Attempt)
+}

@@ -1,0 +1,60 @@
+//! The order of the rules for the headline. The first rule that applies wins.
+
+use super::facts::Facts;
+use super::parts::Headline;
+use super::{
+    books, dare, faults, first_minute, lecture, page, question, replay, rules, showcase, trouble,
+};
+
+/// A rule with its name.
+type Rule = (&'static str, fn(&Facts<'_>) -> Option<Headline>);
+
+macro_rules! table {
+    ($($rule:path),* $(,)?) => { &[$((stringify!($rule), $rule)),*] };
+}
+pub(super) use table;
+
+/// What the page itself has to say.
+const OF_PAGE: &[Rule] = table! {
+    page::work, page::notice, page::opening, page::ruling,
+    lecture::task_done, lecture::result,
+};
+
+/// What the visitor is attempting or watching.
+const OF_ATTEMPTS: &[Rule] = table! {
+    rules::storm, rules::case_waiting, rules::case_under_way, rules::case_result, rules::switch,
+    dare::lost, dare::foul, dare::briefing, dare::won, dare::under_way,
+    replay::chosen_message, replay::step, replay::end,
+    first_minute::ending, first_minute::growth, first_minute::growing, first_minute::spreading, first_minute::invitation,
+};
+
+/// What the room is doing.
+const OF_ROOM: &[Rule] = table! {
+    trouble::nobody_runs, trouble::stranded_newcomer, trouble::loners, trouble::silent_script,
+    page::incident, page::empty_room,
+    question::under_judge, question::answers, question::back_from_silence, showcase::members,
+    books::all_frozen, books::other_book_stuck, faults::forecast, books::too_few,
+    books::old_book, books::one_book, books::all_known, books::least_known, books::all_books,
+    question::traffic,
+};
+
+/// Returns the headline, and the name of its rule.
+pub(super) fn choose(facts: &Facts<'_>) -> (&'static str, Headline) {
+    first_of(&[OF_PAGE, OF_ATTEMPTS, OF_ROOM], facts)
+}
+
+/// Returns the headline without what the page itself has to say.
+pub(super) fn of_run(facts: &Facts<'_>) -> Headline {
+    first_of(&[OF_ATTEMPTS, OF_ROOM], facts).1
+}
+
+/// Returns the headline that the room would have if the visitor only watched.
+pub(super) fn of_room(facts: &Facts<'_>) -> Headline {
+    first_of(&[OF_ROOM], facts).1
+}
+
+fn first_of(tables: &[&[Rule]], facts: &Facts<'_>) -> (&'static str, Headline) {
+    let mut rules = tables.iter().copied().flatten();
+    let found = rules.find_map(|(name, rule)| Some((*name, rule(facts)?)));
+    found.expect("BUG: the last rule always applies")
+}

@@ -1,0 +1,120 @@
+//! Rules for a protocol's scenario within a lesson plan, which a lecturer steps through with a clicker.
+
+use super::facts::Facts;
+use super::parts::{Headline, Kind};
+use super::{books, causes, results};
+use crate::base::english::counted;
+use crate::base::text::joined;
+use crate::command::{Command, Target};
+use crate::display::news::News;
+use crate::page::room::membership::Standing;
+use crate::page::subject::showcase::Progress;
+use crate::protocol::guide::Entry;
+use crate::scenario::showcase::Showcase;
+use crate::simulation::Simulation;
+
+/// Says what the task was, because the class has seen no button being pressed. Its effect waits, so that the lecturer can ask first.
+pub(super) fn task_done(facts: &Facts<'_>) -> Option<Headline> {
+    let run = facts.run;
+    let beginning = facts.page.lecture?;
+    let label = facts.subject.done_task?;
+    let is_at_task = !facts.page.is_playing && run.commands().last()?.moment.at == run.now();
+    let protocol = facts.page.showcase.filter(|_| is_at_task)?.entry();
+
+    let headline = Headline::new(format!("You tried this: {label}."));
+    Some(
+        headline
+            .line(changed_rules(protocol, beginning, run))
+            .kind(Kind::Attempt),
+    )
+}
+
+/// Tells the effect of the task, with the state of the room. Some tasks have no result that lasts, so a pause after their exchange counts.
+pub(super) fn result(facts: &Facts<'_>) -> Option<Headline> {
+    let Progress::TaskDone(showcase) = facts.progress.filter(|_| facts.page.lecture.is_some())?
+    else {
+        return None;
+    };
+    if !facts.subject.tracker.is_over(facts.run.now())
+        || facts.page.is_playing && results::ending(facts).is_none()
+    {
+        return None;
+    }
+
+    let headline = Headline::new(showcase.effect_of_task()).result(state(facts, showcase));
+    Some(
+        headline
+            .about(facts.book.as_ref().map(|book| book.news))
+            .kind(Kind::Attempt)
+            .live(),
+    )
+}
+
+/// Returns how the room stands: its answers, its members, or its book with what that has cost.
+fn state(facts: &Facts<'_>, showcase: Showcase) -> String {
+    let book = match (&facts.question, &facts.book) {
+        (Some(question), _) => return question.caption.to_string(),
+        _ if showcase.is_about_members() => return Standing::of(facts.run).headline,
+        (None, None) => return books::coverage(facts),
+        (None, Some(book)) => book,
+    };
+
+    let count = format!(
+        "{} heard of {}.",
+        books::count(book, "has", "have"),
+        book.title
+    );
+    let cause = facts
+        .stop(book)
+        .map(|stop| causes::of_stop(facts, &stop, book.news.origin));
+    let sentences = [
+        Some(count),
+        cause,
+        cost_of_compared_book(facts.run, showcase),
+    ];
+    Vec::from_iter(sentences.into_iter().flatten()).join(" ")
+}
+
+/// Returns a sentence about the rules that a task has changed or taken away; empty if there are none.
+fn changed_rules(protocol: Entry, before: &Simulation, after: &Simulation) -> String {
+    let rules_after = protocol.rules(after.choice());
+    let mut numbers = Vec::new();
+    for (index, rule) in protocol.rules(before.choice()).iter().enumerate() {
+        if rules_after.get(index) != Some(rule) {
+            numbers.push((index + 1).to_string());
+        }
+    }
+
+    match &numbers[..] {
+        [] => String::new(),
+        [number] => format!("That changes rule {number}."),
+        _ => format!("That changes rules {}.", joined(&numbers, "and")),
+    }
+}
+
+/// Returns what the newest book of a node has cost, if the task changes the protocol and then gives that node another book. The results
+/// before and after the task then show what the change saves.
+pub(super) fn cost_of_compared_book(run: &Simulation, showcase: Showcase) -> Option<String> {
+    let [
+        Command::Protocol(_),
+        Command::Book {
+            target: Target::Node(node),
+            ..
+        },
+    ] = &showcase.task()[..]
+    else {
+        return None;
+    };
+
+    let owner = run
+        .members()
+        .ids()
+        .iter()
+        .find(|id| run.means(node, **id))?;
+    let news = News::newest(run, *owner)?;
+    let messages = counted(news.messages(run)?, "message");
+    Some(format!(
+        "{} has cost {messages}.",
+        run.directory().title(news.book)
+    ))
+}

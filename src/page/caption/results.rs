@@ -1,0 +1,116 @@
+//! Finds the instants at which the caption comes to a result, by playing a copy of the run ahead.
+
+use std::ops::RangeInclusive;
+
+use super::facts::{Facts, PageFacts};
+use super::headlines;
+use super::parts::Headline;
+use crate::analysis::diagnosis::Cause;
+use crate::base::time::SimTime;
+use crate::display::news::Audience;
+use crate::display::snapshot::Snapshotter;
+use crate::history::runs::History;
+use crate::message::Liveness;
+use crate::page::room::membership::Standing;
+use crate::page::subject::actions::Actions;
+use crate::scenario::showcase::Showcase;
+use crate::simulation::Simulation;
+
+const LOOKS_PER_ROUND: u64 = 10;
+/// The most looks of a search, the most nodes in all of them together, and its most [work](Simulation::work). It runs between two frames.
+const LOOKS_MAX: usize = 600;
+const NODES_MAX: usize = 40_000;
+const WORK_MAX: u64 = 400_000;
+
+/// How a room has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Ending {
+    Settled,
+    /// Somebody is left out.
+    Stuck,
+}
+
+/// An instant at which the caption has a result.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Sighting {
+    pub at: SimTime,
+    /// The look before it found another result, or none.
+    pub is_new: bool,
+}
+
+/// Returns the results within a period, as far as the bounds allow. Apart from the first, the looks fall on the same instants wherever the
+/// period begins.
+pub(crate) fn within<'a>(
+    history: &'a History,
+    period: RangeInclusive<SimTime>,
+    present: &'a Facts<'a>,
+) -> impl Iterator<Item = Sighting> + 'a {
+    let (from, until) = period.into_inner();
+    let mut scout = history.scout(from, WORK_MAX);
+    let mut next = from;
+    let mut nodes_left = NODES_MAX;
+    let mut before = None;
+
+    let looks = std::iter::from_fn(move || {
+        let at = Some(next).filter(|at| *at <= until)?;
+        let run = scout.advance(at)?;
+        nodes_left = nodes_left.checked_sub(run.members().len())?;
+
+        let stride = (run.round().as_micros() / LOOKS_PER_ROUND).max(1);
+        next = SimTime::from_micros((at.as_micros() / stride + 1) * stride);
+
+        let ending = ending_in(run, present);
+        let is_new = std::mem::replace(&mut before, ending) != ending && at > from;
+        Some(ending.map(|_| Sighting { at, is_new }))
+    });
+    looks.take(LOOKS_MAX).flatten()
+}
+
+/// Returns how the room has ended; `None` while it is on its way.
+pub(super) fn ending(facts: &Facts<'_>) -> Option<Ending> {
+    let run = facts.run;
+    if let Some(view) = &facts.question {
+        return match &view.doubt {
+            Some(doubt) => {
+                (doubt.count(Liveness::Dead) == doubt.witnesses.len()).then_some(Ending::Stuck)
+            }
+            None if view.is_settled => Some(Ending::Settled),
+            None => facts.prospects.blockage(run).map(|_| Ending::Stuck),
+        };
+    }
+    if facts.page.showcase.is_some_and(Showcase::is_about_members) {
+        return Standing::of(run).is_settled.then_some(Ending::Settled);
+    }
+
+    let headline = Some(headlines::of_room(facts)).filter(Headline::has_result)?;
+    let audience = headline.topic.and_then(|news| Audience::of(run, news));
+    match audience.and_then(|audience| facts.stop(&audience)) {
+        // A protocol that tries again has only had bad luck.
+        Some(stop) if matches!(stop.cause(), Cause::Lost(_)) && !stop.diagnosis.has_stopped() => {
+            None
+        }
+        Some(_) => Some(Ending::Stuck),
+        None => Some(Ending::Settled),
+    }
+}
+
+/// Returns the ending that the caption would tell after a jump from the `present` to another state of the run.
+fn ending_in(run: &Simulation, present: &Facts<'_>) -> Option<Ending> {
+    let snapshot = Snapshotter::default().snapshot(run, 0);
+    let subject = present.subject.after_jump(run, &snapshot);
+    let page = PageFacts {
+        // An event at which a paused run stands is no result.
+        is_playing: true,
+        showcase: present.page.showcase,
+        ..PageFacts::default()
+    };
+    ending(&Facts::gather(
+        Actions {
+            run,
+            ..present.actions
+        },
+        &snapshot,
+        &subject,
+        page,
+    ))
+}

@@ -1,0 +1,60 @@
+//! Rules for a protocol's own scenario: the protocol's idea, and what its task does.
+
+use super::facts::Facts;
+use super::lecture::cost_of_compared_book;
+use super::parts::{Button, Headline, Line, LineStyle};
+use crate::page::action::Action;
+use crate::page::room::membership::Standing;
+use crate::page::subject::showcase::Progress;
+use crate::scenario::showcase::Showcase;
+
+/// Tells who is connected or right about the others, in the scenario of a membership protocol.
+pub(super) fn members(facts: &Facts<'_>) -> Option<Headline> {
+    facts
+        .progress
+        .and(facts.page.showcase)
+        .filter(|showcase| showcase.is_about_members())?;
+    Some(Headline::new(Standing::of(facts.run).headline).live())
+}
+
+/// Tells the protocol's idea, and offers the task. In a lecture, it tells what a book has cost if the task is going to lower that.
+pub(super) fn idea(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    let Progress::Watching(showcase) = facts.progress? else {
+        return None;
+    };
+
+    let is_lectured_result = facts.page.lecture.is_some() && headline.has_result();
+    let line = match cost_of_compared_book(facts.run, showcase).filter(|_| is_lectured_result) {
+        Some(cost) => Line::new(cost),
+        None => Line::new(showcase.idea()).style(LineStyle::Optional),
+    };
+    Some(line.button(facts.page.task.clone()))
+}
+
+/// Tells what the task does, and offers the next protocol once the exchange has shown that. A lecture tells it in the headline, later.
+pub(super) fn effect(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
+    let Progress::TaskDone(showcase) = facts.progress? else {
+        return None;
+    };
+
+    let next = showcase.next();
+    let next_protocol = Button::new(
+        format!("Next: {}", next.guide.title),
+        Action::Scenario(Showcase::of(&next).index),
+    );
+    let onward = facts.page.next_part.clone().unwrap_or(next_protocol);
+    let text = if facts.page.lecture.is_some() {
+        String::new()
+    } else {
+        showcase.effect_of_task()
+    };
+    Some(
+        Line::new(text).button(
+            facts
+                .subject
+                .tracker
+                .is_over(facts.run.now())
+                .then_some(onward),
+        ),
+    )
+}

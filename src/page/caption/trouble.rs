@@ -1,0 +1,263 @@
+//! Rules for what is wrong with a room whatever it is doing: nobody running, newcomers that have not got in, a silent script, a cluster
+//! that has not formed, forgotten IDs, and a timing that does not suit its protocol.
+
+use std::collections::BTreeSet;
+
+use super::facts::Facts;
+use super::parts::{Button, Headline, Kind, Line, Pace};
+use super::{books, buttons, causes, faults};
+use crate::analysis::diagnosis::{Cause, Finding, Remedy, Wording};
+use crate::base::english::whole;
+use crate::command::Command;
+use crate::journal::EventKind;
+use crate::message::NodeId;
+use crate::page::action::Action;
+use crate::page::joining::Joining;
+use crate::page::notices::{newcomers, of_late_answers};
+use crate::protocol::{Forwarding, ProtocolConfig};
+use crate::scenario::showcase::Timing;
+use crate::settings::{DEDUP, Settings};
+use crate::simulation::Simulation;
+
+/// The latest entries of the log in which a message that went round is looked for.
+const RECENT_ENTRIES: usize = 500;
+/// The most nodes that one press introduces. Each takes a command of its own, and the page waits for all of them.
+const INTRODUCED_MAX: usize = 20;
+
+/// Returns whether a trouble would last. What a schedule does may be over in a moment.
+pub(super) fn would_last(facts: &Facts<'_>) -> bool {
+    facts.snapshot.schedules.is_empty()
+}
+
+fn trouble(facts: &Facts<'_>, sentence: impl Into<String>) -> Headline {
+    Headline::new(facts.action().unwrap_or_default())
+        .because(sentence)
+        .kind(Kind::Trouble)
+}
+
+pub(super) fn nobody_runs(facts: &Facts<'_>) -> Option<Headline> {
+    let summary = &facts.snapshot.summary;
+    (summary.nodes > 0 && summary.up == 0 && would_last(facts)).then(|| {
+        trouble(facts, "No node is running.").remedy(buttons::remedy(facts, Remedy::Restart(None)))
+    })
+}
+
+/// Tells that the node that has just come has had no answer to its request to join.
+pub(super) fn stranded_newcomer(facts: &Facts<'_>) -> Option<Headline> {
+    let is_join = matches!(facts.actions.last()?.command, Command::Join { .. });
+    let finding =
+        (is_join || facts.actions.newcomer_count().is_some()).then(|| stranded(facts))??;
+    let headline = trouble(facts, causes::of_finding(facts, None, &finding))
+        .remedy(buttons::for_finding(facts, &finding));
+    Some(headline.naming(finding.nodes).live())
+}
+
+/// Reminds of such a node after later actions, unless the headline explains it already.
+pub(super) fn waiting_newcomer(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    let finding = stranded(facts)
+        .filter(|finding| !headline.has_reason() || !headline.named.ends_with(&finding.nodes))?;
+    Some(
+        with_remedy(
+            causes::of_finding(facts, None, &finding),
+            buttons::for_finding(facts, &finding),
+            headline,
+        )
+        .live(),
+    )
+}
+
+/// Returns the newest node whose request to join has failed.
+fn stranded(facts: &Facts<'_>) -> Option<Finding> {
+    (would_last(facts) && facts.progress.is_none()).then(|| facts.prospects.stranded(facts.run))?
+}
+
+/// Tells of nodes that know nobody, and offers to introduce them.
+pub(super) fn loners(facts: &Facts<'_>) -> Option<Headline> {
+    let joining = Joining::of(facts.snapshot).filter(|_| would_last(facts))?;
+    let (people, mut lines): (Vec<NodeId>, Vec<String>) = joining
+        .newcomers
+        .iter()
+        .filter_map(|node| Some((node.id, joining.offer(node)?)))
+        .unzip();
+    let who = match people[..] {
+        [] => return None,
+        [only] => facts.name(only),
+        _ if people.len() > INTRODUCED_MAX => format!("{INTRODUCED_MAX} of them"),
+        _ => "them".to_owned(),
+    };
+    lines.truncate(INTRODUCED_MAX);
+
+    let label = format!(
+        "Let {who} join through {}",
+        facts.name(joining.introducer.id)
+    );
+    Some(
+        trouble(facts, newcomers(facts.snapshot)?.text)
+            .remedy(Button::new(label, Action::Command(lines.join("; ")))),
+    )
+}
+
+/// Tells that no message has left under a script for books, although every node has had a round.
+pub(super) fn silent_script(facts: &Facts<'_>) -> Option<Headline> {
+    let run = facts.run;
+    let is_for_books = run.choice().about().is_custom && run.script_question().is_none();
+    if !is_for_books || facts.page.is_beside_editor || !would_last(facts) || !is_script_silent(run)?
+    {
+        return None;
+    }
+
+    let usual = ProtocolConfig::default().about().name;
+    let back = Button::giving(
+        format!("Go back to {usual}"),
+        format!("protocol {usual}{}", run.choice().membership_words()),
+    );
+    let book = facts.book.clone().or_else(|| books::rarest_book(run));
+    let cause = book.as_ref().and_then(|book| {
+        Some(causes::of_stop(
+            facts,
+            &*facts.stop(book)?,
+            book.news.origin,
+        ))
+    });
+    let headline = Headline::new("Your script has sent nothing.")
+        .progress("No book can spread under it.")
+        .because(cause.unwrap_or_default())
+        .button(back);
+    Some(
+        headline
+            .about(book.map(|book| book.news))
+            .kind(Kind::Trouble)
+            .live(),
+    )
+}
+
+/// Returns whether the log shows no message in the round or more since the script began; `None` without a script.
+fn is_script_silent(run: &Simulation) -> Option<bool> {
+    let mut latest_first = run.commands().iter().rev();
+    let since = latest_first
+        .find(|given| matches!(given.command, Command::Script { .. }))?
+        .moment
+        .at;
+    let journal = run.journal();
+    let is_all_logged = journal.dropped() == 0
+        || journal
+            .get(journal.dropped())
+            .is_some_and(|entry| entry.at < since);
+    let entries = journal
+        .latest_first()
+        .take_while(|(_, entry)| entry.at >= since);
+    let ended = entries.filter_map(|(_, entry)| Some(entry.what.transit()?.sent_at));
+    let in_flight = run
+        .network()
+        .flights_unsorted()
+        .map(|flight| flight.sent_at);
+    let has_sent = in_flight.chain(ended).any(|sent_at| sent_at >= since);
+    Some(run.now().since(since) > run.round() && is_all_logged && !has_sent)
+}
+
+/// Returns a line with its remedy. If the headline has a remedy too, that one comes first.
+fn with_remedy(
+    sentence: impl Into<String>,
+    remedy: impl Into<Option<Button>>,
+    headline: &Headline,
+) -> Line {
+    Line::new(sentence).button(remedy.into().filter(|_| !headline.has_remedy()))
+}
+
+/// Says why the room's timing does not suit the protocol that the visitor has just chosen.
+pub(super) fn unsuitable_timing(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    let Command::Protocol(config) = &facts.actions.last_of_visitor()?.command else {
+        return None;
+    };
+    let objection = Timing::of(facts.run)
+        .objection(config)
+        .filter(|_| would_last(facts))?;
+    Some(with_remedy(
+        objection.sentence,
+        Button::giving("Adjust the timing", objection.commands),
+        headline,
+    ))
+}
+
+/// Says that a round is over before an answer can arrive.
+pub(super) fn late_answers(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    let latency = facts.snapshot.outlasts.filter(|_| would_last(facts))?;
+    let (consequence, line) = of_late_answers(latency, &facts.snapshot.choice);
+    Some(with_remedy(
+        whole(&consequence),
+        Button::giving("Make the rounds longer", line),
+        headline,
+    ))
+}
+
+/// Says that nodes forget IDs, if one has lately passed the same message on twice.
+pub(super) fn forgotten_ids(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    let run = facts.run;
+    let remedy = remembering(run).filter(|_| would_last(facts))?;
+
+    let mut passed_on = BTreeSet::new();
+    let mut recent = run.journal().latest_first().take(RECENT_ENTRIES);
+    let has_repeat = recent.any(|(_, entry)| match &entry.what {
+        EventKind::Heard {
+            message,
+            onward: Forwarding::Forwarded(_),
+            ..
+        } => !passed_on.insert((entry.node, message.uuid)),
+        _ => false,
+    });
+    let sentence = "People forget which messages they have seen, and pass the same ones on again.";
+    has_repeat.then(|| with_remedy(sentence, remedy, headline))
+}
+
+/// Offers to let nodes remember IDs as usual; `None` if they do, or check none.
+pub(super) fn remembering(run: &Simulation) -> Option<Button> {
+    let usual_cache = Settings::default().cache();
+    let mut lines = Vec::new();
+    if run.settings().forget().is_some() {
+        lines.push("set forget off".to_owned());
+    }
+    if run.settings().cache() < usual_cache {
+        lines.push(format!("set cache {usual_cache}"));
+    }
+    (!lines.is_empty() && !run.is_switched_off(DEDUP))
+        .then(|| Button::giving("Let them remember", lines.join("; ")))
+}
+
+/// Says why a book is stuck, if the headline would hide that: it is about who is alive, or it only counts who has heard.
+pub(super) fn stuck_book(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    let is_about_other_things = headline.pace == Pace::Live;
+    let only_counts = !headline.has_reason() && !headline.has_result();
+    if !would_last(facts) || !is_about_other_things && !only_counts {
+        return None;
+    }
+
+    match causes::left_behind(facts) {
+        // With any other cause, the headline itself soon says that its book has stopped.
+        Some(divide)
+            if is_about_other_things || divide.finding.cause == Cause::CannotTell(None) =>
+        {
+            Some(with_remedy(
+                causes::of_other_book(facts, &divide),
+                buttons::for_finding(facts, &divide.finding),
+                headline,
+            ))
+        }
+        _ if is_about_other_things => faults::failed_repair(facts)
+            .map(|(sentence, remedy)| with_remedy(sentence, remedy, headline)),
+        _ => None,
+    }
+}
+
+/// Says that the nodes of a membership protocol have not all found each other.
+pub(super) fn unformed_cluster(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    let unformed = would_last(facts).then(|| facts.prospects.unformed(facts.run))??;
+    let sentence = unformed.sentence(Wording {
+        run: facts.run,
+        as_people: true,
+    });
+    Some(with_remedy(
+        whole(&sentence),
+        buttons::remedy(facts, unformed.remedy),
+        headline,
+    ))
+}

@@ -1,0 +1,191 @@
+//! The commands that a button needs, found by giving them to a copy of the run.
+
+use std::rc::Rc;
+
+use crate::base::time::Span;
+use crate::command::{Command, Statement, parse, statements};
+use crate::display::snapshot::{Snapshot, Snapshotter};
+use crate::message::NodeId;
+use crate::page::joining::{retry_before, welcome};
+use crate::protocol::ProtocolConfig;
+use crate::settings::EXPIRE;
+use crate::simulation::{Simulation, Status, Tellers, Ways};
+
+/// The hops that a raised TTL has to spare: a copy that took a longer way may arrive first.
+const SPARE_HOPS: u32 = 2;
+
+/// A copy of a run, and the commands that it was given.
+pub(crate) struct Rehearsal {
+    pub run: Simulation,
+    pub lines: Vec<String>,
+}
+
+impl Rehearsal {
+    pub(crate) fn of(run: &Simulation) -> Self {
+        Self {
+            run: run.clone(),
+            lines: Vec::new(),
+        }
+    }
+
+    /// Gives commands, and leaves out those that are refused.
+    pub(crate) fn give(&mut self, lines: &str) {
+        for piece in statements(lines) {
+            let Some(command) = command_of(piece.text) else {
+                continue;
+            };
+            // The page would add this command, and the first minute counts commands.
+            if let Some(retry) = retry_before(&self.run, &[], &command) {
+                self.give(&retry.to_string());
+            }
+            if self.run.apply(&command).is_ok() {
+                self.lines.push(piece.text.trim().to_owned());
+            }
+        }
+    }
+
+    /// Gives those of some commands that change a setting.
+    pub(crate) fn set(&mut self, lines: &str) {
+        for piece in statements(lines) {
+            let mut tried = Self::of(&self.run);
+            tried.give(piece.text);
+
+            if self.snapshot().settings != tried.snapshot().settings {
+                self.give(piece.text);
+            }
+        }
+    }
+
+    pub(crate) fn snapshot(&self) -> Rc<Snapshot> {
+        Snapshotter::default().snapshot(&self.run, 0)
+    }
+
+    /// Goes back to the protocols that a room begins with.
+    pub(crate) fn use_first_protocols(&mut self) {
+        let names = |config: &ProtocolConfig| (config.about().name, config.about_membership().name);
+        let first @ (news, members) = names(&ProtocolConfig::default());
+
+        if names(self.run.choice()) != first {
+            self.give(&format!("protocol {news} over {members}"));
+        }
+    }
+
+    /// Ends all faults of the network and of the nodes.
+    pub(crate) fn end_faults(&mut self) {
+        if !self.run.schedules().all().is_empty() {
+            self.give("calm");
+        }
+        if !self.run.network().links.cuts.is_empty() {
+            self.give("heal");
+        }
+        for fault in self.snapshot().faults.iter() {
+            self.give(&fault.undo);
+        }
+
+        for (status, line) in [(Status::Dead, "restart all"), (Status::Frozen, "thaw all")] {
+            if !self.run.ids_where(|node| node.status == status).is_empty() {
+                self.give(line);
+            }
+        }
+
+        let faults: Vec<_> = self
+            .run
+            .members()
+            .values()
+            .map(|node| node.health.manual_faults())
+            .collect();
+        if faults.iter().any(|faults| faults.lie.is_some()) {
+            self.give("honest all");
+        }
+        if faults.iter().any(|faults| faults.slow > Span::ZERO) {
+            self.give("slow all off");
+        }
+    }
+
+    /// Makes the links that newcomers get once their introducers have answered.
+    fn complete_joins(&mut self) {
+        for join in Vec::from_iter(self.run.pending_joins()) {
+            if let (Some(newcomer), Some(introducer)) =
+                (join.newcomer.port(), join.introducer.port())
+            {
+                self.give(&format!("link {newcomer} {introducer}"));
+            }
+        }
+    }
+
+    /// Returns the fewest hops from a node to each node, in order of creation; `None` if no way leads there.
+    pub(crate) fn hops_from(&self, origin: NodeId) -> Vec<Option<u32>> {
+        let origin = Vec::from_iter(self.run.members().place(origin));
+        Ways::to_peers(&self.run).distances(&Tellers::these(&self.run, origin))
+    }
+
+    /// Removes what would keep a node's next favourite from the others in a room without faults.
+    pub(crate) fn clear_the_way(&mut self, origin: NodeId) {
+        let name = self.run.directory().label(origin);
+        let mut hops = self.hops_from(origin);
+
+        for (place, node) in self.snapshot().nodes.iter().enumerate() {
+            if self.has_forged_row(node.id, origin) {
+                self.give(&format!("kill {0}; restart {0} blank", node.port));
+                hops = self.hops_from(origin);
+            }
+            if hops[place].is_none() {
+                self.give(&format!("link {name} {}", node.name));
+                hops = self.hops_from(origin);
+            }
+        }
+    }
+
+    /// Returns whether a node has a version that the origin has not reached, and would take the next one for old.
+    fn has_forged_row(&self, holder: NodeId, origin: NodeId) -> bool {
+        let node = |id| self.run.members().get(id).map(|member| &member.node);
+        let known = node(holder).and_then(|node| node.known_version(origin));
+        known > node(origin).map(|node| node.version())
+    }
+
+    /// Returns a TTL that takes a flood to everyone, if the room's does not.
+    pub(crate) fn lacking_ttl(&self) -> Option<u8> {
+        if !self.run.choice().about().floods || self.run.is_switched_off(EXPIRE) {
+            return None;
+        }
+
+        let newest = self.run.members().len().checked_sub(1)?;
+        let hops = Ways::present(&self.run).diameter(newest);
+        let enough = u8::try_from(hops + SPARE_HOPS).unwrap_or(u8::MAX);
+        let ttl = self.run.settings().ttl();
+        (u32::from(ttl) < hops && ttl < enough).then_some(enough)
+    }
+}
+
+fn command_of(line: &str) -> Option<Command> {
+    let line = parse(line).ok()??.line;
+    match line.statement {
+        Statement::Do(command) if line.at.is_none() => Some(command),
+        _ => None,
+    }
+}
+
+/// The commands for a button that adds nodes.
+pub(crate) struct Growth {
+    pub lines: Vec<String>,
+    /// The TTL that the room needs afterwards, if its own is too low.
+    pub ttl: Option<u8>,
+}
+
+/// Returns what a button has to give for a line that adds nodes; `None` for other lines, and for one that is refused.
+pub(crate) fn growth(run: &Simulation, line: &str) -> Option<Growth> {
+    let command = command_of(line)
+        .filter(|command| matches!(command, Command::New { .. } | Command::NewMany { .. }))?;
+    let mut grown = run.clone();
+    grown.apply(&command).ok()?;
+    let lines = welcome(&grown, &command).unwrap_or_else(|| vec![line.to_owned()]);
+
+    let mut rehearsal = Rehearsal::of(run);
+    rehearsal.give(&lines.join("; "));
+    rehearsal.complete_joins();
+    let with_faults = rehearsal.lacking_ttl();
+    rehearsal.end_faults();
+    rehearsal.complete_joins();
+    let ttl = with_faults.max(rehearsal.lacking_ttl());
+    Some(Growth { lines, ttl })
+}

@@ -1,0 +1,466 @@
+//! The case in which one of flooding's rules matters, as ordinary commands for the visitor's own room.
+//!
+//! Candidates are played on two copies of the run, with the rule and without it. One counts only if the harm comes in just the second.
+//! `preparations.rs` recognises a case's lasting changes by their order.
+
+use std::cell::Cell;
+
+use crate::base::sort;
+use crate::base::time::{SimTime, Span};
+use crate::display::news::News;
+use crate::display::snapshot::Snapshot;
+use crate::message::NodeId;
+use crate::page::joining::called;
+use crate::page::room::favourite;
+use crate::page::room::rehearsal::Rehearsal;
+use crate::page::room::switches::Rule;
+use crate::recording::TimedCommand;
+use crate::simulation::{Ran, Simulation, Status};
+
+/// The most nodes, the most origins that are tried, and the most [work](Simulation::work) of a search. It runs between two frames.
+const NODES_MAX: usize = 64;
+const ORIGINS_MAX: usize = 3;
+const WORK_MAX: u64 = 200_000;
+/// The most looks at a copy while waiting for something.
+const LOOKS_MAX: usize = 200;
+/// The time that the class gets to see one state before the next comes.
+const BEAT: Span = Span::from_millis(1_500);
+/// The numbers of links that are added to make loops, and the TTLs that keep their copies countable.
+const ADDED_LINKS: [usize; 4] = [0, 2, 3, 5];
+const LOW_TTLS: [u8; 2] = [4, 3];
+
+/// What happens without the rule.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Harm {
+    /// This node is cut off during the only wave.
+    Missed(NodeId),
+    OnlyPeersHear,
+    /// The messages of one wave, with the rule and without it.
+    Copies {
+        with: u64,
+        without: u64,
+    },
+    Storm,
+    /// So many nodes go back to this book.
+    OldBook(News, usize),
+}
+
+/// A case that is ready to be given to the run for which it was found.
+#[derive(Clone, Debug)]
+pub(crate) struct Case {
+    pub rule: Rule,
+    pub harm: Harm,
+    pub lines: Vec<String>,
+    /// The book that it gives.
+    pub news: News,
+    pub title: String,
+    /// The time from which its result can be seen.
+    pub result_at: SimTime,
+    /// The number of the run's commands before it, and its own.
+    first: usize,
+    commands: Vec<TimedCommand>,
+}
+
+impl Case {
+    /// Returns `None` if the room has no such case, or if it takes too long to find.
+    pub(super) fn find(run: &Simulation, snapshot: &Snapshot, rule: Rule) -> Option<Self> {
+        // A schedule or a new pick would take the result away.
+        if run.members().len() > NODES_MAX
+            || !run.schedules().all().is_empty()
+            || run.settings().repick().is_some()
+        {
+            return None;
+        }
+
+        let running = run.ids_where(|member| member.status == Status::Up);
+        let work_left = Cell::new(WORK_MAX);
+        running.iter().take(ORIGINS_MAX).find_map(|&origin| {
+            let others = running.iter().copied().filter(|id| *id != origin).collect();
+            let search = Search {
+                run,
+                snapshot,
+                rule,
+                origin,
+                others,
+                work_left: &work_left,
+            };
+            match rule {
+                Rule::Rounds => search
+                    .others
+                    .iter()
+                    .rev()
+                    .find_map(|outsider| search.missed_wave(*outsider)),
+                Rule::Forward => search
+                    .beyond_peers(None)
+                    .or_else(|| search.beyond_peers(Some(*search.others.last()?))),
+                Rule::Uuid => search.most_copies(),
+                Rule::Ttl => loops().find_map(|(links, ttl)| search.storm(links, ttl)),
+                Rule::Version => search.late_message(),
+                Rule::Refute | Rule::Peers | Rule::RetryJoin => None,
+            }
+        })
+    }
+
+    /// Returns whether a run has got its commands so far, and no others. The run then goes as the copy did.
+    pub(super) fn is_running_in(&self, run: &Simulation) -> bool {
+        let given = run.commands().get(self.first..).unwrap_or_default();
+        let is_same = |(a, b): (&TimedCommand, &TimedCommand)| {
+            a.moment.at == b.moment.at && a.command == b.command
+        };
+        (1..=self.commands.len()).contains(&given.len())
+            && given.iter().zip(&self.commands).all(is_same)
+    }
+}
+
+/// Returns the numbers of added links and the TTLs to try, the smallest change first.
+fn loops() -> impl Iterator<Item = (usize, u8)> {
+    ADDED_LINKS
+        .into_iter()
+        .flat_map(|links| LOW_TTLS.map(|ttl| (links, ttl)))
+}
+
+/// The two copies of a run that get the same commands.
+struct Trial {
+    with: Rehearsal,
+    without: Rehearsal,
+}
+
+impl Trial {
+    fn give(&mut self, lines: &str) {
+        self.with.give(lines);
+        self.without.give(lines);
+    }
+
+    fn switch_off(&mut self, rule: Rule) {
+        if rule.is_on(&self.with.run) {
+            self.give(&rule.command(&self.with.run, false).to_string());
+        }
+    }
+}
+
+/// The search for a case with the books of one origin.
+struct Search<'a> {
+    run: &'a Simulation,
+    snapshot: &'a Snapshot,
+    rule: Rule,
+    origin: NodeId,
+    /// The other running nodes.
+    others: Vec<NodeId>,
+    work_left: &'a Cell<u64>,
+}
+
+impl Search<'_> {
+    fn name(&self, id: NodeId) -> String {
+        self.snapshot
+            .node(id)
+            .map(|node| called(node).to_string())
+            .unwrap_or_default()
+    }
+
+    fn trial(&self) -> Trial {
+        let [with, without] = [true, false].map(|is_on| {
+            let mut copy = Rehearsal::of(self.run);
+            if self.rule.is_on(self.run) != is_on {
+                copy.give(&self.rule.command(self.run, is_on).to_string());
+                copy.lines.clear();
+            }
+            copy
+        });
+        Trial { with, without }
+    }
+
+    /// Gives the origin a new book, which leaves at once.
+    fn send_book(&self, trial: &mut Trial) -> Option<News> {
+        trial.give(&favourite::command(self.run, self.snapshot, self.origin)?);
+        trial.give(&format!("gossip {}", self.name(self.origin)));
+        News::newest(&trial.with.run, self.origin)
+    }
+
+    fn case(&self, trial: Trial, harm: Harm, news: News, result_at: SimTime) -> Case {
+        let real = if self.rule.is_on(self.run) {
+            trial.with
+        } else {
+            trial.without
+        };
+        let first = self.run.commands().len();
+        let commands = real.run.commands()[first..].to_vec();
+        let line = |(line, given): (String, &TimedCommand)| match given.moment.at {
+            at if at > self.run.now() => format!("at {at} {line}"),
+            _ => line,
+        };
+        Case {
+            rule: self.rule,
+            harm,
+            lines: real.lines.into_iter().zip(&commands).map(line).collect(),
+            news,
+            result_at,
+            title: real.run.directory().title(news.book).to_string(),
+            first,
+            commands,
+        }
+    }
+
+    /// Lets time pass in a copy; `None` if the work is used up.
+    fn run_to(&self, copy: &mut Simulation, at: SimTime) -> Option<()> {
+        let before = copy.work();
+        let ran = copy.run_until(at, self.work_left.get());
+        self.work_left.set(
+            self.work_left
+                .get()
+                .saturating_sub(copy.work() - before + 1),
+        );
+        (ran == Ran::ToTheEnd && self.work_left.get() > 0).then_some(())
+    }
+
+    /// Brings both copies to a round time for the next commands, and returns it.
+    fn run_both_to(&self, trial: &mut Trial, earliest: SimTime) -> Option<SimTime> {
+        let at = SimTime::ZERO + rounded_up(earliest.since(SimTime::ZERO));
+        self.run_to(&mut trial.with.run, at)?;
+        self.run_to(&mut trial.without.run, at)?;
+        Some(at)
+    }
+
+    /// Lets time pass in a copy until something holds, and returns that time; `None` if a storm or the end of its patience comes first.
+    fn wait(
+        &self,
+        copy: &mut Simulation,
+        mut holds: impl FnMut(&Simulation) -> bool,
+    ) -> Option<SimTime> {
+        let hop = copy.network().links.latency().usual_most().as_micros();
+        let round = copy.settings().gossip().map_or(0, Span::as_micros);
+        let step = Span::from_micros((hop / 4).max(round / 40).max(10_000));
+        for _ in 0..LOOKS_MAX {
+            if holds(copy) {
+                return Some(copy.now());
+            }
+            if copy.has_storm() {
+                return None;
+            }
+            self.run_to(copy, copy.now() + step)?;
+        }
+        None
+    }
+
+    /// Returns the running nodes that lack the origin's newest book.
+    fn lacking(&self, run: &Simulation) -> Vec<NodeId> {
+        self.others
+            .iter()
+            .copied()
+            .filter(|id| !run.holds_newest(*id, self.origin))
+            .collect()
+    }
+
+    fn missed_wave(&self, outsider: NodeId) -> Option<Case> {
+        // `heal` would end the visitor's own cuts too.
+        if !self.run.network().links.is_whole() {
+            return None;
+        }
+        let mut trial = self.trial();
+        trial.give(&format!("isolate {}", self.name(outsider)));
+        let news = self.send_book(&mut trial)?;
+
+        let over_at = self.wait(&mut trial.without.run, |run| !is_moving(run, news))?;
+        if self.lacking(&trial.without.run) != [outsider] {
+            return None;
+        }
+        let healed_at = self.run_both_to(&mut trial, over_at + BEAT)?;
+        trial.give("heal");
+
+        self.wait(&mut trial.with.run, |run| self.lacking(run).is_empty())?;
+        Some(self.case(trial, Harm::Missed(outsider), news, healed_at))
+    }
+
+    /// Where everyone is the origin's peer, one node has to be `unlinked` first.
+    fn beyond_peers(&self, unlinked: Option<NodeId>) -> Option<Case> {
+        let mut trial = self.trial();
+        if let Some(peer) = unlinked {
+            trial.give(&format!(
+                "unlink {} {}",
+                self.name(self.origin),
+                self.name(peer)
+            ));
+        }
+        let news = self.send_book(&mut trial)?;
+
+        let have_peers_heard = |run: &Simulation| {
+            self.lacking(run)
+                .iter()
+                .all(|id| !run.can_tell(self.origin, *id))
+        };
+        let result_at = self.wait(&mut trial.without.run, have_peers_heard)?;
+        let unheard = self.lacking(&trial.without.run);
+        if unheard.is_empty() {
+            return None;
+        }
+        // The origin may still add peers.
+        self.run_to(
+            &mut trial.without.run,
+            result_at + self.run.round() + self.run.round() + BEAT,
+        )?;
+        self.wait(&mut trial.with.run, |run| self.lacking(run).is_empty())?;
+        (self.lacking(&trial.without.run) == unheard)
+            .then(|| self.case(trial, Harm::OnlyPeersHear, news, result_at))
+    }
+
+    /// Returns a trial without rounds, with a low TTL, and with more links. A loop through the origin would end there.
+    fn with_loops(&self, link_count: usize, ttl: u8) -> Option<Trial> {
+        let run = self.run;
+        let mut strangers = Vec::new();
+        for (index, &b) in self.others.iter().enumerate() {
+            let earlier = self.others[..index]
+                .iter()
+                .filter(|a| !run.can_tell(**a, b) && !run.can_tell(b, **a));
+            strangers.extend(earlier.map(|a| (*a, b)));
+        }
+        // Two nodes with a common peer make the shortest loop.
+        let has_common_peer = |&(a, b): &(NodeId, NodeId)| {
+            self.others
+                .iter()
+                .any(|it| run.can_tell(*it, a) && run.can_tell(*it, b))
+        };
+        let (close, far): (Vec<_>, Vec<_>) = strangers.into_iter().partition(has_common_peer);
+
+        let mut trial = self.trial();
+        trial.switch_off(Rule::Rounds);
+        if run.settings().ttl() != ttl {
+            trial.give(&format!("set ttl {ttl}"));
+        }
+        for &(a, b) in [close, far].concat().get(..link_count)? {
+            trial.give(&format!("link {} {}", self.name(a), self.name(b)));
+        }
+        Some(trial)
+    }
+
+    /// Returns the first case in which the messages double, or else the first in which there are more.
+    fn most_copies(&self) -> Option<Case> {
+        let mut weak = None;
+        for case in loops().filter_map(|(links, ttl)| self.copies(links, ttl)) {
+            if matches!(case.harm, Harm::Copies { with, without } if without >= 2 * with) {
+                return Some(case);
+            }
+            weak.get_or_insert(case);
+        }
+        weak
+    }
+
+    fn copies(&self, link_count: usize, ttl: u8) -> Option<Case> {
+        let mut trial = self.with_loops(link_count, ttl)?;
+        let news = self.send_book(&mut trial)?;
+        let late = self.wait(&mut trial.without.run, |run| !is_moving(run, news))?;
+        let early = self.wait(&mut trial.with.run, |run| !is_moving(run, news))?;
+
+        // Earlier messages may still become a storm, which would bury the count.
+        self.wait(&mut trial.without.run, is_quiet)?;
+
+        let with = news.messages(&trial.with.run)?;
+        let without = news.messages(&trial.without.run)?;
+        let result_at = if self.rule.is_on(self.run) {
+            early
+        } else {
+            late
+        };
+        (without > with).then(|| self.case(trial, Harm::Copies { with, without }, news, result_at))
+    }
+
+    fn storm(&self, link_count: usize, ttl: u8) -> Option<Case> {
+        let mut trial = self.with_loops(link_count, ttl)?;
+        // Messages that have left with a higher TTL would make a storm even with the rule.
+        if self.run.settings().ttl() > ttl && !is_quiet(self.run) {
+            let with = self.wait(&mut trial.with.run, is_quiet)?;
+            let without = self.wait(&mut trial.without.run, is_quiet)?;
+            self.run_both_to(&mut trial, with.max(without))?;
+        }
+        trial.switch_off(Rule::Uuid);
+        let news = self.send_book(&mut trial)?;
+
+        let over_at = self.wait(&mut trial.with.run, is_quiet)?;
+        self.wait(&mut trial.without.run, Simulation::has_storm)?;
+        Some(self.case(trial, Harm::Storm, news, over_at))
+    }
+
+    /// Tries delays across a round, because a round that comes with the old wave hides it.
+    fn late_message(&self) -> Option<Case> {
+        let mut plain = self.trial();
+        self.send_book(&mut plain)?;
+        let heard_at = self.wait(&mut plain.with.run, |run| self.lacking(run).is_empty())?;
+
+        let quarter = self.run.round().as_micros() / 4;
+        let delays = (0..4).map(|nth| {
+            rounded_up(heard_at.since(self.run.now()) + BEAT + Span::from_micros(nth * quarter))
+        });
+        let mut weak = None;
+        for case in delays.filter_map(|delay| self.delayed_by(delay)) {
+            if matches!(case.harm, Harm::OldBook(_, count) if count == self.others.len()) {
+                return Some(case);
+            }
+            weak.get_or_insert(case);
+        }
+        weak
+    }
+
+    fn delayed_by(&self, delay: Span) -> Option<Case> {
+        let old = News::newest(self.run, self.origin)?;
+        let mut trial = self.trial();
+        trial.give(&format!("gossip {}", self.name(self.origin)));
+        let flights = trial.with.run.network().flights_unsorted();
+        let sent = flights.filter(|flight| {
+            old.is_in(&flight.packet) && self.run.network().find(flight.number).is_none()
+        });
+        let mut numbers = Vec::from_iter(sent.map(|flight| flight.number));
+        sort::sort(&mut numbers);
+        for number in numbers {
+            trial.give(&format!("message {number} delay {delay}"));
+        }
+        // With one time for both books, the origin's log would not show their order.
+        self.run_both_to(&mut trial, self.run.now() + Span::from_millis(200))?;
+        let news = self.send_book(&mut trial)?;
+
+        let copy = &mut trial.without.run;
+        self.run_to(
+            copy,
+            self.run.now() + Span::from_micros(delay.as_micros() - 1),
+        )?;
+        if !self.lacking(copy).is_empty() {
+            return None;
+        }
+        let mut most = 0;
+        let mut result_at = copy.now();
+        self.wait(copy, |run| {
+            let count = self
+                .others
+                .iter()
+                .filter(|id| News::in_table(run, **id, self.origin) == Some(old))
+                .count();
+            if count > most {
+                most = count;
+                result_at = run.now();
+            }
+            !is_moving(run, old)
+        })?;
+
+        self.run_to(&mut trial.with.run, result_at)?;
+        let is_shown = most > 0
+            && self.lacking(&trial.with.run).is_empty()
+            && news.is_newest(&trial.without.run);
+        is_shown.then(|| self.case(trial, Harm::OldBook(old, most), news, result_at))
+    }
+}
+
+/// Returns whether news is on its way to a running node.
+fn is_moving(run: &Simulation, news: News) -> bool {
+    let mut flights = run.network().flights_unsorted();
+    flights.any(|flight| news.is_in(&flight.packet) && run.status_of(flight.to) == Some(Status::Up))
+}
+
+/// Returns whether no book is on its way to a running node.
+fn is_quiet(run: &Simulation) -> bool {
+    let mut flights = run.network().flights_unsorted();
+    flights.all(|flight| {
+        flight.packet.rumors().is_empty() || run.status_of(flight.to) != Some(Status::Up)
+    })
+}
+
+/// Rounds a time up to tenths of a second, so that its command is easy to read.
+fn rounded_up(span: Span) -> Span {
+    Span::from_micros(span.as_micros().next_multiple_of(100_000))
+}
