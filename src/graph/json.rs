@@ -212,7 +212,10 @@ fn read_object(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
         Some(_) => return Err(unknown()),
         None if links.is_some() => Vec::new(),
         None if map.get(CHILDREN).is_some_and(Value::is_array) => return read_tree(map, builder),
-        None if let Some(matrix) = list_of(map, MATRICES) => return read_array(matrix, builder),
+        None if let Some(rows) = list_of(map, MATRICES) => {
+            skip_fields(map, &[MATRICES, KINDS], builder);
+            return read_adjacency(rows, builder);
+        }
         None => return read_neighbours(map, builder),
     };
     skip_fields(map, &[NODES, LINKS, MATRICES, KINDS], builder);
@@ -358,7 +361,16 @@ fn read_node(at: usize, item: &Value, builder: &mut GraphBuilder) -> Read {
     let node = builder.node(&id, Location::File)?;
     if node < before {
         let what = format!("node {} of the list has the id {id:.40}", at + 1);
-        return refuse(Location::File, format!("{what}, the same as another"));
+        // A number with more digits than 64 bits hold has been rounded.
+        let fault = if id_of(item)
+            .as_f64()
+            .is_some_and(|number| number.abs() > u64::MAX as f64)
+        {
+            "which has too many digits to tell it from another; put the ids in quotes"
+        } else {
+            "the same as another"
+        };
+        return refuse(Location::File, format!("{what}, {fault}"));
     }
     label(node, item, builder);
     Ok(())
@@ -439,7 +451,9 @@ enum Naming {
     WithoutPoint,
     /// Every end is the id of a listed node, in one of its spellings.
     Ids,
-    /// Some end is no id. Then `2` is not the id `2.0`, but an index in the list.
+    /// Some end is no id, and every end is an index in the list, as D3 had them up to version 3.
+    Indexes,
+    /// Some end is neither. Then `2` is not the id `2.0`, but an index in the list.
     IdsOrIndexes,
 }
 
@@ -449,6 +463,8 @@ impl Naming {
             let is_id = |end: &&Value| spellings(end).any(|it| builder.found(&it).is_some());
             return if ends.iter().all(is_id) {
                 Self::Ids
+            } else if ends.iter().all(|end| index(end, builder).is_some()) {
+                Self::Indexes
             } else {
                 Self::IdsOrIndexes
             };
@@ -472,23 +488,29 @@ fn end(value: &Value, at: usize, naming: Naming, builder: &mut GraphBuilder) -> 
     let Some(id) = scalar(value) else {
         return no_link(at, "an end that is not a name");
     };
-    let number = whole_number(value);
-    let plain = number.map_or_else(|| id.clone(), |it| it.to_string());
+    let plain = whole_number(value).map_or_else(|| id.clone(), |it| it.to_string());
 
     let node = match naming {
         Naming::AsWritten => return builder.node(&id, Location::File),
         Naming::WithoutPoint => return builder.node(&plain, Location::File),
         Naming::Ids => spellings(value).find_map(|it| builder.found(&it)),
-        Naming::IdsOrIndexes => {
-            let index = number.and_then(|it| usize::try_from(it).ok());
-            let index = index.filter(|it| *it < builder.labels.len());
-            builder.found(&id).or(builder.found(&plain)).or(index)
-        }
+        Naming::Indexes => index(value, builder),
+        Naming::IdsOrIndexes => builder
+            .found(&id)
+            .or(builder.found(&plain))
+            .or(index(value, builder)),
     };
     match node {
         Some(node) => Ok(node),
         None => no_link(at, &format!("the end {id:.40}, but there is no such node")),
     }
+}
+
+/// Returns a value as an index in the list of nodes, if it can be one.
+fn index(value: &Value, builder: &GraphBuilder) -> Option<usize> {
+    usize::try_from(whole_number(value)?)
+        .ok()
+        .filter(|it| *it < builder.labels.len())
 }
 
 /// Returns the ids that a value can stand for: itself, and then a whole number without and with its point.
@@ -563,6 +585,39 @@ fn read_matrix(items: &[Value], builder: &mut GraphBuilder) -> Read {
         cell.as_bool() == Some(true) || cell.as_f64().is_some_and(|number| number != 0.0)
     };
     builder.matrix(items.len(), |_| Location::File, is_joined)?;
+    Ok(())
+}
+
+/// Reads the rows under the key of a matrix, in a file without a list of nodes.
+fn read_adjacency(rows: &[Value], builder: &mut GraphBuilder) -> Read {
+    if let Some(matrix) = json_doubts::as_zeros_and_ones(rows) {
+        let Some(at) = matrix.iter().position(|row| row.len() != rows.len()) else {
+            return read_array(
+                &Vec::from_iter(matrix.into_iter().map(Value::from)),
+                builder,
+            );
+        };
+        let cells = counted(matrix[at].len() as u64, "cell");
+        return refuse(
+            Location::File,
+            format!(
+                "row {} of the matrix has {cells}, but there are {} rows",
+                at + 1,
+                rows.len()
+            ),
+        );
+    }
+    if is_matrix(rows) || !json_doubts::are_neighbours(rows) {
+        return read_array(rows, builder);
+    }
+
+    for at in 0..rows.len() {
+        builder.node(&at.to_string(), Location::File)?;
+    }
+    for (at, row) in rows.iter().enumerate() {
+        read_list(at, row, builder)?;
+    }
+    builder.note("each row is read as the neighbours of a node, and the nodes are numbered from 0");
     Ok(())
 }
 

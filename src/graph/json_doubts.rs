@@ -66,26 +66,42 @@ pub(super) fn of_matrix(rows: &[Value]) -> Option<String> {
     may_be_links.then(|| format!("if its rows are three links with weights, {LINK_FORM}"))
 }
 
-/// Returns the note for rows that are read as one link each.
-pub(super) fn of_links(rows: &[Value]) -> Option<String> {
-    let first = rows.first()?;
+/// Returns whether each row has the indexes of other rows that have its own index too.
+pub(super) fn are_neighbours(rows: &[Value]) -> bool {
     let names_back = |at: usize, neighbour: &Value| {
         let index = neighbour.as_u64().and_then(|it| usize::try_from(it).ok());
         let row = index.filter(|it| *it != at).and_then(|it| rows.get(it));
         // The rows of a real list of links are short, and those of a hostile one must not take long.
         row.is_some_and(|row| cells(row).take(100).any(|it| *it == at))
     };
+    let mut numbered = rows.iter().enumerate();
+    rows.iter().all(Value::is_array)
+        && numbered.all(|(at, row)| cells(row).all(|it| names_back(at, it)))
+}
 
+/// Returns three or more rows that have only zeros and ones, also in quotes. An empty cell is a zero. Some row is longer than a link.
+pub(super) fn as_zeros_and_ones(rows: &[Value]) -> Option<Vec<Vec<u8>>> {
+    let bit = |cell: &Value| match cell {
+        _ if cell.is_null() || *cell == 0 || *cell == "0" => Some(0),
+        _ if *cell == 1 || *cell == "1" => Some(1),
+        _ => None,
+    };
+    let matrix: Vec<Vec<u8>> = rows
+        .iter()
+        .map(|row| row.as_array()?.iter().map(bit).collect())
+        .collect::<Option<_>>()?;
+    (matrix.len() > 2 && matrix.iter().any(|row| row.len() > 2)).then_some(matrix)
+}
+
+/// Returns the note for rows that are read as one link each.
+pub(super) fn of_links(rows: &[Value]) -> Option<String> {
+    let first = rows.first()?;
     let doubt = if cells(first)
         .take(2)
         .all(|it| it.as_str().is_some_and(is_heading))
     {
         "if the first is a heading, remove it".to_owned()
-    } else if rows
-        .iter()
-        .enumerate()
-        .all(|(at, row)| cells(row).all(|it| names_back(at, it)))
-    {
+    } else if are_neighbours(rows) {
         r#"if it lists the neighbours of a node, write {"0": […], "1": […]}"#.to_owned()
     } else if rows.len() == 2 && cells(first).count() > 3 {
         format!("if one has all sources and the other all targets, {LINK_FORM}")
@@ -188,6 +204,38 @@ mod tests {
                 "{text}: {notes}"
             );
         }
+    }
+
+    #[test]
+    fn a_path_of_three_links_is_read_in_each_form() {
+        for text in [
+            r#"{"nodes":[{"id":1},{"id":2},{"id":3},{"id":4}],"links":[[0,1],[1,2],[2,3]]}"#,
+            r#"{"adjacency":[["0","1","0","0"],["1","0","1","0"],["0","1","0","1"],["0","0","1","0"]]}"#,
+            r#"{"matrix":[[0,1,null,null],[1,0,1,null],[null,1,0,1],[null,null,1,0]]}"#,
+            r#"{"adjacency":[[1],[0,2],[1,3],[2]]}"#,
+            r#"{"adjacency":[[0,1],[1,2],[2,3]]}"#,
+        ] {
+            assert_eq!(read(text).links, [(0, 1), (1, 2), (2, 3)], "{text}");
+        }
+    }
+
+    #[test]
+    fn what_cannot_be_read_is_named() {
+        let refusal = |text| {
+            crate::graph::read(crate::graph::GraphForm::Json, text)
+                .expect_err(text)
+                .to_string()
+        };
+        assert!(
+            refusal(r#"{"adjacency":[[0,1,0],[1,0],[0,1,0]]}"#)
+                .contains("row 2 of the matrix has 2 cells")
+        );
+        assert!(
+            refusal(r#"{"nodes":[{"id":123456789012345678901},{"id":123456789012345678902}]}"#)
+                .contains("too many digits")
+        );
+        let notes = read(r#"{"labels":["a","b","c"],"matrix":[[0,1,0],[1,0,1],[0,1,0]]}"#).notes;
+        assert!(notes.concat().contains("labels"), "{notes:?}");
     }
 
     #[test]
