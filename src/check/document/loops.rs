@@ -12,7 +12,13 @@ const OF_SHUTDOWN: [&str; 8] = [
     "done", "stop", "quit", "shutdown", "clos", "exit", "sigc", "sigs",
 ];
 /// The words with which a loop waits for the clock, beside those of a ticker.
-const PAUSES: &str = "Sleep After Reset NewTimer";
+const PAUSES: &str = "Sleep After Reset NewTimer Wait";
+/// The parts of names that speak of waiting or of a period.
+const OF_TIMING: [&str; 10] = [
+    "sleep", "tick", "timer", "every", "interval", "period", "schedul", "cron", "second", "minute",
+];
+/// The parts of the names of functions that call their argument until its first success, or only once.
+const OF_ONE_SUCCESS: [&str; 4] = ["retry", "backoff", "afterfunc", "timeout"];
 /// The functions of common libraries that call their argument again and again.
 const SCHEDULERS: &str = "Until UntilWithContext JitterUntil Forever AddFunc";
 /// The standard packages whose function `Join` joins texts or errors.
@@ -74,7 +80,12 @@ pub(crate) fn may_repeat(code: &str, method: &str) -> bool {
     let calls = code.inside(0).filter(|at| is_call(&code, *at, method));
     calls.take(CALLS_MAX).any(|call| {
         let mut places = std::iter::once(call).chain(callers(&code, call));
-        places.any(|at| is_in_timed_loop(&code, at) || is_scheduled(&code, at))
+        places.any(|at| {
+            is_in_timed_loop(&code, at)
+                || is_scheduled(&code, at)
+                || is_before_jump_back(&code, at)
+                || answers_departure(&code, at)
+        })
     })
 }
 
@@ -111,7 +122,9 @@ fn is_in_timed_loop(code: &Tokens<'_>, at: usize) -> bool {
         let start = keyword(code, body).unwrap_or(body);
         let mut whole = start..code.get(body).next;
         runs_until_shutdown(code, body)
-            && whole.any(|it| code.is(it, PAUSES) || is_ticker(code.text(it)))
+            && whole.any(|it| {
+                code.is(it, PAUSES) || is_ticker(code.text(it)) || speaks_of_timing(code.text(it))
+            })
             && !code.inside(body).any(|it| gives_up(code, it, body))
     })
 }
@@ -126,10 +139,48 @@ fn runs_until_shutdown(code: &Tokens<'_>, body: usize) -> bool {
         // `for !done` usually waits for a success.
         ["for", "!", "done"] => false,
         ["for", rest @ ..] => {
-            rest.windows(2).any(|it| it == [";", ";"]) || rest.iter().any(is_about_running)
+            rest.windows(2).any(|it| it == [";", ";"])
+                || rest.iter().any(is_about_running)
+                || is_call_that_waits(rest)
         }
         _ => false,
     }
+}
+
+/// Returns whether the condition of a loop is one call that waits, like `sleep(ctx, d)`.
+fn is_call_that_waits(condition: &[&str]) -> bool {
+    let mut callee = condition.iter().take_while(|word| **word != "(");
+    condition.last() == Some(&")")
+        && callee.any(|word| speaks_of_timing(word) || word.to_lowercase().contains("wait"))
+}
+
+fn speaks_of_timing(word: &str) -> bool {
+    has_part(word, &OF_TIMING)
+}
+
+fn has_part(word: &str, parts: &[&str]) -> bool {
+    let word = word.to_lowercase();
+    parts.iter().any(|part| word.contains(part))
+}
+
+/// Returns whether a place stands between a label and a `goto` that always leads back to it.
+fn is_before_jump_back(code: &Tokens<'_>, at: usize) -> bool {
+    let Some(&block) = blocks_around(code, at).first() else {
+        return false;
+    };
+    let is_plain_jump = |jump: &usize| code.is(*jump, "goto") && code.get(*jump).parent == block;
+    let jump = (at..code.get(block).next).find(is_plain_jump);
+    jump.is_some_and(|jump| {
+        (block..at).any(|label| code.text(label) == code.text(jump + 1) && code.is(label + 1, ":"))
+    })
+}
+
+/// Returns whether a place runs whenever a member is lost, as the other side of a split is.
+fn answers_departure(code: &Tokens<'_>, at: usize) -> bool {
+    let mut names = blocks_around(code, at)
+        .into_iter()
+        .filter_map(|block| function_name(code, block));
+    names.any(|name| code.is(name, "NotifyLeave"))
 }
 
 /// Returns whether a word ends a loop for another reason than a shutdown or an error, such as the first success.
@@ -164,8 +215,34 @@ fn is_scheduled(code: &Tokens<'_>, at: usize) -> bool {
 
     let mut brackets = brackets_around(code, at).filter(|it| code.is(*it, "("));
     brackets.any(|it| {
-        code.is(it - 1, SCHEDULERS) || code.is(it - 1, "AfterFunc") && sets_timer_again(it)
+        code.is(it - 1, SCHEDULERS)
+            || code.is(it - 1, "AfterFunc") && sets_timer_again(it)
+            || is_callback_with_period(code, it, at)
     })
+}
+
+/// Returns whether a place is in a function that is handed to a call together with a period, like `every(time.Minute, func() { … })`.
+fn is_callback_with_period(code: &Tokens<'_>, arguments: usize, at: usize) -> bool {
+    let is_function = |block: &usize| {
+        *block > arguments && keyword(code, *block).is_some_and(|it| code.is(it, "func"))
+    };
+    let callback = blocks_around(code, at).into_iter().rfind(is_function);
+    let is_passed_by_name = code.get(at).parent == arguments && !code.is(at + 1, "(");
+    if callback.is_none() && !is_passed_by_name {
+        return false;
+    }
+
+    let line = code.get(arguments).line;
+    let start = (0..arguments)
+        .rev()
+        .take_while(|it| code.get(*it).line == line)
+        .last()
+        .unwrap_or(arguments);
+    let body = callback.map_or(0..0, |block| code.inside(block));
+    let places = (start..code.get(arguments).next).filter(|it| !body.contains(it));
+    let words = Vec::from_iter(places.take(HEAD_MAX).map(|it| code.text(it)));
+    words.iter().any(|word| speaks_of_timing(word))
+        && !words.iter().any(|word| has_part(word, &OF_ONE_SUCCESS))
 }
 
 /// Returns the places of the calls in plain loops, each with the body of its loop.
@@ -406,8 +483,7 @@ fn is_ticker(word: &str) -> bool {
 }
 
 fn names_shutdown(word: &&str) -> bool {
-    let word = word.to_lowercase();
-    OF_SHUTDOWN.iter().any(|it| word.contains(it))
+    has_part(word, &OF_SHUTDOWN)
 }
 
 /// Returns whether a call causes what looks like a shutdown. A loop may end itself in that way.
@@ -752,10 +828,28 @@ mod tests {
             "go wait.Until(func() { JOIN }, d, stop)",
             "timer = time.AfterFunc(d, func() {¶JOIN¶timer.Reset(d)¶})",
             "JOIN¶time.AfterFunc(d, n.run)",
+            "go every(d, func() { JOIN })",
+            "greet := func() { JOIN }¶go repeat(5*time.Second, greet)",
+            "s.Every(30).Seconds().Do(func() { JOIN })",
+            "services.NewTimerService(d, nil, func(ctx context.Context) error {¶JOIN¶return nil¶}, nil)",
+            "for sleep(ctx, d) {¶JOIN¶}",
+            "for {¶if err := limiter.Wait(ctx); err != nil { return err }¶JOIN¶}",
+            "again:¶JOIN¶time.Sleep(d)¶goto again",
         ] {
             assert!(!is_plain(body), "{body}");
             assert!(may_repeat(&in_function(body), "Join"), "{body}");
         }
+    }
+
+    #[test]
+    fn a_call_to_each_lost_member_may_heal_a_split() {
+        let handler = |name| {
+            format!(
+                "func (e *events) {name}(n *memberlist.Node) {{\ngo e.list.Join([]string{{n.Address()}})\n}}"
+            )
+        };
+        assert!(may_repeat(&handler("NotifyLeave"), "Join"));
+        assert!(!may_repeat(&handler("NotifyJoin"), "Join"));
     }
 
     #[test]
@@ -773,6 +867,10 @@ mod tests {
             "for {¶peers := <-requests¶JOIN¶}",
             "serve := func() {¶list, _ := memberlist.Create(c)¶JOIN¶}¶for {¶serve()¶time.Sleep(d)¶}",
             "time.AfterFunc(d, func() { JOIN })",
+            "time.AfterFunc(5*time.Second, func() { JOIN })",
+            "retry.Do(func() error {¶_, err := JOIN¶return err¶}, retry.Delay(time.Second))",
+            "once.Do(func() {¶time.Sleep(time.Second)¶JOIN¶})",
+            "again:¶if _, err := JOIN; err != nil {¶time.Sleep(d)¶goto again¶}",
             "greet := func() { JOIN }¶time.AfterFunc(d, greet)",
             "for {¶log.Print(strings.Join(peers, sep))¶time.Sleep(d)¶}",
         ] {

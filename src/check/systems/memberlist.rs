@@ -71,8 +71,8 @@ const UNREAD_LOOP: Fact = fact(
     "join-loop-is-unread",
     Obstacle(has_unread_loop, NOT_FOLLOWED),
 );
-const NOT_FOLLOWED: &str = "a timer repeats Join, but the check cannot tell whether it goes on with the other side's addresses, and so \
-    whether a split heals; call list.Join with all seed nodes in a loop like for range time.Tick(30 * time.Second)";
+const NOT_FOLLOWED: &str = "the program may repeat Join, but the check cannot tell whether it goes on with the other side's addresses, \
+    and so whether a split heals; call list.Join with all seed nodes in a loop like for range time.Tick(30 * time.Second)";
 const ZEROED: Fact = fact("starts-from-zero", Doubt(starts_from_zero, FROM_ZERO));
 const EMBEDDED: Fact = fact("is-embedded", Doubt(is_embedded, IN_A_LIBRARY));
 const IN_A_LIBRARY: &str = "it configures the memberlist inside another library, which has its own defaults and may call lost nodes; \

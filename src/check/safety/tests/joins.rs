@@ -50,7 +50,7 @@ fn an_unread_loop_leaves_only_the_split_open() {
     let open = answer(&program(TIMER_LOOP), 1.0);
     assert_eq!(open.verdict, Verdict::Unknown);
     assert!(
-        open.sentence.starts_with("A timer repeats Join"),
+        open.sentence.starts_with("The program may repeat Join"),
         "{open:?}"
     );
 
