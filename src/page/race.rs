@@ -189,7 +189,7 @@ impl Race {
             .iter()
             .any(|runner| runner.has_latecomer && runner.finish().is_some());
         let remark = if has_waited {
-            "That includes the wait for a node that came later. "
+            "That includes the wait for a node that came or restarted later. "
         } else {
             ""
         };

@@ -122,7 +122,7 @@ pub struct ScheduledRun {
     direct: Vec<(SimTime, Command)>,
     /// The known end of the run, if what was opened has one.
     goes_to: Option<Moment>,
-    /// On the page, the later commands of a built-in scenario. They fail only because of what the visitor has done, which is no error.
+    /// On the page, the later commands of a built-in scenario. They fail only because of what the visitor has done, so the run goes on.
     optional: Rc<[(SimTime, Command)]>,
 }
 

@@ -180,7 +180,7 @@ impl ScheduledRun {
         Ok(())
     }
 
-    /// Lets the run go on without an error if a later command of a scenario fails. A link has these as plans, without their lines.
+    /// Lets the run go on if a later command of a scenario fails. A link has these as plans, without their lines.
     pub(crate) fn make_optional(&mut self, scenario: &Self) {
         let later = scenario
             .to_come()
@@ -209,7 +209,8 @@ impl ScheduledRun {
             .retried
             .iter()
             .position(|(at, command)| (*at, command) == (given.moment.at, &given.command));
-        let is_optional = self.is_optional(given.moment.at, &given.command);
+        let is_needless = self.is_optional(given.moment.at, &given.command)
+            && fails_only_if_needless(&given.command);
         self.refused.push(Refused {
             meant: self.meant(given.moment.at, &given.command, &self.simulation),
             given,
@@ -222,7 +223,7 @@ impl ScheduledRun {
                 self.retried.remove(place);
                 Ok(())
             }
-            None if is_optional => Ok(()),
+            None if is_needless => Ok(()),
             None => Err(ScenarioError { line, sentence }),
         }
     }
@@ -278,4 +279,21 @@ impl ScheduledRun {
             moved.moment.events = None;
         }
     }
+}
+
+/// Returns whether a command only brings about a state, and fails because that holds already or its node has left. If any other command
+/// is skipped, such as a split or a new book, the scenario no longer shows what its text says.
+fn fails_only_if_needless(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Kill(_)
+            | Command::Freeze(_)
+            | Command::Thaw(_)
+            | Command::Restart { .. }
+            | Command::Remove(_)
+            | Command::Heal(_)
+            | Command::Release(_)
+            | Command::Link(..)
+            | Command::Unlink(..)
+    )
 }

@@ -189,7 +189,7 @@ fn a_race_leaves_out_the_dead_and_mentions_a_latecomer() {
     compare(&mut tab, "set ttl 5");
 
     assert_eq!(race(&tab).sides[0].count(), "5 of 5");
-    assert!(race(&tab).verdict()[1].contains("a node that came later"));
+    assert!(race(&tab).verdict()[1].contains("a node that came or restarted later"));
 }
 
 #[test]

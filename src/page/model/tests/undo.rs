@@ -393,3 +393,12 @@ fn a_scenario_goes_on_if_the_visitor_has_done_its_command_already() {
     assert_eq!(tab.model.bar.echo.refused(), None);
     assert!(tab.try_to_give("at 40s restart 8012; run 10s").is_some());
 }
+
+#[test]
+fn a_scenario_says_so_if_it_has_to_skip_its_split() {
+    let mut tab = open("?scenario=a-rumor-at-a-wall");
+    let why = tab
+        .try_to_give("run 1s; remove 8003; run 15s")
+        .expect("a report");
+    assert!(why.contains("partition"), "{why}");
+}
