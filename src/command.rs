@@ -23,6 +23,7 @@ pub use nemesis::{
     CHURN_MAX, Flapping, LASTS_MIN, Lie, Nemesis, NodeFault, PERIOD_MAX, PERIOD_MIN, Per, Rate,
     SCHEDULES_MAX, SLOW_MAX,
 };
+pub(crate) use parse::command_of;
 pub use parse::grammar::{CommandForm, GRAMMAR, LINK_SETTINGS, help, settings};
 pub use parse::{ParseError, Parsed, begins_like_a_command, parse, parse_recorded};
 

@@ -8,6 +8,7 @@ const { js, wasm, size, worker, editor, embed } = document.getElementById("boot"
 /** Whether this is the released page, which scripts/site/finish.mjs marks. */
 const isReleased = document.getElementById("boot").hasAttribute("data-rest");
 const loading = document.getElementById("loading");
+const styleSheet = document.querySelector("[rel=stylesheet][data-integrity]");
 const bar = loading.querySelector("progress");
 
 /** How long *Try again* waits for the host, in milliseconds. */
@@ -80,10 +81,12 @@ function showProgress(share) {
   if (share !== 0) hideProblem();
 }
 
-/** Waits for the style sheets that index.html has stopped waiting for. */
-function styles() {
-  const late = [...document.querySelectorAll("[rel=stylesheet]")].filter((link) => !link.sheet);
-  return Promise.all(late.map((link) => new Promise((loaded) => link.addEventListener("load", loaded))));
+/** Waits for the style sheets that index.html has stopped waiting for, and rejects if they are not in effect. */
+async function styles() {
+  await window.lateStyles;
+  // static/styles/base.css sets it.
+  if (getComputedStyle(document.documentElement).getPropertyValue("--bg")) return;
+  throw await window.watercooler.faultOfStyles(styleSheet.href);
 }
 
 /** Starts a web worker with the program of this page, which is already compiled. */
@@ -98,7 +101,7 @@ async function isOutdated() {
   try {
     const page = await fetch(location.href, { cache: "no-cache" });
     const text = await page.text();
-    return page.ok && [js, wasm].some((part) => !text.includes(part));
+    return page.ok && [js, wasm, styleSheet.getAttribute("href")].some((part) => !text.includes(part));
   } catch {
     return false;
   }
@@ -142,10 +145,9 @@ async function boot() {
     return window.watercooler.load && !window.missingPart && giveUp(fault);
   }
   const { glue, program, keepOffline } = loaded;
-  hideProblem();
-
   // index.html says that a file is missing.
   if (window.missingPart) return undefined;
+  hideProblem();
 
   try {
     // Runs main(), which mounts the app.

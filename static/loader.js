@@ -30,14 +30,26 @@
 
   /** Returns the fault of a request that has failed without an answer. */
   async function unanswered(path, cause) {
+    // The page's own policy blocks a redirect to another site, and reports that like a blocked request.
+    const firstAnswer = await fetch(fromPage(path), { method: "HEAD", redirect: "manual" }).catch(() => {});
+    if (firstAnswer?.type === "opaqueredirect") {
+      const advice = "You may have to sign in; otherwise the host must send the file itself.";
+      return fault(`The host redirects ${nameOf(path)} to an address that does not deliver it. ${advice}`, { cause });
+    }
+
+    const encoding = firstAnswer?.headers.get("content-encoding");
+    const lack = `${nameOf(path)} did not arrive. Please check your connection.`;
+    const doubt = encoding ? ` If that works, the host may be wrong to call the file ${encoding}.` : "";
+    return (await blockedByPolicy(path, cause)) ?? fault(lack + doubt, { cause, isUnanswered: true });
+  }
+
+  /** Returns a fault if a security policy has blocked the latest request for a file. */
+  async function blockedByPolicy(path, cause) {
     // The browser reports a violation in a later task.
     await new Promise((later) => setTimeout(later));
-    const directive = blocked.get(fromPage(path));
-    if (directive) {
-      const advice = `The host must allow 'self' in ${directive}.`;
-      return fault(`The host's security policy blocks ${nameOf(path)}. ${advice}`, { cause, mayPass: false });
-    }
-    return fault(`${nameOf(path)} did not arrive. Please check your connection.`, { cause, isUnanswered: true });
+    const directive = blocked.get(fromPage(path))?.replace("-elem", "");
+    const sentence = `The host's security policy blocks ${nameOf(path)}. The host must allow 'self' in ${directive}.`;
+    return directive && fault(sentence, { cause, mayPass: false });
   }
 
   const standIn = (path) =>
@@ -61,12 +73,29 @@
     try {
       return await import(fromPage(path));
     } catch (cause) {
-      const type = (await fetchFile(path)).headers.get("content-type") ?? "";
-      if (type.startsWith("text/html")) throw standIn(path);
-      if (/(java|ecma)script/.test(type)) throw fault(`${nameOf(path)} could not be run: ${cause.message}`, { cause });
-      const sent = type ? `with the type ${type}` : "without a type";
-      throw fault(`The host sends ${nameOf(path)} ${sent}. It must send .js files as text/javascript.`, { cause });
+      const wrongType = await faultOfType(path, /(java|ecma)script/, ".js files as text/javascript");
+      throw wrongType ?? fault(`${nameOf(path)} could not be run: ${cause.message}`, { cause });
     }
+  }
+
+  /** Returns the fault of a style sheet that is not in effect. */
+  async function faultOfStyles(path) {
+    // A policy has blocked the first request before this script could listen.
+    const link = Object.assign(document.createElement("link"), { rel: "stylesheet", href: path });
+    await new Promise((settled) => document.head.append(Object.assign(link, { onload: settled, onerror: settled })));
+    const found = (await blockedByPolicy(path)) ?? (await faultOfType(path, /css/, ".css files as text/css"));
+    return (
+      found ??
+      fault(`${nameOf(path)} has arrived, but is not Watercooler's style sheet. The host must send it unchanged.`)
+    );
+  }
+
+  /** Returns a fault unless the host sends a file with a fitting type. */
+  async function faultOfType(path, fitting, duty) {
+    const type = (await fetchFile(path)).headers.get("content-type") ?? "";
+    if (type.startsWith("text/html")) return standIn(path);
+    const sent = type ? `with the type ${type}` : "without a type";
+    return fitting.test(type) ? undefined : fault(`The host sends ${nameOf(path)} ${sent}. It must send ${duty}.`);
   }
 
   /** Rejects if this page cannot run any WebAssembly. */
@@ -202,5 +231,5 @@
     }
   }
 
-  window.watercooler = Object.assign(window.watercooler ?? {}, { load });
+  window.watercooler = Object.assign(window.watercooler ?? {}, { load, faultOfStyles });
 }

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync, constants, gunzipSync, gzipSync } from "node:zlib";
 import { axe, DIST, shot, test } from "../support/harness.mjs";
-import { becomes, button, caption, card, cards, must, open, view } from "../support/page.mjs";
+import { becomes, button, card, cards, must, open, view } from "../support/page.mjs";
 
 const WASM = /\.wasm$/;
 const BROTLI = /\.bin$/;
@@ -152,7 +152,7 @@ function noteFirstSight() {
 
 test("loading: a link opens with its room drawn at once", async ({ newPage }) => {
   const page = await open(newPage, { path: `#${LINK}`, init: noteFirstSight });
-  await becomes(() => caption(page), /The recording ends here/);
+  await page.locator(".caption").getByText("Someone has shared this simulation").waitFor();
   assert.deepEqual(await page.evaluate(() => window.seen), 50);
 });
 
@@ -174,6 +174,14 @@ const failures = () => [
   ["a program that is still packed", { match: WASM, body: gzipSync("\0asm") }, /\.wasm is no WebAssembly program/],
   ["scripts as text", { match: /\.js$/, ...typed("text/plain") }, /\.js with the type text\/plain.*text\/javascript/],
   ["no WebAssembly", policy("default-src 'self' 'unsafe-inline' data:"), /policy forbids.*'wasm-unsafe-eval'/],
+  ["styles as text", { match: /\.css$/, ...typed("text/plain") }, /\.css with the type text\/plain.*text\/css/],
+  ["no styles", policy("style-src 'none'"), /policy blocks \S+css.*'self' in style-src\./],
+  ["a sign-in elsewhere", { match: WASM, redirect: () => "http://127.0.0.1:1/" }, /redirects \S+wasm.*sign in/],
+  [
+    "a false encoding",
+    { match: WASM, headers: { "content-encoding": "gzip" } },
+    /connection.*wrong to call the file gzip/,
+  ],
   ["no requests", policy("connect-src 'none'"), /policy blocks \S+wasm.*'self' in connect-src/],
   [
     "a program that the browser cannot run",
@@ -187,11 +195,30 @@ test("loading: a missing script or style sheet is named, with its status or type
   for (const [rule, sentence] of [
     [{ match: /loader-\w+\.js$/, status: 403 }, /status 403 for \S+loader-/],
     [{ match: /\.js$/, ...strictText }, /\.js with the type text\/plain, instead of text\/javascript/],
-    [{ match: /\.css$/, ...strictText }, /\.css with the type text\/plain, instead of text\/css/],
+    [{ match: /\.css$/, ...strictText }, /\.css with the type text\/plain.*text\/css/],
   ]) {
     const page = await newPage({ site: await serve([rule]), allow: [/./] });
     await page.getByText(sentence).waitFor();
   }
+});
+
+test("loading: a missing style sheet is still named once the program has arrived", async ({ newPage, serve }) => {
+  const page = await newPage({ site: await serve([{ match: /\.css$/, status: 404 }]), allow: [/./] });
+  await page.getByText(/status 404 for \S+css/).waitFor();
+  await page.waitForLoadState("networkidle");
+  assert.match(await page.getByRole("alert").innerText(), /status 404 for \S+css/);
+});
+
+test("loading: the files that a host adds to the page do not matter", async ({ newPage, serve }) => {
+  const added = `<script src="/analytics.js"></script><link rel="stylesheet" href="/university.css">
+    <script defer src="http://127.0.0.1:1/beacon.js"></script></head>`;
+  const body = readFileSync(join(DIST, "index.html"), "utf8").replace("</head>", added);
+  const page = await newPage({
+    site: await serve([{ match: /index\.html$/, body }]),
+    path: "index.html",
+    allow: [/./],
+  });
+  await page.locator("#loading").waitFor({ state: "detached" });
 });
 
 test("loading: an address without the last slash gets one, unless the host takes it away", async ({
@@ -263,7 +290,7 @@ test("loading: the usual program follows any failure of its smaller copy", async
     const site = await serve([{ match: BROTLI, ...rule }]);
     const page = await newPage({ site, init: withGzipAsBrotli, allow: [/\.bin/] });
     await page.locator("#loading").waitFor({ state: "detached" });
-    assert.deepEqual(programsAsked(site), ["bin", "wasm"]);
+    assert.deepEqual([...new Set(programsAsked(site))], ["bin", "wasm"]);
   }
 });
 

@@ -6,6 +6,8 @@
 //! `diagnosis/questions.rs` finds the obstacles that keep a room from the right answer. Where a path is open and a script still fails,
 //! `diagnosis/scripts.rs` looks for the cause in the log.
 //!
+//! `diagnosis/blame.rs` tries out on copies of the run whether the end of a blamed fault would help. The page asks for that.
+//!
 //! `diagnosis/words.rs` has one sentence for each cause, so the caption, *Why not?*, the terminal, the grader and the search for bugs all
 //! describe a cause in the same words.
 
@@ -20,12 +22,13 @@ use crate::simulation::question::WrongAnswer;
 use crate::simulation::{NodeEntry, PendingJoin, Simulation, Status};
 
 pub(crate) use crate::simulation::Barrier;
-pub(crate) use questions::{Blockage, blockage};
+pub(crate) use questions::{Blockage, blockage, verified_blockage};
 pub(crate) use remedy::Remedy;
 pub(crate) use scripts::DeadEnd;
 pub(crate) use words::Wording;
 
 mod answers;
+pub(crate) mod blame;
 mod blocks;
 mod false_rows;
 pub(crate) mod goals;
@@ -63,6 +66,12 @@ pub(crate) enum Cause {
     CutOff(Barrier),
     /// The protocol needs replies, which cannot cross a link.
     NoReply(Barrier),
+    /// The end of any one fault does not help, but the end of all does.
+    SeveralFaults,
+    /// A fault is in the way, but even the end of all faults does not help any more.
+    TooLate,
+    /// A fault is in the way, but the room is too large to try out whether its end would help.
+    Untried,
     /// A script's messages keep ending on a closed link, and no way leads there that does without it in both directions.
     Unanswered(DeadEnd),
     /// A way is open, but the script has sent nothing since this time, or ever.
@@ -98,6 +107,8 @@ pub(crate) enum Cause {
         at: NodeId,
         ttl: Option<u8>,
     },
+    /// The TTL would suffice. But a copy that has come a longer way reaches this node first, and the later ones are duplicates.
+    Detour(NodeId),
     /// Copies for these nodes were lost. Nobody repeats them, unless the outlook is open.
     Lost(Vec<LostCopy>),
     /// The tellers have stopped; this was the last one.
@@ -243,17 +254,21 @@ impl Cause {
 
 impl Diagnosis {
     fn add(&mut self, node: NodeId, cause: Cause, outlook: Outlook) {
+        self.merge(Finding {
+            cause,
+            nodes: vec![node],
+            outlook,
+        });
+    }
+
+    fn merge(&mut self, finding: Finding) {
         let mut findings = self.findings.iter_mut();
-        let Some(same) = findings.find(|it| it.cause.is_same(&cause)) else {
-            return self.findings.push(Finding {
-                cause,
-                nodes: vec![node],
-                outlook,
-            });
+        let Some(same) = findings.find(|it| it.cause.is_same(&finding.cause)) else {
+            return self.findings.push(finding);
         };
-        same.nodes.push(node);
-        same.outlook = same.outlook.min(outlook);
-        if let (Cause::Lost(all), Cause::Lost(more)) = (&mut same.cause, cause) {
+        same.nodes.extend(finding.nodes);
+        same.outlook = same.outlook.min(finding.outlook);
+        if let (Cause::Lost(all), Cause::Lost(more)) = (&mut same.cause, finding.cause) {
             all.extend(more);
         }
     }

@@ -56,6 +56,15 @@ pub struct Parsed {
     pub notes: Vec<String>,
 }
 
+/// Returns the command in a line that the program has written itself; `None` for any other statement, and for a plan.
+pub(crate) fn command_of(line: &str) -> Option<super::Command> {
+    let line = parse(line).ok()??.line;
+    match line.statement {
+        super::Statement::Do(command) if line.at.is_none() => Some(command),
+        _ => None,
+    }
+}
+
 /// Parses a line that a person wrote; `None` if it is empty or only a comment.
 ///
 /// Accepts other common spellings, with a note that names the language's own.

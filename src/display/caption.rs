@@ -15,12 +15,12 @@ use crate::message::NodeId;
 use crate::network::{Cuts, Flight};
 use crate::node::Verdict;
 use crate::recording::TimedCommand;
-use crate::simulation::{Simulation, Status};
+use crate::simulation::{NodeEntry, Simulation, Status};
 
 mod cuts;
 mod nodes;
 pub(crate) mod settings;
-pub(crate) mod suspicion;
+mod suspicion;
 
 /// The most nodes that are listed by name.
 const NAMED_MAX: usize = 3;
@@ -48,23 +48,27 @@ pub fn paused_caption(
         .map(|said| printable(&said).into_owned())
 }
 
-/// Returns the caption of a paused run on the page, with times as people say them, if the run stands at something that the story of
-/// the room does not tell: the mistake of a script, the action of a schedule, or many false alarms. A later command outranks them.
-pub(crate) fn incident(run: &Simulation, snapshot: &Snapshot) -> Option<String> {
-    let captioner = Captioner::spoken(run, snapshot);
-    let is_at_command = run
-        .commands_after()
-        .next_back()
-        .is_some_and(|(after, _)| after == run.events());
-    if is_at_command {
-        return None;
-    }
-
-    let said = captioner
+/// Returns the error of a script at which a paused run stands, with times as people say them.
+pub(crate) fn script_error(run: &Simulation, snapshot: &Snapshot) -> Option<String> {
+    let said = Captioner::spoken(run, snapshot)
         .mistake()
-        .or_else(|| captioner.last_scheduled())
-        .or_else(|| false_accuser(run))?;
+        .filter(|_| !is_at_command(run))?;
     Some(printable(&said).into_owned())
+}
+
+/// Returns the action of a schedule at which a paused run stands: `Schedule 1 killed Ada.`
+pub(crate) fn scheduled_action(run: &Simulation, snapshot: &Snapshot) -> Option<String> {
+    let said = Captioner::spoken(run, snapshot)
+        .last_scheduled()
+        .filter(|_| !is_at_command(run))?;
+    Some(printable(&said).into_owned())
+}
+
+/// Returns whether no event has come after the last command.
+fn is_at_command(run: &Simulation) -> bool {
+    run.commands_after()
+        .next_back()
+        .is_some_and(|(after, _)| after == run.events())
 }
 
 /// Returns what became of the message that the last command has sent or intercepted, if nothing has happened since.
@@ -160,7 +164,7 @@ fn agreement(snapshot: &Snapshot) -> Option<String> {
 }
 
 /// Reports a node that has wrongly suspected others more often than all other nodes together, and its fault.
-fn false_accuser(run: &Simulation) -> Option<String> {
+pub(crate) fn worst_accuser(run: &Simulation) -> Option<(NodeId, &NodeEntry)> {
     /// Fewer false alarms than this are normal for any node.
     const FEW: u32 = 5;
     let all: u32 = run.members().values().map(|member| member.accused.1).sum();
@@ -168,9 +172,13 @@ fn false_accuser(run: &Simulation) -> Option<String> {
     let (id, member) =
         accused.max_by_key(|(id, member)| (member.accused.1, std::cmp::Reverse(*id)))?;
     let wrongly = member.accused.1;
-    if wrongly <= FEW || wrongly * 2 <= all {
-        return None;
-    }
+    (wrongly > FEW && wrongly * 2 > all).then_some((id, member))
+}
+
+/// Returns the sentence about that node.
+fn false_accuser(run: &Simulation) -> Option<String> {
+    let (id, member) = worst_accuser(run)?;
+    let wrongly = member.accused.1;
     let name = run.directory().label(id);
     let slow = member.health.faults().slow;
     let why = if slow > Span::ZERO {

@@ -53,6 +53,8 @@ pub(crate) struct QuestionView {
     pub meter: Phrase,
     /// The state in a few sentences.
     pub caption: Phrase,
+    /// The sentences of its unemphasised part, the most important first.
+    pub details: Vec<String>,
     /// Nothing more is to be expected: all agree, rightly or not.
     pub is_settled: bool,
     /// The node that is down or suspected, if the question is who is alive.
@@ -161,6 +163,9 @@ impl QuestionView {
         let doubt = if is_about_book { None } else { run.doubt() };
         match (doubt, run.news_question()) {
             (Some(doubt), _) => Self::of_doubt(run, doubt),
+            (None, question) if question.has_one_answer() && is_about_to_begin(run) => {
+                Some(Self::not_begun(run, question))
+            }
             (None, question) if question.has_one_answer() => {
                 Self::of_poll(run, &run.poll(question))
             }
@@ -188,24 +193,51 @@ impl QuestionView {
         };
         let state = match doubt.status {
             Some(Status::Up) => "is alive, but seems dead",
+            Some(Status::Frozen) if suspect + dead == 0 => "is frozen",
             Some(Status::Frozen) => "is only frozen, but seems dead",
             Some(Status::Dead) => "has crashed",
             None => "has left",
         };
+        let details = opinions(run, &doubt);
         Some(Self {
             question: Question::Alive,
             asked: Question::Alive.asked(),
             meter: meter(count, all, &verbs),
             caption: Phrase {
                 strong: format!("{name} {state}."),
-                rest: opinions(run, &doubt),
+                rest: details.join(" "),
             },
+            details,
             is_settled: !is_up && dead == doubt.witnesses.len(),
             doubt: Some(doubt),
             answers: None,
             takes_requests: false,
             is_of_script: false,
         })
+    }
+
+    /// Returns the view of a room that has switched to a protocol, in which no node has had an event since.
+    fn not_begun(run: &Simulation, question: Question) -> Self {
+        let phrase = |strong: &str, rest: &str| Phrase {
+            strong: strong.to_owned(),
+            rest: rest.to_owned(),
+        };
+        let caption = phrase(
+            "The protocol has not begun.",
+            "The nodes take it up as soon as time runs.",
+        );
+        Self {
+            question,
+            asked: question.asked(),
+            meter: phrase("No answer", "yet"),
+            details: vec![caption.rest.clone()],
+            caption,
+            is_settled: false,
+            doubt: None,
+            answers: None,
+            takes_requests: run.check_takes_requests().is_ok(),
+            is_of_script: false,
+        }
     }
 
     fn of_poll(run: &Simulation, poll: &Poll) -> Option<Self> {
@@ -247,6 +279,7 @@ impl QuestionView {
             question: poll.question,
             asked: poll.question.asked(),
             meter,
+            details: vec![caption.rest.clone()],
             caption,
             is_settled,
             doubt: None,
@@ -255,6 +288,18 @@ impl QuestionView {
             is_of_script: run.script_question().is_some(),
         })
     }
+}
+
+/// Returns whether a built-in protocol has yet to start at every running node. Its answers are blank until then.
+fn is_about_to_begin(run: &Simulation) -> bool {
+    let mut running = run
+        .members()
+        .values()
+        .filter(|member| member.status == Status::Up)
+        .peekable();
+    run.script_question().is_none()
+        && running.peek().is_some()
+        && running.all(|member| member.node.is_about_to_start())
 }
 
 fn meter(count: usize, all: usize, [one, many]: &[impl ToString; 2]) -> Phrase {
@@ -287,20 +332,20 @@ fn about(run: &Simulation, nodes: &[NodeId], [one, many]: [&str; 2]) -> Option<S
 }
 
 /// Returns who thinks what of a node that is down or suspected.
-fn opinions(run: &Simulation, doubt: &Doubt) -> String {
+fn opinions(run: &Simulation, doubt: &Doubt) -> Vec<String> {
     let name = name(run, doubt.about);
     let all = doubt.witnesses.len() + doubt.strangers.len();
     if !doubt.witnesses.is_empty() && doubt.count(Liveness::Alive) == doubt.witnesses.len() {
-        return "Nobody is told: the others have to find out.".to_owned();
+        return vec!["Nobody is told: the others have to find out.".to_owned()];
     }
     if doubt.count(Liveness::Dead) == all
         && all > 1
         && doubt.witnesses.iter().all(|it| it.is_listing)
     {
-        return format!(
+        return vec![format!(
             "All {} others have declared {name} dead.",
             grouped(all as u64)
-        );
+        )];
     }
     let group = |is_in: &dyn Fn(&Witness) -> bool, verbs: [&str; 2]| {
         let witnesses = doubt.witnesses.iter().filter(|witness| is_in(witness));
@@ -344,11 +389,7 @@ fn opinions(run: &Simulation, doubt: &Doubt) -> String {
             unconcerned.each_ref().map(String::as_str),
         ),
     ];
-    sentences
-        .into_iter()
-        .flatten()
-        .collect::<Vec<_>>()
-        .join(" ")
+    sentences.into_iter().flatten().collect()
 }
 
 /// Returns the state of the guesses, and whether they agree.

@@ -282,7 +282,7 @@ impl Run {
 
     /// Returns whether the command at an index is on the scenario's timetable.
     pub(crate) fn is_by_scenario(&self, index: usize) -> bool {
-        self.live.is_by_file(index)
+        self.live.is_by_file(index) || self.live.is_by_built_in_scenario(index)
     }
 
     /// Returns whether it was opened from a link or a file, and not brought back for its user.

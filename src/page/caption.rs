@@ -8,7 +8,7 @@
 //!
 //! `pace.rs` decides when a new caption replaces the one on the page. CONTRIBUTING.md has the recipe for a new sentence.
 
-pub(crate) use facts::{Facts, Halt, Opening, PageFacts, Work};
+pub(crate) use facts::{Facts, Halt, Notice, Opening, PageFacts, Work};
 pub(crate) use pace::Pacer;
 pub(crate) use page::RECORDING_ENDS;
 pub(crate) use parts::{Button, Caption};
@@ -21,6 +21,7 @@ mod books;
 mod buttons;
 mod causes;
 mod dare;
+mod effects;
 mod facts;
 mod faults;
 mod first_minute;

@@ -189,7 +189,7 @@ impl Path {
         rehearsal.end_faults();
         rehearsal.use_first_protocols();
         rehearsal.set(RULES);
-        let repairs = rehearsal.lines.join("; ");
+        let has_repairs = !rehearsal.lines.is_empty();
 
         if is_growing && rehearsal.run.members().len() < MANY {
             let hops = first_running(&rehearsal.run)
@@ -222,8 +222,8 @@ impl Path {
         }
 
         let mut sentences = Vec::new();
-        if !repairs.is_empty() {
-            sentences.push(format!("Your changes were undone first, by “{repairs}”."));
+        if has_repairs {
+            sentences.push("Your changes were undone first.".to_owned());
         }
         let ttl = rehearsal.run.settings().ttl();
         if ttl > ttl_before {

@@ -13,8 +13,9 @@ use crate::history::timeline::Strip;
 use crate::page::action::{PageAction, Place};
 use crate::page::env::{Effect, Env, Stopwatch, Visit};
 use crate::page::mode::Mode;
-use crate::page::route::{Address, Route};
+use crate::page::route::{Address, Route, without_viewpoint};
 use crate::page::screens::Screens;
+use crate::page::subject::viewpoint::Viewpoint;
 use crate::scenario::link::Extent;
 use crate::teaching::lesson::link::is_link_to_lessons;
 
@@ -206,12 +207,19 @@ impl Model {
             self.stage.view = view;
         }
 
+        let mut query = self.env.location().query;
+        if let Some(seen) = &address.seen {
+            self.navigation.viewpoint_of_link = Viewpoint::decode(seen);
+            query = without_viewpoint(&query);
+            self.effects.push(Effect::ReplaceQuery(query.clone()));
+        }
+
         self.open_first_address(address, &hash);
         self.follow_change();
         self.effects
             .push(Effect::KeepForCrash(self.address_link.clone()));
 
-        self.note_entry(self.env.location().query);
+        self.note_entry(query);
         self.open_waiting_link();
     }
 

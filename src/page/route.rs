@@ -242,6 +242,16 @@ pub(crate) fn with_scenario(query: &str, scenario: Option<usize>) -> String {
     query_of(others.map(str::to_owned).chain([named.clone()]).collect())
 }
 
+/// Returns a query without the viewpoint of a link's sender, which holds only for the moment at which the link opens.
+pub(crate) fn without_viewpoint(query: &str) -> String {
+    query_of(
+        options(query)
+            .filter(|option| name_of(option) != "seen")
+            .map(str::to_owned)
+            .collect(),
+    )
+}
+
 /// Returns a query that opens in *Present*, or one that does not; `None` if this one does so already.
 pub(crate) fn with_presenting(query: &str, is_presenting: bool) -> Option<String> {
     const ON: &str = "present=1";
@@ -276,6 +286,8 @@ pub(crate) struct Address {
     pub(crate) scenario: Option<usize>,
     /// The moves to watch in a puzzle.
     pub(crate) moves: Option<String>,
+    /// How the sender of a link has seen its run.
+    pub(crate) seen: Option<String>,
     pub(crate) mode: Mode,
     /// A sentence for each option with a wrong value.
     pub(crate) notes: Vec<String>,
@@ -310,6 +322,7 @@ impl Address {
                 .find_map(|option| option.strip_prefix("scenario="))
                 .and_then(scenario_named),
             moves: query_value(query, "moves").filter(|_| can_watch),
+            seen: query_value(query, "seen"),
             mode,
             notes,
         }

@@ -4,16 +4,16 @@
 
 use std::rc::Rc;
 
-use self::actions::Actions;
+use self::actions::{Actions, Authorship};
 use self::cases::Cases;
 use self::choices::{Choices, Circumstances};
 use self::dare::Dare;
 use self::exchange::Tracker;
 use self::showcase::Progress;
-use crate::command::Command;
+use crate::command::{Command, Moment};
 use crate::display::news::News;
 use crate::display::snapshot::Snapshot;
-use crate::history::runs::History;
+use crate::history::runs::{History, RunId};
 use crate::message::NodeId;
 use crate::page::room::following::{Choice, Cue, Followed, Follower};
 use crate::page::room::prospect::Prospects;
@@ -26,8 +26,8 @@ pub(crate) mod cases;
 mod choices;
 pub(crate) mod dare;
 pub(crate) mod exchange;
-pub(crate) mod preparations;
 pub(crate) mod showcase;
+pub(crate) mod viewpoint;
 
 #[derive(Debug, Default)]
 pub(crate) struct Subject {
@@ -44,6 +44,12 @@ pub(crate) struct Subject {
     commands: Option<usize>,
     /// The number of commands when the user last chose what to follow or to attempt. That choice is later than all of them.
     pub chosen_after: usize,
+    /// The moment of the run at which the user last chose the subject.
+    pub chosen_at: Option<Moment>,
+    /// The moment of the last look, if the run was paused.
+    paused_at: Option<Moment>,
+    /// Who has given the commands of a run that was opened with a viewpoint.
+    authorship: Option<(RunId, Authorship)>,
 }
 
 /// The state of the page, as far as it decides whether the subject may move on.
@@ -67,6 +73,16 @@ impl Subject {
         other.chosen_after = self.chosen_after;
         other.follower.update(run, snapshot, Cue::Time);
         other
+    }
+
+    /// Returns who has given the commands of the current run, if a viewpoint has said that. *Undo* makes another run.
+    pub(crate) fn authorship(&self, history: &History) -> Option<&Authorship> {
+        let (run, authorship) = self.authorship.as_ref()?;
+        (*run == history.current().id).then_some(authorship)
+    }
+
+    pub(crate) fn is_just_chosen(&self, run: &Simulation) -> bool {
+        self.chosen_at == Some(run.moment())
     }
 
     pub(crate) fn followed(&self) -> Option<&Rc<Followed>> {
@@ -180,6 +196,13 @@ impl Subject {
         let action = actions.last_of_visitor().filter(|_| seen != count);
         if count < self.chosen_after {
             self.chosen_after = 0;
+        }
+
+        // What was found a little earlier could differ from what a reload finds at this moment.
+        let paused_at = (!attention.is_playing).then(|| run.moment());
+        if std::mem::replace(&mut self.paused_at, paused_at) != paused_at && paused_at.is_some() {
+            self.follower.prospects = Prospects::default();
+            self.cases.forget_search();
         }
 
         let cue = if action.is_some() {

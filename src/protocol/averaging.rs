@@ -19,7 +19,7 @@
 //!   step, so the sum of all nodes' numbers never changes there.
 
 use super::books::number_of_books;
-use super::guide::{Guide, Options, Purpose};
+use super::guide::{Effects, Guide, Options, Purpose};
 use super::{
     Answer, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
     Question, Reach,
@@ -92,6 +92,13 @@ impl Protocol for State {
         arrows: &["I have {}", "move by {}"],
         labels: &["Partners"],
         patience: Some(|_, round| round),
+        effects: Some(Effects {
+            crash: "What a dead node has mixed into the others' numbers stays there.",
+            pause: "A frozen node answers late, when its partners' numbers have moved on.",
+            split: "Each side can only move towards its own average.",
+            heal: "The numbers of all sides can mix again.",
+            loss: "If an answer is lost, only one partner moves, and the average shifts.",
+        }),
         ..Guide::DEFAULT
     };
 

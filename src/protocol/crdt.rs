@@ -33,7 +33,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::guide::{Guide, Options, Purpose};
+use super::guide::{Effects, Guide, Options, Purpose};
 use super::{
     Answer, Circumstances, Context, Layer, NodeState, PacketKind, Protocol, ProtocolConfig,
     ProtocolInfo, ProtocolOption, Question, Reach, Records, Retransmission, Routes, Verdict,
@@ -138,6 +138,13 @@ impl Protocol for State {
             "welcome back",
         ],
         labels: &["Data type", "Sends"],
+        effects: Some(Effects {
+            crash: "The updates that a dead node has passed on live on in the other copies.",
+            pause: "A frozen node falls behind. After the thaw, merging makes up for that.",
+            split: "Each side goes on updating its own copies, and nobody has to wait.",
+            heal: "The copies can merge again, in any order and without a conflict.",
+            loss: "A lost message only causes a delay: a later one makes up for it.",
+        }),
         ..Guide::DEFAULT
     };
 

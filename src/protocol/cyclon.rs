@@ -18,7 +18,7 @@
 //!   other node. The node then has no peer until another node offers it one.
 //! - An entry travels in the format of a failure detector's opinion, with the word `alive` before its age. That adds 6 bytes to each entry.
 
-use super::guide::{Guide, Purpose};
+use super::guide::{Effects, Guide, Purpose};
 use super::members::begin_with_peers;
 use super::{
     Circumstances, Context, DrawKey, NodeState, PEERS_MAX, PacketKind, Peering, Protocol,
@@ -84,6 +84,13 @@ impl Protocol for State {
         unit: |_| "age",
         arrows: &["take {}", "take {}"],
         labels: &["View size", "Shuffle length"],
+        effects: Some(Effects {
+            crash: "Links to a dead node grow old, and are dropped one by one.",
+            pause: "A frozen node answers no offer, so the others drop their links to it.",
+            split: "Links across the wall are dropped one by one, and not replaced.",
+            heal: "Only links that have outlasted the split can join the sides again.",
+            loss: "Each offer that is lost costs its sender a link.",
+        }),
         ..Guide::DEFAULT
     };
 

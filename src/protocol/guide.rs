@@ -97,6 +97,16 @@ impl Options<'_> {
     }
 }
 
+/// What faults and their end do to a protocol, for the caption. Each is one or two sentences of at most 15 words together.
+#[derive(Debug)]
+pub(crate) struct Effects {
+    pub(crate) crash: &'static str,
+    pub(crate) pause: &'static str,
+    pub(crate) split: &'static str,
+    pub(crate) heal: &'static str,
+    pub(crate) loss: &'static str,
+}
+
 /// The introduction to a protocol.
 #[derive(Debug)]
 #[non_exhaustive]
@@ -126,6 +136,8 @@ pub struct Guide {
     pub(crate) compares: bool,
     /// The options by which it gossips piggybacked news, if it can.
     pub(crate) news_gossip: Option<NewsGossip>,
+    /// `None` if it only spreads books or keeps its peers. The caption then tries the next book out on a copy of the run.
+    pub(crate) effects: Option<Effects>,
     /// A short label for each of its [options](ProtocolInfo::options).
     pub labels: &'static [&'static str],
     /// Whether it does nothing without rounds.
@@ -149,6 +161,7 @@ impl Guide {
         unit: |_| VERSION,
         compares: false,
         news_gossip: None,
+        effects: None,
         labels: &[],
         needs_rounds: true,
         patience: None,

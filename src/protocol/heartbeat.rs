@@ -23,7 +23,7 @@
 //!   from 1 again. So the others think that it is dead until its counter has passed the old value, or until they have forgotten the
 //!   node.
 
-use super::guide::{Guide, Options, Purpose, TeachingScript};
+use super::guide::{Effects, Guide, Options, Purpose, TeachingScript};
 use super::members::begin_with_peers;
 use super::probing::alive;
 use super::{
@@ -104,6 +104,13 @@ impl Protocol for State {
             "Alive again when",
             "Contact the dead",
         ],
+        effects: Some(Effects {
+            crash: "Nobody is told. The dead node's count just stops rising.",
+            pause: "A frozen node's count stands still, just like a dead one's.",
+            split: "The other side's counts stand still, as if those nodes had died.",
+            heal: "Counts can cross again, if a node still writes to the other side.",
+            loss: "Counts spread more slowly, and a long delay looks like a crash.",
+        }),
         ..Guide::DEFAULT
     };
 

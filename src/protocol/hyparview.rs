@@ -29,7 +29,7 @@
 //! - With `passive 0`, a node's passive view stays empty. iroh-gossip keeps one node in the passive view even with that setting.
 //! - A peer travels in the format of a failure detector's opinion, with `"alive 0"` after its address. That adds 10 bytes for each peer.
 
-use super::guide::{Guide, NO_RULE, Options, Purpose};
+use super::guide::{Effects, Guide, NO_RULE, Options, Purpose};
 use super::{
     Circumstances, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
     Reach, Report,
@@ -136,6 +136,13 @@ impl Protocol for State {
         ],
         labels: &["Active view", "Passive view", "Rejoin"],
         needs_rounds: false,
+        effects: Some(Effects {
+            crash: "A dead node's peers notice that, and ask a spare to take its place.",
+            pause: "A frozen node passes nothing on, so news needs other peers.",
+            split: "Peers across the wall are replaced with spares from the same side.",
+            heal: "Only peers and spares that have outlasted the split can join the sides again.",
+            loss: "A lost message has to be made up for by another peer.",
+        }),
         ..Guide::DEFAULT
     };
 

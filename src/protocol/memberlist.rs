@@ -29,7 +29,7 @@
 //! - A node ignores an accusation that it has already refuted, as in memberlist. So an accuser that missed the refutation learns of it
 //!   only when it exchanges member lists with another node.
 
-use super::guide::{Guide, NewsGossip, Options, Purpose};
+use super::guide::{Effects, Guide, NewsGossip, Options, Purpose};
 use super::probing::{
     BroadcastQueue, FIRST_RELAY_SEQ_NO, Relays, Suspicions, Targets, alive, local_health_fact,
     ping_target, scaled_by_log_n, suspicion_time,
@@ -261,6 +261,13 @@ impl Protocol for State {
             copies: RETRANSMIT_MULT,
         }),
         patience: Some(|_, round| round),
+        effects: Some(Effects {
+            crash: "Nobody is told. Only a ping without an ack raises a suspicion.",
+            pause: "To a ping, a frozen node looks just like a dead one.",
+            split: "Pings across the wall get no ack, so each side suspects the other.",
+            heal: "Pings and lists can cross again, and a suspect can object.",
+            loss: "A lost ping looks like a crash, unless another way brings an ack.",
+        }),
         ..Guide::DEFAULT
     };
 

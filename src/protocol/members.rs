@@ -1,7 +1,7 @@
 //! A node's view of which other nodes are alive, suspect or dead, kept by protocols that detect
 //! failures.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use super::{Context, Protocol};
 use crate::base::english::{counted, plural};
@@ -49,8 +49,9 @@ pub struct Belief {
 #[derive(Clone, Debug, Default)]
 pub struct MemberView {
     all: Vec<Belief>,
-    /// The nodes that it thought dead when it forgot them. Only the observer reads this, so it is no part of the node's memory.
-    forgotten_dead: BTreeSet<NodeId>,
+    /// The nodes that it thought dead when it forgot them, each with the time at which it has listed them again. Only the observer reads
+    /// this, so it is no part of the node's memory.
+    forgotten_dead: BTreeMap<NodeId, Option<SimTime>>,
     /// The number of times it has probed another node.
     pub asked: u32,
     /// The number of probes without an answer. In SWIM's words, these probes failed: they got no ack.
@@ -108,7 +109,9 @@ impl MemberView {
             Ok(at) => self.all[at] = belief,
             Err(at) => {
                 self.all.insert(at, belief);
-                self.forgotten_dead.remove(&belief.said.about);
+                self.forgotten_dead
+                    .entry(belief.said.about)
+                    .and_modify(|back_at| *back_at = Some(belief.since));
             }
         }
     }
@@ -135,13 +138,18 @@ impl MemberView {
         };
         let belief = self.all.remove(at);
         if belief.said.is == Liveness::Dead {
-            self.forgotten_dead.insert(about);
+            self.forgotten_dead.insert(about, None);
         }
     }
 
     /// Returns whether it has declared a node dead, and then forgotten it.
     pub(crate) fn has_forgotten_dead(&self, about: NodeId) -> bool {
-        self.forgotten_dead.contains(&about)
+        self.forgotten_dead.get(&about) == Some(&None)
+    }
+
+    /// Returns the time at which it has listed a node again that it had forgotten as dead.
+    pub(crate) fn relisted_at(&self, about: NodeId) -> Option<SimTime> {
+        *self.forgotten_dead.get(&about)?
     }
 
     /// Returns the counts as phrases for the node's card, in two parts each.

@@ -28,7 +28,7 @@
 
 use std::collections::VecDeque;
 
-use super::guide::{self, Guide, Purpose};
+use super::guide::{self, Effects, Guide, Purpose};
 use super::members::begin_with_peers;
 use super::{
     Circumstances, Context, Layer, Mark, MemberView, NodeState, PacketKind, Peering, Protocol,
@@ -130,6 +130,13 @@ impl Protocol for State {
         },
         arrows: &["heartbeat"],
         labels: &["Threshold", "Distribution", "Acceptable pause"],
+        effects: Some(Effects {
+            crash: "Nobody is told. Each missing heartbeat raises the doubt, φ.",
+            pause: "A frozen node sends no heartbeats, so the doubt rises as after a crash.",
+            split: "No heartbeat crosses the wall, so each side's doubt of the other rises.",
+            heal: "Heartbeats can cross again, and one is enough to bring a node back.",
+            loss: "Each lost heartbeat raises the doubt, φ, until the next one arrives.",
+        }),
         ..Guide::DEFAULT
     };
 

@@ -12,7 +12,7 @@
 //! Numbers are in units of 2^-40. The sender keeps the remainder of a division by two, so that no unit is lost.
 
 use super::books::number_of_books;
-use super::guide::{Guide, Options, Purpose};
+use super::guide::{Effects, Guide, Options, Purpose};
 use super::{
     Answer, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
     Question, Reach,
@@ -85,6 +85,13 @@ impl Protocol for State {
         rule_for_options,
         arrows: &["half: sum {}, weight {weight}"],
         labels: &["Silent after"],
+        effects: Some(Effects {
+            crash: "A dead node takes its part of the sum and the weight with it.",
+            pause: "Shares wait at a frozen node, so the others' guesses lack them.",
+            split: "Each share that is sent across the wall is lost for good.",
+            heal: "Shares flow again, but those that were lost stay lost.",
+            loss: "Each lost message takes a part of the sum and the weight with it.",
+        }),
         ..Guide::DEFAULT
     };
 

@@ -41,7 +41,7 @@
 
 use std::rc::Rc;
 
-use super::guide::{Guide, NO_RULE, Options, Purpose, TeachingScript};
+use super::guide::{Effects, Guide, NO_RULE, Options, Purpose, TeachingScript};
 use super::probing::{
     BroadcastQueue, FIRST_RELAY_SEQ_NO, Relays, Suspicions, Targets, alive, local_health_fact,
     ping_target, scaled_by_log_n, suspicion_time,
@@ -186,6 +186,13 @@ impl Protocol for State {
             "Confirmations",
         ],
         patience: Some(|_, round| round),
+        effects: Some(Effects {
+            crash: "Nobody is told. Only a ping without an ack raises a suspicion.",
+            pause: "To a ping, a frozen node looks just like a dead one.",
+            split: "Pings across the wall get no ack, so each side suspects the other.",
+            heal: "Pings can cross again, and a suspect can object.",
+            loss: "A lost ping looks like a crash, and can raise a false suspicion.",
+        }),
         ..Guide::DEFAULT
     };
 

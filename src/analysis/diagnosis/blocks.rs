@@ -69,6 +69,9 @@ pub(super) fn causes(run: &Simulation, tellers: &Tellers, nodes: &[usize]) -> Ve
         }
     };
     let cause = |(at, (block, unanswered)): (usize, (Option<Block>, Option<Cause>))| match block {
+        Some(Block::Behind(down)) if down.iter().all(|node| is_dropped(run, *node)) => {
+            without_way(at)
+        }
         Some(block) => Cause::of(block).or_else(|| without_way(at)),
         None => unanswered,
     };
@@ -78,6 +81,16 @@ pub(super) fn causes(run: &Simulation, tellers: &Tellers, nodes: &[usize]) -> Ve
         .enumerate()
         .map(cause)
         .collect()
+}
+
+/// Returns whether a node is dead, and the membership protocol has removed all links to it. Only its own old links would be a way.
+fn is_dropped(run: &Simulation, node: NodeId) -> bool {
+    let mut running = run
+        .ids_where(|member| member.status == Status::Up)
+        .into_iter();
+    run.status_of(node) == Some(Status::Dead)
+        && has_membership_settled(run)
+        && !running.any(|id| run.can_tell(id, node))
 }
 
 /// Returns whether a running node has declared this one dead.

@@ -168,13 +168,22 @@ impl Unformed {
     }
 
     /// Returns it as a sentence, without its capital and its full stop.
-    pub(crate) fn sentence(self, wording: Wording<'_>) -> String {
-        let name = wording.name(self.node);
+    pub(crate) fn brief(self, wording: Wording<'_>) -> String {
+        format!(
+            "the cluster has not formed: {} knows only {} of the {} others",
+            wording.name(self.node),
+            self.known,
+            self.others
+        )
+    }
+
+    /// Returns the same with its reason.
+    #[cfg(any(test, not(target_arch = "wasm32")))]
+    fn sentence(self, wording: Wording<'_>) -> String {
         let protocol = wording.run.choice().about_membership().display_name();
         format!(
-            "the cluster has not formed: {name} knows only {} of the {} others, because {protocol} spreads joins and changes, \
-             but not the peers that a node is given",
-            self.known, self.others
+            "{}, because {protocol} spreads joins and changes, but not the peers that a node is given",
+            self.brief(wording)
         )
     }
 }

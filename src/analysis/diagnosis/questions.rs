@@ -1,5 +1,6 @@
 //! What keeps a room from the right answer to its question: nodes that are frozen, and obstacles before those that know better.
 
+use super::blame::{self, Awaited};
 use super::{Cause, Diagnosis, Outlook, blocks, is_quiet, scripts};
 use crate::base::time::SimTime;
 use crate::message::{Liveness, NodeId};
@@ -64,6 +65,52 @@ pub(crate) fn blockage(run: &Simulation) -> Option<Blockage> {
         smallest_side(run, &poll)
     };
     obstacles.or_else(|| silent_script(run, &poll, &wrong))
+}
+
+/// Returns the same without a fault whose end would not help.
+pub(crate) fn verified_blockage(run: &Simulation) -> Option<Blockage> {
+    let Blockage { source, diagnosis } = blockage(run)?;
+    let mut diagnosis = match run.doubt() {
+        Some(doubt) => blame::verified(run, diagnosis, &Trust(doubt)),
+        None => blame::verified(run, diagnosis, &RightAnswer(run.news_question())),
+    };
+    diagnosis
+        .findings
+        .retain(|it| !matches!(it.cause, Cause::TooLate | Cause::Untried));
+    (!diagnosis.findings.is_empty()).then_some(Blockage { source, diagnosis })
+}
+
+/// The end of a doubt, in one of those who have it.
+struct Trust(Doubt);
+
+impl Awaited for Trust {
+    fn has_come(&self, run: &Simulation, _: &[NodeId]) -> bool {
+        let mut doubters = self
+            .0
+            .witnesses
+            .iter()
+            .filter(|it| it.is != Liveness::Alive);
+        doubters.any(|doubter| {
+            let view = run
+                .members()
+                .get(doubter.node)
+                .and_then(|member| member.node.membership().members());
+            view.is_some_and(|view| view.thinks(self.0.about, Liveness::Alive))
+        })
+    }
+}
+
+/// The right answer to a question. An average may be spoilt for good, so there it is enough that all agree.
+struct RightAnswer(Question);
+
+impl Awaited for RightAnswer {
+    fn has_come(&self, run: &Simulation, nodes: &[NodeId]) -> bool {
+        let poll = run.poll(self.0);
+        poll.is_false_agreement()
+            || nodes
+                .iter()
+                .any(|node| poll.reply(*node).is_some_and(|reply| reply.is_right))
+    }
 }
 
 /// Returns that the script has gone silent, if it has, and all nodes can answer.

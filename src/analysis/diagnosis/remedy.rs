@@ -1,7 +1,7 @@
 //! The remedy of a cause: one line of commands.
 
 use super::joins::other_introducer;
-use super::{Barrier, Cause, Finding, Outlook};
+use super::{Barrier, Cause, Finding, Outlook, blame};
 use crate::base::sort;
 use crate::command::{Command, NodeRef, Target};
 use crate::message::{BookId, NodeId};
@@ -22,6 +22,8 @@ pub(crate) enum Remedy {
     /// Restarts this node, or else all.
     Restart(Option<NodeId>),
     Remove(Barrier),
+    /// Removes all barriers, and wakes all nodes.
+    EndFaults,
     Link(NodeId, NodeId),
     /// Lets the first node join through the second.
     Join(NodeId, NodeId),
@@ -58,6 +60,8 @@ impl Finding {
             Cause::TellersDown(down) | Cause::Behind(down) => wake(run, down),
             Cause::CutOff(barrier) | Cause::NoReply(barrier) => Some(Remedy::Remove(*barrier)),
             Cause::Unanswered(dead_end) => Some(Remedy::Remove(dead_end.barrier)),
+            Cause::SeveralFaults => Some(Remedy::EndFaults),
+            Cause::Detour(_) => run.settings().ttl().checked_add(1).map(Remedy::RaiseTtl),
             Cause::NoWay(from) => Some(Remedy::Link(*from, self.nodes[0])),
             Cause::Unjoined(join) => let_in(run, *join),
             Cause::NoLastingWay(_) => Some(Remedy::RepairAmongAll),
@@ -75,6 +79,8 @@ impl Finding {
                 is_lossy.then(|| Remedy::Remove(Barrier::Loss(run.lossy_links(from, to))))
             }
             Cause::OnItsWay
+            | Cause::TooLate
+            | Cause::Untried
             | Cause::Refused { .. }
             | Cause::SameId
             | Cause::Silent { .. }
@@ -139,6 +145,22 @@ fn join_all_line(run: &Simulation) -> String {
         [first, second, .., last] => format!("join {second}..{last} {first}"),
         _ => unreachable!("BUG: a cluster of two has formed as soon as each node knows one"),
     }
+}
+
+/// Returns the commands that end all faults, with one for all frozen nodes and one for all dead ones.
+fn end_faults_line(run: &Simulation) -> String {
+    let mut lines = Vec::new();
+    for (_, remedy) in blame::faults(run) {
+        let line = match remedy {
+            Remedy::Thaw(_) => Remedy::Thaw(None).line(run),
+            Remedy::Restart(_) => Remedy::Restart(None).line(run),
+            _ => remedy.line(run),
+        };
+        if !lines.contains(&line) {
+            lines.push(line);
+        }
+    }
+    lines.join("; ")
 }
 
 /// Thaws the frozen ones among some nodes, or else restarts the dead ones.
@@ -214,6 +236,7 @@ impl Remedy {
                 LinkSelector::From(from) => format!("loss 0% from {}", name(from)),
                 LinkSelector::To(to) => format!("loss 0% to {}", name(to)),
             },
+            Self::EndFaults => end_faults_line(run),
             Self::Link(from, to) => format!("link {} {}", name(from), name(to)),
             Self::Join(node, introducer) => format!("join {} {}", name(node), name(introducer)),
             Self::JoinAll => join_all_line(run),
@@ -252,6 +275,7 @@ impl Remedy {
             Self::Restart(None) => "brings them back",
             Self::Remove(Barrier::Cut) => "repairs it",
             Self::Remove(Barrier::Loss(_)) => "lets them through",
+            Self::EndFaults => "ends all faults",
             Self::Link(..) => "makes them peers",
             Self::Join(..) => "asks a running node",
             Self::JoinAll => "forms the cluster",

@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use super::{
     Cause, Diagnosis, Forgetting, LostCopy, Outlook, Silence, blocks, false_rows, gap_in_log,
-    is_long_ago, scripts,
+    is_long_ago, is_quiet, scripts,
 };
 use crate::base::time::SimTime;
 use crate::journal::EventKind;
@@ -350,6 +350,7 @@ impl<'a> Rumor<'a> {
             Some(arrival) => arrival.clone(),
             None if self.copies.iter().any(|flight| flight.to == id) => Cause::OnItsWay,
             None if is_custom => self.by_sending(log, gap()).unwrap_or(Cause::OnItsWay),
+            None if let Some(node) = self.end_of_detour(log) => Cause::Detour(node),
             None if is_told && log.lost[at].is_empty() => Cause::OnItsWay,
             None if !log.lost[at].is_empty() => lost(),
             // Its tellers wait for a round.
@@ -378,6 +379,23 @@ impl<'a> Rumor<'a> {
             Cause::OnItsWay => (cause, Outlook::Open),
             _ => (cause, outlook),
         }
+    }
+
+    /// Returns the node at which the TTL of an old flood has run out, although a shorter way leads there.
+    fn end_of_detour(&self, log: &Log) -> Option<NodeId> {
+        let run = self.run;
+        let flood = self
+            .flood
+            .as_ref()
+            .filter(|_| is_quiet(run, self.born_at))?;
+        let has_shorter_way = |node: &NodeId| {
+            let links = run
+                .members()
+                .place(*node)
+                .and_then(|at| flood.distances[at]);
+            links.is_some_and(|links| links < u32::from(run.settings().ttl()))
+        };
+        log.recent_expiries.iter().copied().find(has_shorter_way)
     }
 
     /// Returns whether the origin's first round with it may be still to come, or the first messages are under way.
@@ -422,6 +440,8 @@ struct Log {
     lost: Vec<Vec<LostCopy>>,
     /// The first node at which its TTL ran out, although a peer of that node lacks it.
     expired_at: Option<NodeId>,
+    /// All such nodes of the last rounds. Long ago, the links or the TTL may have been other ones.
+    recent_expiries: Vec<NodeId>,
     /// The last node that lost interest.
     last_stop: Option<(NodeId, SimTime)>,
     /// The times at which its origin has sent it, latest first, each with the ID.
@@ -487,6 +507,8 @@ impl Log {
                             .is_some_and(|it| it.node.peers().iter().any(lacks))
                     {
                         log.expired_at = Some(entry.node);
+                        log.recent_expiries
+                            .extend((!is_long_ago(run, entry.at)).then_some(entry.node));
                     }
                 }
                 EventKind::Read(transit, packet) if rumor.is_in(packet) => {

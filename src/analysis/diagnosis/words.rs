@@ -27,6 +27,10 @@ impl Cause {
             // Another way may be open, on which nobody tells the news any more.
             Self::Behind(_) => "for the news",
             Self::CutOff(_) | Self::NoReply(_) | Self::Unanswered(_) => "cut off",
+            Self::SeveralFaults => "several faults",
+            Self::TooLate => "even if all faults ended now",
+            Self::Untried => "too large to try out",
+            Self::Detour(_) => "a detour",
             Self::Silent { .. } => "the script has sent nothing",
             Self::NotForwarded(_) => "reaches only the peers",
             Self::NoRoom => "no room",
@@ -119,6 +123,15 @@ impl<'a> Wording<'a> {
             Cause::Unanswered(dead_end) => {
                 format!("{who_are} {cause}: {}", self.fate_at(*dead_end))
             }
+            Cause::SeveralFaults => format!(
+                "{cause} together keep it from {who}, so the end of just one would not help"
+            ),
+            Cause::TooLate => format!("it would not reach {who}, {cause}"),
+            Cause::Untried => format!("the room is {cause} what keeps it from {who}"),
+            Cause::Detour(at) => format!(
+                "{cause} reached {} first, with its TTL spent, so the direct copy was a duplicate",
+                self.name(*at)
+            ),
             Cause::Silent { since, is_all_open } => {
                 silence_sentence(cause, &who, *since, *is_all_open)
             }
@@ -214,6 +227,38 @@ impl<'a> Wording<'a> {
                 "{cause} why it has not reached {who}: it has no messages from before {}",
                 tenths(*at)
             ),
+        }
+    }
+
+    /// Returns the same for a place with little space. A long sentence loses a remark, and keeps the cause's name.
+    pub(crate) fn brief(self, finding: &Finding) -> String {
+        let who = self.names(&finding.nodes);
+        let cause = finding.cause.name();
+        let are = is_or_are(&finding.nodes);
+        match &finding.cause {
+            Cause::TellersDown(down) => {
+                format!("only {}, {cause} to the others", self.down_tellers(down))
+            }
+            Cause::NoReply(barrier) => format!(
+                "{who} {are} {cause}: replies are needed, and {}",
+                fate_of_replies(*barrier)
+            ),
+            Cause::SeveralFaults => format!("{cause} together keep it from {who}"),
+            Cause::NotForwarded(origin) => {
+                format!("a book {cause} of {}, and not {who}", self.name(*origin))
+            }
+            Cause::Outranked(_) => format!("it {cause} to {who}"),
+            Cause::Forged { liar, .. } => format!(
+                "{} made a book {cause}, which has fooled {who}",
+                self.name(*liar)
+            ),
+            Cause::Lost(_) if finding.outlook != Outlook::Open => {
+                format!("it was {cause} on the way to {who}, and is not repeated")
+            }
+            Cause::PassedOver => format!("it was {cause} to {who}, and is not repeated"),
+            Cause::UpToScript => format!("no fault blocks the way to {who}: {cause}"),
+            Cause::CannotTell(_) => format!("{cause} why it has not reached {who}"),
+            _ => self.sentence(finding, &finding.nodes),
         }
     }
 

@@ -5,19 +5,13 @@ use yew::prelude::*;
 
 use super::size::use_size;
 
-/// The sizes of type that are tried, relative to the usual one. Only the first few are worth the optional line.
-const SCALES: [f64; 5] = [1.0, 0.9, 0.8, 0.7, 0.64];
-const SCALES_WITH_OPTIONAL: usize = 3;
-/// The share of the box that the first child may fill above an optional line.
-const FIRST_SHARE_MAX: f64 = 0.75;
-
 #[derive(PartialEq, Properties)]
 pub(crate) struct FittedProps {
     pub class: &'static str,
     pub children: Html,
 }
 
-/// A box whose text first drops its child of the class `optional`, then takes smaller type by `--fit`, and at last scrolls.
+/// A box whose text first drops its child of the class `optional`, and then scrolls.
 #[component]
 pub(crate) fn Fitted(props: &FittedProps) -> Html {
     let frame = use_node_ref();
@@ -45,30 +39,13 @@ pub(crate) fn Fitted(props: &FittedProps) -> Html {
 
 // The names of the attributes are valid, so no call can fail.
 fn fit(frame: &HtmlElement, content: &HtmlElement) {
-    let fits = |scale: f64, has_optional: bool| {
-        let optional = if has_optional { "block" } else { "none" };
-        let _ = content.set_attribute("style", &format!("--fit: {scale}; --optional: {optional}"));
+    let fits = |optional: &str| {
+        let _ = content.set_attribute("style", &format!("--optional: {optional}"));
         content.offset_height() <= frame.client_height()
     };
 
     let _ = frame.remove_attribute("tabindex");
-    if fits(1.0, true) {
-        return;
-    }
-
-    let first_height = content
-        .first_element_child()
-        .map_or(0, |first| first.client_height());
-    let leaves_a_line =
-        f64::from(first_height) <= FIRST_SHARE_MAX * f64::from(frame.client_height());
-    if leaves_a_line
-        && SCALES[1..SCALES_WITH_OPTIONAL]
-            .iter()
-            .any(|scale| fits(*scale, true))
-    {
-        return;
-    }
-    if !SCALES.iter().any(|scale| fits(*scale, false)) {
+    if !fits("block") && !fits("none") {
         frame.set_tab_index(0);
     }
 }

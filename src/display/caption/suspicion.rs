@@ -1,18 +1,9 @@
 //! Captions under a failure detector: what the others think of a node that has fallen silent.
 
 use super::Captioner;
-use crate::base::text::printable;
 use crate::command::{Command, Target};
-use crate::display::snapshot::Snapshot;
-
 use crate::message::{Liveness, NodeId};
-use crate::simulation::{Simulation, Status};
-
-/// Returns what the others think of the node that the last command has silenced, if nodes watch each other.
-pub(crate) fn suspicion(run: &Simulation, snapshot: &Snapshot) -> Option<String> {
-    let said = Captioner::exact(run, snapshot).suspicion()?;
-    Some(printable(&said).into_owned())
-}
+use crate::simulation::Status;
 
 impl Captioner<'_> {
     /// Returns the other running nodes that think this of a node.

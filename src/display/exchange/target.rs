@@ -123,13 +123,14 @@ fn is_legible(run: &Simulation, act: &Act) -> bool {
 }
 
 /// An exchange that is wanted.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Deserialize, serde::Serialize)]
 pub(crate) enum Target {
     /// The one with this message.
     Message { number: u64, sent_at: SimTime },
     /// The one in which a node did something at an instant.
     Deed { node: NodeId, at: SimTime },
     /// The first one on a layer that keeps a promise, from an instant on.
+    #[serde(skip)]
     Promise {
         promise: Promise,
         layer: Layer,

@@ -44,6 +44,7 @@ impl QuestionView {
         let answer_count = poll.replies.iter().filter(|it| it.answer.is_some()).count();
 
         Some(Self {
+            details: Vec::new(),
             question: poll.question,
             asked: "What does each node answer?",
             meter: Phrase {

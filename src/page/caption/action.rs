@@ -1,13 +1,17 @@
 //! The sentence about the last action: "You froze Edsger."
 
 use super::facts::Facts;
+use super::parts::word_count;
 use super::switch;
 use crate::base::english::{capital, counted};
-use crate::command::{Command, Memory, NodeRef, Target};
+use crate::command::{Command, Memory, Nemesis, NodeRef, Target};
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::message::NodeId;
 use crate::page::room::switches::Rule;
 use crate::page::subject::showcase::Progress;
+
+/// The most words for what was done, so that a headline has space left for the state of the room.
+const DEED_WORDS_MAX: usize = 9;
 
 impl Facts<'_> {
     /// Returns the last action as a sentence; `None` if there has been none since the subject was chosen.
@@ -56,19 +60,27 @@ impl Facts<'_> {
             {
                 format!("cut the link between {} and {}", self.name(a), self.name(b))
             }
-            Command::Protocol(_) => format!(
-                "switched to {}",
-                switch::name(self, self.run.commands().len() - 1)
-            ),
+            Command::Protocol(_) => switch::change(self),
+            Command::Book {
+                target: Target::Node(nodes),
+                ..
+            } => several("gave", nodes) + " a new favourite",
+            Command::Nemesis(Nemesis::Calm(_)) => command.past_tense(),
+            Command::Nemesis(_) => "started a schedule".to_owned(),
             Command::Send { .. } => "sent a message by hand".to_owned(),
             Command::Message { .. } | Command::Intercept { .. } => {
                 "intercepted a message".to_owned()
             }
             _ => self.with_names(command).past_tense(),
         };
+        let did = if word_count(&did) > DEED_WORDS_MAX {
+            format!("gave the command “{}…”", beginning(command))
+        } else {
+            did
+        };
         Some(format!(
             "{} {did}.",
-            (self.actions.source)(self.run.commands().len() - 1)
+            self.actions.source(self.run.commands().len() - 1)
         ))
     }
 
@@ -78,10 +90,18 @@ impl Facts<'_> {
         command.for_each_node(&mut |node| {
             if let Some(id) = self.run.meant(node) {
                 *node = NodeRef::Name(self.name(id));
+            } else if let NodeRef::Port(port) = node {
+                // It has left.
+                *node = NodeRef::Name(self.name(self.run.directory().at_port(*port)));
             } else if let NodeRef::Name(name) = node {
                 *name = capital(name);
             }
         });
         command
     }
+}
+
+/// Returns the first two words of a command.
+fn beginning(command: &Command) -> String {
+    Vec::from_iter(command.to_string().split(' ').take(2)).join(" ")
 }

@@ -1,7 +1,7 @@
 //! Rules for a room that spreads favourite books: for one book, or for all at once.
 
 use super::facts::Facts;
-use super::parts::{Button, Headline, Pace};
+use super::parts::{Button, Headline, Pace, fitting};
 use super::{activity, buttons, causes, faults, rounds};
 use crate::analysis::diagnosis::{Remedy, is_quiet, missing};
 use crate::base::english::{counted, grouped, percent};
@@ -32,9 +32,7 @@ pub(super) fn all_frozen(facts: &Facts<'_>) -> Option<Headline> {
 pub(super) fn other_book_stuck(facts: &Facts<'_>) -> Option<Headline> {
     let audience = facts.followed.filter(|audience| audience.is_complete())?;
     let divide = causes::left_behind(facts)?;
-    let headline = spread(facts, audience)
-        .because(format!("But {}", causes::of_other_book(facts, &divide)))
-        .remedy(buttons::for_finding(facts, &divide.finding));
+    let headline = spread(facts, audience).because(causes::of_other_book(facts, &divide));
     Some(headline.button(after_success(facts, audience)))
 }
 
@@ -50,7 +48,7 @@ pub(super) fn too_few(facts: &Facts<'_>) -> Option<Headline> {
     }
 
     let headline = Headline::new(facts.action().unwrap_or_default())
-        .result("Gossip needs at least two running nodes.")
+        .result("Gossip needs two running nodes.")
         .button((summary.nodes > 1).then(|| buttons::remedy(facts, Remedy::Restart(None))));
     Some(
         headline
@@ -105,7 +103,7 @@ pub(super) fn one_book(facts: &Facts<'_>) -> Option<Headline> {
 
     Some(match facts.stop(audience) {
         _ if repair.is_some() => headline.button(repair),
-        Some(stop) => after_stop(facts, audience, &stop, headline),
+        Some(_) => headline.button(after_stop(facts, audience)),
         None if audience.is_complete() => headline.button(after_success(facts, audience)),
         None => headline.button(buttons::skip_wait(facts, audience)),
     })
@@ -147,21 +145,19 @@ pub(super) fn all_known(facts: &Facts<'_>) -> Option<Headline> {
         None => (format!("{everyone} still knows everything."), String::new()),
     };
 
-    let headline = match facts.action() {
-        Some(action) => Headline::new(action).result(knows),
-        None => Headline::new(knows).result(remark),
+    let (lead, result) = match facts.action() {
+        Some(action) => (action, knows),
+        None => (knows, remark),
     };
+    let headline = Headline::new(&lead)
+        .result(fitting(&lead, [result]))
+        .progress(coverage_after(facts, &lead));
     let button = facts
         .page
         .task
         .clone()
         .or_else(|| buttons::new_favourite(facts, None));
-    Some(
-        headline
-            .progress(coverage(facts))
-            .button(button)
-            .naming(down(run)),
-    )
+    Some(headline.button(button).naming(down(run)))
 }
 
 /// Turns to the book that the fewest have heard, once the room has stopped learning.
@@ -173,19 +169,18 @@ pub(super) fn least_known(facts: &Facts<'_>) -> Option<Headline> {
     let origin = audience.news.origin;
 
     let headline = if facts.is_about_everything() {
-        let heard = format!(
-            "Only {} heard {}'s news.",
-            count(&audience, "has", "have"),
-            facts.name(origin)
-        );
+        let divide = Divide {
+            origin,
+            finding: stop.diagnosis.findings[0].clone(),
+        };
         of_all_books(facts)
-            .because(format!("{heard} {}", causes::of_stop(facts, &stop, origin)))
+            .because(causes::of_other_book(facts, &divide))
             .naming([origin])
             .naming(left_out(&stop))
     } else {
         spread(facts, &audience)
     };
-    Some(after_stop(facts, &audience, &stop, headline))
+    Some(headline.button(after_stop(facts, &audience)))
 }
 
 /// Tells how much of all favourites the room knows, and what divides it.
@@ -197,9 +192,7 @@ pub(super) fn all_books(facts: &Facts<'_>) -> Option<Headline> {
     let Some(Divide { origin, finding }) = facts.prospects.cut_off(facts.run) else {
         return Some(headline);
     };
-    let headline = headline
-        .because(causes::of_finding(facts, Some(origin), &finding))
-        .remedy(buttons::for_finding(facts, &finding));
+    let headline = headline.because(causes::of_finding(facts, Some(origin), &finding));
     Some(headline.naming([finding.nodes[0]]))
 }
 
@@ -210,14 +203,30 @@ fn of_all_books(facts: &Facts<'_>) -> Headline {
     } else {
         "The people are telling their favourites."
     };
-    let headline = match (facts.action(), activity::scheduled_cuts(run)) {
-        (Some(action), _) => Headline::new(action),
-        (None, Some(cuts)) => Headline::new(cuts).live(),
-        (None, None) => {
-            Headline::new(activity::peculiarity(facts).unwrap_or_else(|| usual.to_owned()))
-        }
+    let cuts = activity::scheduled_cuts(run).filter(|_| facts.action().is_none());
+    let pace = if cuts.is_some() {
+        Pace::Live
+    } else {
+        Pace::Steady
     };
-    headline.progress(coverage(facts))
+    let lead = facts
+        .action()
+        .or(cuts)
+        .or_else(|| activity::peculiarity(facts))
+        .unwrap_or_else(|| usual.to_owned());
+    Headline::new(&lead)
+        .progress(coverage_after(facts, &lead))
+        .pace(pace)
+}
+
+fn coverage_after(facts: &Facts<'_>, lead: &str) -> String {
+    fitting(
+        lead,
+        [
+            coverage(facts),
+            format!("{} is known.", percent(facts.snapshot.summary.coverage)),
+        ],
+    )
 }
 
 pub(super) fn coverage(facts: &Facts<'_>) -> String {
@@ -251,40 +260,50 @@ pub(super) fn rarest_book(run: &Simulation) -> Option<Audience> {
     Audience::of(run, News::newest(run, origin)?)
 }
 
-/// Returns the headline about a node's current favourite, without a button.
+/// Returns the headline about a node's current favourite, without a button of its own.
 pub(super) fn spread(facts: &Facts<'_>, audience: &Audience) -> Headline {
     let news = audience.news;
     let fact = fact(facts, news);
     let action = facts.action().filter(|_| is_action_later(facts, audience));
-    // The book is named once: in the lead, or else after the count.
-    let that = action
-        .as_ref()
-        .map(|_| format!(" that {fact}"))
-        .unwrap_or_default();
     let lead = action.clone().unwrap_or_else(|| format!("{fact}."));
+    // The book is named once: in the lead, or else after those who have heard.
+    let have_heard = |who: &str| match action {
+        Some(_) => fitting(
+            &lead,
+            [
+                format!("{who} heard that {fact}."),
+                format!("{who} heard of {}.", name_of(facts, audience)),
+            ],
+        ),
+        None => fitting(&lead, [format!("{who} heard.")]),
+    };
 
-    let headline = match facts.stop(audience) {
+    let stop = facts.stop(audience);
+    let headline = match &stop {
         Some(stop) if stop.has_reached_all_running() => {
-            Headline::new(lead).result(hearers(facts, audience, &that))
+            Headline::new(&lead).result(have_heard(&hearers(facts, audience)))
         }
-        Some(_) => stopped(facts, audience, action),
-        None if !audience.is_complete() => Headline::new(lead),
-        None if action.is_none() => Headline::new(lead).result(everyone_heard(facts.run, audience)),
-        None => Headline::new(lead).result(
+        Some(_) => stopped(facts, audience, action.as_deref()),
+        None if !audience.is_complete() => Headline::new(&lead),
+        None if action.is_none() => {
+            Headline::new(&lead).result(fitting(&lead, everyone_heard(facts.run, audience)))
+        }
+        None => Headline::new(&lead).result(
             match scenario_acted_at(facts).filter(|at| *at < audience.last_heard_at()) {
-                Some(at) => format!(
-                    "After {}, everyone had heard{that}.",
+                Some(at) => have_heard(&format!(
+                    "After {}, everyone had",
                     elapsed(audience.last_heard_at().since(at))
-                ),
-                None => format!("Everyone has heard{that}."),
+                )),
+                None => have_heard("Everyone has"),
             },
         ),
     };
+
     let headline = headline
-        .progress(format!("{} heard{that}.", count(audience, "has", "have")))
+        .progress(have_heard(&count(audience, "has", "have")))
         .about(news)
         .naming([news.origin]);
-    match facts.stop(audience) {
+    match stop {
         Some(stop) => headline
             .because(causes::of_stop(facts, &stop, news.origin))
             .naming(left_out(&stop)),
@@ -292,53 +311,58 @@ pub(super) fn spread(facts: &Facts<'_>, audience: &Audience) -> Headline {
     }
 }
 
-/// Returns who has heard a book that only frozen and dead nodes lack. `that` names the book, or is empty.
-fn hearers(facts: &Facts<'_>, audience: &Audience, that: &str) -> String {
+/// Returns those who have heard a book that only frozen and dead nodes lack, as the subject of "has" or "have".
+fn hearers(facts: &Facts<'_>, audience: &Audience) -> String {
     let ids = facts.run.members().ids();
     let hearers = audience.hearers().map(|(index, _)| ids[index]);
     let hearers: Vec<NodeId> = hearers.filter(|id| *id != audience.news.origin).collect();
     match hearers.len() {
-        0 => format!("Nobody else has heard{that}."),
-        1..=3 => format!("{} heard{that}.", facts.names_with(&hearers, "has", "have")),
-        _ => format!("Every running node has heard{that}."),
+        0 => "Nobody else has".to_owned(),
+        1..=3 => facts.names_with(&hearers, "has", "have"),
+        _ => "Every running node has".to_owned(),
     }
 }
 
-/// Returns the headline of a book that running nodes will not get. `action` is the sentence about a later action.
-fn stopped(facts: &Facts<'_>, audience: &Audience, action: Option<String>) -> Headline {
+/// Returns a book's title, or else whose news it is. In a small room nothing else says whose first favourite is meant.
+fn name_of(facts: &Facts<'_>, audience: &Audience) -> String {
     let news = audience.news;
-    // In a small room nothing else says whose first favourite it is.
-    let what = if news.book == BookId::GONE
-        || news.version == 1 && facts.run.members().len() <= UNFOLLOWED_MAX
+    if news.book == BookId::GONE || news.version == 1 && facts.run.members().len() <= UNFOLLOWED_MAX
     {
         format!("{}'s news", facts.name(news.origin))
     } else {
         audience.title.to_string()
-    };
-    let stopped = format!(
-        "{what} has stopped at {} of {}.",
+    }
+}
+
+/// Returns the headline of a book that running nodes will not get. `action` is the sentence about a later action.
+fn stopped(facts: &Facts<'_>, audience: &Audience, action: Option<&str>) -> Headline {
+    let book = name_of(facts, audience);
+    let share = format!(
+        "{} of {}",
         grouped(audience.heard as u64),
         grouped(audience.alive as u64)
     );
+    let stopped = format!("{book} has stopped at {share}.");
 
-    // Without it, an action that does not help would seem not to have happened.
-    let names_action = scenario_acted_at(facts).is_none()
-        && facts.actions.newcomer_count().is_none()
-        && facts.progress.and_then(Progress::tried).is_none();
-    let lead = match action.filter(|_| names_action) {
-        Some(action) => format!("{action} {stopped}"),
+    // A scenario's text tells what the scenario and its task do.
+    let is_free_play =
+        scenario_acted_at(facts).is_none() && facts.progress.and_then(Progress::tried).is_none();
+    let lead = match action.filter(|_| is_free_play) {
+        Some(action) => format!(
+            "{action} {}",
+            fitting(action, [stopped, format!("{book} has stopped.")])
+        ),
         None => stopped,
     };
-    Headline::new(lead).result("").pace(Pace::UntilCountChanges)
+    Headline::new(lead.trim_end())
+        .result("")
+        .pace(Pace::UntilCountChanges)
 }
 
-/// Adds the remedy for a book that has stopped, and something to try in case there is none.
-fn after_stop(facts: &Facts<'_>, audience: &Audience, stop: &Stop, headline: Headline) -> Headline {
+/// Returns what to try after a book has stopped, in case its cause has no remedy.
+fn after_stop(facts: &Facts<'_>, audience: &Audience) -> Option<Button> {
     let task = scenario_acted_at(facts).and(facts.page.task.clone());
-    let button = task.or_else(|| buttons::new_favourite(facts, Some(audience.news.origin)));
-    headline
-        .remedy(buttons::for_stop(facts, stop))
-        .button(button)
+    task.or_else(|| buttons::new_favourite(facts, Some(audience.news.origin)))
 }
 
 /// Returns what to try after everyone has heard a book.
@@ -391,7 +415,7 @@ fn fact(facts: &Facts<'_>, news: News) -> String {
 }
 
 /// Returns whether the last command is something else than the news, and not older.
-fn is_action_later(facts: &Facts<'_>, audience: &Audience) -> bool {
+pub(super) fn is_action_later(facts: &Facts<'_>, audience: &Audience) -> bool {
     let born = audience.hearings[audience.origin].map(|hearing| hearing.at);
     facts.actions.last().is_some_and(|given| {
         News::changed_by(facts.run, &given.command) != Some(audience.news)
@@ -417,29 +441,26 @@ fn last_command_before(run: &Simulation, at: SimTime) -> SimTime {
         .unwrap_or(SimTime::ZERO)
 }
 
-fn everyone_heard(run: &Simulation, audience: &Audience) -> String {
+/// Returns that everyone has heard a book, with how long that took and without.
+fn everyone_heard(run: &Simulation, audience: &Audience) -> [String; 2] {
+    const PLAIN: &str = "Everyone has heard.";
+
     let born = audience.hearings[audience.origin].map_or(SimTime::ZERO, |hearing| hearing.at);
-    // After amnesia an origin can tell the same news again, which the others heard in its earlier life.
-    if audience.hearers().any(|(_, hearing)| hearing.at < born) {
-        return "Everyone has heard.".to_owned();
-    }
-
-    // In a script's own format, the simulation sees neither when the news left nor how far it has come.
-    if run.choice().about().is_custom && audience.news.messages(run).is_none() {
-        let time = elapsed(audience.last_heard_at().since(born));
-        return format!("Everyone has heard. It took {time}.");
-    }
-
+    let time_since = |start| elapsed(audience.last_heard_at().since(start));
     let hops = counted(longest_way(audience).into(), "hop");
-    match rounds::wait(run, audience) {
+    // After amnesia an origin can tell the same news again, which the others heard in its earlier life.
+    let is_known_from_before = audience.hearers().any(|(_, hearing)| hearing.at < born);
+    // In a script's own format, the simulation sees neither when the news left nor how far it has come.
+    let is_in_own_format = run.choice().about().is_custom && audience.news.messages(run).is_none();
+
+    let with_time = match rounds::wait(run, audience) {
+        _ if is_known_from_before => PLAIN.to_owned(),
+        _ if is_in_own_format => format!("{PLAIN} It took {}.", time_since(born)),
         Some(wait) => format!(
-            "Everyone has heard. It waited {} for a round, and then took {} and {hops}.",
-            elapsed(wait),
-            elapsed(audience.last_heard_at().since(born + wait))
+            "Everyone has heard, {} and {hops} after it left.",
+            time_since(born + wait)
         ),
-        None => format!(
-            "Everyone has heard. It took {} and {hops}.",
-            elapsed(audience.last_heard_at().since(born))
-        ),
-    }
+        None => format!("{PLAIN} It took {} and {hops}.", time_since(born)),
+    };
+    [with_time, PLAIN.to_owned()]
 }

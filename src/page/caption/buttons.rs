@@ -47,6 +47,19 @@ pub(super) fn new_favourite(facts: &Facts<'_>, preferred: Option<NodeId>) -> Opt
     ))
 }
 
+/// Offers to lose messages, in a room without faults of the network.
+pub(super) fn loss(facts: &Facts<'_>) -> Option<Button> {
+    facts
+        .snapshot
+        .faults
+        .is_empty()
+        .then(|| Button::giving("Lose 30% of the messages", "loss 30%"))
+}
+
+pub(super) fn add_node(label: &str) -> Button {
+    Button::giving(label, "new 1")
+}
+
 /// Offers a request for the first running node.
 pub(super) fn request(facts: &Facts<'_>) -> Option<Button> {
     let node = running_node(facts, None)?;
@@ -106,6 +119,7 @@ pub(super) fn remedy(facts: &Facts<'_>, remedy: Remedy) -> Button {
             "Release what is held".to_owned()
         }
         Remedy::Remove(Barrier::Loss(_)) => "Turn the loss off".to_owned(),
+        Remedy::EndFaults => "End all faults".to_owned(),
         Remedy::Link(from, to) => {
             format!("Link {} and {}", facts.name(from), facts.name(to))
         }

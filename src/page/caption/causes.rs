@@ -1,44 +1,56 @@
 //! The diagnosis in a caption: who is left out, and why.
 
+use super::buttons;
 use super::facts::Facts;
+use super::parts::Line;
 use crate::analysis::diagnosis::{Blockage, Cause, Finding, Wording};
 use crate::base::english::whole;
+use crate::command::Command;
 use crate::message::{BookId, NodeId};
 use crate::page::room::prospect::{Divide, Stop};
-use crate::simulation::Status;
+use crate::simulation::{Simulation, Status};
 
-/// The most causes in a caption.
-const CAUSES_MAX: usize = 3;
-
-/// Returns a sentence for each cause, first that which explains most.
-pub(super) fn of_stop(facts: &Facts<'_>, stop: &Stop, origin: NodeId) -> String {
-    let run = facts.run;
-    let sentence = |finding: &Finding| clause(facts, finding);
-    let belief = |node| {
-        run.members()
-            .get(node)?
-            .node
-            .books()
-            .get(origin)
-            .filter(|row| row.book != BookId::GONE)
+/// Returns the cause that explains most with its remedy, and as many others as fit.
+pub(super) fn of_stop(facts: &Facts<'_>, stop: &Stop, origin: NodeId) -> Line {
+    let (first, others) = stop
+        .diagnosis
+        .findings
+        .split_first()
+        .expect("BUG: a stop has a finding");
+    let line = match old_belief(facts, first, origin).filter(|_| others.is_empty()) {
+        Some(title) => Line::new(format!(
+            "{} is frozen, and still believes {title}.",
+            facts.name(first.nodes[0])
+        )),
+        None => Line::fitting(clauses(facts, first).map(|clause| whole(&clause))),
     };
-    match &stop.diagnosis.findings[..] {
-        [only]
-            if let (Cause::Frozen, &[node]) = (&only.cause, &only.nodes[..])
-                && let Some(row) = belief(node) =>
-        {
-            format!(
-                "{}, and still believes {}.",
-                sentence(only),
-                run.directory().title(row.book)
-            )
-        }
-        all => {
-            let causes = all.iter().take(CAUSES_MAX).map(|it| whole(&sentence(it)));
-            let one_way = all.iter().find_map(|it| one_way_link(facts, it, origin));
-            Vec::from_iter(causes.chain(one_way)).join(" ")
-        }
-    }
+
+    let other_causes = others
+        .iter()
+        .map(|finding| whole(&wording(facts).brief(finding)));
+    let one_way = stop
+        .diagnosis
+        .findings
+        .iter()
+        .find_map(|finding| one_way_link(facts, finding, origin));
+    let line = line.also(other_causes).also(one_way);
+    line.button(buttons::for_stop(facts, stop))
+}
+
+/// Returns the title that one frozen node still takes for an origin's favourite.
+fn old_belief(facts: &Facts<'_>, finding: &Finding, origin: NodeId) -> Option<String> {
+    let (Cause::Frozen, &[node]) = (&finding.cause, &finding.nodes[..]) else {
+        return None;
+    };
+    let row = facts
+        .run
+        .members()
+        .get(node)?
+        .node
+        .books()
+        .get(origin)
+        .filter(|row| row.book != BookId::GONE)?;
+    Some(facts.run.directory().title(row.book).to_string())
 }
 
 /// Explains a line in the picture that seems to be a way around a node that is down.
@@ -82,36 +94,85 @@ pub(super) fn left_behind(facts: &Facts<'_>) -> Option<Divide> {
     facts.prospects.left_behind(run)
 }
 
-/// Returns the sentence about such a book.
-pub(super) fn of_other_book(facts: &Facts<'_>, Divide { origin, finding }: &Divide) -> String {
-    format!(
-        "{}'s book has not reached everyone: {}.",
-        facts.name(*origin),
-        clause(facts, finding)
+/// Returns why a book that the headline is not about has not reached everyone, with the remedy.
+pub(super) fn of_other_book(facts: &Facts<'_>, Divide { origin, finding }: &Divide) -> Line {
+    let book = format!("{}'s book", facts.name(*origin));
+    after(
+        facts,
+        [format!("{book} has not reached everyone"), book],
+        finding,
     )
 }
 
-/// Returns a cause without a capital and a full stop.
-pub(super) fn clause(facts: &Facts<'_>, finding: &Finding) -> String {
-    let wording = Wording {
+/// Returns the first obstacle to the right answer, with the remedy.
+pub(super) fn of_blockage(facts: &Facts<'_>, blockage: &Blockage) -> Line {
+    let finding = &blockage.diagnosis.findings[0];
+    of_finding(facts, blockage.source, finding).button(buttons::for_blockage(facts, blockage))
+}
+
+/// Returns an obstacle to the news from a source, with the remedy.
+pub(super) fn of_finding(facts: &Facts<'_>, source: Option<NodeId>, finding: &Finding) -> Line {
+    // The sentence about several faults speaks of the news as "it".
+    let source =
+        source.filter(|_| finding.nodes.len() > 1 || finding.cause == Cause::SeveralFaults);
+    match source.map(|source| format!("{}'s news", facts.name(source))) {
+        Some(news) => after(
+            facts,
+            [format!("{news} cannot reach everyone"), news],
+            finding,
+        ),
+        None => Line::fitting(clauses(facts, finding).map(|clause| whole(&clause)))
+            .button(buttons::for_finding(facts, finding)),
+    }
+}
+
+/// Returns a cause after a long or a short beginning and a colon, with the remedy.
+pub(super) fn after(facts: &Facts<'_>, [long, short]: [String; 2], finding: &Finding) -> Line {
+    let [full, brief] = clauses(facts, finding);
+    let wordings = [(&long, &full), (&long, &brief), (&short, &brief)];
+    Line::fitting(wordings.map(|(beginning, clause)| format!("{beginning}: {clause}.")))
+        .button(buttons::for_finding(facts, finding))
+}
+
+/// Returns a cause in full and in brief, without a capital and a full stop.
+pub(super) fn clauses(facts: &Facts<'_>, finding: &Finding) -> [String; 2] {
+    let full = match finding.cause {
+        Cause::NoLastingWay(from) | Cause::NoWay(from)
+            if have_sides_parted(facts.run, from, finding.nodes[0]) =>
+        {
+            let who = wording(facts).names(&finding.nodes);
+            format!(
+                "the two sides have dropped their links to each other, so no chain of peers leads to {who}"
+            )
+        }
+        _ => wording(facts).sentence(finding, &finding.nodes),
+    };
+    [full, wording(facts).brief(finding)]
+}
+
+pub(super) fn wording<'a>(facts: &Facts<'a>) -> Wording<'a> {
+    Wording {
         run: facts.run,
         as_people: true,
-    };
-    wording.sentence(finding, &finding.nodes)
-}
-
-/// Returns the sentence about the first obstacle to the right answer.
-pub(super) fn of_blockage(facts: &Facts<'_>, blockage: &Blockage) -> String {
-    of_finding(facts, blockage.source, &blockage.diagnosis.findings[0])
-}
-
-/// Returns the sentence about an obstacle to the news from a source.
-pub(super) fn of_finding(facts: &Facts<'_>, source: Option<NodeId>, finding: &Finding) -> String {
-    let sentence = clause(facts, finding);
-    match source {
-        Some(source) if finding.nodes.len() > 1 => {
-            format!("{} cannot reach everyone: {sentence}.", facts.name(source))
-        }
-        _ => whole(&sentence),
     }
+}
+
+/// Returns whether the last split has stood between two nodes, under a membership protocol that drops links.
+fn have_sides_parted(run: &Simulation, a: NodeId, b: NodeId) -> bool {
+    let membership = run.choice().about_membership();
+    let last_sides = run
+        .commands()
+        .iter()
+        .rev()
+        .find_map(|given| match &given.command {
+            Command::Partition(sides) => Some(sides),
+            _ => None,
+        });
+    let side_of = |node| {
+        last_sides?
+            .iter()
+            .position(|side| side.iter().any(|nodes| run.means(nodes, node)))
+    };
+    let were_apart = side_of(a).zip(side_of(b)).is_some_and(|(a, b)| a != b);
+    were_apart && (membership.keeps_watch || membership.has_partial_views())
 }

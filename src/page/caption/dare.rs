@@ -1,7 +1,7 @@
 //! Rules for the dare to keep a node's next favourite from someone: the briefing, and how the attempt ends.
 
 use super::facts::Facts;
-use super::parts::{Button, Headline, Kind, Look};
+use super::parts::{Button, Headline, Kind, Line, Look};
 use super::{books, buttons, causes, first_minute};
 use crate::analysis::diagnosis::Remedy;
 use crate::display::news::Audience;
@@ -43,9 +43,12 @@ pub(super) fn lost(facts: &Facts<'_>) -> Option<Headline> {
             }),
         ),
     };
-    let headline = headline.line(format!(
-        "One path is enough for gossip, so block every path to {name}."
-    ));
+    let advice = format!("One path is enough for gossip, so block every path to {name}.");
+    let headline = headline.line(
+        Line::default()
+            .also(action_after(facts, &audience))
+            .also([advice]),
+    );
     Some(
         attempt(facts, dare, headline.about(audience.news), Some(again))
             .other_button(puzzles(facts)),
@@ -63,9 +66,11 @@ pub(super) fn foul(facts: &Facts<'_>) -> Option<Headline> {
     };
     let name = facts.name(dare.outsider);
 
-    let headline = Headline::new(format!("{doing} {name} does not count.")).because(format!(
-        "Keep {name} running, and stop the news on its way."
-    ));
+    let headline = Headline::new(format!("{doing} {name} does not count."))
+        .remark(format!(
+            "Keep {name} running, and stop the news on its way."
+        ))
+        .line(facts.action().unwrap_or_default());
     Some(attempt(
         facts,
         dare,
@@ -89,7 +94,7 @@ pub(super) fn briefing(facts: &Facts<'_>) -> Option<Headline> {
     }
 
     if let Some(remedy) = wake(facts, origin) {
-        let headline = headline.because(format!("{name} has to run, or there is no news."));
+        let headline = headline.remark(format!("{name} has to run, or there is no news."));
         return Some(attempt(
             facts,
             dare,
@@ -99,10 +104,15 @@ pub(super) fn briefing(facts: &Facts<'_>) -> Option<Headline> {
     }
     let send = buttons::new_favourite(facts, Some(origin));
     Some(match facts.action() {
-        Some(action) => attempt(facts, dare, headline.because(action), send),
+        Some(action) => attempt(facts, dare, headline.remark(action), send),
         // The visitor should block a way first, so the button is not the strong one.
-        None => attempt(facts, dare, headline.because(MEANS), send)
-            .look(facts.path().map(|_| Look::Outlined)),
+        None => attempt(
+            facts,
+            dare,
+            headline.line(Line::new(MEANS).announced()),
+            send,
+        )
+        .look(facts.path().map(|_| Look::Outlined)),
     })
 }
 
@@ -110,11 +120,11 @@ pub(super) fn briefing(facts: &Facts<'_>) -> Option<Headline> {
 pub(super) fn won(facts: &Facts<'_>) -> Option<Headline> {
     let (dare, audience) = secret(facts)?;
     let stop = facts.stop(&audience)?;
-    let onward = match facts.path() {
-        Some(_) => Some(first_minute::next(Step::Grow)),
-        None => buttons::for_stop(facts, &stop)
-            .or_else(|| buttons::new_favourite(facts, Some(audience.news.origin))),
-    };
+    let mut reason = causes::of_stop(facts, &stop, audience.news.origin);
+    if facts.path().is_some() {
+        reason = reason.button(first_minute::next(Step::Grow));
+    }
+    let onward = buttons::new_favourite(facts, Some(audience.news.origin));
 
     let mut headline = Headline::new(format!(
         "You kept {} from {}.",
@@ -122,7 +132,7 @@ pub(super) fn won(facts: &Facts<'_>) -> Option<Headline> {
         facts.name(dare.outsider)
     ))
     .result("")
-    .because(causes::of_stop(facts, &stop, audience.news.origin))
+    .because(reason)
     .about(audience.news);
     headline.outsider = Some(dare.outsider);
     Some(attempt(facts, dare, headline, onward).other_button(puzzles(facts)))
@@ -139,6 +149,13 @@ pub(super) fn under_way(facts: &Facts<'_>) -> Option<Headline> {
         headline,
         buttons::skip_wait(facts, &audience),
     ))
+}
+
+/// Returns the sentence about the last action, unless that has given the secret.
+fn action_after(facts: &Facts<'_>, secret: &Audience) -> Option<String> {
+    facts
+        .action()
+        .filter(|_| books::is_action_later(facts, secret))
 }
 
 /// Returns the dare and who has heard its secret, once that has been picked.

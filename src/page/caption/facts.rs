@@ -18,6 +18,7 @@ use crate::page::subject::actions::Actions;
 use crate::page::subject::case::Case;
 use crate::page::subject::dare::Dare;
 use crate::page::subject::showcase::Progress;
+use crate::page::subject::viewpoint::Viewpoint;
 use crate::scenario::showcase::Showcase;
 use crate::simulation::Simulation;
 
@@ -25,11 +26,8 @@ use crate::simulation::Simulation;
 #[derive(Default)]
 pub(crate) struct PageFacts<'a> {
     pub is_playing: bool,
-    /// The visitor has chosen the subject at this very moment of the run.
-    pub has_just_chosen: bool,
     pub work: Option<Work>,
-    /// The answer to an action that has no other place, such as a step by one event.
-    pub notice: Option<String>,
+    pub notice: Option<Notice>,
     /// The run stands at its start.
     pub opening: Option<Opening<'a>>,
     /// What the room is about, until the visitor changes it.
@@ -57,6 +55,14 @@ pub(crate) struct PageFacts<'a> {
     pub has_round_bars: bool,
 }
 
+/// A sentence that comes from elsewhere, and is never cut.
+pub(crate) enum Notice {
+    /// Why something was refused, where the command bar cannot say it.
+    Refusal(String),
+    /// The log's sentence about the event to which the visitor has stepped.
+    Event(String),
+}
+
 /// Something long that the page is doing: opening a file or a link, or going to another time.
 pub(crate) struct Work {
     pub sentence: String,
@@ -78,6 +84,8 @@ pub(crate) struct Opening<'a> {
 pub(crate) enum Halt {
     /// The run stands where a shared recording ends.
     RecordingEnds,
+    /// The same, and the visitor has not used the site before.
+    FirstSight,
     /// The visitor has changed the room, and no time has passed yet.
     NotStarted,
     /// The visitor has gone back to the start of a room that they have built.
@@ -114,6 +122,14 @@ impl<'a> Facts<'a> {
     ) -> Self {
         let run = actions.run;
         let progress = Progress::of(page.showcase, actions).filter(|_| subject.dare.is_none());
+        // A task belongs to the protocol of its scenario.
+        if actions
+            .of_visitor()
+            .any(|given| matches!(given.command, Command::Protocol(_)))
+            && !run.tells_favourites()
+        {
+            page.task = None;
+        }
         let mut actions = actions.since(subject.chosen_after);
         if let Some(path) = page.path {
             actions = actions.since(path.since);
@@ -149,6 +165,11 @@ impl<'a> Facts<'a> {
                 .filter(|_| actions.last().is_some()),
             page,
         }
+    }
+
+    /// Returns what somebody else needs beside the run to get the same headline.
+    pub(crate) fn viewpoint_for_others(&self) -> Viewpoint {
+        Viewpoint::of(self.subject, self.actions).for_others(self.actions.told_from, self.dare)
     }
 
     /// Returns the first minute, unless the visitor has left its step for something else.

@@ -2,14 +2,13 @@
 //! that book the repair.
 
 use super::facts::Facts;
-use super::parts::{Button, Headline, Line};
+use super::parts::{Button, Headline, Line, fitting};
 use super::{buttons, causes, hidden_rules};
 use crate::analysis::diagnosis::{Barrier, Cause, Remedy, missing};
 use crate::base::english::counted;
 use crate::command::{Command, Scope};
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::news::{Audience, News};
-use crate::message::NodeId;
 use crate::network::{LinkSetting, Loss};
 use crate::page::action::{Action, RoomAction};
 use crate::page::room::forecast::{Change, Fate, Forecast, have_all_running_heard};
@@ -28,16 +27,12 @@ pub(super) fn forecast(facts: &Facts<'_>) -> Option<Headline> {
     }
 
     let forecast = facts.prospects.forecast(run)?;
-    let remedy = match forecast.fate {
-        Fate::Blocked(_, remedy) if change == Change::Repair => remedy,
-        Fate::Unknown if lacks_rounds(run) => Some(Remedy::StartGossip),
-        _ => None,
-    };
+    let action = facts.action()?;
+    let next_book = fitting(&action, next_book(facts, &forecast, &change));
     let label = format!("Try it: give {} a new book", facts.name(forecast.origin));
-    let headline = Headline::new(facts.action()?)
-        .result(effect(facts, command, &change))
-        .because(next_book(facts, &forecast, &change))
-        .remedy(remedy.map(|remedy| buttons::remedy(facts, remedy)))
+    let headline = Headline::new(action)
+        .result(next_book)
+        .because(obstacle(facts, &forecast, &change))
         .button(Button::new(
             label,
             Action::Room(RoomAction::NewFavourite(forecast.origin)),
@@ -49,31 +44,59 @@ pub(super) fn forecast(facts: &Facts<'_>) -> Option<Headline> {
     )
 }
 
-/// Returns the sentence and the remedy if the visitor's last command is a repair that does not bring the room together again.
-pub(super) fn failed_repair(facts: &Facts<'_>) -> Option<(String, Option<Button>)> {
+/// Returns what will stop the next book. It has a remedy only after a repair: a new fault is there to be tried out.
+fn obstacle(facts: &Facts<'_>, forecast: &Forecast, change: &Change) -> Option<Line> {
+    match &forecast.fate {
+        Fate::Blocked(finding) => {
+            let line = match finding.cause {
+                Cause::TtlRanOut { ttl: Some(ttl), .. } => {
+                    let hops = counted(ttl.into(), "hop");
+                    Line::new(format!(
+                        "The TTL ends it after {hops}, before it reaches {}.",
+                        facts.names(&finding.nodes)
+                    ))
+                }
+                _ => causes::of_finding(facts, None, finding),
+            };
+            Some(
+                line.button(
+                    buttons::for_finding(facts, finding).filter(|_| *change == Change::Repair),
+                ),
+            )
+        }
+        Fate::Unknown if lacks_rounds(facts.run) => Some(
+            Line::new("Without rounds, no book leaves by itself.")
+                .button(buttons::remedy(facts, Remedy::StartGossip)),
+        ),
+        Fate::Unknown | Fate::Arrives { .. } => None,
+    }
+}
+
+/// Returns the obstacle that is left if the visitor's last command is a repair that does not bring the room together again.
+pub(super) fn failed_repair(facts: &Facts<'_>) -> Option<Line> {
     let run = facts.run;
     let command = own_command(facts, run.commands().len().checked_sub(1)?)?;
-    let change = Change::of(run, command)
+    Change::of(run, command)
         .filter(|change| *change == Change::Repair && run.tells_favourites())?;
 
-    let forecast = facts.prospects.forecast(run)?;
-    let Fate::Blocked(_, remedy) = forecast.fate else {
+    let Forecast {
+        origin,
+        fate: Fate::Blocked(finding),
+    } = facts.prospects.forecast(run)?
+    else {
         return None;
     };
-    let sentence = format!(
-        "{} {}",
-        facts.action()?,
-        next_book(facts, &forecast, &change)
-    );
-    Some((
-        sentence,
-        remedy.map(|remedy| buttons::remedy(facts, remedy)),
+    let book = format!("{}'s next book", facts.name(origin));
+    Some(causes::after(
+        facts,
+        [format!("{book} still cannot reach everyone"), book],
+        &finding,
     ))
 }
 
 /// Reminds of the rules that are switched off, and of the faults that the visitor has left in effect while doing something else.
-pub(super) fn standing(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
-    if headline.has_remedy() || !facts.snapshot.schedules.is_empty() {
+pub(super) fn standing(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
+    if !facts.snapshot.schedules.is_empty() {
         return None;
     }
     let sentences = Vec::from_iter(
@@ -81,10 +104,10 @@ pub(super) fn standing(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
             .into_iter()
             .chain(standing_faults(facts)),
     );
-    (!sentences.is_empty()).then(|| Line::new(sentences.join(" ")))
+    (!sentences.is_empty()).then(|| Line::default().also(sentences))
 }
 
-fn standing_faults(facts: &Facts<'_>) -> Vec<String> {
+pub(super) fn standing_faults(facts: &Facts<'_>) -> Vec<String> {
     let run = facts.run;
     let last_index = run.commands().len().checked_sub(1);
     let Some(last) = last_index.and_then(|index| own_command(facts, index)) else {
@@ -152,43 +175,6 @@ fn has_news_arrived(run: &Simulation, followed: Option<&Audience>, change: &Chan
     have_running && (was_earlier || have_all && is_first_book && *change != Change::Repair)
 }
 
-/// Returns the sentence about what a command does to messages; empty if the command says it all.
-fn effect(facts: &Facts<'_>, command: &Command, change: &Change) -> String {
-    match (command, change) {
-        (Command::Kill(_), Change::Without(dead)) if is_unnoticed(facts.run, dead) => {
-            format!(
-                "Messages to {} are lost, and no sender notices.",
-                facts.names(dead)
-            )
-        }
-        (Command::Freeze(_), Change::Without(frozen)) => {
-            format!("Messages to {} wait until the thaw.", facts.names(frozen))
-        }
-        (Command::Partition(_), _) => "No message gets from one side to another.".to_owned(),
-        (Command::Links(LinkSetting::Loss(_), _), Change::Conditions(_))
-            if facts.run.choice().about().floods && facts.run.settings().gossip().is_some() =>
-        {
-            "A lost book has to come by another way, or in another round.".to_owned()
-        }
-        (Command::Set(_), _) => format!("That {}.", command.meaning()),
-        _ => String::new(),
-    }
-}
-
-/// Returns whether running nodes still have a dead one as a peer, and their protocols have no means to find out.
-fn is_unnoticed(run: &Simulation, dead: &[NodeId]) -> bool {
-    let news = run.choice().about();
-    let mut running = run
-        .members()
-        .iter()
-        .filter(|(_, member)| member.status == Status::Up);
-    let is_unaware = running.any(|(id, member)| {
-        member.node.membership().is_idle(run.choice())
-            && dead.iter().any(|node| run.can_tell(id, *node))
-    });
-    is_unaware && !news.is_custom && !news.is_connected
-}
-
 /// Returns whether a new book would wait for a round that never comes. A larger room may have its rounds off to stay fast.
 fn lacks_rounds(run: &Simulation) -> bool {
     run.choice().about().floods
@@ -196,66 +182,54 @@ fn lacks_rounds(run: &Simulation) -> bool {
         && run.members().len() <= FULL_CARDS_MAX
 }
 
-/// Returns the sentence about the next book.
-fn next_book(facts: &Facts<'_>, forecast: &Forecast, change: &Change) -> String {
+/// Returns what will become of the next book, in a longer and a shorter wording.
+fn next_book(facts: &Facts<'_>, forecast: &Forecast, change: &Change) -> [String; 2] {
     let run = facts.run;
-    let book = format!("{}'s next book", facts.name(forecast.origin));
-    let is_anyone_down = run
-        .members()
-        .values()
-        .any(|member| member.status != Status::Up);
-    let everyone = if is_anyone_down {
+    let running_count = run.ids_where(|member| member.status == Status::Up).len();
+    let everyone = if running_count < run.members().len() {
         "every running node"
     } else {
         "everyone"
     };
+    let is_repair = *change == Change::Repair;
 
-    match &forecast.fate {
-        Fate::Blocked(finding, _)
-            if let Cause::TtlRanOut { ttl: Some(ttl), .. } = finding.cause =>
-        {
-            format!(
-                "{book} cannot reach {}: the TTL ends it after {}.",
-                facts.names(&finding.nodes),
-                counted(ttl.into(), "hop")
-            )
+    let (long, short) = match forecast.fate {
+        Fate::Blocked(_) if is_repair => {
+            ("still cannot reach everyone".to_owned(), "is still blocked")
         }
-        Fate::Blocked(finding, _) => {
-            let cause = causes::clause(facts, finding);
-            let cannot = if *change == Change::Repair {
-                "still cannot"
-            } else {
-                "cannot"
-            };
-            format!("{book} {cannot} reach everyone: {cause}.")
+        Fate::Blocked(_) => ("cannot reach everyone".to_owned(), "is blocked"),
+        Fate::Arrives { .. } if running_count < 2 => {
+            ("has no running node to reach".to_owned(), "has no listener")
         }
-        Fate::Arrives { .. } if run.ids_where(|member| member.status == Status::Up).len() < 2 => {
-            format!("No running node is left to hear {book}.")
+        Fate::Arrives { detour: Some(node) } => (
+            format!("can still go round by {}", facts.name(node)),
+            "can go round",
+        ),
+        Fate::Arrives { detour: None } if is_repair => {
+            (format!("can reach {everyone}"), "can get through")
         }
-        Fate::Arrives { detour: Some(node) } => {
-            format!("{book} can still go round by {}.", facts.name(*node))
+        Fate::Arrives { detour: None } => {
+            (format!("can still reach {everyone}"), "can get through")
         }
-        Fate::Arrives { detour: None } if *change == Change::Repair => {
-            format!("{book} can reach {everyone}.")
-        }
-        Fate::Arrives { detour: None } => format!("{book} can still reach {everyone}."),
-        Fate::Unknown if lacks_rounds(run) => {
-            "Without rounds, no book leaves by itself.".to_owned()
-        }
-        Fate::Unknown => "Only a new book can show what that changes.".to_owned(),
-    }
+        Fate::Unknown => ("can show what that changes".to_owned(), "will show more"),
+    };
+    [&*long, short].map(|fate| format!("{}'s next book {fate}.", facts.name(forecast.origin)))
+}
+
+pub(super) fn detour(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    way_round(facts, headline).map(Line::new)
 }
 
 /// Names the way by which a book has got round the fault that it was to try out.
-pub(super) fn detour(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+pub(super) fn way_round(facts: &Facts<'_>, headline: &Headline) -> Option<String> {
     let audience = facts
         .followed
         .filter(|audience| headline.topic == Some(audience.news) && headline.has_result())?;
     let (_, change) = tried_fault(facts, audience)?;
-    Some(Line::new(format!(
-        "It went round by {}.",
+    Some(format!(
+        "The book went round by {}.",
         facts.name(change.detour(facts.run, audience)?)
-    )))
+    ))
 }
 
 /// Returns the command before the one that has given a book, if that book is the visitor's last action and all who run have heard it.

@@ -46,10 +46,14 @@ pub(super) fn growth(facts: &Facts<'_>) -> Option<Headline> {
         "{over}{times} times the people, and only {}.",
         counted(more.into(), "more hop")
     ))
-    .progress(count_anew(facts, &audience))
-    .result(format!(
-        "Everyone has heard after {hops} hops. Among {few} people, {hops_of_few} were enough."
-    ))
+    .progress(count(&audience))
+    .result("Everyone has heard.")
+    .line(
+        Line::new(format!(
+            "It took {hops} hops. Among {few} people, {hops_of_few} were enough."
+        ))
+        .announced(),
+    )
     .naming([audience.news.origin]);
     Some(attempt(facts, path, &audience, headline))
 }
@@ -62,7 +66,13 @@ pub(super) fn growing(facts: &Facts<'_>) -> Option<Headline> {
     let headline = Headline::new(format!(
         "Now there are {people} people, each with only a few peers."
     ))
-    .progress(count_anew(facts, &audience))
+    .progress(count(&audience))
+    // The people of the small room may have the same title from the first step.
+    .line(format!(
+        "{} tells {} anew.",
+        facts.name(audience.news.origin),
+        audience.title
+    ))
     .naming([audience.news.origin]);
     Some(attempt(facts, path, &audience, headline))
 }
@@ -137,7 +147,7 @@ pub(super) fn onward(facts: &Facts<'_>, headline: &Headline) -> Option<Button> {
 
     match path.step {
         // The visitor has turned to another subject.
-        _ if has_book => (!headline.has_reason()).then(|| next(path.step.next())),
+        _ if has_book => Some(next(path.step.next())),
         Step::Spread => Some(tell(facts)),
         // The visitor has undone the step, or gone back in time.
         step if run.commands().len() < path.since => Some(next(step)),
@@ -225,14 +235,8 @@ fn book_in_grown_room<'a>(facts: &Facts<'a>) -> Option<(&'a Path, Audience)> {
     (path.step == Step::Grow && is_undisturbed).then_some((path, audience))
 }
 
-/// Counts who has heard. "Anew" is needed because the people of the small room may have the same title from the first step.
-fn count_anew(facts: &Facts<'_>, audience: &Audience) -> String {
-    let name = facts.name(audience.news.origin);
-    format!(
-        "{name} tells {} anew, and {} heard.",
-        audience.title,
-        books::count(audience, "has", "have")
-    )
+fn count(audience: &Audience) -> String {
+    format!("{} heard.", books::count(audience, "has", "have"))
 }
 
 /// Marks a headline as a step's, and offers the next step once all who run have heard.
@@ -245,7 +249,17 @@ fn attempt(facts: &Facts<'_>, path: &Path, audience: &Audience, headline: Headli
     } else {
         fresh_start(facts, headline.has_result())
     };
+    // The way on comes before the remedy for a frozen or dead node.
+    let reason = headline.reason().map(|reason| {
+        reason.button(
+            button
+                .clone()
+                .filter(|_| has_reached_all)
+                .or(headline.remedy()),
+        )
+    });
     headline
+        .because(reason)
         .about(audience.news)
         .button(button)
         .kind(Kind::Attempt)

@@ -1,4 +1,6 @@
 //! The order of the rules for the headline. The first rule that applies wins.
+//!
+//! A rule stands in the file of its topic, or at the end of this one. CONTRIBUTING.md has the recipe for a new rule.
 
 use super::facts::Facts;
 use super::parts::Headline;
@@ -16,7 +18,7 @@ pub(super) use table;
 
 /// What the page itself has to say.
 const OF_PAGE: &[Rule] = table! {
-    page::work, page::notice, page::opening, page::ruling,
+    page::work, page::refusal, page::opening, page::ruling,
     lecture::task_done, lecture::result,
 };
 
@@ -30,9 +32,8 @@ const OF_ATTEMPTS: &[Rule] = table! {
 
 /// What the room is doing.
 const OF_ROOM: &[Rule] = table! {
-    trouble::nobody_runs, trouble::stranded_newcomer, trouble::loners, trouble::silent_script,
-    page::incident, page::empty_room,
-    question::under_judge, question::answers, question::back_from_silence, showcase::members,
+    empty_room, trouble::nobody_runs, trouble::stranded_newcomer, trouble::loners, trouble::silent_script, trouble::script_error,
+    question::under_judge, question::doubt, question::answers, showcase::members,
     books::all_frozen, books::other_book_stuck, faults::forecast, books::too_few,
     books::old_book, books::one_book, books::all_known, books::least_known, books::all_books,
     question::traffic,
@@ -57,4 +58,23 @@ fn first_of(tables: &[&[Rule]], facts: &Facts<'_>) -> (&'static str, Headline) {
     let mut rules = tables.iter().copied().flatten();
     let found = rules.find_map(|(name, rule)| Some((*name, rule(facts)?)));
     found.expect("BUG: the last rule always applies")
+}
+
+fn empty_room(facts: &Facts<'_>) -> Option<Headline> {
+    facts
+        .snapshot
+        .nodes
+        .is_empty()
+        .then(|| Headline::plain("Nobody is here."))
+}
+
+#[cfg(test)]
+#[test]
+fn every_rule_is_reached() {
+    let rules = [OF_PAGE, OF_ATTEMPTS, OF_ROOM].concat();
+    // Each example is what a visitor types at `?explore`. `page/model/tests/caption_rules.rs` makes the other visits.
+    crate::page::model::tests::caption_rules::assert_reached(
+        rules.iter().map(|(name, _)| *name),
+        &["remove all"],
+    );
 }

@@ -3,6 +3,7 @@
 use super::facts::Facts;
 use super::parts::{Button, Headline, Line};
 use super::rounds;
+use crate::analysis::diagnosis::Cause;
 use crate::base::english::{counted, listed};
 use crate::base::ratio::ClockDrift;
 use crate::base::text::isolated;
@@ -74,7 +75,7 @@ fn about_last_command(facts: &Facts<'_>) -> Option<String> {
             Some("It has kept its own book and that book's version.".to_owned())
         }
         Command::Restart { memory: Memory::Amnesia, .. } if only_floods && outdated_owner(facts).is_none() => {
-            let sentence = "It has lost table and peers too. Version 1 hurts only if others have a higher one, from an earlier book.";
+            let sentence = "It has lost its table and peers too. Version 1 hurts only if the others have a higher one.";
             Some(sentence.to_owned())
         }
         _ => None,
@@ -92,16 +93,19 @@ pub(super) fn liars(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     }
 
     let correction = if run.choice().about().floods && Rule::Uuid.is_on(run) {
-        " The owner does not notice, because it ignores copies of its own message."
+        "The owner ignores its own message, and never notices."
     } else if run.settings().refutes() {
-        " An owner who hears one takes a still higher version."
+        "An owner who hears one takes a higher version."
     } else {
         ""
     };
     let liars_pass = facts.names_with(&liars, "passes", "pass");
-    Some(Line::new(format!(
-        "{liars_pass} on true titles with versions that are too high.{correction}"
-    )))
+    Some(
+        Line::new(format!(
+            "{liars_pass} on true titles with versions that are too high."
+        ))
+        .also([correction]),
+    )
 }
 
 /// Says where the newcomer who was added last gets its peers and the earlier books.
@@ -125,8 +129,7 @@ fn reused_port(facts: &Facts<'_>) -> Option<String> {
     let port = newest.port()?;
     (newest != NodeId(port.into())).then(|| {
         format!(
-            "Port {port} had another owner before. The simulator tells the two apart; \
-            a real node could not, and would mix up their versions."
+            "Port {port} had another owner before. A real node could not tell the two apart, and would mix up their versions."
         )
     })
 }
@@ -166,13 +169,30 @@ pub(super) fn corrected_lie(facts: &Facts<'_>, headline: &Headline) -> Option<Li
         )));
     }
     Some(Line::new(format!(
-        "{name} heard of the false version {forged}, and gave the true book version {version}. That is the rule “{}”.",
+        "{name} heard of the false version {forged}, and gave the true book version {version}: “{}”.",
         Rule::Refute.label()
     )))
 }
 
+/// Says that a forged version blocks a book because its owner may not correct it.
+pub(super) fn uncorrected_lie(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    let run = facts.run;
+    let stop = facts.stop(
+        facts
+            .followed
+            .filter(|_| is_explained(facts) && run.may_renew_news())?,
+    )?;
+    let is_outranked = matches!(stop.cause(), Cause::Outranked(_) | Cause::Forged { .. });
+    let sentence = format!(
+        "The others keep a forged higher version. Switched off: “{}”.",
+        Rule::Refute.label()
+    );
+    (is_outranked && !Rule::Refute.is_on(run) && run.choice().about().floods)
+        .then(|| Line::new(sentence).button(headline.remedy()))
+}
+
 /// Explains two books that have one origin and one version.
-pub(super) fn rivals(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
+pub(super) fn rivals(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let run = facts.run;
     if run.members().len() > COMPARED_MAX
         || !is_explained(facts)
@@ -196,17 +216,17 @@ pub(super) fn rivals(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     Some(Line::new(format!(
         "{both} both have version {}. Neither is newer, so each node keeps the one that it heard first.",
         row.version
-    )))
+    )).button(headline.remedy()))
 }
 
 /// Explains why the books of a node that has restarted at version 1 are refused.
-pub(super) fn lost_count(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
+pub(super) fn lost_count(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let (origin, known) = outdated_owner(facts).filter(|_| is_explained(facts))?;
     let (_, version) = facts.run.favourite_of(origin)?;
     let name = facts.name(origin);
     Some(Line::new(format!(
         "{name} lost table, peers and counter, and is at v{version}. The others have v{known}, and never tell {name}."
-    )))
+    )).button(headline.remedy()))
 }
 
 /// Returns the node that was last restarted at version 1, and the higher version of its book that others have.
@@ -241,7 +261,7 @@ pub(super) fn added_peers(facts: &Facts<'_>, headline: &Headline) -> Option<Line
         .iter()
         .find(|it| headline.topic.is_none_or(|news| news.origin == it.origin))?;
     let sentence = format!(
-        "Nodes have added peers that they heard of. Over the first links, {} from {} would reach only {} of {}.",
+        "Nodes have added peers. Over the first links, {} from {} would reach only {} of {}.",
         counted(run.settings().ttl().into(), "hop"),
         facts.name(shortcut.origin),
         shortcut.first_reach,
@@ -251,5 +271,5 @@ pub(super) fn added_peers(facts: &Facts<'_>, headline: &Headline) -> Option<Line
         Side::Current,
         Rule::Peers.command(run, false).to_string(),
     ));
-    Some(Line::new(sentence).other_button(Button::new("Start again with fixed links", restart)))
+    Some(Line::new(sentence).other_button(Button::new("Compare with fixed links", restart)))
 }

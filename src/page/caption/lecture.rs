@@ -1,9 +1,9 @@
 //! Rules for a protocol's scenario within a lesson plan, which a lecturer steps through with a clicker.
 
 use super::facts::Facts;
-use super::parts::{Headline, Kind};
-use super::{books, causes, results};
-use crate::base::english::counted;
+use super::parts::{Headline, Kind, Line};
+use super::{books, causes, results, showcase};
+use crate::base::english::{counted, whole};
 use crate::base::text::joined;
 use crate::command::{Command, Target};
 use crate::display::news::News;
@@ -41,7 +41,10 @@ pub(super) fn result(facts: &Facts<'_>) -> Option<Headline> {
         return None;
     }
 
-    let headline = Headline::new(showcase.effect_of_task()).result(state(facts, showcase));
+    let headline = Headline::new(showcase.effect_of_task())
+        .result("")
+        .line(state(facts, showcase).announced())
+        .button(showcase::onward(facts, showcase));
     Some(
         headline
             .about(facts.book.as_ref().map(|book| book.news))
@@ -51,11 +54,11 @@ pub(super) fn result(facts: &Facts<'_>) -> Option<Headline> {
 }
 
 /// Returns how the room stands: its answers, its members, or its book with what that has cost.
-fn state(facts: &Facts<'_>, showcase: Showcase) -> String {
+fn state(facts: &Facts<'_>, showcase: Showcase) -> Line {
     let book = match (&facts.question, &facts.book) {
-        (Some(question), _) => return question.caption.to_string(),
-        _ if showcase.is_about_members() => return Standing::of(facts.run).headline,
-        (None, None) => return books::coverage(facts),
+        (Some(question), _) => return Line::new(question.caption.to_string()),
+        _ if showcase.is_about_members() => return Line::new(Standing::of(facts.run).headline),
+        (None, None) => return Line::new(books::coverage(facts)),
         (None, Some(book)) => book,
     };
 
@@ -64,15 +67,11 @@ fn state(facts: &Facts<'_>, showcase: Showcase) -> String {
         books::count(book, "has", "have"),
         book.title
     );
-    let cause = facts
-        .stop(book)
-        .map(|stop| causes::of_stop(facts, &stop, book.news.origin));
-    let sentences = [
-        Some(count),
-        cause,
-        cost_of_compared_book(facts.run, showcase),
-    ];
-    Vec::from_iter(sentences.into_iter().flatten()).join(" ")
+    let stop = facts.stop(book);
+    let cause = stop.map(|stop| whole(&causes::wording(facts).brief(&stop.diagnosis.findings[0])));
+    Line::new(count)
+        .also(cost_of_compared_book(facts.run, showcase))
+        .also(cause)
 }
 
 /// Returns a sentence about the rules that a task has changed or taken away; empty if there are none.

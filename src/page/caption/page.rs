@@ -1,10 +1,13 @@
 //! Rules about the page itself: long work, the opening of a scenario, a paused run, and a stored one.
 
-use super::facts::{Facts, Halt};
-use super::parts::{Button, Headline, Kind, Line, LineStyle, Look, Pace};
+use super::facts::{Facts, Halt, Notice};
+use super::parts::{Button, Headline, Kind, Line, LineStyle, Look};
 use crate::base::english::capital;
+use crate::command::Command;
 use crate::display::caption;
+use crate::journal::EventKind;
 use crate::page::action::Action;
+use crate::protocol::Verdict;
 
 pub(crate) const RECORDING_ENDS: &str = "The recording ends here; press Play to go on.";
 
@@ -25,8 +28,18 @@ pub(super) fn work(facts: &Facts<'_>) -> Option<Headline> {
     Some(headline.line("").kind(Kind::Work).live())
 }
 
-pub(super) fn notice(facts: &Facts<'_>) -> Option<Headline> {
-    Some(Headline::plain(facts.page.notice.as_ref()?).kind(Kind::Other))
+pub(super) fn refusal(facts: &Facts<'_>) -> Option<Headline> {
+    match facts.page.notice.as_ref()? {
+        Notice::Refusal(sentence) => Some(Headline::plain(sentence).kind(Kind::Other)),
+        Notice::Event(_) => None,
+    }
+}
+
+pub(super) fn event(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
+    match facts.page.notice.as_ref()? {
+        Notice::Event(sentence) => Some(Line::new(sentence)),
+        Notice::Refusal(_) => None,
+    }
 }
 
 /// Shows the title of the scenario, and the beginning of its text.
@@ -40,7 +53,7 @@ pub(super) fn opening(facts: &Facts<'_>) -> Option<Headline> {
     let notes = opening.notes.iter().map(|note| capital(note) + ".");
     let task = facts.page.task.clone().filter(|_| !facts.page.is_playing);
 
-    let headline = Headline::new(format!("{}{full_stop}", opening.title)).because(&opening.text);
+    let headline = Headline::new(format!("{}{full_stop}", opening.title)).remark(&opening.text);
     Some(
         headline
             .line("")
@@ -55,41 +68,51 @@ pub(super) fn ruling(facts: &Facts<'_>) -> Option<Headline> {
     Some(Headline::new(facts.page.ruling?).kind(Kind::Attempt).live())
 }
 
-/// Tells of a message that the visitor has just sent or intercepted, or of the event at which a paused run stands.
-pub(super) fn incident(facts: &Facts<'_>) -> Option<Headline> {
-    if facts.page.has_just_chosen {
-        return None;
-    }
+/// Tells what has become of a message that the visitor has just sent or intercepted, or what a schedule has just done.
+pub(super) fn incident(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     let Facts {
         run,
         snapshot,
         actions,
         ..
     } = facts;
-    let by_hand = caption::message_by_hand(run, snapshot, actions.set_up, actions.source);
-    let sentence = if facts.page.is_playing {
-        by_hand
-    } else {
-        by_hand.or_else(|| caption::incident(run, snapshot))
-    };
-    let pace = if facts.page.is_playing {
-        Pace::Steady
-    } else {
-        Pace::Live
-    };
+    let by_hand = caption::message_by_hand(run, snapshot, actions.told_from, &|index| {
+        actions.source(index)
+    });
+    let scheduled = || caption::scheduled_action(run, snapshot).filter(|_| !facts.page.is_playing);
+    Line::if_fitting(by_hand.or_else(scheduled)?).map(Line::announced)
+}
+
+/// Tells in brief that a handwritten message was believed, if there is no space for the whole event.
+pub(super) fn believed_message(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
+    let given = facts
+        .actions
+        .last()
+        .filter(|given| matches!(given.command, Command::Send { .. }))?;
+    let entries = facts.run.journal().latest_first().map(|(_, entry)| entry);
+    let mut of_now = entries.take_while(|entry| entry.at == given.moment.at);
+    let believer = of_now.find_map(|entry| match &entry.what {
+        EventKind::Heard {
+            transit,
+            verdict: Verdict::New { .. },
+            ..
+        } if transit.from.is_none() => Some(entry.node),
+        _ => None,
+    })?;
     Some(
-        Headline::plain(sentence?)
-            .about(facts.book.as_ref().map(|book| book.news))
-            .pace(pace),
+        Line::new(format!(
+            "It was news to {}, who now treats it like any other book.",
+            facts.name(believer)
+        ))
+        .announced(),
     )
 }
 
-pub(super) fn empty_room(facts: &Facts<'_>) -> Option<Headline> {
-    facts
-        .snapshot
-        .nodes
-        .is_empty()
-        .then(|| Headline::plain("Nobody is here."))
+/// Tells somebody who has come by a shared link what the page is.
+pub(super) fn shared_room(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
+    let text = "Someone has shared this simulation of a gossip protocol: each card is one computer. Press Play to go on.";
+    (facts.page.halt == Some(Halt::FirstSight))
+        .then(|| Line::new(text).style(LineStyle::Introduction("gossip protocol")))
 }
 
 /// Offers a returning visitor the run of the last visit.
@@ -101,7 +124,7 @@ pub(super) fn welcome_back(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
 /// Says how to go on from the end of a recording, or from the start of a room that the visitor has changed.
 pub(super) fn halt(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let sentence = match facts.page.halt? {
-        Halt::RecordingEnds => RECORDING_ENDS,
+        Halt::RecordingEnds | Halt::FirstSight => RECORDING_ENDS,
         // Otherwise time would pass without a message, or the caption asks for something else.
         Halt::NotStarted if headline.kind == Kind::Room && facts.snapshot.summary.up > 1 => {
             "Press Start to let time run."
@@ -109,7 +132,7 @@ pub(super) fn halt(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
         Halt::NotStarted => return None,
         Halt::Rewound => "Press Start to replay your commands, or press Start afresh.",
     };
-    Some(Line::new(sentence))
+    Some(Line::new(sentence).announced())
 }
 
 /// Keeps remarks on the room away from a headline that is about something else.

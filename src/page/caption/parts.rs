@@ -6,6 +6,20 @@ use crate::message::NodeId;
 use crate::page::action::{Action, PageAction, RoomAction};
 use crate::page::first_minute::Step;
 
+/// The most words of a headline, and of a second line. The texts of scenarios and lectures may have more.
+pub(crate) const HEADLINE_WORDS_MAX: usize = 16;
+pub(crate) const LINE_WORDS_MAX: usize = 22;
+
+pub(super) fn word_count(text: &str) -> usize {
+    text.split_whitespace().count()
+}
+
+/// Returns the first of some wordings that fits into a headline after its lead; empty if none does.
+pub(super) fn fitting(lead: &str, wordings: impl IntoIterator<Item = String>) -> String {
+    let fits = |wording: &String| word_count(lead) + word_count(wording) <= HEADLINE_WORDS_MAX;
+    wordings.into_iter().find(fits).unwrap_or_default()
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Button {
     pub label: String,
@@ -70,7 +84,9 @@ pub(super) struct Headline {
     lead: String,
     progress: String,
     result: Option<String>,
-    reason: Line,
+    remark: String,
+    /// The second line that says who is left out and why, with the button that removes that reason.
+    reason: Option<Line>,
     own_line: Option<Line>,
     button: Option<Button>,
     other_button: Option<Button>,
@@ -97,7 +113,7 @@ impl Headline {
 
     /// Returns a headline without a bold part.
     pub(super) fn plain(text: impl Into<String>) -> Self {
-        Self::default().because(text)
+        Self::default().remark(text)
     }
 
     /// Adds how far things have come. While the lead stays the same, only the numbers in it may change: the page shows those at once.
@@ -112,21 +128,21 @@ impl Headline {
         self
     }
 
-    /// Adds who is left out, and why.
-    pub(super) fn because(mut self, text: impl Into<String>) -> Self {
-        self.reason.text = text.into();
+    /// Adds words that do not change while time runs.
+    pub(super) fn remark(mut self, text: impl Into<String>) -> Self {
+        self.remark = text.into();
         self
     }
 
-    /// Adds the button that removes that reason.
-    pub(super) fn remedy(mut self, button: impl Into<Option<Button>>) -> Self {
-        self.reason.button = button.into();
+    /// Adds a second line that says who is left out and why. Its button should remove that reason.
+    pub(super) fn because(mut self, reason: impl Into<Option<Line>>) -> Self {
+        self.reason = reason.into();
         self
     }
 
     /// Adds a second line that belongs to this headline.
-    pub(super) fn line(mut self, text: impl Into<String>) -> Self {
-        self.own_line = Some(Line::new(text));
+    pub(super) fn line(mut self, line: impl Into<Line>) -> Self {
+        self.own_line = Some(line.into());
         self
     }
 
@@ -177,11 +193,16 @@ impl Headline {
     }
 
     pub(super) fn has_reason(&self) -> bool {
-        !self.reason.text.is_empty()
+        self.reason.is_some()
     }
 
-    pub(super) fn has_remedy(&self) -> bool {
-        self.reason.button.is_some()
+    pub(super) fn reason(&self) -> Option<Line> {
+        self.reason.clone()
+    }
+
+    /// Returns the button that removes the reason, for a rule that explains the same reason better.
+    pub(super) fn remedy(&self) -> Option<Button> {
+        self.reason.as_ref()?.button.clone()
     }
 
     pub(super) fn own_line(&self) -> Option<Line> {
@@ -197,6 +218,7 @@ pub(super) struct Line {
     button: Option<Button>,
     other_button: Option<Button>,
     is_live: bool,
+    is_announced: bool,
 }
 
 /// How a second line is drawn.
@@ -217,6 +239,39 @@ impl Line {
         Self {
             text: text.into(),
             ..Self::default()
+        }
+    }
+
+    pub(super) fn if_fitting(text: String) -> Option<Self> {
+        (word_count(&text) <= LINE_WORDS_MAX).then(|| Self::new(text))
+    }
+
+    /// Begins with the first of some wordings that fits, or else with the last.
+    pub(super) fn fitting(wordings: impl IntoIterator<Item = String>) -> Self {
+        let mut wordings = Vec::from_iter(wordings);
+        let fitting = wordings
+            .iter()
+            .position(|wording| word_count(wording) <= LINE_WORDS_MAX);
+        wordings.truncate(fitting.map_or(wordings.len(), |index| index + 1));
+        Self::new(wordings.pop().unwrap_or_default())
+    }
+
+    /// Adds each of some more sentences that still fits.
+    pub(super) fn also(mut self, sentences: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+        for sentence in sentences {
+            let longer = format!("{} {}", self.text, sentence.as_ref());
+            if word_count(&longer) <= LINE_WORDS_MAX {
+                longer.trim().clone_into(&mut self.text);
+            }
+        }
+        self
+    }
+
+    /// Lets screen readers hear it after the headline.
+    pub(super) fn announced(self) -> Self {
+        Self {
+            is_announced: true,
+            ..self
         }
     }
 
@@ -245,6 +300,12 @@ impl Line {
     }
 }
 
+impl<T: Into<String>> From<T> for Line {
+    fn from(text: T) -> Self {
+        Self::new(text)
+    }
+}
+
 /// The finished caption.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Caption {
@@ -252,8 +313,9 @@ pub(crate) struct Caption {
     pub lead: String,
     pub(super) progress: String,
     pub(super) result: Option<String>,
-    pub(super) reason: String,
+    pub(super) remark: String,
     pub second_line: String,
+    is_line_announced: bool,
     pub line_style: LineStyle,
     /// Notes on how a file was read, a sentence each.
     pub notes: Vec<String>,
@@ -309,15 +371,12 @@ impl Caption {
             lead: printable(&headline.lead).into_owned(),
             progress: headline.progress,
             result: headline.result,
-            reason: headline.reason.text,
+            remark: headline.remark,
+            is_line_announced: line.is_announced,
             second_line: printable(&line.text).into_owned(),
             line_style: line.style,
             notes: headline.notes,
-            button: line
-                .button
-                .or(headline.reason.button)
-                .or(onward)
-                .or(headline.button),
+            button: line.button.or(onward).or(headline.button),
             look: headline.look.unwrap_or(usual_look),
             other_button: headline.other_button.or(line.other_button),
             steps: None,
@@ -337,7 +396,7 @@ impl Caption {
     /// Returns the headline after its bold part, with the space between the two.
     pub(crate) fn rest(&self) -> String {
         let state = self.result.as_ref().unwrap_or(&self.progress);
-        let parts = [state, &self.reason]
+        let parts = [state, &self.remark]
             .into_iter()
             .filter(|part| !part.is_empty() && **part != self.lead);
         let rest = Vec::from_iter(parts.map(|part| printable(part))).join(" ");
@@ -350,6 +409,15 @@ impl Caption {
 
     pub(crate) fn headline(&self) -> String {
         format!("{}{}", self.lead, self.rest())
+    }
+
+    /// Returns what a screen reader says: the headline, and the second line if that belongs to it.
+    pub(crate) fn spoken(&self) -> String {
+        if self.is_line_announced && !self.second_line.is_empty() {
+            format!("{} {}", self.headline(), self.second_line)
+        } else {
+            self.headline()
+        }
     }
 
     /// Returns whether it asks for attention, so that *Play* is not the page's strong button.
@@ -365,7 +433,8 @@ impl Caption {
         let parts = [
             has_steady_lead.then_some(&self.lead),
             self.result.as_ref(),
-            Some(&self.reason),
+            Some(&self.remark),
+            self.is_line_announced.then_some(&self.second_line),
             request,
         ];
 

@@ -1,12 +1,18 @@
 //! Rules for a room whose question is not about books: who is alive, an average, a set, or what a script answers.
 
 use super::facts::Facts;
-use super::parts::Headline;
+use super::parts::{Button, Headline, Line, fitting};
 use super::{buttons, causes};
-use crate::base::english::{capital, counted};
-use crate::display::caption::suspicion::suspicion;
+use crate::analysis::diagnosis::is_long_ago;
+use crate::base::english::counted;
+use crate::base::time::Span;
+use crate::command::Command;
+use crate::display::caption;
 use crate::display::question::QuestionView;
+use crate::message::Liveness;
 use crate::protocol::Question;
+use crate::simulation::Status;
+use crate::simulation::question::Doubt;
 
 /// Tells the answers without a verdict, because an exercise's own judge gives that.
 pub(super) fn under_judge(facts: &Facts<'_>) -> Option<Headline> {
@@ -16,48 +22,149 @@ pub(super) fn under_judge(facts: &Facts<'_>) -> Option<Headline> {
         .then(|| QuestionView::without_verdict(facts.run))??;
     Some(
         Headline::new(view.caption.strong)
-            .progress(view.caption.rest)
+            .line(view.caption.rest)
             .live(),
     )
 }
 
-/// Tells what the nodes answer, and what keeps them from the right answer.
+/// Tells how many nodes suspect one that is down or seems so.
+pub(super) fn doubt(facts: &Facts<'_>) -> Option<Headline> {
+    let view = facts.question.as_ref()?;
+    let doubt = view.doubt.as_ref()?;
+    let lead = facts
+        .action()
+        .unwrap_or_else(|| view.caption.strong.clone());
+    let count = if has_doubters(doubt) {
+        format!("{}.", view.meter)
+    } else {
+        format!("Nobody suspects {} now.", facts.name(doubt.about))
+    };
+
+    let count = fitting(&lead, [count]);
+    Some(of_question(facts, view, Headline::new(lead), count).naming([doubt.about]))
+}
+
+/// Tells what the nodes answer.
 pub(super) fn answers(facts: &Facts<'_>) -> Option<Headline> {
     let view = facts.question.as_ref()?;
-    let task = facts.page.task.clone();
-    let headline = Headline::new(&view.caption.strong)
-        .naming(view.doubt.as_ref().map(|doubt| doubt.about))
-        .live();
-    // A fault changes an average only while the guesses differ, so that task is offered early.
-    let is_task_early = view.question == Question::Average;
+    let meter = format!("{}.", view.meter);
+    let (lead, wordings) = match facts.action() {
+        Some(action) => (action, [view.caption.strong.clone(), meter]),
+        None => (
+            view.caption.strong.clone(),
+            [view.caption.rest.clone(), meter],
+        ),
+    };
 
+    let state = fitting(&lead, wordings);
+    Some(of_question(facts, view, Headline::new(lead), state))
+}
+
+/// Completes a headline with the state of the answers, with what keeps them from being right, and with something to try.
+fn of_question(
+    facts: &Facts<'_>,
+    view: &QuestionView,
+    headline: Headline,
+    state: String,
+) -> Headline {
+    let headline = headline.button(next_step(facts, view)).live();
     if view.is_settled {
-        let request = || buttons::request(facts).filter(|_| view.takes_requests);
-        let button = task.filter(|_| !is_task_early).or_else(request);
-        return Some(
-            headline
-                .progress(format!("{}.", view.meter))
-                .result(&view.caption.rest)
-                .button(button),
-        );
+        return headline.result(state);
     }
 
-    let headline = headline
-        .progress(&view.caption.rest)
-        .button(task.filter(|_| is_task_early));
-    Some(match facts.prospects.blockage(facts.run) {
-        Some(blockage) => headline
-            .because(causes::of_blockage(facts, &blockage))
-            .remedy(buttons::for_blockage(facts, &blockage)),
-        None => headline,
+    let blockage = facts.prospects.blockage(facts.run);
+    headline
+        .progress(state)
+        .because(blockage.map(|blockage| causes::of_blockage(facts, &blockage)))
+}
+
+/// Returns the scenario's task, or else an action that matters to the question.
+fn next_step(facts: &Facts<'_>, view: &QuestionView) -> Option<Button> {
+    let task = facts.page.task.clone();
+    match view.question {
+        // A fault changes an average only while the guesses differ.
+        Question::Average if !view.is_settled => {
+            task.or_else(|| buttons::loss(facts).filter(|_| !view.is_of_script))
+        }
+        Question::Average if !view.is_of_script => {
+            Some(buttons::add_node("Add a node with its own number"))
+        }
+        _ if !view.is_settled => None,
+        _ if view.takes_requests => task.or_else(|| buttons::request(facts)),
+        Question::Alive => task,
+        _ => task.or_else(|| buttons::new_favourite(facts, None).filter(|_| !view.is_of_script)),
+    }
+}
+
+fn has_doubters(doubt: &Doubt) -> bool {
+    doubt
+        .witnesses
+        .iter()
+        .any(|witness| witness.is != Liveness::Alive)
+}
+
+/// Explains why a dead node counts as alive again: some have forgotten its death while others still list it.
+pub(super) fn ghost(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
+    let run = facts.run;
+    let doubt = facts
+        .question
+        .as_ref()?
+        .doubt
+        .as_ref()
+        .filter(|doubt| doubt.status == Some(Status::Dead))?;
+    let last_kill = run
+        .commands()
+        .iter()
+        .rfind(|given| matches!(given.command, Command::Kill(_)))?;
+    let mut views = run
+        .members()
+        .values()
+        .filter_map(|member| member.node.membership().members());
+    let is_back = views.any(|view| view.relisted_at(doubt.about) > Some(last_kill.moment.at));
+
+    let name = facts.name(doubt.about);
+    is_back.then(|| {
+        Line::new(format!(
+            "{name} is forgotten too early, and comes back from the others' lists."
+        ))
     })
 }
 
-/// Tells what a failure detector makes of a node that the last command has silenced or brought back.
-pub(super) fn back_from_silence(facts: &Facts<'_>) -> Option<Headline> {
-    let sentence =
-        suspicion(facts.run, facts.snapshot).filter(|_| !facts.subject.is_about_book())?;
-    Some(Headline::plain(capital(&sentence)).live())
+/// Tells who thinks what of a doubted node. Right after an action, the effect of that comes first.
+pub(super) fn opinions(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
+    let view = facts
+        .question
+        .as_ref()
+        .filter(|view| view.doubt.as_ref().is_some_and(has_doubters))?;
+    let is_action_recent = facts
+        .actions
+        .last_of_visitor()
+        .is_some_and(|given| !is_long_ago(facts.run, given.moment.at));
+    (!is_action_recent).then(|| Line::default().also(&view.details).announced())
+}
+
+/// Tells the rest about the answers, for which a headline that names an action has no space.
+pub(super) fn details(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
+    let view = facts.question.as_ref()?;
+    let is_left_out = facts.action().is_some()
+        || view.doubt.is_some()
+        || fitting(&view.caption.strong, [view.caption.rest.clone()]).is_empty();
+    let (first, others) = view.details.split_first().filter(|_| is_left_out)?;
+    Some(Line::new(first).also(others))
+}
+
+/// Names the node that has raised most of the false alarms.
+pub(super) fn false_accuser(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
+    let (node, member) = caption::worst_accuser(facts.run)
+        .filter(|_| !facts.page.is_playing && facts.run.detects_failures())?;
+    let (_, wrongly) = member.accused;
+    let is_slow = member.health.faults().slow > Span::ZERO;
+
+    let line = Line::new(format!(
+        "{} has wrongly suspected others {wrongly} times.",
+        facts.name(node)
+    ));
+    Some(line.also(is_slow.then_some("It is slow itself, so it reads answers too late.")))
 }
 
 /// Counts the messages of a room that has nothing else to tell.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::facts::Facts;
-use super::parts::{Button, Headline, Kind};
+use super::parts::{Button, Headline, Kind, Line, fitting};
 use crate::display::exchange::{Exchange, Step, words};
 use crate::page::action::{Action, RoomAction};
 
@@ -21,7 +21,7 @@ pub(super) fn chosen_message(facts: &Facts<'_>) -> Option<Headline> {
     ))
 }
 
-/// Tells the steps of this instant, and the rule that a single one follows.
+/// Tells the steps of this instant, and the rule that the first one follows.
 pub(super) fn step(facts: &Facts<'_>) -> Option<Headline> {
     let now = facts.run.now();
     let (exchange, step) = latest_step(facts).filter(|(exchange, _)| now < exchange.end())?;
@@ -32,10 +32,20 @@ pub(super) fn step(facts: &Facts<'_>) -> Option<Headline> {
         steps.retain(|step| rules.insert(exchange.rule_of(step)));
     }
 
-    let rule = exchange.rule_of(steps[0]).filter(|_| steps.len() == 1);
+    let rule = exchange.rule_of(steps[0]);
     let rule = rule.map(|(number, text)| format!("Rule {number}: {text}"));
-    let sentences = words::sentences(steps.iter().copied(), SENTENCES_MAX);
-    Some(about_step(sentences, exchange, step).because(rule.unwrap_or_default()))
+    let wordings = (1..=SENTENCES_MAX)
+        .rev()
+        .map(|count| words::sentences(steps.iter().copied(), count));
+    let sentences = Some(fitting("", wordings))
+        .filter(|text| !text.is_empty())
+        .unwrap_or_else(|| steps[0].sentence.to_string());
+    let line = Line::new(rule.unwrap_or_default()).announced();
+    Some(
+        about_step(sentences, exchange, step)
+            .line(line)
+            .button(facts.page.task.clone()),
+    )
 }
 
 /// Sums up an exchange that the visitor has chosen, and offers to watch it again.
@@ -52,7 +62,7 @@ pub(super) fn end(facts: &Facts<'_>) -> Option<Headline> {
         None => (words::total(exchange), String::new()),
     };
     let again = Button::new("Watch it again", Action::Room(RoomAction::ReplayExchange));
-    Some(about_step(lead, exchange, step).because(rest).button(again))
+    Some(about_step(lead, exchange, step).line(rest).button(again))
 }
 
 /// Returns the followed exchange and its latest step, once it has begun.

@@ -12,7 +12,6 @@ use crate::display::snapshot::Snapshotter;
 use crate::history::runs::History;
 use crate::message::Liveness;
 use crate::page::room::membership::Standing;
-use crate::page::subject::actions::Actions;
 use crate::scenario::showcase::Showcase;
 use crate::simulation::Simulation;
 
@@ -105,10 +104,7 @@ fn ending_in(run: &Simulation, present: &Facts<'_>) -> Option<Ending> {
         ..PageFacts::default()
     };
     ending(&Facts::gather(
-        Actions {
-            run,
-            ..present.actions
-        },
+        present.actions.in_state(run),
         &snapshot,
         &subject,
         page,

@@ -1,7 +1,7 @@
 //! Rules about flooding's rules: what a switch changes, how its staged case goes, and a storm.
 
 use super::facts::Facts;
-use super::parts::{Button, Headline, Kind, Line, Look};
+use super::parts::{Button, Headline, Kind, Line, Look, fitting};
 use super::trouble;
 use crate::analysis::diagnosis::missing;
 use crate::base::english::{counted, grouped, listed};
@@ -12,7 +12,7 @@ use crate::message::NodeId;
 use crate::page::action::{Action, PageAction, TimeAction};
 use crate::page::room::switches::Rule;
 use crate::page::subject::case::{Case, Harm};
-use crate::page::subject::preparations;
+use crate::page::subject::cases::Staging;
 use crate::page::subject::showcase::Progress;
 use crate::settings::{DEDUP, GOSSIP};
 use crate::simulation::switches::StormCause;
@@ -42,8 +42,8 @@ pub(super) fn storm(facts: &Facts<'_>) -> Option<Headline> {
             "{} messages are in flight.",
             grouped(run.network().in_flight() as u64)
         ))
-        .because(cause)
-        .line("Time stops whenever the storm has doubled. Press Play to go on.")
+        .remark("Time stops whenever that has doubled.")
+        .line(Line::new(cause).also(["Press Play to go on."]).announced())
         .button(trouble::remembering(run).or_else(|| repair(facts, &[Rule::Uuid, Rule::Ttl])))
         .other_button(undo);
     Some(attempt(facts, headline))
@@ -64,55 +64,66 @@ pub(super) fn case_under_way(facts: &Facts<'_>) -> Option<Headline> {
         .case
         .filter(|case| run.now() < case.result_at || is_endless(case))?;
     let (lead, progress) = beginning(facts, case);
-    Some(of_case(facts, case, Headline::new(lead).progress(progress)))
+    let progress = fitting(&lead, [progress]);
+    let headline = Headline::new(lead)
+        .progress(progress)
+        .line(Line::default().also(preparation(facts)));
+    Some(attempt(facts, headline.naming([case.news.origin])))
 }
 
 pub(super) fn case_result(facts: &Facts<'_>) -> Option<Headline> {
     let run = facts.run;
     let case = facts.case?;
-    let (lead, outcome) = result(facts, case);
-    let mut headline = of_case(facts, case, Headline::new(lead).result(outcome));
+    let (lead, explanation) = result(facts, case);
     let unreached = lacking(run, case);
-    if matches!(case.harm, Harm::Copies { .. } | Harm::Storm) && !unreached.is_empty() {
-        headline = headline.because(format!("It has not reached {}.", facts.names(&unreached)));
-    }
+    let is_to_reach_all = matches!(case.harm, Harm::Copies { .. } | Harm::Storm);
+    let gap = (is_to_reach_all && !unreached.is_empty())
+        .then(|| format!("It has not reached {}.", facts.names(&unreached)));
+    let line = Line::new(explanation)
+        .also(gap)
+        .also(preparation(facts))
+        .announced();
 
+    let headline = Headline::new(lead).line(line).naming([case.news.origin]);
     let repair = repair(facts, &[case.rule]);
-    if facts.subject.cases.pause_at(run) != Some(run.now()) {
-        return Some(headline.button(repair));
-    }
-    let headline = headline
-        .line("Each telling has a new UUID, so this was no duplicate. Time has stopped, so that you can read the cards.")
-        .button(Button::new("Go on", Action::Time(TimeAction::Play)));
-    Some(headline.other_button(repair))
+    let headline = if facts.subject.cases.pause_at(run) == Some(run.now()) {
+        headline
+            .result("Time has stopped here.")
+            .button(Button::new("Go on", Action::Time(TimeAction::Play)))
+            .other_button(repair)
+    } else {
+        headline.result("").button(repair)
+    };
+    Some(attempt(facts, headline))
 }
 
 /// Tells what the switch that the visitor has just flipped changes, and offers the case that shows it.
 pub(super) fn switch(facts: &Facts<'_>) -> Option<Headline> {
     let run = facts.run;
     let rule = flipped_rule(facts)?;
-    let (effect, mut line) = if rule.is_on(run) {
-        let is_stuck = !Rule::Rounds.is_on(run) && missing(run).next().is_some();
-        let line = if is_stuck {
-            "Only a round would repair the cards that are behind."
-        } else {
-            ""
-        };
-        (use_of(run, rule)?, line.to_owned())
+    let (effect, explanation) = if rule.is_on(run) {
+        effect_of_rule(run, rule)?
     } else {
         effect_of_lack(run, rule)
     };
-
-    let stageable = facts.subject.cases.stageable(run, facts.snapshot);
     // Without the UUID, a busy room needs no help to show the harm.
-    if stageable.is_none()
-        && !rule.is_on(run)
-        && Rule::NUMBERED.contains(&rule)
-        && Rule::Uuid.is_on(run)
-    {
-        line += " With this room's size, faults and switches, the page has found no case to show.";
-    }
-    let button = stageable.map(|rule| Button::new(case_label(run, rule), PageAction::StageCase));
+    let needs_case = !rule.is_on(run) && Rule::NUMBERED.contains(&rule) && Rule::Uuid.is_on(run);
+
+    let staging = facts.subject.cases.staging(run, facts.snapshot);
+    let button = match staging {
+        Staging::Now(rule) => Some(Button::new(case_label(run, rule), PageAction::StageCase)),
+        Staging::AfterRepair(_) | Staging::Impossible => None,
+    };
+    let line = match staging {
+        Staging::AfterRepair(commands) if needs_case => {
+            Line::new("The room's faults would hide what this rule does.")
+                .button(Button::giving("End the faults first", commands))
+        }
+        Staging::Impossible if needs_case => {
+            Line::new("The page has found no case to show in this room.").also([explanation])
+        }
+        _ => Line::new(explanation),
+    };
     Some(attempt(
         facts,
         Headline::new(facts.action()?)
@@ -147,16 +158,12 @@ fn attempt(facts: &Facts<'_>, headline: Headline) -> Headline {
         .live()
 }
 
-/// Marks a headline as a case's, and says what that has changed in the room.
-fn of_case(facts: &Facts<'_>, case: &Case, headline: Headline) -> Headline {
-    let changes = changes_in_words(facts)
-        .map(|changes| format!("For the experiment, the room has {changes}."));
-    attempt(
-        facts,
-        headline
-            .line(changes.unwrap_or_default())
-            .naming([case.news.origin]),
-    )
+/// Returns the sentence about what the staged case has changed in the room.
+fn preparation(facts: &Facts<'_>) -> Option<String> {
+    Some(format!(
+        "For the experiment, the room has {}.",
+        changes_in_words(facts)?
+    ))
 }
 
 pub(crate) fn case_label(run: &Simulation, rule: Rule) -> &'static str {
@@ -170,34 +177,49 @@ pub(crate) fn case_label(run: &Simulation, rule: Rule) -> &'static str {
     }
 }
 
-/// Returns what a rule that is on does with its field. For the others, the room's own story shows who catches up.
-fn use_of(run: &Simulation, rule: Rule) -> Option<String> {
-    Some(match rule {
-        Rule::Uuid => {
-            "All copies of a message have one UUID, so no node passes it on twice.".to_owned()
-        }
-        Rule::Ttl => format!("A message ends after at most {}.", hops(run)),
-        Rule::Version => {
-            "Each new book has a higher version, so an old one cannot replace it.".to_owned()
-        }
-        Rule::Peers => format!(
-            "A node with fewer than {} adds the owner of a book that reaches it.",
-            counted(run.settings().peers() as u64, "peer")
+/// Returns what a rule that is on again does, and the second line. For the other rules, the room shows who catches up.
+fn effect_of_rule(run: &Simulation, rule: Rule) -> Option<(String, String)> {
+    let is_stuck = !Rule::Rounds.is_on(run) && missing(run).next().is_some();
+    let remark = if is_stuck {
+        "Only a round would repair the cards that are behind."
+    } else {
+        ""
+    };
+    let (effect, explanation) = match rule {
+        Rule::Uuid => (
+            "All copies share one, so no node passes a message on twice.".to_owned(),
+            remark.to_owned(),
         ),
+        Rule::Ttl => (
+            format!("A message ends after at most {}.", hops(run)),
+            remark.to_owned(),
+        ),
+        Rule::Version => (
+            "So an old book cannot replace a newer one.".to_owned(),
+            remark.to_owned(),
+        ),
+        Rule::Peers => {
+            let peers = counted(run.settings().peers() as u64, "peer");
+            (
+                String::new(),
+                format!("A node with fewer than {peers} adds the owner of a book that reaches it."),
+            )
+        }
         _ => return None,
-    })
+    };
+    Some((effect, explanation))
 }
 
 /// Returns what changes without a rule, and the caption's second line.
 fn effect_of_lack(run: &Simulation, rule: Rule) -> (String, String) {
     let has_brake = Rule::Uuid.is_on(run) || Rule::Ttl.is_on(run);
     let effect = match rule {
-        Rule::Rounds => "A book leaves only when you press Gossip, and nobody repeats it.",
+        Rule::Rounds => "A book leaves only when you press Gossip.",
         Rule::Forward => "A book gets only as far as its owner's peers.",
         Rule::Uuid => "Without that unique ID, a copy looks like a new message.",
-        Rule::Ttl => "Without that time to live, a message may take any number of hops.",
+        Rule::Ttl => "Without that time to live, a message's hops have no limit.",
         Rule::Version => "They believe whatever arrives last.",
-        Rule::Refute => "A node that hears a forged version of its own book does nothing.",
+        Rule::Refute => "A node ignores forged versions of its own book.",
         Rule::Peers => "The links that they have stay.",
         Rule::RetryJoin => "One lost message can keep it out.",
     };
@@ -210,7 +232,9 @@ fn effect_of_lack(run: &Simulation, rule: Rule) -> (String, String) {
         Rule::Rounds if membership.has_partial_views() => {
             &format!("The rounds of {} stop too.", membership.display_name())
         }
-        Rule::Rounds => "Telling a book once is enough, as long as nobody misses it.",
+        Rule::Rounds => {
+            "Nobody repeats it. Telling a book once is enough, as long as nobody misses it."
+        }
         Rule::Uuid | Rule::Ttl if !Rule::Forward.is_on(run) => {
             "That changes nothing while nodes pass nothing on."
         }
@@ -274,7 +298,7 @@ fn beginning(facts: &Facts<'_>, case: &Case) -> (String, String) {
                 old.version,
                 case.news.version
             ),
-            "The first message is slow, so it arrives last.".to_owned(),
+            "The first message is slow.".to_owned(),
         ),
     }
 }
@@ -348,7 +372,9 @@ fn result(facts: &Facts<'_>, case: &Case) -> (String, String) {
                 title(run, old),
                 counted(lacking.len() as u64, "card")
             ),
-            format!("It came last, and replaced {book}. Only its version says that it is older."),
+            format!(
+                "It came last, and replaced {book}. It was no duplicate: only its version says that it is older."
+            ),
         ),
     }
 }
@@ -356,7 +382,7 @@ fn result(facts: &Facts<'_>, case: &Case) -> (String, String) {
 /// Offers to take back all that cases have changed, and to switch some rules on; `None` if there is nothing to do.
 fn repair(facts: &Facts<'_>, rules: &[Rule]) -> Option<Button> {
     let run = facts.run;
-    let mut commands = preparations::opposites(run);
+    let mut commands = facts.subject.cases.opposites(run);
     commands.reverse();
     let mut off = Vec::from_iter(rules.iter().copied().filter(|rule| !rule.is_on(run)));
     let label = match (&commands[..], &off[..]) {
@@ -397,7 +423,7 @@ fn changes_in_words(facts: &Facts<'_>) -> Option<String> {
     let run = facts.run;
     let mut parts = Vec::new();
     let mut link_count = 0;
-    for opposite in preparations::opposites(run) {
+    for opposite in facts.subject.cases.opposites(run) {
         match opposite {
             Command::Unlink(..) => link_count += 1,
             Command::Link(a, b) => parts.push(format!(

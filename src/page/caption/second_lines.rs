@@ -1,26 +1,33 @@
 //! The order of the rules for the second line. The first rule that applies wins.
 //!
-//! A rule gets the headline too. It can see what that is about, but not its words.
+//! A rule gets the headline too. It can see what that is about, but not its words. A rule stands in the file of its topic, or at the end of
+//! this one. CONTRIBUTING.md has the recipe for a new rule.
 
 use super::facts::Facts;
 use super::headlines::table;
 use super::parts::{Headline, Line};
-use super::{faults, first_minute, hidden_rules, page, rounds, rules, showcase, switch, trouble};
+use super::{
+    effects, faults, first_minute, hidden_rules, page, question, rounds, rules, showcase, switch,
+    trouble,
+};
 
 /// A rule with its name.
 type Rule = (&'static str, fn(&Facts<'_>, &Headline) -> Option<Line>);
 
 const SECOND_LINES: &[Rule] = table! {
-    page::welcome_back, rules::leftovers, own_line,
-    first_minute::preparation, showcase::effect, showcase::idea, page::halt,
-    first_minute::introduction, first_minute::rounds, page::premise_only,
-    // From here on, the headline is about the room.
-    trouble::unsuitable_timing, trouble::late_answers, trouble::forgotten_ids, trouble::waiting_newcomer,
+    page::event, page::welcome_back, page::shared_room, rules::leftovers, own_line, first_minute::preparation,
+    // Why somebody is left out.
+    showcase::effect, hidden_rules::lost_count, hidden_rules::rivals, hidden_rules::uncorrected_lie, question::ghost, reason,
+    // What the page is, and how to go on.
+    showcase::idea, page::halt, first_minute::introduction, first_minute::rounds, page::premise_only,
+    // From here on, the headline is about the room. First comes what may be wrong with that.
+    switch::other_options, trouble::unsuitable_timing, trouble::late_answers, trouble::forgotten_ids, trouble::waiting_newcomer,
     trouble::stuck_book, trouble::unformed_cluster,
-    faults::detour,
-    hidden_rules::of_last_command, hidden_rules::corrected_lie, hidden_rules::rivals, hidden_rules::lost_count, hidden_rules::liars,
-    hidden_rules::added_peers, faults::standing, switch::recent,
-    hidden_rules::introducer, rounds::go_on, rounds::come_first,
+    // What has just happened.
+    page::incident, page::believed_message, question::opinions, faults::detour, hidden_rules::of_last_command, effects::of_last_action,
+    hidden_rules::corrected_lie, hidden_rules::liars, hidden_rules::added_peers, question::false_accuser,
+    // What goes on.
+    switch::recent, question::details, faults::standing, hidden_rules::introducer, rounds::go_on, rounds::come_first,
     page::premise,
 };
 
@@ -34,4 +41,29 @@ pub(super) fn choose(facts: &Facts<'_>, headline: &Headline) -> (&'static str, L
 /// Shows the line that the headline's rule has brought.
 fn own_line(_: &Facts<'_>, headline: &Headline) -> Option<Line> {
     headline.own_line()
+}
+
+/// Shows the reason that the headline's rule has brought. In a protocol's scenario, the task comes before any remedy.
+fn reason(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    let task = facts.progress.and(facts.page.task.clone());
+    let remarks = [
+        faults::way_round(facts, headline),
+        switch::by_scenario(facts, headline),
+        effects::sentence(facts),
+    ];
+    let reason = headline.reason()?.also(remarks.into_iter().flatten());
+    Some(reason.button(task.or(headline.remedy())).announced())
+}
+
+#[cfg(test)]
+#[test]
+fn every_rule_is_reached() {
+    // Each example is what a visitor types at `?explore`. `page/model/tests/caption_rules.rs` makes the other visits.
+    crate::page::model::tests::caption_rules::assert_reached(
+        SECOND_LINES.iter().map(|(name, _)| *name),
+        &[
+            "run 20s; clock ada 5s",
+            "run 1s; protocol flooding over cyclon; protocol flooding over cyclon view 5 shuffle 2",
+        ],
+    );
 }

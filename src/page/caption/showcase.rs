@@ -2,7 +2,7 @@
 
 use super::facts::Facts;
 use super::lecture::cost_of_compared_book;
-use super::parts::{Button, Headline, Line, LineStyle};
+use super::parts::{Button, Headline, Line, LineStyle, fitting};
 use crate::page::action::Action;
 use crate::page::room::membership::Standing;
 use crate::page::subject::showcase::Progress;
@@ -14,7 +14,15 @@ pub(super) fn members(facts: &Facts<'_>) -> Option<Headline> {
         .progress
         .and(facts.page.showcase)
         .filter(|showcase| showcase.is_about_members())?;
-    Some(Headline::new(Standing::of(facts.run).headline).live())
+    let standing = Standing::of(facts.run).headline;
+    let action = facts
+        .action()
+        .filter(|action| !fitting(action, [standing.clone()]).is_empty());
+    let headline = match action {
+        Some(action) => Headline::new(action).progress(standing),
+        None => Headline::new(standing),
+    };
+    Some(headline.live())
 }
 
 /// Tells the protocol's idea, and offers the task. In a lecture, it tells what a book has cost if the task is going to lower that.
@@ -37,24 +45,23 @@ pub(super) fn effect(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
         return None;
     };
 
-    let next = showcase.next();
-    let next_protocol = Button::new(
-        format!("Next: {}", next.guide.title),
-        Action::Scenario(Showcase::of(&next).index),
-    );
-    let onward = facts.page.next_part.clone().unwrap_or(next_protocol);
     let text = if facts.page.lecture.is_some() {
         String::new()
     } else {
         showcase.effect_of_task()
     };
-    Some(
-        Line::new(text).button(
-            facts
-                .subject
-                .tracker
-                .is_over(facts.run.now())
-                .then_some(onward),
-        ),
-    )
+    let is_over = facts.subject.tracker.is_over(facts.run.now());
+    Some(Line::new(text).button(is_over.then(|| onward(facts, showcase))))
+}
+
+/// Returns the button to the next part of the lesson plan, or else to the next protocol.
+pub(super) fn onward(facts: &Facts<'_>, showcase: Showcase) -> Button {
+    let next = showcase.next();
+    let next_protocol = || {
+        Button::new(
+            format!("Next: {}", next.guide.title),
+            Action::Scenario(Showcase::of(&next).index),
+        )
+    };
+    facts.page.next_part.clone().unwrap_or_else(next_protocol)
 }

@@ -6,7 +6,7 @@ use crate::base::time::{SimTime, Span};
 use crate::command::Command;
 use crate::display::news::News;
 use crate::page::room::switches::Rule;
-use crate::protocol::guide::running;
+use crate::protocol::guide::{Entry, running};
 use crate::protocol::{Layer, ProtocolConfig};
 use crate::simulation::Simulation;
 use crate::teaching::exercise::PROTOCOL_NAME;
@@ -14,40 +14,45 @@ use crate::teaching::exercise::PROTOCOL_NAME;
 /// The time for which the caption names a switch, whatever it is about.
 const RECENT: Span = Span::from_secs(6);
 
-/// Names the last switch of protocol while it is recent, or while the headline is about the book that a scenario has given with it.
 pub(super) fn recent(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    by_scenario(facts, headline).map(Line::new)
+}
+
+/// Names the protocol to which a scenario has switched, while that is recent or the headline is about the book that came with it.
+pub(super) fn by_scenario(facts: &Facts<'_>, headline: &Headline) -> Option<String> {
     let run = facts.run;
     let told = facts.actions.told();
     let position = told.iter().rposition(|given| {
         matches!(given.command, Command::Protocol(_) | Command::Script { .. })
     })?;
     let switch = &told[position];
+    let is_last_action = position + 1 == told.len();
+    if facts
+        .actions
+        .is_by_visitor(facts.actions.told_from + position)
+        || switch.moment.at == SimTime::ZERO
+        || is_last_action
+    {
+        return None;
+    }
 
     let later_books = Vec::from_iter(
         told[position..]
             .iter()
             .filter_map(|given| News::changed_by(run, &given.command)),
     );
-    let is_by_scenario = !facts
-        .actions
-        .is_by_visitor(facts.actions.told_from + position);
-    let is_first_book =
-        is_by_scenario && headline.topic.is_some_and(|topic| later_books == [topic]);
-    let is_recent = run.now().since(switch.moment.at) <= RECENT;
-    // The last action is the headline's to name.
-    let is_last_action = position + 1 == told.len() && facts.question.is_none();
-    if switch.moment.at == SimTime::ZERO || is_last_action || !is_first_book && !is_recent {
+    let is_first_book = headline.topic.is_some_and(|topic| later_books == [topic]);
+    if !is_first_book && run.now().since(switch.moment.at) > RECENT {
         return None;
     }
 
-    Some(Line::new(match &switch.command {
-        command if let Some(sentence) = to_own_script(command) => sentence,
+    Some(match &switch.command {
         Command::Script { name, .. } => format!("The room now runs the script “{name}”."),
         _ => format!(
             "Now the protocol is {}.",
             name(facts, facts.actions.told_from + position)
         ),
-    }))
+    })
 }
 
 /// Returns the sentence for a command that runs the code in the editor.
@@ -56,23 +61,96 @@ pub(super) fn to_own_script(command: &Command) -> Option<String> {
     is_own.then(|| "The room now runs your script.".to_owned())
 }
 
-/// Returns the name of the present protocol, to which the command with this index has switched.
-pub(super) fn name(facts: &Facts<'_>, index: usize) -> String {
+/// Returns what the run's last command has done, if that is `protocol`: "switched to Plumtree", or "set Cyclon's “View size” to 6, from 4".
+pub(super) fn change(facts: &Facts<'_>) -> String {
+    let index = facts.run.commands().len() - 1;
+    let Some(&(entry, option)) = last_changed_options(facts).first() else {
+        return format!("switched to {}", name(facts, index));
+    };
+
+    let [old, new] = [&config_before(facts, index), facts.run.choice()]
+        .map(|config| value(config, entry.layer, option));
+    format!(
+        "set {}'s “{}” to {new}, from {old}",
+        entry.guide.title, entry.guide.labels[option]
+    )
+}
+
+/// Names the options that have changed together with the one in the headline.
+pub(super) fn other_options(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
+    facts
+        .actions
+        .last()
+        .filter(|given| matches!(given.command, Command::Protocol(_)))?;
+    let sentences = last_changed_options(facts)
+        .into_iter()
+        .skip(1)
+        .map(|(entry, option)| {
+            format!(
+                "“{}” is now {}.",
+                entry.guide.labels[option],
+                value(facts.run.choice(), entry.layer, option)
+            )
+        });
+    Some(Line::default().also(sentences)).filter(|line| *line != Line::default())
+}
+
+/// Returns the options that the run's last command has changed; none if it has switched to another protocol.
+fn last_changed_options(facts: &Facts<'_>) -> Vec<(Entry, usize)> {
+    let before = config_before(facts, facts.run.commands().len() - 1);
+    let after = facts.run.choice();
+    if before.numbers() != after.numbers() {
+        return Vec::new();
+    }
+    [Layer::Dissemination, Layer::Membership]
+        .into_iter()
+        .flat_map(|layer| changed_options(&before, after, layer))
+        .collect()
+}
+
+/// Returns the options of the protocol on a layer that differ between two configurations with that protocol.
+fn changed_options(
+    before: &ProtocolConfig,
+    after: &ProtocolConfig,
+    layer: Layer,
+) -> Vec<(Entry, usize)> {
+    let Some(entry) = running(after, layer) else {
+        return Vec::new();
+    };
+    let changed = (0..entry.about.options.len())
+        .filter(|option| before.option(layer, *option) != after.option(layer, *option));
+    changed.map(|option| (entry, option)).collect()
+}
+
+/// Returns the value of an option: its word, its number, or both.
+fn value(config: &ProtocolConfig, layer: Layer, index: usize) -> String {
+    let option = &config.about_layer(layer).options[index];
+    let (word, number) = config.option(layer, index);
+    match (option.words, option.number) {
+        ([_], Some(_)) => number.to_string(),
+        (words, Some(_)) => format!("{} {number}", words[word]),
+        (words, None) => words[word].to_owned(),
+    }
+}
+
+/// Returns the configuration that the room had before the command with an index.
+fn config_before(facts: &Facts<'_>, index: usize) -> ProtocolConfig {
     let mut earlier = facts.run.commands()[..index].iter().rev();
     let before = earlier.find_map(|given| match given.command {
         Command::Protocol(config) => Some(config),
         _ => None,
     });
-    let before = before.unwrap_or_default();
-    let config = facts.run.choice();
+    before.unwrap_or_default()
+}
 
-    let news = title(config, Layer::Dissemination);
-    if config.about_membership().name != before.about_membership().name {
-        format!("{news} over {}", title(config, Layer::Membership))
-    } else if news == title(&before, Layer::Dissemination) && *config != before {
-        format!("{news} with other options")
+/// Returns the name of the present protocol, with that of its membership protocol if the command with an index has changed that.
+fn name(facts: &Facts<'_>, index: usize) -> String {
+    let config = facts.run.choice();
+    let name = title(config, Layer::Dissemination);
+    if config.about_membership().name == config_before(facts, index).about_membership().name {
+        name
     } else {
-        news
+        format!("{name} over {}", title(config, Layer::Membership))
     }
 }
 

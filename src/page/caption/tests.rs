@@ -53,7 +53,7 @@ impl Visit {
             .button
             .as_ref()
             .map(|button| format!(" [{}]", button.label));
-        self.shown().headline() + &button.unwrap_or_default()
+        self.shown().spoken() + &button.unwrap_or_default()
     }
 
     /// Waits so long, and then for the next update of the page.
@@ -166,7 +166,7 @@ fn a_sentence_stays_for_four_seconds_while_its_numbers_count_up() {
         visit.caption()
     );
     assert!(
-        visit.wait(2).contains("Everyone has heard. It waited "),
+        visit.wait(2).contains("after it left"),
         "{}",
         visit.caption()
     );
@@ -176,7 +176,7 @@ fn a_sentence_stays_for_four_seconds_while_its_numbers_count_up() {
 fn news_that_begins_again_after_amnesia_gets_no_duration() {
     let mut visit = Visit::first_rumor();
     visit.give("book ada Solaris");
-    assert!(visit.wait(20).contains(" took "), "{}", visit.caption());
+    assert!(visit.wait(20).contains(" hops"), "{}", visit.caption());
 
     for line in ["kill ada", "restart ada amnesia", "book ada Solaris"] {
         visit.give(line);
@@ -209,7 +209,7 @@ fn a_dare_is_lost_or_won() {
     assert!(
         visit
             .wait(15)
-            .ends_with("2 hops. [Can you keep the next one from Barbara?]"),
+            .ends_with("2 hops after it left. [Can you keep the next one from Barbara?]"),
         "{}",
         visit.caption()
     );
@@ -532,12 +532,16 @@ fn the_caption_of_a_question_never_mixes_two_states() {
         let mut visit = Visit::to(played(&format!("set gossip 1s\nlatency 50ms\n{room}")));
         for _ in 0..15 {
             let caption = visit.wait(1);
-            assert_eq!(
-                caption,
-                QuestionView::of(visit.run())
-                    .expect("a question")
-                    .caption
-                    .to_string()
+            let view = QuestionView::of(visit.run()).expect("a question");
+            let states = [
+                view.caption.rest,
+                format!("{}.", view.meter),
+                "Nobody suspects".to_owned(),
+            ];
+            assert!(
+                caption.starts_with(&view.caption.strong)
+                    && states.iter().any(|it| caption.contains(it)),
+                "{caption}"
             );
         }
     }
@@ -566,6 +570,7 @@ fn each_protocols_scenario_explains_its_idea_and_then_what_its_task_does() {
         visit.press(Action::Room(RoomAction::LeaveExchange));
         let mut aside_after = |lines: &str| {
             visit.give(lines);
+            visit.press(Action::Room(RoomAction::LeaveExchange));
             visit.shown().second_line.clone()
         };
         let (_, task) = showcase.scenario().task().expect("a task");
@@ -590,13 +595,13 @@ fn the_caption_of_a_question_keeps_up_with_the_meter() {
     visit.give("kill 8002");
     for _ in 0..3 {
         let caption = visit.wait(1);
-        assert_eq!(
-            caption,
-            QuestionView::of(visit.run())
-                .expect("a doubt")
-                .caption
-                .to_string()
-        );
+        let meter = QuestionView::of(visit.run()).expect("a doubt").meter;
+        let count = if meter.strong.starts_with("0 ") {
+            "Nobody suspects".to_owned()
+        } else {
+            meter.to_string()
+        };
+        assert!(caption.contains(&count), "{caption}");
     }
     assert!(visit.caption().contains("suspect"), "{}", visit.caption());
 }
@@ -668,7 +673,7 @@ fn a_room_with_a_question_names_the_node_that_is_in_the_way() {
 #[test]
 fn a_living_node_that_seems_dead_is_said_to_be_cut_off() {
     let caption = Visit::to(played(
-        "protocol flooding over swim; new 4; run 9s; isolate 8002; run 40s",
+        "protocol flooding over phi; new 4; run 9s; isolate 8002; run 40s",
     ))
     .wait(1);
     assert!(

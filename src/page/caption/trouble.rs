@@ -4,16 +4,17 @@
 use std::collections::BTreeSet;
 
 use super::facts::Facts;
-use super::parts::{Button, Headline, Kind, Line, Pace};
+use super::parts::{Button, Headline, Kind, Line, Pace, fitting};
 use super::{books, buttons, causes, faults};
-use crate::analysis::diagnosis::{Cause, Finding, Remedy, Wording};
+use crate::analysis::diagnosis::{Cause, Finding, Remedy};
 use crate::base::english::whole;
 use crate::command::Command;
+use crate::display::caption;
 use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::joining::Joining;
-use crate::page::notices::{newcomers, of_late_answers};
+use crate::page::notices::of_late_answers;
 use crate::protocol::{Forwarding, ProtocolConfig};
 use crate::scenario::showcase::Timing;
 use crate::settings::{DEDUP, Settings};
@@ -29,40 +30,57 @@ pub(super) fn would_last(facts: &Facts<'_>) -> bool {
     facts.snapshot.schedules.is_empty()
 }
 
-fn trouble(facts: &Facts<'_>, sentence: impl Into<String>) -> Headline {
-    Headline::new(facts.action().unwrap_or_default())
-        .because(sentence)
+/// Returns a headline with the last action and the trouble. If both do not fit, the trouble stands alone.
+fn trouble(facts: &Facts<'_>, sentence: String) -> Headline {
+    let action = facts
+        .action()
+        .filter(|action| !fitting(action, [sentence.clone()]).is_empty());
+    Headline::new(action.unwrap_or_default())
+        .remark(sentence)
         .kind(Kind::Trouble)
 }
 
 pub(super) fn nobody_runs(facts: &Facts<'_>) -> Option<Headline> {
     let summary = &facts.snapshot.summary;
-    (summary.nodes > 0 && summary.up == 0 && would_last(facts)).then(|| {
-        trouble(facts, "No node is running.").remedy(buttons::remedy(facts, Remedy::Restart(None)))
-    })
+    let restart = || buttons::remedy(facts, Remedy::Restart(None));
+    (summary.up == 0 && would_last(facts))
+        .then(|| trouble(facts, "No node is running.".to_owned()).button(restart()))
 }
 
 /// Tells that the node that has just come has had no answer to its request to join.
 pub(super) fn stranded_newcomer(facts: &Facts<'_>) -> Option<Headline> {
-    let is_join = matches!(facts.actions.last()?.command, Command::Join { .. });
-    let finding =
-        (is_join || facts.actions.newcomer_count().is_some()).then(|| stranded(facts))??;
-    let headline = trouble(facts, causes::of_finding(facts, None, &finding))
-        .remedy(buttons::for_finding(facts, &finding));
-    Some(headline.naming(finding.nodes).live())
+    let newcomer = match &facts.actions.last()?.command {
+        _ if facts.actions.newcomer_count().is_some() => facts.run.members().ids().last().copied(),
+        Command::Join { node, .. } => facts.run.meant(node),
+        _ => None,
+    };
+    let finding = newcomer
+        .and_then(|newcomer| stranded(facts).filter(|finding| finding.nodes == [newcomer]))?;
+    let headline = trouble(
+        facts,
+        format!("{} has not got in.", facts.name(finding.nodes[0])),
+    );
+    Some(
+        headline
+            .because(causes::of_finding(facts, None, &finding))
+            .naming(finding.nodes)
+            .live(),
+    )
 }
 
-/// Reminds of such a node after later actions, unless the headline explains it already.
-pub(super) fn waiting_newcomer(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
-    let finding = stranded(facts)
-        .filter(|finding| !headline.has_reason() || !headline.named.ends_with(&finding.nodes))?;
+/// Reminds of such a node after later actions.
+pub(super) fn waiting_newcomer(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
+    Some(causes::of_finding(facts, None, &stranded(facts)?).live())
+}
+
+/// Shows the error of a script at which the run has stopped.
+pub(super) fn script_error(facts: &Facts<'_>) -> Option<Headline> {
+    let sentence =
+        caption::script_error(facts.run, facts.snapshot).filter(|_| !facts.page.is_playing)?;
     Some(
-        with_remedy(
-            causes::of_finding(facts, None, &finding),
-            buttons::for_finding(facts, &finding),
-            headline,
-        )
-        .live(),
+        Headline::plain(sentence)
+            .about(facts.book.as_ref().map(|book| book.news))
+            .live(),
     )
 }
 
@@ -91,10 +109,8 @@ pub(super) fn loners(facts: &Facts<'_>) -> Option<Headline> {
         "Let {who} join through {}",
         facts.name(joining.introducer.id)
     );
-    Some(
-        trouble(facts, newcomers(facts.snapshot)?.text)
-            .remedy(Button::new(label, Action::Command(lines.join("; ")))),
-    )
+    let sentence = format!("{} nobody yet.", facts.names_with(&people, "knows", "know"));
+    Some(trouble(facts, sentence).button(Button::new(label, Action::Command(lines.join("; ")))))
 }
 
 /// Tells that no message has left under a script for books, although every node has had a round.
@@ -121,7 +137,7 @@ pub(super) fn silent_script(facts: &Facts<'_>) -> Option<Headline> {
     });
     let headline = Headline::new("Your script has sent nothing.")
         .progress("No book can spread under it.")
-        .because(cause.unwrap_or_default())
+        .because(cause.map(|line| line.button(None)))
         .button(back);
     Some(
         headline
@@ -155,43 +171,36 @@ fn is_script_silent(run: &Simulation) -> Option<bool> {
     Some(run.now().since(since) > run.round() && is_all_logged && !has_sent)
 }
 
-/// Returns a line with its remedy. If the headline has a remedy too, that one comes first.
-fn with_remedy(
-    sentence: impl Into<String>,
-    remedy: impl Into<Option<Button>>,
-    headline: &Headline,
-) -> Line {
-    Line::new(sentence).button(remedy.into().filter(|_| !headline.has_remedy()))
-}
-
 /// Says why the room's timing does not suit the protocol that the visitor has just chosen.
-pub(super) fn unsuitable_timing(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+pub(super) fn unsuitable_timing(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     let Command::Protocol(config) = &facts.actions.last_of_visitor()?.command else {
         return None;
     };
     let objection = Timing::of(facts.run)
         .objection(config)
         .filter(|_| would_last(facts))?;
-    Some(with_remedy(
+    let wordings = [
         objection.sentence,
-        Button::giving("Adjust the timing", objection.commands),
-        headline,
-    ))
+        "The room's rounds and latency do not suit this protocol.".to_owned(),
+    ];
+    Some(Line::fitting(wordings).button(Button::giving("Adjust the timing", objection.commands)))
 }
 
 /// Says that a round is over before an answer can arrive.
-pub(super) fn late_answers(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+pub(super) fn late_answers(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     let latency = facts.snapshot.outlasts.filter(|_| would_last(facts))?;
     let (consequence, line) = of_late_answers(latency, &facts.snapshot.choice);
-    Some(with_remedy(
-        whole(&consequence),
-        Button::giving("Make the rounds longer", line),
-        headline,
-    ))
+    let brief = format!(
+        "Rounds are too short for a question and its answer, which take up to {latency} each."
+    );
+    Some(
+        Line::fitting([whole(&consequence), brief])
+            .button(Button::giving("Make the rounds longer", line)),
+    )
 }
 
 /// Says that nodes forget IDs, if one has lately passed the same message on twice.
-pub(super) fn forgotten_ids(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+pub(super) fn forgotten_ids(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     let run = facts.run;
     let remedy = remembering(run).filter(|_| would_last(facts))?;
 
@@ -206,7 +215,7 @@ pub(super) fn forgotten_ids(facts: &Facts<'_>, headline: &Headline) -> Option<Li
         _ => false,
     });
     let sentence = "People forget which messages they have seen, and pass the same ones on again.";
-    has_repeat.then(|| with_remedy(sentence, remedy, headline))
+    has_repeat.then(|| Line::new(sentence).button(remedy))
 }
 
 /// Offers to let nodes remember IDs as usual; `None` if they do, or check none.
@@ -226,38 +235,26 @@ pub(super) fn remembering(run: &Simulation) -> Option<Button> {
 /// Says why a book is stuck, if the headline would hide that: it is about who is alive, or it only counts who has heard.
 pub(super) fn stuck_book(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let is_about_other_things = headline.pace == Pace::Live;
-    let only_counts = !headline.has_reason() && !headline.has_result();
-    if !would_last(facts) || !is_about_other_things && !only_counts {
+    if !would_last(facts) || !is_about_other_things && headline.has_result() {
         return None;
     }
 
     match causes::left_behind(facts) {
-        // With any other cause, the headline itself soon says that its book has stopped.
+        // With any other cause, a headline that counts soon says itself that its book has stopped.
         Some(divide)
             if is_about_other_things || divide.finding.cause == Cause::CannotTell(None) =>
         {
-            Some(with_remedy(
-                causes::of_other_book(facts, &divide),
-                buttons::for_finding(facts, &divide.finding),
-                headline,
-            ))
+            Some(causes::of_other_book(facts, &divide))
         }
-        _ if is_about_other_things => faults::failed_repair(facts)
-            .map(|(sentence, remedy)| with_remedy(sentence, remedy, headline)),
+        _ if is_about_other_things => faults::failed_repair(facts),
         _ => None,
     }
 }
 
 /// Says that the nodes of a membership protocol have not all found each other.
-pub(super) fn unformed_cluster(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+pub(super) fn unformed_cluster(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     let unformed = would_last(facts).then(|| facts.prospects.unformed(facts.run))??;
-    let sentence = unformed.sentence(Wording {
-        run: facts.run,
-        as_people: true,
-    });
-    Some(with_remedy(
-        whole(&sentence),
-        buttons::remedy(facts, unformed.remedy),
-        headline,
-    ))
+    let line = Line::new(whole(&unformed.brief(causes::wording(facts))))
+        .also(["Only joins make a node known to all."]);
+    Some(line.button(buttons::remedy(facts, unformed.remedy)))
 }

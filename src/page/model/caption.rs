@@ -5,7 +5,7 @@ use super::changes::Change;
 use crate::base::english::capital;
 use crate::base::time::SimTime;
 use crate::page::action::{Action, LessonAction, Place};
-use crate::page::caption::{Button, Caption, Facts, Halt, Opening, PageFacts};
+use crate::page::caption::{Button, Caption, Facts, Halt, Notice, Opening, PageFacts};
 use crate::page::room::rounds::watchable_round;
 use crate::page::subject::actions::Actions;
 use crate::scenario::showcase::Showcase;
@@ -51,7 +51,7 @@ impl Model {
 
     /// Tells of the subject that the visitor has just chosen, even if the run is paused at an event or at its start.
     pub(super) fn tell_choice(&mut self) {
-        self.story.chosen_at = Some(self.session.run().moment());
+        self.story.subject.chosen_at = Some(self.session.run().moment());
         self.story.pacer.interrupt();
         self.changed(Change::Run);
         self.show_caption(None);
@@ -59,16 +59,16 @@ impl Model {
         self.say_caption();
     }
 
-    /// Shows a sentence in place of the headline.
-    pub(super) fn notify(&mut self, sentence: String) {
-        self.show_caption(Some(sentence));
+    /// Shows a notice at once. The next caption does not have it.
+    pub(super) fn notify(&mut self, notice: Notice) {
+        self.show_caption(Some(notice));
     }
 
     pub(super) fn say_caption(&mut self) {
-        self.say(self.story.pacer.shown().headline());
+        self.say(self.story.pacer.shown().spoken());
     }
 
-    fn show_caption(&mut self, notice: Option<String>) {
+    fn show_caption(&mut self, notice: Option<Notice>) {
         let caption = self.with_facts(notice, Caption::of);
         self.story.pacer.show(caption);
     }
@@ -76,18 +76,18 @@ impl Model {
     /// Gathers the facts for a caption, and lets a function read them.
     pub(super) fn with_facts<T>(
         &self,
-        notice: Option<String>,
+        notice: Option<Notice>,
         read: impl FnOnce(&Facts<'_>) -> T,
     ) -> T {
         let history = &self.session.history;
         let run = self.session.run();
-        let has_just_chosen = self.story.chosen_at == Some(run.moment());
         let page = PageFacts {
             is_playing: self.session.playback.is_playing,
-            has_just_chosen,
             work: self.work_in_progress().filter(|_| !self.is_in_short_seek()),
             notice,
-            opening: self.opening_texts().filter(|_| !has_just_chosen),
+            opening: self
+                .opening_texts()
+                .filter(|_| !self.story.subject.is_just_chosen(run)),
             premise: self.premise(),
             halt: self.halt(),
             stored_run: self.last_run_offer.as_deref(),
@@ -101,19 +101,23 @@ impl Model {
             is_beside_editor: self.place() == Place::Write,
             has_round_bars: watchable_round(run, self.session.playback.speed()).is_some(),
         };
-        let source = |index| history.current().command_source(index);
         read(&Facts::gather(
-            Actions::of(history, &source),
+            self.actions(),
             &self.snapshot,
             &self.story.subject,
             page,
         ))
     }
 
+    pub(super) fn actions(&self) -> Actions<'_> {
+        let history = &self.session.history;
+        Actions::of(history, self.story.subject.authorship(history))
+    }
+
     /// Returns the texts with which the scenario begins, while the run stands at its start.
     fn opening_texts(&self) -> Option<Opening<'_>> {
         let run = self.session.run();
-        let set_up = self.session.history.beginning().commands().len();
+        let set_up = self.actions().set_up;
         let is_at_start =
             run.now() == SimTime::ZERO && run.events() == 0 && run.commands().len() <= set_up;
         // A bare title is not worth the first seconds of a run.
@@ -139,9 +143,9 @@ impl Model {
 
     /// Returns what the room is about, until a command that is not the scenario's changes the room.
     fn premise(&self) -> Option<String> {
-        let history = &self.session.history;
-        let mut later = history.beginning().commands().len()..self.session.run().commands().len();
-        let is_untouched = later.all(|index| history.current().is_by_scenario(index));
+        let actions = self.actions();
+        let mut later = actions.set_up..actions.run.commands().len();
+        let is_untouched = later.all(|index| actions.is_by_scenario(index));
         (is_untouched && !self.is_rewound_to_nobody()).then(|| {
             self.showcase()
                 .map_or_else(|| self.opening_sentences(), Showcase::idea)
@@ -158,7 +162,13 @@ impl Model {
             return None;
         }
         if self.is_at_recorded_end() {
-            return Some(Halt::RecordingEnds);
+            let is_first_sight =
+                self.story.is_first_sight && self.session.history.edits().is_empty();
+            return Some(if is_first_sight {
+                Halt::FirstSight
+            } else {
+                Halt::RecordingEnds
+            });
         }
         if self.session.run().now() > SimTime::ZERO {
             return None;

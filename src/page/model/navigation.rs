@@ -7,6 +7,7 @@ use super::state::ParkedRun;
 use crate::check::safety::LINK as CHECK;
 use crate::page::env::{Env, Location};
 use crate::page::route::{Address, Route, with_presenting, with_scenario};
+use crate::page::subject::viewpoint::Viewpoint;
 use crate::teaching::lesson::LINK_PREFIX as LESSON;
 
 /// What a change of the address asks of the root.
@@ -52,6 +53,8 @@ pub(super) struct Navigation {
     outdated_hash: Option<String>,
     /// The link of the room's run, while a scenario stands in for that. It is opened once no lesson or plan is in sight.
     pub waiting_link: Option<String>,
+    /// The viewpoint in the first address, until its link has been opened.
+    pub viewpoint_of_link: Option<Viewpoint>,
 }
 
 impl Navigation {

@@ -6,6 +6,7 @@ use super::echo::Echo;
 use super::frames::{OPENING_BUDGET_MS, REFRESH_MS};
 use super::run_notes::RunNote;
 use super::state::StoredAt;
+use super::story::Recalled;
 use super::texts::short;
 use crate::base::encoding::{self, Text};
 use crate::base::english::{capital, counted};
@@ -13,6 +14,7 @@ use crate::check::safety::{LINK as CHECK, Question};
 use crate::display::snapshot::seconds;
 use crate::history::session::Session;
 use crate::page::action::{Action, Place, SafetyAction, TimeAction};
+use crate::page::caption::Notice;
 use crate::page::caption::Work;
 use crate::page::env::{Stopwatch, Visit};
 use crate::page::route::{Address, part_in};
@@ -226,6 +228,9 @@ impl Model {
                 }
                 self.open(opened, "opened the link", stored_at);
                 self.show_script_of_run(is_own);
+                self.story.is_first_sight =
+                    !is_own && !self.mode.is_embedded && !self.stored_runs.has_others();
+                self.changed(Change::Status);
                 if let Some(view) = self.mode.view {
                     self.show_view(view);
                     self.changed(Change::Run);
@@ -236,8 +241,12 @@ impl Model {
             }
         }
 
+        let viewpoint = self.navigation.viewpoint_of_link.take();
         if let Some(note) = note {
             self.recall_run(note);
+        } else if let Some(viewpoint) = viewpoint {
+            self.story.on_arrival = Some(Recalled::Viewpoint(Box::new(viewpoint)));
+            self.changed(Change::Run);
         }
     }
 
@@ -252,7 +261,7 @@ impl Model {
         let title = &self.session.title;
         let sentence = format!("{}; this is {title} instead", capital(&why));
         self.bar.echo = Echo::Refused(why.into());
-        self.notify(format!("{sentence}."));
+        self.notify(Notice::Refusal(format!("{sentence}.")));
         self.say(sentence);
     }
 

@@ -9,10 +9,12 @@ use serde::{Deserialize, Serialize};
 use super::Model;
 use super::changes::Change;
 use super::state::StoredAt;
+use super::story::Recalled;
 use crate::history::runs::Edit;
 use crate::page::action::{Place, View};
 use crate::page::first_minute::Path;
 use crate::page::room::following::Choice;
+use crate::page::subject::viewpoint::Viewpoint;
 use crate::scenario::link::Extent;
 use crate::scenario::storage::backend::Storage;
 
@@ -44,7 +46,11 @@ pub(super) struct RunNote {
     batch: Option<(usize, usize)>,
     path: Option<Path>,
     view: View,
-    followed: Choice,
+    /// What notes up to 1.4.0 have in place of a viewpoint.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    followed: Option<Choice>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    viewpoint: Option<Box<Viewpoint>>,
 }
 
 /// The notes of a tab, the latest first.
@@ -120,7 +126,8 @@ impl Model {
             batch: None,
             path: self.story.path.clone(),
             view: self.stage.view,
-            followed: self.story.subject.choice(),
+            followed: None,
+            viewpoint: Some(Box::new(Viewpoint::of(&self.story.subject, self.actions()))),
         })
     }
 
@@ -144,8 +151,10 @@ impl Model {
         history.restore_edits(edits);
         self.is_greeting = note.link.is_empty();
         self.story.path = note.path;
-        self.story.followed_on_arrival =
-            Some(note.followed).filter(|choice| *choice != Choice::Automatic);
+        self.story.on_arrival = note
+            .viewpoint
+            .map(Recalled::Viewpoint)
+            .or(note.followed.map(Recalled::Choice));
         self.session.history.mark_as_own();
         // Write chooses its own view.
         if self.place() != Place::Write {
@@ -196,7 +205,7 @@ mod tests {
         storage.set("watercooler.run-notes.1", json).expect("room");
 
         let note = RunNotes::read(&storage).of_link("w2.a").expect("a note");
-        assert_eq!(note.followed, Choice::BookOf(NodeId(8003)));
+        assert_eq!(note.followed, Some(Choice::BookOf(NodeId(8003))));
     }
 
     #[test]

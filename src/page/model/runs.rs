@@ -8,7 +8,6 @@ use crate::base::rng::Seed;
 use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::{Travel, View};
-use crate::page::room::following::Choice;
 
 /// The most runs that wait in memory behind *Start afresh*. Earlier ones come back from the storage, without their forks.
 const RESTARTS_MAX: usize = 3;
@@ -147,8 +146,7 @@ impl Model {
             session: std::mem::replace(&mut self.session, session),
             view: self.stage.view,
             selected: self.selection.node,
-            followed: self.story.subject.choice(),
-
+            subject: std::mem::take(&mut self.story.subject),
             is_greeting: self.is_greeting,
             path: self.story.path.take(),
         }
@@ -165,10 +163,9 @@ impl Model {
         self.story.path = parked.path;
         self.show_view(parked.view);
 
-        if parked.followed != Choice::Automatic {
-            self.story.subject.restore(parked.followed);
-            self.story.pacer.interrupt();
-        }
+        self.story.subject = parked.subject;
+        self.story.subject.jump();
+        self.story.pacer.interrupt();
         self.resume_run(parked.stored_at);
         left
     }

@@ -96,10 +96,22 @@ impl Model {
         }
     }
 
+    /// Returns the option with which a link to this moment of the playground has the same caption. A code for phones has to be short.
+    fn viewpoint_option(&self, extent: Extent) -> Option<String> {
+        let is_of_moment = extent == Extent::Moment
+            && self.route == Place::Playground.into()
+            && !matches!(self.overlays.dialog, Some(Modal::Code));
+        let viewpoint =
+            is_of_moment.then(|| self.with_facts(None, |facts| facts.viewpoint_for_others()))?;
+        (!viewpoint.is_plain()).then(|| format!("seen={}", viewpoint.encode()))
+    }
+
     /// Returns the contents of the share window.
     pub(super) fn share(&self, extent: Extent) -> ShareData {
         let base = self.env.location().base;
-        let option = self.shared_option();
+        let option = self
+            .shared_option()
+            .or_else(|| self.viewpoint_option(extent));
         let hash = match self.shared_link(extent) {
             link if link.is_empty() => link,
             link => format!("#{link}"),

@@ -29,6 +29,7 @@ use crate::page::panels::PanelData;
 use crate::page::room::following::Choice;
 use crate::page::room::node_form::{NodeDraft, NodeFormView};
 use crate::page::room_view::TypedTitles;
+use crate::page::subject::Subject;
 
 /// The number of log rows shown at first, and of those that "more" adds.
 pub(super) const LOG_ROWS: usize = 40;
@@ -346,8 +347,7 @@ pub(super) struct ParkedRun {
     pub(super) stored_at: Option<StoredAt>,
     pub(super) view: View,
     pub(super) selected: Option<NodeId>,
-    pub(super) followed: Choice,
-
+    pub(super) subject: Subject,
     pub(super) is_greeting: bool,
     pub(super) path: Option<Path>,
 }

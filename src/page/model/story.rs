@@ -6,7 +6,7 @@ use super::Model;
 use super::changes::Change;
 use super::echo::Echo;
 use super::state::Author;
-use crate::command::{Moment, Statement, parse, statements};
+use crate::command::{Statement, parse, statements};
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::geometry::card::SHARED_ROW_COUNT;
 use crate::display::geometry::pane::open_cards;
@@ -27,6 +27,7 @@ use crate::page::room::suspicions::suspicions;
 use crate::page::room_view::RoomView;
 use crate::page::subject::actions::Actions;
 use crate::page::subject::showcase::Progress;
+use crate::page::subject::viewpoint::Viewpoint;
 use crate::page::subject::{Attention, Subject};
 use crate::scenario::file::SCENARIOS;
 use crate::scenario::showcase::Showcase;
@@ -35,25 +36,32 @@ use crate::scenario::showcase::Showcase;
 const NAMED_MAX: usize = 2;
 const LABELLED_MAX: usize = 4;
 
+/// The subject that a note or an address has for a run that is being opened.
+pub(super) enum Recalled {
+    Viewpoint(Box<Viewpoint>),
+    /// What notes up to 1.4.0 have instead.
+    Choice(Choice),
+}
+
 /// The state of the story.
 #[derive(Default)]
 pub(crate) struct StoryState {
     pub subject: Subject,
     pub pacer: Pacer,
-    /// The moment of the run at which the visitor last chose the subject.
-    pub(super) chosen_at: Option<Moment>,
     planner: Planner,
     /// What the parts of the room are told of it.
     pub room: RoomView,
     pub round_bars: RoundBars,
+    /// A link has brought the visitor to this run, and the browser has stored no other.
+    pub(super) is_first_sight: bool,
     /// The nodes that the user has picked, latest first.
     picked: Vec<NodeId>,
     /// The number of full cards that fit in a large room.
     cards_fit: usize,
     /// The path through the first minute, in the room that has greeted the visitor.
     pub path: Option<Path>,
-    /// The news to follow once the run has reached its moment. Before that it may not have happened.
-    pub(super) followed_on_arrival: Option<Choice>,
+    /// What the subject is to be once the run has reached its moment. Before that, its news may not have happened.
+    pub(super) on_arrival: Option<Recalled>,
     /// Whether the user has asked for the rules or hidden them. Otherwise only a protocol's scenario has them.
     pub(super) wants_rules: Option<bool>,
     /// While a staged case runs, its picture and its cards get the space of the rules.
@@ -267,13 +275,25 @@ impl Model {
         (!is_refused).then_some((label, line))
     }
 
+    fn recall_subject(&mut self, recalled: Recalled) {
+        match recalled {
+            Recalled::Choice(choice) => self.story.subject.restore(choice),
+            Recalled::Viewpoint(viewpoint) => {
+                if let Some(subject) = viewpoint.subject(&self.session.history) {
+                    self.story.subject = subject;
+                }
+            }
+        }
+        self.story.pacer.interrupt();
+    }
+
     /// Lets the subject take note of the run, and the picture show what the caption counts.
     fn refresh_subject(&mut self) {
         let is_playing = self.session.playback.is_playing;
         let default_book = self.default_book();
         let history = &self.session.history;
-        let source = |index| history.current().command_source(index);
-        let actions = Actions::of(history, &source);
+        let authorship = self.story.subject.authorship(history).cloned();
+        let actions = Actions::of(history, authorship.as_ref());
         let has_dare_of_path = self
             .path_in_sight()
             .is_some_and(|path| path.step == Step::Block && !path.has_stepped_back(actions.run));
@@ -310,9 +330,8 @@ impl Model {
             return self.story.forget_run(false);
         }
         let has_arrived = !self.session.is_seeking();
-        if let Some(choice) = self.story.followed_on_arrival.take_if(|_| has_arrived) {
-            self.story.subject.restore(choice);
-            self.story.pacer.interrupt();
+        if let Some(recalled) = self.story.on_arrival.take_if(|_| has_arrived) {
+            self.recall_subject(recalled);
         }
         self.refresh_subject();
 

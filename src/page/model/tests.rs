@@ -8,6 +8,9 @@ use crate::simulation::Status;
 use browser::{Browser, Tab};
 
 pub(crate) mod browser;
+mod caption_cases;
+mod caption_laws;
+pub(crate) mod caption_rules;
 mod captions;
 mod counts;
 mod figures;
@@ -19,6 +22,7 @@ mod lessons;
 mod navigation;
 mod offers;
 mod old_news;
+mod player;
 mod race;
 mod rules;
 mod runs;
@@ -43,7 +47,7 @@ fn scenario(slug: &str) -> Action {
 }
 
 fn caption(tab: &Tab) -> String {
-    tab.model.caption().headline()
+    tab.model.caption().spoken()
 }
 
 /// Returns the headline of a caption with its buttons in brackets, after the label of its field if it has one.

@@ -4,6 +4,7 @@ use super::Model;
 use super::echo::Echo;
 use crate::base::english::capital;
 use crate::display::question::QuestionView;
+use crate::page::caption::Notice;
 use crate::page::caption::RECORDING_ENDS;
 use crate::page::notices;
 use std::rc::Rc;
@@ -54,7 +55,7 @@ impl Model {
         let why = short(&why);
         self.say(why.clone());
         if !self.mode.has_command_bar() {
-            self.notify(format!("{}.", capital(&why)));
+            self.notify(Notice::Refusal(format!("{}.", capital(&why))));
         }
         self.bar.echo = Echo::Refused(why.into());
     }

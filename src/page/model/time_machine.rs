@@ -9,6 +9,7 @@ use crate::display::caption::event_since;
 use crate::history::runs::RunId;
 use crate::history::timeline::neighbour;
 use crate::page::action::{Travel, View};
+use crate::page::caption::Notice;
 
 impl Model {
     pub(super) fn step_event(&mut self) {
@@ -25,7 +26,7 @@ impl Model {
                 };
                 let sentence = format!("At {}", sentence.unwrap_or_else(nothing));
                 self.changed(Change::Run);
-                self.notify(sentence.clone());
+                self.notify(Notice::Event(sentence.clone()));
                 self.say(sentence);
                 self.trace(None);
             }
@@ -52,7 +53,7 @@ impl Model {
             return;
         }
         let at = clock_label(self.session.run().now());
-        self.notify(format!("Back at {at}.{what}"));
+        self.notify(Notice::Event(format!("Back at {at}.{what}")));
         self.say(format!("Back at {at}.{what}"));
     }
 

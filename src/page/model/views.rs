@@ -17,6 +17,7 @@ use crate::display::lanes::{
 };
 use crate::display::snapshot::keep_if_equal;
 use crate::page::action::{LanesAction, View};
+use crate::page::caption::Notice;
 
 impl LaneState {
     /// Drops the log that it has read.
@@ -178,7 +179,7 @@ impl Model {
         let words = event.timed;
         if leads {
             self.seek(event.at);
-            self.notify(words.clone());
+            self.notify(Notice::Event(words.clone()));
         }
         self.changed(Change::Run);
         self.say(words);

@@ -167,6 +167,8 @@ pub(crate) struct Follower {
     followed: Option<Rc<Followed>>,
     /// The news of the caption, while a small room follows nothing else.
     captioned: Option<Rc<Followed>>,
+    /// The owner of the book that was followed automatically when the run was left.
+    resumed: Option<NodeId>,
     /// The links for which the rings were made.
     links: Rc<Vec<(usize, usize, bool)>>,
 }
@@ -201,6 +203,11 @@ impl Follower {
         self.followed = None;
     }
 
+    /// Lets the next update go on with a node's book, if it chooses one automatically.
+    pub(crate) fn resume(&mut self, origin: Option<NodeId>) {
+        self.resumed = origin;
+    }
+
     /// Reads the run again.
     pub(crate) fn update(&mut self, run: &Simulation, snapshot: &Snapshot, cue: Cue) {
         let is_idle = match self.choice {
@@ -219,6 +226,7 @@ impl Follower {
         } else {
             self.follow(run, snapshot, cue);
         }
+        self.resumed = None;
     }
 
     fn follow(&mut self, run: &Simulation, snapshot: &Snapshot, cue: Cue) {
@@ -250,7 +258,11 @@ impl Follower {
         let alive = members
             .iter()
             .filter(|(_, member)| member.status != Status::Dead);
-        let current = self.followed.as_ref().map(|it| it.audience.news.origin);
+        let current = self
+            .followed
+            .as_ref()
+            .map(|it| it.audience.news.origin)
+            .or(self.resumed);
         let Some((origin, member)) = current.and_then(|id| Some((id, members.get(id)?))) else {
             return usual_news(run);
         };

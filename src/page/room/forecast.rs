@@ -2,7 +2,8 @@
 //!
 //! The links prove only where a book cannot go. That it does get round an obstacle is said only after the rehearsal has shown it.
 
-use crate::analysis::diagnosis::{Cause, Finding, Lack, Outlook, Remedy, diagnose};
+use crate::analysis::diagnosis::blame::{BookOf, verified};
+use crate::analysis::diagnosis::{Cause, Finding, Lack, Outlook, diagnose};
 use crate::command::{Command, NodeFault, NodeRef, Scope, Setting, Target};
 use crate::display::news::{Audience, News};
 use crate::message::NodeId;
@@ -121,7 +122,7 @@ pub(crate) struct Forecast {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Fate {
     /// It cannot reach some running nodes.
-    Blocked(Finding, Option<Remedy>),
+    Blocked(Finding),
     /// In the rehearsal it has reached all running nodes.
     Arrives {
         detour: Option<NodeId>,
@@ -187,12 +188,12 @@ fn blocked(run: &Simulation, origin: NodeId) -> Option<Fate> {
         );
         is_in_the_links && finding.outlook != Outlook::Open
     };
-    let finding = diagnose(run, Lack::Rumor(origin))
-        .findings
-        .into_iter()
-        .find(is_certain)?;
-    let remedy = finding.remedy(run);
-    Some(Fate::Blocked(finding, remedy))
+    let mut diagnosis = diagnose(run, Lack::Rumor(origin));
+    diagnosis.findings.retain(is_certain);
+    diagnosis.findings.truncate(1);
+
+    let finding = verified(run, diagnosis, &BookOf(origin)).findings.pop()?;
+    Some(Fate::Blocked(finding))
 }
 
 pub(crate) fn have_all_running_heard(run: &Simulation, audience: &Audience) -> bool {

@@ -5,11 +5,13 @@ use std::rc::Rc;
 
 use super::forecast::Forecast;
 use super::shortcuts::{Shortcut, shortcuts};
+use crate::analysis::diagnosis::blame::{BookOf, verified};
 use crate::analysis::diagnosis::joins::{Unformed, stranded};
 use crate::analysis::diagnosis::{
     Blockage, Cause, Diagnosis, Finding, Lack, Outlook, Remedy, blockage, diagnose, is_quiet,
-    missing,
+    missing, verified_blockage,
 };
+use crate::base::time::SimTime;
 use crate::display::news::{Audience, News};
 use crate::message::NodeId;
 use crate::simulation::{Goal, Obstacle, Simulation};
@@ -17,16 +19,18 @@ use crate::simulation::{Goal, Obstacle, Simulation};
 /// The most links that are marked.
 const MARKED_MAX: usize = 200;
 
-/// The rounds for which a forecast holds. A rehearsal is expensive, and its sentence should stay long enough to be read.
-const FORECAST_ROUNDS: u64 = 10;
+/// The rounds for which the result of a rehearsal holds. A rehearsal is expensive, and its sentence should stay long enough to be read.
+const REHEARSAL_ROUNDS: u64 = 10;
 /// The rounds without any news after which a missing book no longer counts as on its way.
 const OVERDUE_ROUNDS: u64 = 10;
 
 /// News that can go no further.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Stop {
-    /// It has at least one finding, and none that is on its way.
+    /// It has at least one finding, and none that is on its way. It blames a fault only if the end of that helps.
     pub diagnosis: Diagnosis,
+    /// What the diagnosis said before that was tried out, and the period in which it was tried.
+    untried: (Diagnosis, u64),
     /// The remedy of its first finding.
     pub remedy: Option<Remedy>,
     /// The links on which it ends for that cause, as indexes of sender and receiver.
@@ -98,6 +102,9 @@ pub(crate) struct Prospects {
     of_news: RefCell<Option<(Occasion, Option<Rc<Stop>>)>>,
     of_room: RefCell<Option<Dated<Option<Divide>>>>,
     of_answers: RefCell<Option<Dated<Option<Blockage>>>>,
+    of_verified_answers: RefCell<Option<Dated<Option<Blockage>>>>,
+    /// The last divide that was tried out, and the finding that came of it.
+    of_divide: RefCell<Option<Dated<(Divide, Finding)>>>,
     of_other_books: RefCell<Option<Dated<Option<Divide>>>>,
     of_next_book: RefCell<Option<Dated<Option<Forecast>>>>,
     of_cluster: RefCell<Option<Dated<Option<Unformed>>>>,
@@ -106,7 +113,7 @@ pub(crate) struct Prospects {
 }
 
 /// The nodes that an obstacle keeps from the news of an origin.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Divide {
     pub origin: NodeId,
     pub finding: Finding,
@@ -115,26 +122,52 @@ pub(crate) struct Divide {
 impl Prospects {
     /// Returns the nodes that keep the room from agreeing because they are cut off, even while other news spreads.
     pub(crate) fn cut_off(&self, run: &Simulation) -> Option<Divide> {
-        refreshed(&self.of_room, run, half_rounds(run), smaller_side)
+        let divide = refreshed(&self.of_room, run, half_rounds(run), smaller_side)?;
+        Some(self.verified(run, divide))
     }
 
     /// Returns what keeps nodes from the right answer to the room's question.
     pub(crate) fn blockage(&self, run: &Simulation) -> Option<Blockage> {
-        refreshed(&self.of_answers, run, half_rounds(run), blockage)
+        refreshed(&self.of_answers, run, half_rounds(run), blockage)?;
+        refreshed(
+            &self.of_verified_answers,
+            run,
+            rehearsal_period(run),
+            verified_blockage,
+        )
     }
 
     /// Returns some running nodes that still lack a book, once the room has stopped learning.
     pub(crate) fn left_behind(&self, run: &Simulation) -> Option<Divide> {
         let is_still = is_quiet(run, run.coverage().progressed_at());
-        is_still.then(|| refreshed(&self.of_other_books, run, half_rounds(run), first_lack))?
+        let divide = is_still
+            .then(|| refreshed(&self.of_other_books, run, half_rounds(run), first_lack))??;
+        Some(self.verified(run, divide))
+    }
+
+    /// Returns a divide that blames a fault only if its end helps.
+    fn verified(&self, run: &Simulation, divide: Divide) -> Divide {
+        self.of_divide
+            .borrow_mut()
+            .take_if(|latest| latest.answer.0 != divide);
+        let try_out = |run: &Simulation| {
+            let diagnosis = Diagnosis {
+                findings: vec![divide.finding.clone()],
+            };
+            let finding = verified(run, diagnosis, &BookOf(divide.origin))
+                .findings
+                .remove(0);
+            (divide.clone(), finding)
+        };
+        let (_, finding) = refreshed(&self.of_divide, run, rehearsal_period(run), try_out);
+        Divide { finding, ..divide }
     }
 
     /// Returns what the last command changes for the next book.
     pub(crate) fn forecast(&self, run: &Simulation) -> Option<Forecast> {
-        let age = run.now().since(run.commands().last()?.moment.at);
         // Without new peers, the ways stay as they are.
         let period = if run.may_gain_peers() {
-            age.as_micros() / (FORECAST_ROUNDS * run.round().as_micros())
+            rehearsal_period(run)
         } else {
             0
         };
@@ -186,6 +219,15 @@ impl Prospects {
         };
         latest.insert((occasion, stop)).1.clone()
     }
+}
+
+/// Returns the number of periods of [`REHEARSAL_ROUNDS`] since the last command.
+fn rehearsal_period(run: &Simulation) -> u64 {
+    let since = run
+        .commands()
+        .last()
+        .map_or(SimTime::ZERO, |given| given.moment.at);
+    run.now().since(since).as_micros() / (REHEARSAL_ROUNDS * run.round().as_micros()).max(1)
 }
 
 fn half_rounds(run: &Simulation) -> u64 {
@@ -257,9 +299,12 @@ fn examine(run: &Simulation, audience: &Audience, before: Option<Rc<Stop>>) -> O
         return None;
     }
     diagnosis.findings.retain(|it| it.cause != Cause::OnItsWay);
-    if let Some(same) = before.filter(|before| before.diagnosis == diagnosis) {
+    let untried = (diagnosis.clone(), rehearsal_period(run));
+    if let Some(same) = before.filter(|before| before.untried == untried) {
         return Some(same);
     }
+
+    let diagnosis = verified(run, diagnosis, &BookOf(audience.news.origin));
     let first = &diagnosis.findings[0];
     let members = run.members();
     let into = |nodes: &[NodeId]| {
@@ -292,5 +337,6 @@ fn examine(run: &Simulation, audience: &Audience, before: Option<Rc<Stop>>) -> O
         remedy: first.remedy(run),
         ends,
         diagnosis,
+        untried,
     }))
 }

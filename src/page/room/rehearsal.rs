@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::base::time::Span;
-use crate::command::{Command, Statement, parse, statements};
+use crate::command::{Command, command_of, statements};
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::message::NodeId;
 use crate::page::joining::{retry_before, welcome};
@@ -154,14 +154,6 @@ impl Rehearsal {
         let enough = u8::try_from(hops + SPARE_HOPS).unwrap_or(u8::MAX);
         let ttl = self.run.settings().ttl();
         (u32::from(ttl) < hops && ttl < enough).then_some(enough)
-    }
-}
-
-fn command_of(line: &str) -> Option<Command> {
-    let line = parse(line).ok()??.line;
-    match line.statement {
-        Statement::Do(command) if line.at.is_none() => Some(command),
-        _ => None,
     }
 }
 

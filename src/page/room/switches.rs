@@ -17,7 +17,7 @@ const LIT_MICROS: f64 = 1_200_000.0;
 const RECENT_ENTRIES: usize = 3_000;
 
 /// A rule that a setting switches.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Deserialize, serde::Serialize)]
 pub(crate) enum Rule {
     Rounds,
     Forward,

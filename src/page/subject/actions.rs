@@ -1,10 +1,60 @@
 //! The commands of a run that the caption may tell of, and who has given them.
 
+use std::ops::Range;
+
+use serde::{Deserialize, Serialize};
+
 use crate::command::Command;
-use crate::display::caption::{CommandSource, YOU};
+use crate::display::caption::YOU;
 use crate::history::runs::History;
 use crate::recording::TimedCommand;
 use crate::simulation::Simulation;
+
+/// The sources of commands beside [`YOU`], as the subject of a sentence.
+const SENDER: &str = "Someone";
+const SCENARIO: &str = "The scenario";
+
+/// Who has given the commands that a run had when it was left or shared. A link does not tell that.
+#[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
+#[serde(default)]
+pub(crate) struct Authorship {
+    /// The number of all commands, and of those that have set the room up.
+    pub(super) count: usize,
+    pub(super) set_up: usize,
+    /// The indexes of the visitor's commands, and of those of somebody who has shared the run. The others are the scenario's.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    own: Vec<(usize, usize)>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    shared: Vec<(usize, usize)>,
+}
+
+impl Authorship {
+    pub(super) fn for_others(&self) -> Self {
+        Self {
+            own: Vec::new(),
+            shared: [&self.shared[..], &self.own].concat(),
+            ..*self
+        }
+    }
+
+    pub(super) fn has_visitors(&self) -> bool {
+        !self.own.is_empty() || !self.shared.is_empty()
+    }
+
+    fn source(&self, index: usize) -> Option<&'static str> {
+        let is_in = |ranges: &[(usize, usize)]| {
+            ranges
+                .iter()
+                .any(|(start, end)| (*start..*end).contains(&index))
+        };
+        match index {
+            _ if index >= self.count => None,
+            _ if is_in(&self.own) => Some(YOU),
+            _ if is_in(&self.shared) => Some(SENDER),
+            _ => Some(SCENARIO),
+        }
+    }
+}
 
 #[derive(Clone, Copy)]
 pub(crate) struct Actions<'a> {
@@ -13,17 +63,49 @@ pub(crate) struct Actions<'a> {
     pub set_up: usize,
     /// The index of the first command that is told. Earlier ones have set the room up, or came before the visitor chose the subject.
     pub told_from: usize,
-    pub source: CommandSource<'a>,
+    history: &'a History,
+    authorship: Option<&'a Authorship>,
 }
 
 impl<'a> Actions<'a> {
-    pub(crate) fn of(history: &'a History, source: CommandSource<'a>) -> Self {
-        let set_up = history.beginning().commands().len();
+    /// `authorship` is what a [viewpoint](super::viewpoint) has said about the current run.
+    pub(crate) fn of(history: &'a History, authorship: Option<&'a Authorship>) -> Self {
+        let set_up = authorship.map_or(history.beginning().commands().len(), |it| it.set_up);
         Self {
             run: history.simulation(),
             set_up,
             told_from: set_up,
-            source,
+            history,
+            authorship,
+        }
+    }
+
+    /// Returns the same for another state of the run.
+    pub(crate) fn in_state(self, run: &'a Simulation) -> Self {
+        Self { run, ..self }
+    }
+
+    /// Returns who has given the command with an index, as the subject of a sentence.
+    pub(crate) fn source(self, index: usize) -> &'static str {
+        let run = self.history.current();
+        let usual = if run.is_by_scenario(index) {
+            SCENARIO
+        } else {
+            run.command_source(index)
+        };
+        self.authorship
+            .and_then(|it| it.source(index))
+            .unwrap_or(usual)
+    }
+
+    pub(super) fn authorship(self) -> Authorship {
+        let indexes = self.set_up..self.run.commands().len();
+        let ranges_of = |source| ranges(indexes.clone(), |index| self.source(index) == source);
+        Authorship {
+            count: indexes.end,
+            set_up: self.set_up,
+            own: ranges_of(YOU),
+            shared: ranges_of(SENDER),
         }
     }
 
@@ -47,8 +129,13 @@ impl<'a> Actions<'a> {
         self.told().last()
     }
 
+    /// Returns whether this visitor has given a command, or one who has shared the run.
     pub(crate) fn is_by_visitor(self, index: usize) -> bool {
-        (self.source)(index) == YOU
+        [YOU, SENDER].contains(&self.source(index))
+    }
+
+    pub(crate) fn is_by_scenario(self, index: usize) -> bool {
+        self.source(index) == SCENARIO
     }
 
     /// Returns those of the told commands that the visitor has given.
@@ -95,4 +182,16 @@ impl<'a> Actions<'a> {
             _ => None,
         }
     }
+}
+
+/// Returns the start and the end of each unbroken row of indexes with a property.
+fn ranges(indexes: Range<usize>, has_property: impl Fn(usize) -> bool) -> Vec<(usize, usize)> {
+    let mut ranges: Vec<(usize, usize)> = Vec::new();
+    for index in indexes.filter(|index| has_property(*index)) {
+        match ranges.last_mut() {
+            Some((_, end)) if *end == index => *end += 1,
+            _ => ranges.push((index, index + 1)),
+        }
+    }
+    ranges
 }

@@ -1,12 +1,14 @@
 //! The case in which one of flooding's rules matters, as ordinary commands for the visitor's own room.
 //!
 //! Candidates are played on two copies of the run, with the rule and without it. One counts only if the harm comes in just the second.
-//! `preparations.rs` recognises a case's lasting changes by their order.
 
 use std::cell::Cell;
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
+use crate::command::{Command, Setting};
 use crate::display::news::News;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
@@ -15,6 +17,7 @@ use crate::page::room::favourite;
 use crate::page::room::rehearsal::Rehearsal;
 use crate::page::room::switches::Rule;
 use crate::recording::TimedCommand;
+use crate::settings::{DEDUP, GOSSIP, TTL};
 use crate::simulation::{Ran, Simulation, Status};
 
 /// The most nodes, the most origins that are tried, and the most [work](Simulation::work) of a search. It runs between two frames.
@@ -30,7 +33,7 @@ const ADDED_LINKS: [usize; 4] = [0, 2, 3, 5];
 const LOW_TTLS: [u8; 2] = [4, 3];
 
 /// What happens without the rule.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
 pub(crate) enum Harm {
     /// This node is cut off during the only wave.
     Missed(NodeId),
@@ -57,8 +60,8 @@ pub(crate) struct Case {
     /// The time from which its result can be seen.
     pub result_at: SimTime,
     /// The number of the run's commands before it, and its own.
-    first: usize,
-    commands: Vec<TimedCommand>,
+    pub(super) first: usize,
+    pub(super) commands: Vec<TimedCommand>,
 }
 
 impl Case {
@@ -101,6 +104,14 @@ impl Case {
         })
     }
 
+    /// Returns its lasting changes to the room, each with the index that it gets in the run. They come before its first book.
+    pub(super) fn preparations(&self) -> impl Iterator<Item = (usize, Command)> {
+        let indexed = (self.first..).zip(self.commands.iter().map(|given| given.command.clone()));
+        let before_book =
+            indexed.take_while(|(_, command)| !matches!(command, Command::Book { .. }));
+        before_book.filter(|(_, command)| is_preparation(command))
+    }
+
     /// Returns whether a run has got its commands so far, and no others. The run then goes as the copy did.
     pub(super) fn is_running_in(&self, run: &Simulation) -> bool {
         let given = run.commands().get(self.first..).unwrap_or_default();
@@ -110,6 +121,15 @@ impl Case {
         (1..=self.commands.len()).contains(&given.len())
             && given.iter().zip(&self.commands).all(is_same)
     }
+}
+
+pub(super) fn is_preparation(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Link(..)
+            | Command::Unlink(..)
+            | Command::Set(Setting::Number(GOSSIP | TTL | DEDUP, _))
+    )
 }
 
 /// Returns the numbers of added links and the TTLs to try, the smallest change first.

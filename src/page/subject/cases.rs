@@ -1,22 +1,36 @@
-//! The case that the visitor has staged, and whether the last switch of a rule has one.
+//! The case that the visitor has staged, what cases have changed in the room, and whether the last switch of a rule has a case.
 
 use std::cell::RefCell;
 
 use super::case::Case;
 use crate::base::time::SimTime;
+use crate::command::{Command, Setting};
 use crate::display::snapshot::Snapshot;
 use crate::page::room::prospect::{Dated, refreshed};
+use crate::page::room::rehearsal::Rehearsal;
 use crate::page::room::switches::Rule;
+use crate::settings::{DEDUP, GOSSIP, TTL};
 use crate::simulation::Simulation;
 
 /// A room without a case is searched again after so many rounds, but no sooner than after this time.
 const SEARCH_ROUNDS: u64 = 5;
 const SEARCH_MICROS_MIN: u64 = 10_000_000;
 
+/// Whether the last command is a switch whose case can be staged.
+#[derive(Clone, Debug)]
+pub(crate) enum Staging {
+    Now(Rule),
+    /// These commands end the room's faults, and flip the switch again.
+    AfterRepair(String),
+    Impossible,
+}
+
 #[derive(Debug, Default)]
 pub(crate) struct Cases {
-    staged: Option<Case>,
-    is_possible: RefCell<Option<Dated<bool>>>,
+    pub(super) staged: Option<Case>,
+    /// The commands with which cases have prepared the room, each with its index in the run. *Undo* may have taken some back.
+    pub(super) preparations: Vec<(usize, Command)>,
+    staging: RefCell<Option<Dated<Staging>>>,
 }
 
 impl Cases {
@@ -24,6 +38,9 @@ impl Cases {
     pub(crate) fn stage(&mut self, run: &Simulation, snapshot: &Snapshot) -> Option<&Case> {
         self.forget_search();
         let case = Case::find(run, snapshot, rule_of_case(run)?)?;
+        self.preparations
+            .retain(|(index, _)| *index < run.commands().len());
+        self.preparations.extend(case.preparations());
         Some(self.staged.insert(case))
     }
 
@@ -32,26 +49,55 @@ impl Cases {
         self.staged.as_ref().filter(|case| case.is_running_in(run))
     }
 
-    /// Returns the rule whose case can be staged now; `None` if the last command is no switch, or the room would not show the harm.
-    pub(crate) fn stageable(&self, run: &Simulation, snapshot: &Snapshot) -> Option<Rule> {
-        let rule = rule_of_case(run)?;
-        let age = run.now().since(run.commands().last()?.moment.at);
+    pub(crate) fn staging(&self, run: &Simulation, snapshot: &Snapshot) -> Staging {
+        let (Some(rule), Some(switch)) = (rule_of_case(run), run.commands().last()) else {
+            return Staging::Impossible;
+        };
+        let age = run.now().since(switch.moment.at);
         let period =
             age.as_micros() / (SEARCH_ROUNDS * run.round().as_micros()).max(SEARCH_MICROS_MIN);
-        let is_possible = refreshed(&self.is_possible, run, period, |run| {
-            Case::find(run, snapshot, rule).is_some()
-        });
-        is_possible.then_some(rule)
+
+        refreshed(&self.staging, run, period, |run| {
+            match Case::find(run, snapshot, rule) {
+                Some(_) => Staging::Now(rule),
+                None => repair_for(run, rule, &switch.command)
+                    .map_or(Staging::Impossible, Staging::AfterRepair),
+            }
+        })
     }
 
     pub(super) fn forget_search(&mut self) {
-        *self.is_possible.get_mut() = None;
+        *self.staging.get_mut() = None;
     }
 
     /// Returns the time at which playback should stop, because the next round would wipe the result off the cards.
     pub(crate) fn pause_at(&self, run: &Simulation) -> Option<SimTime> {
         let case = self.running_in(run)?;
         (case.rule == Rule::Version && Rule::Rounds.is_on(run)).then_some(case.result_at)
+    }
+
+    /// Returns the indexes of the preparations that a run has.
+    pub(super) fn prepared_in(&self, run: &Simulation) -> Vec<usize> {
+        let is_in_run = |(index, command): &&(usize, Command)| {
+            run.commands()
+                .get(*index)
+                .is_some_and(|given| given.command == *command)
+        };
+        Vec::from_iter(
+            self.preparations
+                .iter()
+                .filter(is_in_run)
+                .map(|(index, _)| *index),
+        )
+    }
+
+    /// Returns the commands that take back the preparations that are still in effect, in the order of those.
+    pub(crate) fn opposites(&self, run: &Simulation) -> Vec<Command> {
+        let prepared = self.prepared_in(run);
+        let needed = |&index: &usize| {
+            Some(opposite(run, index, &prepared)).filter(|opposite| is_needed(run, index, opposite))
+        };
+        prepared.iter().filter_map(needed).collect()
     }
 }
 
@@ -60,4 +106,54 @@ fn rule_of_case(run: &Simulation) -> Option<Rule> {
     let rule = Rule::last_switched(run)?;
     let lacks_both = rule == Rule::Uuid && !rule.is_on(run) && !Rule::Ttl.is_on(run);
     Some(if lacks_both { Rule::Ttl } else { rule })
+}
+
+/// Returns the commands that end all faults and repeat a switch, if the rule has a case afterwards.
+fn repair_for(run: &Simulation, rule: Rule, switch: &Command) -> Option<String> {
+    let mut rehearsal = Rehearsal::of(run);
+    rehearsal.end_faults();
+    rehearsal.lines.first()?;
+
+    // The caption offers the case only while the switch is the last command.
+    rehearsal.give(&switch.to_string());
+    Case::find(&rehearsal.run, &rehearsal.snapshot(), rule)?;
+    Some(rehearsal.lines.join("; "))
+}
+
+/// Returns the command that takes back the one with an index. `prepared` has the indexes of all preparations.
+fn opposite(run: &Simulation, index: usize, prepared: &[usize]) -> Command {
+    match &run.commands()[index].command {
+        Command::Link(a, b) => Command::Unlink(a.clone(), b.clone()),
+        Command::Unlink(a, b) => Command::Link(a.clone(), b.clone()),
+        Command::Set(Setting::Number(GOSSIP, _)) => Rule::Rounds.command(run, true),
+        Command::Set(Setting::Number(DEDUP, _)) => Rule::Uuid.command(run, true),
+        // The way back leads to the visitor's TTL, not to that of an earlier case.
+        _ => {
+            let mut earlier = (0..index).rev().filter(|at| !prepared.contains(at));
+            let ttl = earlier.find_map(|at| match run.commands()[at].command {
+                Command::Set(Setting::Number(TTL, ttl)) => Some(ttl),
+                _ => None,
+            });
+            Command::Set(Setting::Number(TTL, ttl.unwrap_or(TTL.info().usual)))
+        }
+    }
+}
+
+/// Returns whether the opposite of the command with an index would still change something.
+fn is_needed(run: &Simulation, index: usize, opposite: &Command) -> bool {
+    let is_replaced =
+        run.commands()[index + 1..]
+            .iter()
+            .any(|later| match (&later.command, opposite) {
+                (Command::Set(a), Command::Set(b)) => a.name() == b.name(),
+                (command, opposite) => command == opposite,
+            });
+    // A node may have left, and nodes change links by themselves.
+    let are_linked = |a, b| Some(run.can_tell(run.meant(a)?, run.meant(b)?));
+    let has_effect = match opposite {
+        Command::Link(a, b) => are_linked(a, b) == Some(false),
+        Command::Unlink(a, b) => are_linked(a, b) == Some(true),
+        _ => true,
+    };
+    has_effect && !is_replaced && run.why_not(opposite).is_none()
 }

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use serde::{Deserialize, Serialize};
+
 use super::actions::Actions;
 use super::showcase::Progress;
 use crate::base::time::SimTime;
@@ -15,8 +17,8 @@ pub(crate) use search::find;
 mod search;
 
 /// What the user wants to follow.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-enum Wish {
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
+pub(super) enum Wish {
     /// The exchange of a protocol's scenario, and nothing in other rooms.
     #[default]
     Automatic,
@@ -27,12 +29,12 @@ enum Wish {
 /// Keeps the exchange that is followed.
 #[derive(Debug, Default)]
 pub(crate) struct Tracker {
-    wish: Wish,
+    pub(super) wish: Wish,
     exchange: Option<Rc<Exchange>>,
     /// What the exchange was looked for by.
     target: Option<Target>,
     /// The instant at which the user chose it.
-    chosen_at: SimTime,
+    pub(super) chosen_at: SimTime,
     /// The run and the number of its commands at the last update.
     revision: Option<(RunId, usize)>,
 }

@@ -191,6 +191,16 @@ impl ScheduledRun {
             .collect();
     }
 
+    /// Returns whether the run's command at an index is a plan that a link has in place of a line of its scenario.
+    pub(crate) fn is_by_built_in_scenario(&self, index: usize) -> bool {
+        let given = self
+            .simulation
+            .commands()
+            .get(index)
+            .filter(|_| self.planned(index).is_some());
+        given.is_some_and(|given| self.is_optional(given.moment.at, &given.command))
+    }
+
     fn is_optional(&self, at: SimTime, command: &Command) -> bool {
         self.optional
             .iter()

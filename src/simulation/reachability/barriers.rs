@@ -53,6 +53,22 @@ impl Simulation {
             .unwrap_or(LinkSelector::Everywhere)
     }
 
+    /// Returns the links for which a setting says that all messages are lost.
+    pub(crate) fn closed_by_loss(&self) -> impl Iterator<Item = LinkSelector> {
+        let is_total =
+            |setting: &LinkSetting| *setting == LinkSetting::Loss(Some(Loss::Each(Ratio::ALL)));
+        let special = self
+            .network
+            .links
+            .special()
+            .filter(move |(_, setting)| is_total(setting));
+        // No setting names these two nodes, so they have the loss of the whole room.
+        let everywhere = self
+            .loses_all(NodeId(0), NodeId(0))
+            .then_some(LinkSelector::Everywhere);
+        special.map(|(links, _)| links).chain(everywhere)
+    }
+
     fn links_with_own_loss(&self) -> impl Iterator<Item = LinkSelector> {
         let settings = self.network.links.special();
         settings.filter_map(|(links, setting)| {

@@ -162,6 +162,15 @@ impl Tab {
     }
 
     /// Returns the address from `#` on.
+    pub(super) fn query(&self) -> String {
+        self.window.location().query
+    }
+
+    /// Opens another tab in the same browser.
+    pub(super) fn open_other(&self, address: &str) -> Self {
+        self.window.browser.open(address)
+    }
+
     pub(crate) fn hash(&self) -> String {
         self.window.location().hash
     }

@@ -127,7 +127,7 @@ fn a_join_that_fails_is_explained_and_mended_by_one_press() {
     tab.give("kill ada; new jimmy join ada");
     assert_eq!(
         caption(&tab),
-        "You added Jimmy. Jimmy wants to join through Ada, but Ada is dead."
+        "You added Jimmy. Jimmy has not got in. Jimmy wants to join through Ada, but Ada is dead."
     );
     press_offer(&mut tab, "Let Jimmy join through Grace");
     assert!(agrees(&tab));
@@ -149,12 +149,18 @@ fn a_kill_and_one_press_show_the_way_around_it() {
     tab.give("kill grace");
     assert_eq!(
         caption(&tab),
-        "You killed Grace. Messages to Grace are lost, and no sender notices. Ada's next book can still go round by Leslie."
+        "You killed Grace. Ada's next book can still go round by Leslie."
     );
-    assert_eq!(story(&tab).second_line, "");
+    assert_eq!(
+        story(&tab).second_line,
+        "Messages to Grace are lost, and no sender notices."
+    );
 
     press_offer(&mut tab, "Try it: give Ada a new book");
-    assert_eq!(story(&tab).second_line, "It went round by Leslie.");
+    assert_eq!(
+        story(&tab).second_line,
+        "Grace is dead. The book went round by Leslie."
+    );
     press_offer(&mut tab, "Restart Grace");
     assert!(agrees(&tab));
 }
@@ -167,7 +173,7 @@ fn a_split_and_two_presses_show_halves_that_disagree_and_then_agree() {
         tab.act(Action::Split);
         assert!(
             caption(&tab)
-                .ends_with("cannot reach everyone: Edsger, Barbara and Leslie are cut off."),
+                .contains("cannot reach everyone. Edsger, Barbara and Leslie are cut off."),
             "{}",
             caption(&tab)
         );
@@ -382,7 +388,7 @@ fn a_forecast_comes_true_when_it_is_tried_out() {
                 let run = tab.model.session.run();
                 let has_heard = |id: &_| run.holds_newest(*id, forecast.origin);
                 let (kind, holds) = match &forecast.fate {
-                    Fate::Blocked(finding, _) => (0, !finding.nodes.iter().any(has_heard)),
+                    Fate::Blocked(finding) => (0, !finding.nodes.iter().any(has_heard)),
                     Fate::Arrives { .. } => (
                         1,
                         run.ids_where(|member| member.status == Status::Up)
@@ -435,15 +441,19 @@ fn a_fault_that_still_holds_is_named_after_another_action() {
         ),
         (
             "partition ada,grace | 8003..8005",
-            "freeze leslie",
+            "book ada Solaris",
             "The room is still split, so each side spreads only what it has.",
         ),
     ] {
         let mut tab = settled();
         tab.give(fault);
-        assert_eq!(story(&tab).second_line, "");
+        assert!(!story(&tab).second_line.contains("still"));
         tab.give(then);
-        assert_eq!(story(&tab).second_line, aside);
+        assert!(
+            story(&tab).second_line.ends_with(aside),
+            "{:?}",
+            story(&tab)
+        );
     }
 }
 

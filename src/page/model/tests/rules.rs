@@ -396,7 +396,7 @@ fn the_caption_names_what_decides_unseen() {
     for (lines, words) in [
         (
             &*forged,
-            "version 1000000. That is the rule “Correct lies about yourself”",
+            "gave the true book version 1000000: “Correct lies",
         ),
         (
             &format!("set refute off; {forged}"),
@@ -416,12 +416,9 @@ fn the_caption_names_what_decides_unseen() {
         ),
         (
             "remove ada; new tod:8001 join grace",
-            "The simulator tells the two apart",
+            "A real node could not tell the two apart",
         ),
-        (
-            "lie grace version",
-            "true titles with versions that are too high",
-        ),
+        ("lie grace version", "look newer than it is"),
         (
             "lie grace version; run 9s; at 37s honest grace",
             "Ada's Dune has version 1",

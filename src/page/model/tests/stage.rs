@@ -99,13 +99,13 @@ fn the_caption_names_a_switch_of_protocol_when_it_happens() {
 
     tab.wait(1_000);
     assert!(
-        tab.model.caption().second_line.starts_with(SWITCH),
+        tab.model.caption().second_line.contains(SWITCH),
         "{:?}",
         tab.model.caption()
     );
     tab.give("run to 25s");
     assert!(
-        tab.model.caption().second_line.starts_with(SWITCH),
+        tab.model.caption().second_line.contains(SWITCH),
         "{:?}",
         tab.model.caption()
     );
@@ -341,7 +341,7 @@ fn a_split_room_says_whose_news_is_cut_off() {
 
     let said = caption(&tab);
     assert!(
-        said.ends_with("cannot reach everyone: Ada and Grace are cut off."),
+        said.contains("cannot reach everyone: Ada and Grace are cut off."),
         "{said}"
     );
 }

@@ -274,11 +274,7 @@ fn an_action_gets_the_same_sentence_whether_the_room_plays_or_not() {
 fn the_result_tells_waiting_from_spreading_and_why_messages_still_fly() {
     let aside = |tab: &Tab| tab.model.story.pacer.shown().second_line.clone();
     for (protocol, result, goes_on) in [
-        (
-            "flooding",
-            "It waited 3.0 s for a round, and then took 0.2 s and 1 hop.",
-            true,
-        ),
+        ("flooding", "0.2 s and 1 hop after it left.", true),
         ("mail", "It took 0.2 s and 1 hop.", false),
     ] {
         let mut tab = Tab::with_room(played(&format!(
@@ -333,7 +329,7 @@ fn an_undone_subject_does_not_return_with_the_scenarios_next_command() {
     tab.give("run to 16s");
     assert!(!tab.model.story.subject.is_about_book());
     assert!(
-        caption(&tab).contains("Edsger is back"),
+        caption(&tab).contains("The scenario thawed Edsger"),
         "{}",
         caption(&tab)
     );

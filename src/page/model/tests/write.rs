@@ -31,7 +31,7 @@ fn copying_another_link_says_nothing_about_the_exercise() {
 }
 
 /// Opens an exercise whose judge has this body, with a script by which no two nodes agree.
-fn judged(body: &str) -> Tab {
+pub(super) fn judged(body: &str) -> Tab {
     let exercise = format!(
         "# T\n# script question: same\nnew 3\n# room judge: fn judge(room) {{ {body} }}\n# step: S\n# room: R, within 2 s\n# room seeds: 1"
     );
@@ -83,7 +83,10 @@ fn show_me_opens_at_the_sentence_of_the_judge_and_selects_only_its_node() {
             tab.act(Action::Write(action));
             tab.wait(5_000);
         }
-        assert_eq!(caption(&tab), "When the time is over: Too few.");
+        assert_eq!(
+            tab.model.caption().headline(),
+            "When the time is over: Too few."
+        );
         let panel = tab.model.inspector.panel.detail.as_ref();
         assert_eq!(tab.model.selection.node, selected);
         assert_eq!(panel.map(|node| node.id), selected);

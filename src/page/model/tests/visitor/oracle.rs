@@ -72,6 +72,7 @@ pub(crate) fn check_recovery(tab: &mut Tab, list: &mut Checklist) -> Result<(), 
         let diagnosis = diagnose(run, Lack::Rumor(origin));
         let cause = match &diagnosis.of(node).expect("a cause").cause {
             Cause::OnItsWay => &Cause::CannotTell(None),
+            Cause::NoLastingWay(from) if said.contains("two sides") => &Cause::NoWay(*from),
             cause => cause,
         };
         let knows_nobody = [node, origin]

@@ -1,0 +1,104 @@
+//! What the visitor's last action does to the protocol that runs.
+
+use super::facts::Facts;
+use super::faults;
+use super::parts::{Headline, Kind, Line};
+use crate::command::Command;
+use crate::message::NodeId;
+use crate::network::{LinkSetting, Loss};
+use crate::page::room::forecast::Change;
+use crate::protocol::guide::{Effects, Purpose, running};
+use crate::protocol::{Layer, Question};
+use crate::simulation::{Simulation, Status};
+
+pub(super) fn of_last_action(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    let effect = sentence(facts).filter(|_| headline.kind == Kind::Room)?;
+    Some(Line::if_fitting(effect)?.also(faults::standing_faults(facts)))
+}
+
+/// Returns the sentence about the last action; `None` if the action says it all, or a protocol's scenario tells its effect.
+pub(super) fn sentence(facts: &Facts<'_>) -> Option<String> {
+    let command = &facts
+        .actions
+        .last_of_visitor()
+        .filter(|_| facts.progress.is_none())?
+        .command;
+    let of_protocol = effects(facts).and_then(|effects| effect_of(command, effects));
+    of_protocol
+        .map(str::to_owned)
+        .or_else(|| on_messages(facts, command))
+}
+
+/// Returns the effects on the protocol that the room's question is about. In a room about books, that is the membership protocol.
+fn effects(facts: &Facts<'_>) -> Option<&'static Effects> {
+    let layer = match facts.question.as_ref().map(|view| view.question) {
+        None | Some(Question::Alive) => Layer::Membership,
+        Some(_) => Layer::Dissemination,
+    };
+    running(facts.run.choice(), layer)?.guide.effects.as_ref()
+}
+
+fn effect_of(command: &Command, effects: &Effects) -> Option<&'static str> {
+    match command {
+        Command::Kill(_) | Command::Remove(_) => Some(effects.crash),
+        Command::Freeze(_) => Some(effects.pause),
+        Command::Partition(_) => Some(effects.split),
+        Command::Heal(None) => Some(effects.heal),
+        Command::Links(LinkSetting::Loss(Some(loss)), _) if *loss != Loss::NONE => {
+            Some(effects.loss)
+        }
+        _ => None,
+    }
+}
+
+/// Returns what a command does to messages, whatever they carry.
+fn on_messages(facts: &Facts<'_>, command: &Command) -> Option<String> {
+    let run = facts.run;
+    let purpose = running(run.choice(), Layer::Dissemination).map(|entry| entry.guide.purpose);
+    let has_rounds = run.settings().gossip().is_some();
+    let floods_in_rounds = run.choice().about().floods && has_rounds;
+
+    let sentence = match (command, Change::of(run, command)) {
+        (Command::Kill(_), Some(Change::Without(dead))) if is_unnoticed(run, &dead) => &format!(
+            "Messages to {} are lost, and no sender notices.",
+            facts.names(&dead)
+        ),
+        (Command::Freeze(_), Some(Change::Without(frozen))) => {
+            &format!("Messages to {} wait until the thaw.", facts.names(&frozen))
+        }
+        (Command::Partition(_), _) => "No message gets from one side to another.",
+        (Command::Heal(None), _) if floods_in_rounds => {
+            "Each node tells its own book again in its next round."
+        }
+        (Command::Heal(None), _) if has_rounds && purpose == Some(Purpose::Repair) => {
+            "The next comparisons make up for what was missed."
+        }
+        (Command::Links(LinkSetting::Loss(_), _), Some(Change::Conditions(_)))
+            if floods_in_rounds =>
+        {
+            "A lost book has to come by another way, or in another round."
+        }
+        (Command::Book { .. } | Command::Delete(_), _)
+            if run.news_question() == Question::Average =>
+        {
+            "A favourite changes nothing here: this protocol only computes an average."
+        }
+        (Command::Set(_), Some(_)) => &format!("That {}.", command.meaning()),
+        _ => return None,
+    };
+    Some(sentence.to_owned())
+}
+
+/// Returns whether running nodes still have a dead one as a peer, and their protocols have no means to find out.
+fn is_unnoticed(run: &Simulation, dead: &[NodeId]) -> bool {
+    let protocol = run.choice().about();
+    let mut running = run
+        .members()
+        .iter()
+        .filter(|(_, member)| member.status == Status::Up);
+    let is_unaware = running.any(|(id, member)| {
+        member.node.membership().is_idle(run.choice())
+            && dead.iter().any(|node| run.can_tell(id, *node))
+    });
+    is_unaware && !protocol.is_custom && !protocol.is_connected
+}

@@ -1,0 +1,354 @@
+//! Captions that were once false, each with the steps that lead there.
+
+use super::browser::{Browser, Tab};
+use super::caption_laws::{difference_elsewhere, guest_of};
+use super::caption_rules::take;
+use super::{open, printed};
+use crate::page::action::{Action, TimeAction};
+use crate::scenario::link::Extent;
+use crate::test_support::played;
+
+fn after(address: &str, steps: &[&str]) -> Tab {
+    let mut tab = open(address);
+    for step in steps {
+        match *step {
+            "Split" => tab.act(Action::Split),
+            _ => take(&mut tab, step, &mut |_| {}),
+        }
+    }
+    tab.act(Action::Time(TimeAction::Pause));
+    tab
+}
+
+/// Takes steps in the room of the home page, once all have heard each other.
+fn in_ring(steps: &[&str]) -> Tab {
+    after("?explore", &[&["run 12s"], steps].concat())
+}
+
+fn said(tab: &Tab) -> String {
+    let caption = tab.model.caption();
+    format!("{} | {}", printed(&caption), caption.second_line)
+}
+
+#[track_caller]
+fn assert_says(tab: &Tab, present: &[&str], absent: &[&str]) {
+    let said = said(tab);
+    assert!(
+        present.iter().all(|it| said.contains(it)) && !absent.iter().any(|it| said.contains(it)),
+        "{said}"
+    );
+}
+
+/// Returns a tab whose room has had the lines of a file typed.
+fn typed(lines: &str) -> Tab {
+    let mut tab = open("?scenario=empty-room");
+    lines.lines().for_each(|line| tab.give(line));
+    tab
+}
+
+#[test]
+fn a_wall_is_blamed_if_a_restart_would_not_help() {
+    let tab = after(
+        "?explore",
+        &[
+            "run 12s",
+            "book ada Kim",
+            "kill grace",
+            "freeze leslie",
+            "Split",
+            "run 30s",
+        ],
+    );
+    assert_says(&tab, &[], &["Edsger depends on Grace", "depend on Grace"]);
+}
+
+#[test]
+fn faults_that_must_all_end_are_blamed_together() {
+    let mut tab = typed(
+        "set topology line; set peers 0; set gossip 1s; new 4\nrun 5s\nkill 8002\nfreeze 8003\ncut 8003 <-> 8004\nbook 8001 Kim\nrun 10s",
+    );
+    let findings = &tab
+        .model
+        .story
+        .subject
+        .followed()
+        .expect("a book")
+        .stop
+        .as_ref()
+        .expect("a stop")
+        .diagnosis
+        .findings;
+    assert!(
+        findings.iter().all(|finding| !finding.cause.blames_fault()),
+        "{findings:?}"
+    );
+    assert_says(&tab, &["everal faults"], &[]);
+
+    tab.give("restart 8002");
+    tab.give("run 10s");
+    assert_says(&tab, &["everal faults"], &["cut off", "depends"]);
+}
+
+#[test]
+fn a_loss_at_a_wall_that_still_stands_is_told_as_past() {
+    let tab = in_ring(&[
+        "protocol mail over everyone",
+        "run 10s",
+        "Split",
+        "book ada Kim",
+        "run 30s",
+    ]);
+    assert_says(&tab, &["lost on the way"], &["cut off", "Heal"]);
+}
+
+#[test]
+fn nothing_is_blamed_beyond_the_budget() {
+    let tab = typed(
+        "set gossip 1s; set ttl 20; set topology random 3; new 140\n\
+        isolate 8002; hold 8001 -> 8002; loss 100% to 8002\nbook 8001 Kim\nrun 6s",
+    );
+    assert_says(&tab, &["too large to try out"], &["cut off", "Heal"]);
+}
+
+#[test]
+fn sides_that_have_dropped_each_other_do_not_depend_on_the_dead() {
+    for membership in ["cyclon", "hyparview", "heartbeat"] {
+        let switch =
+            format!("latency 100ms; set gossip 1s; protocol flooding over {membership}; run 30s");
+        let split =
+            "kill edsger; run 30s; partition ada,grace,edsger | barbara,leslie; run 60s; heal";
+        let tab = in_ring(&[&switch, split, "book ada Holes", "run 120s"]);
+        assert_says(
+            &tab,
+            &["The two sides have dropped their links to each other"],
+            &["depend", "Restart"],
+        );
+    }
+}
+
+#[test]
+fn a_staged_case_outlasts_a_reload_and_a_link() {
+    let mut tab = after(
+        "?explore",
+        &["run 20s", "set versions off", "[Let an old]", "play 30"],
+    );
+    assert_says(&tab, &["The old book, Dune, is back on 4 cards"], &[]);
+    assert_eq!(difference_elsewhere(&mut tab), None);
+}
+
+#[test]
+fn a_link_from_the_first_minute_has_the_same_subject_and_greets_a_first_visitor() {
+    let mut tab = after(
+        "",
+        &[
+            "[Tell Ada]",
+            "play 3",
+            "kill grace",
+            "freeze leslie",
+            "Split",
+            "run 30s",
+        ],
+    );
+    tab.act(Action::Command("new 1".to_owned()));
+    tab.give("run 30s");
+    assert_eq!(difference_elsewhere(&mut tab), None);
+
+    let guest = guest_of(&tab);
+    assert_says(
+        &guest,
+        &["Someone added", "simulation of a gossip protocol"],
+        &[],
+    );
+    assert!(!guest.query().contains("seen"), "{}", guest.query());
+}
+
+#[test]
+fn a_viewpoint_that_does_not_fit_is_ignored() {
+    let address = |tab: &Tab| tab.model.share(Extent::Moment).address;
+    let seen = address(&in_ring(&["book grace Kim", "run 1s"]));
+    let other = address(&in_ring(&["kill ada", "run 2s"]));
+    let parameter =
+        &seen[seen.find("?seen=").expect("a parameter")..seen.find('#').expect("a link")];
+    let link = &other[other.find('#').expect("a link")..];
+
+    let plain = said(&Browser::default().open(link));
+    for query in [parameter, "?seen=", "?seen=%%%", "?seen=e30"] {
+        let tab = Browser::default().open(&format!("{query}{link}"));
+        assert_eq!(
+            (said(&tab), tab.model.bar.echo.refused()),
+            (plain.clone(), None),
+            "{query}"
+        );
+    }
+}
+
+#[test]
+fn a_changed_option_is_named_with_both_values() {
+    let tab = in_ring(&[
+        "protocol flooding over cyclon view 4",
+        "run 1s",
+        "protocol flooding over cyclon view 6",
+    ]);
+    assert_says(
+        &tab,
+        &["You set Cyclon's “View size” to 6, from 4."],
+        &["Flooding"],
+    );
+}
+
+#[test]
+fn each_fault_is_named_with_its_effect_on_the_protocol() {
+    let steps = [
+        ("kill grace", "You killed Grace."),
+        ("freeze ada", "You froze Ada."),
+        ("Split", "You split"),
+        ("heal", "You healed"),
+    ];
+    for protocol in [
+        "crdt",
+        "push-sum",
+        "averaging",
+        "flooding over swim",
+        "flooding over phi",
+        "flooding over heartbeat",
+    ] {
+        let mut tab = in_ring(&[
+            &format!("latency 100ms; set gossip 1s; protocol {protocol}"),
+            "run 30s",
+        ]);
+        let layer = usize::from(protocol.contains("over"));
+        let layer = [
+            crate::protocol::Layer::Dissemination,
+            crate::protocol::Layer::Membership,
+        ][layer];
+        let entry = crate::protocol::guide::running(tab.model.session.run().choice(), layer)
+            .expect(protocol);
+        let effects = entry.guide.effects.as_ref().expect(protocol);
+
+        for ((step, action), effect) in
+            steps
+                .into_iter()
+                .zip([effects.crash, effects.pause, effects.split, effects.heal])
+        {
+            match step {
+                "Split" => tab.act(Action::Split),
+                _ => tab.give(step),
+            }
+            assert_says(&tab, &[action, effect], &[]);
+        }
+    }
+}
+
+#[test]
+fn a_frozen_node_seems_dead_only_to_those_who_think_so() {
+    let tab = in_ring(&[
+        "latency 100ms; set gossip 1s; protocol flooding over swim",
+        "run 30s",
+        "freeze grace",
+    ]);
+    assert_says(&tab, &["Nobody suspects Grace now."], &["seems dead"]);
+}
+
+#[test]
+fn a_protocol_that_has_not_begun_has_no_answers() {
+    for protocol in ["averaging", "push-sum", "crdt"] {
+        let tab = after("?explore", &["run 12s", &format!("protocol {protocol}")]);
+        assert_says(&tab, &["has not begun"], &["0.0", "new favourite"]);
+        assert_eq!(
+            tab.model
+                .snapshotter
+                .cards()
+                .question()
+                .expect("a question")
+                .meter
+                .to_string(),
+            "No answer yet"
+        );
+    }
+}
+
+#[test]
+fn an_average_offers_what_matters_to_it() {
+    let mut tab = after(
+        "?explore",
+        &["run 12s", "protocol push-sum", "[Adjust]", "run 2s"],
+    );
+    assert_says(&tab, &["[Lose 30%"], &[]);
+
+    tab.give("run 40s");
+    take(&mut tab, "[Add a node]", &mut |_| {});
+    tab.give("run 60s");
+    assert_says(&tab, &["You added", "Every guess"], &[]);
+}
+
+#[test]
+fn a_detour_that_uses_up_the_ttl_is_named() {
+    let tab = after(
+        "?explore",
+        &[
+            "run 14s; link grace leslie; set ttl 2; latency 4s ada -> leslie; book ada Solaris",
+            "run 5m",
+        ],
+    );
+    assert_says(
+        &tab,
+        &[
+            "4 of 5",
+            "A detour reached Leslie first, with its TTL spent",
+            "[Raise the TTL to 3]",
+        ],
+        &[],
+    );
+}
+
+#[test]
+fn a_ghost_entry_is_named() {
+    const ROOM: &str = "seed 1998\nlatency uniform 100ms..200ms\nset gossip 500ms\nset topology complete\n\
+        protocol mail over heartbeat fail 9 cleanup CLEANUP\nnew 4\nrun 3s\nkill 8003\nrun 20s";
+
+    for (cleanup, is_named) in [("9", true), ("30", false)] {
+        let mut tab = Tab::with_room(played(&ROOM.replace("CLEANUP", cleanup)));
+        tab.give("run 1s");
+        assert_eq!(
+            said(&tab).contains("is forgotten too early"),
+            is_named,
+            "{}",
+            said(&tab)
+        );
+    }
+}
+
+#[test]
+fn a_button_goes_with_its_sentence() {
+    let mut tab = typed("set topology line; set gossip 1s; set ttl 3; new 8\nrun 20s");
+    assert_says(&tab, &["Nodes have added peers", "fixed links]"], &[]);
+
+    tab.give("set cache 1; run 10s");
+    assert_says(&tab, &["forget which messages"], &["fixed links"]);
+}
+
+#[test]
+fn only_a_staged_case_is_one() {
+    let tab = after(
+        "?explore",
+        &[
+            "set versions off; set versions on",
+            "set gossip off",
+            "book ada Emma",
+            "gossip ada",
+        ],
+    );
+    assert_says(&tab, &[], &["still has", "rules back"]);
+}
+
+#[test]
+fn a_case_that_faults_would_hide_offers_their_end_first() {
+    let tab = in_ring(&[
+        "Split",
+        "set forward off",
+        "[End the faults first]",
+        "[Send a new book]",
+        "play 15",
+    ]);
+    assert_says(&tab, &["peers have heard"], &[]);
+}
