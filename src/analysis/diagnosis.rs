@@ -220,11 +220,7 @@ pub(crate) fn diagnose(run: &Simulation, lack: Lack<'_>) -> Diagnosis {
             diagnosis.add(wrong.node, cause, outlook);
         }
     }
-    // Among equals, a node that is down comes first: it is the simplest to mend.
-    sort::sort_by_key(&mut diagnosis.findings, |finding| {
-        let is_down = matches!(finding.cause, Cause::Frozen | Cause::Dead);
-        (Reverse(finding.nodes.len()), !is_down)
-    });
+    diagnosis.sort();
     diagnosis
 }
 
@@ -258,6 +254,14 @@ impl Diagnosis {
             cause,
             nodes: vec![node],
             outlook,
+        });
+    }
+
+    /// Puts the finding that explains most nodes first. Among equals, a node that is down comes first: it is the simplest to mend.
+    fn sort(&mut self) {
+        sort::sort_by_key(&mut self.findings, |finding| {
+            let is_down = matches!(finding.cause, Cause::Frozen | Cause::Dead);
+            (Reverse(finding.nodes.len()), !is_down)
         });
     }
 

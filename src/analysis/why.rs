@@ -3,7 +3,8 @@
 //! The cause of a lack is that of the diagnosis. Chain and chances come from the journal,
 //! so they agree with the log and cover the same time.
 
-use crate::analysis::diagnosis::{Cause as Reason, Lack, Wording, diagnose};
+use crate::analysis::diagnosis::blame::{BookOf, briefly_verified};
+use crate::analysis::diagnosis::{Cause as Reason, Finding, Lack, Wording, diagnose};
 use crate::analysis::narration::Narrator;
 use crate::base::english::{counted, listed, whole};
 use crate::base::sort;
@@ -523,8 +524,7 @@ fn log_start_after_news(run: &Simulation, origin: NodeId) -> Option<SimTime> {
 
 /// Returns the diagnosis for one node, its evidence and its remedy.
 fn why_not(run: &Simulation, node: NodeId, origin: NodeId, latest: Option<&Chance>) -> String {
-    let diagnosis = diagnose(run, Lack::RumorAt { node, origin });
-    let Some(finding) = diagnosis.of(node) else {
+    let Some(finding) = &finding_for(run, node, origin) else {
         return String::new();
     };
     let cause = Wording::of(run).sentence(finding, &[node]);
@@ -547,6 +547,22 @@ fn why_not(run: &Simulation, node: NodeId, origin: NodeId, latest: Option<&Chanc
         .map(|it| format!("Try: {}.", it.line(run)));
     let sentences = [Some(cause), evidence, remedy].into_iter().flatten();
     sentences.collect::<Vec<_>>().join(" ")
+}
+
+/// Returns what keeps the newest version from one node. As in the caption, a fault is blamed only if its end helps.
+fn finding_for(run: &Simulation, node: NodeId, origin: NodeId) -> Option<Finding> {
+    let diagnosis = diagnose(run, Lack::RumorAt { node, origin });
+    let first_obstacle = diagnosis.of(node)?.clone();
+    if first_obstacle.remedy(run).is_none() {
+        return Some(first_obstacle);
+    }
+
+    // An answer shows its evidence, so it can name an obstacle that could not be tried out.
+    let verified = briefly_verified(run, diagnosis, &BookOf(origin));
+    let tried = verified
+        .of(node)
+        .filter(|finding| finding.cause != Reason::Untried);
+    Some(tried.cloned().unwrap_or(first_obstacle))
 }
 
 /// Returns the reason why the node was never sent the newest version: the nodes that could tell it, and those that know it.

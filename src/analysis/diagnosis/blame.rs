@@ -10,6 +10,8 @@ use crate::simulation::{Ran, Simulation, Status};
 
 /// The most [work](Simulation::work) of all copies together. They run between two frames.
 const WORK_MAX: u64 = 200_000;
+/// The same for an answer that is renewed with every event of the run.
+const BRIEF_WORK_MAX: u64 = 20_000;
 /// The rounds for which a copy is watched. Some protocols call a lost member only every 30 rounds.
 const ROUNDS_MAX: u64 = 60;
 /// The rounds after which a copy is diagnosed again, so that a hopeless one ends early.
@@ -63,10 +65,28 @@ impl Cause {
 
 /// Returns a diagnosis in which a fault is blamed only if its end helps.
 pub(crate) fn verified(run: &Simulation, diagnosis: Diagnosis, awaited: &dyn Awaited) -> Diagnosis {
+    verified_within(WORK_MAX, run, diagnosis, awaited)
+}
+
+/// Returns the same as [`verified`], with a smaller budget.
+pub(crate) fn briefly_verified(
+    run: &Simulation,
+    diagnosis: Diagnosis,
+    awaited: &dyn Awaited,
+) -> Diagnosis {
+    verified_within(BRIEF_WORK_MAX, run, diagnosis, awaited)
+}
+
+fn verified_within(
+    work: u64,
+    run: &Simulation,
+    diagnosis: Diagnosis,
+    awaited: &dyn Awaited,
+) -> Diagnosis {
     let mut trials = Trials {
         run,
         awaited,
-        work_left: WORK_MAX,
+        work_left: work,
     };
     let mut verified = Diagnosis::default();
     for finding in diagnosis.findings {
@@ -77,6 +97,7 @@ pub(crate) fn verified(run: &Simulation, diagnosis: Diagnosis, awaited: &dyn Awa
         };
         verified.merge(Finding { cause, ..finding });
     }
+    verified.sort();
     verified
 }
 

@@ -11,8 +11,8 @@ fn evidence(text: &str, node: u32, origin: u32) -> String {
     let node = NodeId(node);
     let origin = NodeId(origin);
     let said = why(&run, node, origin).expect("both are there").sentence;
-    let diagnosis = diagnose(&run, Lack::RumorAt { node, origin });
-    let cause = Wording::of(&run).sentence(&diagnosis.findings[0], &[node]);
+    let finding = finding_for(&run, node, origin).expect("a cause");
+    let cause = Wording::of(&run).sentence(&finding, &[node]);
     let said = said
         .replacen(&format!("{} ", whole(&cause)), "", 1)
         .replacen(&format!("{cause}. "), "", 1);
@@ -211,7 +211,10 @@ fn possible_sources_are_named_however_many_there_are() {
             "run 1s",
             "Only bob and dan could tell cyd, but they do not know it either; so far only ada does.",
         ),
-        ("kill ada\nrun 1s", "Try: restart ada."),
+        (
+            "kill ada\nrun 1s",
+            "Only bob and dan could tell cyd, but they do not know it either; no running node does.",
+        ),
         (
             "kill dan\nrun 1s",
             "Only bob could tell cyd, but bob does not know it either; so far only ada does.",
