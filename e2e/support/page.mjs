@@ -52,7 +52,12 @@ export const settled = (page) => becomes(() => page.locator(".picture.settling")
 
 const text = async (locator) => (await locator.innerText()).replace(/\s+/g, " ").trim();
 
-export const caption = (page) => text(page.locator(".caption p"));
+/** Returns the headline of the caption, and its second line unless that is optional. */
+export async function caption(page) {
+  await page.locator(".caption p").waitFor({ state: "attached" });
+  const lines = await page.locator(".caption :is(p, .caption-aside:not(.optional))").allInnerTexts();
+  return lines.join(" ").replace(/\s+/g, " ").trim();
+}
 export const echo = (page) => text(page.locator("#echo"));
 /** Returns the exact time; the page shows tenths of a second. */
 export const clock = (page) => page.locator(".time").getAttribute("title");

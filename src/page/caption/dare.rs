@@ -120,11 +120,13 @@ pub(super) fn briefing(facts: &Facts<'_>) -> Option<Headline> {
 pub(super) fn won(facts: &Facts<'_>) -> Option<Headline> {
     let (dare, audience) = secret(facts)?;
     let stop = facts.stop(&audience)?;
+    let next_step = facts.path().map(|_| first_minute::next(Step::Grow));
     let mut reason = causes::of_stop(facts, &stop, audience.news.origin);
-    if facts.path().is_some() {
-        reason = reason.button(first_minute::next(Step::Grow));
+    // In the first minute, the way on comes before a remedy.
+    if next_step.is_some() {
+        reason = reason.button(next_step.clone());
     }
-    let onward = buttons::new_favourite(facts, Some(audience.news.origin));
+    let onward = next_step.or_else(|| buttons::new_favourite(facts, Some(audience.news.origin)));
 
     let mut headline = Headline::new(format!(
         "You kept {} from {}.",

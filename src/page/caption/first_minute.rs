@@ -111,12 +111,11 @@ pub(super) fn invitation(facts: &Facts<'_>) -> Option<Headline> {
     )
 }
 
-/// Says what was done to get the room ready for the step.
+/// Says what was done to get the room ready for the step, until there is a reason to tell.
 pub(super) fn preparation(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
-    let path = facts
-        .path()
-        .filter(|path| headline.kind == Kind::Attempt && !path.preparation.is_empty())?;
-    Some(Line::new(&path.preparation))
+    let path = facts.path().filter(|path| !path.preparation.is_empty())?;
+    let is_due = headline.kind == Kind::Attempt && headline.reason().is_none();
+    is_due.then(|| Line::new(&path.preparation))
 }
 
 /// Says what the page is, during the first step.

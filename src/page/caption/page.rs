@@ -53,10 +53,10 @@ pub(super) fn opening(facts: &Facts<'_>) -> Option<Headline> {
     let notes = opening.notes.iter().map(|note| capital(note) + ".");
     let task = facts.page.task.clone().filter(|_| !facts.page.is_playing);
 
-    let headline = Headline::new(format!("{}{full_stop}", opening.title)).remark(&opening.text);
+    let headline = Headline::new(format!("{}{full_stop}", opening.title))
+        .line(Line::new(&opening.text).announced());
     Some(
         headline
-            .line("")
             .button(task)
             .notes(notes.collect())
             .kind(Kind::Other),

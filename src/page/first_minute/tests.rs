@@ -230,6 +230,7 @@ fn finish_step(visit: &mut Visit, context: &str) -> Action {
             return onward;
         }
 
+        println!("{}", visit.caption());
         let story = visit.shown();
         if story.lead.starts_with("Keep ") {
             let outsider = story.named[0].port().expect("a node");

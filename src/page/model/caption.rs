@@ -14,9 +14,9 @@ impl Model {
     /// Returns the caption on the page, with the notes on what was opened.
     pub(crate) fn caption(&self) -> Caption {
         let mut caption = self.story.pacer.shown().clone();
-        let headline = caption.headline();
+        let said = caption.spoken();
         for note in self.texts.notes.iter().map(|note| capital(note) + ".") {
-            if !headline.contains(&note) && !caption.notes.contains(&note) {
+            if !said.contains(&note) && !caption.notes.contains(&note) {
                 caption.notes.push(note);
             }
         }

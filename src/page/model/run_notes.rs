@@ -209,13 +209,16 @@ mod tests {
     }
 
     #[test]
-    fn a_note_with_a_list_of_actions_is_read_and_written_whole() {
-        let json = include_str!("../../../tests/released/8b1c917/run-notes.json");
-        let notes: Vec<RunNote> = serde_json::from_str(json).expect("notes");
-        assert_eq!(
-            serde_json::to_string(&notes).expect("text"),
-            json.trim_end()
-        );
+    fn notes_with_actions_or_a_viewpoint_are_read_and_written_whole() {
+        let with_actions = include_str!("../../../tests/released/8b1c917/run-notes.json");
+        let with_viewpoint = include_str!("../../../tests/released/a6d0a50/run-notes.json");
+        for json in [with_actions, with_viewpoint] {
+            let notes: Vec<RunNote> = serde_json::from_str(json).expect("notes");
+            assert_eq!(
+                serde_json::to_string(&notes).expect("text"),
+                json.trim_end()
+            );
+        }
     }
 
     #[test]

@@ -4,6 +4,8 @@ use super::browser::{Browser, Tab};
 use super::caption_laws::{difference_elsewhere, guest_of};
 use super::caption_rules::take;
 use super::{open, printed};
+use crate::analysis::why::why;
+use crate::message::NodeId;
 use crate::page::action::{Action, TimeAction};
 use crate::scenario::link::Extent;
 use crate::test_support::played;
@@ -47,7 +49,32 @@ fn typed(lines: &str) -> Tab {
 }
 
 #[test]
-fn a_wall_is_blamed_if_a_restart_would_not_help() {
+fn the_wall_is_blamed_if_a_restart_would_not_help() {
+    let steps = [
+        "book ada Kim",
+        "link ada edsger",
+        "kill grace",
+        "freeze leslie",
+        "Split",
+        "run 30s",
+    ];
+    let tab = in_ring(&steps);
+    assert_says(
+        &tab,
+        &["Edsger and Barbara are cut off", "[Heal the network]"],
+        &["depend"],
+    );
+
+    let answer = why(tab.model.session.run(), NodeId(8003), NodeId(8001)).expect("both are there");
+    assert!(
+        answer.sentence.ends_with("Try: heal."),
+        "{}",
+        answer.sentence
+    );
+}
+
+#[test]
+fn no_fault_is_blamed_alone_if_both_ways_have_two() {
     let tab = after(
         "?explore",
         &[
@@ -59,7 +86,7 @@ fn a_wall_is_blamed_if_a_restart_would_not_help() {
             "run 30s",
         ],
     );
-    assert_says(&tab, &[], &["Edsger depends on Grace", "depend on Grace"]);
+    assert_says(&tab, &["[End all faults] | Several faults"], &["depend"]);
 }
 
 #[test]
@@ -134,6 +161,13 @@ fn a_staged_case_outlasts_a_reload_and_a_link() {
     );
     assert_says(&tab, &["The old book, Dune, is back on 4 cards"], &[]);
     assert_eq!(difference_elsewhere(&mut tab), None);
+}
+
+#[test]
+fn a_released_address_with_a_viewpoint_has_its_headline() {
+    let address = include_str!("../../../../tests/released/a6d0a50/address.txt");
+    let tab = Browser::default().open(address.trim_end());
+    assert_says(&tab, &["The old book, Dune, is back on 4 cards"], &[]);
 }
 
 #[test]

@@ -138,7 +138,9 @@ pub(super) fn is_short(model: &Model) -> bool {
         .any(|it| rule.starts_with(it))
     };
     (is_exempt(headline_rule) || word_count(caption.headline()) <= HEADLINE_WORDS_MAX)
-        && (is_exempt(line_rule) || word_count(caption.second_line) <= LINE_WORDS_MAX)
+        && (headline_rule == "page::opening"
+            || is_exempt(line_rule)
+            || word_count(caption.second_line) <= LINE_WORDS_MAX)
 }
 
 fn names_last_action(model: &Model) -> bool {

@@ -271,18 +271,14 @@ fn a_button_that_opens_or_breaks_a_room_leaves_the_keys_to_the_stage() {
 #[test]
 fn the_premise_outlasts_the_start_and_the_timetable_but_not_a_command() {
     let mut tab = open("?scenario=a-rumor-at-a-wall");
-    assert_eq!(
-        tab.model.caption().second_line,
-        "",
-        "the introduction has it"
-    );
-
-    tab.give("run 14s");
     let premise = tab.model.caption().second_line;
     assert!(
         premise.starts_with("Twelve people spread each rumor"),
         "{premise}"
     );
+
+    tab.give("run 14s");
+    assert_eq!(tab.model.caption().second_line, premise);
 
     tab.give("kill 8002");
     assert_ne!(tab.model.caption().second_line, premise);
