@@ -217,7 +217,7 @@ test("cards: beyond 24 nodes a click on a tile opens its card, and one on a book
   const opened = page.locator(".open-cards > .card.selected");
   await becomes(() => opened.locator(".other-rows").innerText(), "21 more: all unheard");
   await opened.locator("tr", { hasText: "edsger" }).locator(".follows").click();
-  await becomes(() => caption(page), "Edsger likes Walden. 1 of 25 has heard.");
+  await becomes(() => caption(page), "Edsger likes Walden. 1 of 25 has heard. Press Start to let time run.");
   assert.equal(await page.locator(".heard-by").innerText(), "1 of 25");
   await opened.locator(".other-rows").click();
   await becomes(() => opened.locator("tbody tr").count(), 25);
@@ -241,11 +241,11 @@ test("cards: under SWIM they and the caption tell who is thought dead", async ({
   for (const line of ["latency 100ms", "protocol flooding over swim", "set gossip 1s"]) await must(page, line);
   await run(page, "20s");
   await must(page, "kill edsger");
-  assert.match(await caption(page), /^Edsger has crashed\. Nobody is told/);
+  assert.match(await caption(page), /^You killed Edsger\. Nobody suspects Edsger now\. Nobody is told/);
   await run(page, "30s");
   // Ada does not watch herself, nor Barbara, whom she has never met.
   assert.deepEqual(await texts(card(page, "ada").locator("td.seems")), ["itself", "alive", "dead", "unknown", "alive"]);
-  assert.match(await caption(page), /Edsger has crashed. All 4 others have declared Edsger dead/);
+  assert.match(await caption(page), /^You killed Edsger\. All 4 others have declared Edsger dead/);
 });
 
 test("cards: a person has one colour, and a rumor carries its title in it", async ({ newPage }) => {

@@ -197,7 +197,7 @@ async function hostState(page) {
 
 /** For each documented parameter, a query with it and what the frame then shows. */
 const IN_A_FRAME = [
-  ["embed=1&explore&controls=all&view=cards&theme=dark", "[data-theme=dark] #command-input"],
+  ["embed=1&explore&controls=all&view=cards&theme=dark&seen=e30", "[data-theme=dark] #command-input"],
   ["embed=1&scenario=a-flood&view=lanes&autoplay=1", "[aria-label=Pause]"],
   ["embed=1&present=1&view=compare&remote=host&host=https://example.org", "[data-room=projector] .compare-stage"],
   ["embed=1&lesson=ttl", ".app.lesson"],

@@ -299,7 +299,7 @@ test("layout: the picture has a fifth of a laptop's screen, and it and the toolb
   }
 });
 
-test("layout: a long caption takes the premise's line, then smaller type, and at last scrolls", async ({ newPage }) => {
+test("layout: a long caption takes the premise's line, and then scrolls, in type of one size", async ({ newPage }) => {
   const page = await open(newPage);
   await run(page, "20s");
   const state = () =>
@@ -309,17 +309,16 @@ test("layout: a long caption takes the premise's line, then smaller type, and at
       scrolls: text.tabIndex === 0,
     }));
 
-  for (const [words, hasPremise, isLarge, scrolls] of [
-    [20, false, true, false],
-    [45, false, false, false],
-    [200, false, false, true],
-    [1, true, true, false],
+  for (const [words, hasPremise, scrolls] of [
+    [20, false, false],
+    [200, false, true],
+    [1, true, false],
   ]) {
     // As a translator does.
     await page
       .locator(".caption strong")
       .evaluate((lead, count) => (lead.textContent = "gossip ".repeat(count)), words);
-    await becomes(state, { hasPremise, isLarge, scrolls }, `${words} words`);
+    await becomes(state, { hasPremise, isLarge: true, scrolls }, `${words} words`);
   }
 });
 

@@ -7,6 +7,23 @@
 //! 3. `parts.rs` puts the two results together. Components draw that value, and transcripts print it.
 //!
 //! `pace.rs` decides when a new caption replaces the one on the page. CONTRIBUTING.md has the recipe for a new sentence.
+//!
+//! The rules share these words:
+//!
+//! | word | meaning |
+//! |---|---|
+//! | lead | the bold beginning of a headline |
+//! | audience | the nodes that have heard one book, with when and from whom |
+//! | finding | one cause that keeps a book from some nodes; its *remedy* is the command that ends it |
+//! | stop, blockage | the findings for a book that has stopped spreading, and for a question whose answers cannot get right |
+//! | rehearsal | a trial on a copy of the run. `Prospects` keeps what the rehearsals have found |
+//! | forecast | what a rehearsal has found about the next book |
+//! | case | a demonstration of the harm that follows if a rule of flooding is off. To *stage* it is to give its commands |
+//! | dare | the challenge to keep a node's next book, the *secret*, from one node, the *outsider* |
+//! | doubt | a node that is down or suspected, with the opinions of the *witnesses* that watch it |
+//! | showcase | the scenario that presents one protocol. Its *task* is the command that it asks the visitor to try |
+//! | premise | the first sentences of a scenario's text |
+//! | path | the visitor's place in the four steps of the first minute |
 
 pub(crate) use facts::{Facts, Halt, Notice, Opening, PageFacts, Work};
 pub(crate) use pace::Pacer;
@@ -25,8 +42,9 @@ mod effects;
 mod facts;
 mod faults;
 mod first_minute;
+pub(crate) mod flooding;
 mod headlines;
-mod hidden_rules;
+mod hidden_causes;
 mod lecture;
 mod pace;
 mod page;
@@ -35,7 +53,6 @@ mod question;
 mod replay;
 pub(crate) mod results;
 mod rounds;
-pub(crate) mod rules;
 mod second_lines;
 mod showcase;
 mod switch;

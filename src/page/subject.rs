@@ -38,9 +38,9 @@ pub(crate) struct Subject {
     pub dare: Option<Dare>,
     /// The label of the task of a protocol's scenario, while the user has done that and nothing else.
     pub done_task: Option<&'static str>,
-    /// The act of the step that was told at the last look and whether it was a loss, while an exchange is under way.
+    /// The step of the replay that was shown last: its index among the acts, and whether it was a loss.
     step: Option<(usize, bool)>,
-    /// The number of commands at the last look; `None` after a jump in time.
+    /// The number of commands at the last call of [`look`](Self::look); `None` after a jump in time.
     commands: Option<usize>,
     /// The number of commands when the user last chose what to follow or to attempt. That choice is later than all of them.
     pub chosen_after: usize,
@@ -100,8 +100,7 @@ impl Subject {
         both.is_some_and(|(finished, pictured)| finished != pictured.audience.news)
     }
 
-    /// Returns whether the picture is free to show the book that the caption counts. That is so in a small room in which the visitor has
-    /// chosen nothing.
+    /// Returns whether the picture shows whichever book the caption counts. It does in a small room in which the visitor has chosen nothing.
     pub(crate) fn goes_by_caption(&self, run: &Simulation) -> bool {
         let is_over = self.tracker.finished_news(run.now()).is_some();
         self.follower.goes_by_caption() && (is_over || self.tracker.exchange().is_none())
@@ -119,7 +118,7 @@ impl Subject {
         self.follower.choice
     }
 
-    /// Returns whether the visitor has made a book the subject. Doubts about who is alive then stay on the cards.
+    /// Returns whether the visitor has chosen a book to follow. Suspected crashes then appear only on the cards, not in the caption.
     pub(crate) fn is_about_book(&self) -> bool {
         self.choice().is_book() && self.followed().is_some()
     }
@@ -138,7 +137,7 @@ impl Subject {
         self.chosen_after = run.commands().len();
     }
 
-    /// Takes up the subject that a run had when it was left. Its last command is still told.
+    /// Returns to an earlier choice, for example after a reload. Unlike with [`choose`](Self::choose), the caption still names the last action.
     pub(crate) fn restore(&mut self, choice: Choice) {
         self.choices.choose(choice);
         self.follower.choice = choice;
@@ -183,7 +182,7 @@ impl Subject {
         std::mem::replace(&mut self.step, step) != step
     }
 
-    /// Takes note of what has happened in the run. Returns whether the caption has to tell that at once.
+    /// Updates the subject after the run has changed. Returns whether the caption has to change at once.
     pub(crate) fn look(
         &mut self,
         actions: Actions<'_>,
@@ -241,7 +240,7 @@ impl Subject {
         }
     }
 
-    /// Lets a command of the visitor's set the subject. It ends a dare that is over, as another node's new book does.
+    /// Lets a command of the visitor's set the subject. The command ends a dare if that has its result, or if it gives another node a book.
     fn note_action(&mut self, run: &Simulation, command: &Command, attention: Attention) {
         let changed = News::changed_by(run, command);
         self.dare.take_if(|dare| {
@@ -255,7 +254,7 @@ impl Subject {
         self.choices.note(run, command, circumstances);
     }
 
-    /// Returns whether a command of a scenario or a plan changes the subject, so that the caption cannot wait until its sentence is read.
+    /// Returns whether a command of a scenario changes the subject, so that the caption cannot wait until its sentence has been read.
     fn is_urgent(&self, run: &Simulation, given: &TimedCommand) -> bool {
         match given.command {
             Command::Protocol(_) => true,

@@ -11,12 +11,12 @@ use crate::page::room::switches::Rule;
 use crate::page::subject::showcase::Progress;
 
 /// The most words for what was done, so that a headline has space left for the state of the room.
-const DEED_WORDS_MAX: usize = 9;
+const ACTION_WORDS_MAX: usize = 9;
 
 impl Facts<'_> {
     /// Returns the last action as a sentence; `None` if there has been none since the subject was chosen.
     pub(super) fn action(&self) -> Option<String> {
-        if let Some(label) = self.progress.and_then(Progress::tried) {
+        if let Some(label) = self.showcase_progress.and_then(Progress::tried) {
             return Some(format!("You tried this: {label}."));
         }
         let command = &self.actions.last()?.command;
@@ -73,7 +73,7 @@ impl Facts<'_> {
             }
             _ => self.with_names(command).past_tense(),
         };
-        let did = if word_count(&did) > DEED_WORDS_MAX {
+        let did = if word_count(&did) > ACTION_WORDS_MAX {
             format!("gave the command “{}…”", beginning(command))
         } else {
             did

@@ -9,7 +9,7 @@ use crate::simulation::{Simulation, Status, Ways};
 /// The fewest hops across a small room that are worth a sentence.
 const FAR_HOPS: u32 = 6;
 
-/// Returns a sentence about it; `None` for a plain room.
+/// Returns a sentence about what sets this room apart; `None` for a plain room.
 pub(super) fn peculiarity(facts: &Facts<'_>) -> Option<String> {
     let run = facts.run;
     liar(facts)
@@ -17,7 +17,7 @@ pub(super) fn peculiarity(facts: &Facts<'_>) -> Option<String> {
         .or_else(|| distance(run))
 }
 
-/// Returns why agreement will not last, if it can end without a command.
+/// Returns why the agreement of the nodes will not last: somebody lies, or people keep picking new favourites.
 pub(super) fn unrest(facts: &Facts<'_>) -> Option<String> {
     let repick = facts.run.settings().repick();
     liar(facts).or_else(|| repick.map(|_| "People keep picking new favourites.".to_owned()))
@@ -31,7 +31,7 @@ fn liar(facts: &Facts<'_>) -> Option<String> {
     })
 }
 
-/// Returns how a network stands that a schedule cuts now and then. The sentence holds only for the moment.
+/// Says whether the network is cut or healed just now, in a room whose schedule cuts it now and then.
 pub(super) fn scheduled_cuts(run: &Simulation) -> Option<String> {
     if run.schedules().all().is_empty() {
         None
@@ -49,6 +49,7 @@ fn losses(run: &Simulation) -> Option<String> {
     Some(format!("The network loses {share} of the messages."))
 }
 
+/// Says how far news has to travel, in a small room that is many hops across.
 fn distance(run: &Simulation) -> Option<String> {
     let Latency::Constant(span) = same_on_all_links(run, |(_, latency)| latency)? else {
         return None;

@@ -1,7 +1,7 @@
 //! Rules for a room that spreads favourite books: for one book, or for all at once.
 
 use super::facts::Facts;
-use super::parts::{Button, Headline, Pace, fitting};
+use super::parts::{Button, Headline, Pace, fitting_after};
 use super::{activity, buttons, causes, faults, rounds};
 use crate::analysis::diagnosis::{Remedy, is_quiet, missing};
 use crate::base::english::{counted, grouped, percent};
@@ -14,6 +14,7 @@ use crate::page::room::prospect::{Divide, Stop};
 use crate::page::subject::showcase::Progress;
 use crate::simulation::{Simulation, Status};
 
+/// Tells that every living node is frozen, and offers to thaw them.
 pub(super) fn all_frozen(facts: &Facts<'_>) -> Option<Headline> {
     let summary = &facts.snapshot.summary;
     let are_all_frozen = summary.frozen > 0 && summary.frozen == summary.up as usize;
@@ -150,7 +151,7 @@ pub(super) fn all_known(facts: &Facts<'_>) -> Option<Headline> {
         None => (knows, remark),
     };
     let headline = Headline::new(&lead)
-        .result(fitting(&lead, [result]))
+        .result(fitting_after(&lead, [result]))
         .progress(coverage_after(facts, &lead));
     let button = facts
         .page
@@ -164,7 +165,11 @@ pub(super) fn all_known(facts: &Facts<'_>) -> Option<Headline> {
 pub(super) fn least_known(facts: &Facts<'_>) -> Option<Headline> {
     let run = facts.run;
     let is_still = is_quiet(run, run.coverage().progressed_at()) || missing(run).next().is_none();
-    let audience = (is_still && run.tells_favourites()).then(|| rarest_book(run))??;
+    if !is_still || !run.tells_favourites() {
+        return None;
+    }
+
+    let audience = rarest_book(run)?;
     let stop = facts.stop(&audience)?;
     let origin = audience.news.origin;
 
@@ -196,6 +201,7 @@ pub(super) fn all_books(facts: &Facts<'_>) -> Option<Headline> {
     Some(headline.naming([finding.nodes[0]]))
 }
 
+/// Returns the headline about all favourites at once: the last action or what the room is doing, and the share that is known.
 fn of_all_books(facts: &Facts<'_>) -> Headline {
     let run = facts.run;
     let usual = if run.choice().about().floods && run.forwards_news() {
@@ -219,8 +225,9 @@ fn of_all_books(facts: &Facts<'_>) -> Headline {
         .pace(pace)
 }
 
+/// Returns the share of the favourites that is known, in a wording that fits after a lead.
 fn coverage_after(facts: &Facts<'_>, lead: &str) -> String {
-    fitting(
+    fitting_after(
         lead,
         [
             coverage(facts),
@@ -241,7 +248,7 @@ fn down(run: &Simulation) -> Vec<NodeId> {
     run.ids_where(|member| member.status != Status::Up)
 }
 
-/// Returns one node for each cause of a stop.
+/// Returns one of the nodes that lack the book, for each cause.
 fn left_out(stop: &Stop) -> impl Iterator<Item = NodeId> {
     stop.diagnosis
         .findings
@@ -260,22 +267,22 @@ pub(super) fn rarest_book(run: &Simulation) -> Option<Audience> {
     Audience::of(run, News::newest(run, origin)?)
 }
 
-/// Returns the headline about a node's current favourite, without a button of its own.
+/// Returns the headline about one book: who has heard it so far, or how its spread has ended. The caller adds the button.
 pub(super) fn spread(facts: &Facts<'_>, audience: &Audience) -> Headline {
     let news = audience.news;
-    let fact = fact(facts, news);
+    let clause = news_as_clause(facts, news);
     let action = facts.action().filter(|_| is_action_later(facts, audience));
-    let lead = action.clone().unwrap_or_else(|| format!("{fact}."));
+    let lead = action.clone().unwrap_or_else(|| format!("{clause}."));
     // The book is named once: in the lead, or else after those who have heard.
     let have_heard = |who: &str| match action {
-        Some(_) => fitting(
+        Some(_) => fitting_after(
             &lead,
             [
-                format!("{who} heard that {fact}."),
+                format!("{who} heard that {clause}."),
                 format!("{who} heard of {}.", name_of(facts, audience)),
             ],
         ),
-        None => fitting(&lead, [format!("{who} heard.")]),
+        None => fitting_after(&lead, [format!("{who} heard.")]),
     };
 
     let stop = facts.stop(audience);
@@ -286,7 +293,7 @@ pub(super) fn spread(facts: &Facts<'_>, audience: &Audience) -> Headline {
         Some(_) => stopped(facts, audience, action.as_deref()),
         None if !audience.is_complete() => Headline::new(&lead),
         None if action.is_none() => {
-            Headline::new(&lead).result(fitting(&lead, everyone_heard(facts.run, audience)))
+            Headline::new(&lead).result(fitting_after(&lead, everyone_heard(facts.run, audience)))
         }
         None => Headline::new(&lead).result(
             match scenario_acted_at(facts).filter(|at| *at < audience.last_heard_at()) {
@@ -323,7 +330,9 @@ fn hearers(facts: &Facts<'_>, audience: &Audience) -> String {
     }
 }
 
-/// Returns a book's title, or else whose news it is. In a small room nothing else says whose first favourite is meant.
+/// Returns what to call a book: its title, or "Ada's news".
+///
+/// The second is for a deleted favourite, and for a first favourite in a small room, whose title would not tell whose it is.
 fn name_of(facts: &Facts<'_>, audience: &Audience) -> String {
     let news = audience.news;
     if news.book == BookId::GONE || news.version == 1 && facts.run.members().len() <= UNFOLLOWED_MAX
@@ -345,12 +354,12 @@ fn stopped(facts: &Facts<'_>, audience: &Audience, action: Option<&str>) -> Head
     let stopped = format!("{book} has stopped at {share}.");
 
     // A scenario's text tells what the scenario and its task do.
-    let is_free_play =
-        scenario_acted_at(facts).is_none() && facts.progress.and_then(Progress::tried).is_none();
+    let is_free_play = scenario_acted_at(facts).is_none()
+        && facts.showcase_progress.and_then(Progress::tried).is_none();
     let lead = match action.filter(|_| is_free_play) {
         Some(action) => format!(
             "{action} {}",
-            fitting(action, [stopped, format!("{book} has stopped.")])
+            fitting_after(action, [stopped, format!("{book} has stopped.")])
         ),
         None => stopped,
     };
@@ -395,10 +404,10 @@ pub(super) fn longest_way(audience: &Audience) -> u32 {
 }
 
 /// Returns news as a clause: "Ada now likes Solaris".
-fn fact(facts: &Facts<'_>, news: News) -> String {
+fn news_as_clause(facts: &Facts<'_>, news: News) -> String {
     let name = facts.name(news.origin);
     let title = facts.run.directory().title(news.book);
-    // Such a row has the right title, and yet does not count.
+    // A node may hold this title with a forged higher version. The title alone would then not say which of the two is meant.
     let mut rows = facts
         .run
         .members()
@@ -414,7 +423,7 @@ fn fact(facts: &Facts<'_>, news: News) -> String {
     }
 }
 
-/// Returns whether the last command is something else than the news, and not older.
+/// Returns whether the last command came after the book was picked. The command that has picked it does not count.
 pub(super) fn is_action_later(facts: &Facts<'_>, audience: &Audience) -> bool {
     let born = audience.hearings[audience.origin].map(|hearing| hearing.at);
     facts.actions.last().is_some_and(|given| {
@@ -433,7 +442,7 @@ pub(super) fn count(audience: &Audience, one: &str, many: &str) -> String {
     )
 }
 
-/// Returns the time of the last command before an instant, also if the caption no longer tells of that command.
+/// Returns the time of the last command before an instant, or zero. It looks at all commands of the run.
 fn last_command_before(run: &Simulation, at: SimTime) -> SimTime {
     let mut times = run.commands().iter().map(|given| given.moment.at);
     times
@@ -441,7 +450,7 @@ fn last_command_before(run: &Simulation, at: SimTime) -> SimTime {
         .unwrap_or(SimTime::ZERO)
 }
 
-/// Returns that everyone has heard a book, with how long that took and without.
+/// Returns two wordings of "Everyone has heard": one with the time and the hops, and a short one.
 fn everyone_heard(run: &Simulation, audience: &Audience) -> [String; 2] {
     const PLAIN: &str = "Everyone has heard.";
 

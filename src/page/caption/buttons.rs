@@ -15,7 +15,7 @@ use crate::page::room::switches::Rule;
 /// The shortest wait for a node's round that is worth skipping.
 const LONG_WAIT: Span = Span::from_secs(6);
 
-/// Dares the user to keep the next news from the last node that has heard this one. It takes a third node to stand in between.
+/// Dares the visitor to keep the next book from the node that heard this one last. That needs three running nodes.
 pub(super) fn dare(facts: &Facts<'_>, audience: &Audience) -> Option<Button> {
     let nodes = &facts.snapshot.nodes;
     let running = || {
@@ -108,6 +108,7 @@ pub(super) fn for_blockage(facts: &Facts<'_>, blockage: &Blockage) -> Option<But
     }
 }
 
+/// Returns the button for a remedy.
 pub(super) fn remedy(facts: &Facts<'_>, remedy: Remedy) -> Button {
     let who = |node: Option<NodeId>| node.map_or("everyone".to_owned(), |id| facts.name(id));
     let label = match remedy {

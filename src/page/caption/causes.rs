@@ -10,7 +10,7 @@ use crate::message::{BookId, NodeId};
 use crate::page::room::prospect::{Divide, Stop};
 use crate::simulation::{Simulation, Status};
 
-/// Returns the cause that explains most with its remedy, and as many others as fit.
+/// Returns why a book has stopped: the cause that leaves most nodes out, with its remedy, and then as many other causes as fit.
 pub(super) fn of_stop(facts: &Facts<'_>, stop: &Stop, origin: NodeId) -> Line {
     let (first, others) = stop
         .diagnosis
@@ -53,7 +53,7 @@ fn old_belief(facts: &Facts<'_>, finding: &Finding, origin: NodeId) -> Option<St
     Some(facts.run.directory().title(row.book).to_string())
 }
 
-/// Explains a line in the picture that seems to be a way around a node that is down.
+/// Explains a one-way link, which in the picture looks like a way around a node that is down.
 fn one_way_link(facts: &Facts<'_>, finding: &Finding, origin: NodeId) -> Option<String> {
     let run = facts.run;
     if !matches!(finding.cause, Cause::Behind(_)) {
@@ -74,13 +74,13 @@ fn one_way_link(facts: &Facts<'_>, finding: &Finding, origin: NodeId) -> Option<
     })
 }
 
-/// Returns the nodes that lack some book for good, although the visitor has ended every fault.
+/// Returns a book that some nodes will never get, and why, in a room in which the visitor has ended every fault.
 pub(super) fn left_behind(facts: &Facts<'_>) -> Option<Divide> {
     let Facts { run, snapshot, .. } = facts;
     let is_spreading = run.tells_favourites()
         && !run.news_question().has_one_answer()
         && run.settings().gossip().is_some();
-    let is_free_play = facts.actions.has_visitor_acted() && facts.progress.is_none();
+    let is_free_play = facts.actions.has_visitor_acted() && facts.showcase_progress.is_none();
     let is_sound = snapshot.faults.is_empty()
         && snapshot.schedules.is_empty()
         && run
@@ -97,7 +97,7 @@ pub(super) fn left_behind(facts: &Facts<'_>) -> Option<Divide> {
 /// Returns why a book that the headline is not about has not reached everyone, with the remedy.
 pub(super) fn of_other_book(facts: &Facts<'_>, Divide { origin, finding }: &Divide) -> Line {
     let book = format!("{}'s book", facts.name(*origin));
-    after(
+    with_beginning(
         facts,
         [format!("{book} has not reached everyone"), book],
         finding,
@@ -116,7 +116,7 @@ pub(super) fn of_finding(facts: &Facts<'_>, source: Option<NodeId>, finding: &Fi
     let source =
         source.filter(|_| finding.nodes.len() > 1 || finding.cause == Cause::SeveralFaults);
     match source.map(|source| format!("{}'s news", facts.name(source))) {
-        Some(news) => after(
+        Some(news) => with_beginning(
             facts,
             [format!("{news} cannot reach everyone"), news],
             finding,
@@ -126,8 +126,12 @@ pub(super) fn of_finding(facts: &Facts<'_>, source: Option<NodeId>, finding: &Fi
     }
 }
 
-/// Returns a cause after a long or a short beginning and a colon, with the remedy.
-pub(super) fn after(facts: &Facts<'_>, [long, short]: [String; 2], finding: &Finding) -> Line {
+/// Returns a line of the form "beginning: cause.", with the remedy. It takes the long beginning if that fits.
+pub(super) fn with_beginning(
+    facts: &Facts<'_>,
+    [long, short]: [String; 2],
+    finding: &Finding,
+) -> Line {
     let [full, brief] = clauses(facts, finding);
     let wordings = [(&long, &full), (&long, &brief), (&short, &brief)];
     Line::fitting(wordings.map(|(beginning, clause)| format!("{beginning}: {clause}.")))
@@ -150,6 +154,7 @@ pub(super) fn clauses(facts: &Facts<'_>, finding: &Finding) -> [String; 2] {
     [full, wording(facts).brief(finding)]
 }
 
+/// Returns the diagnosis's own wording, with capitalised names.
 pub(super) fn wording<'a>(facts: &Facts<'a>) -> Wording<'a> {
     Wording {
         run: facts.run,
@@ -157,7 +162,7 @@ pub(super) fn wording<'a>(facts: &Facts<'a>) -> Wording<'a> {
     }
 }
 
-/// Returns whether the last split has stood between two nodes, under a membership protocol that drops links.
+/// Returns whether two nodes were on different sides of the last split, under a membership protocol that drops silent peers.
 fn have_sides_parted(run: &Simulation, a: NodeId, b: NodeId) -> bool {
     let membership = run.choice().about_membership();
     let last_sides = run

@@ -50,7 +50,7 @@ pub(super) fn lost(facts: &Facts<'_>) -> Option<Headline> {
             .also([advice]),
     );
     Some(
-        attempt(facts, dare, headline.about(audience.news), Some(again))
+        as_attempt(facts, dare, headline.about(audience.news), Some(again))
             .other_button(puzzles(facts)),
     )
 }
@@ -71,7 +71,7 @@ pub(super) fn foul(facts: &Facts<'_>) -> Option<Headline> {
             "Keep {name} running, and stop the news on its way."
         ))
         .line(facts.action().unwrap_or_default());
-    Some(attempt(
+    Some(as_attempt(
         facts,
         dare,
         headline,
@@ -95,7 +95,7 @@ pub(super) fn briefing(facts: &Facts<'_>) -> Option<Headline> {
 
     if let Some(remedy) = wake(facts, origin) {
         let headline = headline.remark(format!("{name} has to run, or there is no news."));
-        return Some(attempt(
+        return Some(as_attempt(
             facts,
             dare,
             headline,
@@ -104,9 +104,9 @@ pub(super) fn briefing(facts: &Facts<'_>) -> Option<Headline> {
     }
     let send = buttons::new_favourite(facts, Some(origin));
     Some(match facts.action() {
-        Some(action) => attempt(facts, dare, headline.remark(action), send),
+        Some(action) => as_attempt(facts, dare, headline.remark(action), send),
         // The visitor should block a way first, so the button is not the strong one.
-        None => attempt(
+        None => as_attempt(
             facts,
             dare,
             headline.line(Line::new(MEANS).announced()),
@@ -137,7 +137,7 @@ pub(super) fn won(facts: &Facts<'_>) -> Option<Headline> {
     .because(reason)
     .about(audience.news);
     headline.outsider = Some(dare.outsider);
-    Some(attempt(facts, dare, headline, onward).other_button(puzzles(facts)))
+    Some(as_attempt(facts, dare, headline, onward).other_button(puzzles(facts)))
 }
 
 /// Counts who has heard the secret so far.
@@ -145,7 +145,7 @@ pub(super) fn under_way(facts: &Facts<'_>) -> Option<Headline> {
     let (dare, audience) = secret(facts)?;
     let mut headline = books::spread(facts, &audience);
     headline.outsider = Some(dare.outsider);
-    Some(attempt(
+    Some(as_attempt(
         facts,
         dare,
         headline,
@@ -153,7 +153,7 @@ pub(super) fn under_way(facts: &Facts<'_>) -> Option<Headline> {
     ))
 }
 
-/// Returns the sentence about the last action, unless that has given the secret.
+/// Returns the sentence about the last action, if that came after the secret was picked.
 fn action_after(facts: &Facts<'_>, secret: &Audience) -> Option<String> {
     facts
         .action()
@@ -167,7 +167,7 @@ fn secret(facts: &Facts<'_>) -> Option<(Dare, Audience)> {
 }
 
 /// Marks a headline as a dare's, and gives it its button.
-fn attempt(
+fn as_attempt(
     facts: &Facts<'_>,
     dare: Dare,
     mut headline: Headline,
@@ -191,7 +191,7 @@ fn open_ways(facts: &Facts<'_>, dare: Dare) -> String {
     }
 }
 
-/// Returns the remedy for a node that does not run.
+/// Returns the remedy for a node that is frozen or dead; `None` if it runs.
 fn wake(facts: &Facts<'_>, node: NodeId) -> Option<Remedy> {
     match facts.run.members().get(node)?.status {
         Status::Up => None,

@@ -11,9 +11,10 @@ use crate::protocol::guide::{Effects, Purpose, running};
 use crate::protocol::{Layer, Question};
 use crate::simulation::{Simulation, Status};
 
+/// Says what the last action does to the protocol, and reminds of the faults that last.
 pub(super) fn of_last_action(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let effect = sentence(facts).filter(|_| headline.kind == Kind::Room)?;
-    Some(Line::if_fitting(effect)?.also(faults::standing_faults(facts)))
+    Some(Line::if_fitting(effect)?.also(faults::lasting_faults(facts)))
 }
 
 /// Returns the sentence about the last action; `None` if the action says it all, or a protocol's scenario tells its effect.
@@ -21,7 +22,7 @@ pub(super) fn sentence(facts: &Facts<'_>) -> Option<String> {
     let command = &facts
         .actions
         .last_of_visitor()
-        .filter(|_| facts.progress.is_none())?
+        .filter(|_| facts.showcase_progress.is_none())?
         .command;
     let of_protocol = effects(facts).and_then(|effects| effect_of(command, effects));
     of_protocol
@@ -38,6 +39,7 @@ fn effects(facts: &Facts<'_>) -> Option<&'static Effects> {
     running(facts.run.choice(), layer)?.guide.effects.as_ref()
 }
 
+/// Returns the protocol's own sentence for a kind of fault.
 fn effect_of(command: &Command, effects: &Effects) -> Option<&'static str> {
     match command {
         Command::Kill(_) | Command::Remove(_) => Some(effects.crash),

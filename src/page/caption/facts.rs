@@ -92,11 +92,16 @@ pub(crate) enum Halt {
     Rewound,
 }
 
+/// What a rule can read. `action.rs` adds `action`, the sentence about the last action.
 pub(crate) struct Facts<'a> {
+    /// The simulation, with its `settings()`, its `members()` and its protocol, `choice()`.
     pub(super) run: &'a Simulation,
+    /// The room as the page draws it, with its counts and its lists of faults and schedules.
     pub(super) snapshot: &'a Snapshot,
+    /// The commands that were given since the subject was chosen.
     pub(super) actions: Actions<'a>,
     pub(super) page: PageFacts<'a>,
+    /// What the visitor follows or attempts.
     pub(super) subject: &'a Subject,
     /// The diagnoses and the rehearsals on copies of the run. Each is made when a rule first asks for it, and then kept for a while.
     pub(super) prospects: &'a Prospects,
@@ -106,14 +111,15 @@ pub(crate) struct Facts<'a> {
     pub(super) book: Option<Audience>,
     /// The room's question, if it is not about books: who is alive, an average, a set.
     pub(super) question: Option<QuestionView>,
-    /// `None` outside a protocol's scenario, and once the visitor has done something that its text does not cover.
-    pub(super) progress: Option<Progress>,
+    /// How far the visitor has come in a showcase; `None` in free play, which begins with a command that its text does not cover.
+    pub(super) showcase_progress: Option<Progress>,
     pub(super) dare: Option<Dare>,
     /// The staged case, while it runs.
     pub(super) case: Option<&'a Case>,
 }
 
 impl<'a> Facts<'a> {
+    /// Collects the facts. The first minute and a change of protocol each take the scenario's task away.
     pub(crate) fn gather(
         actions: Actions<'a>,
         snapshot: &'a Snapshot,
@@ -144,7 +150,7 @@ impl<'a> Facts<'a> {
             Choice::Automatic if page.path.is_none() && page.showcase.is_none() => {
                 latest_change(run, 0)
             }
-            _ => latest_change(run, actions.told_from),
+            _ => latest_change(run, actions.first_mentioned),
         };
         let dare = subject.dare.filter(|dare| dare.fits(run));
 
@@ -157,7 +163,7 @@ impl<'a> Facts<'a> {
             followed,
             book,
             question: QuestionView::of_subject(run, subject.is_about_book()),
-            progress,
+            showcase_progress: progress,
             dare: dare.or_else(|| dare_of_step(run, page.path?, followed)),
             case: subject
                 .cases
@@ -169,7 +175,8 @@ impl<'a> Facts<'a> {
 
     /// Returns what somebody else needs beside the run to get the same headline.
     pub(crate) fn viewpoint_for_others(&self) -> Viewpoint {
-        Viewpoint::of(self.subject, self.actions).for_others(self.actions.told_from, self.dare)
+        Viewpoint::of(self.subject, self.actions)
+            .for_others(self.actions.first_mentioned, self.dare)
     }
 
     /// Returns the first minute, unless the visitor has left its step for something else.
@@ -224,11 +231,12 @@ fn dare_of_step(run: &Simulation, path: &Path, followed: Option<&Audience>) -> O
     (dare.secret(run).is_none() || !follows_other).then_some(dare)
 }
 
-/// Returns the audience of the last favourite that a command from the index `first` on has changed, unless everyone had heard it
-/// before the run's last command.
+/// Returns who has heard the latest new favourite, among those that were given by a command from the index `first` on.
+///
+/// Returns `None` if that is old news: everyone had heard it before the last command, or a node has been added since.
 fn latest_change(run: &Simulation, first: usize) -> Option<Audience> {
-    let mut told = run.commands().get(first..)?.iter().rev();
-    let news = told.find_map(|given| News::changed_by(run, &given.command))?;
+    let mut latest_first = run.commands().get(first..)?.iter().rev();
+    let news = latest_first.find_map(|given| News::changed_by(run, &given.command))?;
     let audience = Audience::of(run, news)?;
     let last = run.commands().last()?;
     let is_recent = audience.last_heard_at() >= last.moment.at;

@@ -1,9 +1,9 @@
-//! Rules for a fault or a repair in a room whose news has arrived: what changes from now on, a new book that tries it out, and after
-//! that book the repair.
+//! Rules for a fault or a repair in a room where everyone has heard the news. They say what it changes for the next book, offer such a
+//! book, and afterwards offer the repair.
 
 use super::facts::Facts;
-use super::parts::{Button, Headline, Line, fitting};
-use super::{buttons, causes, hidden_rules};
+use super::parts::{Button, Headline, Line, fitting_after};
+use super::{buttons, causes, hidden_causes};
 use crate::analysis::diagnosis::{Barrier, Cause, Remedy, missing};
 use crate::base::english::counted;
 use crate::command::{Command, Scope};
@@ -14,10 +14,10 @@ use crate::page::action::{Action, RoomAction};
 use crate::page::room::forecast::{Change, Fate, Forecast, have_all_running_heard};
 use crate::simulation::{Simulation, Status};
 
-/// Tells what the visitor's last command changes for the next book, unless news on its way is showing that.
+/// Tells what the visitor's last command changes for the next book. It stays silent while a book still spreads, which shows the effect.
 pub(super) fn forecast(facts: &Facts<'_>) -> Option<Headline> {
     let run = facts.run;
-    let command = own_command(facts, run.commands().len().checked_sub(1)?)?;
+    let command = free_play_command(facts, run.commands().len().checked_sub(1)?)?;
     let change = Change::of(run, command).filter(|_| run.tells_favourites())?;
     if facts.snapshot.summary.up < 2
         || facts.actions.newcomer_count().is_some()
@@ -28,7 +28,7 @@ pub(super) fn forecast(facts: &Facts<'_>) -> Option<Headline> {
 
     let forecast = facts.prospects.forecast(run)?;
     let action = facts.action()?;
-    let next_book = fitting(&action, next_book(facts, &forecast, &change));
+    let next_book = fitting_after(&action, next_book(facts, &forecast, &change));
     let label = format!("Try it: give {} a new book", facts.name(forecast.origin));
     let headline = Headline::new(action)
         .result(next_book)
@@ -44,7 +44,7 @@ pub(super) fn forecast(facts: &Facts<'_>) -> Option<Headline> {
     )
 }
 
-/// Returns what will stop the next book. It has a remedy only after a repair: a new fault is there to be tried out.
+/// Returns what will stop the next book. Its remedy is offered only after a repair: a visitor who has just made a fault wants to try it.
 fn obstacle(facts: &Facts<'_>, forecast: &Forecast, change: &Change) -> Option<Line> {
     match &forecast.fate {
         Fate::Blocked(finding) => {
@@ -75,7 +75,7 @@ fn obstacle(facts: &Facts<'_>, forecast: &Forecast, change: &Change) -> Option<L
 /// Returns the obstacle that is left if the visitor's last command is a repair that does not bring the room together again.
 pub(super) fn failed_repair(facts: &Facts<'_>) -> Option<Line> {
     let run = facts.run;
-    let command = own_command(facts, run.commands().len().checked_sub(1)?)?;
+    let command = free_play_command(facts, run.commands().len().checked_sub(1)?)?;
     Change::of(run, command)
         .filter(|change| *change == Change::Repair && run.tells_favourites())?;
 
@@ -87,7 +87,7 @@ pub(super) fn failed_repair(facts: &Facts<'_>) -> Option<Line> {
         return None;
     };
     let book = format!("{}'s next book", facts.name(origin));
-    Some(causes::after(
+    Some(causes::with_beginning(
         facts,
         [format!("{book} still cannot reach everyone"), book],
         &finding,
@@ -95,22 +95,23 @@ pub(super) fn failed_repair(facts: &Facts<'_>) -> Option<Line> {
 }
 
 /// Reminds of the rules that are switched off, and of the faults that the visitor has left in effect while doing something else.
-pub(super) fn standing(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
+pub(super) fn reminder(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     if !facts.snapshot.schedules.is_empty() {
         return None;
     }
     let sentences = Vec::from_iter(
-        hidden_rules::switched_off(facts)
+        hidden_causes::switched_off(facts)
             .into_iter()
-            .chain(standing_faults(facts)),
+            .chain(lasting_faults(facts)),
     );
     (!sentences.is_empty()).then(|| Line::default().also(sentences))
 }
 
-pub(super) fn standing_faults(facts: &Facts<'_>) -> Vec<String> {
+/// Returns a sentence for each fault that is left from before the last command: a split, frozen nodes, a loss.
+pub(super) fn lasting_faults(facts: &Facts<'_>) -> Vec<String> {
     let run = facts.run;
     let last_index = run.commands().len().checked_sub(1);
-    let Some(last) = last_index.and_then(|index| own_command(facts, index)) else {
+    let Some(last) = last_index.and_then(|index| free_play_command(facts, index)) else {
         return Vec::new();
     };
 
@@ -128,7 +129,7 @@ pub(super) fn standing_faults(facts: &Facts<'_>) -> Vec<String> {
     }
     let loss = facts
         .actions
-        .told()
+        .mentionable()
         .iter()
         .rev()
         .find_map(|given| match given.command {
@@ -143,11 +144,12 @@ pub(super) fn standing_faults(facts: &Facts<'_>) -> Vec<String> {
     sentences
 }
 
-/// Returns the command with an index, if the visitor has given it freely. A protocol's task has its own words, and a schedule may
-/// undo anything.
-fn own_command<'a>(facts: &Facts<'a>, index: usize) -> Option<&'a Command> {
-    let is_own = index >= facts.actions.told_from && facts.actions.is_by_visitor(index);
-    let is_free = facts.progress.is_none() && facts.snapshot.schedules.is_empty();
+/// Returns the command with an index, if the visitor has given it in free play.
+///
+/// A showcase explains its commands itself, and under a schedule no forecast would last.
+fn free_play_command<'a>(facts: &Facts<'a>, index: usize) -> Option<&'a Command> {
+    let is_own = index >= facts.actions.first_mentioned && facts.actions.is_by_visitor(index);
+    let is_free = facts.showcase_progress.is_none() && facts.snapshot.schedules.is_empty();
     (is_own && is_free).then(|| &facts.run.commands()[index].command)
 }
 
@@ -216,6 +218,7 @@ fn next_book(facts: &Facts<'_>, forecast: &Forecast, change: &Change) -> [String
     [&*long, short].map(|fate| format!("{}'s next book {fate}.", facts.name(forecast.origin)))
 }
 
+/// Shows [`way_round`] as the second line.
 pub(super) fn detour(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     way_round(facts, headline).map(Line::new)
 }
@@ -232,12 +235,14 @@ pub(super) fn way_round(facts: &Facts<'_>, headline: &Headline) -> Option<String
     ))
 }
 
-/// Returns the command before the one that has given a book, if that book is the visitor's last action and all who run have heard it.
+/// Returns the fault that a book has just tried out, and what that fault changes.
+///
+/// That is so if the visitor's last two commands are the fault and the book, and all running nodes have heard the book.
 fn tried_fault<'a>(facts: &Facts<'a>, audience: &Audience) -> Option<(&'a Command, Change)> {
     let run = facts.run;
     let count = run.commands().len();
-    let command = own_command(facts, count.checked_sub(2)?)?;
-    News::changed_by(run, own_command(facts, count - 1)?)
+    let command = free_play_command(facts, count.checked_sub(2)?)?;
+    News::changed_by(run, free_play_command(facts, count - 1)?)
         .filter(|given| *given == audience.news)?;
     have_all_running_heard(run, audience).then_some((command, Change::of(run, command)?))
 }

@@ -55,7 +55,7 @@ pub(super) fn growth(facts: &Facts<'_>) -> Option<Headline> {
         .announced(),
     )
     .naming([audience.news.origin]);
-    Some(attempt(facts, path, &audience, headline))
+    Some(as_attempt(facts, path, &audience, headline))
 }
 
 /// Counts who has heard in the grown room.
@@ -74,13 +74,13 @@ pub(super) fn growing(facts: &Facts<'_>) -> Option<Headline> {
         audience.title
     ))
     .naming([audience.news.origin]);
-    Some(attempt(facts, path, &audience, headline))
+    Some(as_attempt(facts, path, &audience, headline))
 }
 
 /// Tells how the visitor's favourite spreads.
 pub(super) fn spreading(facts: &Facts<'_>) -> Option<Headline> {
     let (path, audience) = own_book(facts)?;
-    Some(attempt(
+    Some(as_attempt(
         facts,
         path,
         &audience,
@@ -133,7 +133,7 @@ pub(super) fn rounds(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     rounds::go_on(facts, headline).or_else(|| rounds::come_first(facts, headline))
 }
 
-/// Returns the way back to the steps, if the headline is about the room although the visitor has not left the first minute.
+/// Returns the button that leads on in the four steps, while the headline is about the room and not about a step.
 pub(super) fn onward(facts: &Facts<'_>, headline: &Headline) -> Option<Button> {
     let run = facts.run;
     let path = facts.path().filter(|_| headline.kind == Kind::Room)?;
@@ -187,7 +187,7 @@ pub(super) fn again(label: &str) -> Button {
     Button::new(label, action(PathAction::Again))
 }
 
-/// Offers the step from its beginning in a repaired room, if it `has_failed`, or if its book is long overdue.
+/// Offers to repair the room and begin the step again, if the step `has_failed` or its book is long overdue.
 pub(super) fn fresh_start(facts: &Facts<'_>, has_failed: bool) -> Option<Button> {
     const LABEL: &str = "Repair the room, and try again";
     let run = facts.run;
@@ -217,7 +217,7 @@ fn first_name(facts: &Facts<'_>) -> String {
     node.map_or("someone".to_owned(), |id| facts.name(id))
 }
 
-/// Returns the step and who has heard the favourite that was given in it, while that is the subject.
+/// Returns the step and the audience of the visitor's book, unless the visitor now follows another book.
 fn own_book<'a>(facts: &Facts<'a>) -> Option<(&'a Path, Audience)> {
     let followed = facts.followed.map(|audience| audience.news.origin);
     let path = facts
@@ -226,7 +226,7 @@ fn own_book<'a>(facts: &Facts<'a>) -> Option<(&'a Path, Audience)> {
     Some((path, Audience::of(facts.run, path.news(facts.run)?)?))
 }
 
-/// Returns the same in the third step, unless the visitor has given another book or this one has stopped.
+/// Returns [`own_book`] in the step *Grow it*, unless the visitor has given another command or the book has stopped.
 fn book_in_grown_room<'a>(facts: &Facts<'a>) -> Option<(&'a Path, Audience)> {
     let (path, audience) = own_book(facts)?;
     let is_undisturbed =
@@ -239,7 +239,7 @@ fn count(audience: &Audience) -> String {
 }
 
 /// Marks a headline as a step's, and offers the next step once all who run have heard.
-fn attempt(facts: &Facts<'_>, path: &Path, audience: &Audience, headline: Headline) -> Headline {
+fn as_attempt(facts: &Facts<'_>, path: &Path, audience: &Audience, headline: Headline) -> Headline {
     let has_reached_all = facts.stop(audience).map_or(audience.is_complete(), |stop| {
         stop.has_reached_all_running()
     });

@@ -5,7 +5,7 @@
 use super::facts::Facts;
 use super::parts::Headline;
 use super::{
-    books, dare, faults, first_minute, lecture, page, question, replay, rules, showcase, trouble,
+    books, dare, faults, first_minute, flooding, lecture, page, question, replay, showcase, trouble,
 };
 
 /// A rule with its name.
@@ -24,7 +24,7 @@ const OF_PAGE: &[Rule] = table! {
 
 /// What the visitor is attempting or watching.
 const OF_ATTEMPTS: &[Rule] = table! {
-    rules::storm, rules::case_waiting, rules::case_under_way, rules::case_result, rules::switch,
+    flooding::storm, flooding::case_waiting, flooding::case_under_way, flooding::case_result, flooding::switch,
     dare::lost, dare::foul, dare::briefing, dare::won, dare::under_way,
     replay::chosen_message, replay::step, replay::end,
     first_minute::ending, first_minute::growth, first_minute::growing, first_minute::spreading, first_minute::invitation,

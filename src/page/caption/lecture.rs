@@ -29,9 +29,11 @@ pub(super) fn task_done(facts: &Facts<'_>) -> Option<Headline> {
     )
 }
 
-/// Tells the effect of the task, with the state of the room. Some tasks have no result that lasts, so a pause after their exchange counts.
+/// Tells the effect of the task, with the state of the room. It waits until the replay is over, and then for a result or a pause.
 pub(super) fn result(facts: &Facts<'_>) -> Option<Headline> {
-    let Progress::TaskDone(showcase) = facts.progress.filter(|_| facts.page.lecture.is_some())?
+    let Progress::TaskDone(showcase) = facts
+        .showcase_progress
+        .filter(|_| facts.page.lecture.is_some())?
     else {
         return None;
     };
@@ -91,8 +93,9 @@ fn changed_rules(protocol: Entry, before: &Simulation, after: &Simulation) -> St
     }
 }
 
-/// Returns what the newest book of a node has cost, if the task changes the protocol and then gives that node another book. The results
-/// before and after the task then show what the change saves.
+/// Returns how many messages the newest book has cost, in a showcase whose task switches the protocol and then sends another book.
+///
+/// The class can then compare the costs before and after the task.
 pub(super) fn cost_of_compared_book(run: &Simulation, showcase: Showcase) -> Option<String> {
     let [
         Command::Protocol(_),

@@ -27,7 +27,7 @@ impl Pacer {
         self.is_current
     }
 
-    /// Returns what the caption contributes to the visitor's attention.
+    /// Returns whether the shown caption is about an attempt or a result, which keeps the subject from moving on.
     pub(crate) fn attention(&self) -> Attention {
         Attention {
             is_attempting: self.is_current && self.shown.kind == Kind::Attempt,
@@ -52,8 +52,7 @@ impl Pacer {
         };
     }
 
-    /// Shows the numbers of a caption, and its sentences if those before have stayed long enough. Returns whether it has begun the time
-    /// of new sentences.
+    /// Updates the numbers of the shown caption. It replaces the sentences too, if they have stayed long enough, and then returns true.
     pub(crate) fn advance(&mut self, next: Caption, now_ms: f64) -> bool {
         let has_stayed = now_ms - *self.shown_ms.get_or_insert(now_ms) >= STAYS_MS;
         if self.is_current {

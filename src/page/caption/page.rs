@@ -28,6 +28,7 @@ pub(super) fn work(facts: &Facts<'_>) -> Option<Headline> {
     Some(headline.line("").kind(Kind::Work).live())
 }
 
+/// Shows why something was refused.
 pub(super) fn refusal(facts: &Facts<'_>) -> Option<Headline> {
     match facts.page.notice.as_ref()? {
         Notice::Refusal(sentence) => Some(Headline::plain(sentence).kind(Kind::Other)),
@@ -35,6 +36,7 @@ pub(super) fn refusal(facts: &Facts<'_>) -> Option<Headline> {
     }
 }
 
+/// Shows the log's sentence about the event to which the visitor has stepped.
 pub(super) fn event(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     match facts.page.notice.as_ref()? {
         Notice::Event(sentence) => Some(Line::new(sentence)),
@@ -76,7 +78,7 @@ pub(super) fn incident(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
         actions,
         ..
     } = facts;
-    let by_hand = caption::message_by_hand(run, snapshot, actions.told_from, &|index| {
+    let by_hand = caption::message_by_hand(run, snapshot, actions.first_mentioned, &|index| {
         actions.source(index)
     });
     let scheduled = || caption::scheduled_action(run, snapshot).filter(|_| !facts.page.is_playing);
@@ -122,20 +124,23 @@ pub(super) fn welcome_back(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
 }
 
 /// Says how to go on from the end of a recording, or from the start of a room that the visitor has changed.
-pub(super) fn halt(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+pub(super) fn halt(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     let sentence = match facts.page.halt? {
         Halt::RecordingEnds | Halt::FirstSight => RECORDING_ENDS,
-        // Otherwise time would pass without a message, or the caption asks for something else.
-        Halt::NotStarted if headline.kind == Kind::Room && facts.snapshot.summary.up > 1 => {
-            "Press Start to let time run."
-        }
-        Halt::NotStarted => return None,
         Halt::Rewound => "Press Start to replay your commands, or press Start afresh.",
+        Halt::NotStarted => return None,
     };
     Some(Line::new(sentence).announced())
 }
 
-/// Keeps remarks on the room away from a headline that is about something else.
+/// Asks to start a run that has not begun, if it has enough nodes for a message.
+pub(super) fn not_started(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
+    let can_start = matches!(facts.page.halt?, Halt::NotStarted) && facts.snapshot.summary.up > 1;
+    (can_start && headline.kind == Kind::Room)
+        .then(|| Line::new("Press Start to let time run.").announced())
+}
+
+/// Shows the premise below a headline that is not about the room. That keeps all later rules from remarking on the room.
 pub(super) fn premise_only(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     premise(facts, headline).filter(|_| headline.kind != Kind::Room)
 }

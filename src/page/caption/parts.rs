@@ -14,8 +14,8 @@ pub(super) fn word_count(text: &str) -> usize {
     text.split_whitespace().count()
 }
 
-/// Returns the first of some wordings that fits into a headline after its lead; empty if none does.
-pub(super) fn fitting(lead: &str, wordings: impl IntoIterator<Item = String>) -> String {
+/// Returns the first of some wordings that fits into a headline after its lead; empty if none does. A second line has [`Line::fitting`].
+pub(super) fn fitting_after(lead: &str, wordings: impl IntoIterator<Item = String>) -> String {
     let fits = |wording: &String| word_count(lead) + word_count(wording) <= HEADLINE_WORDS_MAX;
     wordings.into_iter().find(fits).unwrap_or_default()
 }
@@ -242,6 +242,7 @@ impl Line {
         }
     }
 
+    /// Returns a line with a text, unless that is too long.
     pub(super) fn if_fitting(text: String) -> Option<Self> {
         (word_count(&text) <= LINE_WORDS_MAX).then(|| Self::new(text))
     }

@@ -1,7 +1,7 @@
 //! Rules for a room whose question is not about books: who is alive, an average, a set, or what a script answers.
 
 use super::facts::Facts;
-use super::parts::{Button, Headline, Line, fitting};
+use super::parts::{Button, Headline, Line, fitting_after};
 use super::{buttons, causes};
 use crate::analysis::diagnosis::is_long_ago;
 use crate::base::english::counted;
@@ -16,10 +16,11 @@ use crate::simulation::question::Doubt;
 
 /// Tells the answers without a verdict, because an exercise's own judge gives that.
 pub(super) fn under_judge(facts: &Facts<'_>) -> Option<Headline> {
-    let view = facts
-        .page
-        .is_under_judge
-        .then(|| QuestionView::without_verdict(facts.run))??;
+    if !facts.page.is_under_judge {
+        return None;
+    }
+
+    let view = QuestionView::without_verdict(facts.run)?;
     Some(
         Headline::new(view.caption.strong)
             .line(view.caption.rest)
@@ -27,7 +28,7 @@ pub(super) fn under_judge(facts: &Facts<'_>) -> Option<Headline> {
     )
 }
 
-/// Tells how many nodes suspect one that is down or seems so.
+/// Tells how many nodes suspect a node, or have declared it dead.
 pub(super) fn doubt(facts: &Facts<'_>) -> Option<Headline> {
     let view = facts.question.as_ref()?;
     let doubt = view.doubt.as_ref()?;
@@ -40,7 +41,7 @@ pub(super) fn doubt(facts: &Facts<'_>) -> Option<Headline> {
         format!("Nobody suspects {} now.", facts.name(doubt.about))
     };
 
-    let count = fitting(&lead, [count]);
+    let count = fitting_after(&lead, [count]);
     Some(of_question(facts, view, Headline::new(lead), count).naming([doubt.about]))
 }
 
@@ -56,7 +57,7 @@ pub(super) fn answers(facts: &Facts<'_>) -> Option<Headline> {
         ),
     };
 
-    let state = fitting(&lead, wordings);
+    let state = fitting_after(&lead, wordings);
     Some(of_question(facts, view, Headline::new(lead), state))
 }
 
@@ -96,6 +97,7 @@ fn next_step(facts: &Facts<'_>, view: &QuestionView) -> Option<Button> {
     }
 }
 
+/// Returns whether some node suspects the node in question, or has declared it dead.
 fn has_doubters(doubt: &Doubt) -> bool {
     doubt
         .witnesses
@@ -130,7 +132,7 @@ pub(super) fn ghost(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     })
 }
 
-/// Tells who thinks what of a doubted node. Right after an action, the effect of that comes first.
+/// Tells who thinks what of a suspected node. Shortly after an action it stays silent, so that the action's effect is told first.
 pub(super) fn opinions(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     let view = facts
         .question
@@ -143,12 +145,12 @@ pub(super) fn opinions(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     (!is_action_recent).then(|| Line::default().also(&view.details).announced())
 }
 
-/// Tells the rest about the answers, for which a headline that names an action has no space.
+/// Tells the details of the answers, if the headline has no space for them.
 pub(super) fn details(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     let view = facts.question.as_ref()?;
     let is_left_out = facts.action().is_some()
         || view.doubt.is_some()
-        || fitting(&view.caption.strong, [view.caption.rest.clone()]).is_empty();
+        || fitting_after(&view.caption.strong, [view.caption.rest.clone()]).is_empty();
     let (first, others) = view.details.split_first().filter(|_| is_left_out)?;
     Some(Line::new(first).also(others))
 }

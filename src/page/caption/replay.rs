@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::facts::Facts;
-use super::parts::{Button, Headline, Kind, Line, fitting};
+use super::parts::{Button, Headline, Kind, Line, fitting_after};
 use crate::display::exchange::{Exchange, Step, words};
 use crate::page::action::{Action, RoomAction};
 
@@ -37,7 +37,7 @@ pub(super) fn step(facts: &Facts<'_>) -> Option<Headline> {
     let wordings = (1..=SENTENCES_MAX)
         .rev()
         .map(|count| words::sentences(steps.iter().copied(), count));
-    let sentences = Some(fitting("", wordings))
+    let sentences = Some(fitting_after("", wordings))
         .filter(|text| !text.is_empty())
         .unwrap_or_else(|| steps[0].sentence.to_string());
     let line = Line::new(rule.unwrap_or_default()).announced();

@@ -21,7 +21,7 @@ const LOOKS_MAX: usize = 600;
 const NODES_MAX: usize = 40_000;
 const WORK_MAX: u64 = 400_000;
 
-/// How a room has ended.
+/// The kind of result that a room has come to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Ending {
     Settled,
@@ -37,8 +37,9 @@ pub(crate) struct Sighting {
     pub is_new: bool,
 }
 
-/// Returns the results within a period, as far as the bounds allow. Apart from the first, the looks fall on the same instants wherever the
-/// period begins.
+/// Returns the instants within a period at which the caption has a result. It checks ten times a round, within the limits above.
+///
+/// Those checks fall on multiples of their interval, so a result has the same instant wherever the period begins.
 pub(crate) fn within<'a>(
     history: &'a History,
     period: RangeInclusive<SimTime>,
@@ -65,11 +66,12 @@ pub(crate) fn within<'a>(
     looks.take(LOOKS_MAX).flatten()
 }
 
-/// Returns how the room has ended; `None` while it is on its way.
+/// Returns whether the room has settled or is stuck; `None` while it is neither.
 pub(super) fn ending(facts: &Facts<'_>) -> Option<Ending> {
     let run = facts.run;
     if let Some(view) = &facts.question {
         return match &view.doubt {
+            // A doubt ends when all have declared the node dead, which leaves that node out.
             Some(doubt) => {
                 (doubt.count(Liveness::Dead) == doubt.witnesses.len()).then_some(Ending::Stuck)
             }

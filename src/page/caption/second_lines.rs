@@ -7,27 +7,27 @@ use super::facts::Facts;
 use super::headlines::table;
 use super::parts::{Headline, Line};
 use super::{
-    effects, faults, first_minute, hidden_rules, page, question, rounds, rules, showcase, switch,
-    trouble,
+    effects, faults, first_minute, flooding, hidden_causes, page, question, rounds, showcase,
+    switch, trouble,
 };
 
 /// A rule with its name.
 type Rule = (&'static str, fn(&Facts<'_>, &Headline) -> Option<Line>);
 
 const SECOND_LINES: &[Rule] = table! {
-    page::event, page::welcome_back, page::shared_room, rules::leftovers, own_line, first_minute::preparation,
+    page::event, page::welcome_back, page::shared_room, flooding::leftovers, own_line, first_minute::preparation,
     // Why somebody is left out.
-    showcase::effect, hidden_rules::lost_count, hidden_rules::rivals, hidden_rules::uncorrected_lie, question::ghost, reason,
+    showcase::effect, hidden_causes::lost_count, hidden_causes::rivals, hidden_causes::uncorrected_lie, question::ghost, reason,
     // What the page is, and how to go on.
     showcase::idea, page::halt, first_minute::introduction, first_minute::rounds, page::premise_only,
     // From here on, the headline is about the room. First comes what may be wrong with that.
-    switch::other_options, trouble::unsuitable_timing, trouble::late_answers, trouble::forgotten_ids, trouble::waiting_newcomer,
-    trouble::stuck_book, trouble::unformed_cluster,
+    switch::other_options, trouble::unsuitable_timing, trouble::late_answers, page::not_started, trouble::forgotten_ids,
+    trouble::waiting_newcomer, trouble::stuck_book, trouble::unformed_cluster,
     // What has just happened.
-    page::incident, page::believed_message, question::opinions, faults::detour, hidden_rules::of_last_command, effects::of_last_action,
-    hidden_rules::corrected_lie, hidden_rules::liars, hidden_rules::added_peers, question::false_accuser,
+    page::incident, page::believed_message, question::opinions, faults::detour, hidden_causes::of_last_command, effects::of_last_action,
+    hidden_causes::corrected_lie, hidden_causes::liars, hidden_causes::added_peers, question::false_accuser,
     // What goes on.
-    switch::recent, question::details, faults::standing, hidden_rules::introducer, rounds::go_on, rounds::come_first,
+    switch::recent, question::details, faults::reminder, hidden_causes::introducer, rounds::go_on, rounds::come_first,
     page::premise,
 };
 
@@ -45,7 +45,7 @@ fn own_line(_: &Facts<'_>, headline: &Headline) -> Option<Line> {
 
 /// Shows the reason that the headline's rule has brought. In a protocol's scenario, the task comes before any remedy.
 fn reason(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
-    let task = facts.progress.and(facts.page.task.clone());
+    let task = facts.showcase_progress.and(facts.page.task.clone());
     let remarks = [
         faults::way_round(facts, headline),
         switch::by_scenario(facts, headline),

@@ -2,7 +2,7 @@
 
 use super::facts::Facts;
 use super::lecture::cost_of_compared_book;
-use super::parts::{Button, Headline, Line, LineStyle, fitting};
+use super::parts::{Button, Headline, Line, LineStyle, fitting_after};
 use crate::page::action::Action;
 use crate::page::room::membership::Standing;
 use crate::page::subject::showcase::Progress;
@@ -11,13 +11,13 @@ use crate::scenario::showcase::Showcase;
 /// Tells who is connected or right about the others, in the scenario of a membership protocol.
 pub(super) fn members(facts: &Facts<'_>) -> Option<Headline> {
     facts
-        .progress
+        .showcase_progress
         .and(facts.page.showcase)
         .filter(|showcase| showcase.is_about_members())?;
     let standing = Standing::of(facts.run).headline;
     let action = facts
         .action()
-        .filter(|action| !fitting(action, [standing.clone()]).is_empty());
+        .filter(|action| !fitting_after(action, [standing.clone()]).is_empty());
     let headline = match action {
         Some(action) => Headline::new(action).progress(standing),
         None => Headline::new(standing),
@@ -25,9 +25,11 @@ pub(super) fn members(facts: &Facts<'_>) -> Option<Headline> {
     Some(headline.live())
 }
 
-/// Tells the protocol's idea, and offers the task. In a lecture, it tells what a book has cost if the task is going to lower that.
+/// Tells the protocol's idea, and offers the task.
+///
+/// In a lecture, a result has the cost of the book instead, if the task is going to lower that cost.
 pub(super) fn idea(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
-    let Progress::Watching(showcase) = facts.progress? else {
+    let Progress::Watching(showcase) = facts.showcase_progress? else {
         return None;
     };
 
@@ -39,9 +41,9 @@ pub(super) fn idea(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     Some(line.button(facts.page.task.clone()))
 }
 
-/// Tells what the task does, and offers the next protocol once the exchange has shown that. A lecture tells it in the headline, later.
+/// Tells what the task does, and offers the next protocol once the replay is over. In a lecture, `lecture::result` tells the effect.
 pub(super) fn effect(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
-    let Progress::TaskDone(showcase) = facts.progress? else {
+    let Progress::TaskDone(showcase) = facts.showcase_progress? else {
         return None;
     };
 

@@ -14,22 +14,23 @@ use crate::teaching::exercise::PROTOCOL_NAME;
 /// The time for which the caption names a switch, whatever it is about.
 const RECENT: Span = Span::from_secs(6);
 
+/// Shows [`by_scenario`] as the second line.
 pub(super) fn recent(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     by_scenario(facts, headline).map(Line::new)
 }
 
-/// Names the protocol to which a scenario has switched, while that is recent or the headline is about the book that came with it.
+/// Names the protocol to which a scenario has switched. It does so for six seconds, and while the headline is about the next book.
 pub(super) fn by_scenario(facts: &Facts<'_>, headline: &Headline) -> Option<String> {
     let run = facts.run;
-    let told = facts.actions.told();
-    let position = told.iter().rposition(|given| {
+    let commands = facts.actions.mentionable();
+    let position = commands.iter().rposition(|given| {
         matches!(given.command, Command::Protocol(_) | Command::Script { .. })
     })?;
-    let switch = &told[position];
-    let is_last_action = position + 1 == told.len();
+    let switch = &commands[position];
+    let is_last_action = position + 1 == commands.len();
     if facts
         .actions
-        .is_by_visitor(facts.actions.told_from + position)
+        .is_by_visitor(facts.actions.first_mentioned + position)
         || switch.moment.at == SimTime::ZERO
         || is_last_action
     {
@@ -37,7 +38,7 @@ pub(super) fn by_scenario(facts: &Facts<'_>, headline: &Headline) -> Option<Stri
     }
 
     let later_books = Vec::from_iter(
-        told[position..]
+        commands[position..]
             .iter()
             .filter_map(|given| News::changed_by(run, &given.command)),
     );
@@ -50,7 +51,7 @@ pub(super) fn by_scenario(facts: &Facts<'_>, headline: &Headline) -> Option<Stri
         Command::Script { name, .. } => format!("The room now runs the script “{name}”."),
         _ => format!(
             "Now the protocol is {}.",
-            name(facts, facts.actions.told_from + position)
+            name(facts, facts.actions.first_mentioned + position)
         ),
     })
 }

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::facts::Facts;
-use super::parts::{Button, Headline, Kind, Line, Pace, fitting};
+use super::parts::{Button, Headline, Kind, Line, Pace, fitting_after};
 use super::{books, buttons, causes, faults};
 use crate::analysis::diagnosis::{Cause, Finding, Remedy};
 use crate::base::english::whole;
@@ -25,26 +25,27 @@ const RECENT_ENTRIES: usize = 500;
 /// The most nodes that one press introduces. Each takes a command of its own, and the page waits for all of them.
 const INTRODUCED_MAX: usize = 20;
 
-/// Returns whether a trouble would last. What a schedule does may be over in a moment.
-pub(super) fn would_last(facts: &Facts<'_>) -> bool {
+/// Returns whether no fault is scheduled. Under a schedule a trouble may be over in a moment, so the caption does not mention it.
+pub(super) fn has_no_schedule(facts: &Facts<'_>) -> bool {
     facts.snapshot.schedules.is_empty()
 }
 
 /// Returns a headline with the last action and the trouble. If both do not fit, the trouble stands alone.
-fn trouble(facts: &Facts<'_>, sentence: String) -> Headline {
+fn action_and_trouble(facts: &Facts<'_>, sentence: String) -> Headline {
     let action = facts
         .action()
-        .filter(|action| !fitting(action, [sentence.clone()]).is_empty());
+        .filter(|action| !fitting_after(action, [sentence.clone()]).is_empty());
     Headline::new(action.unwrap_or_default())
         .remark(sentence)
         .kind(Kind::Trouble)
 }
 
+/// Tells that all nodes are dead, and offers to restart them.
 pub(super) fn nobody_runs(facts: &Facts<'_>) -> Option<Headline> {
     let summary = &facts.snapshot.summary;
     let restart = || buttons::remedy(facts, Remedy::Restart(None));
-    (summary.up == 0 && would_last(facts))
-        .then(|| trouble(facts, "No node is running.".to_owned()).button(restart()))
+    (summary.up == 0 && has_no_schedule(facts))
+        .then(|| action_and_trouble(facts, "No node is running.".to_owned()).button(restart()))
 }
 
 /// Tells that the node that has just come has had no answer to its request to join.
@@ -56,7 +57,7 @@ pub(super) fn stranded_newcomer(facts: &Facts<'_>) -> Option<Headline> {
     };
     let finding = newcomer
         .and_then(|newcomer| stranded(facts).filter(|finding| finding.nodes == [newcomer]))?;
-    let headline = trouble(
+    let headline = action_and_trouble(
         facts,
         format!("{} has not got in.", facts.name(finding.nodes[0])),
     );
@@ -68,7 +69,7 @@ pub(super) fn stranded_newcomer(facts: &Facts<'_>) -> Option<Headline> {
     )
 }
 
-/// Reminds of such a node after later actions.
+/// Reminds of a newcomer whose request to join has had no answer, when the headline is about a later action.
 pub(super) fn waiting_newcomer(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     Some(causes::of_finding(facts, None, &stranded(facts)?).live())
 }
@@ -86,12 +87,15 @@ pub(super) fn script_error(facts: &Facts<'_>) -> Option<Headline> {
 
 /// Returns the newest node whose request to join has failed.
 fn stranded(facts: &Facts<'_>) -> Option<Finding> {
-    (would_last(facts) && facts.progress.is_none()).then(|| facts.prospects.stranded(facts.run))?
+    if !has_no_schedule(facts) || facts.showcase_progress.is_some() {
+        return None;
+    }
+    facts.prospects.stranded(facts.run)
 }
 
 /// Tells of nodes that know nobody, and offers to introduce them.
 pub(super) fn loners(facts: &Facts<'_>) -> Option<Headline> {
-    let joining = Joining::of(facts.snapshot).filter(|_| would_last(facts))?;
+    let joining = Joining::of(facts.snapshot).filter(|_| has_no_schedule(facts))?;
     let (people, mut lines): (Vec<NodeId>, Vec<String>) = joining
         .newcomers
         .iter()
@@ -110,14 +114,20 @@ pub(super) fn loners(facts: &Facts<'_>) -> Option<Headline> {
         facts.name(joining.introducer.id)
     );
     let sentence = format!("{} nobody yet.", facts.names_with(&people, "knows", "know"));
-    Some(trouble(facts, sentence).button(Button::new(label, Action::Command(lines.join("; ")))))
+    Some(
+        action_and_trouble(facts, sentence)
+            .button(Button::new(label, Action::Command(lines.join("; ")))),
+    )
 }
 
 /// Tells that no message has left under a script for books, although every node has had a round.
 pub(super) fn silent_script(facts: &Facts<'_>) -> Option<Headline> {
     let run = facts.run;
     let is_for_books = run.choice().about().is_custom && run.script_question().is_none();
-    if !is_for_books || facts.page.is_beside_editor || !would_last(facts) || !is_script_silent(run)?
+    if !is_for_books
+        || facts.page.is_beside_editor
+        || !has_no_schedule(facts)
+        || !is_script_silent(run)?
     {
         return None;
     }
@@ -147,7 +157,7 @@ pub(super) fn silent_script(facts: &Facts<'_>) -> Option<Headline> {
     )
 }
 
-/// Returns whether the log shows no message in the round or more since the script began; `None` without a script.
+/// Returns whether the script has run for more than a round without sending a message; `None` without a script.
 fn is_script_silent(run: &Simulation) -> Option<bool> {
     let mut latest_first = run.commands().iter().rev();
     let since = latest_first
@@ -178,7 +188,7 @@ pub(super) fn unsuitable_timing(facts: &Facts<'_>, _: &Headline) -> Option<Line>
     };
     let objection = Timing::of(facts.run)
         .objection(config)
-        .filter(|_| would_last(facts))?;
+        .filter(|_| has_no_schedule(facts))?;
     let wordings = [
         objection.sentence,
         "The room's rounds and latency do not suit this protocol.".to_owned(),
@@ -188,21 +198,22 @@ pub(super) fn unsuitable_timing(facts: &Facts<'_>, _: &Headline) -> Option<Line>
 
 /// Says that a round is over before an answer can arrive.
 pub(super) fn late_answers(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
-    let latency = facts.snapshot.outlasts.filter(|_| would_last(facts))?;
-    let (consequence, line) = of_late_answers(latency, &facts.snapshot.choice);
+    // The snapshot has this latency only if a question and its answer outlast a round.
+    let latency = facts.snapshot.outlasts.filter(|_| has_no_schedule(facts))?;
+    let (consequence, command) = of_late_answers(latency, &facts.snapshot.choice);
     let brief = format!(
         "Rounds are too short for a question and its answer, which take up to {latency} each."
     );
     Some(
         Line::fitting([whole(&consequence), brief])
-            .button(Button::giving("Make the rounds longer", line)),
+            .button(Button::giving("Make the rounds longer", command)),
     )
 }
 
 /// Says that nodes forget IDs, if one has lately passed the same message on twice.
 pub(super) fn forgotten_ids(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     let run = facts.run;
-    let remedy = remembering(run).filter(|_| would_last(facts))?;
+    let remedy = remembering(run).filter(|_| has_no_schedule(facts))?;
 
     let mut passed_on = BTreeSet::new();
     let mut recent = run.journal().latest_first().take(RECENT_ENTRIES);
@@ -218,7 +229,7 @@ pub(super) fn forgotten_ids(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     has_repeat.then(|| Line::new(sentence).button(remedy))
 }
 
-/// Offers to let nodes remember IDs as usual; `None` if they do, or check none.
+/// Offers to undo the settings that make nodes forget UUIDs; `None` if there are none, or UUIDs are not checked at all.
 pub(super) fn remembering(run: &Simulation) -> Option<Button> {
     let usual_cache = Settings::default().cache();
     let mut lines = Vec::new();
@@ -232,10 +243,10 @@ pub(super) fn remembering(run: &Simulation) -> Option<Button> {
         .then(|| Button::giving("Let them remember", lines.join("; ")))
 }
 
-/// Says why a book is stuck, if the headline would hide that: it is about who is alive, or it only counts who has heard.
+/// Says why a book is stuck, if the headline does not: it is about something else than books, or it only counts who has heard.
 pub(super) fn stuck_book(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let is_about_other_things = headline.pace == Pace::Live;
-    if !would_last(facts) || !is_about_other_things && headline.has_result() {
+    if !has_no_schedule(facts) || !is_about_other_things && headline.has_result() {
         return None;
     }
 
@@ -253,7 +264,11 @@ pub(super) fn stuck_book(facts: &Facts<'_>, headline: &Headline) -> Option<Line>
 
 /// Says that the nodes of a membership protocol have not all found each other.
 pub(super) fn unformed_cluster(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
-    let unformed = would_last(facts).then(|| facts.prospects.unformed(facts.run))??;
+    if !has_no_schedule(facts) {
+        return None;
+    }
+
+    let unformed = facts.prospects.unformed(facts.run)?;
     let line = Line::new(whole(&unformed.brief(causes::wording(facts))))
         .also(["Only joins make a node known to all."]);
     Some(line.button(buttons::remedy(facts, unformed.remedy)))

@@ -1,4 +1,4 @@
-//! The commands of a run that the caption may tell of, and who has given them.
+//! The commands of a run that the caption may mention, and who has given them.
 
 use std::ops::Range;
 
@@ -61,20 +61,20 @@ pub(crate) struct Actions<'a> {
     pub run: &'a Simulation,
     /// The number of commands that have set the room up.
     pub set_up: usize,
-    /// The index of the first command that is told. Earlier ones have set the room up, or came before the visitor chose the subject.
-    pub told_from: usize,
+    /// The index of the first command that the caption may mention. Earlier ones have set the room up, or came before the visitor chose the subject.
+    pub first_mentioned: usize,
     history: &'a History,
     authorship: Option<&'a Authorship>,
 }
 
 impl<'a> Actions<'a> {
-    /// `authorship` is what a [viewpoint](super::viewpoint) has said about the current run.
+    /// Returns the commands of the current run. `authorship` says who has given them, if the run came with a [viewpoint](super::viewpoint).
     pub(crate) fn of(history: &'a History, authorship: Option<&'a Authorship>) -> Self {
         let set_up = authorship.map_or(history.beginning().commands().len(), |it| it.set_up);
         Self {
             run: history.simulation(),
             set_up,
-            told_from: set_up,
+            first_mentioned: set_up,
             history,
             authorship,
         }
@@ -112,21 +112,22 @@ impl<'a> Actions<'a> {
     /// Returns the same without the commands before an index.
     pub(crate) fn since(self, index: usize) -> Self {
         Self {
-            told_from: self.told_from.max(index),
+            first_mentioned: self.first_mentioned.max(index),
             ..self
         }
     }
 
-    /// Returns the commands that are told, in order.
-    pub(crate) fn told(self) -> &'a [TimedCommand] {
+    /// Returns the commands that the caption may mention, in order.
+    pub(crate) fn mentionable(self) -> &'a [TimedCommand] {
         self.run
             .commands()
-            .get(self.told_from..)
+            .get(self.first_mentioned..)
             .unwrap_or_default()
     }
 
+    /// Returns the last command, whoever has given it: the visitor or the scenario.
     pub(crate) fn last(self) -> Option<&'a TimedCommand> {
-        self.told().last()
+        self.mentionable().last()
     }
 
     /// Returns whether this visitor has given a command, or one who has shared the run.
@@ -138,9 +139,9 @@ impl<'a> Actions<'a> {
         self.source(index) == SCENARIO
     }
 
-    /// Returns those of the told commands that the visitor has given.
+    /// Returns those of the mentionable commands that the visitor has given.
     pub(crate) fn of_visitor(self) -> impl Iterator<Item = &'a TimedCommand> {
-        let indexed = (self.told_from..).zip(self.told());
+        let indexed = (self.first_mentioned..).zip(self.mentionable());
         indexed.filter_map(move |(index, given)| self.is_by_visitor(index).then_some(given))
     }
 
@@ -154,17 +155,19 @@ impl<'a> Actions<'a> {
             .filter(|_| self.is_by_visitor(self.run.commands().len() - 1))
     }
 
-    /// Returns the number of nodes that were added last, if all commands since have only brought them into the room.
+    /// Returns how many nodes the last action has added; `None` if it was another action.
+    ///
+    /// *Add node* gives several commands at one instant (`joining::welcome`), in this order: `new`; in a split room `partition`, perhaps
+    /// `set`, and `join`; perhaps `link`. They count as one action.
     pub(crate) fn newcomer_count(self) -> Option<u32> {
         let instant = self.last()?.moment.at;
         let of_instant = self
-            .told()
+            .mentionable()
             .iter()
             .rev()
             .take_while(|given| given.moment.at == instant);
         let mut latest_first = of_instant.map(|given| &given.command).peekable();
 
-        // These are the commands of `joining::welcome`.
         let newest = self.run.members().ids().last().copied();
         latest_first.next_if(
             |command| matches!(command, Command::Link(node, _) if self.run.meant(node) == newest),

@@ -1,4 +1,7 @@
-//! The case that the visitor has staged, what cases have changed in the room, and whether the last switch of a rule has a case.
+//! The cases of a room. A case shows the harm that follows if a rule of flooding is off; `case.rs` finds one.
+//!
+//! This file keeps the case that the visitor has staged, and its *preparations*: the links and settings that it has changed, so that the
+//! visitor can take them back.
 
 use std::cell::RefCell;
 
@@ -44,11 +47,12 @@ impl Cases {
         Some(self.staged.insert(case))
     }
 
-    /// Returns the staged case, while the run has had its commands and no later ones.
+    /// Returns the staged case, if its commands are the run's latest.
     pub(crate) fn running_in(&self, run: &Simulation) -> Option<&Case> {
         self.staged.as_ref().filter(|case| case.is_running_in(run))
     }
 
+    /// Returns whether the case of the last switch can be staged. The answer is kept for some rounds, because the search is costly.
     pub(crate) fn staging(&self, run: &Simulation, snapshot: &Snapshot) -> Staging {
         let (Some(rule), Some(switch)) = (rule_of_case(run), run.commands().last()) else {
             return Staging::Impossible;
@@ -91,17 +95,18 @@ impl Cases {
         )
     }
 
-    /// Returns the commands that take back the preparations that are still in effect, in the order of those.
-    pub(crate) fn opposites(&self, run: &Simulation) -> Vec<Command> {
+    /// Returns the commands that take back the preparations that are still in effect.
+    pub(crate) fn undoing_commands(&self, run: &Simulation) -> Vec<Command> {
         let prepared = self.prepared_in(run);
         let needed = |&index: &usize| {
-            Some(opposite(run, index, &prepared)).filter(|opposite| is_needed(run, index, opposite))
+            Some(undoing_command(run, index, &prepared))
+                .filter(|opposite| is_needed(run, index, opposite))
         };
         prepared.iter().filter_map(needed).collect()
     }
 }
 
-/// Returns the rule whose case belongs to the last switch. Without the UUID and the TTL, either leads to the storm.
+/// Returns the rule whose case belongs to the last switch. If both the UUID and the TTL are off, that is the storm of the TTL.
 fn rule_of_case(run: &Simulation) -> Option<Rule> {
     let rule = Rule::last_switched(run)?;
     let lacks_both = rule == Rule::Uuid && !rule.is_on(run) && !Rule::Ttl.is_on(run);
@@ -120,14 +125,14 @@ fn repair_for(run: &Simulation, rule: Rule, switch: &Command) -> Option<String> 
     Some(rehearsal.lines.join("; "))
 }
 
-/// Returns the command that takes back the one with an index. `prepared` has the indexes of all preparations.
-fn opposite(run: &Simulation, index: usize, prepared: &[usize]) -> Command {
+/// Returns the command that takes back the preparation at an index of the run. `prepared` has the indexes of all preparations.
+fn undoing_command(run: &Simulation, index: usize, prepared: &[usize]) -> Command {
     match &run.commands()[index].command {
         Command::Link(a, b) => Command::Unlink(a.clone(), b.clone()),
         Command::Unlink(a, b) => Command::Link(a.clone(), b.clone()),
         Command::Set(Setting::Number(GOSSIP, _)) => Rule::Rounds.command(run, true),
         Command::Set(Setting::Number(DEDUP, _)) => Rule::Uuid.command(run, true),
-        // The way back leads to the visitor's TTL, not to that of an earlier case.
+        // Any other preparation sets the TTL. It is undone with the visitor's last TTL, not with that of an earlier case.
         _ => {
             let mut earlier = (0..index).rev().filter(|at| !prepared.contains(at));
             let ttl = earlier.find_map(|at| match run.commands()[at].command {
@@ -139,7 +144,7 @@ fn opposite(run: &Simulation, index: usize, prepared: &[usize]) -> Command {
     }
 }
 
-/// Returns whether the opposite of the command with an index would still change something.
+/// Returns whether `opposite`, which takes back the preparation at an index, would still change something.
 fn is_needed(run: &Simulation, index: usize, opposite: &Command) -> bool {
     let is_replaced =
         run.commands()[index + 1..]

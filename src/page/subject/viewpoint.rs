@@ -91,10 +91,10 @@ impl Viewpoint {
         }
     }
 
-    /// Returns the same for somebody else, who has no first minute. `told_from` and `dare` are those that the caption has now.
-    pub(crate) fn for_others(self, told_from: usize, dare: Option<Dare>) -> Self {
-        let after = if told_from > self.authors.set_up {
-            told_from
+    /// Returns the same for somebody else, who has no first minute. `first_mentioned` and `dare` are those that the caption has now.
+    pub(crate) fn for_others(self, first_mentioned: usize, dare: Option<Dare>) -> Self {
+        let after = if first_mentioned > self.authors.set_up {
+            first_mentioned
         } else {
             0
         };

@@ -1,7 +1,7 @@
-//! Rules about flooding's rules: what a switch changes, how its staged case goes, and a storm.
+//! Captions for the five switches of flooding: what a switch changes, how its case goes, and a storm of messages.
 
 use super::facts::Facts;
-use super::parts::{Button, Headline, Kind, Line, Look, fitting};
+use super::parts::{Button, Headline, Kind, Line, Look, fitting_after};
 use super::trouble;
 use crate::analysis::diagnosis::missing;
 use crate::base::english::{counted, grouped, listed};
@@ -18,6 +18,7 @@ use crate::settings::{DEDUP, GOSSIP};
 use crate::simulation::switches::StormCause;
 use crate::simulation::{Simulation, Status};
 
+/// Tells that copies of a message multiply, and why.
 pub(super) fn storm(facts: &Facts<'_>) -> Option<Headline> {
     let run = facts.run;
     let lack = match run.storm_cause()? {
@@ -46,35 +47,37 @@ pub(super) fn storm(facts: &Facts<'_>) -> Option<Headline> {
         .line(Line::new(cause).also(["Press Play to go on."]).announced())
         .button(trouble::remembering(run).or_else(|| repair(facts, &[Rule::Uuid, Rule::Ttl])))
         .other_button(undo);
-    Some(attempt(facts, headline))
+    Some(as_attempt(facts, headline))
 }
 
-/// Tells that the storm's case waits for earlier messages before it sends its book.
+/// Tells that the case for a storm has not sent its book yet, because it lets the messages in flight arrive first.
 pub(super) fn case_waiting(facts: &Facts<'_>) -> Option<Headline> {
     let case = facts.case.filter(|case| case.harm == Harm::Storm)?;
     let is_sent = News::newest(facts.run, case.news.origin)
         .is_some_and(|news| news.version >= case.news.version);
-    (!is_sent).then(|| attempt(facts, Headline::plain("First the earlier messages arrive.")))
+    (!is_sent).then(|| as_attempt(facts, Headline::plain("First the earlier messages arrive.")))
 }
 
+/// Tells what happens in a staged case before its result. A storm has no result, and stays under way.
 pub(super) fn case_under_way(facts: &Facts<'_>) -> Option<Headline> {
     let run = facts.run;
     let is_endless = |case: &Case| case.harm == Harm::Storm && !case.rule.is_on(run);
     let case = facts
         .case
         .filter(|case| run.now() < case.result_at || is_endless(case))?;
-    let (lead, progress) = beginning(facts, case);
-    let progress = fitting(&lead, [progress]);
+    let (lead, progress) = words_before_result(facts, case);
+    let progress = fitting_after(&lead, [progress]);
     let headline = Headline::new(lead)
         .progress(progress)
         .line(Line::default().also(preparation(facts)));
-    Some(attempt(facts, headline.naming([case.news.origin])))
+    Some(as_attempt(facts, headline.naming([case.news.origin])))
 }
 
+/// Tells the harm that a staged case has shown, and offers to switch the rule on again.
 pub(super) fn case_result(facts: &Facts<'_>) -> Option<Headline> {
     let run = facts.run;
     let case = facts.case?;
-    let (lead, explanation) = result(facts, case);
+    let (lead, explanation) = words_of_result(facts, case);
     let unreached = lacking(run, case);
     let is_to_reach_all = matches!(case.harm, Harm::Copies { .. } | Harm::Storm);
     let gap = (is_to_reach_all && !unreached.is_empty())
@@ -94,7 +97,7 @@ pub(super) fn case_result(facts: &Facts<'_>) -> Option<Headline> {
     } else {
         headline.result("").button(repair)
     };
-    Some(attempt(facts, headline))
+    Some(as_attempt(facts, headline))
 }
 
 /// Tells what the switch that the visitor has just flipped changes, and offers the case that shows it.
@@ -124,7 +127,7 @@ pub(super) fn switch(facts: &Facts<'_>) -> Option<Headline> {
         }
         _ => Line::new(explanation),
     };
-    Some(attempt(
+    Some(as_attempt(
         facts,
         Headline::new(facts.action()?)
             .result(effect)
@@ -137,11 +140,11 @@ pub(super) fn switch(facts: &Facts<'_>) -> Option<Headline> {
 fn flipped_rule(facts: &Facts<'_>) -> Option<Rule> {
     facts.actions.last_of_visitor()?;
     let is_free_play =
-        facts.progress.and_then(Progress::tried).is_none() && !facts.page.is_beside_editor;
+        facts.showcase_progress.and_then(Progress::tried).is_none() && !facts.page.is_beside_editor;
     Rule::last_switched(facts.run).filter(|_| is_free_play && facts.snapshot.summary.up > 1)
 }
 
-/// Tells what earlier cases have left in the room, and offers the way back.
+/// Lists the settings and links that earlier cases have left in the room, and offers to take them back.
 pub(super) fn leftovers(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let is_after_case = facts.case.is_none() && !facts.run.has_storm();
     let is_free = headline.kind != Kind::Attempt || flipped_rule(facts).is_some();
@@ -150,7 +153,8 @@ pub(super) fn leftovers(facts: &Facts<'_>, headline: &Headline) -> Option<Line> 
     Some(Line::new(format!("The room still has {changes}.")).other_button(repair(facts, &[])))
 }
 
-fn attempt(facts: &Facts<'_>, headline: Headline) -> Headline {
+/// Marks a headline as one about a switch or a case: it has a strong button, and keeps up with the run.
+fn as_attempt(facts: &Facts<'_>, headline: Headline) -> Headline {
     headline
         .about(facts.followed.map(|audience| audience.news))
         .kind(Kind::Attempt)
@@ -166,6 +170,7 @@ fn preparation(facts: &Facts<'_>) -> Option<String> {
     ))
 }
 
+/// Returns the label of the button that stages the case of a rule.
 pub(crate) fn case_label(run: &Simulation, rule: Rule) -> &'static str {
     match rule {
         Rule::Rounds => "Let someone miss a book",
@@ -177,7 +182,9 @@ pub(crate) fn case_label(run: &Simulation, rule: Rule) -> &'static str {
     }
 }
 
-/// Returns what a rule that is on again does, and the second line. For the other rules, the room shows who catches up.
+/// Returns the end of the headline and the second line for a rule that is on again.
+///
+/// Returns `None` for a rule whose effect shows in the usual count of who has heard.
 fn effect_of_rule(run: &Simulation, rule: Rule) -> Option<(String, String)> {
     let is_stuck = !Rule::Rounds.is_on(run) && missing(run).next().is_some();
     let remark = if is_stuck {
@@ -210,7 +217,7 @@ fn effect_of_rule(run: &Simulation, rule: Rule) -> Option<(String, String)> {
     Some((effect, explanation))
 }
 
-/// Returns what changes without a rule, and the caption's second line.
+/// Returns the end of the headline and the second line for a rule that is off.
 fn effect_of_lack(run: &Simulation, rule: Rule) -> (String, String) {
     let has_brake = Rule::Uuid.is_on(run) || Rule::Ttl.is_on(run);
     let effect = match rule {
@@ -272,8 +279,8 @@ fn title(run: &Simulation, news: News) -> String {
     isolated(run.directory().title(news.book)).to_string()
 }
 
-/// Returns the two parts of the caption while a case is under way.
-fn beginning(facts: &Facts<'_>, case: &Case) -> (String, String) {
+/// Returns the lead and the rest of the headline while a case is under way.
+fn words_before_result(facts: &Facts<'_>, case: &Case) -> (String, String) {
     let run = facts.run;
     let owner = facts.name(case.news.origin);
     let book = isolated(&case.title);
@@ -303,8 +310,8 @@ fn beginning(facts: &Facts<'_>, case: &Case) -> (String, String) {
     }
 }
 
-/// Returns the two parts of the caption once a case has its result.
-fn result(facts: &Facts<'_>, case: &Case) -> (String, String) {
+/// Returns the headline and the second line once a case has its result.
+fn words_of_result(facts: &Facts<'_>, case: &Case) -> (String, String) {
     let run = facts.run;
     let origin = case.news.origin;
     let owner = facts.name(origin);
@@ -382,7 +389,7 @@ fn result(facts: &Facts<'_>, case: &Case) -> (String, String) {
 /// Offers to take back all that cases have changed, and to switch some rules on; `None` if there is nothing to do.
 fn repair(facts: &Facts<'_>, rules: &[Rule]) -> Option<Button> {
     let run = facts.run;
-    let mut commands = facts.subject.cases.opposites(run);
+    let mut commands = facts.subject.cases.undoing_commands(run);
     commands.reverse();
     let mut off = Vec::from_iter(rules.iter().copied().filter(|rule| !rule.is_on(run)));
     let label = match (&commands[..], &off[..]) {
@@ -423,7 +430,7 @@ fn changes_in_words(facts: &Facts<'_>) -> Option<String> {
     let run = facts.run;
     let mut parts = Vec::new();
     let mut link_count = 0;
-    for opposite in facts.subject.cases.opposites(run) {
+    for opposite in facts.subject.cases.undoing_commands(run) {
         match opposite {
             Command::Unlink(..) => link_count += 1,
             Command::Link(a, b) => parts.push(format!(

@@ -21,12 +21,12 @@ const RECENT_ENTRIES: usize = 5_000;
 /// The most nodes whose tables are compared with each other.
 const COMPARED_MAX: usize = 30;
 
-/// Returns whether the second line may explain what the visitor's commands have caused.
-fn is_explained(facts: &Facts<'_>) -> bool {
+/// Returns whether the visitor has given a command in a plain room. The rules of this file explain only such commands.
+fn explains_visitors_commands(facts: &Facts<'_>) -> bool {
     is_plain_room(facts) && facts.actions.has_visitor_acted()
 }
 
-/// Returns whether no scenario's text and no editor has the task of explaining.
+/// Returns whether the room is neither a showcase nor beside the editor. Those two have explanations of their own.
 fn is_plain_room(facts: &Facts<'_>) -> bool {
     facts.page.showcase.is_none() && !facts.page.is_beside_editor
 }
@@ -47,11 +47,12 @@ pub(super) fn switched_off(facts: &Facts<'_>) -> Option<String> {
         .then(|| format!("Switched off: {}.", listed(&labels)))
 }
 
-/// Says what the last command has changed, or has not changed, out of sight.
+/// Explains a command whose effect is not what it seems to be, such as a changed clock under flooding.
 pub(super) fn of_last_command(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
-    is_explained(facts)
-        .then(|| about_last_command(facts))?
-        .map(Line::new)
+    if !explains_visitors_commands(facts) {
+        return None;
+    }
+    about_last_command(facts).map(Line::new)
 }
 
 fn about_last_command(facts: &Facts<'_>) -> Option<String> {
@@ -88,7 +89,11 @@ pub(super) fn liars(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     let liars = run.ids_where(|member| {
         member.status == Status::Up && member.health.manual_faults().lie == Some(Lie::Version)
     });
-    if liars.is_empty() || !is_explained(facts) || !run.tells_favourites() || !run.forwards_news() {
+    if liars.is_empty()
+        || !explains_visitors_commands(facts)
+        || !run.tells_favourites()
+        || !run.forwards_news()
+    {
         return None;
     }
 
@@ -134,13 +139,13 @@ fn reused_port(facts: &Facts<'_>) -> Option<String> {
     })
 }
 
-/// Names the rule by which a node has outbid a forged version since the last command.
+/// Says that a node has answered a forgery of its own book with a higher version, if that has happened since the last command.
 pub(super) fn corrected_lie(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let run = facts.run;
     let since = facts
         .actions
         .last()
-        .filter(|_| run.may_renew_news() && is_explained(facts))?
+        .filter(|_| run.may_renew_news() && explains_visitors_commands(facts))?
         .moment
         .at;
     let entries = run
@@ -180,7 +185,7 @@ pub(super) fn uncorrected_lie(facts: &Facts<'_>, headline: &Headline) -> Option<
     let stop = facts.stop(
         facts
             .followed
-            .filter(|_| is_explained(facts) && run.may_renew_news())?,
+            .filter(|_| explains_visitors_commands(facts) && run.may_renew_news())?,
     )?;
     let is_outranked = matches!(stop.cause(), Cause::Outranked(_) | Cause::Forged { .. });
     let sentence = format!(
@@ -195,7 +200,7 @@ pub(super) fn uncorrected_lie(facts: &Facts<'_>, headline: &Headline) -> Option<
 pub(super) fn rivals(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let run = facts.run;
     if run.members().len() > COMPARED_MAX
-        || !is_explained(facts)
+        || !explains_visitors_commands(facts)
         || !run.choice().about().floods
         || !Rule::Version.is_on(run)
     {
@@ -221,7 +226,7 @@ pub(super) fn rivals(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
 
 /// Explains why the books of a node that has restarted at version 1 are refused.
 pub(super) fn lost_count(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
-    let (origin, known) = outdated_owner(facts).filter(|_| is_explained(facts))?;
+    let (origin, known) = outdated_owner(facts).filter(|_| explains_visitors_commands(facts))?;
     let (_, version) = facts.run.favourite_of(origin)?;
     let name = facts.name(origin);
     Some(Line::new(format!(
@@ -253,10 +258,14 @@ fn outdated_owner(facts: &Facts<'_>) -> Option<(NodeId, u64)> {
         .then_some((origin, known))
 }
 
-/// Explains why the headline's book, or else the first node's, gets farther than its TTL suggests.
+/// Explains why a book gets farther than its TTL suggests: nodes have added peers, which are shortcuts.
 pub(super) fn added_peers(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let run = facts.run;
-    let shortcuts = is_plain_room(facts).then(|| facts.prospects.shortcuts(run))?;
+    if !is_plain_room(facts) {
+        return None;
+    }
+
+    let shortcuts = facts.prospects.shortcuts(run);
     let shortcut = shortcuts
         .iter()
         .find(|it| headline.topic.is_none_or(|news| news.origin == it.origin))?;
