@@ -10,6 +10,7 @@ mod handover;
 mod helper;
 mod lists;
 mod loops;
+mod periods;
 mod programs;
 mod statements;
 mod templates;
@@ -19,7 +20,8 @@ mod words;
 mod yaml;
 
 pub(crate) use handover::{Handover, OtherCode, Unclear};
-pub(crate) use loops::{are_plain_loops_uncalled, may_repeat, pauses_of_plain_loops, plain_loops};
+pub(crate) use loops::{are_plain_loops_uncalled, may_repeat, plain_loops};
+pub(crate) use periods::{misleading_tickers, pauses_of_plain_loops};
 pub(crate) use programs::{Call, calls, options, written_names};
 pub(crate) use words::is_variable_name;
 

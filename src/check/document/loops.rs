@@ -38,13 +38,6 @@ pub(crate) fn plain_loops(code: &str, method: &str) -> Vec<usize> {
         .collect()
 }
 
-/// Returns the lines with the `time.Sleep` or `time.After` of such loops, where that alone sets their pace.
-pub(crate) fn pauses_of_plain_loops(code: &str, method: &str) -> Vec<usize> {
-    let code = Tokens::of(code);
-    let pauses = repeated_calls(&code, method).filter_map(|(_, body)| only_pause(&code, body));
-    pauses.map(|pause| code.get(pause).line).collect()
-}
-
 /// Returns whether all such loops are in functions that the text never names again, although it has a `main` or they are private.
 pub(crate) fn are_plain_loops_uncalled(code: &str, method: &str) -> bool {
     let code = Tokens::of(code);
@@ -85,12 +78,13 @@ pub(crate) fn may_repeat(code: &str, method: &str) -> bool {
                 || is_scheduled(&code, at)
                 || is_before_jump_back(&code, at)
                 || answers_departure(&code, at)
+                || is_in_timed_recursion(&code, at)
         })
     })
 }
 
 /// Returns the other mentions of the named function around a place.
-fn callers(code: &Tokens<'_>, at: usize) -> Vec<usize> {
+pub(super) fn callers(code: &Tokens<'_>, at: usize) -> Vec<usize> {
     // A function that creates the node makes a new one with each call.
     let keeps_node = |block: &usize| !code.inside(*block).any(|it| code.is(it, "Create"));
     let mut blocks = blocks_around(code, at).into_iter().take_while(keeps_node);
@@ -104,7 +98,7 @@ fn callers(code: &Tokens<'_>, at: usize) -> Vec<usize> {
 }
 
 /// Returns the place of the name of the function with that body, or of the variable that holds it.
-fn function_name(code: &Tokens<'_>, body: usize) -> Option<usize> {
+pub(super) fn function_name(code: &Tokens<'_>, body: usize) -> Option<usize> {
     let start = keyword(code, body).filter(|at| code.is(*at, "func"))?;
     let name = if code.is(start - 1, "= :=") {
         start - 2
@@ -147,10 +141,10 @@ fn runs_until_shutdown(code: &Tokens<'_>, body: usize) -> bool {
     }
 }
 
-/// Returns whether the condition of a loop is one call that waits, like `sleep(ctx, d)`.
+/// Returns whether the condition of a loop is one call that waits, like `sleep(ctx, d)` or `limiter.Wait(ctx) == nil`.
 fn is_call_that_waits(condition: &[&str]) -> bool {
     let mut callee = condition.iter().take_while(|word| **word != "(");
-    condition.last() == Some(&")")
+    matches!(condition, [.., ")"] | [.., ")", "==", "nil"])
         && callee.any(|word| speaks_of_timing(word) || word.to_lowercase().contains("wait"))
 }
 
@@ -172,6 +166,25 @@ fn is_before_jump_back(code: &Tokens<'_>, at: usize) -> bool {
     let jump = (at..code.get(block).next).find(is_plain_jump);
     jump.is_some_and(|jump| {
         (block..at).any(|label| code.text(label) == code.text(jump + 1) && code.is(label + 1, ":"))
+    })
+}
+
+/// Returns whether a place is in a function that waits for the clock and then always calls itself.
+fn is_in_timed_recursion(code: &Tokens<'_>, at: usize) -> bool {
+    blocks_around(code, at).into_iter().any(|body| {
+        let Some(name) = function_name(code, body) else {
+            return false;
+        };
+        let calls_itself = |it: usize| {
+            code.text(it) == code.text(name)
+                && code.is(it + 1, "(")
+                && code.get(it).parent == body
+                && it != at
+        };
+
+        code.inside(body).any(calls_itself)
+            && code.inside(body).any(|it| code.is(it, PAUSES))
+            && !code.inside(body).any(|it| gives_up(code, it, body))
     })
 }
 
@@ -246,7 +259,10 @@ fn is_callback_with_period(code: &Tokens<'_>, arguments: usize, at: usize) -> bo
 }
 
 /// Returns the places of the calls in plain loops, each with the body of its loop.
-fn repeated_calls(code: &Tokens<'_>, method: &str) -> impl Iterator<Item = (usize, usize)> {
+pub(super) fn repeated_calls(
+    code: &Tokens<'_>,
+    method: &str,
+) -> impl Iterator<Item = (usize, usize)> {
     let calls = code
         .inside(0)
         .filter(move |at| is_call(code, *at, method))
@@ -255,7 +271,7 @@ fn repeated_calls(code: &Tokens<'_>, method: &str) -> impl Iterator<Item = (usiz
 }
 
 /// Returns the place of a loop's one pause, if that is always equally long, and the loop waits for nothing else but a shutdown.
-fn only_pause(code: &Tokens<'_>, body: usize) -> Option<usize> {
+pub(super) fn only_pause(code: &Tokens<'_>, body: usize) -> Option<usize> {
     let mut pauses = code
         .inside(body)
         .filter(|at| code.is(*at, "Sleep After") && code.owner(*at) == Some("time"));
@@ -446,13 +462,13 @@ fn brackets_around(code: &Tokens<'_>, at: usize) -> impl Iterator<Item = usize> 
 }
 
 /// Returns the braces around a place, the innermost first.
-fn blocks_around(code: &Tokens<'_>, at: usize) -> Vec<usize> {
+pub(super) fn blocks_around(code: &Tokens<'_>, at: usize) -> Vec<usize> {
     let brackets = brackets_around(code, at);
     brackets.filter(|it| code.is(*it, "{")).collect()
 }
 
 /// Returns the place of the word that begins a block.
-fn keyword(code: &Tokens<'_>, brace: usize) -> Option<usize> {
+pub(super) fn keyword(code: &Tokens<'_>, brace: usize) -> Option<usize> {
     let before = (1..brace).rev().take(HEAD_MAX);
     let siblings = before.filter(|at| code.get(*at).parent == code.get(brace).parent);
     siblings
@@ -461,13 +477,13 @@ fn keyword(code: &Tokens<'_>, brace: usize) -> Option<usize> {
 }
 
 /// Returns the words from a block's keyword to its brace.
-fn head<'a>(code: &Tokens<'a>, brace: usize) -> Vec<&'a str> {
+pub(super) fn head<'a>(code: &Tokens<'a>, brace: usize) -> Vec<&'a str> {
     let start = keyword(code, brace).unwrap_or(brace);
     (start..brace).map(|at| code.text(at)).collect()
 }
 
 /// Returns the words between `case` and its colon, for a place somewhere in a `select`.
-fn case_of<'a>(code: &Tokens<'a>, at: usize) -> Option<Vec<&'a str>> {
+pub(super) fn case_of<'a>(code: &Tokens<'a>, at: usize) -> Option<Vec<&'a str>> {
     let is_select = |block: &usize| head(code, *block) == ["select"];
     let select = blocks_around(code, at).into_iter().find(is_select)?;
     let before = (select..at).rev().take(10 * HEAD_MAX);
@@ -497,7 +513,7 @@ fn has_label(code: &Tokens<'_>, at: usize) -> bool {
 }
 
 /// Returns whether a place runs only at a shutdown.
-fn is_at_shutdown(code: &Tokens<'_>, at: usize) -> bool {
+pub(super) fn is_at_shutdown(code: &Tokens<'_>, at: usize) -> bool {
     case_of(code, at).is_some_and(|case| case.iter().any(names_shutdown))
 }
 
@@ -599,6 +615,7 @@ fn may_watch_context(code: &Tokens<'_>, body: usize) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::document::pauses_of_plain_loops;
 
     fn in_function(body: &str) -> String {
         let body = body.replace("JOIN", "list.Join(peers)").replace('¶', "\n");
@@ -835,6 +852,8 @@ mod tests {
             "for sleep(ctx, d) {¶JOIN¶}",
             "for {¶if err := limiter.Wait(ctx); err != nil { return err }¶JOIN¶}",
             "again:¶JOIN¶time.Sleep(d)¶goto again",
+            "for limiter.Wait(ctx) == nil {¶JOIN¶}",
+            "JOIN¶time.Sleep(d)¶n.run()",
         ] {
             assert!(!is_plain(body), "{body}");
             assert!(may_repeat(&in_function(body), "Join"), "{body}");
@@ -872,6 +891,8 @@ mod tests {
             "once.Do(func() {¶time.Sleep(time.Second)¶JOIN¶})",
             "again:¶if _, err := JOIN; err != nil {¶time.Sleep(d)¶goto again¶}",
             "greet := func() { JOIN }¶time.AfterFunc(d, greet)",
+            "if _, err := JOIN; err != nil {¶time.Sleep(d)¶n.run()¶}",
+            "if _, err := JOIN; err == nil { return nil }¶time.Sleep(d)¶n.run()",
             "for {¶log.Print(strings.Join(peers, sep))¶time.Sleep(d)¶}",
         ] {
             assert!(!may_repeat(&in_function(body), "Join"), "{body}");

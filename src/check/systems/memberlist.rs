@@ -2,7 +2,8 @@
 
 use super::prelude::*;
 use crate::check::document::{
-    are_plain_loops_uncalled, calls, may_repeat, pauses_of_plain_loops, plain_loops,
+    are_plain_loops_uncalled, calls, may_repeat, misleading_tickers, pauses_of_plain_loops,
+    plain_loops,
 };
 use crate::protocol::{Layer, ProtocolConfig};
 
@@ -155,6 +156,7 @@ impl Vendor for Memberlist {
         let code = document.code.clone();
         let rejoins = plain_loops(&code, "Join");
         let pauses = pauses_of_plain_loops(&code, "Join");
+        let misleading = misleading_tickers(&code, "Join");
         let lines: Vec<&str> = code.lines().filter(|_| document.is_code).collect();
         for (at, line) in lines.iter().enumerate() {
             let entry = |name, it| Entry::new("", name, it, at + 1, Form::Code);
@@ -167,7 +169,8 @@ impl Vendor for Memberlist {
                     .find(|(name, _)| ["Sleep", "After"].contains(name))
             {
                 document.add(entry("Join", period));
-            } else if let Some(period) = period_of_joins(&lines[at..lines.len().min(at + LOOP_MAX)])
+            } else if !misleading.contains(&(at + 1))
+                && let Some(period) = period_of_joins(&lines[at..lines.len().min(at + LOOP_MAX)])
             {
                 // A node that joins only while it is alone never calls the other half of a split.
                 let is_plain = rejoins
