@@ -1,4 +1,4 @@
-//! Reads graphs in JSON: the nodes and links of D3, NetworkX, vis.js, Cytoscape.js, graphology and the
+//! Reads graphs in JSON: the nodes and links of D3, NetworkX, vis.js, Cytoscape.js, graphology, Graphviz and the
 //! JSON Graph Format, and lists of neighbours or pairs.
 
 use std::collections::BTreeSet;
@@ -193,6 +193,9 @@ fn read_object(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
         return members::read_named(items.iter().filter_map(member), builder);
     }
     builder.is_directed |= map.get("directed") == Some(&Value::Bool(true));
+    if map.contains_key("_subgraph_cnt") {
+        return read_graphviz(map, builder);
+    }
     let nodes = get(map, NODES);
     let links = get(map, LINKS);
     let listed: Vec<&Value> = match nodes {
@@ -258,6 +261,29 @@ fn read_object(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
     }
     let links = links.and_then(Value::as_array).ok_or_else(unknown)?;
     read_links(links, nodes.is_some(), builder)
+}
+
+/// Reads what `dot -Tjson` writes. Its list `objects` has the subgraphs first, and then the nodes, which links name by `_gvid`.
+fn read_graphviz(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
+    let subgraph_count = map["_subgraph_cnt"].as_u64().unwrap_or(0) as usize;
+    for object in list_of(map, &["objects"])
+        .into_iter()
+        .flatten()
+        .skip(subgraph_count)
+    {
+        let id = object.get("_gvid").and_then(scalar).ok_or_else(unknown)?;
+        let node = builder.node(&id, Location::File)?;
+        builder.call(node, object["name"].as_str().unwrap_or_default());
+    }
+
+    for (at, link) in list_of(map, LINKS).into_iter().flatten().enumerate() {
+        let end = |key| builder.found(&scalar(link.get(key)?)?);
+        let Some((tail, head)) = end("tail").zip(end("head")) else {
+            return no_link(at, "no tail and head among the objects");
+        };
+        builder.edge(tail, head, Location::File)?;
+    }
+    Ok(())
 }
 
 /// Returns the name and the status of a member of a cluster.

@@ -220,6 +220,16 @@ mod tests {
     }
 
     #[test]
+    fn the_json_of_graphviz_keeps_its_names_and_its_lonely_nodes() {
+        let graph = read(
+            r#"{"_subgraph_cnt":1,"objects":[{"_gvid":0,"name":"cluster","nodes":[1]},{"_gvid":1,"name":"ada"},{"_gvid":2,"name":"bob"},
+            {"_gvid":3,"name":"lonely"}],"edges":[{"_gvid":0,"tail":1,"head":2}]}"#,
+        );
+        assert_eq!(graph.labels, ["ada", "bob", "lonely"]);
+        assert_eq!(graph.links, [(0, 1)]);
+    }
+
+    #[test]
     fn what_cannot_be_read_is_named() {
         let refusal = |text| {
             crate::graph::read(crate::graph::GraphForm::Json, text)
