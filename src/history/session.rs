@@ -38,6 +38,8 @@ pub struct Session {
 
 /// The most failing commands that are skipped in a replay, or on the way to the position at which a file or link opens.
 const FAILURES_SKIPPED_MAX: usize = 100;
+/// The most work with which a storm may finish its instant before it pauses.
+const STORM_INSTANT_WORK_MAX: u64 = 10_000;
 /// Advice after a planned command has failed.
 const GO_ON_OR_UNDO: &str =
     "; go on without it, or undo back to that plan to remove it from the timetable";
@@ -404,6 +406,15 @@ impl Session {
             return None;
         }
         self.history.cancel_seek();
+
+        // Undo, Redo and links return to the end of an instant, so the pause falls there too.
+        let now = self.run().now();
+        if let Err(e) = self
+            .history
+            .run_until(now, STORM_INSTANT_WORK_MAX, Goal::Nothing)
+        {
+            return Some(Progress::Stuck(e.to_string()));
+        }
         Some(Progress::Stuck(format!(
             "paused at {}, before the storm gets too much for the page",
             tenths(self.run().now())

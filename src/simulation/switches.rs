@@ -40,8 +40,15 @@ impl Simulation {
     pub(crate) fn has_storm(&self) -> bool {
         let may_forget =
             self.settings.forget().is_some() || self.settings.cache() < Settings::default().cache();
-        let may_repeat = self.is_switched_off(DEDUP) || self.choice.about().floods && may_forget;
-        if !may_repeat || self.network.in_flight() < STORM_MIN {
+        // Forgetting is a lesson's subject, whose few thousand copies have to play through.
+        let fewest = if self.is_switched_off(DEDUP) {
+            STORM_MIN
+        } else if self.choice.about().floods && may_forget {
+            HEAVY_TRAFFIC
+        } else {
+            return false;
+        };
+        if self.network.in_flight() < fewest {
             return false;
         }
 

@@ -276,7 +276,7 @@ fn a_storm_stops_playback_a_seek_and_a_redo() {
         assert_says(tab, "A storm");
         assert!(
             !tab.model.session.is_moving()
-                && tab.model.session.run().network().in_flight() < 20_000
+                && tab.model.session.run().network().in_flight() < 30_000
         );
     };
     flip(&mut tab, Rule::Uuid);
@@ -351,6 +351,22 @@ fn a_storm_of_nodes_that_forget_pauses_too() {
         tab.give("run 10s");
         assert!(!tab.model.session.run().has_storm());
     }
+}
+
+#[test]
+fn undo_and_redo_return_to_the_pause_of_a_storm() {
+    let mut tab = open("?explore#new 8");
+    tab.give("run 3s");
+    tab.give("set dedup off");
+    tab.act(Action::Time(TimeAction::Play));
+    while tab.model.session.is_moving() {
+        tab.frame();
+    }
+    let paused = tab.model.session.run().fingerprint();
+
+    tab.give("undo");
+    tab.give("redo");
+    assert_eq!(tab.model.session.run().fingerprint(), paused);
 }
 
 #[test]
