@@ -17,7 +17,11 @@ async function startFigures({ js, wasm, size, released }) {
     keepOffline();
   } catch (fault) {
     console.error(fault);
-    showNote(`This is a still picture. ${window.watercooler ? fault.message : "The simulator's loader is missing."}`);
+    const reason = window.watercooler ? fault.message : "The simulator's loader is missing.";
+    const isUpdatePossible = fault.isMissing || !window.watercooler;
+    showNote(
+      `This is a still picture. ${reason}${isUpdatePossible ? " If the site has just been updated, reload the page." : ""}`,
+    );
   }
 }
 

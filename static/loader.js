@@ -17,6 +17,8 @@
     mayPass = true;
     /** Whether no response could be read. Any response, even an error, shows that the page may read its files. */
     isUnanswered = false;
+    /** Whether the host does not have a file, as after an update of the site. */
+    isMissing = false;
   }
   const fault = (sentence, facts) => Object.assign(new Fault(sentence), facts);
 
@@ -35,6 +37,13 @@
     if (firstAnswer?.type === "opaqueredirect") {
       const advice = "You may have to sign in; otherwise the host must send the file itself.";
       return fault(`The host redirects ${nameOf(path)} to an address that does not deliver it. ${advice}`, { cause });
+    }
+
+    // Only a header of the host can put a whole tab into a sandbox.
+    if (self.origin === "null" && parent === window && location.protocol !== "file:") {
+      const advice = "The host must add allow-same-origin to that sandbox.";
+      const sentence = `The host's security policy has a sandbox, in which the page cannot read ${nameOf(path)}.`;
+      return fault(`${sentence} ${advice}`, { cause, mayPass: false });
     }
 
     const encoding = firstAnswer?.headers.get("content-encoding");
@@ -65,7 +74,9 @@
 
     const isBusy = response.status >= 500 || response.status === 429;
     const advice = isBusy ? "Please try again in a few minutes." : "It must serve every file of the site.";
-    throw fault(`The host answers with status ${response.status} for ${nameOf(path)}. ${advice}`);
+    throw fault(`The host answers with status ${response.status} for ${nameOf(path)}. ${advice}`, {
+      isMissing: response.status === 404,
+    });
   }
 
   /** Imports a module. Browsers do not tell why an import fails, so a request for the same file finds that out. */

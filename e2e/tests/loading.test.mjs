@@ -182,6 +182,7 @@ const failures = () => [
     { match: WASM, headers: { "content-encoding": "gzip" } },
     /connection.*wrong to call the file gzip/,
   ],
+  ["a sandbox", policy("sandbox allow-scripts"), /policy has a sandbox.*allow-same-origin/],
   ["no requests", policy("connect-src 'none'"), /policy blocks \S+wasm.*'self' in connect-src/],
   [
     "a program that the browser cannot run",
@@ -194,6 +195,7 @@ test("loading: a missing script or style sheet is named, with its status or type
   const strictText = typed("text/plain", { "x-content-type-options": "nosniff" });
   for (const [rule, sentence] of [
     [{ match: /loader-\w+\.js$/, status: 403 }, /status 403 for \S+loader-/],
+    [{ match: /\.js$/, redirect: () => "http://127.0.0.1:1/" }, /redirects \S+js elsewhere/],
     [{ match: /\.js$/, ...strictText }, /\.js with the type text\/plain, instead of text\/javascript/],
     [{ match: /\.css$/, ...strictText }, /\.css with the type text\/plain.*text\/css/],
   ]) {

@@ -170,12 +170,12 @@ testUpdate(
 test("update: a page without its files says so, and reloads only once", async ({ newPage, serve }) => {
   let release;
   const site = await serve([
-    { match: /\.css$/, status: 404 },
+    { match: /stopped-\w+\.js$/, status: 404 },
     { match: /\.wasm$/, hold: new Promise((resolve) => (release = resolve)) },
   ]);
   // The reload can interrupt the first download.
   const page = await newPage({ site, allow: [/404/, /Failed to fetch/] });
-  const sentence = page.getByText(/^A part of Watercooler is missing\. The host answers with status 404 for \S+\.css/);
+  const sentence = page.getByText(/^A part of Watercooler is missing\. The host answers with status 404 for \S+\.js/);
   await sentence.waitFor();
   // The program arrives after the sentence has replaced its progress bar.
   release();
