@@ -245,7 +245,7 @@ test("cards: under SWIM they and the caption tell who is thought dead", async ({
   await run(page, "30s");
   // Ada does not watch herself, nor Barbara, whom she has never met.
   assert.deepEqual(await texts(card(page, "ada").locator("td.seems")), ["itself", "alive", "dead", "unknown", "alive"]);
-  assert.match(await caption(page), /^You killed Edsger\. All 4 others have declared Edsger dead/);
+  assert.match(await caption(page), /^You killed Edsger\. 4 of 4 think Edsger is dead/);
 });
 
 test("cards: a person has one colour, and a rumor carries its title in it", async ({ newPage }) => {

@@ -48,7 +48,7 @@ test("time: play, pause, steps, speeds, rounds and stopping", async ({ newPage }
   assert.equal(await clock(page), stopped);
   await step(page, "Step one event");
   await becomes(async () => (await clock(page)) === stopped, false);
-  const [, told] = /^At (\d+\.\d) s .+\.$/.exec(await caption(page));
+  const [, told] = / At (\d+\.\d) s .+\.$/.exec(await caption(page));
   assert.ok(Math.abs(told * 1000 - (await milliseconds(page))) < 100, `the caption says ${told} s`);
   await step(page, "Step one round");
   await becomes(() => clock(page), "6.000 s");

@@ -39,6 +39,7 @@ mod buttons;
 mod causes;
 mod dare;
 mod effects;
+mod ending;
 mod facts;
 mod faults;
 mod first_minute;

@@ -214,19 +214,15 @@ impl Path {
             rehearsal.give(&format!("set ttl {ttl}"));
         }
 
-        self.preparation = String::new();
         self.since = rehearsal.run.commands().len();
-        // The grown room is a new one to the visitor, and has a lesson of its own.
-        if is_growing {
-            return;
-        }
 
         let mut sentences = Vec::new();
         if has_repairs {
             sentences.push("Your changes were undone first.".to_owned());
         }
         let ttl = rehearsal.run.settings().ttl();
-        if ttl > ttl_before {
+        // The grown room has a lesson of its own.
+        if ttl > ttl_before && !is_growing {
             sentences.push(format!(
                 "So that it reaches everyone, news may now take {ttl} hops: that is its TTL."
             ));

@@ -100,7 +100,7 @@ impl Subject {
         both.is_some_and(|(finished, pictured)| finished != pictured.audience.news)
     }
 
-    /// Returns whether the picture shows whichever book the caption counts. It does in a small room in which the visitor has chosen nothing.
+    /// Returns whether the picture shows the book that the caption counts. It does in a small room where the visitor has chosen nothing.
     pub(crate) fn goes_by_caption(&self, run: &Simulation) -> bool {
         let is_over = self.tracker.finished_news(run.now()).is_some();
         self.follower.goes_by_caption() && (is_over || self.tracker.exchange().is_none())
@@ -137,7 +137,7 @@ impl Subject {
         self.chosen_after = run.commands().len();
     }
 
-    /// Returns to an earlier choice, for example after a reload. Unlike with [`choose`](Self::choose), the caption still names the last action.
+    /// Returns to an earlier choice, as after a reload. Unlike with [`choose`](Self::choose), the caption still names the last action.
     pub(crate) fn restore(&mut self, choice: Choice) {
         self.choices.choose(choice);
         self.follower.choice = choice;

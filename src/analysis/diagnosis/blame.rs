@@ -4,7 +4,7 @@
 //! meanwhile. Then the end of that fault would not help.
 
 use super::{Barrier, Cause, Diagnosis, Finding, Lack, Outlook, Remedy, diagnose};
-use crate::command::{command_of, statements};
+use crate::command::{Command, NodeRef, Target, command_of, statements};
 use crate::message::NodeId;
 use crate::simulation::{Ran, Simulation, Status};
 
@@ -19,6 +19,9 @@ const ROUNDS_PER_DIAGNOSIS: u64 = 4;
 
 /// What some nodes are waiting for.
 pub(crate) trait Awaited {
+    /// Starts it on a copy of the run in which a fault has just ended, if it is not under way yet.
+    fn start(&self, _: &mut Simulation) {}
+
     /// Returns whether one of the nodes has got it.
     fn has_come(&self, run: &Simulation, nodes: &[NodeId]) -> bool;
 
@@ -46,6 +49,30 @@ impl Awaited for BookOf {
         )
         .findings
         .pop()
+    }
+}
+
+/// The favourite that a node has not picked yet.
+pub(crate) struct NextBookOf(pub NodeId);
+
+impl Awaited for NextBookOf {
+    fn start(&self, copy: &mut Simulation) {
+        if let Some(port) = self.0.port() {
+            let target = Target::Node(NodeRef::Port(port));
+            // Only a node that does not run would refuse it, and then nothing spreads.
+            let _ = copy.apply(&Command::Book {
+                target,
+                title: "Rehearsal".to_owned(),
+            });
+        }
+    }
+
+    fn has_come(&self, run: &Simulation, nodes: &[NodeId]) -> bool {
+        BookOf(self.0).has_come(run, nodes)
+    }
+
+    fn finding(&self, run: &Simulation, node: NodeId) -> Option<Finding> {
+        BookOf(self.0).finding(run, node)
     }
 }
 
@@ -98,6 +125,20 @@ fn verified_within(
         verified.merge(Finding { cause, ..finding });
     }
     verified.sort();
+
+    // Waking a node does nothing for those that the protocol or a setting leaves out, so their cause comes first.
+    let is_of_no_fault = |finding: &Finding| {
+        let is_fault =
+            matches!(finding.cause, Cause::Frozen | Cause::Dead) || finding.cause.blames_fault();
+        !is_fault && finding.outlook != Outlook::Open
+    };
+    let begins_with_down = verified
+        .findings
+        .first()
+        .is_some_and(|first| matches!(first.cause, Cause::Frozen | Cause::Dead));
+    if begins_with_down && let Some(index) = verified.findings.iter().position(is_of_no_fault) {
+        verified.findings[..=index].rotate_right(1);
+    }
     verified
 }
 
@@ -181,6 +222,7 @@ impl Trials<'_> {
         for piece in statements(&format!("calm; {}", remedy.line(self.run))) {
             let _ = command_of(piece.text).map(|command| copy.apply(&command));
         }
+        self.awaited.start(&mut copy);
 
         let mut finding = None;
         for round in 1..=ROUNDS_MAX {

@@ -7,8 +7,10 @@ use crate::base::english::{capital, counted};
 use crate::command::{Command, Memory, Nemesis, NodeRef, Target};
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::message::NodeId;
+use crate::page::room::forecast::Change;
 use crate::page::room::switches::Rule;
 use crate::page::subject::showcase::Progress;
+use crate::simulation::Status;
 
 /// The most words for what was done, so that a headline has space left for the state of the room.
 const ACTION_WORDS_MAX: usize = 9;
@@ -39,6 +41,7 @@ impl Facts<'_> {
             _ if let Some(count) = self.actions.newcomer_count() => {
                 format!("added {}", counted(count.into(), "node"))
             }
+            _ if self.has_ended_all_faults() => "ended all faults".to_owned(),
             Command::Kill(Target::Node(nodes)) if is_few => several("killed", nodes),
             Command::Freeze(Target::Node(nodes)) if is_few => several("froze", nodes),
             Command::Thaw(Target::Node(nodes)) if is_few => several("thawed", nodes),
@@ -82,6 +85,25 @@ impl Facts<'_> {
             "{} {did}.",
             self.actions.source(self.run.commands().len() - 1)
         ))
+    }
+
+    /// Returns whether the last two commands are repairs of one instant, after which no fault is left.
+    fn has_ended_all_faults(&self) -> bool {
+        let [.., before, last] = self.actions.mentionable() else {
+            return false;
+        };
+        let is_repair = |command| Change::of(self.run, command) == Some(Change::Repair);
+        let do_all_run = self
+            .run
+            .members()
+            .values()
+            .all(|member| member.status == Status::Up);
+
+        before.moment.at == last.moment.at
+            && is_repair(&before.command)
+            && is_repair(&last.command)
+            && do_all_run
+            && self.snapshot.faults.is_empty()
     }
 
     /// Returns a command with names in place of ports.

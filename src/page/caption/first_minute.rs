@@ -22,7 +22,7 @@ pub(super) fn ending(facts: &Facts<'_>) -> Option<Headline> {
         .other_button(
             empty_room.map(|index| Button::new("Build your own room", Action::Scenario(index))),
         );
-    Some(headline.kind(Kind::Attempt))
+    Some(headline.line("").kind(Kind::Attempt))
 }
 
 /// Tells the lesson of the grown room: many more people need only a few more hops.
@@ -68,11 +68,14 @@ pub(super) fn growing(facts: &Facts<'_>) -> Option<Headline> {
     ))
     .progress(count(&audience))
     // The people of the small room may have the same title from the first step.
-    .line(format!(
-        "{} tells {} anew.",
-        facts.name(audience.news.origin),
-        audience.title
-    ))
+    .line(
+        Line::new(format!(
+            "{} tells {} anew.",
+            facts.name(audience.news.origin),
+            audience.title
+        ))
+        .also([&path.preparation]),
+    )
     .naming([audience.news.origin]);
     Some(as_attempt(facts, path, &audience, headline))
 }

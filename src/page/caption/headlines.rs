@@ -2,6 +2,7 @@
 //!
 //! A rule stands in the file of its topic, or at the end of this one. CONTRIBUTING.md has the recipe for a new rule.
 
+use super::ending::{self, Ending};
 use super::facts::Facts;
 use super::parts::Headline;
 use super::{
@@ -19,7 +20,7 @@ pub(super) use table;
 /// What the page itself has to say.
 const OF_PAGE: &[Rule] = table! {
     page::work, page::refusal, page::opening, page::ruling,
-    lecture::task_done, lecture::result,
+    lecture::task_done, lecture_result,
 };
 
 /// What the visitor is attempting or watching.
@@ -49,9 +50,9 @@ pub(super) fn of_run(facts: &Facts<'_>) -> Headline {
     first_of(&[OF_ATTEMPTS, OF_ROOM], facts).1
 }
 
-/// Returns the headline that the room would have if the visitor only watched.
-pub(super) fn of_room(facts: &Facts<'_>) -> Headline {
-    first_of(&[OF_ROOM], facts).1
+/// Returns the result that the caption would tell if the visitor only watched the room.
+pub(super) fn room_ending(facts: &Facts<'_>) -> Option<Ending> {
+    ending::of(facts, &first_of(&[OF_ROOM], facts).1)
 }
 
 fn first_of(tables: &[&[Rule]], facts: &Facts<'_>) -> (&'static str, Headline) {
@@ -60,6 +61,12 @@ fn first_of(tables: &[&[Rule]], facts: &Facts<'_>) -> (&'static str, Headline) {
     found.expect("BUG: the last rule always applies")
 }
 
+/// Lets a lecture tell the effect of its task only at a pause or a result. Some tasks have no result that lasts.
+fn lecture_result(facts: &Facts<'_>) -> Option<Headline> {
+    lecture::result(facts).filter(|_| !facts.page.is_playing || room_ending(facts).is_some())
+}
+
+/// Says that the room has no nodes.
 fn empty_room(facts: &Facts<'_>) -> Option<Headline> {
     facts
         .snapshot
@@ -69,12 +76,14 @@ fn empty_room(facts: &Facts<'_>) -> Option<Headline> {
 }
 
 #[cfg(test)]
-#[test]
-fn every_rule_is_reached() {
-    let rules = [OF_PAGE, OF_ATTEMPTS, OF_ROOM].concat();
-    // Each example is what a visitor types at `?explore`. `page/model/tests/caption_rules.rs` makes the other visits.
-    crate::page::model::tests::caption_rules::assert_reached(
-        rules.iter().map(|(name, _)| *name),
-        &["remove all"],
-    );
+mod tests {
+    use super::*;
+    use crate::page::model::tests::caption_rules::assert_reached;
+
+    #[test]
+    fn every_rule_is_reached() {
+        let rules = [OF_PAGE, OF_ATTEMPTS, OF_ROOM].concat();
+        // Each example is what a visitor types at `?explore`. `page/model/tests/caption_rules.rs` makes the other visits.
+        assert_reached(rules.iter().map(|(name, _)| *name), &["remove all"]);
+    }
 }

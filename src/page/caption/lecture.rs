@@ -2,11 +2,9 @@
 
 use super::facts::Facts;
 use super::parts::{Headline, Kind, Line};
-use super::{books, causes, results, showcase};
-use crate::base::english::{counted, whole};
+use super::{books, causes, showcase};
+use crate::base::english::whole;
 use crate::base::text::joined;
-use crate::command::{Command, Target};
-use crate::display::news::News;
 use crate::page::room::membership::Standing;
 use crate::page::subject::showcase::Progress;
 use crate::protocol::guide::Entry;
@@ -29,7 +27,7 @@ pub(super) fn task_done(facts: &Facts<'_>) -> Option<Headline> {
     )
 }
 
-/// Tells the effect of the task, with the state of the room. It waits until the replay is over, and then for a result or a pause.
+/// Tells the effect of the task, with the state of the room, once the replay is over.
 pub(super) fn result(facts: &Facts<'_>) -> Option<Headline> {
     let Progress::TaskDone(showcase) = facts
         .showcase_progress
@@ -37,9 +35,7 @@ pub(super) fn result(facts: &Facts<'_>) -> Option<Headline> {
     else {
         return None;
     };
-    if !facts.subject.tracker.is_over(facts.run.now())
-        || facts.page.is_playing && results::ending(facts).is_none()
-    {
+    if !facts.subject.tracker.is_over(facts.run.now()) {
         return None;
     }
 
@@ -72,7 +68,7 @@ fn state(facts: &Facts<'_>, showcase: Showcase) -> Line {
     let stop = facts.stop(book);
     let cause = stop.map(|stop| whole(&causes::wording(facts).brief(&stop.diagnosis.findings[0])));
     Line::new(count)
-        .also(cost_of_compared_book(facts.run, showcase))
+        .also(showcase::cost_of_compared_book(facts.run, showcase))
         .also(cause)
 }
 
@@ -91,32 +87,4 @@ fn changed_rules(protocol: Entry, before: &Simulation, after: &Simulation) -> St
         [number] => format!("That changes rule {number}."),
         _ => format!("That changes rules {}.", joined(&numbers, "and")),
     }
-}
-
-/// Returns how many messages the newest book has cost, in a showcase whose task switches the protocol and then sends another book.
-///
-/// The class can then compare the costs before and after the task.
-pub(super) fn cost_of_compared_book(run: &Simulation, showcase: Showcase) -> Option<String> {
-    let [
-        Command::Protocol(_),
-        Command::Book {
-            target: Target::Node(node),
-            ..
-        },
-    ] = &showcase.task()[..]
-    else {
-        return None;
-    };
-
-    let owner = run
-        .members()
-        .ids()
-        .iter()
-        .find(|id| run.means(node, **id))?;
-    let news = News::newest(run, *owner)?;
-    let messages = counted(news.messages(run)?, "message");
-    Some(format!(
-        "{} has cost {messages}.",
-        run.directory().title(news.book)
-    ))
 }

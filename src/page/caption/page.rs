@@ -53,6 +53,7 @@ pub(super) fn opening(facts: &Facts<'_>) -> Option<Headline> {
         "."
     };
     let notes = opening.notes.iter().map(|note| capital(note) + ".");
+    let notes = notes.filter(|note| !opening.text.contains(note));
     let task = facts.page.task.clone().filter(|_| !facts.page.is_playing);
 
     let headline = Headline::new(format!("{}{full_stop}", opening.title))

@@ -2,17 +2,12 @@
 
 use std::ops::RangeInclusive;
 
+use super::ending::Ending;
 use super::facts::{Facts, PageFacts};
 use super::headlines;
-use super::parts::Headline;
-use crate::analysis::diagnosis::Cause;
 use crate::base::time::SimTime;
-use crate::display::news::Audience;
 use crate::display::snapshot::Snapshotter;
 use crate::history::runs::History;
-use crate::message::Liveness;
-use crate::page::room::membership::Standing;
-use crate::scenario::showcase::Showcase;
 use crate::simulation::Simulation;
 
 const LOOKS_PER_ROUND: u64 = 10;
@@ -20,14 +15,6 @@ const LOOKS_PER_ROUND: u64 = 10;
 const LOOKS_MAX: usize = 600;
 const NODES_MAX: usize = 40_000;
 const WORK_MAX: u64 = 400_000;
-
-/// The kind of result that a room has come to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Ending {
-    Settled,
-    /// Somebody is left out.
-    Stuck,
-}
 
 /// An instant at which the caption has a result.
 #[derive(Clone, Copy, Debug)]
@@ -66,35 +53,6 @@ pub(crate) fn within<'a>(
     looks.take(LOOKS_MAX).flatten()
 }
 
-/// Returns whether the room has settled or is stuck; `None` while it is neither.
-pub(super) fn ending(facts: &Facts<'_>) -> Option<Ending> {
-    let run = facts.run;
-    if let Some(view) = &facts.question {
-        return match &view.doubt {
-            // A doubt ends when all have declared the node dead, which leaves that node out.
-            Some(doubt) => {
-                (doubt.count(Liveness::Dead) == doubt.witnesses.len()).then_some(Ending::Stuck)
-            }
-            None if view.is_settled => Some(Ending::Settled),
-            None => facts.prospects.blockage(run).map(|_| Ending::Stuck),
-        };
-    }
-    if facts.page.showcase.is_some_and(Showcase::is_about_members) {
-        return Standing::of(run).is_settled.then_some(Ending::Settled);
-    }
-
-    let headline = Some(headlines::of_room(facts)).filter(Headline::has_result)?;
-    let audience = headline.topic.and_then(|news| Audience::of(run, news));
-    match audience.and_then(|audience| facts.stop(&audience)) {
-        // A protocol that tries again has only had bad luck.
-        Some(stop) if matches!(stop.cause(), Cause::Lost(_)) && !stop.diagnosis.has_stopped() => {
-            None
-        }
-        Some(_) => Some(Ending::Stuck),
-        None => Some(Ending::Settled),
-    }
-}
-
 /// Returns the ending that the caption would tell after a jump from the `present` to another state of the run.
 fn ending_in(run: &Simulation, present: &Facts<'_>) -> Option<Ending> {
     let snapshot = Snapshotter::default().snapshot(run, 0);
@@ -105,7 +63,7 @@ fn ending_in(run: &Simulation, present: &Facts<'_>) -> Option<Ending> {
         showcase: present.page.showcase,
         ..PageFacts::default()
     };
-    ending(&Facts::gather(
+    headlines::room_ending(&Facts::gather(
         present.actions.in_state(run),
         &snapshot,
         &subject,

@@ -56,14 +56,19 @@ fn reason(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
 }
 
 #[cfg(test)]
-#[test]
-fn every_rule_is_reached() {
-    // Each example is what a visitor types at `?explore`. `page/model/tests/caption_rules.rs` makes the other visits.
-    crate::page::model::tests::caption_rules::assert_reached(
-        SECOND_LINES.iter().map(|(name, _)| *name),
-        &[
-            "run 20s; clock ada 5s",
-            "run 1s; protocol flooding over cyclon; protocol flooding over cyclon view 5 shuffle 2",
-        ],
-    );
+mod tests {
+    use super::*;
+    use crate::page::model::tests::caption_rules::assert_reached;
+
+    #[test]
+    fn every_rule_is_reached() {
+        // Each example is what a visitor types at `?explore`. `page/model/tests/caption_rules.rs` makes the other visits.
+        assert_reached(
+            SECOND_LINES.iter().map(|(name, _)| *name),
+            &[
+                "run 20s; clock ada 5s",
+                "run 1s; protocol flooding over cyclon; protocol flooding over cyclon view 5 shuffle 2",
+            ],
+        );
+    }
 }

@@ -1,12 +1,15 @@
 //! Rules for a protocol's own scenario: the protocol's idea, and what its task does.
 
 use super::facts::Facts;
-use super::lecture::cost_of_compared_book;
 use super::parts::{Button, Headline, Line, LineStyle, fitting_after};
+use crate::base::english::counted;
+use crate::command::{Command, Target};
+use crate::display::news::News;
 use crate::page::action::Action;
 use crate::page::room::membership::Standing;
 use crate::page::subject::showcase::Progress;
 use crate::scenario::showcase::Showcase;
+use crate::simulation::Simulation;
 
 /// Tells who is connected or right about the others, in the scenario of a membership protocol.
 pub(super) fn members(facts: &Facts<'_>) -> Option<Headline> {
@@ -66,4 +69,32 @@ pub(super) fn onward(facts: &Facts<'_>, showcase: Showcase) -> Button {
         )
     };
     facts.page.next_part.clone().unwrap_or_else(next_protocol)
+}
+
+/// Returns how many messages the newest book has cost, in a showcase whose task switches the protocol and then sends another book.
+///
+/// The class can then compare the costs before and after the task.
+pub(super) fn cost_of_compared_book(run: &Simulation, showcase: Showcase) -> Option<String> {
+    let [
+        Command::Protocol(_),
+        Command::Book {
+            target: Target::Node(node),
+            ..
+        },
+    ] = &showcase.task()[..]
+    else {
+        return None;
+    };
+
+    let owner = run
+        .members()
+        .ids()
+        .iter()
+        .find(|id| run.means(node, **id))?;
+    let news = News::newest(run, *owner)?;
+    let messages = counted(news.messages(run)?, "message");
+    Some(format!(
+        "{} has cost {messages}.",
+        run.directory().title(news.book)
+    ))
 }

@@ -264,7 +264,8 @@ pub(super) fn stuck_book(facts: &Facts<'_>, headline: &Headline) -> Option<Line>
 
 /// Says that the nodes of a membership protocol have not all found each other.
 pub(super) fn unformed_cluster(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
-    if !has_no_schedule(facts) {
+    // While the network has a fault, that is why nodes do not find each other, and joins would not help.
+    if !has_no_schedule(facts) || !facts.run.network().links.is_whole() {
         return None;
     }
 

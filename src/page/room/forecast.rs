@@ -2,7 +2,7 @@
 //!
 //! The links prove only where a book cannot go. That it does get round an obstacle is said only after the rehearsal has shown it.
 
-use crate::analysis::diagnosis::blame::{BookOf, verified};
+use crate::analysis::diagnosis::blame::{Awaited, NextBookOf, verified};
 use crate::analysis::diagnosis::{Cause, Finding, Lack, Outlook, diagnose};
 use crate::command::{Command, NodeFault, NodeRef, Scope, Setting, Target};
 use crate::display::news::{Audience, News};
@@ -137,13 +137,13 @@ impl Forecast {
         let origin = change.origin(run)?;
 
         let mut copy = run.clone();
-        let book = Command::Book {
-            target: Target::Node(NodeRef::Port(origin.port()?)),
-            title: "Rehearsal".to_owned(),
-        };
-        copy.apply(&book).ok()?;
+        NextBookOf(origin).start(&mut copy);
 
-        let fate = blocked(&copy, origin).or_else(|| rehearse(&mut copy, origin, &change));
+        let blocked =
+            |copy: &Simulation| Some(Fate::Blocked(verified_obstacle(run, copy, origin)?));
+        let fate = blocked(&copy)
+            .or_else(|| rehearse(&mut copy, origin, &change))
+            .or_else(|| blocked(&copy));
         Some(Self {
             origin,
             fate: fate.unwrap_or(Fate::Unknown),
@@ -151,7 +151,7 @@ impl Forecast {
     }
 }
 
-/// Lets rounds pass until every running node has the origin's book, or the bounds are reached.
+/// Lets rounds pass until every running node has the origin's book; `None` if the bounds are reached first.
 fn rehearse(copy: &mut Simulation, origin: NodeId, change: &Change) -> Option<Fate> {
     let work_max = copy.work() + WORK_MAX;
     for _ in 0..ROUNDS_MAX {
@@ -169,11 +169,13 @@ fn rehearse(copy: &mut Simulation, origin: NodeId, change: &Change) -> Option<Fa
             break;
         }
     }
-    blocked(copy, origin)
+    None
 }
 
 /// Returns the obstacle that keeps an origin's book from running nodes for certain, whatever the luck of its messages.
-fn blocked(run: &Simulation, origin: NodeId) -> Option<Fate> {
+///
+/// The book spreads on `copy`. The end of a fault is tried out on `run`, before the book is picked, so that the fault has cost it nothing.
+fn verified_obstacle(run: &Simulation, copy: &Simulation, origin: NodeId) -> Option<Finding> {
     let is_certain = |finding: &Finding| {
         let is_in_the_links = matches!(
             finding.cause,
@@ -188,12 +190,11 @@ fn blocked(run: &Simulation, origin: NodeId) -> Option<Fate> {
         );
         is_in_the_links && finding.outlook != Outlook::Open
     };
-    let mut diagnosis = diagnose(run, Lack::Rumor(origin));
+    let mut diagnosis = diagnose(copy, Lack::Rumor(origin));
     diagnosis.findings.retain(is_certain);
     diagnosis.findings.truncate(1);
 
-    let finding = verified(run, diagnosis, &BookOf(origin)).findings.pop()?;
-    Some(Fate::Blocked(finding))
+    verified(run, diagnosis, &NextBookOf(origin)).findings.pop()
 }
 
 pub(crate) fn have_all_running_heard(run: &Simulation, audience: &Audience) -> bool {

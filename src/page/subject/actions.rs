@@ -61,7 +61,7 @@ pub(crate) struct Actions<'a> {
     pub run: &'a Simulation,
     /// The number of commands that have set the room up.
     pub set_up: usize,
-    /// The index of the first command that the caption may mention. Earlier ones have set the room up, or came before the visitor chose the subject.
+    /// The index of the first command that the caption may mention. Earlier ones have set the room up, or precede the subject.
     pub first_mentioned: usize,
     history: &'a History,
     authorship: Option<&'a Authorship>,

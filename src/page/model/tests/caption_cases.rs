@@ -125,7 +125,52 @@ fn a_loss_at_a_wall_that_still_stands_is_told_as_past() {
         "book ada Kim",
         "run 30s",
     ]);
-    assert_says(&tab, &["lost on the way"], &["cut off", "Heal"]);
+    assert_says(
+        &tab,
+        &["lost on the way", "still split"],
+        &["cut off", "Heal"],
+    );
+}
+
+#[test]
+fn a_cause_that_no_thaw_mends_comes_before_a_frozen_node() {
+    let tab = in_ring(&["set ttl 1", "freeze barbara", "book ada Kim", "run 20s"]);
+    assert_says(&tab, &["[Raise the TTL", "Barbara is frozen"], &["Thaw"]);
+}
+
+#[test]
+fn a_forecast_tries_the_end_of_a_fault_before_the_book_leaves() {
+    let tab = in_ring(&["protocol plumtree", "run 30s", "kill grace", "Split"]);
+    assert_says(&tab, &["cut off"], &["everal faults"]);
+}
+
+#[test]
+fn a_split_is_not_blamed_on_missing_joins() {
+    let tab = in_ring(&[
+        "latency 100ms; set gossip 1s; protocol flooding over swim; run 30s",
+        "Split",
+        "run 60s",
+    ]);
+    assert_says(&tab, &["You split the room"], &["has not formed", "join"]);
+}
+
+#[test]
+fn the_end_of_all_faults_is_named_as_that() {
+    let faults = ["kill grace", "freeze leslie", "Split", "run 1s"];
+    let tab = in_ring(&[&faults[..], &["heal; thaw; restart all"]].concat());
+    assert_says(&tab, &["You ended all faults."], &[]);
+
+    let tab = in_ring(&[&faults[..], &["heal; restart all"]].concat());
+    assert_says(&tab, &["You restarted all dead nodes."], &[]);
+}
+
+#[test]
+fn the_grown_room_says_that_it_has_undone_the_faults() {
+    let mut tab = open("");
+    for step in ["[Tell Ada]", "play 12", "[Next]", "kill grace", "step 3"] {
+        take(&mut tab, step, &mut |_| {});
+    }
+    assert_says(&tab, &["60 people", "Your changes were undone first."], &[]);
 }
 
 #[test]

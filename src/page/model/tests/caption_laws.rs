@@ -128,7 +128,7 @@ pub(super) fn is_short(model: &Model) -> bool {
         [
             "page::opening",
             "page::premise",
-            "lecture::",
+            "lecture",
             "showcase::",
             "page::refusal",
             "trouble::script_error",
