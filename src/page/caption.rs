@@ -12,10 +12,13 @@
 //!
 //! | word | meaning |
 //! |---|---|
+//! | subject | what the visitor follows or attempts: a book, a question, a replay, a dare or a case |
 //! | lead | the bold beginning of a headline |
 //! | audience | the nodes that have heard one book, with when and from whom |
 //! | finding | one cause that keeps a book from some nodes; its *remedy* is the command that ends it |
-//! | stop, blockage | the findings for a book that has stopped spreading, and for a question whose answers cannot get right |
+//! | stop | the findings for a book that has stopped spreading |
+//! | blockage | the findings for a question, such as an average, that some nodes keep answering wrongly |
+//! | divide | one book that some nodes lack, with its finding. It stands for a room that has fallen into parts |
 //! | rehearsal | a trial on a copy of the run. `Prospects` keeps what the rehearsals have found |
 //! | forecast | what a rehearsal has found about the next book |
 //! | case | a demonstration of the harm that follows if a rule of flooding is off. To *stage* it is to give its commands |
@@ -23,9 +26,10 @@
 //! | doubt | a node that is down or suspected, with the opinions of the *witnesses* that watch it |
 //! | showcase | the scenario that presents one protocol. Its *task* is the command that it asks the visitor to try |
 //! | premise | the first sentences of a scenario's text |
-//! | path | the visitor's place in the four steps of the first minute |
+//! | first minute | the four steps that greet a new visitor on the home page. The *path* is the visitor's place in them |
+//! | ending | the kind of result that a room has come to: it has settled, or is stuck |
 
-pub(crate) use facts::{Facts, Halt, Notice, Opening, PageFacts, Work};
+pub(crate) use facts::{Facts, Halt, Notice, Opening, PageFacts, Work, viewpoint_for_others};
 pub(crate) use pace::Pacer;
 pub(crate) use page::RECORDING_ENDS;
 pub(crate) use parts::{Button, Caption};

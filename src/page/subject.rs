@@ -162,7 +162,9 @@ impl Subject {
         self.chosen_after = run.commands().len();
     }
 
-    /// Updates the exchange that is followed. Returns whether it has come to another step, which is told at once.
+    /// Updates the replayed exchange, and notes whether the showcase's task is done.
+    ///
+    /// Returns whether the replay has come to another step, for which the caption has to change at once.
     pub(crate) fn track(
         &mut self,
         history: &History,
@@ -229,10 +231,10 @@ impl Subject {
         self.followed().map(|it| it.audience.news.origin)
     }
 
-    /// Returns whether the subject may move on to newer news, now that only time has passed.
+    /// Returns the cue for a moment without a command: `Settled` if the subject may move on to newer news, or else `Time`.
     fn cue_of_time(&self, attention: Attention) -> Cue {
         let is_complete = self.followed().is_some_and(|it| it.audience.is_complete());
-        let is_done = attention.has_read_result || !attention.is_playing && is_complete;
+        let is_done = attention.has_read_result || (!attention.is_playing && is_complete);
         if is_done && self.dare.is_none() && !attention.is_attempting {
             Cue::Settled
         } else {

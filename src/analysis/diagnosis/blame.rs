@@ -19,7 +19,7 @@ const ROUNDS_PER_DIAGNOSIS: u64 = 4;
 
 /// What some nodes are waiting for.
 pub(crate) trait Awaited {
-    /// Starts it on a copy of the run in which a fault has just ended, if it is not under way yet.
+    /// Gives a copy of the run the command that sends the awaited news. Most news is under way already, and needs none.
     fn start(&self, _: &mut Simulation) {}
 
     /// Returns whether one of the nodes has got it.

@@ -368,13 +368,14 @@ fn stopped(facts: &Facts<'_>, audience: &Audience, action: Option<&str>) -> Head
         .pace(Pace::UntilCountChanges)
 }
 
-/// Returns what to try after a book has stopped, in case its cause has no remedy.
+/// Returns the button for a stop without a remedy: the scenario's task if the scenario has acted last, or else a new favourite.
 fn after_stop(facts: &Facts<'_>, audience: &Audience) -> Option<Button> {
-    let task = scenario_acted_at(facts).and(facts.page.task.clone());
+    let has_scenario_acted_last = scenario_acted_at(facts).is_some();
+    let task = facts.page.task.clone().filter(|_| has_scenario_acted_last);
     task.or_else(|| buttons::new_favourite(facts, Some(audience.news.origin)))
 }
 
-/// Returns what to try after everyone has heard a book.
+/// Returns the button after everyone has heard a book: the scenario's task after a first favourite, or else a dare or a new favourite.
 fn after_success(facts: &Facts<'_>, audience: &Audience) -> Option<Button> {
     let task = facts
         .page

@@ -81,7 +81,8 @@ fn one_way_link(facts: &Facts<'_>, finding: &Finding, origin: NodeId) -> Option<
 /// Returns a book that some nodes will never get, and why, in a room in which the visitor has ended every fault.
 pub(super) fn left_behind(facts: &Facts<'_>) -> Option<Divide> {
     let Facts { run, snapshot, .. } = facts;
-    let is_spreading = run.tells_favourites()
+    // A question with one answer, such as a set, has its own diagnosis.
+    let spreads_books_in_rounds = run.tells_favourites()
         && !run.news_question().has_one_answer()
         && run.settings().gossip().is_some();
     let is_free_play = facts.actions.has_visitor_acted() && facts.showcase_progress.is_none();
@@ -91,7 +92,7 @@ pub(super) fn left_behind(facts: &Facts<'_>) -> Option<Divide> {
             .members()
             .values()
             .all(|member| member.status == Status::Up);
-    if !is_spreading || !is_free_play || !is_sound {
+    if !spreads_books_in_rounds || !is_free_play || !is_sound {
         return None;
     }
 

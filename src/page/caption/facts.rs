@@ -68,6 +68,7 @@ pub(crate) struct Work {
     pub sentence: String,
     /// It waits for the visitor's consent to go on.
     pub asks: bool,
+    /// The label and the action of the button that stops it.
     pub stop: (&'static str, Action),
 }
 
@@ -173,12 +174,6 @@ impl<'a> Facts<'a> {
         }
     }
 
-    /// Returns what somebody else needs beside the run to get the same headline.
-    pub(crate) fn viewpoint_for_others(&self) -> Viewpoint {
-        Viewpoint::of(self.subject, self.actions)
-            .for_others(self.actions.first_mentioned, self.dare)
-    }
-
     /// Returns the first minute, unless the visitor has left its step for something else.
     pub(super) fn path(&self) -> Option<&'a Path> {
         self.page
@@ -219,6 +214,12 @@ impl<'a> Facts<'a> {
             _ => listed(&Vec::from_iter(people.iter().map(|id| self.name(*id)))),
         }
     }
+}
+
+/// Returns what somebody else needs beside the run to get the same headline.
+pub(crate) fn viewpoint_for_others(facts: &Facts<'_>) -> Viewpoint {
+    Viewpoint::of(facts.subject, facts.actions)
+        .for_others(facts.actions.first_mentioned, facts.dare)
 }
 
 /// Returns the dare of the first minute's second step, unless the visitor has left it or has turned to another node's book.

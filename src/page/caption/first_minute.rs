@@ -22,7 +22,7 @@ pub(super) fn ending(facts: &Facts<'_>) -> Option<Headline> {
         .other_button(
             empty_room.map(|index| Button::new("Build your own room", Action::Scenario(index))),
         );
-    Some(headline.line("").kind(Kind::Attempt))
+    Some(headline.without_line().kind(Kind::Attempt))
 }
 
 /// Tells the lesson of the grown room: many more people need only a few more hops.

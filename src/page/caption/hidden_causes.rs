@@ -31,13 +31,13 @@ fn is_plain_room(facts: &Facts<'_>) -> bool {
     facts.page.showcase.is_none() && !facts.page.is_beside_editor
 }
 
-/// Returns a reminder of the rules that are switched off. The diagnosis names the lack of rounds where it matters.
+/// Lists the switches of flooding that are off. That of the rounds is left out, because the diagnosis names it where it matters.
 pub(super) fn switched_off(facts: &Facts<'_>) -> Option<String> {
     let run = facts.run;
-    let has_forgery = run.may_renew_news() && facts.actions.has_visitor_acted();
+    let may_have_forgery = run.may_renew_news() && facts.actions.has_visitor_acted();
     let rules = [Rule::Forward, Rule::Uuid, Rule::Ttl, Rule::Version]
         .into_iter()
-        .chain(has_forgery.then_some(Rule::Refute));
+        .chain(may_have_forgery.then_some(Rule::Refute));
     let labels = Vec::from_iter(
         rules
             .filter(|rule| !rule.is_on(run))

@@ -11,10 +11,11 @@ use crate::protocol::Verdict;
 
 pub(crate) const RECORDING_ENDS: &str = "The recording ends here; press Play to go on.";
 
-/// Tells how far an opening or a seek has come.
+/// Tells how far the page has come with loading a file or a link, or with going to another time.
 pub(super) fn work(facts: &Facts<'_>) -> Option<Headline> {
     let work = facts.page.work.as_ref()?;
-    let stop = Button::new(work.stop.0, work.stop.1.clone());
+    let (label, action) = &work.stop;
+    let stop = Button::new(*label, action.clone());
     let headline = if work.asks {
         Headline::plain(format!("This may take a while. {}", work.sentence))
             .button(Button::new("Go on", Action::GoOn))
@@ -25,7 +26,7 @@ pub(super) fn work(facts: &Facts<'_>) -> Option<Headline> {
             .button(stop)
             .look(Look::Outlined)
     };
-    Some(headline.line("").kind(Kind::Work).live())
+    Some(headline.without_line().kind(Kind::Work).live())
 }
 
 /// Shows why something was refused.

@@ -146,6 +146,11 @@ impl Headline {
         self
     }
 
+    /// Keeps the second line empty.
+    pub(super) fn without_line(self) -> Self {
+        self.line("")
+    }
+
     pub(super) fn button(mut self, button: impl Into<Option<Button>>) -> Self {
         self.button = button.into();
         self

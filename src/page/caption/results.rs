@@ -53,8 +53,9 @@ pub(crate) fn within<'a>(
     looks.take(LOOKS_MAX).flatten()
 }
 
-/// Returns the ending that the caption would tell after a jump from the `present` to another state of the run.
+/// Returns the kind of result that the caption would tell after a jump from the `present` to another state of the run.
 fn ending_in(run: &Simulation, present: &Facts<'_>) -> Option<Ending> {
+    // No rule reads the rows of the tables.
     let snapshot = Snapshotter::default().snapshot(run, 0);
     let subject = present.subject.after_jump(run, &snapshot);
     let page = PageFacts {

@@ -11,6 +11,7 @@ use crate::display::snapshot::story;
 use crate::display::svg::Svg;
 use crate::experiments::sweep::SweepJob;
 use crate::page::action::{Figure, FileKind, Format, Place};
+use crate::page::caption;
 use crate::page::env::Effect;
 use crate::page::experiment::Experiment;
 use crate::page::lesson_plan::LessonPlan;
@@ -102,7 +103,7 @@ impl Model {
             && self.route == Place::Playground.into()
             && !matches!(self.overlays.dialog, Some(Modal::Code));
         let viewpoint =
-            is_of_moment.then(|| self.with_facts(None, |facts| facts.viewpoint_for_others()))?;
+            is_of_moment.then(|| self.with_facts(None, caption::viewpoint_for_others))?;
         (!viewpoint.is_plain()).then(|| format!("seen={}", viewpoint.encode()))
     }
 

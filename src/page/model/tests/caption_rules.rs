@@ -142,7 +142,7 @@ pub(super) fn take(tab: &mut Tab, step: &str, look: &mut dyn FnMut(&Tab)) {
         }
         ("key", key) => tab.press(key),
         ("step", number) => {
-            tab.act(Step::ALL[number.parse::<usize>().expect("a number") - 1].action())
+            tab.act(Step::ALL[number.parse::<usize>().expect("a number") - 1].action());
         }
         ("back", "") => drop(tab.back()),
         ("follow", "the book") => {
