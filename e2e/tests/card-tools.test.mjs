@@ -127,7 +127,6 @@ test("card tools: a line of a log opens its message, and time waits", async ({ n
   await run(page, "19s");
   await playButton(page).click();
   await card(page, "grace").locator(".card-log").focus();
-  // The first line is a fold.
   for (const key of ["ArrowDown", "ArrowDown", "Enter"]) await page.keyboard.press(key);
   await openedMessage(page).waitFor();
 

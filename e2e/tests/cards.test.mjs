@@ -95,20 +95,13 @@ test("cards: a press on a shortened table shows twelve whole ones in one order, 
   assert.deepEqual((await axe(page)).violations, []);
 });
 
-test("cards: a log of one line keeps the news, and an open fold can be read", async ({ newPage }) => {
+test("cards: a log of one line keeps the news", async ({ newPage }) => {
   const page = await open(newPage, { viewport: { width: 1366, height: 650 } });
   await must(page, "set ttl 9; new 7; run 9s; book ada Kim");
   await run(page, "30s");
   assert.deepEqual(new Set(await logLines(page)), new Set([1]));
   const lines = await texts(page.locator(".card-log li"));
   assert.equal(lines.filter((line) => /Kim new$/.test(line)).length, 11);
-
-  const ada = card(page, "ada");
-  await ada.locator(".fold button").click();
-  await becomes(async () => (await logLines(page))[0], 4);
-  await page.mouse.move(0, 0);
-  await becomes(() => ada.locator("tbody tr").count(), 2);
-  assert.equal(await page.locator('.fold [aria-expanded="true"]').count(), 0);
 });
 
 test("cards: in a larger room all show the rows that the caption is about, and the rest on request", async ({

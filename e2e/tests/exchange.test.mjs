@@ -35,7 +35,7 @@ test("exchange: Step goes through a ping, and Try follows the failure", async ({
 test("exchange: an opened message leads to it, and the rules come on request", async ({ newPage }) => {
   const page = await open(newPage);
   await run(page, "6s");
-  await card(page, "grace").locator(".card-log li:not(.fold)", { hasText: "←" }).first().click();
+  await card(page, "grace").locator(".card-log li", { hasText: "←" }).first().click();
   await button(page, "Follow it").click();
   await becomes(() => labels(page), /\b[12] \w/);
   assert.equal(await page.locator(".cards.full > .card").count(), 5);
@@ -51,8 +51,7 @@ test("exchange: an opened message leads to it, and the rules come on request", a
 test("exchange: late in a busy room, a click tells of its message and counts the flood", async ({ newPage }) => {
   const page = await open(newPage, { path: "#new 8" });
   await run(page, "20s");
-  await page.locator(".card-log .fold").first().click();
-  await page.locator(".card-log li:not(.fold)", { hasText: "←" }).first().click();
+  await page.locator(".card-log li", { hasText: "←" }).first().click();
   await button(page, "Follow it").click();
   await becomes(() => caption(page), /^At [\d.]+\ss \w+ sends “.+” to \w+\./);
   await run(page, "5s");

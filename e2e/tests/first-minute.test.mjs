@@ -159,7 +159,7 @@ test("stage: Escape closes what is open, and only then leaves", async ({ newPage
     [() => card(page, "ada").locator(".card-name").click({ button: "right" }), ".thing-actions"],
     [() => page.locator(".picture .node").first().click(), ".thing-actions"],
     [() => card(page, "ada").locator(".changes").click(), ".favourite-field"],
-    [() => card(page, "ada").locator(".card-log li:not(.fold) button").first().click(), "[role=dialog]"],
+    [() => card(page, "ada").locator(".card-log li button").first().click(), "[role=dialog]"],
     [() => page.keyboard.press("b"), ".qr"],
     [() => page.keyboard.press("i"), ".inspector"],
   ]) {

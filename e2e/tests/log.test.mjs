@@ -44,17 +44,14 @@ test("log: it can be filtered and held, and is bounded", async ({ newPage }) => 
   assert.ok((await rows(page)).length <= 400, "the number of rows is limited");
 });
 
-test("log: a fold opens under the pointer while time runs, and closes by keyboard", async ({ newPage }) => {
+test("log: a card has only what its node knows, and its menu opens the whole log", async ({ newPage }) => {
   const page = await open(newPage);
-  await must(page, "run 60s");
-  await page.click(".play");
-  const log = page.locator(".card-log").first();
-  const fold = log.locator(".fold button").first();
-  await fold.click();
-  await becomes(() => fold.getAttribute("aria-expanded"), "true");
-  assert.match(await log.locator("li").nth(1).innerText(), /sent|no news|duplicate/);
+  await must(page, "run 20s; kill grace");
+  await run(page, "20s");
+  assert.doesNotMatch((await page.locator(".card-log").allInnerTexts()).join(), /undeliverable|\d more/);
+  assert.match(await card(page, "grace").locator(".card-log li").first().innerText(), /killed/);
 
-  await fold.press("Enter");
-  await becomes(() => fold.getAttribute("aria-expanded"), "false");
-  assert.match(await log.locator("li").nth(1).innerText(), /new/);
+  await button(page, "More for grace").click();
+  await page.getByText("Inspect", { exact: true }).click();
+  await becomes(async () => (await rows(page))[0], /undeliverable/);
 });

@@ -305,6 +305,11 @@ impl EventKind {
         }
     }
 
+    /// Returns whether it is about a message that has not reached its node, so that the node knows nothing of it.
+    pub(crate) fn is_unnoticed(&self) -> bool {
+        self.stopped().is_some()
+    }
+
     /// Returns the journey and the content of a message that waits, ended early, or was touched.
     fn stopped(&self) -> Option<(&Transit, &Packet)> {
         match self {

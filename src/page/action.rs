@@ -411,7 +411,7 @@ pub enum RoomAction {
     NewFavourite(NodeId),
     /// Gives a node a favourite that the user has typed, or without a title a random one.
     SetFavourite(NodeId, Option<String>),
-    /// Opens or closes a fold in the log on a node's card, by its id.
+    /// Opens the whole log of a node, with the messages that its card leaves out. The number is ignored.
     ToggleFold(NodeId, u64),
     /// Shows whole tables on all cards (`true`), or lets low cards shorten them.
     UnfoldTables(bool),

@@ -64,6 +64,7 @@ pub fn log_panel(props: &InspectorProps) -> Html {
                 </span>
                 { in_flight_toggle(dispatch, Tab::Log) }
             </Toolbar>
+            { paragraph("note", "This is the network's log. A node does not learn which messages are lost.") }
             <div class="rows" role="log" aria-live="off" aria-label="Log">
                 <table class="log">
                     <caption class="unseen">{ "What happened, latest first" }</caption>

@@ -15,14 +15,14 @@ use crate::protocol::{KnownBook, MemberView};
 use crate::simulation::question::Poll;
 use crate::simulation::{Simulation, Status};
 
-pub(crate) use folding::LogFocus;
-pub(super) use folding::Logs;
-pub(crate) use log::LogLine;
-pub(super) use log::{NO_NEWS, outcome_of_entry};
+pub(crate) use line::LogLine;
+pub(super) use line::{NO_NEWS, outcome_of_entry};
+pub(crate) use logs::LogFocus;
+pub(super) use logs::Logs;
 
-mod folding;
 mod ledger;
-mod log;
+mod line;
+mod logs;
 mod sent;
 
 /// The most rows in a table.
@@ -632,9 +632,13 @@ impl Snapshotter {
         let mut log_held_until_ms = before.map_or(0.0, |before| before.log_held_until_ms);
         if update.is_log_due(id) {
             content.log = self.logs.lines(run, id, shown_log);
+            let shown_until = shown_log.first().map(|line| line.at);
+            let has_new_lines = content.log.first().map(|line| line.at) > shown_until;
             log_held_until_ms = match update.viewer {
-                Some(viewer) => viewer.now_ms + log::reading_ms(&content.log, shown_log),
-                None => 0.0,
+                Some(viewer) if has_new_lines => {
+                    viewer.now_ms + self.logs.reading_ms(id, shown_until)
+                }
+                _ => 0.0,
             };
         } else {
             content.log = shown_log.to_vec();
@@ -656,16 +660,6 @@ impl Snapshotter {
     /// Sets the messages that stay in sight from the next update on.
     pub(crate) fn focus_logs(&mut self, focus: LogFocus) {
         self.logs.focus = focus;
-    }
-
-    /// Opens or closes a fold of a node's log, with the next update.
-    pub(crate) fn toggle_fold(&mut self, node: NodeId, id: u64) {
-        if !self.logs.unfolded.remove(&(node, id)) {
-            self.logs.unfolded.insert((node, id));
-        }
-        for card in Rc::make_mut(&mut self.cards.cards) {
-            card.log_held_until_ms = 0.0;
-        }
     }
 
     /// Returns the cards as last updated.

@@ -280,7 +280,7 @@ impl Model {
     }
 
     /// Opens the inspector at a tab. [`Tab::Node`] stands for the log, limited to the selected node.
-    fn open_inspector_tab(&mut self, tab: Tab) {
+    pub(super) fn open_inspector_tab(&mut self, tab: Tab) {
         if tab == Tab::Node {
             self.inspector.log.is_of_selected = true;
             self.inspector.tab = Tab::Log;

@@ -218,6 +218,7 @@ impl Model {
                 })
                 .collect(),
             is_everything: self.place() == Place::Write || self.screens.lesson.puzzle.is_some(),
+            has_unnoticed: self.place() == Place::Write,
         }
     }
 

@@ -13,7 +13,7 @@ use crate::display::geometry::pane::open_cards;
 use crate::display::news::News;
 use crate::display::snapshot::{CutLinks, ManualFaults, keep_if_equal};
 use crate::message::NodeId;
-use crate::page::action::{RoomAction, View};
+use crate::page::action::{RoomAction, Tab, View};
 use crate::page::caption::flooding::case_label;
 use crate::page::caption::{self, Caption, Pacer};
 use crate::page::env::Effect;
@@ -106,9 +106,9 @@ impl Model {
                 self.story.cards_fit = count;
                 return self.changed(Change::Panel);
             }
-            RoomAction::ToggleFold(node, id) => {
-                self.snapshotter.toggle_fold(node, id);
-                return self.changed(Change::Panel);
+            RoomAction::ToggleFold(node, _) => {
+                self.selection.node = Some(node);
+                return self.open_inspector_tab(Tab::Node);
             }
             RoomAction::UnfoldTables(is_unfolded) => {
                 self.stage.has_unfolded_tables = is_unfolded;

@@ -20,12 +20,6 @@ pub(crate) fn with_news_in_sight(
     ordered
 }
 
-/// Returns whether one of the first `line_count` lines is an open fold.
-pub(crate) fn has_open_fold(lines: &[Rc<LogLine>], line_count: usize) -> bool {
-    let mut folds = lines.iter().take(line_count).filter_map(|line| line.fold);
-    folds.any(|fold| fold.is_open)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

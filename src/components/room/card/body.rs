@@ -21,10 +21,6 @@ use crate::display::snapshot::{NodeView, Status};
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
 use crate::page::room::excerpt::{Excerpt, named_peer_count};
-use crate::page::room::short_log::has_open_fold;
-
-/// The fewest lines in which an open fold can be read: its own, and three messages.
-const FOLD_LINES_MIN: usize = 4;
 
 /// The parts of a full card. The card's height is fixed, so the log gets the lines that the other parts leave.
 pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: bool) -> Html {
@@ -46,13 +42,6 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
 
     // A card that is made from the snapshot alone cannot tell that the room spreads no books. The table then has no lines.
     let has_table = content.has_books && lines.table > 0;
-    // While a fold is open, a short log borrows the lines of the table.
-    let is_table_hidden = has_table
-        && log_lines < FOLD_LINES_MIN
-        && has_open_fold(&content.log, log_lines + lines.table);
-    if is_table_hidden {
-        log_lines += lines.table + usize::from(lines.has_headings && !has_status);
-    }
 
     html! {
         <>
@@ -63,7 +52,7 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
             if status_place == Some(StatusPlace::Headings) {
                 { status_line(node) }
             }
-            if has_table && !is_table_hidden {
+            if has_table {
                 <ShortenedTable
                     {dispatch}
                     holder={node.id}
@@ -90,13 +79,11 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
             if status_place == Some(StatusPlace::Log) { { status_line(node) } }
             if has_facts { { facts_line(&content.facts) } }
             <CardLog
-                holder={node.id}
                 {dispatch}
                 holder_name={Rc::clone(&node.name)}
                 lines={content.log.clone()}
                 visible_count={log_lines}
                 news_line={content.news_line}
-                hides_table={is_table_hidden}
                 is_playing={props.is_playing}
                 {is_hovered}
                 open_message={props.open_message}

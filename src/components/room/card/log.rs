@@ -6,22 +6,19 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::base::english::grouped;
-use crate::components::widgets::controls::{send_on_click, tab_index};
+use crate::components::widgets::controls::tab_index;
 use crate::components::widgets::floating::focus_first;
 use crate::components::widgets::handlers::{consume_event, open_message_action, state_setter};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::popover::{is_within, move_focus};
 use crate::display::highlight::Pointed;
 use crate::display::snapshot::cards::LogLine;
-use crate::message::NodeId;
-use crate::page::action::{Action, RoomAction};
-use crate::page::room::short_log::{has_open_fold, with_news_in_sight};
+use crate::page::action::Action;
+use crate::page::room::short_log::with_news_in_sight;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct CardLogProps {
     pub dispatch: Callback<Action>,
-    pub holder: NodeId,
     pub holder_name: Rc<str>,
     /// Latest first.
     pub lines: Vec<Rc<LogLine>>,
@@ -29,8 +26,6 @@ pub(super) struct CardLogProps {
     pub visible_count: usize,
     /// The id of the line that stays in sight.
     pub news_line: Option<u64>,
-    /// An open fold has taken the place of the table. It closes when the user leaves the card.
-    pub hides_table: bool,
     pub is_playing: bool,
     /// The pointer is on the card.
     pub is_hovered: bool,
@@ -53,16 +48,14 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
 
     let shown = use_shown_lines(props, is_held);
     use_scroll_reset(&list, props.is_playing && *is_scrolled && !is_in_use);
-    use_closed_folds(props, props.hides_table && !is_in_use);
 
     let drawn_count = if is_in_use || *is_scrolled {
         usize::MAX
     } else {
         props.visible_count
     };
-    // The news line is not moved into sight while that would part an open fold from its lines, or upset the keyboard's order.
-    let keeps_order = *has_focus || has_open_fold(&props.lines, props.visible_count);
-    let news_line = if keeps_order { None } else { props.news_line };
+    // Moving the news line into sight would upset the keyboard's order.
+    let news_line = props.news_line.filter(|_| !*has_focus);
 
     let onkeydown = {
         let list = list.clone();
@@ -115,13 +108,11 @@ pub(super) fn CardLog(props: &CardLogProps) -> Html {
     }
 }
 
-/// Returns the lines to show: the latest, or while the log `is_held` those that it had before. Opening or closing a fold always brings
-/// the latest, or else a click on a fold would show nothing.
+/// Returns the lines to show: the latest, or while the log `is_held` those that it had before.
 #[hook]
 fn use_shown_lines(props: &CardLogProps, is_held: bool) -> Rc<RefCell<Vec<Rc<LogLine>>>> {
     let shown = use_mut_ref(Vec::<Rc<LogLine>>::new);
-    let is_fold_toggled = !open_folds(&shown.borrow()).eq(open_folds(&props.lines));
-    if is_fold_toggled || !is_held {
+    if !is_held {
         shown.borrow_mut().clone_from(&props.lines);
     }
     shown
@@ -136,30 +127,6 @@ fn use_scroll_reset(list: &NodeRef, must_reset: bool) {
             list.set_scroll_top(0);
         }
     });
-}
-
-/// Closes all open folds whenever `must_close` becomes true.
-#[hook]
-fn use_closed_folds(props: &CardLogProps, must_close: bool) {
-    let ids: Vec<u64> = open_folds(&props.lines).collect();
-    let dispatch = props.dispatch.clone();
-    let holder = props.holder;
-    use_effect_with(must_close, move |must_close| {
-        if *must_close {
-            for id in ids {
-                dispatch.emit(Action::Room(RoomAction::ToggleFold(holder, id)));
-            }
-        }
-    });
-}
-
-/// Returns the ids of the open folds among these lines.
-fn open_folds(lines: &[Rc<LogLine>]) -> impl Iterator<Item = u64> {
-    lines
-        .iter()
-        .filter_map(|line| line.fold)
-        .filter(|fold| fold.is_open)
-        .map(|fold| fold.id)
 }
 
 /// Returns the number of digits that the column of times needs for whole seconds: at least two, or none in an empty log.
@@ -177,7 +144,7 @@ fn keyed_item(props: &CardLogProps, line: &Rc<LogLine>) -> Html {
     let is_open = props
         .open_message
         .is_some_and(|number| line.messages.contains(&number));
-    html! { <LogItem key={key_of(line.id())} dispatch={&props.dispatch} holder={props.holder} {line} {is_open} /> }
+    html! { <LogItem key={key_of(line.id())} dispatch={&props.dispatch} {line} {is_open} /> }
 }
 
 /// Moves the focus among the lines that have messages. From the list itself, the arrow keys and Enter lead to the latest line.
@@ -203,41 +170,9 @@ fn navigate_lines(list: &NodeRef, event: KeyboardEvent) {
 #[derive(PartialEq, Properties)]
 struct LogItemProps {
     dispatch: Callback<Action>,
-    holder: NodeId,
     line: Rc<LogLine>,
     /// One of the line's messages is the open one.
     is_open: bool,
-}
-
-/// A line of the log. It is a component so that only new lines are rendered.
-#[component]
-fn LogItem(props: &LogItemProps) -> Html {
-    let line = &props.line;
-    let Some(fold) = line.fold else {
-        return event_item(props);
-    };
-
-    // A click opens or closes a fold. A closed one shows its latest line, and an open one a heading.
-    let toggle = Action::Room(RoomAction::ToggleFold(props.holder, fold.id));
-    let title = fold_tooltip(&line.sentence, fold.is_open, fold.unlisted);
-    html! {
-        <li class={classes!("fold", format!("tone-{}", line.tone.name()))} {title}>
-            <button
-                type="button"
-                class="line"
-                tabindex="-1"
-                aria-expanded={fold.is_open.to_string()}
-                onclick={send_on_click(&props.dispatch, toggle)}
-            >
-                if fold.is_open {
-                    <span class="what">{ fold_heading(fold.count, fold.unlisted) }</span>
-                } else {
-                    { line_columns(line) }
-                    <span class="count">{ format!("{} more", grouped(fold.unlisted as u64)) }</span>
-                }
-            </button>
-        </li>
-    }
 }
 
 /// Returns the columns of a line: its time, its partner with its content, and its outcome.
@@ -268,31 +203,9 @@ fn line_columns(line: &LogLine) -> Html {
     }
 }
 
-/// Returns the heading of an open fold: the number of its messages, and of those shown if some are `unlisted`.
-fn fold_heading(count: usize, unlisted: usize) -> String {
-    let total = grouped(count as u64);
-    if unlisted == 0 {
-        format!("{total} messages")
-    } else {
-        format!("{total} messages, {} shown", count - unlisted)
-    }
-}
-
-/// Returns the tooltip of a fold. `sentence` is that of its latest line.
-fn fold_tooltip(sentence: &str, is_open: bool, unlisted: usize) -> String {
-    if !is_open {
-        format!(
-            "{sentence} Click for the other messages, in both directions, that changed nothing here."
-        )
-    } else if unlisted == 0 {
-        "Click to fold them.".to_owned()
-    } else {
-        "The inspector has more.".to_owned()
-    }
-}
-
-/// Returns the list item for a line that is no fold. If the line is about messages, a click opens them.
-fn event_item(props: &LogItemProps) -> Html {
+/// A line of the log. If it is about messages, a click opens them. It is a component so that only new lines are rendered.
+#[component]
+fn LogItem(props: &LogItemProps) -> Html {
     let line = &props.line;
     let columns = line_columns(line);
     let clicked_line = Rc::clone(line);

@@ -1,4 +1,4 @@
-//! The events of one node, sorted for its card: what changed something, and the routine and the losses in between.
+//! The events of one node, sorted for its card: what changed something, the routine in between, and what it never noticed.
 //!
 //! A ledger reads each entry of the journal once, so a change stays on the card however much traffic follows it. A run logs no sending,
 //! which keeps it fast; but every message is either in flight or in the log of its receiver.
@@ -13,10 +13,10 @@ use crate::journal::{Entry, EventKind, Transit};
 use crate::message::{BookId, Message, NodeId};
 use crate::protocol::Verdict;
 
-/// The most lines in the log of a card, and in an open fold. A ledger keeps as many stretches.
+/// The most lines in the log of a card.
 pub(super) const LINES_MAX: usize = 40;
-/// The most events of one kind that are kept between two changes.
-const TRAFFIC_MAX: usize = 2 * LINES_MAX;
+/// The most events of one kind that a ledger keeps. Several messages can share a line.
+const EVENTS_MAX: usize = 2 * LINES_MAX;
 /// The most messages of a book's first round. Some protocols repeat one id for ever.
 const FIRST_ROUND_MAX: usize = 12;
 
@@ -64,58 +64,26 @@ fn sending(transit: &Transit) -> Option<Sending> {
     Some((transit.from?, transit.to, transit.sent_at))
 }
 
-/// Events of one kind: the latest in order, and the number of earlier ones.
+/// The latest events of one kind, oldest first.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Traffic {
-    pub latest: VecDeque<Event>,
-    pub earlier: usize,
-}
+pub(super) struct Latest(VecDeque<Event>);
 
-impl Traffic {
-    /// Inserts an event in order, unless it is there already. If there are too many then, an old one is dropped.
+impl Latest {
+    /// Inserts an event in order, unless it is there already. If there are too many then, the oldest is dropped.
     fn add(&mut self, event: Event) {
         // A message can come here twice: it has an entry for each piece of news in it, and another if it has to wait.
-        let Err(index) = self
-            .latest
-            .binary_search_by_key(&event.order(), Event::order)
-        else {
+        let Err(index) = self.0.binary_search_by_key(&event.order(), Event::order) else {
             return;
         };
-        self.latest.insert(index, event);
+        self.0.insert(index, event);
 
-        if self.latest.len() > TRAFFIC_MAX {
-            self.drop_old_event();
+        if self.0.len() > EVENTS_MAX {
+            self.0.pop_front();
         }
     }
 
-    /// Drops an event of the older half, and counts it: the oldest that is in no book's first round, or else the oldest of all. A first
-    /// round is spared because a log may show it outside the fold.
-    fn drop_old_event(&mut self) {
-        let index = self
-            .latest
-            .iter()
-            .take(TRAFFIC_MAX / 2)
-            .position(|event| event.first_round.is_none());
-        self.latest.remove(index.unwrap_or(0));
-        self.earlier += 1;
-    }
-}
-
-/// A change, and the traffic up to the next one.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Stretch {
-    /// `None` if the journal begins after it.
-    pub change: Option<Event>,
-    /// The events that changed nothing, except for losses.
-    pub routine: Traffic,
-    /// The messages that were not delivered.
-    pub losses: Traffic,
-}
-
-impl Stretch {
-    /// Returns the time of the stretch's change, or the beginning of the run if it has none.
-    pub(super) fn start(&self) -> SimTime {
-        self.change.map_or(SimTime::ZERO, |change| change.at)
+    pub(super) fn iter(&self) -> impl Iterator<Item = Event> {
+        self.0.iter().copied()
     }
 }
 
@@ -143,8 +111,13 @@ pub(super) struct Ledger {
     pub first_read: u64,
     /// The number of the next entry to read.
     pub read: u64,
-    /// Oldest first.
-    pub stretches: VecDeque<Stretch>,
+    /// The events that have changed the node.
+    pub changes: Latest,
+    /// The other messages in the first round of some book. They are kept apart, so that the routine does not push them out.
+    news: Latest,
+    routine: Latest,
+    /// What the network did with messages for the node before they arrived, or instead.
+    pub unnoticed: Latest,
     /// For each origin, the first round of its latest version.
     first_rounds: BTreeMap<NodeId, FirstRound>,
     /// For each origin, the latest book that was new to the node.
@@ -158,7 +131,10 @@ impl Ledger {
             node,
             first_read,
             read: first_read,
-            stretches: VecDeque::from([Stretch::default()]),
+            changes: Latest::default(),
+            news: Latest::default(),
+            routine: Latest::default(),
+            unnoticed: Latest::default(),
             first_rounds: BTreeMap::new(),
             arrivals: BTreeMap::new(),
         }
@@ -170,17 +146,25 @@ impl Ledger {
         (latest.version == version && latest.title == title).then_some(latest.entry)
     }
 
-    /// Reads an entry of the ledger's own node. A change begins a new stretch, and other events count as traffic. It also notes
-    /// the arrival of a new book.
+    /// Returns the messages that the node has sent, and those that it has received without a change.
+    pub(super) fn traffic(&self) -> impl Iterator<Item = Event> {
+        self.news.iter().chain(self.routine.iter())
+    }
+
+    /// Reads an entry of the ledger's own node. It also notes the arrival of a new book.
     pub(super) fn add_own(&mut self, number: u64, entry: &Entry, note: Option<Note>) {
-        let event = Event {
+        let mut event = Event {
             at: entry.at,
             is_outgoing: false,
             number,
             entry: Some(number),
             sending: entry.what.transit().and_then(sending),
-            first_round: self.count_first_round(&entry.what),
+            first_round: None,
         };
+        if entry.what.is_unnoticed() {
+            return self.unnoticed.add(event);
+        }
+        event.first_round = self.count_first_round(&entry.what);
 
         if let EventKind::Heard {
             message,
@@ -200,23 +184,15 @@ impl Ledger {
             // These two events get no line, because the lines of the messages that the node sent say the same.
             EventKind::Gossiped { to, .. } if !to.is_empty() => {}
             EventKind::Asked { .. } => {}
-            kind if is_change(kind, note) => self.begin_stretch(event),
-            kind => {
-                if let Some(traffic) = self.traffic_at(event.at, kind) {
-                    traffic.add(event);
-                }
-            }
+            kind if is_change(kind, note) => self.changes.add(event),
+            _ => self.add_traffic(event),
         }
     }
 
-    /// Begins a stretch with a change. If there are too many then, the oldest is dropped.
-    fn begin_stretch(&mut self, change: Event) {
-        self.stretches.push_back(Stretch {
-            change: Some(change),
-            ..Stretch::default()
-        });
-        if self.stretches.len() > LINES_MAX {
-            self.stretches.pop_front();
+    fn add_traffic(&mut self, event: Event) {
+        match event.first_round {
+            Some(_) => self.news.add(event),
+            None => self.routine.add(event),
         }
     }
 
@@ -234,30 +210,7 @@ impl Ledger {
             first_round: self.count_first_round(kind),
             ..Event::sent(transit, Some(number))
         };
-        let Some(traffic) = self.traffic_at(event.at, kind) else {
-            return;
-        };
-
-        // A message that had to wait was counted then, and may have been dropped since. `add` would then count it twice.
-        let has_waited = entry.at > transit.arrives_at;
-        if !has_waited || traffic.earlier == 0 {
-            traffic.add(event);
-        }
-    }
-
-    /// Returns the traffic that an event belongs to: the losses or the routine of the stretch at its time. Returns `None` if that
-    /// stretch has been dropped.
-    fn traffic_at(&mut self, at: SimTime, kind: &EventKind) -> Option<&mut Traffic> {
-        let stretch = self
-            .stretches
-            .iter_mut()
-            .rev()
-            .find(|stretch| stretch.start() <= at)?;
-        if kind.undelivered().is_some() {
-            Some(&mut stretch.losses)
-        } else {
-            Some(&mut stretch.routine)
-        }
+        self.add_traffic(event);
     }
 
     /// Returns the book of a rumor if the rumor is in that book's first round. The first round is the first message with a new version
@@ -279,7 +232,8 @@ impl Ledger {
             EventKind::Heard { message, .. } => message,
             EventKind::Gossiped { message, to } if !to.is_empty() => message,
             EventKind::Read(_, packet) | EventKind::Waits(_, packet) => packet.rumor()?,
-            _ => return None,
+            // A sender cannot tell a lost copy from the others.
+            _ => kind.undelivered()?.1.rumor()?,
         };
         let topic = self.first_round(rumor)?;
 
@@ -317,34 +271,7 @@ fn is_change(kind: &EventKind, note: Option<Note>) -> bool {
         }
         EventKind::Introduced { learned, .. } => !learned.is_empty(),
         EventKind::Read(..) => matches!(note, Some(Note::Guess(_))),
-        EventKind::Touched(..) => true,
         EventKind::Gossiped { .. } => false,
         _ => kind.transit().is_none(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn traffic_is_bounded_and_counts_what_it_drops_but_keeps_a_first_round() {
-        let mut traffic = Traffic::default();
-        for number in 0..500 {
-            traffic.add(Event {
-                at: SimTime::from_micros(number),
-                is_outgoing: true,
-                number,
-                entry: None,
-                sending: None,
-                first_round: (number == 0).then_some((NodeId(81), 1)),
-            });
-        }
-
-        assert_eq!(
-            (traffic.latest.len(), traffic.earlier),
-            (2 * LINES_MAX, 500 - 2 * LINES_MAX)
-        );
-        assert_eq!(traffic.latest[0].number, 0);
     }
 }

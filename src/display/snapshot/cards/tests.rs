@@ -1,3 +1,5 @@
+use std::collections::BTreeSet;
+
 use super::*;
 use crate::test_support::played;
 
@@ -18,7 +20,7 @@ fn focused(lines: &str, selected: Option<NodeId>, focus: LogFocus) -> CardViews 
     snapshotter.cards()
 }
 
-/// Returns a card with nothing folded.
+/// Returns a card whose log leaves no message out.
 fn card(lines: &str, port: u32) -> Rc<CardView> {
     let focus = LogFocus {
         is_everything: true,
@@ -58,17 +60,29 @@ fn hand(uuid: &str, version: u64, title: &str) -> String {
 }
 
 #[test]
-fn sender_and_receiver_name_the_same_fate() {
+fn a_card_has_nothing_of_what_became_of_a_message_and_the_network_has() {
+    let of_network = LogFocus {
+        is_everything: true,
+        has_unnoticed: true,
+        ..LogFocus::default()
+    };
     for (fault, fate) in [
-        ("cut ada -> tod", "cut off"),
-        ("kill tod", "undeliverable"),
-        ("message 1 drop", "dropped by you"),
+        ("cut ada -> tod", Some("cut off")),
+        ("kill tod", Some("undeliverable")),
+        ("message 1 drop", Some("dropped by you")),
+        ("freeze tod", None),
     ] {
         let lines = format!("protocol mail\n{LINE}\nbook ada Kim\n{fault}\nrun 1s");
-        for (port, way) in [(81, "to tod"), (82, "from ada")] {
-            let log = log(&card(&lines, port));
-            assert!(log.contains(&format!("{way}: Kim, {fate}")), "{log:?}");
-        }
+        assert_eq!(log(&card(&lines, 81))[0], "to tod: Kim, sent");
+        assert!(!log(&card(&lines, 82)).concat().contains("Kim"), "{fault}");
+
+        let cards = focused(&lines, None, of_network.clone());
+        let [sender, receiver] =
+            [81, 82].map(|port| cards.get(NodeId(port)).expect("a card").log[0].fate.clone());
+        assert_eq!(
+            (sender.as_deref(), receiver.as_deref()),
+            (fate, fate.or(Some("had to wait")))
+        );
     }
 }
 
@@ -294,7 +308,7 @@ fn a_line_says_what_its_message_is_about() {
     let room = "latency 50ms\nset gossip 1s\nset topology complete\nnew ada:1 book Dune\nnew tod:2 join ada\nnew flo:3 join ada";
     for (protocol, then, expected) in [
         ("mail over swim", "kill flo", "to tod: ping-req flo, sent"),
-        ("mail over swim", "kill flo", "to flo: ping, undeliverable"),
+        ("mail over swim", "kill flo", "to flo: ping, sent"),
         (
             "mail over swim",
             "kill flo",
@@ -376,45 +390,40 @@ fn log_of_tod(then: &str, focus: LogFocus) -> Vec<Rc<LogLine>> {
 }
 
 #[test]
-fn a_change_stays_in_the_second_line_however_long_the_routine_lasts() {
+fn the_newest_event_comes_first_and_a_change_second_however_long_the_routine_lasts() {
     for time in ["5s", "30s", "10m"] {
-        let log = log_of_tod(&format!("book ada Kim\nrun {time}"), LogFocus::default());
-        assert!(log[0].fold.is_some());
+        let then = format!("book ada Kim\nrun {time}");
+        let log = log_of_tod(&then, LogFocus::default());
+        let whole = card(&format!("{TRIANGLE}\n{then}"), 82);
+        assert_eq!(log[0], whole.log[0]);
         assert_eq!((&*log[1].content, &*log[1].outcome), ("Kim", "new"));
     }
 }
 
 #[test]
-fn lines_and_their_counts_add_up_to_all_messages() {
-    for (seed, fault) in (0..5).flat_map(|seed| {
-        ["", "loss 30%", "kill flo", "freeze flo\nrun 60s\nthaw flo"].map(|fault| (seed, fault))
-    }) {
-        let lines = format!(
-            "seed {seed}\n{TRIANGLE}\n{fault}\nrun {}ms",
-            20_000 + 230 * seed
+fn no_message_has_two_lines() {
+    let focus = LogFocus {
+        book: Some((NodeId(81), 2)),
+        ..LogFocus::default()
+    };
+    for tenths in 0..20 {
+        let log = log_of_tod(&format!("book ada Kim\nrun {tenths}00ms"), focus.clone());
+        let sent = Vec::from_iter(
+            log.iter()
+                .filter(|line| line.is_outgoing)
+                .flat_map(|line| &line.messages),
         );
-        let run = played(&lines);
-        let cards = cards(&lines, None);
-        let tod = NodeId(82);
-        let log = cards.get(tod).expect("it is there").log.iter();
-        let shown: usize = log
-            .map(|line| line.messages.len() + line.fold.map_or(0, |fold| fold.unlisted))
-            .sum();
-
-        let incoming = run
-            .journal()
-            .entries()
-            .filter(|entry| entry.node == tod && entry.what.transit().is_some());
+        assert_eq!(BTreeSet::from_iter(&sent).len(), sent.len(), "{log:?}");
         assert_eq!(
-            shown,
-            incoming.count() + run.network().port_tally(tod).sent as usize,
-            "{lines}"
+            BTreeSet::from_iter(log.iter().map(|line| line.id())).len(),
+            log.len(),
+            "{log:?}"
         );
     }
 }
 
 #[test]
-fn the_first_round_of_the_followed_book_and_an_exchange_are_not_folded() {
+fn the_first_round_of_the_followed_book_and_an_exchange_stay_in_the_log() {
     let focus = LogFocus {
         book: Some((NodeId(81), 2)),
         ..LogFocus::default()
@@ -435,55 +444,18 @@ fn the_first_round_of_the_followed_book_and_an_exchange_are_not_folded() {
 }
 
 #[test]
-fn the_log_of_a_dead_node_only_counts_what_was_lost() {
+fn the_log_of_a_dead_node_ends_with_its_death() {
     let [sooner, later] =
-        ["5s", "60s"].map(|time| log_of_tod(&format!("kill tod\nrun {time}"), LogFocus::default()));
-    assert_eq!(sooner[1..], later[1..]);
-
-    let run = played(&format!("{TRIANGLE}\nkill tod\nrun 60s"));
-    let lost = run
-        .journal()
-        .entries()
-        .filter(|entry| entry.what.undelivered().is_some());
-    assert_eq!(later[0].fold.map(|fold| fold.count), Some(lost.count()));
+        ["0s", "60s"].map(|time| log_of_tod(&format!("kill tod\nrun {time}"), LogFocus::default()));
+    assert_eq!(sooner[0], later[0]);
+    assert_eq!(later[0].content, "killed");
 }
 
 #[test]
-fn a_fold_opens_at_once_and_closes_again() {
-    let run = played(TRIANGLE);
-    let mut snapshotter = Snapshotter::default();
-    let tod = NodeId(82);
-    let snapshot = snapshotter.snapshot(&run, TABLE_ROWS_MAX);
-    let mut log_after = |pressed: Option<u64>| {
-        pressed
-            .into_iter()
-            .for_each(|id| snapshotter.toggle_fold(tod, id));
-        snapshotter.update_cards(
-            &run,
-            &snapshot,
-            &[],
-            Some(Viewer {
-                now_ms: 0.0,
-                in_sight: &[tod],
-            }),
-        );
-        snapshotter
-            .cards()
-            .get(tod)
-            .expect("it is there")
-            .log
-            .clone()
-    };
-
-    let closed = log_after(None);
-    let fold = closed[0].fold.expect("routine");
-    let open = log_after(Some(fold.id));
-    let listed = open[1..]
-        .iter()
-        .filter(|line| !closed.contains(line))
-        .map(|line| line.messages.len());
-    assert_eq!(listed.sum::<usize>(), fold.count);
-    assert_eq!(log_after(Some(fold.id)), closed);
+fn a_lost_copy_stays_in_the_line_of_its_sender() {
+    let log = log_of_tod("kill flo\nbook tod Kim\nrun 60s", LogFocus::default());
+    assert_eq!((&*log[1].partner, &*log[1].outcome), ("ada, flo", "sent"));
+    assert_eq!(log[1].fate.as_deref(), Some("1 of 2 undeliverable"));
 }
 
 #[test]
@@ -498,28 +470,9 @@ fn a_message_that_had_to_wait_stays_in_the_log_of_its_sender() {
 }
 
 #[test]
-fn the_first_sending_of_an_own_book_is_not_folded() {
+fn the_first_sending_of_an_own_book_stays_in_the_log() {
     let log = log_of_tod("book tod Kim\nrun 60s", LogFocus::default());
-    assert_eq!(
-        (log[1].is_outgoing, &*log[1].content, log[1].fold),
-        (true, "Kim", None)
-    );
-}
-
-#[test]
-fn a_fold_always_stands_for_more_than_its_own_line() {
-    let mut folds = 0;
-    for seconds in 1..8 {
-        let cards = cards(&format!("{LINE}\nset gossip 1s\nrun {seconds}s"), None);
-        for line in (81..=83).flat_map(|port| cards.get(NodeId(port)).expect("a card").log.iter()) {
-            assert!(
-                line.fold.is_none_or(|fold| fold.count > line.count()),
-                "{line:?}"
-            );
-            folds += usize::from(line.fold.is_some());
-        }
-    }
-    assert!(folds > 0);
+    assert_eq!((log[1].is_outgoing, &*log[1].content), (true, "Kim"));
 }
 
 #[test]

@@ -400,10 +400,7 @@ fn the_log_keeps_the_refusal_of_an_old_book() {
     tab.give("run 20s");
     let cards = tab.model.snapshotter.cards();
     let log = &cards.card(NodeId(8002)).unwrap().content.log;
-    assert!(
-        log.iter()
-            .any(|line| line.outcome == "old: v1, has v2" && line.fold.is_none())
-    );
+    assert!(log.iter().any(|line| line.outcome == "old: v1, has v2"));
 }
 
 #[test]

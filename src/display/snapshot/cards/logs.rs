@@ -1,22 +1,24 @@
-//! The lines of the cards' logs. Between two changes, routine traffic is one line, and losses are another.
+//! The logs of the cards. Each has its node's newest event, and then the latest changes and the messages that the room is about.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use super::ledger::{Event, LINES_MAX, Ledger, Sending, Stretch, Topic, Traffic};
-use super::log::{Fold, LogLine};
+use super::ledger::{Event, LINES_MAX, Ledger, Sending, Topic};
+use super::line::{LogLine, fate_of};
 use super::sent::{Burst, Sent, bursts};
 use crate::base::sort;
+use crate::base::time::SimTime;
 use crate::journal::{Journal, Transit};
 use crate::message::{BookId, NodeId};
 use crate::network::Flight;
 use crate::simulation::Simulation;
 
-/// Lines that count as one towards the length of a log: a single line, or an open fold with its lines. It is never empty.
-type Block = Vec<Rc<LogLine>>;
+/// The real time for which each new event keeps a log still during playback, in milliseconds.
+const EVENT_READING_MS: f64 = 250.0;
+/// The longest real time for which new events keep a log still, in milliseconds.
+const READING_MS_MAX: f64 = 1_000.0;
 
-/// What the room is about, and so the messages that no log folds.
+/// What the room is about, and so the messages that stay in a log although they have changed nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LogFocus {
     /// The followed book, in its first round.
@@ -29,12 +31,14 @@ pub(crate) struct LogFocus {
     pub is_under_judge: bool,
     /// The messages of the followed exchange.
     pub exchange: Vec<Sending>,
-    /// No message is folded.
+    /// Every message stays.
     pub is_everything: bool,
+    /// The logs also have the messages that never reached their node, which only the network knows of.
+    pub has_unnoticed: bool,
 }
 
 impl LogFocus {
-    /// Returns whether an event is in focus, and so gets a line of its own instead of being folded.
+    /// Returns whether an event is in focus, and so keeps its line.
     fn has(&self, event: &Event) -> bool {
         // The first sending of a node's own book always matters.
         if self.is_everything || is_own_news(event) {
@@ -62,8 +66,6 @@ fn is_own_news(event: &Event) -> bool {
 pub(in crate::display::snapshot) struct Logs {
     ledgers: Vec<Ledger>,
     pub(super) focus: LogFocus,
-    /// The folds that the user has opened, each by its node and its id.
-    pub(super) unfolded: BTreeSet<(NodeId, u64)>,
 }
 
 impl Logs {
@@ -143,87 +145,55 @@ impl Logs {
             lines.push(arrival);
         }
 
-        // Sorted by time, the lines of an open fold go between the other lines.
         sort::sort_by_key(&mut lines, |line| Reverse(line.at));
         lines
     }
 
-    /// Returns the lines of the latest [`LINES_MAX`] blocks of a ledger, going back stretch by stretch.
+    /// Returns the line of the newest event, and then those of the changes and of the events in focus, latest first.
     fn latest_lines(&self, writer: &Writer<'_>, ledger: &Ledger) -> Vec<Rc<LogLine>> {
-        let mut in_flight = writer.events_in_flight(ledger);
-        let mut lines = Vec::new();
-        let mut block_count = 0;
-
-        for stretch in ledger.stretches.iter().rev() {
-            // The later stretches have taken their messages already.
-            let sent_in_stretch: Vec<Event> = in_flight
-                .extract_if(.., |event| event.at >= stretch.start())
-                .collect();
-
-            let mut blocks = self.blocks_of_stretch(writer, stretch, sent_in_stretch);
-            blocks.truncate(LINES_MAX - block_count);
-            block_count += blocks.len();
-            lines.extend(blocks.into_iter().flatten());
-            if block_count == LINES_MAX {
-                break;
-            }
-        }
-        lines
-    }
-
-    /// Returns the blocks of a stretch, latest first: its losses and its routine, and last the change that began it. The messages that
-    /// are still `in_flight` count as routine.
-    fn blocks_of_stretch(
-        &self,
-        writer: &Writer<'_>,
-        stretch: &Stretch,
-        in_flight: Vec<Event>,
-    ) -> Vec<Block> {
-        let ids = FoldIds::of(stretch);
-        let mut blocks = Vec::new();
-        self.add_traffic(&mut blocks, writer, ids.losses, &stretch.losses, Vec::new());
-        self.add_traffic(
-            &mut blocks,
-            writer,
-            ids.routine,
-            &stretch.routine,
-            in_flight,
+        let unnoticed = ledger.unnoticed.iter().filter(|_| self.focus.has_unnoticed);
+        let mut traffic = Vec::from_iter(
+            ledger
+                .traffic()
+                .chain(writer.events_in_flight(ledger))
+                .chain(unnoticed),
         );
+        sort::sort_by_key(&mut traffic, Event::order);
+        traffic.dedup_by_key(|event| event.order());
 
-        // At one instant a node first receives, and then sends. The sort is stable, so in a tie the losses stay above the routine.
-        sort::sort_by_key(&mut blocks, |block| {
-            Reverse((block[0].at, block[0].is_outgoing))
-        });
+        let latest_change = ledger.changes.iter().last().map(|change| change.order());
+        let since_change = traffic.partition_point(|event| Some(event.order()) < latest_change);
+        let newest = writer.lines(&traffic[since_change..]).next();
+        let is_in_newest = |event: &Event| {
+            newest
+                .as_ref()
+                .is_some_and(|line| match (line.is_outgoing, event.is_outgoing) {
+                    (true, true) => line.messages.contains(&event.number),
+                    (false, false) => line.number == event.number,
+                    _ => false,
+                })
+        };
 
-        let change = writer.lines(stretch.change.as_slice());
-        blocks.extend(change.map(|line| vec![line]));
-        blocks
+        let mut kept = traffic;
+        kept.retain(|event| self.focus.has(event) && !is_in_newest(event));
+        kept.extend(ledger.changes.iter());
+        sort::sort_by_key(&mut kept, Event::order);
+        Vec::from_iter(
+            newest
+                .into_iter()
+                .chain(writer.lines(&kept))
+                .take(LINES_MAX),
+        )
     }
 
-    /// Adds the blocks for one kind of traffic and the messages `in_flight`: a line for each event in focus, and one fold for the others.
-    fn add_traffic(
-        &self,
-        blocks: &mut Vec<Block>,
-        writer: &Writer<'_>,
-        fold_id: u64,
-        traffic: &Traffic,
-        in_flight: Vec<Event>,
-    ) {
-        let mut events = in_flight;
-        events.extend(&traffic.latest);
-        sort::sort_by_key(&mut events, Event::order);
-        events.dedup_by_key(|event| event.order());
-
-        let (in_focus, folded): (Vec<Event>, Vec<Event>) =
-            events.into_iter().partition(|event| self.focus.has(event));
-        let fold = Fold {
-            id: fold_id,
-            is_open: self.unfolded.contains(&(writer.node, fold_id)),
-            count: folded.len() + traffic.earlier,
-            unlisted: 0,
-        };
-        blocks.extend(writer.fold(&folded, fold));
-        blocks.extend(writer.lines(&in_focus).map(|line| vec![line]));
+    /// Returns the real time for which a node's log stays as it is, after it has got the events since an instant, in milliseconds.
+    pub(super) fn reading_ms(&self, node: NodeId, since: Option<SimTime>) -> f64 {
+        let new_count = self.ledger_of(node).map_or(0, |ledger| {
+            let events = ledger.traffic().chain(ledger.changes.iter());
+            events.filter(|event| Some(event.at) > since).count()
+        });
+        // A message in flight is in no ledger yet.
+        (new_count.max(1) as f64 * EVENT_READING_MS).min(READING_MS_MAX)
     }
 }
 
@@ -253,26 +223,6 @@ fn read_new_entries(journal: &Journal, ledgers: &mut [&mut Ledger]) {
 
     for ledger in ledgers {
         ledger.read = journal.length();
-    }
-}
-
-/// The ids of the two folds of a stretch.
-///
-/// They come from the number of the entry that began the stretch, because that stays the same while messages are added and older
-/// stretches are dropped. So a fold that the user has opened stays open. [`LogLine::id`] keeps them apart from the ids of other lines.
-struct FoldIds {
-    routine: u64,
-    losses: u64,
-}
-
-impl FoldIds {
-    /// Returns the ids for a stretch: 0 and 1 if it has no change, 2 and 3 if its change is entry 0, 4 and 5 for entry 1, and so on.
-    fn of(stretch: &Stretch) -> Self {
-        let pair = stretch.change.map_or(0, |change| change.number + 1);
-        Self {
-            routine: 2 * pair,
-            losses: 2 * pair + 1,
-        }
     }
 }
 
@@ -313,38 +263,8 @@ impl<'a> Writer<'a> {
         events.collect()
     }
 
-    /// Returns the line that stands for these events, followed by their own lines if the fold is open. If one ordinary line tells of
-    /// them all, that is returned instead. Returns `None` if there is nothing to show.
-    fn fold(&self, events: &[Event], mut fold: Fold) -> Option<Block> {
-        if events.is_empty() {
-            return None;
-        }
-
-        let line_count = if fold.is_open { LINES_MAX } else { 1 };
-        let mut lines: Block = self.lines(events).take(line_count).collect();
-        let Some(latest) = lines.first() else {
-            // The journal has dropped the entries, so the fold stays as it was last worded.
-            return Some(vec![self.known_fold(fold.id)?]);
-        };
-        if fold.count <= latest.count() {
-            return Some(lines);
-        }
-
-        let listed: usize = lines.iter().map(|line| line.count()).sum();
-        fold.unlisted = fold.count.saturating_sub(listed);
-        let heading = Rc::new(LogLine {
-            fold: Some(fold),
-            ..LogLine::clone(latest)
-        });
-        if !fold.is_open {
-            lines.clear();
-        }
-        lines.insert(0, heading);
-        Some(lines)
-    }
-
     /// Returns the lines, latest first, for events that are sorted oldest first. Messages that were sent at one instant may share a line.
-    /// The iterator is lazy, so a closed fold words only its latest events.
+    /// The iterator is lazy, so only the lines that are taken are put into words.
     fn lines(&self, events: &[Event]) -> impl Iterator<Item = Rc<LogLine>> {
         let groups = events.chunk_by(|a, b| a.is_outgoing && b.is_outgoing && a.at == b.at);
         groups.rev().flat_map(|group| {
@@ -392,29 +312,15 @@ impl<'a> Writer<'a> {
     /// Returns the line for messages that the node sent together.
     fn line_of_burst(&self, burst: &Burst<'_>) -> Rc<LogLine> {
         let known = self.known_line(|line| {
-            line.is_outgoing && line.number == burst.number && line.messages == burst.messages
+            line.is_outgoing
+                && line.number == burst.number
+                && line.messages == burst.messages
+                && line.fate == fate_of(burst)
         });
         known.unwrap_or_else(|| Rc::new(LogLine::sent(self.run, self.node, burst)))
     }
 
-    /// Returns the first known line that `is_wanted`, as an ordinary line. A fold will do, because it has the words of its latest line.
     fn known_line(&self, is_wanted: impl Fn(&LogLine) -> bool) -> Option<Rc<LogLine>> {
-        let line = self.known.iter().find(|line| is_wanted(line))?;
-        if line.fold.is_none() {
-            return Some(Rc::clone(line));
-        }
-
-        Some(Rc::new(LogLine {
-            fold: None,
-            ..LogLine::clone(line)
-        }))
-    }
-
-    /// Returns the known line of the fold with this id.
-    fn known_fold(&self, id: u64) -> Option<Rc<LogLine>> {
-        self.known
-            .iter()
-            .find(|line| line.fold.is_some_and(|fold| fold.id == id))
-            .cloned()
+        self.known.iter().find(|line| is_wanted(line)).cloned()
     }
 }

@@ -1,6 +1,4 @@
-//! The log on a card: what the node sent and received, and what happened to it.
-
-use std::rc::Rc;
+//! A line of the log on a card: something that the node has sent, received or decided.
 
 use super::sent::{Burst, Content};
 use crate::analysis::narration::{LogRow, Narrator, Tone, Wording};
@@ -14,13 +12,9 @@ use crate::simulation::Simulation;
 
 /// The most receivers that a line names.
 const NAMED_MAX: usize = 2;
-/// The real time for which each new line keeps a log still during playback, in milliseconds.
-const LINE_READING_MS: f64 = 250.0;
-/// The longest real time for which new lines keep a log still, in milliseconds.
-const READING_MS_MAX: f64 = 1_000.0;
 /// The outcome of a new message with nothing new in it.
 pub(in crate::display::snapshot) const NO_NEWS: &str = "no news";
-/// The outcome of messages that a node sent, unless one is known to be lost.
+/// The outcome of messages that a node sent. It does not learn what becomes of them.
 const SENT: &str = "sent";
 
 /// A line of the log on a card.
@@ -44,20 +38,8 @@ pub(crate) struct LogLine {
     pub is_print: bool,
     /// The event in full, with its exact time.
     pub sentence: String,
-    /// The traffic that it stands for, of which it is the latest.
-    pub fold: Option<Fold>,
-}
-
-/// Messages that share a line of a log.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Fold {
-    /// It stays the same while messages are added.
-    pub id: u64,
-    /// Their own lines follow.
-    pub is_open: bool,
-    pub count: usize,
-    /// The number of those that no line shows.
-    pub unlisted: usize,
+    /// What only the network knows about its messages, in a word or two, such as "lost". A card does not show it.
+    pub fate: Option<String>,
 }
 
 impl LogLine {
@@ -86,29 +68,18 @@ impl LogLine {
             outcome: "new".to_owned(),
             tone: Tone::New,
             is_print: false,
-            fold: None,
+            fate: None,
         }
     }
 
     /// Returns a number that no other line of its log has. One entry can have an incoming and an outgoing line.
-    ///
-    /// The three kinds of lines take turns: entry `n` has `3n` for its incoming line and `3n + 1` for its outgoing one, and the fold with
-    /// the id `n` has `3n + 2`.
     pub(crate) fn id(&self) -> u64 {
-        match self.fold {
-            Some(fold) => fold.id * 3 + 2,
-            None => Self::id_of_entry(self.number) + u64::from(self.is_outgoing),
-        }
+        Self::id_of_entry(self.number) + u64::from(self.is_outgoing)
     }
 
     /// Returns the id of the incoming line for the entry with this number.
     pub(super) fn id_of_entry(number: u64) -> u64 {
-        number * 3
-    }
-
-    /// Returns the number of messages or events that its words tell of.
-    pub(super) fn count(&self) -> usize {
-        self.messages.len().max(1)
+        number * 2
     }
 
     /// Returns a row of the log as the node of this name sees it, for a card that has only a snapshot.
@@ -123,7 +94,7 @@ impl LogLine {
             content: row.said.clone(),
             outcome: row.effect.clone(),
             tone: row.tone,
-            fold: None,
+            fate: None,
             is_print: false,
             sentence: row.sentence.clone(),
         }
@@ -143,15 +114,11 @@ impl LogLine {
             messages: burst.messages.clone(),
             at: burst.at,
             is_outgoing: true,
-            fold: None,
             is_print: false,
             partner: short_list(&receivers),
-            outcome: outcome_of_burst(burst),
-            tone: if burst.losses.is_empty() {
-                Tone::Said
-            } else {
-                Tone::Lost
-            },
+            outcome: SENT.to_owned(),
+            fate: fate_of(burst),
+            tone: Tone::Said,
             sentence: format!(
                 "At {} {sender} sent {}: {content}.",
                 seconds(burst.at),
@@ -166,6 +133,7 @@ impl LogLine {
         let wording = Narrator::of(run).wording(entry);
         let mut content = content_of_entry(run, entry, &wording);
         let (mut outcome, tone) = outcome_of_entry(run, number, entry, &wording);
+        let fate = entry.what.is_unnoticed().then(|| outcome.clone());
         // A line without content shows its outcome in the content's column.
         if content.is_empty() {
             content = std::mem::take(&mut outcome);
@@ -177,7 +145,7 @@ impl LogLine {
             messages: Vec::from_iter(entry.what.transit().map(|transit| transit.number)),
             at: entry.at,
             is_outgoing: false,
-            fold: None,
+            fate,
             is_print: matches!(entry.what, EventKind::Noted { place: None, .. }),
             partner: if has_sender {
                 wording.from.to_string()
@@ -287,39 +255,19 @@ fn outcome_of_rumor(rumor: &Message, verdict: Verdict, wording: &Wording) -> (St
     (words.to_owned(), wording.tone)
 }
 
-/// Returns the outcome of messages that were sent together. If some were lost, it names the kind of loss where they all have the same.
-fn outcome_of_burst(burst: &Burst<'_>) -> String {
-    let Some(first) = burst.losses.first() else {
-        return SENT.to_owned();
-    };
-
-    if burst.losses.iter().all(|loss| loss == first) {
-        first.word().to_owned()
+/// Returns how some of the messages that were sent together were lost; `None` if none was.
+pub(super) fn fate_of(burst: &Burst<'_>) -> Option<String> {
+    let first = burst.losses.first()?;
+    let are_alike = burst.losses.iter().all(|loss| loss == first);
+    let word = if are_alike {
+        first.word()
     } else {
-        "not delivered".to_owned()
-    }
-}
-
-/// Returns the time that a person needs for the lines that a log has gained, in milliseconds.
-pub(super) fn reading_ms(lines: &[Rc<LogLine>], before: &[Rc<LogLine>]) -> f64 {
-    // If the log was empty, this is `None`, which is less than any time.
-    let latest_before = before.first().map(|line| line.at);
-    let new_count: usize = lines
-        .iter()
-        .take_while(|line| Some(line.at) > latest_before)
-        .map(|line| gained_count(line, before))
-        .sum();
-    (new_count as f64 * LINE_READING_MS).min(READING_MS_MAX)
-}
-
-/// Returns the number of lines that a new line counts for: one, or for a fold the messages that it has gained since the log `before`.
-fn gained_count(line: &LogLine, before: &[Rc<LogLine>]) -> usize {
-    let Some(fold) = line.fold else {
-        return 1;
+        "not delivered"
     };
 
-    let old_line = before.iter().find(|old| old.id() == line.id());
-    let old_fold = old_line.and_then(|old| old.fold);
-    fold.count
-        .saturating_sub(old_fold.map_or(0, |old| old.count))
+    Some(if burst.losses.len() < burst.to.len() {
+        format!("{} of {} {word}", burst.losses.len(), burst.to.len())
+    } else {
+        word.to_owned()
+    })
 }
