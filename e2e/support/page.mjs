@@ -329,7 +329,9 @@ export async function speed(page, label) {
 
 export async function scenario(page, title) {
   const panel = await menu(page, "Run");
-  await panel.locator(".scenario", { has: page.getByText(title, { exact: true }) }).click();
+  const wanted = panel.locator(".scenario", { has: page.getByText(title, { exact: true }) });
+  if (!(await wanted.isVisible())) await panel.getByText("All", { exact: true }).click();
+  await wanted.click();
   await becomes(async () => (await echo(page)).startsWith(`${title}, with seed`), true);
 }
 

@@ -105,7 +105,9 @@ test("path: the menu of scenarios and the table of knowledge need no scrolling",
   const hidden = (part) => part.evaluate((element) => element.scrollHeight - element.clientHeight);
 
   const panel = await menu(page, "Run");
-  assert.equal(await panel.getByRole("group").count(), 5);
+  assert.equal(await panel.locator(".scenario:visible").count(), 8);
+  await panel.getByText("All", { exact: true }).click();
+  assert.equal(await panel.locator(".scenario:visible").count(), 24);
   assert.equal(await panel.getByRole("button").last().innerText(), "Open a file…");
   assert.equal(await hidden(panel), 0);
   await page.keyboard.press("Escape");

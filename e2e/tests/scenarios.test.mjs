@@ -11,7 +11,7 @@ const scenarios = readdirSync(new URL("../../scenarios/", import.meta.url)).filt
 
 test("scenarios: all are offered, and two have the fingerprints of tests/fingerprints.rs", async ({ newPage }) => {
   const page = await open(newPage);
-  const offered = await (await menu(page, "Run")).locator(".scenario > span").allInnerTexts();
+  const offered = await (await menu(page, "Run")).locator(".scenario > span").allTextContents();
   assert.deepEqual(offered.toSorted(), scenarios.map((name) => titleOf(read(`scenarios/${name}`))).toSorted());
   const pinned = read("tests/fingerprints.rs");
   for (const name of ["the-florida-assignment", "lossy-room"]) {

@@ -1,37 +1,31 @@
-//! The scenarios of the menu, under their headings.
+//! The scenarios of the menu: those that it leads with, and the others under their headings.
 
 use crate::page::mode::scenario_named;
 
-const GROUPS: [(&str, &[&str]); 5] = [
+const LEADING: [&str; 8] = [
+    "first-rumor",
+    "empty-room",
+    "the-exercise",
+    "lossy-room",
+    "a-rumor-at-a-wall",
+    "one-who-lies",
+    "fifty-people",
+    "who-is-still-there",
+];
+
+const GROUPS: [(&str, &[&str]); 4] = [
     (
-        "First steps",
+        "Newcomers and faults",
         &[
-            "first-rumor",
-            "the-exercise",
             "the-introducer",
             "who-comes-late",
-            "empty-room",
-        ],
-    ),
-    (
-        "Faults",
-        &[
-            "lossy-room",
-            "a-rumor-at-a-wall",
             "a-wall-now-and-then",
-            "one-who-lies",
             "the-deleted-book",
         ],
     ),
     (
         "Sizes and shapes",
-        &[
-            "fifty-people",
-            "a-crowd",
-            "a-slow-line",
-            "a-grid-of-25",
-            "ten-cities",
-        ],
+        &["a-crowd", "a-slow-line", "a-grid-of-25", "ten-cities"],
     ),
     (
         "Ways to gossip",
@@ -45,14 +39,14 @@ const GROUPS: [(&str, &[&str]); 5] = [
     ),
     (
         "Real protocols",
-        &[
-            "who-is-still-there",
-            "a-false-alarm",
-            "a-mesh",
-            "a-tree-from-a-flood",
-        ],
+        &["a-false-alarm", "a-mesh", "a-tree-from-a-flood"],
     ),
 ];
+
+/// Returns the indexes of the scenarios that the menu leads with.
+pub(crate) fn leading() -> impl Iterator<Item = usize> {
+    LEADING.into_iter().filter_map(scenario_named)
+}
 
 /// Returns each heading with the indexes of its scenarios.
 pub(crate) fn groups() -> impl Iterator<Item = (&'static str, Vec<usize>)> {
@@ -70,8 +64,11 @@ mod tests {
     use crate::scenario::file::SCENARIOS;
 
     #[test]
-    fn each_scenario_of_the_menu_is_in_one_group() {
-        let mut listed: Vec<usize> = groups().flat_map(|(_, indexes)| indexes).collect();
+    fn each_scenario_of_the_menu_is_listed_once() {
+        let mut listed: Vec<usize> = groups()
+            .flat_map(|(_, indexes)| indexes)
+            .chain(leading())
+            .collect();
         listed.sort_unstable();
 
         // The Protocol dialog offers the others.

@@ -3,13 +3,13 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::components::widgets::controls::{button, send_on_click};
+use crate::components::widgets::controls::{button, folded_section, send_on_click};
 use crate::components::widgets::handlers::send_on_submit;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::Action;
-use crate::page::scenario_groups::groups;
+use crate::page::scenario_groups::{groups, leading};
 use crate::scenario::file::SCENARIOS;
 
 #[derive(PartialEq, Properties)]
@@ -113,5 +113,10 @@ fn ScenarioList(props: &ScenarioListProps) -> Html {
         }
     });
 
-    html! { <Toolbar class="scenarios" label="Scenario">{ for groups }</Toolbar> }
+    html! {
+        <>
+            <Toolbar class="scenarios leading" label="Scenario">{ for leading().map(scenario_button) }</Toolbar>
+            { folded_section("All", html! { <Toolbar class="scenarios" label="Other scenarios">{ for groups }</Toolbar> }) }
+        </>
+    }
 }
