@@ -181,7 +181,7 @@ fn editor_toolbar(
             <button
                 type="button"
                 class={state.is_room_outdated().then_some("outdated")}
-                title="All nodes in the room run your protocol"
+                title="All nodes in the room run your protocol, also when you go back to the playground"
                 onclick={click_handler_for(WriteAction::Run)}
             >
                 { "Run it here" }
@@ -234,7 +234,7 @@ fn room_status<'a>(view: &'a WritingView, state: &EditorState) -> &'a str {
         (None, None) if state.report.runs_in_room_of_step => {
             "Run it here opens the room of this step."
         }
-        (None, None) => "A built-in protocol runs until you press Run it here.",
+        (None, None) => "Run it here replaces the room's protocol, in the playground too.",
     }
 }
 
