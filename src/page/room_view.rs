@@ -249,9 +249,24 @@ impl RoomView {
                 countdown: self.countdown.as_deref().filter(|_| owner == Some(index)),
                 is_outsider: self.outsider == Some(node.id),
                 remark: highlights.note(node.id).map(|note| &**note),
-                doubts: snapshot.doubts.get(index).copied().unwrap_or_default(),
+                doubts: self.doubt_counts(&snapshot.doubts, index),
             });
         people.map(|person| person.lines()).collect()
+    }
+
+    /// Returns how many suspect a node, and how many think that it is dead. `of_snapshot` has that for each node.
+    ///
+    /// The lines in the picture also count those that have declared a node dead and then forgotten it, as the caption does.
+    pub(crate) fn doubt_counts(&self, of_snapshot: &[[u32; 2]], index: usize) -> [u32; 2] {
+        let mut counts = [0; 2];
+        for line in self.suspicions.iter().filter(|line| line.about == index) {
+            counts[usize::from(line.is_final)] += 1;
+        }
+        if counts == [0, 0] {
+            of_snapshot.get(index).copied().unwrap_or_default()
+        } else {
+            counts
+        }
     }
 
     /// Returns the colour of the news that is followed, alone or in an exchange.

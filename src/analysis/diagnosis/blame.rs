@@ -4,6 +4,7 @@
 //! meanwhile. Then the end of that fault would not help.
 
 use super::{Barrier, Cause, Diagnosis, Finding, Lack, Outlook, Remedy, diagnose};
+use crate::base::sort;
 use crate::command::{Command, NodeRef, Target, command_of, statements};
 use crate::message::NodeId;
 use crate::simulation::{Ran, Simulation, Status};
@@ -22,12 +23,12 @@ pub(crate) trait Awaited {
     /// Gives a copy of the run the command that sends the awaited news. Most news is under way already, and needs none.
     fn start(&self, _: &mut Simulation) {}
 
-    /// Returns whether one of the nodes has got it.
-    fn has_come(&self, run: &Simulation, nodes: &[NodeId]) -> bool;
+    /// Returns whether a node has got it.
+    fn has_come(&self, run: &Simulation, node: NodeId) -> bool;
 
-    /// Returns why a node still lacks it, if a diagnosis can tell.
-    fn finding(&self, _: &Simulation, _: NodeId) -> Option<Finding> {
-        None
+    /// Returns why nodes still lack it, if a diagnosis can tell.
+    fn diagnosis(&self, _: &Simulation) -> Diagnosis {
+        Diagnosis::default()
     }
 }
 
@@ -35,20 +36,12 @@ pub(crate) trait Awaited {
 pub(crate) struct BookOf(pub NodeId);
 
 impl Awaited for BookOf {
-    fn has_come(&self, run: &Simulation, nodes: &[NodeId]) -> bool {
-        nodes.iter().any(|node| run.holds_newest(*node, self.0))
+    fn has_come(&self, run: &Simulation, node: NodeId) -> bool {
+        run.holds_newest(node, self.0)
     }
 
-    fn finding(&self, run: &Simulation, node: NodeId) -> Option<Finding> {
-        diagnose(
-            run,
-            Lack::RumorAt {
-                node,
-                origin: self.0,
-            },
-        )
-        .findings
-        .pop()
+    fn diagnosis(&self, run: &Simulation) -> Diagnosis {
+        diagnose(run, Lack::Rumor(self.0))
     }
 }
 
@@ -67,12 +60,12 @@ impl Awaited for NextBookOf {
         }
     }
 
-    fn has_come(&self, run: &Simulation, nodes: &[NodeId]) -> bool {
-        BookOf(self.0).has_come(run, nodes)
+    fn has_come(&self, run: &Simulation, node: NodeId) -> bool {
+        BookOf(self.0).has_come(run, node)
     }
 
-    fn finding(&self, run: &Simulation, node: NodeId) -> Option<Finding> {
-        BookOf(self.0).finding(run, node)
+    fn diagnosis(&self, run: &Simulation) -> Diagnosis {
+        BookOf(self.0).diagnosis(run)
     }
 }
 
@@ -115,14 +108,23 @@ fn verified_within(
         awaited,
         work_left: work,
     };
-    let mut verified = Diagnosis::default();
-    for finding in diagnosis.findings {
-        let cause = if finding.cause.blames_fault() {
-            trials.cause_of(&finding).unwrap_or(Cause::Untried)
-        } else {
-            finding.cause
-        };
-        verified.merge(Finding { cause, ..finding });
+    let (blaming, others): (Vec<Finding>, _) = diagnosis
+        .findings
+        .into_iter()
+        .partition(|finding| finding.cause.blames_fault());
+    let mut verified = Diagnosis { findings: others };
+    for finding in blaming {
+        for (cause, nodes) in trials.causes_of(&finding) {
+            let cause = without_counted_losses(cause, &verified);
+            verified.merge(Finding {
+                cause,
+                nodes,
+                outlook: finding.outlook,
+            });
+        }
+    }
+    for finding in &mut verified.findings {
+        sort::sort_by_key(&mut finding.nodes, |node| run.members().place(*node));
     }
     verified.sort();
 
@@ -140,6 +142,16 @@ fn verified_within(
         verified.findings[..=index].rotate_right(1);
     }
     verified
+}
+
+/// Returns a cause without the lost copies that a diagnosis has already. Every trial finds those of all nodes, and they must count once.
+fn without_counted_losses(mut cause: Cause, diagnosis: &Diagnosis) -> Cause {
+    for finding in &diagnosis.findings {
+        if let (Cause::Lost(copies), Cause::Lost(counted)) = (&mut cause, &finding.cause) {
+            copies.retain(|copy| !counted.contains(copy));
+        }
+    }
+    cause
 }
 
 /// Returns each present fault as the cause that would blame it, with the remedy that ends it.
@@ -177,41 +189,68 @@ struct Trials<'a> {
     work_left: u64,
 }
 
-/// How a copy has ended.
-enum Outcome {
-    Helped,
-    /// The cause that is left, if the diagnosis finds one.
-    NotHelped(Option<Cause>),
+/// What the end of a fault has done for some nodes.
+struct Outcome {
+    helped: Vec<NodeId>,
+    left: Vec<NodeId>,
+    /// The last diagnosis of the copy.
+    diagnosis: Diagnosis,
 }
 
 impl Trials<'_> {
-    /// Returns the true cause of a finding that blames a fault; `None` if the budget does not suffice to find it.
-    fn cause_of(&mut self, finding: &Finding) -> Option<Cause> {
+    /// Returns the true causes of a finding that blames a fault, each with the nodes that it explains.
+    fn causes_of(&mut self, finding: &Finding) -> Vec<(Cause, Vec<NodeId>)> {
         let suggested = finding.remedy(self.run);
-        if let Some(remedy) = suggested
-            && let Outcome::Helped = self.try_out(remedy, &finding.nodes)?
-        {
-            return Some(finding.cause.clone());
+        let mut candidates =
+            Vec::from_iter(suggested.map(|remedy| (finding.cause.clone(), remedy)));
+        candidates.extend(
+            faults(self.run)
+                .into_iter()
+                .filter(|(_, remedy)| Some(*remedy) != suggested),
+        );
+        candidates.push((Cause::SeveralFaults, Remedy::EndFaults));
+
+        let mut causes = Vec::new();
+        let mut left = finding.nodes.clone();
+        let mut after_all_faults = Diagnosis::default();
+        for (cause, remedy) in candidates {
+            let Some(outcome) = self.try_out(remedy, &left) else {
+                causes.push((Cause::Untried, left));
+                return causes;
+            };
+            if !outcome.helped.is_empty() {
+                causes.push((cause, outcome.helped));
+            }
+            if outcome.left.is_empty() {
+                return causes;
+            }
+            left = outcome.left;
+            after_all_faults = outcome.diagnosis;
         }
 
-        let others = faults(self.run)
-            .into_iter()
-            .filter(|(_, remedy)| Some(*remedy) != suggested);
-        for (cause, remedy) in others {
-            if let Outcome::Helped = self.try_out(remedy, &finding.nodes)? {
-                return Some(cause);
-            }
-        }
-        Some(match self.try_out(Remedy::EndFaults, &finding.nodes)? {
-            Outcome::Helped => Cause::SeveralFaults,
-            Outcome::NotHelped(Some(cause)) if cause.is_obstacle() && !cause.blames_fault() => {
-                cause
-            }
-            Outcome::NotHelped(_) => Cause::TooLate,
-        })
+        causes.extend(left.into_iter().map(|node| {
+            (
+                self.cause_beside_faults(&after_all_faults, node),
+                vec![node],
+            )
+        }));
+        causes
     }
 
-    /// Gives a remedy to a copy of the run, and watches some nodes; `None` if the budget runs out.
+    /// Returns what keeps the news from a node even after all faults have ended. `diagnosis` is that of such a copy.
+    fn cause_beside_faults(&self, diagnosis: &Diagnosis, node: NodeId) -> Cause {
+        let Some(finding) = diagnosis.of(node) else {
+            return Cause::TooLate;
+        };
+        match &finding.cause {
+            // That has happened only on the copy.
+            Cause::LostInterest { at, .. } if *at > self.run.now() => Cause::TooLate,
+            cause if cause.is_obstacle() && !cause.blames_fault() => cause.clone(),
+            _ => Cause::TooLate,
+        }
+    }
+
+    /// Gives a remedy to a copy of the run, and watches some nodes; `None` if the budget runs out before it has helped any.
     fn try_out(&mut self, remedy: Remedy, nodes: &[NodeId]) -> Option<Outcome> {
         // A copy costs about as much as one event for each node.
         self.work_left = self
@@ -224,28 +263,44 @@ impl Trials<'_> {
         }
         self.awaited.start(&mut copy);
 
-        let mut finding = None;
+        let mut diagnosis = Diagnosis::default();
+        let mut left = nodes.to_vec();
         for round in 1..=ROUNDS_MAX {
             let work_before = copy.work();
             let ran = copy.run_until(copy.now() + copy.round(), self.work_left);
             self.work_left = self.work_left.saturating_sub(copy.work() - work_before);
-            if self.awaited.has_come(&copy, nodes) {
-                return Some(Outcome::Helped);
-            }
+            left.retain(|node| !self.awaited.has_come(&copy, *node));
             if ran != Ran::ToTheEnd {
-                return None;
+                // In a large room, the first node that it helps has to stand for the others.
+                let has_helped = left.len() < nodes.len();
+                return has_helped.then(|| Outcome {
+                    helped: nodes.to_vec(),
+                    left: Vec::new(),
+                    diagnosis,
+                });
+            }
+            if left.is_empty() {
+                break;
             }
 
             if round % ROUNDS_PER_DIAGNOSIS == 0 {
-                finding = self.awaited.finding(&copy, nodes[0]);
-                if finding
-                    .as_ref()
-                    .is_some_and(|finding| finding.outlook != Outlook::Open)
-                {
+                diagnosis = self.awaited.diagnosis(&copy);
+                let is_hopeless = |node: &NodeId| {
+                    diagnosis
+                        .of(*node)
+                        .is_some_and(|finding| finding.outlook != Outlook::Open)
+                };
+                if left.iter().all(is_hopeless) {
                     break;
                 }
             }
         }
-        Some(Outcome::NotHelped(finding.map(|finding| finding.cause)))
+
+        let helped = Vec::from_iter(nodes.iter().copied().filter(|node| !left.contains(node)));
+        Some(Outcome {
+            helped,
+            left,
+            diagnosis,
+        })
     }
 }

@@ -84,7 +84,7 @@ pub(crate) fn verified_blockage(run: &Simulation) -> Option<Blockage> {
 struct Trust(Doubt);
 
 impl Awaited for Trust {
-    fn has_come(&self, run: &Simulation, _: &[NodeId]) -> bool {
+    fn has_come(&self, run: &Simulation, _: NodeId) -> bool {
         let mut doubters = self
             .0
             .witnesses
@@ -104,12 +104,9 @@ impl Awaited for Trust {
 struct RightAnswer(Question);
 
 impl Awaited for RightAnswer {
-    fn has_come(&self, run: &Simulation, nodes: &[NodeId]) -> bool {
+    fn has_come(&self, run: &Simulation, node: NodeId) -> bool {
         let poll = run.poll(self.0);
-        poll.is_false_agreement()
-            || nodes
-                .iter()
-                .any(|node| poll.reply(*node).is_some_and(|reply| reply.is_right))
+        poll.is_false_agreement() || poll.reply(node).is_some_and(|reply| reply.is_right)
     }
 }
 

@@ -51,6 +51,15 @@ impl Facts<'_> {
             } if is_few && self.run.tells_favourites() => {
                 several("restarted", nodes) + " at version 1"
             }
+            Command::Join { introducer, .. }
+                if let Some(introducer) = self.run.meant(introducer) =>
+            {
+                format!(
+                    "made {} ask {} for peers",
+                    self.names(&self.last_joiners()),
+                    self.name(introducer)
+                )
+            }
             Command::Partition(_) => "split the room".to_owned(),
             Command::Restart {
                 target: Target::All,
@@ -87,12 +96,22 @@ impl Facts<'_> {
         ))
     }
 
-    /// Returns whether the last two commands are repairs of one instant, after which no fault is left.
+    /// Returns whether the last two commands are repairs of the whole room at one instant, after which no fault is left.
     fn has_ended_all_faults(&self) -> bool {
         let [.., before, last] = self.actions.mentionable() else {
             return false;
         };
-        let is_repair = |command| Change::of(self.run, command) == Some(Change::Repair);
+        let is_repair = |command: &Command| {
+            let is_of_one_node = matches!(
+                command,
+                Command::Thaw(Target::Node(_))
+                    | Command::Restart {
+                        target: Target::Node(_),
+                        ..
+                    }
+            );
+            !is_of_one_node && Change::of(self.run, command) == Some(Change::Repair)
+        };
         let do_all_run = self
             .run
             .members()
@@ -104,6 +123,23 @@ impl Facts<'_> {
             && is_repair(&last.command)
             && do_all_run
             && self.snapshot.faults.is_empty()
+    }
+
+    /// Returns the nodes that the last commands have told to join, at one instant.
+    fn last_joiners(&self) -> Vec<NodeId> {
+        let commands = self.actions.mentionable();
+        let instant = commands.last().map(|given| given.moment.at);
+        let of_instant = commands
+            .iter()
+            .rev()
+            .take_while(|given| Some(given.moment.at) == instant);
+        let joins = of_instant.map_while(|given| match &given.command {
+            Command::Join { node, .. } => Some(node),
+            _ => None,
+        });
+
+        let ids = self.run.members().ids().iter().copied();
+        Vec::from_iter(ids.filter(|id| joins.clone().any(|nodes| self.run.means(nodes, *id))))
     }
 
     /// Returns a command with names in place of ports.

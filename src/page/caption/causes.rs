@@ -34,8 +34,10 @@ pub(super) fn of_stop(facts: &Facts<'_>, stop: &Stop, origin: NodeId) -> Line {
         .iter()
         .find_map(|finding| one_way_link(facts, finding, origin));
     // The remedy for a past loss does not get the book across the wall.
-    let is_behind_wall =
-        matches!(first.cause, Cause::Lost(_) | Cause::TooLate) && !facts.snapshot.sides.is_empty();
+    let is_behind_wall = matches!(
+        first.cause,
+        Cause::Lost(_) | Cause::LostInterest { .. } | Cause::PassedOver | Cause::TooLate
+    ) && !facts.snapshot.sides.is_empty();
     let wall = is_behind_wall.then_some("The room is still split.");
     let line = line.also(wall).also(other_causes).also(one_way);
     line.button(buttons::for_stop(facts, stop))

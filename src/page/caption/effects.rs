@@ -17,8 +17,14 @@ pub(super) fn of_last_action(facts: &Facts<'_>, headline: &Headline) -> Option<L
     Some(Line::if_fitting(effect)?.also(faults::lasting_faults(facts)))
 }
 
+/// Returns the effect of the last action for a line that names an obstacle. What a repair usually does would there be a false promise.
+pub(super) fn of_last_fault(facts: &Facts<'_>) -> Option<String> {
+    let command = &facts.actions.last()?.command;
+    sentence(facts).filter(|_| Change::of(facts.run, command) != Some(Change::Repair))
+}
+
 /// Returns the sentence about the last action; `None` if the action says it all, or a protocol's scenario tells its effect.
-pub(super) fn sentence(facts: &Facts<'_>) -> Option<String> {
+fn sentence(facts: &Facts<'_>) -> Option<String> {
     let command = &facts
         .actions
         .last_of_visitor()

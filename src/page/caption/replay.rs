@@ -65,10 +65,17 @@ pub(super) fn end(facts: &Facts<'_>) -> Option<Headline> {
     Some(about_step(lead, exchange, step).line(rest).button(again))
 }
 
-/// Returns the followed exchange and its latest step, once it has begun.
+/// Returns the followed exchange and its latest step, once it has begun. An action of the visitor's since that step comes first.
 fn latest_step<'a>(facts: &Facts<'a>) -> Option<(&'a Exchange, &'a Step)> {
     let exchange = facts.subject.tracker.exchange()?;
-    Some((exchange, exchange.step_at(facts.run.now())?))
+    let step = exchange.step_at(facts.run.now())?;
+    // The task of a showcase is what its exchange shows.
+    let action = facts
+        .actions
+        .last_of_visitor()
+        .filter(|_| facts.showcase_progress.is_none());
+    let is_overtaken = action.is_some_and(|given| given.moment.at >= step.at);
+    (!is_overtaken).then_some((exchange, step))
 }
 
 fn about_step(lead: String, exchange: &Exchange, step: &Step) -> Headline {

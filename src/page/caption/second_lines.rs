@@ -49,7 +49,7 @@ fn reason(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let remarks = [
         faults::way_round(facts, headline),
         switch::by_scenario(facts, headline),
-        effects::sentence(facts),
+        effects::of_last_fault(facts),
     ];
     let reason = headline.reason()?.also(remarks.into_iter().flatten());
     Some(reason.button(task.or(headline.remedy())).announced())

@@ -194,7 +194,10 @@ fn verified_obstacle(run: &Simulation, copy: &Simulation, origin: NodeId) -> Opt
     diagnosis.findings.retain(is_certain);
     diagnosis.findings.truncate(1);
 
-    verified(run, diagnosis, &NextBookOf(origin)).findings.pop()
+    verified(run, diagnosis, &NextBookOf(origin))
+        .findings
+        .into_iter()
+        .next()
 }
 
 pub(crate) fn have_all_running_heard(run: &Simulation, audience: &Audience) -> bool {

@@ -136,7 +136,7 @@ fn person(props: &SvgRoomProps, index: usize, selected_index: Option<usize>) -> 
             key={key_of(node.id)}
             {dispatch}
             node={Rc::clone(node)}
-            doubt_counts={props.doubt_counts.get(index).copied().unwrap_or_default()}
+            doubt_counts={props.room_view.doubt_counts(&props.doubt_counts, index)}
             side={props.sides.get(index).copied().filter(|_| seating.clusters.is_empty())}
             colour_index={props.colour_indexes.get(index).copied().unwrap_or_default()}
             seat={seating.seats[index]}

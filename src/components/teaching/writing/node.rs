@@ -284,7 +284,9 @@ fn log_line(dispatch: &Callback<Action>, line: &LogLine) -> Html {
             <button type="button" class={classes!("quiet", line.is_print.then_some("printed"))} {onclick}>
                 { &line.sentence }
                 if let Some(fate) = &line.fate {
-                    <span class="fate" title="Only the network knows this. The node does not.">{ format!("network: {fate}") }</span>
+                    <span class="fate" title="Only the network knows this. The node does not.">
+                        { format!("network: {fate}") }
+                    </span>
                 }
             </button>
         </li>

@@ -162,6 +162,9 @@ fn the_end_of_all_faults_is_named_as_that() {
 
     let tab = in_ring(&[&faults[..], &["heal; restart all"]].concat());
     assert_says(&tab, &["You restarted all dead nodes."], &[]);
+
+    let tab = in_ring(&["freeze grace; freeze leslie", "thaw grace", "thaw leslie"]);
+    assert_says(&tab, &["You thawed Leslie."], &[]);
 }
 
 #[test]
@@ -171,6 +174,89 @@ fn the_grown_room_says_that_it_has_undone_the_faults() {
         take(&mut tab, step, &mut |_| {});
     }
     assert_says(&tab, &["60 people", "Your changes were undone first."], &[]);
+}
+
+#[test]
+fn a_fault_is_blamed_only_for_the_nodes_that_its_end_helps() {
+    let tab = in_ring(&["Split", "loss 100%", "book ada Kim", "run 10s"]);
+    let stop = tab
+        .model
+        .story
+        .subject
+        .followed()
+        .and_then(|it| it.stop.clone())
+        .expect("a stop");
+    let sizes = Vec::from_iter(
+        stop.diagnosis
+            .findings
+            .iter()
+            .map(|it| (it.cause.blames_fault(), it.nodes.len())),
+    );
+    assert_eq!(sizes, [(false, 3), (true, 1)], "{}", said(&tab));
+}
+
+#[test]
+fn all_lost_copies_count_while_the_loss_lasts() {
+    let tab = in_ring(&[
+        "protocol infect-and-die",
+        "run 10s",
+        "loss 100%",
+        "book ada Kim",
+        "run 10s",
+    ]);
+    assert_says(&tab, &["2 messages were lost"], &[]);
+}
+
+#[test]
+fn what_happens_only_on_a_copy_is_not_told_as_past() {
+    let tab = after("?explore", &["protocol rumor", "run 10s", "Split"]);
+    assert_says(&tab, &["You split the room"], &["lost interest"]);
+}
+
+#[test]
+fn a_heal_promises_nothing_beside_an_obstacle() {
+    let tab = in_ring(&[
+        "protocol anti-entropy",
+        "run 30s",
+        "book ada Kim; kill ada",
+        "Split",
+        "heal",
+        "run 60s",
+    ]);
+    assert_says(&tab, &["Ada, who is dead"], &["make up for"]);
+}
+
+#[test]
+fn an_action_comes_before_the_replay_of_a_showcase() {
+    let tab = after("?scenario=friends-in-reserve", &["run 10ms", "Split"]);
+    assert_says(&tab, &["You split the room"], &[]);
+}
+
+#[test]
+fn joins_of_one_instant_are_named_together() {
+    let tab = in_ring(&["join edsger ada; join barbara ada"]);
+    assert_says(&tab, &["You made Edsger and Barbara ask Ada"], &[]);
+}
+
+#[test]
+fn the_picture_counts_those_that_have_forgotten_the_dead() {
+    let tab = after(
+        "?explore",
+        &[
+            "protocol flooding over heartbeat",
+            "run 20s",
+            "loss 100%",
+            "run 240s",
+        ],
+    );
+    assert_says(&tab, &["4 of 4 think Ada is dead"], &[]);
+    assert_eq!(
+        tab.model
+            .story
+            .room
+            .doubt_counts(&tab.model.snapshot.doubts, 0),
+        [0, 4]
+    );
 }
 
 #[test]
