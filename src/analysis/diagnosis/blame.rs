@@ -245,6 +245,12 @@ impl Trials<'_> {
         match &finding.cause {
             // That has happened only on the copy.
             Cause::LostInterest { at, .. } if *at > self.run.now() => Cause::TooLate,
+            // The node that the missing link would start from runs only on the copy.
+            Cause::NoWay(from) | Cause::NoLastingWay(from)
+                if self.run.status_of(*from) != Some(Status::Up) =>
+            {
+                Cause::TooLate
+            }
             cause if cause.is_obstacle() && !cause.blames_fault() => cause.clone(),
             _ => Cause::TooLate,
         }

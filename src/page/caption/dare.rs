@@ -94,7 +94,9 @@ pub(super) fn briefing(facts: &Facts<'_>) -> Option<Headline> {
     }
 
     if let Some(remedy) = wake(facts, origin) {
-        let headline = headline.remark(format!("{name} has to run, or there is no news."));
+        let headline = headline
+            .remark(format!("{name} has to run, or there is no news."))
+            .line(facts.action().unwrap_or_default());
         return Some(as_attempt(
             facts,
             dare,

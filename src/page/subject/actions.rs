@@ -125,7 +125,7 @@ impl<'a> Actions<'a> {
             .unwrap_or_default()
     }
 
-    /// Returns the last command, whoever has given it: the visitor or the scenario.
+    /// Returns the last command, which may be the visitor's or the scenario's.
     pub(crate) fn last(self) -> Option<&'a TimedCommand> {
         self.mentionable().last()
     }

@@ -51,6 +51,7 @@ fn visit(protocol: Entry, seed: u64) -> (Vec<String>, BTreeSet<&'static str>) {
         let chosen = player.choose();
         let before = player.tab.model.caption();
         let command_count = player.tab.model.session.run().commands().len();
+        let refusal_before = player.tab.model.bar.echo.refused().map(str::to_owned);
         player.make(&chosen);
 
         let model = &player.tab.model;
@@ -59,6 +60,11 @@ fn visit(protocol: Entry, seed: u64) -> (Vec<String>, BTreeSet<&'static str>) {
         let has_acted = !matches!(chosen, Move::Undo | Move::Watch(_))
             && model.session.run().commands().len() > command_count;
         let has_pressed = chosen == Move::Accept && before.button.is_some();
+        let is_refused = model
+            .bar
+            .echo
+            .refused()
+            .is_some_and(|why| Some(why) != refusal_before.as_deref());
         let laws = [
             ("it is short", is_short(model)),
             (
@@ -72,8 +78,7 @@ fn visit(protocol: Entry, seed: u64) -> (Vec<String>, BTreeSet<&'static str>) {
             ("its button is accepted", is_button_accepted(model)),
             (
                 "its button has an effect",
-                !has_pressed
-                    || model.bar.echo.refused().is_none() && (has_acted || caption != before),
+                !has_pressed || !is_refused && (has_acted || caption != before),
             ),
         ];
         let mut broken = Vec::from_iter(
@@ -174,7 +179,7 @@ fn names_last_action(model: &Model) -> bool {
         Command::Kill(_) => says(&["You killed"]),
         Command::Freeze(_) => says(&["You froze"]),
         Command::Partition(_) => says(&["You split", "You added"]),
-        Command::Heal(_) => says(&["You healed"]),
+        Command::Heal(_) => says(&["You healed", "You ended all faults"]),
         _ => headline.contains("You ") || says(&["Nodes ", "A newcomer "]),
     }
 }
