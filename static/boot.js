@@ -69,6 +69,9 @@ async function retry() {
 const retryButton = () =>
   Object.assign(document.createElement("button"), { type: "button", textContent: "Try again", onclick: retry });
 
+/** Whether index.html has reported a stall of the style sheet, which the progress of the program does not end. */
+let areStylesLate = Boolean(window.lateStyles);
+
 /** Shows how much of the program has arrived, from 0 to 1. */
 function showProgress(share) {
   // An error has taken its place.
@@ -78,12 +81,13 @@ function showProgress(share) {
     bar.value = share;
     loading.querySelector(".loading-percent").textContent = `: ${Math.floor(bar.value * 100)}%`;
   }
-  if (share !== 0) hideProblem();
+  if (share !== 0 && !areStylesLate) hideProblem();
 }
 
 /** Waits for the style sheets that index.html has stopped waiting for, and rejects if they are not in effect. */
 async function styles() {
   await window.lateStyles;
+  areStylesLate = false;
   // static/styles/base.css sets it.
   if (getComputedStyle(document.documentElement).getPropertyValue("--bg")) return;
   throw await window.watercooler.faultOfStyles(styleSheet.href);

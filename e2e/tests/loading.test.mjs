@@ -102,6 +102,7 @@ test("loading: a stall before the loader runs is reported too, and the page goes
       await page.clock.fastForward(15_000);
       return text();
     }, /has stalled/);
+    if (match.test(".css")) await becomes(text, /100%[^]*has stalled/);
     // A browser that still waits for the style sheet takes no picture.
     await page.screenshot();
     assert.equal(await page.locator("#app > .app").count(), 0);
