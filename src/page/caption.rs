@@ -47,7 +47,6 @@ mod ending;
 mod facts;
 mod faults;
 mod first_minute;
-pub(crate) mod flooding;
 mod headlines;
 mod hidden_causes;
 mod lecture;
@@ -61,6 +60,7 @@ mod rounds;
 mod second_lines;
 mod showcase;
 mod switch;
+pub(crate) mod switch_cases;
 mod trouble;
 
 impl Caption {

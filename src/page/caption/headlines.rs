@@ -6,7 +6,8 @@ use super::ending::{self, Ending};
 use super::facts::Facts;
 use super::parts::Headline;
 use super::{
-    books, dare, faults, first_minute, flooding, lecture, page, question, replay, showcase, trouble,
+    books, dare, faults, first_minute, lecture, page, question, replay, showcase, switch_cases,
+    trouble,
 };
 
 /// A rule with its name.
@@ -25,7 +26,7 @@ const OF_PAGE: &[Rule] = table! {
 
 /// What the visitor is attempting or watching.
 const OF_ATTEMPTS: &[Rule] = table! {
-    flooding::storm, flooding::case_waiting, flooding::case_under_way, flooding::case_result, flooding::switch,
+    switch_cases::storm, switch_cases::case_waiting, switch_cases::case_under_way, switch_cases::case_result, switch_cases::switch,
     dare::lost, dare::foul, dare::briefing, dare::won, dare::under_way,
     replay::chosen_message, replay::step, replay::end,
     first_minute::ending, first_minute::growth, first_minute::growing, first_minute::spreading, first_minute::invitation,

@@ -7,15 +7,15 @@ use super::facts::Facts;
 use super::headlines::table;
 use super::parts::{Headline, Line};
 use super::{
-    effects, faults, first_minute, flooding, hidden_causes, page, question, rounds, showcase,
-    switch, trouble,
+    effects, faults, first_minute, hidden_causes, page, question, rounds, showcase, switch,
+    switch_cases, trouble,
 };
 
 /// A rule with its name.
 type Rule = (&'static str, fn(&Facts<'_>, &Headline) -> Option<Line>);
 
 const SECOND_LINES: &[Rule] = table! {
-    page::event, page::welcome_back, page::shared_room, flooding::leftovers, own_line, first_minute::preparation,
+    page::event, page::welcome_back, page::shared_room, switch_cases::leftovers, own_line, first_minute::preparation,
     // Why somebody is left out.
     showcase::effect, hidden_causes::lost_count, hidden_causes::rivals, hidden_causes::uncorrected_lie, question::ghost, reason,
     // What the page is, and how to go on.

@@ -14,7 +14,7 @@ use crate::display::news::News;
 use crate::display::snapshot::{CutLinks, ManualFaults, keep_if_equal};
 use crate::message::NodeId;
 use crate::page::action::{RoomAction, Tab, View};
-use crate::page::caption::flooding::case_label;
+use crate::page::caption::switch_cases::case_label;
 use crate::page::caption::{self, Caption, Pacer};
 use crate::page::env::Effect;
 use crate::page::first_minute::{Path, Step};

@@ -160,7 +160,7 @@ fn names_last_action(model: &Model) -> bool {
         };
     let says = |words: &[&str]| words.iter().any(|word| headline.contains(word));
     // These tell what the action has led to: a storm, the case that it has staged, or the end of a dare.
-    if ["flooding::storm", "flooding::case", "dare::won"]
+    if ["switch_cases::storm", "switch_cases::case", "dare::won"]
         .iter()
         .any(|rule| caption.rules[0].starts_with(rule))
     {
