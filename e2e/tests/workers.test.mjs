@@ -8,7 +8,7 @@ import { becomes, button, open, rest, sweepOver } from "../support/page.mjs";
 /**
  * Runs in a page before its own scripts. Sets the number of cores (no workers if it is 0), and counts the messages of the workers.
  * After `stopAfter` messages it presses Stop, because the test itself could be too late. The page gets no frame before every worker has
- * started or failed. Otherwise it might do all the work itself.
+ * started, failed or been ended. Otherwise it might do all the work itself.
  */
 function withCores([cores, stopAfter]) {
   Object.defineProperty(navigator, "hardwareConcurrency", { value: cores });
@@ -21,16 +21,21 @@ function withCores([cores, stopAfter]) {
   const silent = new Set();
   const held = [];
   window.requestAnimationFrame = (frame) => (silent.size > 0 ? held.push(frame) : requestAnimationFrame(frame));
+  const stopWaitingFor = (worker) => {
+    if (silent.delete(worker) && silent.size === 0) held.splice(0).forEach((frame) => requestAnimationFrame(frame));
+  };
   window.Worker = class extends Worker {
+    // One worker can reach Stop before the other has started.
+    terminate() {
+      super.terminate();
+      stopWaitingFor(this);
+    }
     constructor(...all) {
       super(...all);
       silent.add(this);
-      const heard = () => {
-        if (silent.delete(this) && silent.size === 0) held.splice(0).forEach((frame) => requestAnimationFrame(frame));
-      };
-      this.addEventListener("error", heard);
+      this.addEventListener("error", () => stopWaitingFor(this));
       this.addEventListener("message", () => {
-        heard();
+        stopWaitingFor(this);
         window.said += 1;
         if (window.said === stopAfter)
           [...document.querySelectorAll("main button")].find(({ textContent }) => textContent === "Stop").click();
