@@ -11,7 +11,7 @@ use crate::simulation::Simulation;
 const DOTS_MAX: usize = 2_500;
 /// The same while news is followed: for the messages that carry it, which must not hide the nodes, and for the others.
 const FOLLOWED_MAX: usize = 400;
-const OTHERS_MAX: usize = 80;
+const OTHERS_MAX: usize = 6;
 
 /// A message in the picture.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -131,8 +131,11 @@ pub(crate) fn frame_following(
             })
         });
     let recent = simulation.journal().latest_first().map(|(_, entry)| entry);
+    // A busy room logs tens of thousands of entries in that time.
+    let tally = simulation.network().tally();
+    let has_losses = tally.lost + tally.cut + tally.dropped > 0;
     let lost = recent
-        .take_while(|entry| entry.at > lost_since)
+        .take_while(|entry| has_losses && entry.at > lost_since)
         .filter_map(|entry| match &entry.what {
             EventKind::Lost(transit, said)
             | EventKind::Cut(transit, said)
