@@ -101,9 +101,9 @@ async function walk(browser, site) {
 
   // In Safari a click in a menu does not focus its button.
   await other.press("Close the inspector");
-  await other.press("Picture");
-  await other.press("Paint sides");
-  await becomes(() => other.evaluate(() => document.querySelectorAll(".picture.tool-sides").length), 1);
+  await other.press("Cards or picture, layout, zoom and inspector");
+  await other.press("Zoom in");
+  await becomes(() => other.evaluate(() => document.querySelectorAll(".picture.enlarged").length), 1);
 
   await other.type("#command-input", "frezee ada");
   await becomes(() => other.evaluate(underlines), ["underline wavy"], "a mistake is underlined");

@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use crate::base::text::printable;
 use crate::components::essay::{LiveFigure, LiveFigureProps};
+use crate::components::widgets::picture_controls::PictureControls;
 use crate::experiments::essay::Topic;
 use crate::page::action::{Action, PageAction};
 use crate::page::env::{Effect, Env, Stopwatch};
@@ -78,6 +79,8 @@ pub(crate) enum PageMsg {
     Picked(File),
     /// Long work can go on before the next frame: a worker has answered, or the tab is hidden.
     Wake,
+    /// The picture's controls have changed, or the picture has gone.
+    Picture(Option<PictureControls>),
 }
 
 impl From<Event> for PageMsg {
@@ -105,6 +108,8 @@ pub(crate) struct Page {
     act: Callback<PageAction>,
     /// The same for components that send only released actions.
     dispatch: Callback<Action>,
+    /// The picture's controls, for the toolbar.
+    picture: Option<PictureControls>,
     focus: focus::FocusKeeper,
     waker: Rc<Waker>,
     // These end when they are dropped.
@@ -132,6 +137,7 @@ impl Component for Page {
             env,
             dispatch: ctx.link().callback(PageMsg::from),
             act: ctx.link().callback(Event::Act),
+            picture: None,
             focus: focus::FocusKeeper::new(),
             waker,
             next_frame: None,
@@ -146,10 +152,11 @@ impl Component for Page {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: PageMsg) -> bool {
+        let has_new_controls = matches!(msg, PageMsg::Picture(_));
         let event = self.take_message(ctx, msg);
         let has_changed = event.is_some_and(|event| self.model.update(event));
         self.follow_model(ctx, has_changed);
-        has_changed
+        has_changed || has_new_controls
     }
 
     fn rendered(&mut self, _: &Context<Self>, _is_first: bool) {
@@ -180,6 +187,10 @@ impl Page {
                 .map(|why| Event::Act(Action::Refuse(why).into())),
             PageMsg::Wake if self.model.is_busy() => self.env.now_ms().map(Event::Frame),
             PageMsg::Wake => None,
+            PageMsg::Picture(controls) => {
+                self.picture = controls;
+                None
+            }
         }
     }
 

@@ -440,9 +440,9 @@ async fn every_node_of_a_small_room_is_a_button_and_every_link_a_line() {
     );
     assert_eq!(bench.count("line.link.cut.held"), 1);
     assert_eq!(bench.count("g.node[tabindex='0']"), 1, "one stop for tab");
-    assert_eq!(bench.texts(".legend span"), ["cut", "held"]);
+    assert_eq!(bench.texts(".legend span"), ["held", "cut"]);
     bench.open(".picture-tools").await;
-    assert_eq!(bench.count(".picture-tools button"), 5);
+    assert_eq!(bench.count(".picture-tools button"), 3);
 }
 
 #[wasm_bindgen_test]
@@ -1106,10 +1106,9 @@ async fn command_bar(echo: Echo) -> Bench {
         text: "kil ada".to_owned(),
         echo,
         completions: vec!["kill".into()],
-        can_undo: true,
-        previous_run_label: None,
+        is_routine: false,
+        last_line: None,
         offered_line: None,
-        can_redo: false,
     };
     bench.show::<CommandBar>(props).await;
     bench

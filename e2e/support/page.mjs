@@ -74,7 +74,10 @@ export const button = (page, name) => page.getByRole("button", { name, exact: tr
 const MENUS = {
   Run: ".run-menu",
   Page: ".page-menu",
-  Network: ".dials",
+  Help: ".help-menu",
+  Add: ".name-node",
+  Faults: ".faults-menu",
+  Room: ".room-menu",
   Everyone: ".everyone",
   Picture: ".picture-tools",
   Runs: ".runs-menu",
@@ -91,7 +94,9 @@ export async function showMore(page) {
 /** Opens a small panel if it is closed, and returns it. */
 export async function menu(page, name) {
   await showMore(page);
-  const root = page.locator(MENUS[name]);
+  // A compact toolbar has the rows of Room in its one menu.
+  const isCompact = name === "Room" && !(await page.locator(MENUS.Room).isVisible());
+  const root = page.locator(MENUS[isCompact ? "Everyone" : name]);
   if ((await root.getAttribute("open")) === null) await root.locator("> summary").click();
   const panel = root.locator(".popover-panel");
   await panel.waitFor();
@@ -118,8 +123,32 @@ async function pressOrChoose(page, name, item) {
   else await choose(page, name, item);
 }
 
-/** Presses a button of the header: Present, Help, Display or Share. */
+/** Presses a button of the header: Present or Share. */
 export const header = (page, item) => pressOrChoose(page, "Page", item);
+
+/** Opens the menu that has the rows of Help, and returns it. */
+export async function helpMenu(page) {
+  await showMore(page);
+  return menu(page, (await page.locator(MENUS.Help).isVisible()) ? "Help" : "Page");
+}
+
+/** Presses the row of Help that begins with these words. */
+export const help = async (page, words) => (await helpMenu(page)).getByRole("button", { name: words }).click();
+
+/** Presses a button of the room's toolbar. */
+export const tool = (page, item) => pressOrChoose(page, "Everyone", item);
+
+/** Opens all folded parts of a dialog or a menu. */
+export const unfold = (part) =>
+  part.locator(".fold").evaluateAll((folds) => folds.forEach((fold) => (fold.open = true)));
+
+/** Opens Share with all its parts, and returns the dialog. */
+export async function share(page) {
+  await header(page, "Share");
+  await page.getByRole("dialog").waitFor();
+  await unfold(page.getByRole("dialog"));
+  return page.getByRole("dialog");
+}
 
 /** Returns the name of the current place. */
 export const place = (page) => page.locator(".places [aria-current]").innerText();
@@ -154,7 +183,7 @@ export const allKnow = async (page, n) => {
 };
 
 /** Opens or closes the inspector. */
-export const toggleInspector = (page) => choose(page, "Everyone", "Inspector");
+export const toggleInspector = (page) => choose(page, "Room", "Inspector");
 
 /** The open menu of a person, a link or a message. */
 export const actions = (page) => page.locator(".thing-actions");
@@ -190,11 +219,13 @@ export async function inspect(page, name) {
   await page.locator("#panel .node-title").waitFor();
 }
 
-/** Opens the Network menu with all its forms, and returns it. */
+/** Opens the dialog More faults with all its forms, and returns it. */
 export async function faults(page) {
-  const panel = await menu(page, (await page.locator(MENUS.Network).isVisible()) ? "Network" : "Everyone");
-  await panel.locator(".fold").evaluateAll((folds) => folds.forEach((fold) => (fold.open = true)));
-  return panel;
+  const dialog = page.getByRole("dialog", { name: "More faults" });
+  if (!(await dialog.isVisible())) await choose(page, "Faults", "More faults…");
+  await dialog.waitFor();
+  await unfold(dialog);
+  return dialog;
 }
 
 /** Opens the list of runs in Compare, and returns it. */
@@ -203,14 +234,19 @@ export async function runs(page) {
   return menu(page, "Runs");
 }
 
+const ROOM_VIEWS = { Both: "Picture and cards", Cards: "Cards alone", Picture: "Picture alone" };
+
 /** Selects a view of the stage. */
 export async function view(page, name) {
   const segment = page.getByRole("toolbar", { name: "View", exact: true }).getByRole("button", { name, exact: true });
   if (await segment.isVisible()) {
     await segment.click();
     await becomes(() => segment.getAttribute("aria-pressed"), "true");
+  } else if (name === "Tree") {
+    await view(page, "Messages");
+    await button(page, "As a tree").click();
   } else {
-    await choose(page, "Everyone", name);
+    await choose(page, "Room", ROOM_VIEWS[name] ?? name);
   }
   return page.locator("#stage");
 }

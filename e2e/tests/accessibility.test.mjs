@@ -16,6 +16,7 @@ import {
   faults,
   give,
   header,
+  help,
   inspect,
   menu,
   messagesInFlight,
@@ -27,6 +28,7 @@ import {
   run,
   runs,
   scenario,
+  share,
   speed,
   step,
   tab,
@@ -107,6 +109,7 @@ test("access: axe finds nothing in either theme: the inspector and the command b
   await page.keyboard.press("Escape");
   await faults(page);
   await look("faults");
+  await page.keyboard.press("Escape");
   await runs(page);
   await look("runs");
   await page.locator("#command-input").fill("frezee ada");
@@ -124,13 +127,17 @@ test("access: axe finds nothing in either theme: menus and dialogs", async ({ ne
   await button(actions(page), "More").click();
   await look("menu");
   await page.keyboard.press("Escape");
-  for (const name of ["Speed", "Run", "Network", "Everyone"]) {
+  for (const name of ["Speed", "Run", "Add", "Faults", "Room", "Help", "Following"]) {
     await menu(page, name);
     await look(name);
     await page.keyboard.press("Escape");
   }
-  for (const name of ["Display", "Help", "Share"]) {
-    await header(page, name);
+  for (const [name, opens] of [
+    ["Display", () => help(page, "Display")],
+    ["Help", () => help(page, "Keys")],
+    ["Share", () => share(page)],
+  ]) {
+    await opens();
     await page.getByRole("dialog", { name }).waitFor();
     await look(name);
     await button(page, "Close").click();
@@ -290,7 +297,7 @@ test("access: at 400% every control can be reached without scrolling sideways", 
   await run(page, "9s");
   // Every control of the wide page is present and can be used.
   const missing = [];
-  for (const name of ["Step one event back", "Step one event", "Back to the start", "Add node", "Freeze all"]) {
+  for (const name of ["Step one event back", "Step one event", "Back to the start", "Add node"]) {
     if (await button(page, name).isVisible()) await button(page, name).click({ trial: true });
     else missing.push(name);
   }
@@ -298,24 +305,14 @@ test("access: at 400% every control can be reached without scrolling sideways", 
   await openBar(page);
   for (const [name, items] of [
     ["Run", [/^Lossy room/, "Random seed", "Open a file…"]],
-    ["Page", ["Present", "Help", "Display", "Share"]],
+    ["Page", ["Present", "Keys", /^Display/, "Share"]],
     ["Speed", ["event", "round"]],
+    ["Add", ["Add them"]],
+    ["Faults", ["Kill all", "More faults…"]],
     [
       "Everyone",
-      [
-        "Add twelve nodes",
-        "Split the room",
-        "Stop all",
-        "Both",
-        "Knowledge",
-        "Messages",
-        "Spread",
-        "Tree",
-        "Inspector",
-        /^Protocol/,
-      ],
+      ["Split the room", "Picture and cards", "Knowledge", "Messages", "Spread", "Zoom in", "Inspector", /^Protocol/],
     ],
-    ["Picture", ["Paint sides", "Zoom in"]],
   ]) {
     const panel = await menu(page, name);
     for (const item of items) await panel.getByRole("button", { name: item, exact: true }).click({ trial: true });
@@ -328,14 +325,14 @@ test("access: at 400% every control can be reached without scrolling sideways", 
   await faults(page);
   assert.deepEqual(await sideways(page), [], "faults");
   await page.keyboard.press("Escape");
-  await header(page, "Display");
+  await help(page, "Display");
   const box = await page.getByRole("dialog").boundingBox();
   assert.ok(box.x >= 0 && box.width <= options.viewport.width && box.height <= options.viewport.height);
 });
 
 test("access: text of 175%, at 1280 x 720 and on a phone", async ({ newPage }) => {
   const page = await open(newPage);
-  await header(page, "Display");
+  await help(page, "Display");
   await page.getByLabel("Size of text").selectOption("175%");
   await button(page, "Close").click();
   await becomes(() => page.evaluate(() => getComputedStyle(document.documentElement).fontSize), "28px");
@@ -347,8 +344,8 @@ test("access: text of 175%, at 1280 x 720 and on a phone", async ({ newPage }) =
     await eventually(async () => assert.deepEqual(await sideways(page), []));
     await shot(page, `access-text-${width}`);
     await openBar(page);
-    for (const name of ["Step one event", "Add node", "Freeze all"]) await button(page, name).click({ trial: true });
-    await (await menu(page, "Everyone")).getByRole("button", { name: "Stop all" }).click({ trial: true });
+    for (const name of ["Step one event", "Add node"]) await button(page, name).click({ trial: true });
+    await (await menu(page, "Faults")).getByRole("button", { name: "Kill all" }).click({ trial: true });
     await page.keyboard.press("Escape");
     await page.locator("#command-input").click({ trial: true });
     const stage = async (when) => {

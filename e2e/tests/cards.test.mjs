@@ -8,7 +8,7 @@ import {
   caption,
   card,
   cards,
-  header,
+  help,
   must,
   open,
   patches,
@@ -29,7 +29,7 @@ const logLines = (page) =>
       logs.map((log) => Math.floor((log.clientHeight + 0.5) / log.firstElementChild.getBoundingClientRect().height)),
     );
 
-test("cards: five fit into 850 x 525 with four lines of log, and a sixth takes the rules' cell", async ({
+test("cards: five fit into 850 x 525 with three lines of log, and a sixth takes the spare cell", async ({
   newPage,
 }) => {
   const page = await open(newPage, { viewport: { width: 1400, height: 900 } });
@@ -37,13 +37,12 @@ test("cards: five fit into 850 x 525 with four lines of log, and a sixth takes t
   await page.evaluate(() => document.styleSheets[0].insertRule(".cards-room { width: 850px; height: 525px }"));
   await run(page, "9s");
   assert.equal(await pane.evaluate((room) => room.scrollHeight), 525);
-  assert.ok(Math.min(...(await logLines(page))) >= 4);
-  assert.deepEqual(await texts(card(page, "ada").locator("thead th")), ["Node", "Port", "Favourite book", "Version"]);
-  assert.deepEqual(await texts(card(page, "ada").locator(".peers")), ["Peers grace leslie"]);
-  await page.locator(".rules-cell").waitFor();
-  await button(page, "Add node").click();
+  assert.ok(Math.min(...(await logLines(page))) >= 3);
+  assert.deepEqual(await texts(card(page, "ada").locator("thead th")), ["Node", "Port", "Book", "Version"]);
+  assert.deepEqual(await texts(card(page, "ada").locator(".peers")), ["Peers grace leslie Log"]);
+  await button(page, "Add node here").click();
   await becomes(() => cards(page).count(), 6);
-  assert.equal(await page.locator(".rules-cell").count(), 0);
+  assert.equal(await page.locator(".free-place").count(), 0);
 });
 
 test("cards: rows are in one order, and say what is missing, old or just learnt", async ({ newPage }) => {
@@ -307,7 +306,7 @@ test("cards: on a phone the legend of a crowd stays below the picture", async ({
 /** Opens a room of thirty nodes with full cards, which it would not get by itself. */
 async function thirtyFullCards(newPage, protocol) {
   const page = await open(newPage, { path: `?explore#protocol ${protocol}; new 30; run 30s` });
-  await header(page, "Display");
+  await help(page, "Display");
   await page.locator("#density").selectOption("full");
   await button(page, "Close").click();
   await becomes(() => page.locator(".card.full").count(), 30);

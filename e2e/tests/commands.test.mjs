@@ -108,7 +108,7 @@ test("commands: the bar explains a line, marks errors, completes and recalls", a
 
   // The history contains typed commands, commands from buttons, and refused lines.
   await must(page, "freeze ada");
-  await choose(page, "Everyone", "Thaw all");
+  await choose(page, "Faults", "Thaw all");
   await bar.fill("unfinished");
   for (const [key, line] of [
     ["ArrowUp", "watercooler thaw"],
@@ -160,6 +160,6 @@ test("commands: pasted lines run one after the other and are undone as one", asy
 test("commands: while most nodes are frozen, the menu freezes the rest", async ({ newPage }) => {
   const page = await open(newPage);
   await must(page, "freeze 8001..8003");
-  await choose(page, "Everyone", "Freeze all");
+  await choose(page, "Faults", "Freeze the others");
   await becomes(() => page.locator(".cards > .card.frozen").count(), 5);
 });

@@ -1,16 +1,18 @@
-// The Faults tab, and changes to single messages. Its fields are tested as components in tests/browser.rs.
+// The menu Faults and its dialog, and changes to single messages. Its fields are tested as components in tests/browser.rs.
 
 import assert from "node:assert/strict";
 import { test } from "../support/harness.mjs";
 import {
   becomes,
   button,
+  choose,
   commands,
   echo,
   eventually,
   faults,
   focused,
   inspect,
+  menu,
   messagesInFlight,
   must,
   numbers,
@@ -25,9 +27,7 @@ import {
 const number = async (page, name) => Number((await numbers(page))[name] ?? 0);
 const cut = (page) => page.locator(".link.cut").count();
 
-test("faults: settings of the Network menu change the picture and the numbers, and can be undone", async ({
-  newPage,
-}) => {
+test("faults: settings in the dialog change the picture and the numbers, and can be undone", async ({ newPage }) => {
   const page = await open(newPage);
   await run(page, "7s");
   const given = await commands(page);
@@ -38,11 +38,7 @@ test("faults: settings of the Network menu change the picture and the numbers, a
   await panel.locator("#way-to").selectOption({ label: "grace" });
   await press("Cut");
   await becomes(() => cut(page), 1);
-  for (const name of ["ada", "grace"]) await panel.locator("form").getByRole("button", { name, exact: true }).click();
-  await press("Split the room");
-  // The partition cuts two links of the ring, and the single cut remains.
-  await becomes(() => cut(page), 3);
-  await press("Heal everything");
+  await press("Heal: ada → grace is cut");
   await becomes(() => cut(page), 0);
   await panel.locator("#every").fill("4");
   await panel.locator("#repeated-fault-node").selectOption({ label: "grace" });
@@ -54,6 +50,7 @@ test("faults: settings of the Network menu change the picture and the numbers, a
   await panel.locator("#fault-scope").selectOption({ label: "everywhere" });
   await panel.locator("#share-duplicate").fill("100");
   await becomes(() => panel.locator("#share-duplicate").getAttribute("aria-valuetext"), "100%");
+  await press("Close");
   await run(page, "5s");
   await becomes(() => cut(page), 2);
   assert.ok((await number(page, "Second copies")) > 0);
@@ -61,12 +58,38 @@ test("faults: settings of the Network menu change the picture and the numbers, a
   await must(page, "duplicate 20%");
   await faults(page);
   await becomes(() => page.locator("#share-duplicate").inputValue(), "20");
+  await press("Close");
   for (let left = (await commands(page)).length; left > given.length; left -= 1) {
     await button(page, "Undo").click();
     await becomes(async () => (await commands(page)).length, left - 1);
   }
   await becomes(() => cut(page), 0);
   assert.deepEqual(await commands(page), given);
+});
+
+test("faults: the menu splits along chosen sides, a chip ends its fault, and one press repairs the rest", async ({
+  newPage,
+}) => {
+  const page = await open(newPage);
+  const chips = () => page.locator(".fault-chips > *").allInnerTexts();
+  const panel = await menu(page, "Faults");
+  assert.ok(await button(panel, "Repair everything").isDisabled());
+  await panel.getByText("Choose the sides of a split").click();
+  for (const name of ["ada", "leslie", "Split the room"]) await button(panel, name).click();
+  await becomes(() => echo(page), /^watercooler partition 8001,8005 \| 8002,8003,8004: /);
+  assert.equal(
+    await page.locator("#command-input").getAttribute("placeholder"),
+    "partition 8001,8005 | 8002,8003,8004",
+  );
+
+  await must(page, "loss 10%; duplicate 5%; hold ada -> grace; kill grace");
+  await becomes(chips, ["Split", "ada → grace is held", "2 more…"]);
+  await button(page, "End: Split").click();
+  await becomes(chips, ["ada → grace is held", "Loss 10%", "Duplicate 5%"]);
+  assert.equal(await page.locator(".fault-count").textContent(), ", lasting: 3");
+
+  await choose(page, "Faults", "Repair everything");
+  await becomes(() => page.locator(".fault-chips, .fault-count, .card.dead").count(), 0);
 });
 
 // ---- One message ----
@@ -171,7 +194,7 @@ test("faults: the chosen link stays when another node leaves, and a button says 
   await panel.getByText("ada is isolated").waitFor();
   await panel.getByRole("button", { name: "Heal: barbara → leslie is cut" }).waitFor();
 
-  // Without a click, which would close the menu.
+  // The dialog covers the command bar.
   await page.locator("#command-input").evaluate((bar) => {
     bar.value = "run 2s";
     bar.dispatchEvent(new InputEvent("input", { bubbles: true }));

@@ -9,7 +9,7 @@ import {
   caption,
   card,
   go,
-  header,
+  help,
   menu,
   must,
   open,
@@ -95,8 +95,7 @@ test("path: typed titles outlast their fields, the steps a reload, and Help brin
 
   await button(page, "Close the four steps").click();
   assert.equal(await page.locator(".path-steps").count(), 0);
-  await header(page, "Help");
-  await button(page, "Bring back the four steps").click();
+  await help(page, "Bring back the four steps");
   await page.locator(".path-steps").waitFor();
 });
 
@@ -127,10 +126,10 @@ test("stage: it has few controls, whole titles, and the rest behind More", async
   await becomes(controls, [
     "Play",
     "Add node",
-    "Add a node with a name, a port or a book",
+    "Add a node with a name, or many nodes",
     "Freeze all",
     "Split the room",
-    "Rules",
+    "Undo",
     "More",
     "Leave",
   ]);

@@ -47,21 +47,21 @@ test("first screen: the commands for everyone are in sight, with their opposites
     await showMore(page);
     const where = () => page.locator(".room-actions > *").evaluateAll((all) => all.map((one) => one.offsetWidth));
     const before = await where();
-    for (const [name, line, network] of [
+    for (const [name, line, chip] of [
       ["Add node", "new 1"],
       ["Freeze all", "freeze"],
       ["Thaw all", "thaw"],
-      ["Split the room", "partition", "Partition"],
+      ["Split the room", "partition", "Split"],
       ["Heal the room", "heal"],
     ]) {
       await button(page, name).click();
       await becomes(() => echo(page), new RegExp(`^watercooler ${line}`));
-      assert.equal(await page.locator(".dials .chosen").innerText(), network ?? "No loss");
+      assert.deepEqual(await page.locator(".fault-chips > *").allInnerTexts(), chip ? [chip] : []);
       assert.deepEqual(await where(), before, "the buttons keep their size");
     }
-    await (await menu(page, "Network")).getByLabel("Loss", { exact: true }).fill("2");
-    await becomes(() => page.locator(".dials .chosen").innerText(), "Loss 20%");
-    await choose(page, "Everyone", "Stop all");
+    await (await menu(page, "Faults")).getByLabel("Loss", { exact: true }).fill("2");
+    await becomes(() => page.locator(".fault-chips").innerText(), "Loss 20%");
+    await choose(page, "Faults", "Kill all");
     await becomes(() => page.locator(".card.dead").count(), 6);
   }
 });

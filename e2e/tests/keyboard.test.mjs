@@ -14,6 +14,7 @@ import {
   eventually,
   focused,
   header,
+  help,
   isPlaying,
   menu,
   numbers,
@@ -251,7 +252,7 @@ test("keyboard: arrows move between cards and nodes, and in Present keys act on 
 
 test("keyboard: single-key shortcuts can be switched off, and stay off", async ({ newPage }) => {
   const page = await open(newPage);
-  await header(page, "Display");
+  await help(page, "Display");
   await page.getByLabel("Single-key shortcuts").uncheck();
   await button(page, "Close").click();
   const nothing = async () => {
@@ -409,7 +410,7 @@ test("keyboard: each toolbar is one stop, with arrow keys inside", async ({ newP
   await run(page, "3s");
   await card(page, "ada").locator(".card-name").click();
   for (const [view, names] of [
-    ["Room", ["Run", "View", "Page", "Play and step", "Everyone", /^Commands on the timeline/]],
+    ["Room", ["Room", "View", "Page", "Play and step", "Rules", /^Commands on the timeline/]],
     ["Messages", ["View"]],
   ]) {
     await page.getByRole("toolbar", { name: "View" }).getByRole("button", { name: view }).click();
@@ -514,29 +515,33 @@ test("keyboard: menus and panels have arrow keys and return the focus", async ({
   await becomes(() => actions(page).count(), 0, "a menu closes when it loses the focus");
 
   // Small panels behave the same.
-  const summary = page.locator(".everyone > summary");
+  const summary = page.locator(".room-menu > summary");
   // A busy browser reports the toggle only after the next key. Here it is not reported at all.
   await page.evaluate(() =>
     addEventListener("toggle", (event) => event.stopPropagation(), { capture: true, once: true }),
   );
   await summary.focus();
   await page.keyboard.press("Enter");
-  await becomes(() => page.locator(".everyone").getAttribute("open"), "");
+  await becomes(() => page.locator(".room-menu").getAttribute("open"), "");
   await page.keyboard.press("Tab");
-  await becomes(() => focused(page), "Add twelve nodes");
+  await becomes(() => focused(page), "Picture and cards");
   await page.keyboard.press("ArrowUp");
-  await becomes(() => focused(page), "Other actions");
+  await becomes(() => focused(page), "Cards or picture, layout, zoom and inspector");
   await page.keyboard.press("ArrowDown");
-  await becomes(() => focused(page), "Add twelve nodes");
+  await becomes(() => focused(page), "Picture and cards");
   await page.keyboard.press("Tab");
-  await becomes(() => focused(page), "Thaw all");
+  await becomes(() => focused(page), "Cards alone");
   await page.keyboard.press("Escape");
-  await becomes(() => page.locator(".everyone").getAttribute("open"), null);
-  await becomes(() => focused(page), "Other actions");
+  await becomes(() => page.locator(".room-menu").getAttribute("open"), null);
+  await becomes(() => focused(page), "Cards or picture, layout, zoom and inspector");
   await page.keyboard.press("Enter");
-  await becomes(() => page.locator(".everyone").getAttribute("open"), "");
+  await becomes(() => page.locator(".room-menu").getAttribute("open"), "");
   await page.keyboard.press("Shift+Tab");
-  await becomes(() => page.locator(".everyone").getAttribute("open"), null, "the panel closes when it loses the focus");
+  await becomes(
+    () => page.locator(".room-menu").getAttribute("open"),
+    null,
+    "the panel closes when it loses the focus",
+  );
   assert.equal(await clock(page), "0.000 s");
 });
 

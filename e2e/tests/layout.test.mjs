@@ -279,14 +279,14 @@ test("layout: a projector shows all fifty tiles at once, below whole cards", asy
   await becomes(seen, { cards: 2, tiles: 50, scrolls: false, spills: [], cut: 0 });
 });
 
-test("layout: the picture has a fifth of a laptop's screen, and it and the toolbar stand still", async ({
+test("layout: the picture has an eighth of a laptop's screen, and it and the toolbar stand still", async ({
   newPage,
 }) => {
   const page = await open(newPage, { path: "", reducedMotion: "reduce" });
   const boxes = (...parts) => Promise.all(parts.map((part) => page.locator(part).boundingBox()));
   const room = () => boxes(".picture-room", ".picture", ".thing-hint", ".cards-room");
   const [before, toolbar] = [await room(), await boxes(".add-node")];
-  assert.ok(before[0].width * before[0].height >= (1280 * 720) / 5, JSON.stringify(before[0]));
+  assert.ok(before[0].width * before[0].height >= (1280 * 720) / 8, JSON.stringify(before[0]));
 
   for (const name of ["Tell Ada", "2 Block it", "Freeze all", "Close the four steps"]) {
     await button(page, name).click();
@@ -295,7 +295,6 @@ test("layout: the picture has a fifth of a laptop's screen, and it and the toolb
   for (const title of ["Empty room", "SWIM: who is still there?", "A partition that comes and goes"]) {
     await scenario(page, title);
     assert.deepEqual(await boxes(".add-node"), toolbar, title);
-    assert.deepEqual(await page.locator(".run-tools .kind:visible").allInnerTexts(), ["Protocol", "Network"]);
   }
 });
 
@@ -360,7 +359,7 @@ test("layout: a note or a warning leaves the room where it is", async ({ newPage
   const top = async () => (await page.locator(".stage").boundingBox()).y;
   const before = await top();
 
-  await choose(page, "Everyone", "Add twelve nodes");
+  await choose(page, "Add", "Add them");
   await page.getByText("A TTL of 4 would not reach everyone").waitFor();
   assert.equal(await top(), before);
   await must(page, "protocol anti-entropy");

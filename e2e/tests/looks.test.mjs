@@ -136,7 +136,7 @@ const LOOKS = [
       await run(page, "9s");
       await view(page, "Picture");
       await (
-        await menu(page, "Picture")
+        await menu(page, "Room")
       )
         .getByRole("combobox", { name: "Layout", exact: true })
         .selectOption({ label: "Groups" });
@@ -156,13 +156,13 @@ const LOOKS = [
     },
   ],
   [
-    "faults-in-the-network-menu-dark",
+    "faults-menu-dark",
     { ...WIDE, colorScheme: "dark" },
     async (page) => {
       await run(page, "3s");
       for (const line of ["every 5s for 2s isolate ada", "slow grace 300ms", "loss 10%"]) await must(page, line);
       await run(page, "3s");
-      await menu(page, "Network");
+      await menu(page, "Faults");
     },
   ],
   [

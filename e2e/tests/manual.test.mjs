@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { axe, test } from "../support/harness.mjs";
-import { becomes, button, must, open } from "../support/page.mjs";
+import { becomes, helpMenu, must, open } from "../support/page.mjs";
 
 const RELEASED = "manual-43e500a515d53624.html";
 
@@ -24,8 +24,7 @@ test("manual: Help has the first steps and the keys, and leads to pages with the
   await must(page, "help loss");
   assert.match(await page.locator("dialog").innerText(), /WHERE\s+the links that the setting is for/);
   await page.keyboard.press("Escape");
-  await button(page, "Help").click();
-  await becomes(() => page.locator("dialog h3").allInnerTexts(), ["First steps", "Keys"]);
+  await helpMenu(page);
 
   await page.goto(await page.getByRole("link", { name: "Take the tour" }).evaluate(({ href }) => href));
   assert.equal(await title(page), "A tour in ten minutes");

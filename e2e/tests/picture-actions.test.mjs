@@ -77,7 +77,7 @@ test("things: the mouse cuts, heals, unlinks, links and kills", async ({ newPage
 
   await act(middle, "Cut");
   await gave(page, "cut ada <-> grace");
-  assert.match(await page.locator(".dials > summary").innerText(), /1 link fault$/);
+  assert.equal(await page.locator(".fault-chips").innerText(), "ada ↔ grace is cut");
   await act(middle, "Heal");
   await act(middle, "Cut grace → ada");
   await becomes(() => cuts(page), 1);
@@ -204,9 +204,9 @@ test("things: actions and menus take clicks under Safari's rule of focus", async
   await action(page, "Thaw").click();
   await gave(page, "thaw ada");
 
-  await choose(page, "Picture", "Paint sides");
-  await page.locator(".picture.tool-sides").waitFor();
-  await choose(page, "Everyone", "Add twelve nodes");
+  await choose(page, "Room", "Zoom in");
+  await page.locator(".picture.enlarged").waitFor();
+  await choose(page, "Add", "Add them");
   await gave(page, "new 12");
 });
 

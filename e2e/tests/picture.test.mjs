@@ -5,10 +5,8 @@ import { shot, test } from "../support/harness.mjs";
 import {
   actions,
   becomes,
-  button,
   card,
   choose,
-  echo,
   eventually,
   fastEmptyRoom,
   menu,
@@ -23,7 +21,7 @@ import {
 const picture = (page) => page.locator(".picture-room > .picture");
 const zoom = async (page) => Number(await picture(page).getAttribute("data-zoom"));
 const disc = (page, name) => page.locator(".room").getByRole("button", { name: new RegExp(`^${name} :`) });
-const chooser = async (page) => (await menu(page, "Picture")).getByRole("combobox", { name: "Layout", exact: true });
+const chooser = async (page) => (await menu(page, "Room")).getByRole("combobox", { name: "Layout", exact: true });
 const layout = async (page, name) => {
   await (await chooser(page)).selectOption({ label: name });
   await page.keyboard.press("Escape");
@@ -81,8 +79,8 @@ test("topology: buttons, keys, the wheel and dragging zoom and move the picture"
   const box = await picture(page).boundingBox();
   const middle = [box.x + box.width / 2, box.y + box.height / 2];
   const before = await places(page);
-  assert.ok(await (await menu(page, "Picture")).getByRole("button", { name: "Zoom out" }).isDisabled());
-  await choose(page, "Picture", "Zoom in");
+  assert.ok(await (await menu(page, "Room")).getByRole("button", { name: "Zoom out" }).isDisabled());
+  await choose(page, "Room", "Zoom in");
   assert.equal(await zoom(page), 150);
   assert.ok(await page.getByRole("button", { name: "Zoom in" }).isVisible(), "it can be pressed again");
   await page.keyboard.press("Escape");
@@ -98,7 +96,7 @@ test("topology: buttons, keys, the wheel and dragging zoom and move the picture"
   const farthest = await places(page);
   await draw(page, middle, [middle[0] + 400, middle[1]]);
   assert.deepEqual(await places(page), farthest, "the picture cannot be moved out of sight");
-  await choose(page, "Picture", "Whole picture");
+  await choose(page, "Room", "Whole picture");
   await page.keyboard.press("Escape");
   assert.deepEqual(await places(page), before);
 
@@ -126,7 +124,7 @@ test("topology: buttons, keys, the wheel and dragging zoom and move the picture"
   await becomes(() => zoom(page), 100);
   for (let i = 0; i < 12; i += 1) await page.keyboard.press("+");
   await becomes(() => zoom(page), 2_400);
-  assert.ok(await (await menu(page, "Picture")).getByRole("button", { name: "Zoom in" }).isDisabled());
+  assert.ok(await (await menu(page, "Room")).getByRole("button", { name: "Zoom in" }).isDisabled());
 });
 
 /** Returns functions that touch the screen at some points, move the fingers to others, or lift them. */
@@ -192,7 +190,7 @@ test("topology: two fingers zoom the picture, one scrolls the page", async ({ ne
   await hand.up();
 
   // A zoom with one hand: the thumb rests, and a finger moves up.
-  await choose(page, "Picture", "Whole picture");
+  await choose(page, "Room", "Whole picture");
   await page.keyboard.press("Escape");
   await becomes(() => zoom(page), 100);
   // Opening the menu may have scrolled the page.
@@ -217,25 +215,6 @@ test("topology: two fingers zoom the picture, one scrolls the page", async ({ ne
   await hand.up();
   await eventually(async () => assert.ok((await scrolled()) > 20, `${await scrolled()}`));
   assert.equal(await zoom(page), 100);
-});
-
-test("topology: painting sides splits the room", async ({ newPage }) => {
-  const page = await five(newPage);
-  const all = await places(page);
-  await choose(page, "Picture", "Paint sides");
-  assert.ok(await button(page, "Split").isDisabled(), "no node is painted");
-  await draw(page, all.ada, all.grace);
-  await becomes(() => page.locator(".painted").count(), 2);
-  await page.mouse.click(...all.grace);
-  await becomes(() => page.locator(".painted").count(), 1, "a second click removes the paint");
-  await page.mouse.click(...all.leslie);
-  await becomes(() => page.locator(".sides span").innerText(), "2 of 5 painted");
-  await shot(page, "topology-sides");
-  await button(page, "Split").click();
-  await becomes(() => echo(page), /^watercooler partition 8001,8005 \| 8002,8003,8004: /);
-  await becomes(() => page.locator(".painted").count(), 0);
-  await button(page, "Undo").click();
-  await becomes(() => page.locator(".link.cut").count(), 0);
 });
 
 test("topology: hovering highlights nodes and links in every view", async ({ newPage }) => {

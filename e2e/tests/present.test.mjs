@@ -129,7 +129,7 @@ test("cards: short ports and early times keep the columns, and a dead or split c
 
 test("cards: a log that appears under a resting pointer goes on", async ({ newPage }) => {
   const page = await open(newPage);
-  const [cell] = await boxes(page.locator(".rules-cell"));
+  const [cell] = await boxes(page.locator(".free-place"));
   await page.mouse.move(cell.x + cell.width / 2, cell.bottom - 20);
   await must(page, "new jimmy:81 join ada");
   await page.locator(".play").press("Enter");

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "../support/harness.mjs";
-import { button, card, header, open, run, tab, view as look } from "../support/page.mjs";
+import { button, card, help, look, open, run, tab } from "../support/page.mjs";
 
 /** Returns printed controls, and elements that hide a part of their content. */
 const wrong = (page) =>
@@ -49,7 +49,7 @@ test("print: every view is printed whole, light and without controls", async ({ 
 
   // A dark page is printed in light colours, and breaks across pages where needed.
   await look(page, "Both");
-  await header(page, "Display");
+  await help(page, "Display");
   await page.getByLabel("Colours").selectOption({ label: "dark" });
   await button(page, "Close").click();
   const text = () =>

@@ -9,7 +9,7 @@ import {
   cards,
   echo,
   eventually,
-  header,
+  help,
   isPlaying,
   milliseconds,
   must,
@@ -67,7 +67,7 @@ test("robust: the page works with missing or unknown storage", async ({ newPage 
     () => localStorage.setItem("watercooler.display", '{"text":9000,"more":1}'),
   ]) {
     const page = await open(newPage, { init });
-    await header(page, "Display");
+    await help(page, "Display");
     await page.getByLabel("Colours").selectOption("dark");
     await button(page, "Close").click();
     await becomes(() => page.locator("html").getAttribute("data-theme"), "dark");
@@ -79,7 +79,7 @@ test("robust: the page works with missing or unknown storage", async ({ newPage 
 test("robust: display settings are stored, and can be reset", async ({ newPage }) => {
   const page = await open(newPage);
   const set = async (label, value) => {
-    await header(page, "Display");
+    await help(page, "Display");
     await page.getByLabel(label).selectOption(value);
     await button(page, "Close").click();
   };
@@ -98,7 +98,7 @@ test("robust: display settings are stored, and can be reset", async ({ newPage }
     async () => [await root.getAttribute("data-theme"), await root.getAttribute("data-text")],
     ["light", "100"],
   );
-  await header(page, "Display");
+  await help(page, "Display");
   await page.getByLabel("No moving dots: draw arrows instead").check();
   await page.locator("#density").selectOption("tile");
   await button(page, "Close").click();

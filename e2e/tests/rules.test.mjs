@@ -1,4 +1,4 @@
-// Flooding's rules as switches: in the spare cell, and behind the button Rules.
+// Flooding's rules as switches: open under the picture, or folded to their heading.
 
 import assert from "node:assert/strict";
 import { axe, test } from "../support/harness.mjs";
@@ -8,7 +8,7 @@ const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile:
 const rule = (page, name) => page.getByRole("switch", { name });
 const gave = (page, line) => page.locator("#echo", { hasText: `watercooler ${line}:` }).waitFor();
 
-test("rules: the spare cell switches by mouse and keys, stages its case, and has the TTL", async ({ newPage }) => {
+test("rules: they switch by mouse and keys, stage their case, and have the round and the TTL", async ({ newPage }) => {
   const page = await open(newPage, { viewport: { width: 1280, height: 720 } });
   await run(page, "9s");
   assert.ok(await page.locator(".rules").evaluate((panel) => panel.scrollHeight <= panel.clientHeight));
@@ -27,23 +27,22 @@ test("rules: the spare cell switches by mouse and keys, stages its case, and has
   await page.keyboard.press("Space");
   await gave(page, "set gossip 6s");
 
+  await page.getByRole("combobox", { name: "Length of a round" }).selectOption("2 s");
+  await gave(page, "set gossip 2s");
+
   await button(page, "More rules").click();
   await rule(page, "Add peers that you hear of").click();
   await gave(page, "set peers 0");
-  await page.locator(".dials > summary").click();
-  await page.locator("#dial-loss").waitFor();
-  assert.equal(await page.locator("#dial-ttl").count(), 0);
 });
 
 for (const [where, options, before] of [
-  ["on a phone", PHONE, (page) => page.locator(".everyone > summary").tap()],
+  ["on a phone", PHONE, () => {}],
   ["under Present", {}, (page) => button(page, "Present").click()],
 ]) {
   test(`rules: ${where}, the last switch and its caption are in sight together`, async ({ newPage }) => {
     const page = await open(newPage, options);
     await before(page);
-    await button(page, "Rules").click();
-    await page.locator(".all-rules").waitFor();
+    await button(page, "Flooding: the rules").click();
     await rule(page, "Keep the newer book").click();
 
     await becomes(() => caption(page), /^Nodes now ignore versions/);

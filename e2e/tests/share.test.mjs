@@ -27,6 +27,7 @@ import {
   speed,
   step,
   tab,
+  unfold,
 } from "../support/page.mjs";
 
 const GOOD = link("first-rumor", 4, "5s", 8002, ["2s freeze grace"]);
@@ -36,6 +37,8 @@ const CLIPBOARD = { permissions: ["clipboard-read", "clipboard-write"] };
 async function share(page, much) {
   const dialog = page.getByRole("dialog", { name: "Share" });
   if ((await dialog.count()) === 0) await button(page, "Share").click();
+  await dialog.waitFor();
+  await unfold(dialog);
   await dialog.getByRole("button", { name: much, exact: true }).click();
   await becomes(() => dialog.getByRole("button", { name: much, exact: true }).getAttribute("aria-pressed"), "true");
   return page.getByLabel("Link", { exact: true }).inputValue();

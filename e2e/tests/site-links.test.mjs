@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "../support/harness.mjs";
-import { button, go, open } from "../support/page.mjs";
+import { go, helpMenu, open } from "../support/page.mjs";
 
 /** Returns the addresses that a page links to, without those of other sites. */
 const linksOf = (page) =>
@@ -28,7 +28,7 @@ test("site: every link of the page and of the manual leads somewhere", async ({ 
     await go(page, place);
     await collect();
   }
-  await button(page, "Help").click();
+  await helpMenu(page);
   await collect();
   assert.ok([...links].some((link) => link.endsWith("manual-teachers.html")));
 

@@ -17,6 +17,7 @@ import {
   open,
   run,
   runName,
+  share,
   tab,
 } from "../support/page.mjs";
 
@@ -39,7 +40,7 @@ async function plan(page) {
 
 /** Returns the link to the whole run. */
 async function shared(page, much = "With my commands") {
-  await button(page, "Share").click();
+  await share(page);
   await button(page, much).click();
   await becomes(() => button(page, much).getAttribute("aria-pressed"), "true");
   const address = await page.getByLabel("Link", { exact: true }).inputValue();

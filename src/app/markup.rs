@@ -7,7 +7,8 @@ use yew::prelude::*;
 
 use super::{Page, PageMsg, browser};
 use crate::components::page_header::PageHeader;
-use crate::components::room::tools::{RoomToolbar, ToolbarSummary};
+use crate::components::room::toolbar::{RoomToolbar, ToolbarSummary};
+use crate::components::room::view_tabs::Views;
 use crate::components::share::invitation;
 use crate::components::widgets::context::PageContext;
 use crate::components::widgets::controls::button;
@@ -35,6 +36,8 @@ impl Page {
         let room = Rc::new(model.room_view());
         let caption = model.caption();
         let has_strong_caption = caption.is_strong();
+        let refusal = AttrValue::from(Rc::clone(&model.comparison.refused));
+        let stage = self.stage(&layout, &room, &refusal);
 
         let page = html! {
             <div
@@ -64,11 +67,11 @@ impl Page {
                     { invitation(&address) }
                 }
                 if layout.has_controls || layout.is_lesson {
-                    { self.view_main(&layout, &room, caption) }
+                    { self.view_main(&layout, &stage, caption) }
                 } else {
                     { self.view_place(layout.place) }
                 }
-                { self.view_dock(&layout, &room, has_strong_caption) }
+                { self.view_dock(&layout, &stage, has_strong_caption) }
                 { self.view_dialog() }
                 { self.view_message() }
                 { picker(ctx) }
@@ -80,6 +83,9 @@ impl Page {
             snapshot: Rc::clone(&model.snapshot),
             question: layout.cards(model).question().cloned(),
             manual_faults: Rc::clone(&room.manual_faults),
+            has_inspector: room.has_inspector,
+            act: self.act.clone(),
+            on_picture: ctx.link().callback(PageMsg::Picture),
         };
         html! { <ContextProvider<PageContext> {context}>{ page }</ContextProvider<PageContext>> }
     }
@@ -104,23 +110,37 @@ impl Page {
     /// The toolbar above the room.
     fn view_room_toolbar(&self, layout: &PageLayout<'_>) -> Html {
         let model = &self.model;
-        let dispatch = &self.dispatch;
+        let is_writing = layout.writing.is_some();
+        let views = Views {
+            current: model.stage.view,
+            last_of_room: model.stage.room,
+            has_compare: true,
+            has_inspector: !is_writing,
+        };
 
         html! {
             <RoomToolbar
-                {dispatch}
+                act={&self.act}
                 scenario_index={model.session.scenario}
                 run_title={model.session.title.clone()}
                 seed={model.session.seed().to_string()}
-                summary={ToolbarSummary::of(&model.snapshot, &model.story.room, model.stage.form.view.clone())}
-                view={model.stage.view}
-                last_room_view={model.stage.room}
-                can_compare={model.can_compare()}
-                act={self.act.clone()}
+                summary={self.toolbar_summary()}
+                {views}
+                picture={self.picture.clone()}
                 can_start_afresh={model.can_start_afresh()}
-                is_inspector_open={layout.writing.is_none().then_some(model.inspector.is_open)}
+                numbers={is_writing.then(|| Rc::clone(&model.story.room.numbers))}
             />
         }
+    }
+
+    fn toolbar_summary(&self) -> ToolbarSummary {
+        let model = &self.model;
+        ToolbarSummary::of(
+            &model.snapshot,
+            &model.story.room,
+            &model.strip,
+            model.stage.form.view.clone(),
+        )
     }
 }
 

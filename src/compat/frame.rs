@@ -13,14 +13,15 @@ use crate::components::experiments::sweep::sweep_page;
 use crate::components::page_header::PageHeader;
 use crate::components::room::command_bar::{self, Echo};
 use crate::components::room::sliders::Sliders;
-use crate::components::room::tools::{RoomToolbar, ToolbarSummary};
+use crate::components::room::toolbar::{RoomToolbar, ToolbarSummary, UndoState, undo_buttons};
+use crate::components::room::view_tabs::Views;
 use crate::components::teaching::learn::failure_gallery;
 use crate::components::widgets::dialogs::{ModalDialog, display_preferences_dialog};
 use crate::components::widgets::popover::Popover;
 use crate::display::geometry::Density;
 use crate::experiments::job::Job;
 use crate::experiments::papers::Papers;
-use crate::page::action::{Action, Display, Place, View};
+use crate::page::action::{Action, Display, PageAction, Place, View};
 use crate::page::panels::{CheckPageState, CrowdPageState, SweepPageState};
 use crate::protocol::ProtocolConfig;
 use crate::scenario::file::SCENARIOS;
@@ -58,19 +59,28 @@ pub fn Header(props: &HeaderProps) -> Html {
         .map(|at| AttrValue::from(SCENARIOS[at].title()));
     let title = title.unwrap_or_else(|| props.opened.clone().unwrap_or_default().into());
     let state = ToolbarSummary::running(props.protocol);
+    let views = Views {
+        current: props.view,
+        last_of_room: props.room,
+        has_compare: props.can_compare,
+        has_inspector: true,
+    };
+    let dispatch = props.dispatch.clone();
+    let act = Callback::from(move |action| {
+        if let PageAction::Released(action) = action {
+            dispatch.emit(action);
+        }
+    });
     html! {
         <>
             <PageHeader dispatch={&props.dispatch} place={Place::Playground} is_presenting=false />
             <RoomToolbar
-                dispatch={&props.dispatch}
+                {act}
                 scenario_index={props.scenario}
                 run_title={title}
                 seed={&props.seed}
                 summary={state}
-                view={props.view}
-                last_room_view={props.room}
-                can_compare={props.can_compare}
-                is_inspector_open={Some(props.is_inspector_open)}
+                {views}
             />
         </>
     }
@@ -81,7 +91,6 @@ impl ToolbarSummary {
     fn running(protocol: &str) -> Self {
         Self {
             protocol_label: protocol.to_owned(),
-            network_label: "Settings".to_owned(),
             has_nodes: true,
             ..Self::default()
         }
@@ -120,17 +129,22 @@ pub struct CommandBarProps {
 /// The command bar.
 #[component]
 pub fn CommandBar(props: &CommandBarProps) -> Html {
+    let undo = UndoState {
+        can_undo: props.can_undo,
+        previous_run: props.before.clone(),
+        can_redo: props.can_redo,
+    };
     html! {
-        <command_bar::CommandBar
-            dispatch={&props.dispatch}
-            text={props.text.clone()}
-            echo={props.echo.clone()}
-            completions={props.completions.clone()}
-            is_open={props.is_open}
-            can_undo={props.can_undo}
-            previous_run_label={props.before.clone()}
-            can_redo={props.can_redo}
-        />
+        <>
+            <command_bar::CommandBar
+                dispatch={&props.dispatch}
+                text={props.text.clone()}
+                echo={props.echo.clone()}
+                completions={props.completions.clone()}
+                is_open={props.is_open}
+            />
+            { undo_buttons(&props.dispatch, &undo) }
+        </>
     }
 }
 

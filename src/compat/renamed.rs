@@ -68,8 +68,8 @@ pub(crate) mod page {
         pub const NOTIONS: [Notion; 9] = *GLOSSARY.first_chunk().expect("nine terms");
     }
     pub mod pen {
-        pub use crate::compat::strokes::{CUTS_MAX, DrawingArea as Paper, Stroke};
-        pub use crate::page::drawing::{NAMED_MAX, Tool, halves};
+        pub use crate::compat::strokes::{CUTS_MAX, DrawingArea as Paper, Stroke, Tool};
+        pub use crate::page::drawing::{NAMED_MAX, halves};
     }
 }
 

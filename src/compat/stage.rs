@@ -87,5 +87,5 @@ pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
         beside: ComparisonData { ..scene.beside },
         playground: PlaygroundData::default(),
     };
-    stage.view(dispatch)
+    html! { <>{ stage.view(dispatch) }{ stage.follow_menu(dispatch) }</> }
 }

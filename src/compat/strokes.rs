@@ -3,6 +3,67 @@
 use crate::display::geometry::{Seating, Spot, cross, side};
 use crate::page::drawing::partition;
 
+/// The tools that the picture had. The page offers none of them.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tool {
+    /// Selects nodes and messages, and moves the picture.
+    #[default]
+    Select,
+    /// Cuts the links that a drawn line crosses.
+    Cut,
+    /// Links two nodes, or unlinks them.
+    Link,
+    /// Paints nodes onto a side, to split the room.
+    Sides,
+}
+
+impl Tool {
+    /// All tools.
+    pub const ALL: [Self; 4] = [Self::Select, Self::Cut, Self::Link, Self::Sides];
+
+    /// Returns its label.
+    #[must_use]
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Select => "Select and move",
+            Self::Cut => "Draw a cut",
+            Self::Link => "Draw a link",
+            Self::Sides => "Paint sides",
+        }
+    }
+
+    /// Returns its name in CSS.
+    #[must_use]
+    pub fn slug(self) -> &'static str {
+        match self {
+            Self::Select => "select",
+            Self::Cut => "cut",
+            Self::Link => "link",
+            Self::Sides => "sides",
+        }
+    }
+
+    /// Returns its help: what it does, and how to do the same without a pointer.
+    #[must_use]
+    pub fn help(self) -> &'static str {
+        match self {
+            Self::Select => {
+                "Select and move: click a person, a link or a message; drag to move an enlarged picture. Keyboard: arrow keys and Enter."
+            }
+            Self::Cut => {
+                "Draw a cut: draw a line across links to cut them, or across the whole room to split it. \
+                 Or type cut or partition, or use the Faults menu."
+            }
+            Self::Link => {
+                "Draw a link: drag from one node to another, or click both; again to unlink them. Or type link or unlink."
+            }
+            Self::Sides => {
+                "Paint sides: paint nodes onto a side, then split the room. Or type partition, or use the Faults menu."
+            }
+        }
+    }
+}
+
 /// A stroke of the pointer, from its start to its end.
 pub type Stroke = (Spot, Spot);
 

@@ -7,4 +7,3 @@ pub(crate) mod infection_tree;
 pub(crate) mod lanes;
 pub(crate) mod matrix;
 pub(crate) mod measure_table;
-pub(crate) mod selector;

@@ -4,8 +4,9 @@ use yew::prelude::*;
 
 use super::teaching::lesson::PLAYGROUND_LABEL;
 use super::teaching::plan_menu::PlanMenu;
-use super::widgets::controls::{button, send_on_click};
+use super::widgets::controls::{button, paragraph, send_on_click};
 use super::widgets::handlers::send_if_some;
+use super::widgets::help::help_rows;
 use super::widgets::icons::logo;
 use super::widgets::lucide::{self, icon};
 use super::widgets::popover::Popover;
@@ -54,7 +55,7 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
             <button type="button" {class} title={label} {onclick}>{ icon(icon_path) }<span>{ label }</span></button>
         }
     };
-    let tools = html! {
+    let present = html! {
         <>
             <button
                 type="button"
@@ -67,11 +68,10 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
                 <span>{ "Present" }</span>
             </button>
             if props.is_presenting { { dialog_button("quiet wordless", lucide::QR_CODE, "QR code", Dialog::Code) } }
-            { dialog_button("quiet", lucide::CIRCLE_HELP, "Help", Dialog::Help(None)) }
-            { dialog_button("quiet wordless", lucide::SUN_MOON, "Display", Dialog::Display) }
-            { dialog_button("", lucide::SHARE, "Share", props.share_dialog) }
         </>
     };
+    let share = dialog_button("", lucide::SHARE, "Share", props.share_dialog);
+    let help_face = html! { <>{ icon(lucide::CIRCLE_HELP) }<span>{ "Help" }</span></> };
     html! {
         <header class="header">
             <h1 class="brand" translate="no">{ logo() }<span>{ "Watercooler" }</span></h1>
@@ -95,19 +95,26 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
                 class="page-tools"
                 label="Page"
             >
-                { tools.clone() }
+                { present.clone() }
+                <Popover class="quiet at-end help-menu off-narrow" title="Manual, keys and display" face={help_face}>
+                    { help_rows(dispatch) }
+                </Popover>
+                { share.clone() }
                 <Popover
                     class="quiet at-end wordless narrow-only page-menu"
                     label="Menu"
                     title="Present, help, display and share"
                     face={icon(lucide::MENU)}
                 >
-                    { tools }
+                    { present }
+                    { share }
                     if props.way_back.is_some() {
                         { button(dispatch, "quiet", PLAYGROUND_LABEL, Action::Lesson(LessonAction::Leave)) }
                         <hr />
                         { for Place::ALL.map(|place| button(dispatch, "quiet", place.label(), Action::Go(place))) }
                     }
+                    { paragraph("group", "Help") }
+                    { help_rows(dispatch) }
                 </Popover>
             </Toolbar>
         </header>

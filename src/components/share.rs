@@ -3,7 +3,7 @@
 use qrcodegen::{QrCode, QrCodeEcc};
 use yew::prelude::*;
 
-use super::widgets::controls::{button, paragraph, send_on_click, toggle_button};
+use super::widgets::controls::{button, folded_section, paragraph, send_on_click, toggle_button};
 use super::widgets::dialogs::ModalDialog;
 use super::widgets::help::manual_link;
 use super::widgets::toolbar::Toolbar;
@@ -30,7 +30,7 @@ const EXTENTS: [(Extent, &str, &str); 3] = [
     (
         Extent::Moment,
         "This moment",
-        "The same, but it opens paused at this instant, with the selected node. Later commands are still to come.",
+        "The scenario with all your commands. It opens paused at this instant, with the selected node. Later commands are still to come.",
     ),
 ];
 
@@ -42,13 +42,21 @@ pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, share: &ShareDa
     });
     let chosen_entry = EXTENTS.iter().find(|(option, ..)| *option == extent);
     let explanation = chosen_entry.map_or("", |(_, _, explanation)| *explanation);
-    let extent_choice = html! {
-        <>
-            <Toolbar class="views" label="How much of the run">{ for extent_buttons }</Toolbar>
-            { paragraph("note", format!("{explanation} Bookmarks are left out.")) }
-        </>
-    };
-    link_dialog(dispatch, extent_choice, run_files(dispatch), share)
+    let extent_choice = folded_section(
+        "What the link opens",
+        html! {
+            <>
+                <Toolbar class="views" label="How much of the run">{ for extent_buttons }</Toolbar>
+                { paragraph("note", "Bookmarks are left out.") }
+            </>
+        },
+    );
+    link_dialog(
+        dispatch,
+        paragraph("note", explanation),
+        html! { <>{ run_files(dispatch) }{ extent_choice }</> },
+        share,
+    )
 }
 
 /// The dialog on the page of a sweep.
@@ -79,9 +87,8 @@ pub(crate) fn share_screen_dialog(
 
 /// The buttons that save the run.
 fn run_files(dispatch: &Callback<Action>) -> Html {
-    html! {
+    let files = html! {
         <>
-            <h3>{ "As a file" }</h3>
             <p class="share-files">
                 { button(dispatch, "", "Download recording", Action::Download(FileKind::Recording)) }
                 { button(dispatch, "", "Download scenario", Action::Download(FileKind::Scenario)) }
@@ -89,11 +96,17 @@ fn run_files(dispatch: &Callback<Action>) -> Html {
             { paragraph("note", "A recording replays the run exactly. A scenario is the same as text that you can \
                 edit. To open a file, drop it on the page, or use the scenario menu.") }
         </>
-    }
+    };
+    folded_section("As a file", files)
 }
 
-/// The link in all its forms, below an `intro` that says what it contains.
-fn link_dialog(dispatch: &Callback<Action>, intro: Html, files: Html, share: &ShareData) -> Html {
+/// The link, below an `intro` that says what it contains. Its other forms are folded, and `more_folds` follow them.
+fn link_dialog(
+    dispatch: &Callback<Action>,
+    intro: Html,
+    more_folds: Html,
+    share: &ShareData,
+) -> Html {
     let length = share.address.chars().count();
     // Some programs limit the whole address.
     let is_long = length > CHARS_SAFE;
@@ -104,18 +117,29 @@ fn link_dialog(dispatch: &Callback<Action>, intro: Html, files: Html, share: &Sh
         .next()
         .is_some_and(|fragment| fragment.len() > CHARS_MAX);
     let advice = if is_too_long {
-        ". This is too long to open: send the file instead"
-    } else if is_long {
-        ". Some programs cut links this long: send the file instead"
+        Some("This is too long to open")
     } else {
-        ""
+        is_long.then_some("Some programs cut links this long")
+    };
+    let embed_code = html! {
+        <>
+            <textarea
+                id="share-frame"
+                readonly=true
+                rows="4"
+                spellcheck="false"
+                aria-label="Embed code"
+                value={share.frame.clone()}
+            />
+            { button(dispatch, "", "Copy embed code", Action::Copy(share.frame.clone())) }
+        </>
     };
     html! {
-        <ModalDialog {dispatch} title="Share">
+        <ModalDialog {dispatch} class="sharing" title="Share">
             { intro }
             <div class="share-link">
                 <label class="unseen" for="share-link">{ "Link" }</label>
-                <textarea id="share-link" readonly=true rows="3" spellcheck="false" value={share.address.clone()} />
+                <textarea id="share-link" readonly=true rows="2" spellcheck="false" value={share.address.clone()} />
                 <button
                     type="button"
                     class="primary"
@@ -124,34 +148,24 @@ fn link_dialog(dispatch: &Callback<Action>, intro: Html, files: Html, share: &Sh
                     { "Copy link" }
                 </button>
             </div>
-            { paragraph("note", format!("{length} characters{advice}.")) }
+            if let Some(advice) = advice {
+                { paragraph("note", format!("{length} characters. {advice}: send the file instead.")) }
+            }
             if share.is_open_ended {
                 { paragraph("note", "Lines after a “run until” have no time yet. They are in the link once the run has got there.") }
             }
             if share.is_beside_another {
                 { paragraph("note", "The link has only this run, not the one it is compared with.") }
             }
-            <p class="copied" role="status">{ copy_status(share) }</p>
-            <div class="share-more">
-                <div>
-                    <h3>{ "For phones in the room" }</h3>
-                    { qr_code(&share.address) }
-                    { local_warning(&share.address) }
-                </div>
-                <div>
-                    <h3>{ "In another page" }</h3>
-                    <textarea
-                        id="share-frame"
-                        readonly=true
-                        rows="4"
-                        spellcheck="false"
-                        aria-label="Embed code"
-                        value={share.frame.clone()}
-                    />
-                    { button(dispatch, "", "Copy embed code", Action::Copy(share.frame.clone())) }
-                    { files }
-                </div>
-            </div>
+            <p
+                class="copied"
+                role="status"
+            >
+                { copy_status(share) }
+            </p>
+            { folded_section("For phones in the room", html! { <>{ qr_code(&share.address) }{ local_warning(&share.address) }</> }) }
+            { folded_section("In another page", embed_code) }
+            { more_folds }
         </ModalDialog>
     }
 }

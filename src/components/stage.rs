@@ -9,11 +9,11 @@ use super::charts::curves::CurvesView;
 use super::charts::infection_tree::TreeView;
 use super::charts::lanes::LanesView;
 use super::charts::matrix::MatrixView;
-use super::charts::selector::{Waves, selector};
 use super::question::AnswerChart;
 use super::room::cards::Cards;
+use super::room::follow_menu::{Waves, follow_menu};
 use super::room::picture::{PictureFrame, PictureProps};
-use super::room::rules::BelowRules;
+use super::room::rules::WithRules;
 use super::time::comparison::CompareView;
 use super::widgets::controls::button;
 use crate::components::room::node_form::NodeForm;
@@ -134,7 +134,7 @@ fn empty_stage(dispatch: &Callback<Action>, form: Option<Rc<NodeFormView>>) -> H
         |label, command: &str| button(dispatch, "", label, Action::Command(command.to_owned()));
     html! {
         <div class="stage empty">
-            <div class="free-place"><NodeForm {dispatch} view={form} /></div>
+            <NodeForm {dispatch} view={form} />
             <p>
                 { "Or begin with " }
                 { command_button("Five people", "new 5") }
@@ -195,23 +195,29 @@ impl Stage<'_> {
         html! {
             <div {class} {style}>
                 <ContextProvider<ChartContext> {context}>{ content }</ContextProvider<ChartContext>>
-                if is_side_view { { self.follow_menu(dispatch) } }
             </div>
         }
     }
 
-    /// The menu of what is followed. It is the same element in all views beside the room.
-    fn follow_menu(&self, dispatch: &Callback<Action>) -> Html {
+    /// The menu of what is followed, for the last row of the page. Only the views of one book's messages offer its waves.
+    pub(crate) fn follow_menu(&self, dispatch: &Callback<Action>) -> Html {
+        let has_waves = matches!(self.view, View::Lanes | View::Curves | View::Tree);
         let waves = Waves {
-            offered: if self.view == View::Matrix {
-                &[]
-            } else {
-                self.charts.offered
-            },
-            is_followed: self.playground.charts.follows_wave,
+            offered: if has_waves { self.charts.offered } else { &[] },
+            is_followed: has_waves && self.playground.charts.follows_wave,
             rumor: self.following,
         };
-        selector(dispatch, self.snapshot, &self.playground.room, &waves)
+        let room = &self.playground.room;
+        // Some rooms are about their members, whatever books those have.
+        let is_about_members = self.view.kind() == View::Both
+            && room.standing.is_some()
+            && room.followed_news.is_none()
+            && room.exchange.is_none();
+        html! {
+            if self.view != View::Compare && !self.snapshot.nodes.is_empty() && !is_about_members {
+                { follow_menu(dispatch, self.snapshot, room, &waves) }
+            }
+        }
     }
 
     /// The picture, the cards, or both.
@@ -234,7 +240,6 @@ impl Stage<'_> {
             cards,
             round_bars,
             typed_titles,
-            node_form,
             ..
         } = &self.playground;
         let cards = html! {
@@ -250,7 +255,6 @@ impl Stage<'_> {
                 contents={cards.clone()}
                 round_bars={round_bars.clone()}
                 {typed_titles}
-                node_form={node_form.clone()}
             />
         };
         let picture_props = PictureProps {
@@ -266,19 +270,19 @@ impl Stage<'_> {
             side: None,
         };
 
-        html! {
-            <>
-                if view == View::Both && self.shows_average() {
-                    <div class="picture-room"><AnswerChart {text} /></div>
-                } else if view != View::Cards {
-                    <PictureFrame {picture_props} room_view={room} />
-                }
-                if view == View::Both {
-                    <BelowRules {dispatch} {room}>{ cards }</BelowRules>
-                } else if view == View::Cards {
-                    { cards }
-                }
-            </>
+        let picture = if view == View::Both && self.shows_average() {
+            html! { <div class="picture-room"><AnswerChart {text} /></div> }
+        } else {
+            html! { <PictureFrame {picture_props} room_view={room} /> }
+        };
+        let with_rules =
+            |content: Html| html! { <WithRules {dispatch} {room} {text}>{ content }</WithRules> };
+
+        match view {
+            View::Both if room.is_puzzle() => html! { <>{ picture }{ with_rules(cards) }</> },
+            View::Both => html! { <>{ with_rules(picture) }{ cards }</> },
+            View::Cards => html! { <>{ with_rules(cards) }</> },
+            _ => html! { <>{ with_rules(picture) }</> },
         }
     }
 
@@ -405,8 +409,7 @@ impl Stage<'_> {
 /// Returns the CSS class that divides the width between picture and cards.
 pub(crate) fn crowd_class(node_count: usize) -> Option<&'static str> {
     match node_count {
-        0..=2 => Some("crowd-two"),
-        3..=4 => Some("crowd-four"),
+        0..=4 => Some("crowd-few"),
         5..=6 => None,
         7..=WHOLE_TABLES_MAX => Some("crowd-small"),
         _ if node_count <= FULL_CARDS_MAX => Some("crowd-medium"),

@@ -15,6 +15,7 @@ pub(crate) mod keys;
 pub(crate) mod live_region;
 pub(crate) mod lucide;
 pub(crate) mod person;
+pub(crate) mod picture_controls;
 pub(crate) mod popover;
 pub(crate) mod sentence;
 pub(crate) mod shapes;

@@ -18,6 +18,7 @@ pub(crate) mod card;
 mod cards;
 
 pub(crate) mod pane;
+pub(crate) mod rules;
 mod seating;
 pub(crate) mod table;
 mod viewport;

@@ -233,6 +233,12 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
+    /// Returns the topology of nodes that are created together, in the command language.
+    pub(crate) fn topology(&self) -> &str {
+        let setting = self.settings.iter().find(|(name, _)| *name == "topology");
+        setting.map_or("", |(_, value)| value)
+    }
+
     /// Returns a node by its id.
     #[must_use]
     pub fn node(&self, id: NodeId) -> Option<&Rc<NodeView>> {

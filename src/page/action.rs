@@ -451,7 +451,7 @@ pub enum RoomAction {
     LeaveExchange,
     /// Plays the exchange that is followed from its beginning.
     ReplayExchange,
-    /// Shows or hides the rules of the protocol.
+    /// Opens the rules of the protocol, or folds them to their heading.
     ShowRules(bool),
     /// Makes playback wait while the user chooses an action in the picture (`true`), or lets it go on.
     Wait(bool),
@@ -582,6 +582,12 @@ pub(crate) enum PageAction {
     Released(Action),
     /// Begins the room again without what the visitor has done.
     StartAfresh,
+    /// Ends all faults of the network and of the nodes.
+    RepairEverything,
+    /// Opens the dialog with all kinds of faults.
+    MoreFaults,
+    /// Reports that the user has clicked something in the picture.
+    PictureClicked,
     /// Stages the case that shows the use of the rule that was switched last.
     StageCase,
     /// Shows or hides the messages beside those of the followed book or exchange.

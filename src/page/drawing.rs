@@ -1,69 +1,8 @@
-//! The picture's tools, and the commands that split a room into sides.
+//! The commands that split a room into sides.
 
 use crate::base::sort;
 
-/// The picture's tools.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Tool {
-    /// Selects nodes and messages, and moves the picture.
-    #[default]
-    Select,
-    /// Cuts the links that a drawn line crosses. The page does not offer it.
-    Cut,
-    /// Links two nodes, or unlinks them. The page does not offer it.
-    Link,
-    /// Paints nodes onto a side, to split the room.
-    Sides,
-}
-
-impl Tool {
-    /// All tools.
-    pub const ALL: [Self; 4] = [Self::Select, Self::Cut, Self::Link, Self::Sides];
-
-    /// Returns its label.
-    #[must_use]
-    pub fn label(self) -> &'static str {
-        match self {
-            Self::Select => "Select and move",
-            Self::Cut => "Draw a cut",
-            Self::Link => "Draw a link",
-            Self::Sides => "Paint sides",
-        }
-    }
-
-    /// Returns its name in CSS.
-    #[must_use]
-    pub fn slug(self) -> &'static str {
-        match self {
-            Self::Select => "select",
-            Self::Cut => "cut",
-            Self::Link => "link",
-            Self::Sides => "sides",
-        }
-    }
-
-    /// Returns its help: what it does, and how to do the same without a pointer.
-    #[must_use]
-    pub fn help(self) -> &'static str {
-        match self {
-            Self::Select => {
-                "Select and move: click a person, a link or a message; drag to move an enlarged picture. Keyboard: arrow keys and Enter."
-            }
-            Self::Cut => {
-                "Draw a cut: draw a line across links to cut them, or across the whole room to split it. \
-                 Or type cut or partition, or use the Network menu."
-            }
-            Self::Link => {
-                "Draw a link: drag from one node to another, or click both; again to unlink them. Or type link or unlink."
-            }
-            Self::Sides => {
-                "Paint sides: paint nodes onto a side, then split the room. Or type partition, or use the Network menu."
-            }
-        }
-    }
-}
-
-/// The most nodes in a partition made with the pointer: its command line must stay short enough to be parsed.
+/// The most nodes in a partition that lists its nodes: its command line must stay short enough to be parsed.
 pub const NAMED_MAX: usize = 3_000;
 
 /// Returns the command that splits a room in two, the nodes with the lower ports on one side.
@@ -96,7 +35,7 @@ pub(crate) fn partition<T: PartialEq + Copy>(ports: &[u16], marks: &[T]) -> Resu
         }
     }
     if sides.len() < 2 {
-        return Err("all nodes are on one side; paint some onto the other".to_owned());
+        return Err("all nodes are on one side; choose some for the other".to_owned());
     }
     if ports.len() > NAMED_MAX {
         return Err(format!(

@@ -50,6 +50,7 @@ mod refresh;
 mod remote;
 mod requests;
 mod routing;
+mod rules;
 mod run_notes;
 mod runs;
 mod settling;

@@ -12,8 +12,10 @@ use crate::display::snapshot::{CutLinks, ManualFaults, Snapshot, Status, keep_if
 use crate::message::NodeId;
 use crate::page::race::Race;
 use crate::page::room::following::{Choice, Followed};
+use crate::page::room::lasting_faults::LastingFault;
 use crate::page::room::membership::Standing;
 use crate::page::room::notes::PersonFacts;
+use crate::page::room::rule_numbers::RuleNumbers;
 use crate::page::room::seat_plan::SeatPlan;
 use crate::page::room::shade::Shade;
 use crate::page::room::suspicions::Suspicion;
@@ -63,8 +65,11 @@ pub(crate) struct RoomView {
     pub rule_texts: Vec<&'static str>,
     /// The switches of flooding's rules, in free play and in its own scenario.
     pub switches: Option<Rc<Switches>>,
-    /// The rules stand beside the picture, above fewer cards.
-    pub shows_rules: bool,
+    pub rules_fold: RulesFold,
+    /// The numbers that the user can change there.
+    pub numbers: Rc<RuleNumbers>,
+    /// The room is about an exchange, whose labels need space.
+    pub has_wide_picture: bool,
     /// The numbers of the rules that have decided a puzzle.
     pub lit_rules: Vec<u8>,
     /// What the user has done to break the protocol, in the words of its scenario.
@@ -77,8 +82,11 @@ pub(crate) struct RoomView {
     pub shared_rows: Rc<Vec<NodeId>>,
     /// The user has asked for whole tables on all cards.
     pub has_unfolded_tables: bool,
-    /// The stage of *Present* has only its few controls.
-    pub is_bare: bool,
+    /// The page is embedded in another one, without a toolbar.
+    pub is_in_frame: bool,
+    /// The user needs no invitation to click the picture.
+    pub has_clicked_picture: bool,
+    pub faults: Rc<Vec<LastingFault>>,
     /// The number of the message that is open.
     pub open_message: Option<u64>,
     /// The page has an inspector.
@@ -100,6 +108,18 @@ pub(crate) struct RoomView {
 
     /// The verdict on each node's answer; empty unless the answers are single values.
     pub verdicts: Rc<Vec<Option<Verdict>>>,
+}
+
+/// How much of the rules is shown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum RulesFold {
+    #[default]
+    Absent,
+    /// Only their heading.
+    Folded,
+    /// All of them, if that leaves the picture enough space.
+    OpenIfTheyFit,
+    Open,
 }
 
 /// The titles that the user has typed into the room's fields. They outlast the fields.
@@ -127,6 +147,10 @@ pub(crate) struct HeardCount<'a> {
 }
 
 impl RoomView {
+    pub(crate) fn is_puzzle(&self) -> bool {
+        self.allowed_actions.is_some()
+    }
+
     /// Returns the count for the news in the caption: that of an exchange while it lasts.
     pub(crate) fn heard_count(&self, snapshot: &Snapshot) -> Option<HeardCount<'_>> {
         if let Some(exchange) = &self.exchange

@@ -1,6 +1,4 @@
-//! The markup of the dock: the inspector, the time controls and the command bar.
-
-use std::rc::Rc;
+//! The markup of the dock: the inspector, and the last row with the time, what is followed and the command bar.
 
 use yew::prelude::*;
 
@@ -9,18 +7,19 @@ use crate::app::Page;
 use crate::components::inspector::Inspector;
 use crate::components::inspector::panel::MessageDraft;
 use crate::components::room::command_bar::{CommandBar, Echo};
-use crate::components::room::tools::{StageTools, ToolbarSummary};
+use crate::components::room::toolbar::StageTools;
+use crate::components::stage::Stage;
 use crate::components::time::playback::Transport;
 use crate::page::action::View;
+use crate::page::model::echo;
 use crate::page::notices::switched;
-use crate::page::room_view::RoomView;
 
 impl Page {
     /// The dock. On a phone it stays at the bottom of the screen.
     pub(super) fn view_dock(
         &self,
         layout: &PageLayout<'_>,
-        room: &Rc<RoomView>,
+        stage: &Stage<'_>,
         has_strong_caption: bool,
     ) -> Html {
         let model = &self.model;
@@ -30,16 +29,18 @@ impl Page {
             <div class="dock">
                 if layout.is_inspector_open { { self.view_inspector() } }
                 if model.mode.has_transport() && layout.has_controls {
-                    { self.view_transport(room,!has_strong_caption && layout.writing.is_none()) }
+                    <div class="last-row">
+                        { self.view_transport(stage, !has_strong_caption && layout.writing.is_none()) }
+                        if model.mode.has_command_bar() { { self.view_command_bar() } }
+                        if layout.is_on_stage {
+                            <StageTools
+                                {dispatch}
+                                summary={self.toolbar_summary()}
+                                shows_more={model.stage.shows_more}
+                            />
+                        }
+                    </div>
                 }
-                if layout.is_on_stage {
-                    <StageTools
-                        {dispatch}
-                        summary={ToolbarSummary::of(&model.snapshot, &model.story.room, model.stage.form.view.clone())}
-                        shows_more={model.stage.shows_more}
-                    />
-                }
-                if model.mode.has_command_bar() && layout.has_controls { { self.view_command_bar() } }
             </div>
         }
     }
@@ -73,7 +74,7 @@ impl Page {
     }
 
     /// The time controls. With `is_primary`, Play is the page's primary button.
-    fn view_transport(&self, room: &Rc<RoomView>, is_primary: bool) -> Html {
+    fn view_transport(&self, stage: &Stage<'_>, is_primary: bool) -> Html {
         let model = &self.model;
         let dispatch = &self.dispatch;
         let snapshot = &model.snapshot;
@@ -91,7 +92,7 @@ impl Page {
         html! {
             <Transport
                 {dispatch}
-                {room}
+                room={&stage.playground.room}
                 {snapshot}
                 strip={&model.strip}
                 {now}
@@ -102,11 +103,13 @@ impl Page {
                 speed={playback.speed}
                 keeping={playback.keeping().map(AttrValue::from)}
                 {is_primary}
-            />
+            >
+                { stage.follow_menu(dispatch) }
+            </Transport>
         }
     }
 
-    /// The command bar, with Undo and Redo.
+    /// The command bar.
     fn view_command_bar(&self) -> Html {
         let model = &self.model;
         let dispatch = &self.dispatch;
@@ -120,9 +123,8 @@ impl Page {
                 echo={Echo::from(&model.bar.echo)}
                 {completions}
                 is_open={model.bar.is_open}
-                can_undo={model.strip.can_undo}
-                previous_run_label={model.strip.before.clone()}
-                can_redo={model.strip.can_redo}
+                is_routine={matches!(model.bar.echo, echo::Echo::Routine(_))}
+                last_line={model.bar.last_line.clone()}
                 offered_line={model.offered_line().map(str::to_owned)}
             />
         }

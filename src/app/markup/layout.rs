@@ -64,14 +64,17 @@ impl<'a> PageLayout<'a> {
         };
         let has_inspector_column = self.is_inspector_open && inspector_place.is_none();
         let has_side_column = has_inspector_column || self.writing.is_some();
+        let is_playground =
+            self.place == Place::Playground && !self.is_lesson && !model.mode.is_embedded;
+        let is_in_room = is_playground && model.stage.view.kind() == View::Both;
 
         classes!(
             "app",
             (!has_side_column).then_some("no-inspector"),
             inspector_place,
             self.has_controls.then(|| crowd_class(nodes.len())),
-            model.story.room.shows_rules.then_some("with-rules"),
-            model.has_opened_switches().then_some("with-switches"),
+            (model.story.room.has_wide_picture && !self.is_puzzle).then_some("wide-picture"),
+            is_in_room.then_some("in-room"),
             self.writing.map(|_| "writing"),
             model.mode.is_embedded.then_some("embedded"),
             self.is_on_stage.then_some("on-stage"),

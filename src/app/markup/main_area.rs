@@ -19,18 +19,31 @@ use crate::page::model::Model;
 use crate::page::room_view::RoomView;
 
 impl Page {
+    /// Returns what the stage shows. `refusal` is the error in the setting that was typed into Compare.
+    pub(super) fn stage<'a>(
+        &'a self,
+        layout: &PageLayout<'_>,
+        room: &Rc<RoomView>,
+        refusal: &'a AttrValue,
+    ) -> Stage<'a> {
+        stage(
+            &self.model,
+            refusal,
+            playground(&self.model, layout, room, &self.act),
+        )
+    }
+
     /// The lesson or the room, and a node's menu if one is open.
     pub(super) fn view_main(
         &self,
         layout: &PageLayout<'_>,
-        room: &Rc<RoomView>,
+        stage: &Stage<'_>,
         caption: Caption,
     ) -> Html {
         let model = &self.model;
         let dispatch = &self.dispatch;
         let snapshot = &model.snapshot;
-        let refusal = AttrValue::from(Rc::clone(&model.comparison.refused));
-        let stage = stage(model, &refusal, playground(model, layout, room, &self.act));
+        let room = &stage.playground.room;
 
         html! {
             <main
@@ -45,7 +58,7 @@ impl Page {
                     <h1 class="unseen">{ format!("{} in Watercooler", model.session.title) }</h1>
                 }
                 if layout.is_lesson {
-                    { self.view_lesson(&stage) }
+                    { self.view_lesson(stage) }
                 } else {
                     { self.view_narration(caption, layout.is_bare) }
                     if model.shows_case() { { self.view_case() } } else { { stage.view(dispatch) } }
@@ -119,7 +132,6 @@ fn playground(
     }
 }
 
-/// Returns what the stage shows. `refusal` is the error in the setting that was typed into Compare.
 fn stage<'a>(model: &'a Model, refusal: &'a AttrValue, playground: PlaygroundData) -> Stage<'a> {
     let charts = &model.charts;
     Stage {

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::app::Page;
 use crate::components::check::share_check_dialog;
+use crate::components::room::faults_menu::faults_dialog;
 use crate::components::room::message_panel::MessagePanel;
 use crate::components::room::protocol_dialog::ProtocolDialog;
 use crate::components::share::{
@@ -52,6 +53,9 @@ impl Page {
                 html! {
                     <ProtocolDialog {dispatch} now={model.snapshot.choice} timing={Timing::of(model.session.run())} />
                 }
+            }
+            Some(Modal::Faults) => {
+                faults_dialog(dispatch, &model.snapshot, model.bar.echo.refused())
             }
             Some(Modal::Help(verb)) => help_dialog(dispatch, verb),
             Some(Modal::Commands) => commands_dialog(dispatch, None),

@@ -2,13 +2,14 @@
 
 use yew::prelude::*;
 
-use crate::components::widgets::controls::send_all_on_click;
+use crate::components::widgets::context::PageContext;
+use crate::components::widgets::controls::{button, send_all_on_click};
 use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::icons::status_word;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::display::snapshot::Status;
-use crate::page::action::{Action, View};
+use crate::page::action::{Action, PageAction, View};
 
 /// What a view says while a replay reads the part of a book's spread that the log has dropped.
 pub(super) const REPLAYING: &str = "Not complete yet: replaying what the log no longer has…";
@@ -28,7 +29,7 @@ pub(super) fn panel(
     }
 }
 
-/// The row below the panel. The stage begins it with the menu of what is followed.
+/// The row below the panel.
 pub(super) fn foot(legend: Html, menu: Html) -> Html {
     html! {
         <>
@@ -40,8 +41,21 @@ pub(super) fn foot(legend: Html, menu: Html) -> Html {
                 face={icon(lucide::ELLIPSIS)}
             >
                 { menu }
+                <InspectorRow />
             </Popover>
         </>
+    }
+}
+
+/// The last row of a view's menu, on a page that has an inspector.
+#[component]
+fn InspectorRow() -> Html {
+    let page = use_context::<PageContext>();
+    html! {
+        if let Some(page) = page.filter(|page| page.has_inspector) {
+            <hr />
+            { button(&page.act.reform(PageAction::from), "", "Inspector", Action::Inspector) }
+        }
     }
 }
 

@@ -1,4 +1,4 @@
-//! The faults in the Network menu: the current ones, and forms for links, partitions, schedules and single nodes.
+//! The current faults, and the forms for links, partitions, schedules and single nodes.
 
 use std::rc::Rc;
 
@@ -8,7 +8,6 @@ use super::links::LinksPanel;
 use super::panel::InspectorProps;
 use super::scheduled_faults::ScheduledFaultsPanel;
 use crate::command::{Command, Statement, parse};
-use crate::components::widgets::context::PageContext;
 use crate::components::widgets::controls::{folded_section, paragraph, send_on_click};
 use crate::components::widgets::handlers::send_on_submit;
 use crate::components::widgets::keys::{key_of, renewed_with};
@@ -17,47 +16,32 @@ use crate::message::NodeId;
 use crate::page::action::Action;
 
 /// The most nodes that get a button in the form. All others are on the second side.
-const PARTITION_CHIPS_MAX: usize = 60;
-
-#[derive(PartialEq, Properties)]
-pub(crate) struct NetworkFaultsProps {
-    pub(crate) dispatch: Callback<Action>,
-}
-
-/// The faults in a menu, which stays open while they are changed.
-#[component]
-pub(crate) fn NetworkFaults(props: &NetworkFaultsProps) -> Html {
-    let controls =
-        use_context::<PageContext>().map(|page| fault_controls(&props.dispatch, &page.snapshot));
-    // `data-stays` keeps the popover open after a click.
-    html! { <div class="network-faults" data-stays="">{ for controls }</div> }
-}
+const PARTITION_CHIPS_MAX: usize = 300;
 
 /// The faults as a panel of the inspector.
 pub fn faults_panel(props: &InspectorProps) -> Html {
-    fault_controls(&props.dispatch, &props.snapshot)
+    let InspectorProps {
+        dispatch, snapshot, ..
+    } = props;
+    html! {
+        <>
+            { folded_section("Partition", html! { <PartitionForm {dispatch} nodes={snapshot.nodes.clone()} /> }) }
+            { fault_forms(dispatch, snapshot) }
+        </>
+    }
 }
 
 /// The forms for new faults, folded, and below them the current faults, so that the forms do not move.
-fn fault_controls(dispatch: &Callback<Action>, snapshot: &Rc<Snapshot>) -> Html {
+pub(crate) fn fault_forms(dispatch: &Callback<Action>, snapshot: &Rc<Snapshot>) -> Html {
     let nodes = &snapshot.nodes;
     let settings = &snapshot.settings;
     html! {
         <>
             { folded_section("Links", html! { <LinksPanel {dispatch} nodes={nodes.clone()} {settings} /> }) }
-            { folded_section("Partition", html! { <PartitionForm {dispatch} nodes={nodes.clone()} /> }) }
             <ScheduledFaultsPanel {dispatch} {snapshot} />
             if !snapshot.faults.is_empty() {
                 { paragraph("group", "Current faults") }
                 <ul class="wrong">{ for snapshot.faults.iter().map(|fault| fault_item(dispatch, fault)) }</ul>
-                <button
-                    id="heal"
-                    type="button"
-                    class="small"
-                    onclick={send_on_click(dispatch, Action::Command("heal".to_owned()))}
-                >
-                    { "Heal everything" }
-                </button>
             }
         </>
     }
@@ -72,9 +56,7 @@ fn fault_item(dispatch: &Callback<Action>, fault: &Fault) -> Html {
     {
         Some(Statement::Do(Command::Release { .. })) => "Release",
         // A split or an isolation cannot be healed alone.
-        Some(Statement::Do(Command::Heal(None))) => {
-            return html! { <li><span>{ &fault.what }</span></li> };
-        }
+        Some(Statement::Do(Command::Heal(None))) => "Heal all cuts",
         Some(Statement::Do(Command::Heal(Some(_)))) => "Heal",
         _ => "Undo",
     };
@@ -98,9 +80,9 @@ fn fault_item(dispatch: &Callback<Action>, fault: &Fault) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct PartitionFormProps {
-    dispatch: Callback<Action>,
-    nodes: Vec<Rc<NodeView>>,
+pub(crate) struct PartitionFormProps {
+    pub dispatch: Callback<Action>,
+    pub nodes: Vec<Rc<NodeView>>,
 }
 
 /// Returns the ports of nodes, separated by commas.
@@ -111,7 +93,7 @@ fn port_list(nodes: &[&Rc<NodeView>]) -> String {
 
 /// The form that splits the room: its buttons choose the nodes of the first side.
 #[component]
-fn PartitionForm(props: &PartitionFormProps) -> Html {
+pub(crate) fn PartitionForm(props: &PartitionFormProps) -> Html {
     let first_side_ids = use_state_eq(Vec::<NodeId>::new);
     let nodes = &props.nodes;
     let (first_side, second_side): (Vec<_>, Vec<_>) = nodes
@@ -144,6 +126,7 @@ fn PartitionForm(props: &PartitionFormProps) -> Html {
                 key={key_of(node.id)}
                 type="button"
                 class="chip"
+                data-stays=""
                 translate="no"
                 aria-pressed={is_selected.to_string()}
                 {onclick}
@@ -153,7 +136,7 @@ fn PartitionForm(props: &PartitionFormProps) -> Html {
         }
     });
     html! {
-        <form {onsubmit}>
+        <form class="sides-form" {onsubmit}>
             { paragraph("note", "Choose the nodes of one side; the rest form the other.") }
             <p class="variations">{ for chips }</p>
             <p class="tools">

@@ -73,6 +73,9 @@ pub(crate) struct RoomCardProps {
 
     #[prop_or_default]
     pub is_in_puzzle: bool,
+    /// The page has an inspector, for the node's whole log.
+    #[prop_or_default]
+    pub has_inspector: bool,
     /// The share of its round that has passed; `None` if it has no bar.
     #[prop_or_default]
     pub round_share: Option<f64>,

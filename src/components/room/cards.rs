@@ -7,26 +7,26 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::card::RoomCard;
-use super::node_form::NodeForm;
-use super::rules::switched_rules;
 use crate::base::english::grouped;
 use crate::base::names::PEOPLE;
 use crate::base::time::SimTime;
+use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::{send_if_some, state_setter};
 use crate::components::widgets::keys::key_of;
+use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::is_within;
-use crate::components::widgets::size::use_size;
+use crate::components::widgets::size::{use_size, use_style_flag};
 use crate::display::geometry::card::{CardLines, CardNeeds};
 use crate::display::geometry::pane::{Grid, Pane, Priority, Screen, Tiles};
 use crate::display::geometry::table::TableNeeds;
-use crate::display::geometry::{Density, FULL_CARDS_MAX, Size, columns};
+use crate::display::geometry::{Density, FULL_CARDS_MAX, columns};
 use crate::display::highlight::Highlights;
 use crate::display::people::colours;
 use crate::display::snapshot::Snapshot;
 use crate::display::snapshot::cards::{CardView, CardViews, Person};
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
-use crate::page::room::node_form::NodeFormView;
+use crate::page::joining::add_node_command;
 use crate::page::room::rounds::RoundBars;
 use crate::page::room_view::{NamedCard, RoomView, TypedTitles};
 use scrolling::{
@@ -59,8 +59,6 @@ pub(crate) struct CardsProps {
     pub round_bars: RoundBars,
     #[prop_or_default]
     pub typed_titles: Rc<TypedTitles>,
-    #[prop_or_default]
-    pub node_form: Option<Rc<NodeFormView>>,
 }
 
 /// The most cards that are listed in a size that the user has chosen; the picture has all nodes.
@@ -81,9 +79,8 @@ struct CardBuilder<'a> {
     tab_stop_index: usize,
     /// What each full card has room for.
     lines: CardLines,
-    /// A free cell among full cards is large enough for the form.
-    does_form_fit: bool,
-    do_rules_fit: bool,
+    /// The cells in the rows of full cards.
+    cell_count: usize,
 }
 
 /// Where a card stands.
@@ -103,13 +100,18 @@ pub(crate) fn Cards(props: &CardsProps) -> Html {
     let room = &props.room;
     let nodes = &props.snapshot.nodes;
 
+    let screen = match use_style_flag(&container, (width, height), "--is-phone") {
+        true => Screen::Phone,
+        false if props.is_presenting => Screen::Projector,
+        false => Screen::Desk,
+    };
     let pane = Pane {
-        screen: use_screen(&container, (width, height), props.is_presenting),
+        screen,
         size: (width - PANE_PADDING_PX, height - PANE_PADDING_PX),
         text: props.text,
     };
     let needs = needs_of(&props.snapshot, &props.contents, room);
-    let has_tiles = props.density.is_none() && (nodes.len() > FULL_CARDS_MAX || room.shows_rules);
+    let has_tiles = props.density.is_none() && (nodes.len() > FULL_CARDS_MAX || room.is_puzzle());
     let density = props.density.unwrap_or(if has_tiles {
         Density::Tile
     } else {
@@ -170,8 +172,7 @@ pub(crate) fn Cards(props: &CardsProps) -> Html {
         tab_stop_index: selected_index.unwrap_or(rendered_range.start),
         rendered_range,
         lines: grid.lines,
-        does_form_fit: pane.has_room_for_form(&grid),
-        do_rules_fit: pane.has_room_for_rules(&grid),
+        cell_count: grid.cell_count(nodes.len(), pane.size.1),
     };
     html! {
         <div
@@ -207,46 +208,19 @@ fn use_report_of_fit(dispatch: &Callback<Action>, full_card_count: Option<usize>
     });
 }
 
-/// Returns the kind of screen. Only the style sheet knows whether the page has the layout of a phone, so it is asked at each new size.
-#[hook]
-fn use_screen(container: &NodeRef, size: Size, is_presenting: bool) -> Screen {
-    let is_phone = use_memo((container.clone(), size), |(container, _)| {
-        let style = web_sys::window()?
-            .get_computed_style(&container.cast()?)
-            .ok()??;
-        Some(!style.get_property_value("--is-phone").ok()?.is_empty())
-    });
-
-    if *is_phone == Some(true) {
-        Screen::Phone
-    } else if is_presenting {
-        Screen::Projector
-    } else {
-        Screen::Desk
-    }
-}
-
 /// Returns the grid of the full cards, and the list of tiles. With `has_tiles` both share the pane; otherwise only one of them is shown.
 fn arrange(pane: Pane, needs: CardNeeds, has_tiles: bool, room: &RoomView) -> (Grid, Tiles) {
     if has_tiles {
-        return pane.cards_above_tiles(needs, priority(room));
+        // A puzzle has to fit the window, so its cards shrink and its tiles stay in sight.
+        let priority = if room.is_puzzle() {
+            Priority::Tiles
+        } else {
+            Priority::Cards
+        };
+        return pane.cards_above_tiles(needs, priority);
     }
     let grid = pane.grid(needs.node_count.min(CARDS_MAX), needs);
     (grid, pane.tiles(needs))
-}
-
-/// Returns whether full cards or tiles get the space first where both do not fit, or whether there are no tiles at all.
-fn priority(room: &RoomView) -> Priority {
-    let is_puzzle = room.allowed_actions.is_some();
-    if is_puzzle {
-        // A puzzle has to fit the window, so its cards shrink and its tiles stay in sight.
-        Priority::Tiles
-    } else if room.is_bare && room.shows_rules {
-        // On the bare stage of *Present*, below the rules, there is room for one card, and the picture has everyone.
-        Priority::OnlyCards
-    } else {
-        Priority::Cards
-    }
 }
 
 /// Returns the layout as properties for the style sheet.
@@ -261,9 +235,7 @@ fn style_of(grid: &Grid, tiles: Tiles, text: f64, news_colour: Option<usize>) ->
         // Rounding must not make the pane scroll.
         ("card-height", grid.card.1 - 0.02),
         ("card-name", sizes.name_font),
-        ("card-text", sizes.table_font),
-        ("card-heading", sizes.heading_font),
-        ("card-small", sizes.small_font),
+        ("card-text", sizes.font),
         ("card-edge", sizes.edge),
         ("card-top", sizes.head),
         ("card-line", sizes.line),
@@ -322,13 +294,11 @@ impl CardBuilder<'_> {
         let skipped_below = count - self.rendered_range.end;
         let is_virtualised = onscroll.is_some();
         let onkeydown = walk_on_arrow_keys(&self.props.dispatch, columns);
-        // Flooding's rules take a cell that would be empty. Where there are none, or nobody to talk to, the form for a new node does.
-        let has_spare_cell = density == Density::Full
-            && (count == 1 || !count.is_multiple_of(columns))
-            && self.props.room.is_interactive;
         let room = &self.props.room;
-        let rules = switched_rules(&self.props.dispatch, room)
-            .filter(|_| has_spare_cell && self.do_rules_fit && count > 1 && !room.shows_rules);
+        let has_spare_cell = density == Density::Full
+            && self.cell_count > count
+            && room.is_interactive
+            && !room.is_in_frame;
         html! {
             <ul
                 class={classes!("cards", density.name())}
@@ -339,13 +309,7 @@ impl CardBuilder<'_> {
             >
                 if skipped_above > 0 { { spacer(skipped_above, columns) } }
                 <>{ for self.rendered_range.clone().map(|index| self.card(index, density, Placement::List)) }</>
-                if let Some(rules) = rules {
-                    <li class="rules-cell">{ rules }</li>
-                } else if has_spare_cell && self.does_form_fit {
-                    <li class="free-place">
-                        <NodeForm dispatch={&self.props.dispatch} view={self.props.node_form.clone()} />
-                    </li>
-                }
+                if has_spare_cell { { self.spare_cell() } }
                 if skipped_below > 0 && is_virtualised {
                     { spacer(skipped_below, columns) }
                 } else if skipped_below > 0 {
@@ -354,6 +318,23 @@ impl CardBuilder<'_> {
                     </li>
                 }
             </ul>
+        }
+    }
+
+    /// The cell where the next card will be.
+    fn spare_cell(&self) -> Html {
+        let onclick = send_on_click(
+            &self.props.dispatch,
+            Action::Command(add_node_command(&self.props.snapshot)),
+        );
+        // The keyboard has the same button in the toolbar.
+        html! {
+            <li class="free-place">
+                <button type="button" class="quiet" tabindex="-1" aria-label="Add node here" {onclick}>
+                    { icon(lucide::PLUS) }
+                    { "Add node" }
+                </button>
+            </li>
         }
     }
 
@@ -390,7 +371,6 @@ impl CardBuilder<'_> {
             }
             None => None,
         };
-        let is_in_puzzle = self.props.room.allowed_actions.is_some();
 
         html! {
             <RoomCard
@@ -411,7 +391,8 @@ impl CardBuilder<'_> {
                 shade={self.props.room.shade(index)}
                 has_full_card={!has_tile && self.props.room.full_card_nodes.contains(&node.id)}
                 {has_tile}
-                {is_in_puzzle}
+                is_in_puzzle={props.room.is_puzzle()}
+                has_inspector={props.room.has_inspector}
                 round_share={props.round_bars.of_node(node.id).filter(|_| density == Density::Full).map(|bar| bar.share)}
                 typed_title={props.typed_titles.favourites.get(&node.id).cloned()}
             />
@@ -430,8 +411,8 @@ fn spacer(card_count: usize, columns: usize) -> Html {
 fn walk_on_arrow_keys(dispatch: &Callback<Action>, columns: usize) -> Callback<KeyboardEvent> {
     let row_step = i32::try_from(columns).unwrap_or(1);
     send_if_some(dispatch, move |event: KeyboardEvent| {
-        // In a form, arrow keys move the cursor, and in the rules they go to the next switch.
-        if is_within(&event, "form, .rules") {
+        // In a form, arrow keys move the cursor.
+        if is_within(&event, "form") {
             return None;
         }
         let offset = match event.key().as_str() {

@@ -1,4 +1,4 @@
-//! The command bar: the input line, a message about it, and undo and redo.
+//! The command bar: the input line, and a message about it.
 
 use wasm_bindgen::JsCast as _;
 use web_sys::{ClipboardEvent, HtmlInputElement};
@@ -7,12 +7,12 @@ use yew::prelude::*;
 use crate::base::english::capital;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::{send_if_some, send_on_submit, target_value};
+use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
-use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BarAction, TimeAction};
 use crate::page::model::echo;
 
-/// The feedback beside the input line: a preview, an error or a result. Its names are public API.
+/// The feedback above the input line: a preview, an error or a result. Its names are public API.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Echo {
     /// Nothing.
@@ -70,7 +70,7 @@ impl From<&echo::Echo> for Echo {
                 marked: marked.clone().into(),
                 sentence: text,
             },
-            echo::Echo::Done(_) => Self::Done(text),
+            echo::Echo::Done(_) | echo::Echo::Routine(_) => Self::Done(text),
             echo::Echo::Refused(_) => Self::Refused(text),
         }
     }
@@ -89,12 +89,12 @@ pub struct CommandBarProps {
     pub completions: Vec<AttrValue>,
     /// On a small screen, it is open. On a large one it always is.
     pub is_open: bool,
-    /// There is a command to undo.
-    pub can_undo: bool,
-    /// The label of the previous run, which Undo opens if there is no command to undo.
-    pub previous_run_label: Option<String>,
-    /// There is a command to redo.
-    pub can_redo: bool,
+    /// The message says nothing that the page does not show anyway.
+    #[prop_or_default]
+    pub is_routine: bool,
+    /// The latest command, whether it was clicked or typed.
+    #[prop_or_default]
+    pub last_line: Option<String>,
     /// The line that Enter gives while nothing is typed.
     #[prop_or_default]
     pub offered_line: Option<String>,
@@ -126,7 +126,6 @@ pub fn CommandBar(props: &CommandBarProps) -> Html {
             </button>
             { command_line(props, offered_line.as_deref()) }
             { echo_line(props) }
-            { undo_toolbar(props) }
         </form>
     }
 }
@@ -136,7 +135,10 @@ fn command_line(props: &CommandBarProps, offered_line: Option<&str>) -> Html {
     let dispatch = &props.dispatch;
     let placeholder = match offered_line {
         Some(line) => format!("{line}   (press Enter)"),
-        None => "Type a command, such as loss 20%".to_owned(),
+        None => props
+            .last_line
+            .clone()
+            .unwrap_or("Type a command".to_owned()),
     };
     let can_run = !props.text.is_empty() || offered_line.is_some();
     let oninput =
@@ -161,7 +163,7 @@ fn command_line(props: &CommandBarProps, offered_line: Option<&str>) -> Html {
                 {placeholder}
                 aria-describedby="echo"
             />
-            <button class={classes!("run", "small", (!can_run).then_some("away"))} type="submit">{ "Run" }</button>
+            <button class="run small" type="submit" hidden={!can_run}>{ "Run" }</button>
         </div>
     }
 }
@@ -211,21 +213,27 @@ fn run_pasted_lines(dispatch: &Callback<Action>) -> Callback<Event> {
     })
 }
 
-/// The completions, and the message about the input line.
+/// The completions, and the message about the input line. Each new message is a new element, which the style sheet shows for a while.
 fn echo_line(props: &CommandBarProps) -> Html {
-    html! {
-        <div class="echo-line">
-            if !props.completions.is_empty() {
-                <span class="completions" aria-hidden="true">{ props.completions.join("  ") }</span>
-            }
-            <pre
-                id="echo"
-                class={classes!("echo", echo_class(&props.echo))}
-            >
-                { echo_content(&props.echo) }
-            </pre>
-        </div>
-    }
+    let is_quiet = props.is_routine || props.echo == Echo::Idle;
+    let stays = !props.text.is_empty() || props.offered_line.is_some();
+    let class = classes!(
+        "echo-line",
+        is_quiet.then_some("routine"),
+        stays.then_some("stays"),
+        props.echo.refused().map(|_| "refusal")
+    );
+    renewed_with(
+        &props.echo.text(),
+        html! {
+            <div {class}>
+                <pre id="echo" class={classes!("echo", echo_class(&props.echo))}>{ echo_content(&props.echo) }</pre>
+                if !props.completions.is_empty() {
+                    <span class="completions" aria-hidden="true">{ props.completions.join("  ") }</span>
+                }
+            </div>
+        },
+    )
 }
 
 /// Returns the CSS class of an echo.
@@ -243,7 +251,7 @@ fn echo_class(echo: &Echo) -> &'static str {
 /// The words of an echo.
 fn echo_content(echo: &Echo) -> Html {
     match echo {
-        Echo::Idle => html! { { "Tab completes, the arrow keys recall." } },
+        Echo::Idle => html! { { "Try loss 20%, or help. Tab completes, the arrow keys recall." } },
         Echo::Meaning(text) => html! { { format!("{}.", capital(text)) } },
         Echo::Unfinished(text) | Echo::Refused(text) => html! { { text.clone() } },
         Echo::Trouble { marked, sentence } => html! {
@@ -251,44 +259,5 @@ fn echo_content(echo: &Echo) -> Html {
         },
         // It begins with the command.
         Echo::Done(text) => html! { <span translate="no">{ text.clone() }</span> },
-    }
-}
-
-/// The buttons Undo and Redo.
-fn undo_toolbar(props: &CommandBarProps) -> Html {
-    let dispatch = &props.dispatch;
-    // While there is nothing to undo or redo, the buttons are invisible but keep their space, so that the others do not move.
-    let is_undo_enabled = props.can_undo || props.previous_run_label.is_some();
-    let hidden_class = (!is_undo_enabled && !props.can_redo).then_some("away");
-    let undo_title = match &props.previous_run_label {
-        Some(previous_run) if !props.can_undo => {
-            format!("Go back to the previous run: {previous_run} (Ctrl+Z)")
-        }
-        _ => "Undo your last action (Ctrl+Z)".to_owned(),
-    };
-
-    html! {
-        <Toolbar class="undo" label="Undo and redo">
-            <button
-                type="button"
-                class={classes!("quiet", hidden_class)}
-                disabled={!is_undo_enabled}
-                title={undo_title}
-                onclick={send_on_click(dispatch, Action::Time(TimeAction::Undo))}
-            >
-                { icon(lucide::UNDO) }
-                <span>{ "Undo" }</span>
-            </button>
-            <button
-                type="button"
-                class={classes!("quiet", hidden_class, "wordless")}
-                disabled={!props.can_redo}
-                title="Redo the last undone action (Ctrl+Shift+Z)"
-                onclick={send_on_click(dispatch, Action::Time(TimeAction::Redo))}
-            >
-                { icon(lucide::REDO) }
-                <span>{ "Redo" }</span>
-            </button>
-        </Toolbar>
     }
 }

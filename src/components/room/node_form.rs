@@ -1,15 +1,33 @@
-//! The form for a new node: in the free cell among the cards, and in the toolbar.
+//! The forms for new nodes: one with a name, or many in a shape.
 
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+use crate::components::widgets::context::PageContext;
 use crate::components::widgets::floating::focus_first;
-use crate::components::widgets::handlers::{send_on_submit, target_value, use_select_synced_to};
+use crate::components::widgets::handlers::{
+    field_value, send_on_submit, target_value, use_select_synced_to,
+};
 use crate::components::widgets::keys::renewed_with;
 use crate::page::action::{Action, FormAction, RoomAction};
 use crate::page::room::node_form::NodeFormView;
+
+/// The number of nodes that are added at once, unless the user types another.
+const USUAL_COUNT: &str = "12";
+/// The topologies to choose from: their words in a command, and their labels.
+const SHAPES: [(&str, &str); 8] = [
+    ("random 1", "a ring with shortcuts"),
+    ("ring", "a ring"),
+    ("line", "a line"),
+    ("star", "a star"),
+    ("tree", "a tree"),
+    ("grid", "a grid"),
+    ("complete", "all linked"),
+    ("bridge", "two halves, one bridge"),
+];
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct NodeFormProps {
@@ -20,7 +38,7 @@ pub(crate) struct NodeFormProps {
     pub takes_focus: bool,
 }
 
-/// The form. The app keeps what is typed, so nothing is lost when the cell moves or the menu closes.
+/// The form. The app keeps what is typed, so nothing is lost when the menu closes.
 #[component]
 pub(crate) fn NodeForm(props: &NodeFormProps) -> Html {
     let root = use_node_ref();
@@ -104,6 +122,63 @@ pub(crate) fn NodeForm(props: &NodeFormProps) -> Html {
                     Err(sentence) => html! { <span class="refused" role="alert">{ sentence }</span> },
                 } }
             </p>
+        </form>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct ManyNodesFormProps {
+    pub dispatch: Callback<Action>,
+}
+
+/// The form for many nodes at once.
+#[component]
+pub(super) fn ManyNodesForm(props: &ManyNodesFormProps) -> Html {
+    let count = use_node_ref();
+    let shape = use_node_ref();
+    let page = use_context::<PageContext>();
+    let current = page
+        .map(|page| page.snapshot.topology().to_owned())
+        .unwrap_or_default();
+
+    let onsubmit = {
+        let (count, shape, current) = (count.clone(), shape.clone(), current.clone());
+        send_on_submit(&props.dispatch, move || {
+            let typed = field_value(&count);
+            let new = format!(
+                "new {}",
+                if typed.is_empty() {
+                    USUAL_COUNT
+                } else {
+                    &typed
+                }
+            );
+            let chosen = shape
+                .cast::<HtmlSelectElement>()
+                .map(|select| select.value());
+            Action::Command(match chosen.filter(|chosen| *chosen != current) {
+                Some(topology) => format!("set topology {topology}; {new}"),
+                None => new,
+            })
+        })
+    };
+    let unlisted = SHAPES
+        .iter()
+        .all(|(topology, _)| *topology != current)
+        .then_some((&*current, &*current));
+    let options = unlisted.into_iter().chain(SHAPES).map(|(topology, label)| {
+        html! { <option value={topology.to_owned()} selected={topology == current}>{ label }</option> }
+    });
+
+    html! {
+        <form class="node-form many" aria-label="Add many nodes" {onsubmit}>
+            <strong>{ "Add many nodes" }</strong>
+            <label>
+                <span>{ "How many" }</span>
+                <input ref={count} type="number" min="1" placeholder={USUAL_COUNT} />
+            </label>
+            <label><span>{ "Shape" }</span><select ref={shape}>{ for options }</select></label>
+            <button type="submit" aria-label="Add them">{ "Add" }</button>
         </form>
     }
 }

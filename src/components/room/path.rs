@@ -16,7 +16,7 @@ use crate::page::caption::Caption;
 use crate::page::caption::parts::Steps;
 use crate::page::first_minute::{EXAMPLE_TITLE, Step, action};
 
-/// The steps, as buttons that begin them.
+/// The steps, as dots that begin them.
 pub(crate) fn path_steps(
     dispatch: &Callback<Action>,
     current: Option<Step>,
@@ -29,12 +29,12 @@ pub(crate) fn path_steps(
             html! {
                 <button
                     type="button"
-                    class="inline"
+                    class="inline step-dot"
+                    aria-label={format!("{number} {}", step.label())}
+                    title={format!("Step {number} of 4: {}", step.label())}
                     aria-current={(Some(step) == current).then_some("step")}
                     onclick={send_on_click(dispatch, step.action())}
-                >
-                    { format!("{number} {}", step.label()) }
-                </button>
+                />
             }
         });
 
@@ -112,7 +112,6 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
         <>
             // A phone's header has no room for the name.
             <p class="site-name" translate="no" aria-hidden="true">{ "Watercooler" }</p>
-            { path_steps(dispatch, *current, true) }
             { caption_with(&props.act, &props.caption, next_steps) }
             <form class="path-field" hidden={request.is_none()} {onsubmit}>
                 <label for="path-title">{ sentence(request.as_deref().unwrap_or_default()) }</label>
@@ -130,6 +129,7 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
                     <span>{ sentence(submit.map_or("", |button| &button.label)) }</span>
                 </button>
             </form>
+            { path_steps(dispatch, *current, true) }
         </>
     }
 }

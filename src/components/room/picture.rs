@@ -9,6 +9,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::faults_menu::FaultChips;
 use crate::components::widgets::size::use_size;
 use crate::display::animation::Animation;
 use crate::display::exchange::inset::Inset;
@@ -25,18 +26,18 @@ use board::InteractivePicture;
 mod board;
 mod canvas;
 mod canvas_room;
-pub(crate) mod exchange;
-pub(crate) mod following;
+mod exchange;
+mod following;
 mod inset;
 mod layers;
 mod legend;
 mod message_layer;
-mod names;
+pub(super) mod names;
 mod scene;
 mod svg_person;
 mod svg_room;
 mod titles;
-mod tools;
+pub(crate) mod tools;
 
 /// What a picture shows of any run.
 #[derive(Clone, PartialEq)]
@@ -66,8 +67,6 @@ pub(crate) struct PictureProps {
 const LINE_PX: f64 = 16.0;
 /// The smallest picture whose legend needs only one line, in CSS pixels at the default text size.
 const WIDTH_FOR_ONE_LINE_PX: f64 = 320.0;
-/// The smallest whose legend needs only two, between the menus.
-const WIDTH_FOR_TWO_LINES_PX: f64 = 480.0;
 /// The most that a board is higher than wide. A ring would lose its shape.
 const TALLEST: f64 = 1.25;
 /// The width of an inset beside the picture, and the height of one below it, in CSS pixels at the default text size.
@@ -75,7 +74,7 @@ const INSET_PX: (f64, f64) = (296.0, 176.0);
 const INSET_ROW_PX: f64 = 18.0;
 /// The smallest space that has tools, in CSS pixels.
 const WIDTH_FOR_TOOLS_PX: f64 = 280.0;
-const HEIGHT_FOR_TOOLS_PX: f64 = 226.0;
+const HEIGHT_FOR_TOOLS_PX: f64 = 210.0;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct PictureFrameProps {
@@ -96,29 +95,18 @@ pub(crate) fn PictureFrame(
     let (width, height) = use_size(&container);
     let is_only_picture = props.side.is_none();
     let has_tools = is_only_picture && width >= WIDTH_FOR_TOOLS_PX && height >= HEIGHT_FOR_TOOLS_PX;
-    let followed_news = room_view.followed_news.as_ref();
-    // Some rooms are about their members, whatever books those have.
-    let has_choice = room_view.has_books && room_view.standing.is_none();
     let exchange = room_view.exchange.as_deref();
-    let has_follow_menu = has_tools
-        && room_view.is_interactive
-        && (followed_news.is_some() || has_choice || exchange.is_some());
     // Neither row depends on what is followed, so the board keeps its size.
     let line_px = (LINE_PX * props.text).ceil();
-    let is_narrow = is_only_picture && width < WIDTH_FOR_ONE_LINE_PX * props.text;
-    let has_hint = has_tools && room_view.is_interactive && room_view.allowed_actions.is_none();
-    let top_row_px = if has_hint && height >= HEIGHT_FOR_TOOLS_PX * props.text {
-        line_px
-    } else {
-        0.0
+    let has_top_row = has_tools && room_view.is_interactive && !room_view.is_puzzle();
+    let top_row_px = if has_top_row { line_px } else { 0.0 };
+    let is_narrow = width < WIDTH_FOR_ONE_LINE_PX * props.text;
+    let has_one_line = match props.side {
+        Some(_) => room_view.followed_news.is_some(),
+        // A frame has the picture's menu in that row.
+        None => !is_narrow && (!has_tools || has_top_row && !room_view.is_in_frame),
     };
-    let bottom_row_px = if has_hint && width < WIDTH_FOR_TWO_LINES_PX * props.text {
-        (2.5 * line_px).ceil()
-    } else if has_tools || is_narrow || !is_only_picture && followed_news.is_none() {
-        2.0 * line_px
-    } else {
-        line_px
-    };
+    let bottom_row_px = if has_one_line { line_px } else { 2.0 * line_px };
     // An inset stands beside the picture, or below it where that leaves the picture more space.
     let inset = exchange.and_then(|exchange| exchange.inset.as_ref());
     let inset_width = INSET_PX.0 * props.text;
@@ -158,10 +146,8 @@ pub(crate) fn PictureFrame(
     );
     html! {
         <div {class} {style} ref={container}>
-            if let Some(exchange) = exchange.filter(|_| has_follow_menu) {
-                { exchange::menu(&props.dispatch, exchange, room_view) }
-            } else if has_follow_menu {
-                { following::follow_menu(&props.dispatch, &props.snapshot, room_view) }
+            if room_view.is_interactive && !room_view.faults.is_empty() {
+                <FaultChips dispatch={&props.dispatch} faults={&room_view.faults} />
             }
             if board_width > 0.0 && board_height > 0.0 {
                 <InteractivePicture picture_props={props.clone()} {size} {has_tools} {room_view} />

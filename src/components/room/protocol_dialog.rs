@@ -164,7 +164,7 @@ fn protocol_details(
             <p>{ showcase.idea() }</p>
             { renewed_with(entry.about.name, html! { <ProtocolPreview {entry} /> }) }
             { paragraph("note", entry.about.paper) }
-            { read_the_code(dispatch, &entry) }
+            { read_the_code(dispatch, &entry, "Read and change the code") }
             if !entry.about.options.is_empty() {
                 { folded_section("Options", html! { <div class="options">{ for options }</div> }) }
             }

@@ -1,105 +1,161 @@
-//! The rules of the room's protocol: above the cards, or in a spare cell among them. Those of flooding have switches.
+//! The rules of the room's protocol, under the picture. They hold its numbers, and those of flooding have switches.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
 use super::read_the_code::read_the_code;
-use crate::base::sort;
-use crate::components::widgets::controls::{button, send_on_click};
-use crate::components::widgets::handlers::{state_setter, target_value, use_select_synced_to};
+use crate::components::widgets::controls::send_on_click;
+use crate::components::widgets::handlers::{
+    send_if_some, store_on_click, target_selected_index, use_select_synced_to,
+};
 use crate::components::widgets::keys::key_of;
+use crate::components::widgets::size::{use_size, use_style_flag};
 use crate::components::widgets::toolbar::Toolbar;
+use crate::display::geometry::Size;
+use crate::display::geometry::rules::rules_fit;
 use crate::page::action::{Action, RoomAction};
+use crate::page::room::rule_numbers::{RuleNumber, RuleNumbers};
 use crate::page::room::switches::{Rule, Switch, Switches};
-use crate::page::room_view::RoomView;
-use crate::protocol::guide::{Entry, entries};
-
-/// The TTLs to choose from, besides the room's own.
-const TTLS: [u8; 9] = [1, 2, 3, 4, 5, 6, 8, 12, 20];
+use crate::page::room_view::{RoomView, RulesFold};
 
 #[derive(PartialEq, Properties)]
-pub(crate) struct BelowRulesProps {
+pub(crate) struct WithRulesProps {
     pub dispatch: Callback<Action>,
     pub room: Rc<RoomView>,
+    /// The factor by which text is scaled.
+    pub text: f64,
     pub children: Html,
 }
 
-/// Its children, below the rules if those are shown.
+/// A column with its children and the rules.
 #[component]
-pub(crate) fn BelowRules(props: &BelowRulesProps) -> Html {
-    let BelowRulesProps {
+pub(crate) fn WithRules(
+    WithRulesProps {
         dispatch,
         room,
+        text,
         children,
-    } = props;
-    let Some(entry) = room.rules.filter(|_| room.shows_rules) else {
-        return children.clone();
+    }: &WithRulesProps,
+) -> Html {
+    let column = use_node_ref();
+    let size = use_size(&column);
+    // Above the cards, open rules would push those out of sight.
+    let is_stacked = use_style_flag(&column, size, "--is-stacked");
+    let is_open = match room.rules_fold {
+        RulesFold::OpenIfTheyFit => !is_stacked && fit_under_picture(room, size, *text),
+        fold => fold == RulesFold::Open,
     };
+    let has_rules = room.rules_fold != RulesFold::Absent
+        && (room.rules.is_some() || room.numbers.round.is_some());
+
     html! {
-        <div class="beside-picture">
-            <div class="all-rules">
-                <Rules {dispatch} {room} {entry} />
-                // A room that floods over a failure detector has the rules of both.
-                if !entry.about.floods { { for switched_rules(dispatch, room) } }
-            </div>
+        <div class="rules-column" ref={column}>
             { children.clone() }
+            if has_rules { <Rules {dispatch} {room} {is_open} /> }
         </div>
     }
 }
 
-/// The rules that have switches, if the room has any.
-pub(super) fn switched_rules(dispatch: &Callback<Action>, room: &Rc<RoomView>) -> Option<Html> {
-    room.switches.as_ref()?;
-    let entry = entries().find(|entry| entry.about.floods)?;
-    Some(html! { <Rules {dispatch} {room} {entry} /> })
+fn fit_under_picture(room: &RoomView, size: Size, text: f64) -> bool {
+    if has_switches_in_front(room) {
+        return rules_fit(Rule::NUMBERED.map(Rule::label).into_iter(), size, text);
+    }
+    rules_fit(
+        room.rule_texts.iter().copied().chain(["A round every"]),
+        size,
+        text,
+    )
+}
+
+fn has_switches_in_front(room: &RoomView) -> bool {
+    room.switches.is_some() && room.rules.is_some_and(|entry| entry.about.floods)
 }
 
 #[derive(PartialEq, Properties)]
 struct RulesProps {
     dispatch: Callback<Action>,
     room: Rc<RoomView>,
-    entry: Entry,
+    is_open: bool,
 }
 
-/// The panel of one protocol. The rule that has just acted is lit.
+/// The panel. *More* shows other rules in place of the numbered ones. The rule that has just acted is lit.
 #[component]
-fn Rules(props: &RulesProps) -> Html {
-    let RulesProps {
+fn Rules(
+    RulesProps {
         dispatch,
         room,
-        entry,
-    } = props;
-    let is_first = room.shows_rules && room.rules == Some(*entry);
-    let title = if !room.shows_rules {
-        "Every node follows these rules".to_owned()
+        is_open,
+    }: &RulesProps,
+) -> Html {
+    let wants_more = use_state_eq(|| false);
+    let name = if room.rules.is_some() {
+        room.rules_title
     } else {
-        format!(
-            "{}: the rules",
-            if is_first {
-                room.rules_title
-            } else {
-                entry.guide.title
-            }
+        "This script"
+    };
+    let title = format!("{name}: the rules");
+    let shows_more = *wants_more && room.switches.is_some();
+    let in_front = has_switches_in_front(room);
+    let rows = |switches: &Switches, shown: &[Switch]| {
+        Vec::from_iter(
+            shown
+                .iter()
+                .map(|switch| switch_row(dispatch, room, switches, switch)),
         )
     };
-    let switches = room.switches.as_ref().filter(|_| entry.about.floods);
+
+    let rules = match room.switches.as_deref() {
+        _ if !is_open => Html::default(),
+        Some(switches) if in_front || shows_more => {
+            // A room that floods over a failure detector has the rules of both.
+            let numbered = if in_front && shows_more {
+                &[][..]
+            } else {
+                &switches.numbered
+            };
+            let more = if shows_more { &switches.more[..] } else { &[] };
+            html! { <ol class="switches">{ for [rows(switches, numbered), rows(switches, more)].concat() }</ol> }
+        }
+        _ => html! {
+            <>
+                <ol>{ for (1..).zip(&room.rule_texts).map(|(number, text)| plain_rule(room, number, text)) }</ol>
+                { numbers_line(dispatch, &room.numbers) }
+            </>
+        },
+    };
+    let fold = send_on_click(dispatch, Action::Room(RoomAction::ShowRules(!is_open)));
 
     html! {
-        <section class={classes!("rules", switches.map(|_| "switched"))} aria-label={title.clone()}>
-            <header>
-                <h2>{ title }</h2>
-                if switches.is_none() { { read_the_code(dispatch, entry) } }
-                if is_first {
-                    { button(dispatch, "inline hide-rules", "Hide", Action::Room(RoomAction::ShowRules(false))) }
-                }
-            </header>
-            if let Some(switches) = switches {
-                <SwitchList {dispatch} {switches} entry={*entry} />
-            } else {
-                <ol>{ for (1..).zip(&room.rule_texts).map(|(number, text)| plain_rule(room, number, text)) }</ol>
-            }
-            if let Some(task) = room.done_task.filter(|_| is_first) {
+        <section class={classes!("rules", is_open.then_some("open"))} aria-label={title.clone()}>
+            <Toolbar label="Rules">
+                <header>
+                    if room.is_puzzle() {
+                        <h2>{ title }</h2>
+                    } else {
+                        <h2>
+                            <button
+                                type="button"
+                                class="fold-rules"
+                                aria-expanded={is_open.to_string()}
+                                onclick={fold}
+                            >
+                                { title }
+                            </button>
+                        </h2>
+                    }
+                    if *is_open && room.switches.is_some() {
+                        <button type="button" class="inline" onclick={store_on_click(&wants_more, !shows_more)}>
+                            { if shows_more { "Main rules" } else { "More rules" } }
+                        </button>
+                    }
+                    if let Some(entry) = room.rules.filter(|_| *is_open && !room.is_puzzle()) {
+                        { read_the_code(dispatch, &entry, "Code") }
+                    }
+                </header>
+                { rules }
+            </Toolbar>
+            if let Some(task) = room.done_task.filter(|_| *is_open) {
                 <p class="done-task">{ "You tried: " }<strong>{ task }</strong></p>
             }
         </section>
@@ -119,58 +175,54 @@ fn plain_rule(room: &RoomView, number: u8, text: &'static str) -> Html {
     }
 }
 
-#[derive(PartialEq, Properties)]
-struct SwitchListProps {
-    dispatch: Callback<Action>,
-    switches: Rc<Switches>,
-    entry: Entry,
+/// The numbers that no rule has in its words.
+pub(super) fn numbers_line(dispatch: &Callback<Action>, numbers: &RuleNumbers) -> Html {
+    let all = [
+        ("A round every ", &numbers.round),
+        ("Fanout ", &numbers.fanout),
+        ("TTL ", &numbers.ttl),
+    ];
+    let fields = all.into_iter().filter_map(|(words, number)| {
+        let number = number.clone()?;
+        Some(html! { <span>{ words }<NumberField {dispatch} {number} /></span> })
+    });
+    html! { <p class="rule-numbers">{ for fields }</p> }
 }
 
-/// The numbered rules, or in their place the others: a cell has no space for both.
-#[component]
-fn SwitchList(props: &SwitchListProps) -> Html {
-    let SwitchListProps {
-        dispatch,
-        switches,
-        entry,
-    } = props;
-    let shows_more = use_state_eq(|| false);
-    let is_more = *shows_more;
-    let shown = if is_more {
-        &switches.more
-    } else {
-        &switches.numbered
-    };
-    html! {
-        <Toolbar class="switches" label="Rules">
-            <ol>{ for shown.iter().map(|switch| switch_row(props, switch)) }</ol>
-            <div class="rules-links">
-                <button type="button" class="inline" onclick={state_setter(&shows_more).reform(move |_| !is_more)}>
-                    { if is_more { "Main rules" } else { "More rules" } }
-                </button>
-                { read_the_code(dispatch, entry) }
-            </div>
-        </Toolbar>
-    }
-}
-
-fn switch_row(props: &SwitchListProps, switch: &Switch) -> Html {
-    let SwitchListProps {
-        dispatch,
-        switches,
-        entry,
-    } = props;
+fn switch_row(
+    dispatch: &Callback<Action>,
+    room: &RoomView,
+    switches: &Switches,
+    switch: &Switch,
+) -> Html {
     let rule = switch.rule;
     let index = Rule::NUMBERED.iter().position(|it| *it == rule);
     let id = format!("rule-{}", rule as usize);
-    let words = match rule {
-        Rule::Ttl if switch.is_on => "Stop a message after".to_owned(),
-        Rule::Peers if switch.is_on => format!("{}, up to {}.", rule.label(), switches.peer_limit),
-        _ => format!("{}.", rule.label()),
+    let label = |words: String| html! { <label for={id.clone()}>{ words }</label> };
+    let around = |before: &str, number: &RuleNumber, after: &str| {
+        html! { <>{ label(before.to_owned()) }<NumberField {dispatch} number={number.clone()} />{ after }</> }
     };
+    let words = match (rule, &room.numbers.round, &room.numbers.ttl) {
+        (Rule::Rounds, Some(round), _) if switch.is_on => {
+            around("Every ", round, ", tell your peers your book.")
+        }
+        (Rule::Ttl, _, Some(ttl)) if switch.is_on => around(
+            "Stop a message after ",
+            ttl,
+            if ttl.current == 1 { " hop." } else { " hops." },
+        ),
+        (Rule::Peers, ..) if switch.is_on => {
+            label(format!("{}, up to {}.", rule.label(), switches.peer_limit))
+        }
+        _ => label(format!("{}.", rule.label())),
+    };
+
     html! {
         <li key={key_of(rule as usize)} aria-current={switch.is_lit.then_some("step")}>
-            if let Some(index) = index { <span class="rule-number">{ index + 1 }</span> }
+            // An exchange names the rules by their numbers.
+            if let Some(index) = index.filter(|_| room.exchange.is_some()) {
+                <span class="rule-number">{ index + 1 }</span>
+            }
             <button
                 type="button"
                 role="switch"
@@ -180,41 +232,34 @@ fn switch_row(props: &SwitchListProps, switch: &Switch) -> Html {
                 title={switch.command.clone()}
                 onclick={send_on_click(dispatch, Action::Command(switch.command.clone()))}
             />
-            <span class="rule-words">
-                <label for={id} title={index.map(|index| entry.guide.rules[index])}>{ words }</label>
-                if rule == Rule::Ttl && switch.is_on { <TtlField {dispatch} ttl={switches.ttl} /> }
-            </span>
+            <span class="rule-words">{ words }</span>
             if let Some(field) = rule.field() { <code translate="no">{ field }</code> }
         </li>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct TtlFieldProps {
+struct NumberFieldProps {
     dispatch: Callback<Action>,
-    ttl: u8,
+    number: RuleNumber,
 }
 
-/// The end of the TTL's rule, with its number to choose.
+/// A number in a rule, with its values to choose from.
 #[component]
-fn TtlField(props: &TtlFieldProps) -> Html {
-    let select = use_select_synced_to(props.ttl.to_string(), true);
-    let mut ttls = Vec::from_iter(TTLS.into_iter().chain([props.ttl]));
-    sort::sort(&mut ttls);
-    ttls.dedup();
-    let option = |ttl: u8| {
+fn NumberField(NumberFieldProps { dispatch, number }: &NumberFieldProps) -> Html {
+    let select = use_select_synced_to(number.current.to_string(), true);
+    let options = number.values.iter().map(|it| {
         html! {
-            <option key={key_of(usize::from(ttl))} value={ttl.to_string()} selected={ttl == props.ttl}>{ ttl }</option>
+            <option key={key_of(it.value)} value={it.value.to_string()} selected={it.value == number.current}>
+                { &it.words }
+            </option>
         }
-    };
-    let onchange = props
-        .dispatch
-        .reform(|event: Event| Action::Command(format!("set ttl {}", target_value(&event))));
-    html! {
-        <>
-            { " " }
-            <select ref={select} aria-label="TTL" {onchange}>{ for ttls.into_iter().map(option) }</select>
-            { if props.ttl == 1 { " hop." } else { " hops." } }
-        </>
-    }
+    });
+    let values = number.values.clone();
+    let onchange = send_if_some(dispatch, move |event: Event| {
+        Some(Action::Command(
+            values.get(target_selected_index(&event))?.command.clone(),
+        ))
+    });
+    html! { <select class="rule-value" ref={select} aria-label={number.label} {onchange}>{ for options }</select> }
 }

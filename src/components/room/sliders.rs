@@ -9,23 +9,23 @@ use crate::components::widgets::keys::renewed_with;
 use crate::page::action::Action;
 use crate::page::sliders::{Slider, sliders};
 use crate::protocol::ProtocolConfig;
-use crate::settings::TTL;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct SlidersProps {
     pub(crate) dispatch: Callback<Action>,
     pub(crate) settings: Rc<Vec<(&'static str, String)>>,
     pub(crate) protocol_config: ProtocolConfig,
-    /// The TTL is set beside its rule.
+    /// The names of the settings to show; `None` for all.
     #[prop_or_default]
-    pub(crate) is_ttl_in_rules: bool,
+    pub(crate) only: Option<&'static [&'static str]>,
 }
 
 /// The sliders. They are a component, so that they are computed only while their menu is open.
 #[component]
 pub(crate) fn Sliders(props: &SlidersProps) -> Html {
     let sliders = sliders(&props.settings, &props.protocol_config).into_iter();
-    let sliders = sliders.filter(|slider| !props.is_ttl_in_rules || slider.name != TTL.info().name);
+    let sliders =
+        sliders.filter(|slider| props.only.is_none_or(|names| names.contains(&slider.name)));
     html! { <div class="sliders">{ for sliders.map(|slider| slider_field(&props.dispatch, slider)) }</div> }
 }
 

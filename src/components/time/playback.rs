@@ -45,6 +45,9 @@ pub(crate) struct TransportProps {
     pub is_primary: bool,
     #[prop_or_default]
     pub room: Rc<RoomView>,
+    /// The menu of what is followed.
+    #[prop_or_default]
+    pub children: Html,
 }
 
 /// The size of a step.
@@ -173,6 +176,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
             <Timeline {dispatch} {strip} now={props.sought.unwrap_or(now)} seen={props.seen} />
             { clock(props, *step_unit) }
             <div class="standing">
+                { props.children.clone() }
                 <p class="figures">
                     <QuestionMeterOrChildren><SpreadMeter {snapshot} room={&props.room} /></QuestionMeterOrChildren>
                     <MessageMeter {snapshot} room={&props.room} />

@@ -1,4 +1,4 @@
-//! Help: the first steps and the keys, and what the command `help` shows.
+//! Help: its menu, the keys, and what the command `help` shows.
 
 use yew::prelude::*;
 
@@ -12,14 +12,27 @@ use crate::page::first_minute;
 use crate::page::keys::KEYS;
 use crate::protocol;
 
-const FIRST_STEPS: [&str; 4] = [
-    "Watch the cards: each node tells its peers its favourite book, and they pass it on.",
-    "Click a node's own favourite to change it, or any other book to follow it.",
-    "Break something: freeze or kill a node, split the room, or lose messages in the Network menu.",
-    "Drag the timeline at the bottom to go back in time. Every button shows its command, which you can type too.",
-];
+/// The rows of the menu *Help*.
+pub(crate) fn help_rows(dispatch: &Callback<Action>) -> Html {
+    let dialog_row = |label, dialog| button(dispatch, "", label, Action::Dialog(Some(dialog)));
+    html! {
+        <>
+            if !is_in_frame() {
+                { button(dispatch, "", "Bring back the four steps", first_minute::action(PathAction::Open)) }
+            }
+            { manual_link("manual-gossip.html", "How gossip works") }
+            { manual_link("manual-tour.html", "Take the tour") }
+            { manual_link("manual.html", "Manual") }
+            { manual_link("manual-glossary.html", "Glossary") }
+            <hr/>
+            { dialog_row("Keys", Dialog::Help(None)) }
+            { all_commands_button(dispatch, "") }
+            { dialog_row("Display: colours and size of text", Dialog::Display) }
+        </>
+    }
+}
 
-/// The first steps and the keys, or the help for one command.
+/// The keys, or the help for one command.
 pub fn help_dialog(dispatch: &Callback<Action>, command_name: Option<&'static str>) -> Html {
     if command_name.is_some() {
         return commands_dialog(dispatch, command_name);
@@ -28,19 +41,8 @@ pub fn help_dialog(dispatch: &Callback<Action>, command_name: Option<&'static st
         KEYS.map(|(key, meaning)| help_row(html! { <kbd translate="no">{ key }</kbd> }, meaning));
     html! {
         <ModalDialog {dispatch} title="Help">
-            <h3>{ "First steps" }</h3>
-            <ol class="first-steps">{ for FIRST_STEPS.map(|step| html! { <li>{ step }</li> }) }</ol>
-            <p class="help-links">
-                if !is_in_frame() {
-                    { button(dispatch, "inline", "Bring back the four steps", first_minute::action(PathAction::Open)) }
-                }
-                { manual_link("manual-gossip.html", "How gossip works") }
-                { manual_link("manual-tour.html", "Take the tour") }
-                { manual_link("manual.html", "Manual") }
-                { manual_link("manual-glossary.html", "Glossary") }
-                { all_commands_button(dispatch, "inline") }
-            </p>
             { help_table("help keys", "Keys", "Key", keys.into_iter()) }
+            { all_commands_button(dispatch, "") }
         </ModalDialog>
     }
 }

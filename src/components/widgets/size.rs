@@ -39,6 +39,18 @@ pub fn use_size(element_ref: &NodeRef) -> Size {
     *size
 }
 
+/// Returns whether the style sheet sets a custom property on an element. It alone knows the layout, so it is asked at each new `size`.
+#[hook]
+pub(crate) fn use_style_flag(element_ref: &NodeRef, size: Size, property: &'static str) -> bool {
+    let is_set = use_memo((element_ref.clone(), size), |(element_ref, _)| {
+        let style = web_sys::window()?
+            .get_computed_style(&element_ref.cast()?)
+            .ok()??;
+        Some(!style.get_property_value(property).ok()?.is_empty())
+    });
+    *is_set == Some(true)
+}
+
 /// Returns the size of a chart in its own coordinates, and the factor by which it grows with the page's type.
 #[hook]
 pub(crate) fn use_chart_size(element_ref: &NodeRef) -> (Size, f64) {

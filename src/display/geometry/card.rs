@@ -18,13 +18,15 @@ const STRANGERS_MAX: usize = 4;
 /// The lines in which a table scrolls if it is too long to be whole.
 const SCROLLING_TABLE_LINES: usize = 10;
 
-/// The lines of log that a card has if it lacks nothing, those that it keeps beside headings, and those that it keeps beside whole tables.
+/// The lines of log that a card has if it lacks nothing, those that it has beside airy rows, and those that it keeps beside whole tables.
 pub(crate) const LOG_LINES_USUAL: usize = 4;
 pub(super) const LOG_LINES_ROOMY: usize = 3;
 pub(super) const LOG_LINES_KEPT: usize = 2;
 
 /// The width of the buttons in a card's head, relative to the size of their letters.
-const BUTTONS: f64 = 9.3;
+const BUTTONS: f64 = 8.9;
+/// The most space that is added to a line, relative to the size of its letters.
+const AIR_MAX: f64 = 0.55;
 /// The least height of a card's head, in CSS pixels: buttons of 24 pixels, and the space around them.
 const HEAD_PX_MIN: f64 = 30.0;
 /// A card's two borders, in CSS pixels.
@@ -37,11 +39,9 @@ const TOLERANCE_PX: f64 = 0.1;
 /// The sizes of a card's parts, in CSS pixels. The style sheet gets them from here.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct CardSizes {
-    /// The letters of the name, of a table, of its headings, and of all other lines.
+    /// The letters of the name, and of all lines.
     pub name_font: f64,
-    pub table_font: f64,
-    pub heading_font: f64,
-    pub small_font: f64,
+    pub font: f64,
     /// The padding on each side.
     pub edge: f64,
     /// The height of the head, which has the name and the buttons.
@@ -57,9 +57,7 @@ pub(crate) struct CardSizes {
 impl CardSizes {
     pub(super) const DESK: Self = Self {
         name_font: 15.0,
-        table_font: 13.0,
-        heading_font: 11.0,
-        small_font: 12.0,
+        font: 13.0,
         edge: 6.0,
         head: 30.0,
         line: 17.0,
@@ -77,9 +75,7 @@ impl CardSizes {
     /// All letters are large, and the lines are tight.
     pub(super) const PROJECTOR: Self = Self {
         name_font: 15.0,
-        table_font: 14.0,
-        heading_font: 14.0,
-        small_font: 14.0,
+        font: 14.0,
         edge: 6.0,
         head: 24.0,
         line: 15.5,
@@ -90,9 +86,7 @@ impl CardSizes {
     pub(super) fn scaled(self, factor: f64) -> Self {
         Self {
             name_font: self.name_font * factor,
-            table_font: self.table_font * factor,
-            heading_font: self.heading_font * factor,
-            small_font: self.small_font * factor,
+            font: self.font * factor,
             edge: self.edge * factor,
             head: (self.head * factor).max(HEAD_PX_MIN),
             line: self.line * factor,
@@ -116,6 +110,48 @@ impl CardSizes {
             + rows_with_headings as f64 * self.roomy_row
     }
 
+    /// Returns the sizes and the lines for a card of this height whose log has at most `log_max` lines. What that frees goes to all
+    /// lines. With `fills`, the log gets back what they cannot use.
+    pub(super) fn aired(
+        self,
+        height: f64,
+        lines: CardLines,
+        log_max: usize,
+        fills: bool,
+    ) -> (Self, CardLines) {
+        let log = lines.log.min(log_max);
+        let row = if lines.has_headings {
+            self.roomy_row
+        } else {
+            self.line
+        };
+        let row_count = (lines.table + usize::from(lines.has_headings)) as f64;
+        let other_count = (lines.answer + usize::from(lines.has_peers) + log) as f64;
+        let spare = height
+            - (BORDERS_PX + self.head + AROUND_LOG_PX)
+            - row_count * row
+            - other_count * self.line;
+
+        let air = (spare / (row_count + other_count)).clamp(0.0, AIR_MAX * self.font);
+        let sizes = Self {
+            line: self.line + air,
+            roomy_row: self.roomy_row + air,
+            ..self
+        };
+        let unused = if fills {
+            spare - air * (row_count + other_count)
+        } else {
+            0.0
+        };
+        (
+            sizes,
+            CardLines {
+                log: log + (unused / sizes.line) as usize,
+                ..lines
+            },
+        )
+    }
+
     /// Divides a card of this size among its parts.
     pub(super) fn divide(self, width: f64, height: f64, needs: CardNeeds) -> CardLines {
         let inner_width = width - BORDERS_PX - 2.0 * self.edge;
@@ -123,19 +159,19 @@ impl CardSizes {
         let mut lines = CardLines {
             table: needs.table_lines(),
             is_unfolded: needs.is_unfolded,
-            columns: needs.table.columns(inner_width / self.table_font),
+            columns: needs.table.columns(inner_width / self.font),
             answer: needs.answer_lines,
             has_short_answer: false,
             has_line_for_rest: true,
             has_headings: false,
             has_peers: true,
             log: 0,
-            line_width: inner_width / self.small_font,
-            name_width: (inner_width - BUTTONS * self.small_font) / self.name_font,
+            line_width: inner_width / self.font,
+            name_width: (inner_width - BUTTONS * self.font) / self.name_font,
         };
 
         let roomy_log = lines_above(self.roomy_height(needs, 0));
-        if roomy_log >= LOG_LINES_ROOMY && width >= self.headed_width {
+        if roomy_log >= LOG_LINES_KEPT && width >= self.headed_width {
             lines.has_headings = lines.table > 0;
             lines.log = roomy_log;
             return lines;
@@ -183,6 +219,16 @@ pub(crate) struct CardNeeds {
 }
 
 impl CardNeeds {
+    /// Returns the needs of the same room if it had this many nodes.
+    pub(super) fn among(self, node_count: usize) -> Self {
+        let table_rows = if self.table_rows == 0 { 0 } else { node_count };
+        Self {
+            node_count,
+            table_rows,
+            ..self
+        }
+    }
+
     /// Returns the needs without the user's wish for whole tables.
     pub(super) fn folded(self) -> Self {
         Self {
@@ -365,7 +411,7 @@ pub(crate) mod tests {
             [14, 13, 10, 9, 6, 5, 4, 3].map(shown),
             [
                 (true, 8, 3),
-                (false, 8, 5),
+                (true, 8, 2),
                 (false, 8, 2),
                 (false, 5, 4),
                 (false, 4, 2),

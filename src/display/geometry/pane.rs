@@ -17,10 +17,8 @@ use crate::message::NodeId;
 const NARROWEST_CARD: f64 = 196.0;
 /// The width of a card that has room for every column.
 const ROOMY_CARD: f64 = 290.0;
-/// The smallest cell that has room for the form for a new node.
-const FORM: Size = (220.0, 220.0);
-/// The same for flooding's rules.
-const RULES: Size = (236.0, 178.0);
+/// The cells that a small room is arranged for, so that its first cards keep their places while it grows.
+const FIRST_CELLS: usize = 6;
 /// The height of the line that counts the cards out of sight.
 const FOOTER: f64 = 19.0;
 
@@ -68,8 +66,8 @@ impl Screen {
     fn tile_sizes(self) -> TileSizes {
         match self {
             Self::Desk | Self::Phone => TileSizes {
-                font: 12.0,
-                beside_name: 34.0,
+                font: 13.0,
+                beside_name: 30.0,
                 row: 28.0,
                 gap: 4.0,
             },
@@ -134,8 +132,6 @@ pub(crate) enum Priority {
     Cards,
     /// The tiles stay in sight, as in a puzzle.
     Tiles,
-    /// The tiles are not shown.
-    OnlyCards,
 }
 
 /// Returns the length of each of some parts that share a length, with gaps between them.
@@ -152,37 +148,66 @@ impl Pane {
     /// Arranges `count` full cards. If at all possible, all are in sight.
     pub(crate) fn grid(self, count: usize, needs: CardNeeds) -> Grid {
         let folded = self
-            .all_in_sight(count, needs.folded())
+            .grown_to(count, needs.folded())
             .unwrap_or_else(|| self.most_in_sight(needs.folded()));
-        if !needs.unfolds(folded.lines) {
+        if needs.unfolds(folded.lines) {
+            // The card that was pressed stays in its column.
+            return self.scrolling(folded.columns, needs.lines_to_scroll(), needs);
+        }
+        if folded.scrolls {
             return folded;
         }
-        // The card that was pressed stays in its column.
-        self.scrolling(folded.columns, needs.lines_to_scroll(), needs)
+
+        // A class reads one or two lines at most.
+        let log_max = match self.screen {
+            Screen::Projector if count > FIRST_CELLS => 1,
+            Screen::Projector => LOG_LINES_KEPT,
+            Screen::Desk | Screen::Phone => LOG_LINES_ROOMY,
+        };
+        let log_max = log_max + usize::from(needs.has_facts);
+        let (sizes, lines) = folded.sizes.aired(
+            folded.card.1,
+            folded.lines,
+            log_max,
+            self.screen == Screen::Desk,
+        );
+        Grid {
+            sizes,
+            lines,
+            ..folded
+        }
     }
 
-    /// Returns whether a free cell among these cards gets the form for a new node. It is the first thing to go.
-    pub(crate) fn has_room_for_form(self, grid: &Grid) -> bool {
-        let (width, height) = grid.card;
-        width >= FORM.0 * self.text && height >= FORM.1 * self.text
+    /// Returns the arrangement with all cards in sight. It has at least the columns of every smaller room, so they never come and go.
+    fn grown_to(self, count: usize, needs: CardNeeds) -> Option<Grid> {
+        let first = self
+            .all_in_sight(FIRST_CELLS, 1, needs.among(FIRST_CELLS))
+            .filter(|grid| grid.lines.table == needs.among(FIRST_CELLS).table_rows);
+        let least_count = if first.is_some() { FIRST_CELLS } else { 2 };
+
+        let mut columns = 1;
+        for smaller in least_count..count {
+            columns = self
+                .all_in_sight(smaller, columns, needs.among(smaller))?
+                .columns;
+        }
+        if let Some(first) = first.filter(|_| count < FIRST_CELLS) {
+            let lines = first.sizes.divide(first.card.0, first.card.1, needs);
+            return Some(Grid { lines, ..first });
+        }
+        // A single card leaves a cell for *Add node*.
+        self.all_in_sight(count.max(2), columns, needs)
     }
 
-    pub(crate) fn has_room_for_rules(self, grid: &Grid) -> bool {
-        let (width, height) = grid.card;
-        width >= RULES.0 * self.text && height >= RULES.1 * self.text
-    }
-
-    fn all_in_sight(self, count: usize, needs: CardNeeds) -> Option<Grid> {
+    fn all_in_sight(self, count: usize, least_columns: usize, needs: CardNeeds) -> Option<Grid> {
         if self.screen == Screen::Phone {
             return None;
         }
 
-        // A single card leaves a place for the form.
-        let count = count.max(2);
         let mut grids = Vec::new();
         for scale in self.screen.letter_scales() {
             let text = self.text * scale;
-            for columns in 1..=fitting(self.size.0, NARROWEST_CARD * text) {
+            for columns in least_columns..=fitting(self.size.0, NARROWEST_CARD * text) {
                 let height = share(self.size.1, count.div_ceil(columns));
                 grids.push(self.grid_of(columns, height, text, needs));
             }
@@ -201,7 +226,7 @@ impl Pane {
         let (width, height) = grid.card;
         [
             usize::from(needs.is_summed_up_in(lines.table)),
-            (grid.sizes.table_font * 16.0) as usize,
+            (grid.sizes.font * 16.0) as usize,
             lines.log.min(LOG_LINES_KEPT),
             lines.table,
             lines.answer,
@@ -222,9 +247,9 @@ impl Pane {
         }
 
         // The letters stay as they were among twelve cards.
-        let dozen = self.all_in_sight(WHOLE_TABLES_MAX, needs);
+        let dozen = self.all_in_sight(WHOLE_TABLES_MAX, 1, needs);
         let text = dozen.map_or(self.text, |grid| {
-            grid.sizes.table_font / self.screen.card_sizes().table_font
+            grid.sizes.font / self.screen.card_sizes().font
         });
         let narrow_columns = fitting(self.size.0, NARROWEST_CARD * text).max(1);
         let tight = Self { text, ..self }.scrolling(narrow_columns, needs.tight_lines(), needs);
@@ -303,9 +328,6 @@ impl Pane {
         let usual_height = sizes.roomy_height(needs, log_lines);
         let columns = self.usual_columns();
         let mut tiles = self.tiles(needs);
-        if priority == Priority::OnlyCards {
-            tiles.rows = 0;
-        }
 
         // A puzzle fits the window even there.
         if self.screen == Screen::Phone && priority != Priority::Tiles {
@@ -326,6 +348,18 @@ impl Pane {
             height = height.max(sizes.height_with(needs.excerpt_lines()));
         }
         (self.grid_of(columns, height, self.text, needs), tiles)
+    }
+}
+
+impl Grid {
+    /// Returns the cells in the rows that these cards take, or that fill a pane of this height.
+    pub(crate) fn cell_count(&self, card_count: usize, pane_height: f64) -> usize {
+        let rows_in_pane = if self.scrolls {
+            0
+        } else {
+            fitting(pane_height + 0.1, self.card.1)
+        };
+        card_count.div_ceil(self.columns).max(rows_in_pane) * self.columns
     }
 }
 
@@ -387,6 +421,8 @@ mod tests {
     const LOW: Pane = desk(897.0, 402.0, 1.0);
     const NARROW: Pane = desk(838.0, 472.0, 1.0);
     const LARGE: Pane = desk(1_386.0, 666.0, 1.125);
+    /// The pane at 1440 x 790.
+    const LAPTOP: Pane = desk(966.0, 574.0, 1.0);
 
     const fn desk(width: f64, height: f64, text: f64) -> Pane {
         Pane {
@@ -429,20 +465,39 @@ mod tests {
     }
 
     #[test]
-    fn cards_are_narrow_only_if_that_keeps_a_line() {
-        let columns = |count| NARROW.grid(count, needs_of(count)).columns;
-        assert_eq!([5, 6, 7, 8, 9, 10, 12].map(columns), [3, 3, 4, 4, 3, 4, 4]);
+    fn as_a_room_grows_its_cards_only_get_narrower_and_show_less() {
+        for width in (700..1_500).step_by(37) {
+            for height in (380..900).step_by(41) {
+                let pane = desk(width.into(), height.into(), 1.0);
+                let grids = Vec::from_iter(
+                    (1..=WHOLE_TABLES_MAX).map(|count| pane.grid(count, needs_of(count))),
+                );
+                let in_sight = Vec::from_iter(grids.iter().filter(|grid| !grid.scrolls));
+                assert!(in_sight.is_sorted_by_key(|grid| grid.columns), "{pane:?}");
+                assert!(
+                    in_sight.is_sorted_by_key(|grid| !grid.lines.columns.has_versions),
+                    "{pane:?}"
+                );
+            }
+        }
     }
 
     #[test]
-    fn the_form_goes_before_anything_else() {
-        let has_form = |count| NARROW.has_room_for_form(&NARROW.grid(count, needs_of(count)));
-        assert_eq!([5, 7, 10].map(has_form), [true, false, false]);
+    fn the_first_six_cards_keep_their_size() {
+        let card = |count| LAPTOP.grid(count, needs_of(count)).card;
+        assert_eq!([1, 2, 3, 4, 5].map(card), [card(6); 5]);
+    }
+
+    #[test]
+    fn spare_height_goes_to_the_rows_before_the_log() {
+        let Grid { sizes, lines, .. } = LAPTOP.grid(5, needs_of(5));
+        assert!(sizes.roomy_row > 23.0, "{sizes:?}");
+        assert_eq!((lines.has_headings, lines.table, lines.log), (true, 5, 3));
     }
 
     #[test]
     fn only_a_projector_shrinks_its_letters_and_only_to_keep_all_parts() {
-        let font = |pane: Pane, count| pane.grid(count, needs_of(count)).sizes.table_font;
+        let font = |pane: Pane, count| pane.grid(count, needs_of(count)).sizes.font;
         let stage = projector((660.0, 590.0));
 
         assert_eq!([1, 5, 12].map(|count| font(LARGE, count)), [14.625; 3]);

@@ -93,12 +93,6 @@ impl TableColumns {
         has_versions: true,
     };
 
-    /// Returns whether "Favourite book" fits beside "Version".
-    pub(crate) fn has_long_heading(self) -> bool {
-        const HEADINGS: f64 = 11.3;
-        self.rest >= HEADINGS
-    }
-
     /// Returns the columns of the row with this name, which are the usual ones unless the name is wider than its column.
     pub(crate) fn with_name(self, name: &str) -> Self {
         if self.port.is_some() {

@@ -72,6 +72,10 @@ impl ManualFaults {
         Self(by_node)
     }
 
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
     /// Returns the faults of a node.
     pub(crate) fn of_node(&self, node: &NodeView) -> FaultSet {
         if let Some(faults) = self.0.get(&node.id) {

@@ -52,6 +52,14 @@ pub(super) struct FormerRun {
 }
 
 impl Edit {
+    /// Returns its command, if it has added exactly one.
+    pub(crate) fn only_command(&self) -> Option<&TimedCommand> {
+        match &self.added[..] {
+            [slot] => Some(&slot.given),
+            _ => None,
+        }
+    }
+
     /// Returns the action of commands whose origin is not known.
     pub(crate) fn of_commands(commands: &[TimedCommand]) -> Option<Self> {
         let label =

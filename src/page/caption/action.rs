@@ -66,11 +66,18 @@ impl Facts<'_> {
                 memory: Memory::Books,
             } => "restarted all dead nodes".to_owned(),
             Command::Cut(link)
-                if link.both_ways
-                    && let Some((a, b)) =
-                        self.run.meant(&link.from).zip(self.run.meant(&link.to)) =>
+                if let Some((a, b)) = self.run.meant(&link.from).zip(self.run.meant(&link.to)) =>
             {
-                format!("cut the link between {} and {}", self.name(a), self.name(b))
+                let (before, between) = if link.both_ways {
+                    ("between", "and")
+                } else {
+                    ("from", "to")
+                };
+                format!(
+                    "cut the link {before} {} {between} {}",
+                    self.name(a),
+                    self.name(b)
+                )
             }
             Command::Protocol(_) => switch::change(self),
             Command::Book {

@@ -9,7 +9,8 @@ use crate::test_support::cases;
 
 fn arrive() -> Visit {
     let mut visit = Visit::at("");
-    visit.wait(3);
+    // The first rumor takes that long at its slow pace.
+    visit.wait(8);
     visit
 }
 

@@ -3,6 +3,7 @@
 use super::Model;
 use super::changes::Change;
 use super::echo::Echo;
+use super::overlays::Modal;
 use super::state::{Author, LOG_ROWS, LOG_ROWS_MAX};
 use crate::base::rng::Seed;
 use crate::base::text::printable;
@@ -41,6 +42,9 @@ impl Model {
             }
             PageAction::Released(action) => self.act(action),
             PageAction::StartAfresh => self.start_afresh(),
+            PageAction::RepairEverything => self.repair_everything(),
+            PageAction::MoreFaults => self.overlays.dialog = Some(Modal::Faults),
+            PageAction::PictureClicked => self.stage.has_clicked_picture = true,
             PageAction::StageCase => self.stage_case(),
             PageAction::OtherTalk(is_shown) => self.show_other_talk(is_shown),
             PageAction::FitSubject => self.fit_subject(),

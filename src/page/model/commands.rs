@@ -7,6 +7,7 @@ use super::changes::Change;
 use super::echo::Echo;
 use super::overlays::Modal;
 use super::state::{Author, Input, Revision};
+use super::texts::short;
 use crate::base::english::plural;
 use crate::base::text::printable;
 use crate::base::time::clock_label;
@@ -21,6 +22,7 @@ use crate::page::action::Action;
 use crate::page::env::Effect;
 use crate::page::joining::{called, introducer, join_of_newest, retry_before};
 use crate::page::keys::TimeWord;
+use crate::page::room::lasting_faults::repair_commands;
 use crate::page::room::rehearsal::{Growth, growth};
 use crate::page::room_view::NamedCard;
 
@@ -93,13 +95,11 @@ impl Model {
 
     /// Gives the commands of a button. If it adds nodes, it also gives what they need to hear and to be heard.
     pub(super) fn press(&mut self, line: &str) {
-        if statements(line).nth(1).is_some() {
-            self.apply_all(line);
-            return;
-        }
         let Some(Growth { lines, ttl }) = growth(self.session.run(), line) else {
-            self.apply(&format!("watercooler {line}"));
-            return;
+            return match statements(line).nth(1) {
+                Some(_) => self.apply_all(line),
+                None => self.apply(&format!("watercooler {line}")),
+            };
         };
 
         let old_ttl = self.session.run().settings().ttl();
@@ -121,6 +121,16 @@ impl Model {
                 "a TTL of {old_ttl} would not reach everyone, so it is now {ttl}"
             ));
         }
+    }
+
+    /// Ends all faults, as one action.
+    pub(super) fn repair_everything(&mut self) {
+        let lines = repair_commands(&self.session.history).join("; ");
+        if lines.is_empty() {
+            return self.refuse("there is no fault to repair".to_owned());
+        }
+        self.enter(&lines, "“Repair everything”", Author::Visitor);
+        self.bar.last_line = Some(lines);
     }
 
     /// Gives the visitor's commands in order; those after a `run` wait until it is over.
@@ -281,7 +291,8 @@ impl Model {
     /// Carries out a parsed line, and puts its effect or its refusal into the command bar. The parser's notes and the `advice` follow
     /// the effect.
     fn apply_parsed(&mut self, parsed: Parsed, advice: Option<String>) {
-        let canonical = format!("watercooler {}", parsed.line);
+        let line = parsed.line.to_string();
+        let canonical = format!("watercooler {line}");
         let outcome = match (parsed.line.statement, parsed.line.at) {
             (Statement::Do(command), None) => self.give_command_now(&command),
             (Statement::Do(command), Some(moment)) => self.plan_command(moment, &command),
@@ -314,7 +325,14 @@ impl Model {
                 let mut clauses = vec![meaning];
                 clauses.extend(parsed.notes);
                 clauses.extend(advice);
-                Echo::Done(format!("{canonical}: {}", clauses.join("; ")).into())
+                self.bar.last_line = Some(short(&line));
+
+                let text = format!("{canonical}: {}", clauses.join("; ")).into();
+                if clauses.len() > 1 {
+                    Echo::Done(text)
+                } else {
+                    Echo::Routine(text)
+                }
             }
             Err(why) => Echo::Refused(format!("{canonical}: {why}").into()),
         };
@@ -414,6 +432,9 @@ impl Model {
         let text = text.trim_start_matches('/').to_owned();
         self.bar.completions = complete(&text, &self.snapshot.vocabulary());
         self.bar.echo = self.preview_line(&text);
+        if matches!(self.bar.echo, Echo::Meaning(_) | Echo::Trouble { .. }) {
+            self.say_echo();
+        }
         self.bar.text = text;
         self.bar.at = self.bar.history.len();
     }

@@ -304,13 +304,6 @@ impl ComparedRuns {
 }
 
 impl Model {
-    /// Returns whether Compare has a button: it is open, or it would list another run.
-    pub(crate) fn can_compare(&self) -> bool {
-        self.stage.view == View::Compare
-            || self.session.history.runs().len() > 1
-            || self.stored_runs.has_others()
-    }
-
     /// Updates the comparison if it is visible.
     pub(super) fn refresh_comparison(&mut self) {
         let shown_race = self.story.room.race.take();

@@ -1,4 +1,4 @@
-//! The feedback beside the command bar.
+//! The feedback above the command bar.
 
 use std::rc::Rc;
 
@@ -19,8 +19,10 @@ pub(crate) enum Echo {
         /// A sentence: what is wrong, and what to write instead.
         sentence: Rc<str>,
     },
-    /// The effect of the last line.
+    /// The effect of the last line, if the visitor could miss something without it.
     Done(Rc<str>),
+    /// An effect that the page shows anyway.
+    Routine(Rc<str>),
     /// The reason why the last line had no effect.
     Refused(Rc<str>),
 }
@@ -33,6 +35,7 @@ impl Echo {
             Self::Meaning(text)
             | Self::Unfinished(text)
             | Self::Done(text)
+            | Self::Routine(text)
             | Self::Refused(text) => text.clone(),
             Self::Trouble { sentence, .. } => sentence.clone(),
         }

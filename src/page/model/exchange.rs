@@ -1,16 +1,13 @@
-//! The exchange that the playground follows: choosing it, stepping through it, and the rules beside it.
+//! The exchange that the playground follows: choosing it, and stepping through it.
 
 use std::rc::Rc;
 
 use super::Model;
 use crate::base::time::Span;
-use crate::display::exchange::Target;
 use crate::display::exchange::view::ExchangeView;
-use crate::page::action::{Place, Travel, View};
+use crate::display::exchange::{Stride, Target};
+use crate::page::action::Travel;
 use crate::page::room::membership::Standing;
-use crate::page::room::switches::Switches;
-use crate::protocol::Layer;
-use crate::protocol::guide::running;
 
 impl Model {
     /// Follows the exchange for a target. Returns whether there is one.
@@ -58,26 +55,13 @@ impl Model {
         true
     }
 
-    /// Sets the pace of the next frame, so that the steps of the exchange can be read.
-    pub(super) fn pace_exchange(&mut self) {
+    /// Returns the pace of the next frame at which the steps of the exchange can be read.
+    pub(super) fn stride_of_exchange(&self) -> Option<Stride> {
         let now = self.session.run().now();
-        let stride = self
-            .story
-            .subject
-            .tracker
-            .exchange()
-            .and_then(|exchange| exchange.stride(now));
-        self.session.playback.set_stride(stride);
+        self.story.subject.tracker.exchange()?.stride(now)
     }
 
-    /// Returns whether flooding's rules are open in free play, where no exchange needs a large picture.
-    pub(crate) fn has_opened_switches(&self) -> bool {
-        self.story.room.shows_rules
-            && self.story.room.switches.is_some()
-            && self.showcase().is_none()
-    }
-
-    /// Updates what picture, rules and meter show of the exchange and its protocol.
+    /// Updates what picture and meter show of the exchange.
     pub(super) fn refresh_exchange(&mut self) {
         let run = self.session.run();
         let showcase = self.showcase();
@@ -92,48 +76,6 @@ impl Model {
             room.exchange = view.map(Rc::new);
         }
         room.done_task = self.story.subject.done_task;
-        let membership = run.choice().about_membership();
-        let layer = match showcase {
-            Some(showcase) => showcase.layer(),
-            None if membership.keeps_watch || membership.has_partial_views() => Layer::Membership,
-            None => Layer::Dissemination,
-        };
-        let protocol = exchange.map_or_else(
-            || running(run.choice(), layer),
-            |exchange| exchange.protocol,
-        );
-        let config = exchange.map_or(run.choice(), |exchange| &exchange.acts[0].config);
-        room.set_rules(
-            protocol.filter(|entry| !entry.guide.rules.is_empty()),
-            config,
-        );
-        room.shows_rules = room.rules.is_some()
-            && self.story.wants_rules.unwrap_or(showcase.is_some())
-            && !(self.story.hides_rules_for_case
-                && self.story.subject.cases.running_in(run).is_some())
-            && self.stage.view == View::Both
-            && self.route.place() != Place::Write;
-        let is_about_other_protocol =
-            showcase.is_some() && room.rules.is_some_and(|entry| !entry.about.floods);
-        let followed = room
-            .followed_news
-            .as_ref()
-            .map(|it| it.audience.news.origin);
-        let mut switches = Switches::of(run, followed, self.session.playback.speed().factor)
-            .filter(|_| !is_about_other_protocol && self.route.place() != Place::Write);
-        // An exchange has a pace of its own, and its caption names one rule at a time.
-        if let Some((switches, exchange)) = switches
-            .as_mut()
-            .zip(room.exchange.as_ref())
-            .filter(|(_, exchange)| !exchange.is_over)
-        {
-            for (number, switch) in (1..).zip(&mut switches.numbered) {
-                switch.is_lit = room.rules.is_some_and(|entry| entry.about.floods)
-                    && exchange.lit_rules.contains(&number);
-            }
-        }
-        room.switches = switches.map(Rc::new);
-
         let is_about_members = showcase.is_some_and(|showcase| {
             showcase.is_about_members() && showcase.entry().is_in(run.choice())
         });

@@ -5,6 +5,8 @@ use std::rc::Rc;
 use super::Model;
 use super::echo::Echo;
 use crate::base::text::printable;
+use crate::base::time::{SimTime, Span};
+use crate::display::exchange::Stride;
 use crate::display::news::News;
 use crate::message::PAYLOAD_CHARS_MAX;
 use crate::page::action::{Action, PathAction, Place, View};
@@ -15,6 +17,9 @@ use crate::page::route::Route;
 
 /// The storage key that is set while the visitor has closed the path.
 const CLOSED_KEY: &str = "watercooler.path-closed";
+/// The simulated seconds in a real one while the first rumor spreads, and the latest end of that pace.
+const FIRST_RUMOR_RATE: f64 = 0.4;
+const FIRST_RUMOR_END: SimTime = SimTime::from_micros(3_000_000);
 
 impl Model {
     /// Shows the path to a visitor who has not closed it.
@@ -28,6 +33,19 @@ impl Model {
     pub(crate) fn path_in_sight(&self) -> Option<&Path> {
         let is_home = self.route == Place::Playground.into() && !self.mode.is_presenting;
         self.story.path.as_ref().filter(|_| is_home)
+    }
+
+    /// Returns the slow pace of the home page's first rumor. In real time it would be over before the headline is read.
+    pub(super) fn stride_of_first_rumor(&self) -> Option<Stride> {
+        let audience = &self.story.room.followed_news.as_ref()?.audience;
+        let is_first_sight = self.path_in_sight().is_some()
+            && self.session.history.is_untouched()
+            && self.session.history.is_live();
+        let left = FIRST_RUMOR_END.since(self.session.run().now());
+        (is_first_sight && !audience.is_complete() && left > Span::ZERO).then_some(Stride {
+            rate: FIRST_RUMOR_RATE,
+            left,
+        })
     }
 
     pub(super) fn act_on_path(&mut self, action: &PathAction) {
@@ -120,7 +138,7 @@ impl Model {
             self.try_line_as(&lines, &meant);
         }
         if self.bar.echo.refused().is_none() && commands.len() > 1 {
-            self.bar.echo = Echo::Done(echo_of(&commands).into());
+            self.bar.echo = Echo::Routine(echo_of(&commands).into());
         }
 
         if shrinks {

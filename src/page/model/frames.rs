@@ -149,7 +149,10 @@ impl Model {
     /// Advances playback.
     fn play_on(&mut self, now_ms: f64, stopwatch: &Stopwatch) {
         let is_late = || stopwatch.is_over(FRAME_BUDGET_MS);
-        self.pace_exchange();
+        let stride = self
+            .stride_of_exchange()
+            .or_else(|| self.stride_of_first_rumor());
+        self.session.playback.set_stride(stride);
         let usual_stop = self.session.stop_at;
         self.session.stop_at = usual_stop.or(self.story.subject.cases.pause_at(self.session.run()));
         let progress = self.session.play_on(now_ms, Goal::Nothing, &is_late);

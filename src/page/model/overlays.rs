@@ -28,6 +28,7 @@ pub(crate) enum Modal {
     /// The QR code of the link.
     Code,
     Protocol,
+    Faults,
     /// The help, or that on one command.
     Help(Option<&'static str>),
     Commands,

@@ -11,6 +11,7 @@ use crate::page::lesson::{OpenLesson, progress};
 use crate::page::room::implied_links::implied_links;
 use crate::page::room::seat_plan::SeatPlan;
 use crate::page::room_view::RoomView;
+use crate::page::room_view::RulesFold;
 use crate::protocol::guide::running;
 use crate::scenario::link::Extent;
 use crate::teaching::lesson::puzzle::review::deciding_layer;
@@ -118,7 +119,8 @@ impl Model {
             run.choice(),
         );
         room.opened_links = puzzle.opened_links();
-        room.shows_rules = true;
+        room.rules_fold = RulesFold::Open;
+        room.has_wide_picture = true;
         room.lit_rules = puzzle.lit_rules();
 
         if let Some(slug) = self

@@ -259,7 +259,7 @@ impl Model {
         self.navigation
             .leave_room(Some(left), self.navigation.plays_on, number);
         self.navigation.plays_on = plays_on;
-        self.bar.echo = Echo::Done(format!("back in {}", self.session.title).into());
+        self.bar.echo = Echo::Routine(format!("back in {}", self.session.title).into());
     }
 
     /// Opens the run that a scenario stands in for, unless a lesson or a plan has the room.

@@ -206,7 +206,8 @@ impl Model {
     pub(super) fn arrive(&mut self) {
         let title = &self.session.title;
         let seed = self.session.seed();
-        self.bar.echo = Echo::Done(format!("{title}, with seed {seed}").into());
+        self.bar.echo = Echo::Routine(format!("{title}, with seed {seed}").into());
+        self.bar.last_line = None;
         let said = format!("{title}, from the start.");
         self.jumped();
         self.say(said);

@@ -119,6 +119,8 @@ pub(super) enum Author {
 pub(crate) struct BarState {
     pub text: String,
     pub echo: Echo,
+    /// The latest command that has worked, whether it was clicked or typed.
+    pub last_line: Option<String>,
     pub completions: Vec<Completion>,
     pub history: Vec<String>,
     /// Commands that wait for a `run` before them to end.
@@ -280,6 +282,8 @@ pub(crate) struct Stage {
     pub typed_titles: Rc<TypedTitles>,
     /// On the stage of *Present*, the other controls are in sight too.
     pub shows_more: bool,
+    /// The user has clicked something in the picture, and needs no more invitation.
+    pub has_clicked_picture: bool,
 }
 
 /// The inspector.

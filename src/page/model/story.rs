@@ -21,6 +21,7 @@ use crate::page::first_minute::{Path, Step};
 use crate::page::room::favourite;
 use crate::page::room::following::Choice;
 use crate::page::room::implied_links::implied_links;
+use crate::page::room::lasting_faults::lasting_faults;
 use crate::page::room::rounds::{RoundBars, countdown};
 use crate::page::room::seat_plan::Planner;
 use crate::page::room::suspicions::suspicions;
@@ -62,10 +63,8 @@ pub(crate) struct StoryState {
     pub path: Option<Path>,
     /// What the subject is to be once the run has reached its moment. Before that, its news may not have happened.
     pub(super) on_arrival: Option<Recalled>,
-    /// Whether the user has asked for the rules or hidden them. Otherwise only a protocol's scenario has them.
+    /// Whether the user has opened the rules or folded them.
     pub(super) wants_rules: Option<bool>,
-    /// While a staged case runs, its picture and its cards get the space of the rules.
-    pub(super) hides_rules_for_case: bool,
 }
 
 impl StoryState {
@@ -151,8 +150,7 @@ impl Model {
             RoomAction::ReplayExchange => return self.replay_exchange(),
             RoomAction::ShowRules(is_wanted) => {
                 self.story.wants_rules = Some(is_wanted);
-                self.story.hides_rules_for_case = false;
-                if is_wanted {
+                if is_wanted && self.stage.view != View::Picture {
                     self.show_view(View::Both);
                 }
                 return self.changed(Change::Run);
@@ -194,7 +192,7 @@ impl Model {
         }
         // The effect of the last command would hide all the others.
         if statements(line).nth(2).is_some() {
-            self.bar.echo = Echo::Done(format!("watercooler {line}").into());
+            self.bar.echo = Echo::Routine(format!("watercooler {line}").into());
         }
         self.play();
         if self.is_on_stage() {
@@ -230,7 +228,6 @@ impl Model {
             case.news.origin,
         );
 
-        self.story.hides_rules_for_case = true;
         self.story.subject.tracker.stop();
         self.story
             .subject
@@ -361,7 +358,15 @@ impl Model {
             ManualFaults::of(self.session.run()),
         );
 
+        if !self.mode.is_embedded {
+            keep_if_equal(
+                &mut room.faults,
+                lasting_faults(&self.session.history, &self.snapshot),
+            );
+        }
+
         self.refresh_exchange();
+        self.refresh_rules();
         self.refresh_seats();
     }
 
@@ -369,7 +374,8 @@ impl Model {
     pub(crate) fn room_view(&self) -> RoomView {
         let mut room = self.story.room.clone();
         room.has_unfolded_tables = self.stage.has_unfolded_tables;
-        room.is_bare = self.is_on_stage() && !self.stage.shows_more;
+        room.is_in_frame = self.mode.is_embedded;
+        room.has_clicked_picture = self.stage.has_clicked_picture;
         room.has_inspector = self.has_inspector();
         if self.selection.follows_wave() && self.is_view_of_spread() {
             // Below one wave, the meter's figures for a book would be taken for the wave's.
@@ -444,7 +450,7 @@ impl Model {
             .chain(story.iter().copied().filter(|id| Some(*id) != origin))
             .take(NAMED_MAX);
         let mut open = Vec::new();
-        if nodes.len() > FULL_CARDS_MAX || state.room.shows_rules {
+        if nodes.len() > FULL_CARDS_MAX || state.room.is_puzzle() {
             let farthest = followed.and_then(|it| nodes.get(it.rings.as_ref()?.farthest()?));
             let others = farthest.into_iter().chain(nodes).map(|node| node.id);
             // The latest pick comes before the story, and earlier ones after it. A node that a command has named yields to an exchange.

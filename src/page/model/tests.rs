@@ -8,6 +8,7 @@ use crate::simulation::Status;
 use browser::{Browser, Tab};
 
 pub(crate) mod browser;
+mod calm;
 mod caption_cases;
 mod caption_laws;
 pub(crate) mod caption_rules;

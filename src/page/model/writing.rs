@@ -59,8 +59,9 @@ impl Model {
             let said = format!("watercooler script {PROTOCOL_NAME} …{rest}").into();
             self.bar.echo = match self.bar.echo {
                 Echo::Refused(_) => Echo::Refused(said),
-                _ => Echo::Done(said),
+                _ => Echo::Routine(said),
             };
+            self.bar.last_line = None;
             self.say_echo();
         }
         if self.bar.echo.refused().is_none() {

@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
+use crate::base::ratio::ClockDrift;
 use crate::base::time::Span;
-use crate::command::{Command, command_of, statements};
+use crate::command::{Command, Setting, command_of, statements};
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::message::NodeId;
 use crate::page::joining::{retry_before, welcome};
@@ -100,6 +101,12 @@ impl Rehearsal {
         if faults.iter().any(|faults| faults.slow > Span::ZERO) {
             self.give("slow all off");
         }
+        if faults
+            .iter()
+            .any(|faults| faults.drift != ClockDrift::default())
+        {
+            self.give("drift all 0%");
+        }
     }
 
     /// Makes the links that newcomers get once their introducers have answered.
@@ -164,13 +171,24 @@ pub(crate) struct Growth {
     pub ttl: Option<u8>,
 }
 
-/// Returns what a button has to give for a line that adds nodes; `None` for other lines, and for one that is refused.
+/// Returns what a button has to give for a line that adds nodes, and may choose their topology first. Returns `None` for other lines, and
+/// for one that is refused.
 pub(crate) fn growth(run: &Simulation, line: &str) -> Option<Growth> {
-    let command = command_of(line)
+    let pieces = Vec::from_iter(statements(line).map(|piece| piece.text.trim()));
+    let (new, before) = pieces.split_last()?;
+    let command = command_of(new)
         .filter(|command| matches!(command, Command::New { .. } | Command::NewMany { .. }))?;
+
     let mut grown = run.clone();
+    let mut lines = Vec::new();
+    for line in before {
+        let topology =
+            command_of(line).filter(|it| matches!(it, Command::Set(Setting::Topology(_))))?;
+        grown.apply(&topology).ok()?;
+        lines.push((*line).to_owned());
+    }
     grown.apply(&command).ok()?;
-    let lines = welcome(&grown, &command).unwrap_or_else(|| vec![line.to_owned()]);
+    lines.extend(welcome(&grown, &command).unwrap_or_else(|| vec![(*new).to_owned()]));
 
     let mut rehearsal = Rehearsal::of(run);
     rehearsal.give(&lines.join("; "));

@@ -79,13 +79,17 @@ impl RoundBars {
     }
 }
 
-/// Returns the length of a round, if the protocols work in rounds.
-pub(crate) fn working_round(run: &Simulation) -> Option<Span> {
+/// Returns whether the protocols work in rounds.
+pub(crate) fn has_rounds(run: &Simulation) -> bool {
     // A script has no guide, and gets a call in every round.
     let needs_rounds =
         |layer| running(run.choice(), layer).is_none_or(|entry| entry.guide.needs_rounds);
-    let has_rounds = needs_rounds(Layer::Dissemination) || needs_rounds(Layer::Membership);
-    run.settings().gossip().filter(|_| has_rounds)
+    needs_rounds(Layer::Dissemination) || needs_rounds(Layer::Membership)
+}
+
+/// Returns the length of a round, if the protocols work in rounds.
+pub(crate) fn working_round(run: &Simulation) -> Option<Span> {
+    run.settings().gossip().filter(|_| has_rounds(run))
 }
 
 /// Returns that length, if a round can be watched at this speed.

@@ -188,7 +188,6 @@ pub(crate) struct Switch {
 pub(crate) struct Switches {
     pub numbered: Vec<Switch>,
     pub more: Vec<Switch>,
-    pub ttl: u8,
     /// The number of peers up to which a node adds those that it hears of.
     pub peer_limit: usize,
 }
@@ -232,7 +231,6 @@ impl Switches {
                 .filter(|rule| rule.applies_to(run))
                 .map(switch)
                 .collect(),
-            ttl: run.settings().ttl(),
             peer_limit: run.settings().peers(),
         })
     }

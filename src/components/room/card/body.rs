@@ -83,6 +83,7 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
                 holder_name={Rc::clone(&node.name)}
                 lines={content.log.clone()}
                 visible_count={log_lines}
+                line_width={lines.line_width}
                 news_line={content.news_line}
                 is_playing={props.is_playing}
                 {is_hovered}
@@ -93,10 +94,13 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
     }
 }
 
-/// The line of peers. With `has_status`, the peers are followed by the node's status.
+/// The line of peers. With `has_status`, the peers are followed by the node's status. It ends with the way to the node's whole log.
 fn peers_line(props: &RoomCardProps, content: &CardView, has_status: bool) -> Html {
     /// The gap before the status, relative to the size of the letters.
     const GAP: f64 = 0.5;
+    /// The same for the width of the button.
+    const LOG_BUTTON: f64 = 3.0;
+    let has_log_button = props.has_inspector && !has_status;
     let node = &props.node;
     let status = has_status.then(|| brief_status(node));
     let status_width = status.as_ref().map_or(0.0, |status| GAP + width_of(status));
@@ -106,9 +110,21 @@ fn peers_line(props: &RoomCardProps, content: &CardView, has_status: bool) -> Ht
             <Peers
                 groups={content.peers.clone()}
                 knows_everybody={node.knows_everybody}
-                width={props.lines.line_width - status_width}
+                width={props.lines.line_width - if has_log_button { LOG_BUTTON } else { status_width }}
             />
             if let Some(status) = status { <span class="status-word" title={waiting_text(node)}>{ status }</span> }
+            // The keyboard has Inspect in the card's menu.
+            if has_log_button {
+                <button
+                    type="button"
+                    class="whole-log inline"
+                    tabindex="-1"
+                    title={format!("The whole log of {}", node.name)}
+                    onclick={send_on_click(&props.dispatch, Action::Room(RoomAction::ToggleFold(node.id, 0)))}
+                >
+                    { "Log" }
+                </button>
+            }
         </p>
     }
 }

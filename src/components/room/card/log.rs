@@ -11,10 +11,14 @@ use crate::components::widgets::floating::focus_first;
 use crate::components::widgets::handlers::{consume_event, open_message_action, state_setter};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::popover::{is_within, move_focus};
+use crate::display::geometry::width_of;
 use crate::display::highlight::Pointed;
 use crate::display::snapshot::cards::LogLine;
 use crate::page::action::Action;
 use crate::page::room::short_log::with_news_in_sight;
+
+/// The width of a line's arrow, colon and gaps, relative to the size of its letters.
+const AROUND_WORDS: f64 = 2.6;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct CardLogProps {
@@ -24,6 +28,8 @@ pub(super) struct CardLogProps {
     pub lines: Vec<Rc<LogLine>>,
     /// The lines that can be seen at once.
     pub visible_count: usize,
+    /// The width of a line, relative to the size of its letters.
+    pub line_width: f64,
     /// The id of the line that stays in sight.
     pub news_line: Option<u64>,
     pub is_playing: bool,
@@ -144,7 +150,9 @@ fn keyed_item(props: &CardLogProps, line: &Rc<LogLine>) -> Html {
     let is_open = props
         .open_message
         .is_some_and(|number| line.messages.contains(&number));
-    html! { <LogItem key={key_of(line.id())} dispatch={&props.dispatch} {line} {is_open} /> }
+    let words = [&line.partner, &line.content, &line.outcome].map(|words| width_of(words));
+    let is_tight = words.iter().sum::<f64>() + AROUND_WORDS > props.line_width;
+    html! { <LogItem key={key_of(line.id())} dispatch={&props.dispatch} {line} {is_open} {is_tight} /> }
 }
 
 /// Moves the focus among the lines that have messages. From the list itself, the arrow keys and Enter lead to the latest line.
@@ -173,6 +181,8 @@ struct LogItemProps {
     line: Rc<LogLine>,
     /// One of the line's messages is the open one.
     is_open: bool,
+    /// It has no room for all its words. The style sheet decides which of them go.
+    is_tight: bool,
 }
 
 /// Returns the columns of a line: its time, its partner with its content, and its outcome.
@@ -194,7 +204,9 @@ fn line_columns(line: &LogLine) -> Html {
                 if !line.partner.is_empty() {
                     <span aria-hidden="true">{ arrow }</span>
                     <span class="unseen">{ direction }</span>
-                    { format!("{}{colon}", line.partner) }
+                    <span class={(!line.content.is_empty()).then_some("partner")}>
+                        { format!("{}{colon}", line.partner) }
+                    </span>
                 }
                 { &line.content }
             </span>
@@ -212,12 +224,14 @@ fn LogItem(props: &LogItemProps) -> Html {
     let onclick = props.dispatch.reform(move |event: MouseEvent| {
         open_message_action(&event, clicked_line.messages.clone())
     });
+    let class = classes!(
+        format!("tone-{}", line.tone.name()),
+        props.is_open.then_some("open"),
+        props.is_tight.then_some("tight"),
+        line.is_outgoing.then_some("outgoing")
+    );
     html! {
-        <li
-            class={classes!(format!("tone-{}", line.tone.name()), props.is_open.then_some("open"))}
-            title={line.sentence.clone()}
-            data-point={Pointed::Entry(line.number).to_string()}
-        >
+        <li {class} title={line.sentence.clone()} data-point={Pointed::Entry(line.number).to_string()}>
             if line.messages.is_empty() {
                 <div class="line">{ columns }</div>
             } else {

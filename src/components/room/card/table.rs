@@ -53,16 +53,7 @@ pub(crate) struct BooksTableProps {
 #[component]
 pub(crate) fn BooksTable(props: &BooksTableProps) -> Html {
     let columns = props.columns;
-    let title_heading = if columns.has_long_heading() && !props.has_failure_detector {
-        "Favourite book"
-    } else {
-        "Book"
-    };
-    let mut headings = vec![
-        ("origin", "Node"),
-        ("port", "Port"),
-        ("title", title_heading),
-    ];
+    let mut headings = vec![("origin", "Node"), ("port", "Port"), ("title", "Book")];
     headings.push(if props.has_failure_detector {
         ("seems", "Seems")
     } else {
@@ -188,8 +179,8 @@ fn full_version(row: &TableRow) -> String {
         RowState::Wrong if row.has_only_wrong_version => format!("{version} too high"),
         RowState::Wrong => format!("false {version}"),
         RowState::Disputed => format!("disputed {version}"),
-        RowState::JustLearnt => format!("new {version}"),
-        RowState::Missing | RowState::Current => version,
+        // A row that was just learnt lights up, and the log says "new".
+        RowState::Missing | RowState::Current | RowState::JustLearnt => version,
     }
 }
 

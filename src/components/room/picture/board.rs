@@ -1,6 +1,6 @@
 //! The picture's main component: its zoom, its response to pointer and keyboard, and its layers.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
@@ -9,24 +9,25 @@ use gloo_timers::callback::Timeout;
 use web_sys::WheelEvent;
 use yew::prelude::*;
 
-use super::exchange::{ExchangeLayer, rules_button};
+use super::exchange::ExchangeLayer;
 use super::layers::{Canvases, Layers};
 use super::legend::{Legend, RecentMessageKinds};
 use super::names::{NamePlacement, place_names};
 use super::scene::{NodeLayout, PictureScene, SVG_NODES_MAX};
 use super::svg_room::SvgRoom;
 use super::titles::titles_fit;
-use super::tools::{ToolCallbacks, Zoom, tools_menu};
+use super::tools::own_menu;
 use super::{PictureProps, following};
 use crate::components::room::action_panel::Choice;
+use crate::components::widgets::context::PageContext;
+use crate::components::widgets::picture_controls::{PictureControls, Request};
 use crate::display::animation::Subscription;
 use crate::display::bodies::Bodies;
 use crate::display::exchange::view::ExchangeView;
-use crate::display::geometry::{Area, FULL_CARDS_MAX, Seating, Size, Spot, Viewport, px};
+use crate::display::geometry::{Area, FULL_CARDS_MAX, Seating, Size, Spot, Viewport, ZOOM_MAX, px};
 use crate::display::labels::notes::{Note, NoteLine, NoteSides};
 use crate::message::NodeId;
 use crate::page::action::Side;
-use crate::page::drawing::Tool;
 use crate::page::room::dragged_seats::{DRAGGABLE_MAX, DraggedSeats};
 use crate::page::room::prospect::Stop;
 use crate::page::room_view::RoomView;
@@ -71,17 +72,11 @@ pub(super) enum PictureMsg {
     ContextMenu(MouseEvent),
     KeyDown(KeyboardEvent),
     Wheel(WheelEvent),
-    SelectTool(Tool),
-    Zoom(Zoom),
+    Request(Request),
     /// The force layout has another step to do.
     ForceLayoutStep,
     /// An animation frame for gliding nodes, with its time in milliseconds.
     GlideFrame(f64),
-    /// Splits the room into the painted nodes and the others.
-    Partition,
-    ClearPaint,
-    /// Sends the dragged people back to their seats.
-    Reseat,
     Choose(Choice),
     /// Cancels the gesture, and closes the actions of a thing.
     Cancel,
@@ -98,15 +93,6 @@ enum Gesture {
     Panning(Spot),
     /// Dragging a person, whose centre is this far from the pointer.
     Dragging(NodeId, Spot),
-    /// Choosing the nodes of one side of a partition.
-    Painting(PaintMode),
-}
-
-/// What the tool Sides does to the nodes that the pointer touches.
-#[derive(Clone, Copy, Debug, PartialEq)]
-enum PaintMode {
-    Add,
-    Remove,
 }
 
 /// A pointer that is down.
@@ -153,12 +139,9 @@ pub(super) struct InteractivePicture {
     /// The last press came from assistive technology, and has no position.
     is_press_simulated: bool,
     viewport: Viewport,
-    tool: Tool,
     gesture: Gesture,
     /// The pointers that are down; two of them pinch.
     pressed_pointers: Vec<PressedPointer>,
-    /// The nodes that the tool Sides has painted.
-    painted_nodes: BTreeSet<NodeId>,
     /// What the pointer is on, and where it came onto that.
     hover: Option<(Thing, Spot)>,
     /// The thing that the pointer went down on. A message would have moved on by the time of the click.
@@ -166,8 +149,11 @@ pub(super) struct InteractivePicture {
     choosing: Choosing,
     /// The playground's time waits for the user's choice.
     does_time_wait: bool,
-    /// The user has chosen an action, and needs no more invitation.
-    has_acted: bool,
+    /// The way to the page; `None` in another program.
+    page: Option<PageContext>,
+    on_request: Callback<Request>,
+    /// The controls as the page's toolbar has them.
+    lent_controls: Option<PictureControls>,
     layers: Layers,
     _frame_subscription: Option<Subscription>,
     wheel_listener: Option<EventListener>,
@@ -184,7 +170,11 @@ impl Component for InteractivePicture {
     type Properties = InteractivePictureProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let mut picture = Self::default();
+        let mut picture = Self {
+            page: ctx.link().context(Callback::noop()).map(|(page, _)| page),
+            on_request: ctx.link().callback(PictureMsg::Request),
+            ..Self::default()
+        };
         picture._frame_subscription =
             Some(picture.layers.subscribe(&ctx.props().picture_props.moving));
         picture.sync_with_props(ctx);
@@ -217,6 +207,7 @@ impl Component for InteractivePicture {
 
     fn destroy(&mut self, ctx: &Context<Self>) {
         self.set_waiting(ctx, false);
+        self.lend_controls(None);
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: PictureMsg) -> bool {
@@ -231,14 +222,8 @@ impl Component for InteractivePicture {
             PictureMsg::ContextMenu(event) => self.on_context_menu(ctx, &event),
             PictureMsg::KeyDown(event) => self.on_key_down(ctx, &event),
             PictureMsg::Wheel(event) => self.on_wheel(ctx, &event),
-            PictureMsg::SelectTool(tool) => {
-                self.tool = tool;
-                self.gesture = Gesture::Idle;
-                self.painted_nodes.clear();
-                true
-            }
-            PictureMsg::Zoom(zoom) => {
-                self.zoom(ctx, zoom);
+            PictureMsg::Request(request) => {
+                self.grant(ctx, request);
                 true
             }
             PictureMsg::ForceLayoutStep => {
@@ -250,16 +235,6 @@ impl Component for InteractivePicture {
             }
             PictureMsg::GlideFrame(now_ms) => {
                 self.advance_glide(ctx, now_ms);
-                true
-            }
-            PictureMsg::Partition => self.partition_painted(ctx),
-            PictureMsg::ClearPaint => {
-                self.painted_nodes.clear();
-                true
-            }
-            PictureMsg::Reseat => {
-                self.dragged_seats = DraggedSeats::default();
-                self.update_seating_and_names(ctx);
                 true
             }
             PictureMsg::Choose(choice) => {
@@ -310,7 +285,9 @@ impl Component for InteractivePicture {
 
         html! {
             <>
-                if ctx.props().has_tools && room.allowed_actions.is_none() { { self.tools(ctx) } }
+                if ctx.props().has_tools && !room.is_puzzle() && !self.has_toolbar(ctx) {
+                    { own_menu(&picture_props.dispatch, &self.controls(ctx), room) }
+                }
                 <div
                     {class}
                     ref={self.container.clone()}
@@ -355,7 +332,6 @@ impl Component for InteractivePicture {
                 </div>
                 { self.panel(ctx).unwrap_or_default() }
                 { self.note(ctx) }
-                { self.partition_controls(ctx) }
                 { self.legend(ctx, marked_stop) }
             </>
         }
@@ -367,6 +343,9 @@ impl Component for InteractivePicture {
             size,
             ..
         } = ctx.props();
+        self.lend_controls(
+            (self.has_toolbar(ctx) && choosing::is_playground(ctx)).then(|| self.controls(ctx)),
+        );
         if self.wheel_listener.is_none() {
             self.wheel_listener = self.listen_for_wheel(ctx);
         }
@@ -429,7 +408,6 @@ impl InteractivePicture {
             self.hover.map(|_| "on-thing"),
             can_drag(ctx).then_some("draggable"),
             matches!(self.gesture, Gesture::Dragging(..)).then_some("dragging"),
-            format!("tool-{}", self.tool.slug()),
         )
     }
 
@@ -506,28 +484,31 @@ impl InteractivePicture {
         legend.view()
     }
 
-    /// The menu of tools, layout and zoom.
-    fn tools(&self, ctx: &Context<Self>) -> Html {
-        let PictureProps {
-            dispatch,
-            layout: chosen_layout,
-            ..
-        } = &ctx.props().picture_props;
-        let callbacks = ToolCallbacks {
-            on_tool: ctx.link().callback(PictureMsg::SelectTool),
-            on_zoom: ctx.link().callback(PictureMsg::Zoom),
-            on_reseat: (!self.dragged_seats.is_empty())
-                .then(|| ctx.link().callback(|_| PictureMsg::Reseat)),
-        };
-        tools_menu(
-            dispatch,
-            &callbacks,
-            *chosen_layout,
-            self.node_layout.layout(),
-            self.tool,
-            self.viewport,
-            rules_button(dispatch, &ctx.props().room_view),
-        )
+    fn has_toolbar(&self, ctx: &Context<Self>) -> bool {
+        self.page.is_some() && !ctx.props().room_view.is_in_frame
+    }
+
+    fn controls(&self, ctx: &Context<Self>) -> PictureControls {
+        PictureControls {
+            chosen_layout: ctx.props().picture_props.layout,
+            current_layout: self.node_layout.layout(),
+            is_zoomed: self.viewport != Viewport::default(),
+            can_zoom_in: self.viewport.zoom < ZOOM_MAX,
+            has_dragged_people: !self.dragged_seats.is_empty(),
+            request: self.on_request.clone(),
+        }
+    }
+
+    /// Gives the page's toolbar the controls if they have changed, or takes them back.
+    fn lend_controls(&mut self, controls: Option<PictureControls>) {
+        if let Some(page) = self
+            .page
+            .as_ref()
+            .filter(|_| controls != self.lent_controls)
+        {
+            page.on_picture.emit(controls.clone());
+            self.lent_controls = controls;
+        }
     }
 
     /// Brings the layout, the names and the legend up to date with the properties, and starts a glide or the force layout if they need
@@ -561,8 +542,13 @@ impl InteractivePicture {
             .filter(|(old, new)| !Rc::ptr_eq(old, new) && (is_exchanging || is_pressed))
             .and_then(|(old, new)| new.postponed(old))
             .or_else(|| room_view.seats.clone());
-        self.node_layout
-            .refresh(picture_props, rings, plan, *size, room_view.shows_rules);
+        self.node_layout.refresh(
+            picture_props,
+            rings,
+            plan,
+            *size,
+            room_view.has_wide_picture,
+        );
         let new_seating = &self.node_layout.unzoomed_seating;
         if !Rc::ptr_eq(&old_seating, new_seating) {
             let is_reseated = old_seating.has_walls() != new_seating.has_walls()
@@ -760,14 +746,19 @@ impl InteractivePicture {
         Spot::at(client.x - bounds.left(), client.y - bounds.top())
     }
 
-    fn zoom(&mut self, ctx: &Context<Self>, zoom: Zoom) {
+    /// Zooms around the centre, or sends the dragged people back.
+    fn grant(&mut self, ctx: &Context<Self>, request: Request) {
         let size @ (width, height) = ctx.props().size;
         let centre = Spot::at(width / 2.0, height / 2.0);
-        self.viewport = match zoom {
-            Zoom::In => self.viewport.zoomed(ZOOM_STEP, centre, size),
-            Zoom::Out => self.viewport.zoomed(1.0 / ZOOM_STEP, centre, size),
-            Zoom::Fit => Viewport::default(),
-        };
+        match request {
+            Request::ZoomIn => self.viewport = self.viewport.zoomed(ZOOM_STEP, centre, size),
+            Request::ZoomOut => self.viewport = self.viewport.zoomed(1.0 / ZOOM_STEP, centre, size),
+            Request::ShowWhole => self.viewport = Viewport::default(),
+            Request::Reseat => {
+                self.dragged_seats = DraggedSeats::default();
+                self.update_seating_and_names(ctx);
+            }
+        }
     }
 }
 

@@ -1,4 +1,4 @@
-//! The parts of the picture that belong to an exchange: its arrows, labels and marks, and its menu. The caption says the same in words.
+//! The parts of the picture that belong to an exchange: its arrows, labels and marks. The caption says the same in words.
 
 use std::rc::Rc;
 
@@ -6,9 +6,7 @@ use yew::prelude::*;
 
 use super::names::clipped_at;
 use crate::base::time::SimTime;
-use crate::components::widgets::controls::button;
 use crate::components::widgets::person::outline;
-use crate::components::widgets::popover::Popover;
 use crate::components::widgets::shapes::{line_path, view_box};
 use crate::display::animation::Animation;
 use crate::display::bodies::{Bodies, OUTLINE_PX};
@@ -16,38 +14,9 @@ use crate::display::exchange::drawing::{Drawing, Kind, Label};
 use crate::display::exchange::view::{ArrowView, Dial, Emphasis, ExchangeView};
 use crate::display::geometry::{Area, Seating, Size, Spot, distance, px, segment};
 use crate::display::layout::figure::Way;
-use crate::page::action::{Action, RoomAction};
-use crate::page::room_view::RoomView;
 
 /// Half the size of an arrow's head and of a cross, in CSS pixels.
 const ARM_PX: f64 = 5.0;
-
-/// The button that names the exchange, and its menu.
-pub(crate) fn menu(dispatch: &Callback<Action>, exchange: &ExchangeView, room: &RoomView) -> Html {
-    let face = html! {
-        <span class="labelled">
-            <span class="kind">{ "Following " }</span>
-            <span class="chosen">{ &exchange.title }</span>
-        </span>
-    };
-    let item = |label, action| button(dispatch, "", label, Action::Room(action));
-    html! {
-        <Popover class="following quiet upward" title="The exchange that is followed" {face}>
-            { item("Watch it again", RoomAction::ReplayExchange) }
-            { rules_button(dispatch, room) }
-            { item("Everything at once", RoomAction::LeaveExchange) }
-        </Popover>
-    }
-}
-
-/// The button that shows the rules, unless they are there or the protocol has none.
-pub(super) fn rules_button(dispatch: &Callback<Action>, room: &RoomView) -> Html {
-    html! {
-        if room.rules.is_some() && !room.shows_rules {
-            { button(dispatch, "", "Show the rules", Action::Room(RoomAction::ShowRules(true))) }
-        }
-    }
-}
 
 /// The links that an exchange has changed, and those to spares. They lie below the nodes.
 pub(super) fn links(exchange: &ExchangeView, seating: &Seating) -> Html {

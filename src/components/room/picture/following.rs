@@ -1,99 +1,15 @@
-//! The parts of the picture that belong to followed news: the menu that chooses it, the wait of its owner, and where it stops.
-
-use std::rc::Rc;
+//! The parts of the picture that belong to followed news: the wait of its owner, and where it stops.
 
 use yew::prelude::*;
 
-use super::names::{clipped_at, short_name};
+use super::names::clipped_at;
 use crate::analysis::diagnosis::Cause;
-use crate::components::widgets::controls::{button, paragraph, toggle_button};
-use crate::components::widgets::popover::Popover;
 use crate::components::widgets::shapes::view_box;
 use crate::display::bodies::Bodies;
-use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
 use crate::display::geometry::{Area, HALO, Size, Spot, distance, on_circle, px, segment};
 use crate::display::labels::Placer;
-use crate::display::people::shortened;
-use crate::display::snapshot::Snapshot;
-use crate::page::action::{Action, RoomAction, View};
-use crate::page::room::following::{Choice, Followed};
 use crate::page::room::prospect::Stop;
 use crate::page::room_view::RoomView;
-
-/// The most favourites in the menu; a click on any book follows it too.
-const MENU_FAVOURITES_MAX: usize = 6;
-
-/// The button that says what is followed, and its menu.
-pub(super) fn follow_menu(
-    dispatch: &Callback<Action>,
-    snapshot: &Snapshot,
-    room: &RoomView,
-) -> Html {
-    html! {
-        <Popover
-            class="following quiet upward"
-            title="Choose the news to follow"
-            face={followed_label(snapshot, room)}
-        >
-            { choices(dispatch, snapshot, room, "Or click any book", MENU_FAVOURITES_MAX) }
-            { button(dispatch, "", "Who heard it from whom, as a tree…", Action::View(View::Tree)) }
-        </Popover>
-    }
-}
-
-/// The words on that button.
-pub(crate) fn followed_label(snapshot: &Snapshot, room: &RoomView) -> Html {
-    let followed = room.followed_news.as_ref();
-    html! {
-        <span class="labelled">
-            <span class="kind" data-owner={followed.map(|it| short_name(&snapshot.nodes[it.audience.origin]))}>
-                { "Following " }
-            </span>
-            if let Some(Followed { audience, .. }) = followed.map(Rc::as_ref) {
-                <span class="who chosen" translate="no">{ &*audience.title }</span>
-                <span class="unseen">{ format!(", from {}", snapshot.nodes[audience.origin].name) }</span>
-            } else if room.asks_who_is_alive {
-                { "who is alive" }
-            } else {
-                { "everything" }
-            }
-        </span>
-    }
-}
-
-/// The rows of that menu. The books come last, below their heading.
-pub(crate) fn choices(
-    dispatch: &Callback<Action>,
-    snapshot: &Snapshot,
-    room: &RoomView,
-    books_heading: &'static str,
-    books_max: usize,
-) -> Html {
-    let choice = room.follow_choice;
-    let news_label = |title: &str, origin_index: usize| {
-        format!(
-            "{}, from {}",
-            shortened(title, WHOLE_TITLE_LETTERS),
-            short_name(&snapshot.nodes[origin_index])
-        )
-    };
-    let menu_item = |label: String, is_current: bool, action| {
-        toggle_button(dispatch, "", label, is_current, Some(Action::Room(action)))
-    };
-    let favourites = snapshot.nodes.iter().take(books_max).enumerate().map(|(index, node)| {
-        let is_current = choice == Choice::BookOf(node.id)
-            || matches!(choice, Choice::News(news) if (news.origin, news.version) == (node.id, node.version));
-        menu_item(news_label(&node.favourite, index), is_current, RoomAction::Follow { holder: node.id, origin: node.id })
-    });
-    html! {
-        <>
-            { menu_item("Everything at once".to_owned(), choice == Choice::Everything, RoomAction::FollowAll) }
-            { menu_item("The latest change".to_owned(), choice == Choice::Automatic, RoomAction::FollowLatest) }
-            { paragraph("group", books_heading) }
-            { for favourites }
-        </>
-    }
-}
 
 /// The area within which the TTL lets news travel.
 pub(super) fn ttl_reach((wide, high): Size, size @ (width, height): Size) -> Html {

@@ -103,14 +103,14 @@ pub(super) struct Legend<'a> {
 
 impl Legend<'_> {
     pub(super) fn view(&self) -> Html {
-        // The legend is aligned at its end. Messages come and go most often, so they are first, where they move no other entry.
+        // The legend fills from its end. Messages come and go most often, so they are farthest from there, and are the first to lack space.
         let entries = self
             .message_entries()
             .into_iter()
             .chain(self.link_entries())
             .chain(self.puzzle_entries())
             .chain(self.node_entries());
-        let entries = entries.filter_map(|(class, label)| {
+        let entries = entries.rev().filter_map(|(class, label)| {
             Some(html! { <span class={classes!("key", class)}>{ self.worded(class, label?) }</span> })
         });
         let faults = if self.has_nodes_on_canvas {
@@ -125,9 +125,9 @@ impl Legend<'_> {
         };
         html! {
             <p class="legend" aria-hidden="true">
-                { for entries }
                 if !faults.is_empty() { <span class="key key-ailing">{ format!("node: {}", faults.join(", ")) }</span> }
                 if stride > 1 { <span class="key none">{ format!("1 of {stride} links shown") }</span> }
+                { for entries }
             </p>
         }
     }

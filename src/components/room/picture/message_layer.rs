@@ -22,8 +22,9 @@ const SPRITE_MESSAGES_MAX: usize = 200;
 const TIPPED_MESSAGES_MAX: usize = 80;
 /// The smallest radius of a message, in CSS pixels.
 const RADIUS_MIN_PX: f64 = 2.2;
-/// The size of other messages while news is followed, relative to those that carry it.
-const UNFOLLOWED_SCALE: f64 = 0.62;
+/// The size and the opacity of other messages while news is followed, relative to those that carry it.
+const UNFOLLOWED_SCALE: f64 = 0.9;
+const UNFOLLOWED_OPACITY: f64 = 0.35;
 /// The size of the messages with the selected node's news, relative to the others.
 const SELECTED_ORIGIN_SCALE: f64 = 1.35;
 /// The index of the colour for messages without that of an origin. It follows the nodes' colours.
@@ -114,6 +115,7 @@ struct PlacedMessage<'a> {
     colour_index: usize,
     /// Its size relative to the others.
     scale: f64,
+    opacity: f64,
     /// It is an arrow that does not move.
     is_arrow: bool,
 }
@@ -164,6 +166,11 @@ impl<'a> PlacedMessage<'a> {
             journey,
             colour_index,
             scale,
+            opacity: if scene.followed_news.is_some() && dot.origin.is_none() && !scene.has_turns {
+                UNFOLLOWED_OPACITY
+            } else {
+                1.0
+            },
             is_arrow,
         })
     }
@@ -253,6 +260,7 @@ impl MessageLayer {
         };
         for message in messages {
             let index = sprite_index(message.colour_index, message.dot.mark, message.dot.is_copy);
+            self.context.set_global_alpha(message.opacity);
             sheet.draw(
                 &self.context,
                 index,
@@ -261,6 +269,7 @@ impl MessageLayer {
                 message.scale,
             );
         }
+        self.context.set_global_alpha(1.0);
     }
 
     /// Draws an arrowhead in front of each moving message.
@@ -282,8 +291,10 @@ impl MessageLayer {
             context.line_to(x + 1.1 * dx - 0.8 * dy, y + 1.1 * dy + 0.8 * dx);
             context.line_to(x + 1.1 * dx + 0.8 * dy, y + 1.1 * dy - 0.8 * dx);
             context.set_fill_style_str(self.colour(message.colour_index));
+            context.set_global_alpha(message.opacity);
             context.fill();
         }
+        context.set_global_alpha(1.0);
     }
 
     /// Makes the sprites, in the order of [`sprite_index`], unless they already have this radius.

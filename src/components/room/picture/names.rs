@@ -33,7 +33,7 @@ impl NamePlacement {
 }
 
 /// Returns a node's name in the picture. Its tooltip and its card have all of a long one.
-pub(super) fn short_name(node: &NodeView) -> String {
+pub(crate) fn short_name(node: &NodeView) -> String {
     name_in_picture(&node.name)
 }
 

@@ -174,7 +174,7 @@ impl NodeLayout {
         let chosen_layout = picture.layout;
         let text_scale = picture.text;
         let node_count = snapshot.nodes.len();
-        let grid_columns = layout::grid_columns(topology(snapshot), node_count);
+        let grid_columns = layout::grid_columns(snapshot.topology(), node_count);
         let sides = &snapshot.sides;
         let is_split = sides.iter().any(|side| *side != sides[0]);
         // Walls need the automatic layout, and not too many sides.
@@ -403,14 +403,6 @@ impl NodeLayout {
             .filter(|inputs| inputs.rings.is_none() && inputs.plan.is_none())
             .map(|inputs| inputs.layout)
     }
-}
-
-/// Returns the value of the setting `topology`.
-fn topology(snapshot: &Snapshot) -> &str {
-    let mut settings = snapshot.settings.iter();
-    settings
-        .find(|(name, _)| *name == "topology")
-        .map_or("", |(_, value)| value)
 }
 
 /// Returns the groups of the layout Groups: the sides of a partition, or else the cities, or else the parts that are connected by links

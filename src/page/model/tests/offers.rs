@@ -93,6 +93,9 @@ pub(super) fn private_buttons(model: &Model) -> Vec<PageAction> {
     if has_toolbar && model.can_start_afresh() {
         actions.push(PageAction::StartAfresh);
     }
+    if has_toolbar && !model.story.room.faults.is_empty() {
+        actions.push(PageAction::RepairEverything);
+    }
     if has_toolbar {
         let offered = offered_by_story(model);
         actions.extend(offered.filter(|action| !matches!(action, PageAction::Released(_))));

@@ -7,9 +7,10 @@ use crate::command::Command;
 use crate::display::news::News;
 use crate::display::snapshot::cards::RowState;
 use crate::message::NodeId;
-use crate::page::action::{Action, PageAction, RoomAction, TimeAction};
+use crate::page::action::{Action, PageAction, TimeAction};
 use crate::page::caption::Caption;
 use crate::page::room::switches::{Rule, Switch};
+use crate::page::room_view::RulesFold;
 use crate::recording::TimedCommand;
 use crate::simulation::{Simulation, Status};
 use crate::test_support::{cases, played};
@@ -82,21 +83,20 @@ fn each_rule_has_its_case_on_the_home_page_and_undo_takes_that_back_whole() {
         let mut tab = settled();
         flip(&mut tab, rule);
         let count = tab.model.session.run().commands().len();
-        tab.act(Action::Room(RoomAction::ShowRules(true)));
         press_and_watch(&mut tab);
         let room = &tab.model.story.room;
         assert_eq!(
             (
                 &*room.followed_news.as_ref().unwrap().audience.title,
-                room.shows_rules
+                room.rules_fold
             ),
-            ("Solaris", false)
+            ("Solaris", RulesFold::OpenIfTheyFit)
         );
         assert_says(&tab, result);
 
         tab.act(UNDO);
         assert_eq!(tab.model.session.run().commands().len(), count);
-        assert!(!switch(&tab, rule).is_on && tab.model.story.room.shows_rules);
+        assert!(!switch(&tab, rule).is_on);
     }
 }
 

@@ -316,7 +316,8 @@ fn the_card_beside_an_exchange_is_of_the_node_that_acts_unless_one_is_selected()
     let mut tab = open("?scenario=ping-ask-suspect&present=1");
     tab.give("run 10s");
     tab.act(offer(&tab).1);
-    tab.give("run 4s");
+    // Only a room with tiles has to choose.
+    tab.give("run 4s; new 20");
 
     let edsger = tab.model.snapshot.nodes[2].id;
     assert_ne!(*tab.model.story.room.full_card_nodes, [edsger]);

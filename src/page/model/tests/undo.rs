@@ -54,7 +54,7 @@ fn undo_takes_back_the_last_action_wherever_the_timeline_stands() {
     assert_eq!(recording(&tab), ["5s freeze ada"]);
     let times = [tab.model.snapshot.now, tab.model.strip.live_at];
     assert_eq!(times.map(|at| at.to_string()), ["10s", "20s"]);
-    assert!(!tab.model.can_compare());
+    assert_eq!(tab.model.session.history.runs().len(), 1);
 }
 
 #[test]

@@ -19,7 +19,7 @@ use crate::display::geometry::{Area, Spot};
 use crate::display::layout::untangle::NAME_HEIGHT;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
-use crate::page::action::{Action, MessageAction, RoomAction, Side, TimeAction};
+use crate::page::action::{Action, MessageAction, PageAction, RoomAction, Side, TimeAction};
 use crate::page::things::Thing;
 use crate::page::things::menu::Menu;
 use crate::page::things::reach::Anchor;
@@ -101,6 +101,14 @@ impl InteractivePicture {
         let Some(thing) = thing.filter(|_| !is_second_click) else {
             return;
         };
+
+        if let Some(page) = self
+            .page
+            .as_ref()
+            .filter(|_| !ctx.props().room_view.has_clicked_picture)
+        {
+            page.act.emit(PageAction::PictureClicked);
+        }
 
         if let Choosing::Picking { partners, .. } = &before {
             match partners.iter().find(|(id, _)| Thing::Person(*id) == thing) {
@@ -219,7 +227,6 @@ impl InteractivePicture {
             };
         }
 
-        self.has_acted = true;
         self.clear_hover(ctx);
         props.dispatch.emit(action);
     }
@@ -362,6 +369,7 @@ impl InteractivePicture {
     /// The line above the picture: the invitation to click, the request for a second person, or the command with its Undo.
     pub(super) fn note(&self, ctx: &Context<Self>) -> Html {
         let props = &ctx.props().picture_props;
+        let room = &ctx.props().room_view;
         let has_room_for_hint =
             ctx.props().has_tools && ctx.props().size.0 >= WIDTH_FOR_HINT_PX * props.text;
 
@@ -403,13 +411,19 @@ impl InteractivePicture {
                     },
                 )
             }
-            _ if is_playground(ctx) && has_room_for_hint && !self.has_acted => html! {
-                <p class="thing-hint">
-                    <span class="by-mouse">{ "Click" }</span>
-                    <span class="by-finger">{ "Tap" }</span>
-                    { " a person, a link or a message" }
-                </p>
-            },
+            _ if is_playground(ctx)
+                && has_room_for_hint
+                && !room.has_clicked_picture
+                && room.faults.is_empty() =>
+            {
+                html! {
+                    <p class="thing-hint">
+                        <span class="by-mouse">{ "Click" }</span>
+                        <span class="by-finger">{ "Tap" }</span>
+                        { " a person, a link or a message" }
+                    </p>
+                }
+            }
             _ => Html::default(),
         }
     }

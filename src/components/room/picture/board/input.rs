@@ -1,4 +1,4 @@
-//! Input on the picture: pointer, keys, wheel, and painting. The handlers return whether the picture must be rendered again.
+//! Input on the picture: pointer, keys and wheel. The handlers return whether the picture must be rendered again.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
@@ -7,19 +7,17 @@ use yew::prelude::*;
 
 use super::targets::person_of;
 use super::{
-    Gesture, InteractivePicture, NODE_TARGET_RADIUS_MIN_PX, PaintMode, PictureMsg, PressedPointer,
-    can_drag,
+    Gesture, InteractivePicture, NODE_TARGET_RADIUS_MIN_PX, PictureMsg, PressedPointer, can_drag,
 };
-use crate::components::room::picture::tools::Zoom;
 use crate::components::widgets::handlers::{
     consume_event, context_menu_action, has_shortcut_modifier, is_simulated,
 };
+use crate::components::widgets::picture_controls::Request;
 use crate::display::bodies::OUTLINE_PX;
 use crate::display::geometry::{Direction, Spot, Viewport, distance};
 use crate::display::highlight::Pointed;
 use crate::message::NodeId;
 use crate::page::action::Action;
-use crate::page::drawing::{Tool, partition};
 use crate::page::things::Thing;
 
 /// The distance that turns a click into a drag, in CSS pixels.
@@ -59,23 +57,8 @@ impl InteractivePicture {
             return true;
         }
 
-        if self.tool != Tool::Sides {
-            self.gesture = Gesture::Pressing(position);
-            self.pressed_thing = self.thing_at(ctx, event);
-            return true;
-        }
-
-        let node_index = self.node_index_at(position);
-        let is_painted =
-            node_id_of_index(ctx, node_index).is_some_and(|id| self.painted_nodes.contains(&id));
-        let mode = if is_painted {
-            PaintMode::Remove
-        } else {
-            PaintMode::Add
-        };
-        self.paint_node(ctx, node_index, mode);
-        self.gesture = Gesture::Painting(mode);
-        self.capture_pointer(event);
+        self.gesture = Gesture::Pressing(position);
+        self.pressed_thing = self.thing_at(ctx, event);
         true
     }
 
@@ -115,10 +98,6 @@ impl InteractivePicture {
                 self.pan(ctx, from, position)
             }
             Gesture::Panning(from) => self.pan(ctx, from, position),
-            Gesture::Painting(mode) => {
-                let node_index = self.node_index_at(position);
-                self.paint_node(ctx, node_index, mode)
-            }
         }
     }
 
@@ -309,9 +288,9 @@ impl InteractivePicture {
                 consume_event(event);
                 self.activate(ctx, target_node_id(event).map(Thing::Person), None);
             }
-            (None, "+" | "=") => self.zoom(ctx, Zoom::In),
-            (None, "-" | "_") => self.zoom(ctx, Zoom::Out),
-            (None, "0") => self.zoom(ctx, Zoom::Fit),
+            (None, "+" | "=") => self.grant(ctx, Request::ZoomIn),
+            (None, "-" | "_") => self.grant(ctx, Request::ZoomOut),
+            (None, "0") => self.grant(ctx, Request::ShowWhole),
             (None, _) => return false,
         }
         event.prevent_default();
@@ -394,42 +373,6 @@ impl InteractivePicture {
                 }
             },
         ))
-    }
-
-    /// Paints the node at an index, or removes its paint; returns whether that has changed anything.
-    fn paint_node(
-        &mut self,
-        ctx: &Context<Self>,
-        node_index: Option<usize>,
-        mode: PaintMode,
-    ) -> bool {
-        let Some(id) = node_id_of_index(ctx, node_index) else {
-            return false;
-        };
-        match mode {
-            PaintMode::Add => self.painted_nodes.insert(id),
-            PaintMode::Remove => self.painted_nodes.remove(&id),
-        }
-    }
-
-    /// Splits the room into the painted nodes and the others.
-    pub(super) fn partition_painted(&mut self, ctx: &Context<Self>) -> bool {
-        let snapshot = &ctx.props().picture_props.snapshot;
-        let nodes = snapshot.nodes.iter();
-        let painted_by_index: Vec<bool> = nodes
-            .map(|node| self.painted_nodes.contains(&node.id))
-            .collect();
-        let ports: Vec<u16> = snapshot.nodes.iter().map(|node| node.port).collect();
-
-        let command = partition(&ports, &painted_by_index);
-        if command.is_ok() {
-            self.painted_nodes.clear();
-        }
-        ctx.props()
-            .picture_props
-            .dispatch
-            .emit(command.map_or_else(Action::Refuse, Action::Command));
-        true
     }
 }
 

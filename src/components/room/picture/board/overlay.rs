@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::choosing::Choosing;
 use super::targets::with_things;
-use super::{Gesture, InteractivePicture, NODE_TARGET_RADIUS_MIN_PX, PictureMsg};
+use super::{Gesture, InteractivePicture, NODE_TARGET_RADIUS_MIN_PX};
 use crate::components::room::picture::PictureProps;
 use crate::components::room::picture::names::level_name;
 use crate::components::room::picture::scene::{Hit, node_description};
@@ -12,7 +12,6 @@ use crate::components::room::picture::svg_room::group_borders;
 use crate::components::widgets::shapes::view_box;
 use crate::display::geometry::{HALO, Size, Spot, px};
 use crate::display::highlight::Pointed;
-use crate::page::drawing::Tool;
 use crate::page::room_view::RoomView;
 use crate::page::things::Thing;
 use crate::page::things::reach::Outline;
@@ -115,23 +114,18 @@ impl InteractivePicture {
         marks
     }
 
-    /// The marks of the user's choice, the cuts that have no link to show them, and the painted nodes.
+    /// The marks of the user's choice, and the cuts that have no link to show them.
     pub(super) fn marks(&self, ctx: &Context<Self>) -> Html {
-        let props = &ctx.props().picture_props;
         let size = ctx.props().size;
         let cuts = ctx.props().room_view.cuts.implied.iter();
         let mut marks = self.choice_marks(ctx);
         marks
             .extend(cuts.filter_map(|&(a, b)| Some(mark("implied-cut", self.link_outline(a, b)?))));
-        if marks.is_empty() && self.painted_nodes.is_empty() {
+        if marks.is_empty() {
             return Html::default();
         }
 
-        let nodes = props.snapshot.nodes.iter().enumerate();
-        let painted = nodes.filter(|(_, node)| self.painted_nodes.contains(&node.id));
-        let painted =
-            painted.filter_map(|(index, _)| Some(mark("painted", self.person_outline(index)?)));
-        html! { <svg class="drawn layer" viewBox={view_box(size)} aria-hidden="true">{ for painted }{ for marks }</svg> }
+        html! { <svg class="drawn layer" viewBox={view_box(size)} aria-hidden="true">{ for marks }</svg> }
     }
 
     /// The tooltip of what the pointer is on, towards the middle of the picture. The style sheet keeps it within the picture.
@@ -163,38 +157,6 @@ impl InteractivePicture {
             px(height)
         );
         Some(html! { <p {class} aria-hidden="true" {style}>{ text }</p> })
-    }
-
-    /// The controls of the tool Sides: the number of painted nodes, and the buttons Split and Clear.
-    pub(super) fn partition_controls(&self, ctx: &Context<Self>) -> Html {
-        let link = ctx.link();
-        let painted_count = self.painted_nodes.len();
-        let node_count = ctx.props().picture_props.snapshot.nodes.len();
-        html! {
-            <div class="picture-notes">
-                if self.tool == Tool::Sides {
-                    <p class="sides">
-                        <span>{ format!("{painted_count} of {node_count} painted") }</span>
-                        <button
-                            type="button"
-                            class="small"
-                            disabled={painted_count == 0 || painted_count == node_count}
-                            onclick={link.callback(|_: MouseEvent| PictureMsg::Partition)}
-                        >
-                            { "Split" }
-                        </button>
-                        <button
-                            type="button"
-                            class="small"
-                            disabled={painted_count == 0}
-                            onclick={link.callback(|_: MouseEvent| PictureMsg::ClearPaint)}
-                        >
-                            { "Clear" }
-                        </button>
-                    </p>
-                }
-            </div>
-        }
     }
 }
 

@@ -128,6 +128,7 @@ pub(super) fn panel_of(model: &Model) -> Option<&'static str> {
     match model.overlays.dialog {
         Some(Modal::Share(_) | Modal::Code) => Some("Share"),
         Some(Modal::Help(_) | Modal::Commands) => Some("Help"),
+        Some(Modal::Faults) => Some("More faults"),
         Some(Modal::Display) => Some("Display"),
         Some(Modal::Protocol) => Some("the choice of protocol"),
         None if model.overlays.menu.is_some() => Some("a node's menu"),

@@ -1,0 +1,153 @@
+//! The menu *Faults*, the dialog behind it, and the chips of lasting faults on the picture.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::sliders::Sliders;
+use crate::components::inspector::faults::{PartitionForm, fault_forms};
+use crate::components::widgets::context::PageContext;
+use crate::components::widgets::controls::{button, folded_section, send_on_click};
+use crate::components::widgets::dialogs::ModalDialog;
+use crate::components::widgets::keys::renewed_with;
+use crate::components::widgets::lucide::{self, icon};
+use crate::components::widgets::popover::Popover;
+use crate::components::widgets::toolbar::Toolbar;
+use crate::display::snapshot::{Snapshot, Status};
+use crate::page::action::{Action, PageAction};
+use crate::page::room::lasting_faults::LastingFault;
+
+/// The most chips. One more counts the other faults.
+const CHIPS_MAX: usize = 3;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct FaultsMenuProps {
+    pub act: Callback<PageAction>,
+    /// The faults that last.
+    pub fault_count: usize,
+}
+
+/// The button, which is marked while a fault lasts, and its menu.
+#[component]
+pub(super) fn FaultsMenu(FaultsMenuProps { act, fault_count }: &FaultsMenuProps) -> Html {
+    let face = html! {
+        <>
+            { "Faults" }
+            if *fault_count > 0 {
+                <span class="fault-count"><span class="unseen">{ ", lasting: " }</span>{ fault_count }</span>
+            }
+        </>
+    };
+    html! {
+        <Popover
+            class={classes!("faults-menu", (*fault_count > 0).then_some("lasting"))}
+            title="Loss, latency, splits and crashes"
+            {face}
+        >
+            <FaultRows {act} fault_count={*fault_count} />
+        </Popover>
+    }
+}
+
+/// The rows of the menu. They are a component, so that they follow the run only while the menu is open.
+#[component]
+fn FaultRows(FaultsMenuProps { act, fault_count }: &FaultsMenuProps) -> Html {
+    let Some(PageContext {
+        snapshot,
+        manual_faults,
+        ..
+    }) = use_context::<PageContext>()
+    else {
+        return Html::default();
+    };
+    let dispatch = &act.reform(PageAction::from);
+    let has = |status| snapshot.nodes.iter().any(|node| node.status == status);
+    let command_row =
+        |label, line: &str| button(dispatch, "", label, Action::Command(line.to_owned()));
+    let can_repair =
+        *fault_count > 0 || has(Status::Dead) || has(Status::Frozen) || !manual_faults.is_empty();
+
+    html! {
+        <>
+            <Sliders
+                {dispatch}
+                settings={&snapshot.settings}
+                protocol_config={snapshot.choice}
+                only={["loss", "latency"].as_slice()}
+            />
+            <hr />
+            { folded_section("Choose the sides of a split", html! { <PartitionForm {dispatch} nodes={snapshot.nodes.clone()} /> }) }
+            if has(Status::Up) || has(Status::Frozen) { { command_row("Kill all", "stop") } }
+            if has(Status::Dead) { { command_row("Restart all", "restart all") } }
+            if has(Status::Up) && has(Status::Frozen) { { command_row("Freeze the others", "freeze") } }
+            if has(Status::Frozen) { { command_row("Thaw all", "thaw") } }
+            <button type="button" onclick={act.reform(|_| PageAction::MoreFaults)}>{ "More faults…" }</button>
+            <hr />
+            <button type="button" disabled={!can_repair} onclick={act.reform(|_| PageAction::RepairEverything)}>
+                { "Repair everything" }
+            </button>
+        </>
+    }
+}
+
+/// The dialog with the faults of single links and nodes, the schedules, and the list of all that last.
+pub(crate) fn faults_dialog(
+    dispatch: &Callback<Action>,
+    snapshot: &Rc<Snapshot>,
+    refusal: Option<&str>,
+) -> Html {
+    html! {
+        <ModalDialog {dispatch} class="faults" title="More faults">
+            { fault_forms(dispatch, snapshot) }
+            // The dialog covers the command bar, and its announcements.
+            <p class="refused" role="alert">{ refusal.unwrap_or_default() }</p>
+        </ModalDialog>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct FaultChipsProps {
+    pub dispatch: Callback<Action>,
+    pub faults: Rc<Vec<LastingFault>>,
+}
+
+/// A chip for each lasting fault. A press ends that fault.
+#[component]
+pub(super) fn FaultChips(FaultChipsProps { dispatch, faults }: &FaultChipsProps) -> Html {
+    let act = use_context::<PageContext>()
+        .map(|page| page.act)
+        .unwrap_or_default();
+    let chip = |LastingFault { label, end }: &LastingFault| {
+        let onclick = send_on_click(dispatch, Action::Command(end.clone()));
+        renewed_with(
+            label,
+            html! {
+                <button
+                    type="button"
+                    aria-label={format!("End: {label}")}
+                    title={format!("{label}. To end it: {end}")}
+                    {onclick}
+                >
+                    <span>{ label }</span>
+                    { icon(lucide::X) }
+                </button>
+            },
+        )
+    };
+    let shown_count = if faults.len() > CHIPS_MAX {
+        CHIPS_MAX - 1
+    } else {
+        faults.len()
+    };
+
+    html! {
+        <Toolbar class="fault-chips" label="Lasting faults">
+            <>{ for faults[..shown_count].iter().map(chip) }</>
+            if shown_count < faults.len() {
+                <button type="button" class="other-faults" onclick={act.reform(|_| PageAction::MoreFaults)}>
+                    { format!("{} more…", faults.len() - shown_count) }
+                </button>
+            }
+        </Toolbar>
+    }
+}

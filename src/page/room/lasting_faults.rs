@@ -1,0 +1,98 @@
+//! The faults of the network that last until somebody ends them: each with a short name, and the command that ends it.
+
+use crate::base::english::capital;
+use crate::command::{Command, Scope};
+use crate::display::snapshot::{Fault, Snapshot};
+use crate::history::runs::History;
+use crate::network::LinkSetting;
+use crate::page::room::rehearsal::Rehearsal;
+use crate::recording::TimedCommand;
+
+/// A fault as a chip on the picture.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct LastingFault {
+    pub label: String,
+    pub end: String,
+}
+
+/// Returns the faults of the current run, whose snapshot this is.
+pub(crate) fn lasting_faults(history: &History, snapshot: &Snapshot) -> Vec<LastingFault> {
+    let of_links = snapshot.faults.iter().enumerate().map(|(index, fault)| {
+        // A partition is listed first.
+        let is_partition = index == 0 && history.simulation().network().links.cuts.is_partitioned();
+        let label = match setting_of_all_links(fault, snapshot) {
+            _ if is_partition => "Split".to_owned(),
+            Some(setting) => capital(&setting),
+            None => fault.what.clone(),
+        };
+        LastingFault {
+            label,
+            end: fault.undo.clone(),
+        }
+    });
+    let schedules = snapshot.schedules.iter().map(|schedule| LastingFault {
+        label: schedule.line.clone(),
+        end: format!("calm {}", schedule.number),
+    });
+    of_links
+        .chain(chosen_latency(history))
+        .chain(schedules)
+        .collect()
+}
+
+/// Returns the commands of *Repair everything*. They also bring back the dead and the frozen.
+pub(crate) fn repair_commands(history: &History) -> Vec<String> {
+    let mut rehearsal = Rehearsal::of(history.simulation());
+    rehearsal.end_faults();
+    if let Some(latency) = chosen_latency(history) {
+        rehearsal.give(&latency.end);
+    }
+    rehearsal.lines
+}
+
+/// Returns the setting for all links that a fault consists of, such as `loss 30%`.
+fn setting_of_all_links(fault: &Fault, snapshot: &Snapshot) -> Option<String> {
+    let mut settings = snapshot.settings.iter();
+    let (name, value) = settings.find(|(name, _)| fault.undo == format!("{name} default"))?;
+    Some(format!("{name} {value}"))
+}
+
+/// Returns the latency, if the visitor has chosen it. Every room has some latency, so that of a scenario or of a step is no fault.
+fn chosen_latency(history: &History) -> Option<LastingFault> {
+    let sets_latency = |given: &&TimedCommand| {
+        matches!(
+            given.command,
+            Command::Links(LinkSetting::Latency(_), Scope::Everywhere)
+        )
+    };
+    let alone = history
+        .edits()
+        .iter()
+        .filter_map(|edit| edit.only_command());
+    let mut chosen = Vec::from_iter(alone.filter(sets_latency));
+    if chosen.is_empty() {
+        return None;
+    }
+
+    // Each choice stands for one command: the room may have an equal one at the same instant.
+    let mut is_chosen = |given: &&TimedCommand| {
+        let index = chosen.iter().position(|choice| choice == given);
+        index.map(|index| chosen.swap_remove(index)).is_some()
+    };
+    let mut latest_first = history
+        .simulation()
+        .commands()
+        .iter()
+        .rev()
+        .filter(sets_latency);
+    let current = latest_first.next().filter(&mut is_chosen)?;
+    let of_room = latest_first.find(|given| !is_chosen(given));
+    let end = of_room.map_or("latency default".to_owned(), |given| {
+        given.command.to_string()
+    });
+    let line = current.command.to_string();
+    (line != end).then(|| LastingFault {
+        label: capital(&line),
+        end,
+    })
+}
