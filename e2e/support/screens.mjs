@@ -5,7 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { openHeld, pass, passUntil } from "./clock.mjs";
 import { WINDOWS, tourGrowing } from "./growing.mjs";
 import { saveScreenshot, test } from "./harness.mjs";
-import { button, header, isPlaying, must, open, playButton, rest, showMore, tab, view } from "./page.mjs";
+import { button, choose, help, isPlaying, must, open, playButton, rest, share, showMore, tab, view } from "./page.mjs";
 import { playLesson, playPuzzle } from "./playing.mjs";
 import { faultsOfSight } from "./sight.mjs";
 
@@ -123,8 +123,13 @@ async function tourMenus(page, look) {
     await page.keyboard.press("Escape");
     await pass(page, 1);
   }
-  for (const name of ["Help", "Display", "Share"]) {
-    await header(page, name);
+  for (const [name, opens] of [
+    ["Keys", () => help(page, "Keys")],
+    ["Display", () => help(page, "Display")],
+    ["More faults", () => choose(page, "Faults", "More faults…")],
+    ["Share", () => share(page)],
+  ]) {
+    await opens();
     await look(name);
     await page.keyboard.press("Escape");
     await pass(page, 1);

@@ -111,11 +111,15 @@ async function findFaults() {
   const surfaces = [...scope.querySelectorAll("*")]
     .filter(isOpaque)
     .map((element) => ({ element, box: boxOf(element.getBoundingClientRect()) }));
-  /** A menu or a bar floats above the page, with a background of its own. */
+  /** A menu, a tooltip or a bar floats above the page, with a background of its own. */
   const isMenu = cached((element) => {
     const { position, zIndex } = style(element);
     if (!isOpaque(element)) return false;
-    return /fixed|sticky/.test(position) || (zIndex !== "auto" && element.querySelector(CONTROLS) !== null);
+    return (
+      element.role === "tooltip" ||
+      /fixed|sticky/.test(position) ||
+      (zIndex !== "auto" && element.querySelector(CONTROLS) !== null)
+    );
   });
 
   /** Returns the other elements above an element, in the middle of a box. */

@@ -45,7 +45,7 @@ test("cards: five fit into 850 x 525 with three lines of log, and a sixth takes 
   assert.equal(await page.locator(".free-place").count(), 0);
 });
 
-test("cards: rows are in one order, and say what is missing, old or just learnt", async ({ newPage }) => {
+test("cards: rows are in one order, and say what is missing or old", async ({ newPage }) => {
   const page = await open(newPage);
   assert.deepEqual((await rows(page, "edsger")).slice(1, 4), [
     "grace 8002 not heard yet",
@@ -56,7 +56,7 @@ test("cards: rows are in one order, and say what is missing, old or just learnt"
   await must(page, "book ada Solaris");
   assert.equal((await rows(page, "grace"))[0], "ada 8001 Dune old v1");
   await run(page, 'until grace knows "Solaris"');
-  assert.equal((await rows(page, "grace"))[0], "ada 8001 Solaris new v2");
+  assert.equal((await rows(page, "grace"))[0], "ada 8001 Solaris v2");
   const log = (await texts(card(page, "grace").locator(".card-log li"))).join("\n");
   assert.match(log, /← from ada: Solaris new/);
   assert.match(log, /→ to edsger: Solaris sent/);
@@ -95,7 +95,7 @@ test("cards: a press on a shortened table shows twelve whole ones in one order, 
 });
 
 test("cards: a log of one line keeps the news", async ({ newPage }) => {
-  const page = await open(newPage, { viewport: { width: 1366, height: 650 } });
+  const page = await open(newPage, { viewport: { width: 1366, height: 620 } });
   await must(page, "set ttl 9; new 7; run 9s; book ada Kim");
   await run(page, "30s");
   assert.deepEqual(new Set(await logLines(page)), new Set([1]));
@@ -297,7 +297,7 @@ test("cards: the narrowest ones show names of seven letters whole", async ({ new
 test("cards: on a phone the legend of a crowd stays below the picture", async ({ newPage }) => {
   const page = await open(newPage, { path: "#new%2024", viewport: { width: 390, height: 664 }, hasTouch: true });
   await playButton(page).tap();
-  await becomes(() => texts(page.locator(".legend .key")), ["who told whom", "has heard"]);
+  await becomes(() => texts(page.locator(".legend .key")), ["has heard", "who told whom"]);
 
   const tops = await page.locator(".legend .key").evaluateAll((all) => all.map((one) => one.offsetTop));
   assert.equal(tops[0], tops[1]);

@@ -32,16 +32,14 @@ test("exchange: Step goes through a ping, and Try follows the failure", async ({
   assert.equal(await isPlaying(page), true);
 });
 
-test("exchange: an opened message leads to it, and the rules come on request", async ({ newPage }) => {
+test("exchange: an opened message leads to it, and the rules get their numbers", async ({ newPage }) => {
   const page = await open(newPage);
   await run(page, "6s");
   await card(page, "grace").locator(".card-log li", { hasText: "←" }).first().click();
   await button(page, "Follow it").click();
   await becomes(() => labels(page), /\b[12] \w/);
   assert.equal(await page.locator(".cards.full > .card").count(), 5);
-  await page.locator(".following summary").click();
-  await button(page, "Show the rules").click();
-  await becomes(() => page.locator(".all-rules li").count(), 5);
+  assert.equal(await page.locator(".rules .rule-number").count(), 5);
   await page.locator(".following summary").click();
   await button(page, "Everything at once").click();
   await rest(page);

@@ -33,7 +33,7 @@ for (const [size, options] of Object.entries({ "on a laptop": {}, "on a phone": 
     };
 
     const bottom = (await page.locator(".transport").boundingBox()).y;
-    for (const part of [page.locator(".narration"), page.locator(".picture-room"), title(page)]) {
+    for (const part of [page.locator(".caption-text"), page.locator(".picture-room"), title(page)]) {
       const { y, height } = await part.boundingBox();
       assert.ok(y >= 0 && y + height <= bottom, `${part} ends at ${y + height} of ${bottom}`);
     }

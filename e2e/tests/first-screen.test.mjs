@@ -19,6 +19,7 @@ import {
   menu,
   must,
   open,
+  run,
   showMore,
 } from "../support/page.mjs";
 
@@ -78,11 +79,13 @@ test("first screen: later controls appear with use, and move nothing", async ({ 
       ),
     );
   const before = await where();
-  const later = ["Undo", "Redo"];
-  for (const name of later) assert.equal(await button(page, name).isVisible(), false, name);
+  const undo = await button(page, "Undo").boundingBox();
   await must(page, "run 3s");
   await button(page, "Freeze all").click();
-  for (const name of later) await becomes(() => button(page, name).isVisible(), true, name);
+  assert.equal(await button(page, "Redo").isVisible(), false);
+  await button(page, "Undo").click();
+  await button(page, "Redo").waitFor();
+  assert.deepEqual(await button(page, "Undo").boundingBox(), undo);
   assert.deepEqual(await where(), before);
 });
 
@@ -123,4 +126,30 @@ test("first screen: on a phone a card links its node to one from a list; on a pr
   const projector = await open(newPage, { path: "?present=1" });
   await projector.keyboard.press(",");
   await projector.getByText("this is the start of the run").and(projector.locator("#echo")).waitFor();
+});
+
+test("first screen: it has no text under 13 px, and a phone keeps the headline in sight", async ({ newPage }) => {
+  const page = await open(newPage, { path: "", viewport: { width: 1440, height: 790 }, reducedMotion: "reduce" });
+  await run(page, "10s");
+  const sizes = await page
+    .locator(".app :not(.unseen, title, option)")
+    .evaluateAll((all) =>
+      all
+        .filter((one) => one.checkVisibility() && [...one.childNodes].some((node) => node.data?.trim()))
+        .map((one) => [Number.parseFloat(getComputedStyle(one).fontSize), one.textContent]),
+    );
+  assert.deepEqual(
+    sizes.filter(([size]) => size < 12.95),
+    [],
+  );
+
+  await page.setViewportSize({ width: 390, height: 664 });
+  await button(page, "Kill leslie").click();
+  const [toolbar, headline] = await Promise.all(
+    [".room-tools", ".caption p"].map((part) => page.locator(part).boundingBox()),
+  );
+  assert.ok((await page.evaluate(() => scrollY)) > 600);
+  assert.ok(headline.y >= toolbar.y + toolbar.height - 1 && headline.y < 120, JSON.stringify([toolbar, headline]));
+  await button(page, "Undo").click();
+  await becomes(() => page.locator(".card.dead").count(), 0);
 });

@@ -5,21 +5,17 @@ import { axe, test } from "../support/harness.mjs";
 import { becomes, button, caption, card, cards, must, open, run, settled } from "../support/page.mjs";
 
 test.inBothBuilds(
-  "free play: a kill breaks links, has its button beside its sentence, and Start afresh ends it",
+  "free play: a kill breaks links, has its button at the caption's end, and Start afresh ends it",
   async ({ newPage }) => {
     const page = await open(newPage, { viewport: { width: 1920, height: 945 } });
-    assert.equal(await button(page, "Start afresh").count(), 0);
+    assert.ok(await button(page, "Start afresh").isDisabled());
     await run(page, "9s");
     await button(page, "Kill grace").click();
 
     await becomes(() => caption(page), /can still go round by Leslie/);
     assert.equal(await page.locator(".link.broken").count(), 2);
-    const sentence = await page.locator(".caption p").evaluate((paragraph) => {
-      const range = document.createRange();
-      range.selectNodeContents(paragraph);
-      return range.getBoundingClientRect().right;
-    });
-    assert.ok((await button(page, "Try it: give Ada a new book").boundingBox()).x - sentence < 40);
+    const end = async (part) => part.evaluate((element) => element.getBoundingClientRect().right);
+    assert.equal(await end(button(page, "Try it: give Ada a new book")), await end(page.locator(".narration")));
     assert.deepEqual((await axe(page)).violations, []);
 
     await button(page, "Add node").click();

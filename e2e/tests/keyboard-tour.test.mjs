@@ -63,7 +63,7 @@ test("walk: gossip, a fault, back in time, two losses compared and a link, by ke
   await becomes(async () => [await badge(page), await clock(page)], ["LIVE", then]);
 
   // Two values of loss, side by side.
-  await page.locator(".everyone > summary").press("Enter");
+  await page.locator(".view-tools [aria-pressed=true]").focus();
   await press(page, "Compare");
   await becomes(() => focused(page), /^Compare it with/);
   await page.keyboard.type("loss 30%\n");
@@ -79,6 +79,7 @@ test("walk: gossip, a fault, back in time, two losses compared and a link, by ke
   // A link, and the page that it opens.
   await press(page, "Share");
   const window = page.getByRole("dialog", { name: "Share" });
+  await window.getByText("What the link opens").press("Enter");
   await press(page, "This moment");
   const link = window.getByRole("textbox", { name: "Link", exact: true });
   await becomes(() => link.inputValue(), /#w\d+\./);

@@ -31,7 +31,7 @@ const tooSmall = (page) =>
     all
       .filter((one) => !one.closest(".skip") && one.type !== "range")
       // For a mouse, the lines of a card are as high as their text.
-      .filter((one) => !one.matches(".line, .changes") || matchMedia("(width < 700px)").matches)
+      .filter((one) => !one.matches(".line, .changes, .whole-log") || matchMedia("(width < 700px)").matches)
       .map((one) => [one.ariaLabel ?? one.innerText, one.getBoundingClientRect()])
       .filter(([, { width, height }]) => width > 1 && (width < 24 || height < 24))
       .map(([name, { width, height }]) => `${name} ${Math.round(width)} x ${Math.round(height)}`),

@@ -111,7 +111,7 @@ test("things: a finger cuts, links, drops and undoes on a phone", async ({ newPa
   await action(page, "Cut").tap();
   await becomes(() => cuts(page), 2);
   await shot(page, "things-phone-cut");
-  await button(page, "Undo cut ada <-> grace").tap();
+  await button(page, "Undo").tap();
   await becomes(() => cuts(page), 0);
 
   await tap(page, await person(page, ADA));

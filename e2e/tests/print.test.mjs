@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "../support/harness.mjs";
-import { button, card, help, look, open, run, tab } from "../support/page.mjs";
+import { button, card, help, open, run, tab, view as look } from "../support/page.mjs";
 
 /** Returns printed controls, and elements that hide a part of their content. */
 const wrong = (page) =>
@@ -15,7 +15,7 @@ const wrong = (page) =>
       (one) =>
         isShown(one) &&
         !one.matches(
-          ".card-name, .line, .why, .chip, .lane-name, .matrix *, .row *, [data-point], td button, th button",
+          ".card-name, .line, .why, .chip, .fold-rules, .rule-value, .lane-name, .matrix *, .row *, [data-point], td button, th button",
         ),
     );
     const around = [

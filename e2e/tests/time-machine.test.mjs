@@ -282,7 +282,7 @@ test("time machine: a command in the past forks the run; runs can be opened, ren
 test("time machine: undo and redo by button and by keys", async ({ newPage }) => {
   const page = await open(newPage);
   const [undo, redo] = [button(page, "Undo"), button(page, "Redo")];
-  assert.deepEqual([await undo.count(), await redo.count()], [0, 0], "there is nothing to undo or redo yet");
+  assert.deepEqual([await undo.isEnabled(), await redo.count()], [false, 0], "there is nothing to undo or redo yet");
   await run(page, "12s");
   const plain = await fingerprint(page);
   const frozen = () => page.locator(".card.frozen").count();

@@ -37,7 +37,14 @@ function translator() {
 async function twins(newPage, path, part) {
   const plain = await open(newPage, { path });
   const translated = await open(newPage, { path, init: translator });
-  const words = async (page) => (await page.locator(part).allTextContents()).join().toUpperCase();
+  // Translated words take more space, which may leave a log fewer lines.
+  const textsOf = (parts) =>
+    parts.map((one) => {
+      const copy = one.cloneNode(true);
+      copy.querySelectorAll(".card-log li + li").forEach((line) => line.remove());
+      return copy.textContent;
+    });
+  const words = async (page) => (await page.locator(part).evaluateAll(textsOf)).join().toUpperCase();
 
   const both = async (act) => {
     await translated.evaluate(() => window.translateNow());

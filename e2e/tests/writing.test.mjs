@@ -80,7 +80,7 @@ test("writing: a protocol opens as a script in its room, which never runs old co
 
 test("writing: a change to a protocol's script survives a reload", async ({ newPage }) => {
   const page = await open(newPage, { path: "?scenario=ping-ask-suspect", viewport: LAPTOP });
-  await button(page, "Read and change the code").click();
+  await button(page, "Code").click();
   await write(page, "// My own SWIM.");
   await page.locator(".code-status.outdated").waitFor();
   await page.reload();

@@ -35,7 +35,7 @@ pub(crate) fn partition<T: PartialEq + Copy>(ports: &[u16], marks: &[T]) -> Resu
         }
     }
     if sides.len() < 2 {
-        return Err("all nodes are on one side; choose some for the other".to_owned());
+        return Err("all nodes are on one side; paint some onto the other".to_owned());
     }
     if ports.len() > NAMED_MAX {
         return Err(format!(

@@ -40,7 +40,7 @@ pub(crate) fn fault_forms(dispatch: &Callback<Action>, snapshot: &Rc<Snapshot>) 
             { folded_section("Links", html! { <LinksPanel {dispatch} nodes={nodes.clone()} {settings} /> }) }
             <ScheduledFaultsPanel {dispatch} {snapshot} />
             if !snapshot.faults.is_empty() {
-                { paragraph("group", "Current faults") }
+                { paragraph("group", "Current faults of the network") }
                 <ul class="wrong">{ for snapshot.faults.iter().map(|fault| fault_item(dispatch, fault)) }</ul>
             }
         </>

@@ -226,7 +226,7 @@ fn echo_line(props: &CommandBarProps) -> Html {
     renewed_with(
         &props.echo.text(),
         html! {
-            <div {class}>
+            <div {class} role="tooltip">
                 <pre id="echo" class={classes!("echo", echo_class(&props.echo))}>{ echo_content(&props.echo) }</pre>
                 if !props.completions.is_empty() {
                     <span class="completions" aria-hidden="true">{ props.completions.join("  ") }</span>

@@ -124,6 +124,7 @@ pub(super) fn FaultChips(FaultChipsProps { dispatch, faults }: &FaultChipsProps)
             html! {
                 <button
                     type="button"
+                    class="chip"
                     aria-label={format!("End: {label}")}
                     title={format!("{label}. To end it: {end}")}
                     {onclick}
@@ -144,7 +145,7 @@ pub(super) fn FaultChips(FaultChipsProps { dispatch, faults }: &FaultChipsProps)
         <Toolbar class="fault-chips" label="Lasting faults">
             <>{ for faults[..shown_count].iter().map(chip) }</>
             if shown_count < faults.len() {
-                <button type="button" class="other-faults" onclick={act.reform(|_| PageAction::MoreFaults)}>
+                <button type="button" class="chip other-faults" onclick={act.reform(|_| PageAction::MoreFaults)}>
                     { format!("{} more…", faults.len() - shown_count) }
                 </button>
             }

@@ -71,6 +71,7 @@ const WIDTH_FOR_ONE_LINE_PX: f64 = 320.0;
 const TALLEST: f64 = 1.25;
 /// The width of an inset beside the picture, and the height of one below it, in CSS pixels at the default text size.
 const INSET_PX: (f64, f64) = (296.0, 176.0);
+const INSET_WIDTH_MIN_PX: f64 = 225.0;
 const INSET_ROW_PX: f64 = 18.0;
 /// The smallest space that has tools, in CSS pixels.
 const WIDTH_FOR_TOOLS_PX: f64 = 280.0;
@@ -109,7 +110,7 @@ pub(crate) fn PictureFrame(
     let bottom_row_px = if has_one_line { line_px } else { 2.0 * line_px };
     // An inset stands beside the picture, or below it where that leaves the picture more space.
     let inset = exchange.and_then(|exchange| exchange.inset.as_ref());
-    let inset_width = INSET_PX.0 * props.text;
+    let inset_width = (INSET_PX.0 * props.text).min(width / 2.0);
     let inset_height = INSET_PX.1 * props.text;
     // Two tables have a row for each node, a heading and a caption.
     let needed_height = match inset {
@@ -119,8 +120,10 @@ pub(crate) fn PictureFrame(
         _ => inset_height,
     };
     let (beside_px, below_px) = match inset {
-        Some(_) if width >= 2.0 * inset_width => (inset_width, 0.0),
-        Some(_) if height >= 2.2 * inset_height => (0.0, needed_height.min(inset_height)),
+        Some(_) if inset_width < INSET_PX.0 * props.text && height >= 2.2 * inset_height => {
+            (0.0, needed_height.min(inset_height))
+        }
+        Some(_) if inset_width >= INSET_WIDTH_MIN_PX * props.text => (inset_width, 0.0),
         _ => (0.0, 0.0),
     };
     let size @ (board_width, board_height) = (

@@ -74,6 +74,7 @@ pub(crate) fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
                 </Toolbar>
                 { protocol_details(dispatch, running_config, room_timing, &selection) }
             </div>
+            { buttons(dispatch, running_config, *selection) }
         </ModalDialog>
     }
 }
@@ -139,7 +140,7 @@ fn purpose_group(
     html! { <div><h3>{ purpose.heading() }</h3>{ for rows }</div> }
 }
 
-/// The chosen protocol: its idea, its picture, its paper, its options, and the buttons that run it.
+/// The chosen protocol: its idea, its picture, its paper and its options.
 fn protocol_details(
     dispatch: &Callback<Action>,
     running_config: ProtocolConfig,
@@ -150,14 +151,6 @@ fn protocol_details(
     let showcase = Showcase::of(&entry);
     let conflict = config.conflict();
     let options = (0..entry.about.options.len()).map(|index| option_fields(selection, index));
-    let on_use_in_room = send_all_on_click(
-        dispatch,
-        [
-            Action::Dialog(None),
-            Action::Command(format!("protocol {config}")),
-        ],
-    );
-    let on_open_showcase = send_on_click(dispatch, Action::Scenario(showcase.index));
     html! {
         <section class="protocol-details" aria-label={entry.guide.title}>
             <h3>{ entry.guide.title }</h3>
@@ -175,19 +168,36 @@ fn protocol_details(
             if config != running_config && conflict.is_none() {
                 { for room_timing.and_then(|room_timing| timing_warning(dispatch, room_timing, config)) }
             }
-            <p
-                class="protocol-buttons"
-            >
-                <button
-                    type="button"
-                    disabled={config == running_config || conflict.is_some()}
-                    onclick={on_use_in_room}
-                >
-                    { "Use it in my room" }
-                </button>
-                <button type="button" class="primary" onclick={on_open_showcase}>{ "Show me" }</button>
-            </p>
         </section>
+    }
+}
+
+/// The buttons that run the chosen protocol. They stay in sight, and in one place, however long its description is.
+fn buttons(
+    dispatch: &Callback<Action>,
+    running_config: ProtocolConfig,
+    Selection { entry, config }: Selection,
+) -> Html {
+    let on_use_in_room = send_all_on_click(
+        dispatch,
+        [
+            Action::Dialog(None),
+            Action::Command(format!("protocol {config}")),
+        ],
+    );
+    let on_open_showcase = send_on_click(dispatch, Action::Scenario(Showcase::of(&entry).index));
+    html! {
+        <p class="protocol-buttons">
+            <strong>{ entry.guide.title }</strong>
+            <button
+                type="button"
+                disabled={config == running_config || config.conflict().is_some()}
+                onclick={on_use_in_room}
+            >
+                { "Use it in my room" }
+            </button>
+            <button type="button" class="primary" onclick={on_open_showcase}>{ "Show me" }</button>
+        </p>
     }
 }
 

@@ -192,13 +192,18 @@ fn freeze_button(
     summary: &ToolbarSummary,
     class: &'static str,
 ) -> Html {
-    let (label, line) = if summary.are_most_frozen {
-        ("Thaw all", "thaw")
+    let (icon_path, label, line) = if summary.are_most_frozen {
+        (lucide::FLAME, "Thaw all", "thaw")
     } else {
-        ("Freeze all", "freeze")
+        (lucide::SNOWFLAKE, "Freeze all", "freeze")
     };
     let onclick = send_on_click(dispatch, Action::Command(line.to_owned()));
-    html! { <button type="button" {class} disabled={!summary.has_nodes} {onclick}>{ label }</button> }
+    html! {
+        <button type="button" {class} disabled={!summary.has_nodes} {onclick}>
+            { icon(icon_path) }
+            <span>{ label }</span>
+        </button>
+    }
 }
 
 fn split_button(

@@ -28,7 +28,7 @@ pub(super) fn forecast(facts: &Facts<'_>) -> Option<Headline> {
 
     let forecast = facts.prospects.forecast(run)?;
     let action = facts.action()?;
-    let next_book = fitting_after(&action, next_book(facts, &forecast, &change));
+    let next_book = fitting_after(&action, next_book(facts, &forecast, &change, command));
     let label = format!("Try it: give {} a new book", facts.name(forecast.origin));
     let headline = Headline::new(action)
         .result(next_book)
@@ -185,7 +185,12 @@ fn lacks_rounds(run: &Simulation) -> bool {
 }
 
 /// Returns what will become of the next book, in a longer and a shorter wording.
-fn next_book(facts: &Facts<'_>, forecast: &Forecast, change: &Change) -> [String; 2] {
+fn next_book(
+    facts: &Facts<'_>,
+    forecast: &Forecast,
+    change: &Change,
+    command: &Command,
+) -> [String; 2] {
     let run = facts.run;
     let running_count = run.ids_where(|member| member.status == Status::Up).len();
     let everyone = if running_count < run.members().len() {
@@ -195,8 +200,15 @@ fn next_book(facts: &Facts<'_>, forecast: &Forecast, change: &Change) -> [String
     };
     let is_repair = *change == Change::Repair;
 
+    // A link's settings put up no wall, so an earlier fault has.
+    let is_earlier = |cause: &Cause| {
+        matches!(command, Command::Links(..))
+            && !matches!(cause, Cause::Lost(_))
+            && !lasting_faults(facts).is_empty()
+    };
+
     let (long, short) = match forecast.fate {
-        Fate::Blocked(_) if is_repair => {
+        Fate::Blocked(ref finding) if is_repair || is_earlier(&finding.cause) => {
             ("still cannot reach everyone".to_owned(), "is still blocked")
         }
         Fate::Blocked(_) => ("cannot reach everyone".to_owned(), "is blocked"),

@@ -338,7 +338,8 @@ impl Model {
         }
         self.navigation.waiting_link = None;
         let echo = self.session.done_message().map_or(echo, str::to_owned);
-        self.bar.echo = Echo::Done(echo.into());
+        self.bar.echo = Echo::Routine(echo.into());
+        self.bar.last_line = None;
         self.set_stored_at(stored_at);
         self.say_how_to_get_back();
         if self.session.is_seeking() {

@@ -86,9 +86,7 @@ fn book_row(props: &BooksTableProps, row: &TableRow) -> Html {
     let title = shown_title(row);
 
     let mut columns = props.columns.with_name(&origin.name);
-    // The node's own row gets a pencil only if the title fits beside it without shrinking.
-    let has_pencil = is_own && columns.of_own_row().title_scale(&title, "").is_none();
-    if has_pencil {
+    if is_own {
         columns = columns.of_own_row();
     }
 
@@ -124,7 +122,6 @@ fn book_row(props: &BooksTableProps, row: &TableRow) -> Html {
                     {title}
                     status={props.holder_status}
                     typed_title={props.typed_title.clone()}
-                    {has_pencil}
                     is_tab_stop={props.has_tab_stop}
                 />
             } else {
@@ -186,7 +183,7 @@ fn full_version(row: &TableRow) -> String {
 
 /// Returns as much of a row's version and state as fits beside its title.
 fn version_note(row: &TableRow, title: &str, columns: TableColumns) -> String {
-    if row.state == RowState::Current && !columns.has_versions {
+    if matches!(row.state, RowState::Current | RowState::JustLearnt) && !columns.has_versions {
         return String::new();
     }
     let full_version = full_version(row);
@@ -298,7 +295,6 @@ struct OwnFavouriteProps {
     typed_title: Option<String>,
     title: AttrValue,
     status: Status,
-    has_pencil: bool,
     is_tab_stop: bool,
 }
 
@@ -364,11 +360,7 @@ fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
                 {onclick}
             >
                 <span>{ &props.title }</span>
-                if typed.is_some() {
-                    <small class="draft-mark">{ "draft" }</small>
-                } else if props.has_pencil {
-                    { icon(lucide::PENCIL) }
-                }
+                if typed.is_some() { <small class="draft-mark">{ "draft" }</small> } else { { icon(lucide::PENCIL) } }
             </button>
             if *is_editing {
                 <FavouriteField

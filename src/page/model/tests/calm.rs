@@ -188,3 +188,15 @@ fn only_the_first_rumor_of_the_home_page_is_slowed_down() {
     tab.wait(1_000);
     assert!(seconds(&tab) > 0.95);
 }
+
+#[test]
+fn a_loss_is_not_blamed_for_an_earlier_split() {
+    let mut tab = open("?explore");
+    tab.give("run 9s");
+    tab.act(Action::Split);
+    click(&mut tab, "loss 20%");
+    assert_eq!(
+        tab.model.caption().headline(),
+        "You set loss to 20%. Ada's next book still cannot reach everyone."
+    );
+}
