@@ -308,10 +308,10 @@ test("access: at 400% every control can be reached without scrolling sideways", 
     ["Page", ["Present", "Keys", /^Display/, "Share"]],
     ["Speed", ["event", "round"]],
     ["Add", ["Add them"]],
-    ["Faults", ["Kill all", "More faults…"]],
+    ["Faults", ["Split the room", "Kill all", "More faults…"]],
     [
       "Everyone",
-      ["Split the room", "Picture and cards", "Knowledge", "Messages", "Spread", "Zoom in", "Inspector", /^Protocol/],
+      ["Freeze all", "Picture and cards", "Knowledge", "Messages", "Spread", "Zoom in", "Inspector", /^Protocol/],
     ],
   ]) {
     const panel = await menu(page, name);

@@ -204,3 +204,20 @@ test("faults: the chosen link stays when another node leaves, and a button says 
   const values = ["#way-from", "#way-to", "#latency-text"].map((field) => panel.locator(field).inputValue());
   assert.deepEqual(await Promise.all(values), ["8003", "8004", "123ms"]);
 });
+
+test("faults: a form refuses in its own words, and the dialog shows no earlier error", async ({ newPage }) => {
+  const page = await open(newPage);
+  const form = await menu(page, "Add");
+  await form.getByLabel("How many").fill("4000");
+  await button(form, "Add them").click();
+  await page.locator("#echo.refused").waitFor();
+  assert.equal(await (await menu(page, "Add")).getByLabel("How many").inputValue(), "4000");
+
+  const panel = await faults(page);
+  await panel.locator("#lasts").fill("9");
+  await becomes(
+    async () => (await panel.getByRole("alert").allInnerTexts()).join(""),
+    /^The fault has to end before it comes again[^:]*$/,
+  );
+  assert.ok(await button(panel, "Schedule").isDisabled());
+});

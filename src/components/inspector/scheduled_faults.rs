@@ -174,6 +174,10 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
             Action::Command(format!("every {}s for {}s {fault}", *period_s, *duration_s))
         })
     };
+    let seconds = |text: &str| text.parse::<f64>().ok();
+    let is_too_long = seconds(&duration_s)
+        .zip(seconds(&period_s))
+        .is_some_and(|(duration, period)| duration > period);
     let onchange = state_setter(&fault_index).reform(|event: Event| target_selected_index(&event));
     let fault_options = REPEATABLE_FAULTS
         .iter()
@@ -227,11 +231,18 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
                 <button
                     type="submit"
                     class="primary"
+                    disabled={is_too_long}
                 >
                     { "Schedule" }
                 </button>
             </p>
-            { paragraph("note", "It first happens after one period.") }
+            if is_too_long {
+                <p class="refused" role="alert">
+                    { "The fault has to end before it comes again. Shorten it, or repeat it less often." }
+                </p>
+            } else {
+                { paragraph("note", "It first happens after one period.") }
+            }
         </form>
     }
 }
@@ -286,7 +297,7 @@ fn ChurnForm(props: &ChurnFormProps) -> Html {
                     />
                     { " s" }
                 </label>
-                <button type="submit" class="primary">{ "Churn" }</button>
+                <button type="submit" class="primary">{ "Start the crashes" }</button>
             </p>
         </form>
     }

@@ -25,11 +25,19 @@ pub(super) struct FaultsMenuProps {
     pub act: Callback<PageAction>,
     /// The faults that last.
     pub fault_count: usize,
+    /// *Split*, for a toolbar that has no space for it.
+    pub children: Html,
 }
 
 /// The button, which is marked while a fault lasts, and its menu.
 #[component]
-pub(super) fn FaultsMenu(FaultsMenuProps { act, fault_count }: &FaultsMenuProps) -> Html {
+pub(super) fn FaultsMenu(
+    FaultsMenuProps {
+        act,
+        fault_count,
+        children,
+    }: &FaultsMenuProps,
+) -> Html {
     let face = html! {
         <>
             { "Faults" }
@@ -44,14 +52,20 @@ pub(super) fn FaultsMenu(FaultsMenuProps { act, fault_count }: &FaultsMenuProps)
             title="Loss, latency, splits and crashes"
             {face}
         >
-            <FaultRows {act} fault_count={*fault_count} />
+            <FaultRows {act} fault_count={*fault_count}>{ children.clone() }</FaultRows>
         </Popover>
     }
 }
 
 /// The rows of the menu. They are a component, so that they follow the run only while the menu is open.
 #[component]
-fn FaultRows(FaultsMenuProps { act, fault_count }: &FaultsMenuProps) -> Html {
+fn FaultRows(
+    FaultsMenuProps {
+        act,
+        fault_count,
+        children,
+    }: &FaultsMenuProps,
+) -> Html {
     let Some(PageContext {
         snapshot,
         manual_faults,
@@ -76,6 +90,7 @@ fn FaultRows(FaultsMenuProps { act, fault_count }: &FaultsMenuProps) -> Html {
                 only={["loss", "latency"].as_slice()}
             />
             <hr />
+            { children.clone() }
             { folded_section("Choose the sides of a split", html! { <PartitionForm {dispatch} nodes={snapshot.nodes.clone()} /> }) }
             if has(Status::Up) || has(Status::Frozen) { { command_row("Kill all", "stop") } }
             if has(Status::Dead) { { command_row("Restart all", "restart all") } }

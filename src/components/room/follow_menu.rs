@@ -3,7 +3,10 @@
 use yew::prelude::*;
 
 use super::picture::names::short_name;
-use crate::components::widgets::controls::{button, labelled_select, paragraph, toggle_button};
+use crate::components::widgets::context::PageContext;
+use crate::components::widgets::controls::{
+    button, folded_section, labelled_select, paragraph, toggle_button,
+};
 use crate::components::widgets::popover::Popover;
 use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
 use crate::display::people::shortened;
@@ -77,6 +80,24 @@ pub(crate) fn follow_menu(
                 { button(dispatch, "", "Who heard it from whom, as a tree…", Action::View(View::Tree)) }
             }
         </Popover>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct FollowFoldProps {
+    pub dispatch: Callback<Action>,
+    pub choice: Choice,
+}
+
+/// The books to follow, for a phone's menu. Its last row has no space for them while the run plays.
+#[component]
+pub(super) fn FollowFold(props: &FollowFoldProps) -> Html {
+    let page = use_context::<PageContext>();
+    let rows = page.map(|page| book_rows(&props.dispatch, &page.snapshot, props.choice));
+    html! {
+        <div class="narrow-only">
+            { folded_section("Follow a book", html! { <div class="view-rows">{ for rows }</div> }) }
+        </div>
     }
 }
 

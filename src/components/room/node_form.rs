@@ -6,10 +6,11 @@ use gloo_timers::callback::Timeout;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+use crate::command::NODES_MAX;
 use crate::components::widgets::context::PageContext;
 use crate::components::widgets::floating::focus_first;
 use crate::components::widgets::handlers::{
-    field_value, send_on_submit, target_value, use_select_synced_to,
+    send_on_submit, store_on_input, target_value, use_select_synced_to,
 };
 use crate::components::widgets::keys::renewed_with;
 use crate::page::action::{Action, FormAction, RoomAction};
@@ -19,14 +20,14 @@ use crate::page::room::node_form::NodeFormView;
 const USUAL_COUNT: &str = "12";
 /// The topologies to choose from: their words in a command, and their labels.
 const SHAPES: [(&str, &str); 8] = [
-    ("random 1", "a ring with shortcuts"),
-    ("ring", "a ring"),
-    ("line", "a line"),
-    ("star", "a star"),
-    ("tree", "a tree"),
-    ("grid", "a grid"),
+    ("random 1", "ring with shortcuts"),
+    ("ring", "ring"),
+    ("line", "line"),
+    ("star", "star"),
+    ("tree", "tree"),
+    ("grid", "grid"),
     ("complete", "all linked"),
-    ("bridge", "two halves, one bridge"),
+    ("bridge", "two linked halves"),
 ];
 
 #[derive(PartialEq, Properties)]
@@ -129,14 +130,21 @@ pub(crate) fn NodeForm(props: &NodeFormProps) -> Html {
 #[derive(PartialEq, Properties)]
 pub(super) struct ManyNodesFormProps {
     pub dispatch: Callback<Action>,
+    /// The typed number, which outlasts the menu.
+    pub count: UseStateHandle<String>,
 }
 
 /// The form for many nodes at once.
 #[component]
 pub(super) fn ManyNodesForm(props: &ManyNodesFormProps) -> Html {
-    let count = use_node_ref();
+    let count = &props.count;
     let shape = use_node_ref();
     let page = use_context::<PageContext>();
+    let space = page.as_ref().map(|page| {
+        (NODES_MAX as usize)
+            .saturating_sub(page.snapshot.nodes.len())
+            .to_string()
+    });
     let current = page
         .map(|page| page.snapshot.topology().to_owned())
         .unwrap_or_default();
@@ -144,7 +152,7 @@ pub(super) fn ManyNodesForm(props: &ManyNodesFormProps) -> Html {
     let onsubmit = {
         let (count, shape, current) = (count.clone(), shape.clone(), current.clone());
         send_on_submit(&props.dispatch, move || {
-            let typed = field_value(&count);
+            let typed = (*count).clone();
             let new = format!(
                 "new {}",
                 if typed.is_empty() {
@@ -175,7 +183,14 @@ pub(super) fn ManyNodesForm(props: &ManyNodesFormProps) -> Html {
             <strong>{ "Add many nodes" }</strong>
             <label>
                 <span>{ "How many" }</span>
-                <input ref={count} type="number" min="1" placeholder={USUAL_COUNT} />
+                <input
+                    value={(**count).clone()}
+                    oninput={store_on_input(count)}
+                    type="number"
+                    min="1"
+                    max={space}
+                    placeholder={USUAL_COUNT}
+                />
             </label>
             <label><span>{ "Shape" }</span><select ref={shape}>{ for options }</select></label>
             <button type="submit" aria-label="Add them">{ "Add" }</button>

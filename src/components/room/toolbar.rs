@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::faults_menu::FaultsMenu;
+use super::follow_menu::FollowFold;
 use super::node_form::{ManyNodesForm, NodeForm};
 use super::rules::numbers_line;
 use super::scenario_menu::ScenarioMenu;
@@ -19,6 +20,7 @@ use crate::display::snapshot::Snapshot;
 use crate::history::timeline::Strip;
 use crate::page::action::{Action, Dialog, PageAction, RoomAction, TimeAction};
 use crate::page::joining::add_node_command;
+use crate::page::room::following::Choice;
 use crate::page::room::node_form::NodeFormView;
 use crate::page::room::rule_numbers::RuleNumbers;
 use crate::page::room_view::RoomView;
@@ -35,6 +37,8 @@ pub(crate) struct ToolbarSummary {
     pub is_partitioned: bool,
     /// The faults of the network that last.
     pub fault_count: usize,
+    /// The choice of the book to follow; `None` if the protocol spreads none.
+    pub follow_choice: Option<Choice>,
     pub undo: UndoState,
 }
 
@@ -61,6 +65,7 @@ impl ToolbarSummary {
             are_most_frozen: 2 * snapshot.summary.frozen > snapshot.summary.up as usize,
             is_partitioned: !snapshot.sides.is_empty(),
             fault_count: room.faults.len(),
+            follow_choice: room.has_books.then_some(room.follow_choice),
             undo: UndoState {
                 can_undo: strip.can_undo,
                 previous_run: strip.before.clone(),
@@ -136,10 +141,12 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
                     <span class="unseen">{ "Protocol " }</span>
                     <span class="two-lines chosen">{ &summary.protocol_label }</span>
                 </button>
-                { add_node_buttons(dispatch, summary, "") }
+                <AddNode {dispatch} summary={summary.clone()} />
                 { freeze_button(dispatch, summary, "freeze-all") }
                 { split_button(dispatch, summary, "split") }
-                <FaultsMenu act={&props.act} fault_count={summary.fault_count} />
+                <FaultsMenu act={&props.act} fault_count={summary.fault_count}>
+                    { split_button(dispatch, summary, "split-row") }
+                </FaultsMenu>
                 { undo_buttons(dispatch, &summary.undo) }
                 { start_afresh("start-afresh quiet wide-only") }
                 <Popover
@@ -151,9 +158,9 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
                     { button(dispatch, "", format!("Protocol: {}…", summary.protocol_label), open_protocols) }
                     { for props.numbers.as_ref().map(|numbers| numbers_line(dispatch, numbers)) }
                     { freeze_button(dispatch, summary, "") }
-                    { split_button(dispatch, summary, "") }
                     if summary.undo.can_redo { { button(dispatch, "", "Redo", Action::Time(TimeAction::Redo)) } }
                     { start_afresh("") }
+                    if let Some(choice) = summary.follow_choice { <FollowFold {dispatch} {choice} /> }
                     { view_rows(dispatch, props.views, props.picture.as_ref()) }
                 </Popover>
             </Toolbar>
@@ -162,13 +169,26 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
     }
 }
 
-/// *Add node*, and its arrow with the forms. `class` places those.
-fn add_node_buttons(
-    dispatch: &Callback<Action>,
-    summary: &ToolbarSummary,
-    class: &'static str,
+#[derive(PartialEq, Properties)]
+struct AddNodeProps {
+    dispatch: Callback<Action>,
+    summary: ToolbarSummary,
+    /// It places the menu.
+    #[prop_or_default]
+    class: Classes,
+}
+
+/// *Add node*, and its arrow with the forms.
+#[component]
+fn AddNode(
+    AddNodeProps {
+        dispatch,
+        summary,
+        class,
+    }: &AddNodeProps,
 ) -> Html {
     const LABEL: &str = "Add a node with a name, or many nodes";
+    let count = use_state_eq(String::new);
     html! {
         <>
             <button
@@ -179,9 +199,14 @@ fn add_node_buttons(
                 { icon(lucide::PLUS) }
                 <span>{ "Add node" }</span>
             </button>
-            <Popover class={classes!("arrow", "name-node", class)} label={LABEL} title={LABEL} face={Html::default()}>
+            <Popover
+                class={classes!("arrow", "name-node", class.clone())}
+                label={LABEL}
+                title={LABEL}
+                face={Html::default()}
+            >
                 <NodeForm {dispatch} view={summary.node_form.clone()} takes_focus=true />
-                <ManyNodesForm {dispatch} />
+                <ManyNodesForm {dispatch} {count} />
             </Popover>
         </>
     }
@@ -279,7 +304,7 @@ pub(crate) fn StageTools(props: &StageToolsProps) -> Html {
             <Toolbar class="room-actions" label="Stage">
                 // With the other controls they are back in the toolbar.
                 if !shows_more {
-                    { add_node_buttons(dispatch, summary, "upward at-end") }
+                    <AddNode {dispatch} summary={summary.clone()} class="upward at-end" />
                     { freeze_button(dispatch, summary, "freeze-all") }
                     { split_button(dispatch, summary, "split") }
                     { undo_buttons(dispatch, &summary.undo) }

@@ -58,7 +58,7 @@ pub(super) fn view_tabs(
         <Toolbar class="view-tools views wide-only" label="View">
             { tab(views.last_of_room) }
             <Popover class="arrow quiet room-menu" label={LABEL} title={LABEL} face={Html::default()}>
-                { room_rows(dispatch, views, picture) }
+                { room_rows(dispatch, views, picture, false) }
             </Popover>
             { for views.others().map(tab) }
         </Toolbar>
@@ -85,12 +85,17 @@ pub(super) fn view_rows(
             { paragraph("group", "Views") }
             <div class="view-rows">{ for views.others().map(row) }</div>
             { paragraph("group", "Room") }
-            { room_rows(dispatch, views, picture) }
+            { room_rows(dispatch, views, picture, true) }
         </>
     }
 }
 
-fn room_rows(dispatch: &Callback<Action>, views: Views, picture: Option<&PictureControls>) -> Html {
+fn room_rows(
+    dispatch: &Callback<Action>,
+    views: Views,
+    picture: Option<&PictureControls>,
+    covers_picture: bool,
+) -> Html {
     let rows = [
         (View::Both, "Picture and cards"),
         (View::Cards, "Cards alone"),
@@ -108,7 +113,7 @@ fn room_rows(dispatch: &Callback<Action>, views: Views, picture: Option<&Picture
     html! {
         <>
             <div class="view-rows">{ for rows }</div>
-            { for picture.map(|picture| picture_rows(dispatch, picture)) }
+            { for picture.map(|picture| picture_rows(dispatch, picture, covers_picture)) }
             if views.has_inspector { <hr />{ button(dispatch, "", "Inspector", Action::Inspector) } }
         </>
     }

@@ -43,7 +43,7 @@ impl Model {
             PageAction::Released(action) => self.act(action),
             PageAction::StartAfresh => self.start_afresh(),
             PageAction::RepairEverything => self.repair_everything(),
-            PageAction::MoreFaults => self.overlays.dialog = Some(Modal::Faults),
+            PageAction::MoreFaults => self.open_faults(),
             PageAction::PictureClicked => self.stage.has_clicked_picture = true,
             PageAction::StageCase => self.stage_case(),
             PageAction::OtherTalk(is_shown) => self.show_other_talk(is_shown),
@@ -128,6 +128,12 @@ impl Model {
                 self.with_screens(|screens, cx| screens.write.update(&action, cx));
             }
         }
+    }
+
+    fn open_faults(&mut self) {
+        // The dialog shows refusals, and an earlier one is not about its forms.
+        self.bar.echo = Echo::Idle;
+        self.overlays.dialog = Some(Modal::Faults);
     }
 
     /// Gives the command that splits the room into two halves.

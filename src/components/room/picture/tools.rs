@@ -10,8 +10,12 @@ use crate::display::layout::Layout;
 use crate::page::action::{Action, RoomAction};
 use crate::page::room_view::{RoomView, RulesFold};
 
-/// The controls, as rows of a menu.
-pub(crate) fn picture_rows(dispatch: &Callback<Action>, controls: &PictureControls) -> Html {
+/// The controls, as rows of a menu. It stays open for several steps of zoom, unless it `covers_picture`.
+pub(crate) fn picture_rows(
+    dispatch: &Callback<Action>,
+    controls: &PictureControls,
+    covers_picture: bool,
+) -> Html {
     let auto_label = match (controls.chosen_layout, controls.current_layout) {
         (None, Some(layout)) => format!("Auto: {}", layout.label().to_lowercase()).into(),
         _ => "Auto".into(),
@@ -43,8 +47,7 @@ pub(crate) fn picture_rows(dispatch: &Callback<Action>, controls: &PictureContro
     html! {
         <>
             { labelled_select("layout", "field menu-field", "Layout", layout_options, selected_index, on_layout) }
-            // `data-stays` keeps the menu open, for several steps in a row.
-            <div class="field menu-field" role="group" aria-label="Zoom" data-stays="">
+            <div class="field menu-field" role="group" aria-label="Zoom" data-stays={(!covers_picture).then_some("")}>
                 <span aria-hidden="true">{ "Zoom" }</span>
                 { zoom_button("Zoom out", "Zoom out (−, or Ctrl and the wheel)", lucide::MINUS, Request::ZoomOut, controls.is_zoomed) }
                 { zoom_button("Whole picture", "Show the whole picture (0)", lucide::MAXIMIZE, Request::ShowWhole, controls.is_zoomed) }
@@ -72,7 +75,7 @@ pub(super) fn own_menu(
             title="Layout and zoom"
             face={icon(lucide::ELLIPSIS)}
         >
-            { picture_rows(dispatch, controls) }
+            { picture_rows(dispatch, controls, false) }
             if room.rules.is_some() && room.rules_fold == RulesFold::Absent {
                 { button(dispatch, "", "Show the rules", Action::Room(RoomAction::ShowRules(true))) }
             }
