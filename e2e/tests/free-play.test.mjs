@@ -37,17 +37,12 @@ test("free play: a click on the background deselects, and leaves a typed title a
   assert.equal(await page.locator(".favourite-field input").inputValue(), "Holes");
 });
 
-test("free play: the Protocol dialog names both protocols, and ends either", async ({ newPage }) => {
-  const page = await open(newPage);
+test("free play: the partner of a protocol is chosen under More", async ({ newPage }) => {
+  const page = await open(newPage, { viewport: { width: 1440, height: 900 } });
   await must(page, "protocol plumtree over swim");
-  for (const [usual, left] of [
-    ["Introducer", "Plumtree"],
-    ["Flooding", "Flooding"],
-  ]) {
-    await page.locator("button.protocol").click();
-    await button(page, `End it, and use ${usual}`).click();
-    await becomes(() => page.locator("button.protocol .chosen").innerText(), left);
-  }
+  await button(page.locator(".rules"), "More").click();
+  await page.getByRole("combobox", { name: "Books travel by" }).selectOption("Piggyback");
+  await becomes(() => page.locator("button.protocol .chosen").innerText(), "SWIM + piggyback");
 });
 
 test("free play: a long run is labelled in hours and minutes", async ({ newPage }) => {

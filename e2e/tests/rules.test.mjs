@@ -30,7 +30,7 @@ test("rules: they switch by mouse and keys, stage their case, and have the round
   await page.getByRole("combobox", { name: "Length of a round" }).selectOption("2 s");
   await gave(page, "set gossip 2s");
 
-  await button(page, "More rules").click();
+  await button(page, "More").click();
   await rule(page, "Add peers that you hear of").click();
   await gave(page, "set peers 0");
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { shot, test } from "../support/harness.mjs";
-import { becomes, button, echo, experiment, open, rest } from "../support/page.mjs";
+import { becomes, button, experiment, open, rest } from "../support/page.mjs";
 
 test("figures: Check has the time of an update, and says what its traffic counts", async ({ newPage }) => {
   const page = await open(newPage, { path: "?check" });
@@ -25,7 +25,10 @@ test("figures: the dialog's memberlist gossips the news, and a sweep says that i
   await dialog.getByText("Options").click();
   await shot(page, "figures-dialog");
   await button(dialog, "Use it in my room").click();
-  await becomes(() => echo(page), /protocol piggyback@2 over memberlist@2 tcp news gossip/);
+  await becomes(
+    () => page.locator("#command-input").getAttribute("placeholder"),
+    /protocol piggyback@2 over memberlist@2 tcp news gossip/,
+  );
 
   await experiment(page, "Try many settings");
   await page.getByLabel("Vary").fill("ttl 2, 5, seeds 2");

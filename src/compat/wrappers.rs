@@ -17,9 +17,12 @@ use crate::display::snapshot::{NodeView, Snapshot};
 use crate::history::comparison::Comparison;
 use crate::history::timeline::Strip;
 use crate::message::NodeId;
+use crate::page::action::PageAction;
 use crate::page::action::{Action, Side};
 use crate::page::writing::WritingView;
+use crate::protocol::Layer;
 use crate::protocol::ProtocolConfig;
+use crate::protocol::guide::running;
 
 /// Properties of [`Cards`].
 #[derive(PartialEq, Properties)]
@@ -162,7 +165,26 @@ pub struct ProtocolDialogProps {
 /// The dialog that chooses a protocol.
 #[component]
 pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
-    html! { <protocol_dialog::ProtocolDialog dispatch={&props.dispatch} now={props.now} /> }
+    /// The size of the room that the options suit.
+    const USUAL_NODE_COUNT: usize = 12;
+    let dispatch = props.dispatch.clone();
+    // Only the page can start a new run.
+    let act = Callback::from(move |action| {
+        if let PageAction::Fit(_, config) = action {
+            dispatch.emit(Action::Dialog(None));
+            dispatch.emit(Action::Command(format!("protocol {config}")));
+        }
+    });
+    let chosen = running(&props.now, Layer::Dissemination);
+    html! {
+        <protocol_dialog::ProtocolDialog
+            dispatch={&props.dispatch}
+            {act}
+            now={props.now}
+            {chosen}
+            node_count={USUAL_NODE_COUNT}
+        />
+    }
 }
 
 /// Properties of [`WritingPanel`].

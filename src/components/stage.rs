@@ -275,8 +275,9 @@ impl Stage<'_> {
         } else {
             html! { <PictureFrame {picture_props} room_view={room} /> }
         };
-        let with_rules =
-            |content: Html| html! { <WithRules {dispatch} {room} {text}>{ content }</WithRules> };
+        let with_rules = |content: Html| {
+            html! { <WithRules {dispatch} act={&self.playground.charts.act} {room} {text}>{ content }</WithRules> }
+        };
 
         match view {
             View::Both if room.is_puzzle() => html! { <>{ picture }{ with_rules(cards) }</> },

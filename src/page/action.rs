@@ -15,6 +15,8 @@ use crate::experiments::sweep::Gauge;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
 pub use crate::page::place::Place;
+use crate::protocol::ProtocolConfig;
+use crate::protocol::guide::Entry;
 pub use choices::{
     Dialog, Display, Figure, FileKind, Format, Side, TEXT_SIZES, Tab, Theme, Travel, View,
 };
@@ -582,6 +584,8 @@ pub(crate) enum PageAction {
     Released(Action),
     /// Begins the room again without what the visitor has done.
     StartAfresh,
+    /// Starts a new run with the same people, in a room that suits this protocol with these options.
+    Fit(Entry, Box<ProtocolConfig>),
     /// Ends all faults of the network and of the nodes.
     RepairEverything,
     /// Opens the dialog with all kinds of faults.

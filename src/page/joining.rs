@@ -2,7 +2,10 @@
 
 use crate::command::{Command, Moment, Nemesis, NodeRef, Setting};
 use crate::display::snapshot::{NodeView, Snapshot, Status};
+use crate::message::NodeId;
 use crate::page::drawing::partition;
+use crate::page::room::chosen::chosen_protocol;
+use crate::protocol::guide::Wiring;
 use crate::protocol::{Membership, ProtocolConfig};
 use crate::settings::RETRY_JOIN;
 use crate::simulation::Simulation;
@@ -187,6 +190,32 @@ pub(crate) fn welcome(grown: &Simulation, command: &Command) -> Option<Vec<Strin
         lines.push(Command::Link(by_name(first), by_name(introducer)).to_string());
     }
     (lines.len() > 1).then_some(lines)
+}
+
+/// Returns the nodes that a newcomer has to be linked to, because its protocols would never introduce them.
+pub(crate) fn peers_of_newcomer(run: &Simulation, newcomer: NodeId) -> Vec<NodeId> {
+    let config = run.choice();
+    let finds_peers = config.knows_everybody()
+        || config.learns_peers()
+        || config.about_membership().writes_to_strangers;
+    let Some(entry) = chosen_protocol(run).filter(|_| !finds_peers) else {
+        return Vec::new();
+    };
+
+    let others =
+        run.ids_where(|member| member.status != Status::Dead && member.node.id() != newcomer);
+    let wanted = match (entry.guide.fit)(others.len() + 1).wiring {
+        Wiring::Ring => 2,
+        Wiring::Shortcuts(count) => 2 + count,
+        Wiring::Complete => others.len(),
+    };
+    let step = (others.len() / wanted.max(1)).max(1);
+    others
+        .into_iter()
+        .rev()
+        .step_by(step)
+        .take(wanted)
+        .collect()
 }
 
 /// Returns what a command calls a node: its name, or its port if the name could be taken for something else.

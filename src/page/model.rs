@@ -113,6 +113,8 @@ pub(crate) struct Model {
     /// The playground as it was before the open lesson, or before a plan's protocol.
     interrupted: Option<Box<ParkedRun>>,
     restarts: runs::Restarts,
+    /// The room that flooding gets back when it is chosen again.
+    flooding_room: Option<crate::page::room::fit::FloodingRoom>,
     stored_runs: stored_runs::StoredRuns,
     run_notes: run_notes::RunNotes,
     /// The label of the button that opens the run that was stored last.
@@ -170,6 +172,7 @@ impl Model {
             opening: None,
             interrupted: None,
             restarts: runs::Restarts::default(),
+            flooding_room: None,
             stored_runs: stored_runs::StoredRuns::new(&*env),
             run_notes: run_notes::RunNotes::read(&*env.tab_storage()),
             last_run_offer: None,

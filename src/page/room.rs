@@ -1,8 +1,10 @@
 //! What the picture and the cards of a room show.
 
+pub(crate) mod chosen;
 pub(crate) mod dragged_seats;
 pub(crate) mod excerpt;
 pub(crate) mod favourite;
+pub(crate) mod fit;
 pub(crate) mod following;
 pub(crate) mod forecast;
 pub(crate) mod implied_links;

@@ -65,6 +65,8 @@ pub(crate) struct RoomView {
     pub rule_texts: Vec<&'static str>,
     /// The switches of flooding's rules, in free play and in its own scenario.
     pub switches: Option<Rc<Switches>>,
+    /// The protocol that the room was fitted to.
+    pub chosen_protocol: Option<Entry>,
     pub rules_fold: RulesFold,
     /// The numbers that the user can change there.
     pub numbers: Rc<RuleNumbers>,

@@ -26,7 +26,7 @@
 
 use std::rc::Rc;
 
-use super::guide::{Guide, Options, Purpose, TeachingScript};
+use super::guide::{Fit, Guide, Options, Purpose, TeachingScript, Wiring};
 use super::{
     Circumstances, Context, DrawKey, GossipDirection, KnownBook, Layer, NodeState, PacketKind,
     Protocol, ProtocolConfig, ProtocolInfo, ProtocolOption, Reach, Report, Retransmission, Routes,
@@ -105,6 +105,7 @@ impl Protocol for State {
         title: "Anti-entropy",
         tagline: "swap all you know",
         scenario: "comparing-notes",
+        fit: |_| Fit::new("anti-entropy over everyone", Wiring::Complete, 3_000, 600),
         rules: &[
             "Each round, show your table to someone at random.",
             "Shown a table? Answer with your own.",

@@ -19,7 +19,7 @@
 //!   step, so the sum of all nodes' numbers never changes there.
 
 use super::books::number_of_books;
-use super::guide::{Effects, Guide, Options, Purpose};
+use super::guide::{Effects, Fit, Guide, Options, Purpose, Wiring};
 use super::{
     Answer, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
     Question, Reach,
@@ -83,6 +83,7 @@ impl Protocol for State {
         title: "Averaging",
         tagline: "in pairs",
         scenario: "meeting-halfway",
+        fit: |_| Fit::new("averaging over everyone", Wiring::Complete, 1_500, 200),
         rules: &[
             "Each round, send your number to someone at random.",
             "Got a number? Move halfway to it, and answer.",

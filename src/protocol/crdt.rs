@@ -33,7 +33,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::guide::{Effects, Guide, Options, Purpose};
+use super::guide::{Effects, Fit, Guide, Options, Purpose, Wiring};
 use super::{
     Answer, Circumstances, Context, Layer, NodeState, PacketKind, Protocol, ProtocolConfig,
     ProtocolInfo, ProtocolOption, Question, Reach, Records, Retransmission, Routes, Verdict,
@@ -122,6 +122,7 @@ impl Protocol for State {
         title: "CRDT",
         tagline: "sets that merge",
         scenario: "sets-that-merge",
+        fit: |_| Fit::new("crdt over everyone", Wiring::Complete, 3_000, 600),
         rules: &[
             "Add each new favourite to your own set.",
             "Each round, send your set to someone at random.",

@@ -18,7 +18,7 @@
 //!   other node. The node then has no peer until another node offers it one.
 //! - An entry travels in the format of a failure detector's opinion, with the word `alive` before its age. That adds 6 bytes to each entry.
 
-use super::guide::{Effects, Guide, Purpose};
+use super::guide::{Effects, Fit, Guide, Piece, Purpose, Wiring};
 use super::members::begin_with_peers;
 use super::{
     Circumstances, Context, DrawKey, NodeState, PEERS_MAX, PacketKind, Peering, Protocol,
@@ -76,10 +76,43 @@ impl Protocol for State {
         title: "Cyclon",
         tagline: "keep swapping",
         scenario: "swapping-peers",
+        fit: |count| {
+            let view = match count {
+                0..=6 => 2,
+                7..=16 => 3,
+                _ => 5,
+            };
+            Fit::new(
+                format!("anti-entropy over cyclon view {view} shuffle 2"),
+                Wiring::Ring,
+                2_000,
+                300,
+            )
+        },
         rules: &[
             "Each round, drop your oldest link. Offer that node yourself and a few peers.",
             "Got an offer? Answer with a few of your own peers.",
             "Link to the nodes that you got, in place of those you gave.",
+        ],
+        rules_with_numbers: &[
+            (
+                1,
+                &[
+                    Piece::Words("Each round, drop your oldest link. Offer that node "),
+                    Piece::Number("shuffle", &[1, 2, 3, 4, 8], [" link", " links"]),
+                    Piece::Words(", one to yourself."),
+                ],
+            ),
+            (
+                3,
+                &[
+                    Piece::Words(
+                        "Link to the nodes that you got, in place of those you gave. Keep ",
+                    ),
+                    Piece::Number("view", &[2, 3, 5, 8, 20], [" link", " links"]),
+                    Piece::Words(" at most."),
+                ],
+            ),
         ],
         unit: |_| "age",
         arrows: &["take {}", "take {}"],

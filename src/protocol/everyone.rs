@@ -1,6 +1,6 @@
 //! Complete membership: every node knows all nodes in the room, without any messages.
 
-use super::guide::{Guide, Purpose};
+use super::guide::{Fit, Guide, Purpose, Wiring};
 use super::{Peering, Protocol, ProtocolConfig, ProtocolInfo, Reach};
 
 /// The state, which is empty: the simulation keeps the list of all nodes.
@@ -22,6 +22,7 @@ impl Protocol for State {
         title: "Everyone",
         tagline: "all know all",
         scenario: "all-know-all",
+        fit: |_| Fit::new("anti-entropy over everyone", Wiring::Complete, 3_000, 600),
         needs_rounds: false,
         ..Guide::DEFAULT
     };

@@ -1,6 +1,6 @@
 //! Fixed membership: a node knows only the peers that it was given.
 
-use super::guide::{Guide, Purpose};
+use super::guide::{Fit, Guide, Purpose, Wiring};
 use super::{Context, Peering, Protocol, ProtocolConfig, ProtocolInfo, Reach};
 use crate::message::NodeId;
 
@@ -22,6 +22,7 @@ impl Protocol for State {
         title: "Fixed peers",
         tagline: "links as drawn",
         scenario: "a-bridge",
+        fit: |_| Fit::new("flooding over fixed", Wiring::Ring, 6_000, 600),
         needs_rounds: false,
         ..Guide::DEFAULT
     };

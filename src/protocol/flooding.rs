@@ -8,7 +8,7 @@
 
 use std::rc::Rc;
 
-use super::guide::{Guide, Purpose, TeachingScript};
+use super::guide::{Fit, Guide, Purpose, TeachingScript, Wiring};
 use super::{
     Circumstances, Context, Forwarding, PacketKind, Protocol, ProtocolConfig, ProtocolInfo, Reach,
     Report, Retransmission, Routes, Verdict,
@@ -53,6 +53,18 @@ impl Protocol for State {
         title: "Flooding",
         tagline: "tell all, pass it on",
         scenario: "a-flood",
+        fit: |count| {
+            Fit::new(
+                "flooding",
+                if count <= 6 {
+                    Wiring::Ring
+                } else {
+                    Wiring::Shortcuts(1)
+                },
+                6_000,
+                1_100,
+            )
+        },
         rules: &[
             "Each round, send your favourite to all your peers.",
             "A new message? Pass it on to all your other peers.",

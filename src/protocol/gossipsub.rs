@@ -47,7 +47,7 @@
 
 use std::collections::BTreeSet;
 
-use super::guide::{Guide, Options, Purpose, TeachingScript};
+use super::guide::{Fit, Guide, Options, Piece, Purpose, TeachingScript, Wiring};
 use super::records::Received;
 use super::records::only_origin;
 use super::{
@@ -210,12 +210,44 @@ impl Protocol for State {
         title: "Gossipsub",
         tagline: "Ethereum, IPFS",
         scenario: "a-mesh",
+        fit: |count| {
+            // A node announces only to peers outside its mesh, so it needs some.
+            let mesh = if count <= 6 {
+                "degree 2 low 1 high 3 outbound 0"
+            } else {
+                "degree 3 low 2 high 4 outbound 0"
+            };
+            let wiring = if count <= 9 {
+                Wiring::Complete
+            } else {
+                Wiring::Shortcuts(3)
+            };
+            Fit::new(format!("gossipsub {mesh} over fixed"), wiring, 2_000, 400)
+        },
         rules: &[
             "Keep a few peers in your mesh: graft or prune as needed.",
             "Send new books to your mesh. Ignore repeats.",
             "Each round, announce recent books to some other peers.",
             "Announced, but not here? Ask for it.",
             "When asked for a book, send it.",
+        ],
+        rules_with_numbers: &[
+            (
+                1,
+                &[
+                    Piece::Words("Aim for "),
+                    Piece::Number("degree", &[1, 2, 3, 4, 6, 8], [" peer", " peers"]),
+                    Piece::Words(" in your mesh: graft or prune as needed."),
+                ],
+            ),
+            (
+                3,
+                &[
+                    Piece::Words("Each round, announce recent books to "),
+                    Piece::Number("lazy", &[1, 2, 3, 6], [" peer", " peers"]),
+                    Piece::Words(" outside it."),
+                ],
+            ),
         ],
         rule_for_options,
         arrows: &[

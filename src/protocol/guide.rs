@@ -107,6 +107,58 @@ pub(crate) struct Effects {
     pub(crate) loss: &'static str,
 }
 
+/// The links that a room needs before a protocol begins.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Wiring {
+    Ring,
+    /// A ring in which each node also has this many shortcuts.
+    Shortcuts(usize),
+    Complete,
+}
+
+/// What a protocol needs in a visitor's room.
+#[derive(Clone, Debug)]
+pub(crate) struct Fit {
+    /// The arguments of `protocol`: itself with options that suit the room, and its partner on the other layer.
+    pub(crate) protocols: String,
+    /// It does not matter if every node knows everyone.
+    pub(crate) wiring: Wiring,
+    /// A round, and the longest latency, at which it can be watched.
+    pub(crate) round: Span,
+    pub(crate) latency: Span,
+}
+
+impl Fit {
+    pub(super) fn new(
+        protocols: impl Into<String>,
+        wiring: Wiring,
+        round_ms: u64,
+        latency_ms: u64,
+    ) -> Self {
+        Self {
+            protocols: protocols.into(),
+            wiring,
+            round: Span::from_millis(round_ms),
+            latency: Span::from_millis(latency_ms),
+        }
+    }
+}
+
+/// A piece of a rule as the page has it, where its numbers are controls.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Piece {
+    Words(&'static str),
+    /// The number of the option with this word, a few good values, and the words after it for one and for several.
+    Number(&'static str, &'static [u32], [&'static str; 2]),
+    /// The words that say what a number comes to among so many nodes, if that is something else.
+    Here(fn(Options<'_>, usize) -> Option<String>),
+}
+
+/// The words after a number that has no unit.
+pub(super) const NO_UNIT: [&str; 2] = ["", ""];
+pub(super) const ROUNDS: [&str; 2] = [" round", " rounds"];
+pub(super) const OTHERS: [&str; 2] = [" other", " others"];
+
 /// The introduction to a protocol.
 #[derive(Debug)]
 #[non_exhaustive]
@@ -121,10 +173,14 @@ pub struct Guide {
     pub tagline: &'static str,
     /// The name of the built-in scenario that shows it.
     pub scenario: &'static str,
+    /// Returns what it needs in a room of so many nodes.
+    pub(crate) fit: fn(usize) -> Fit,
     /// Its idea as three to six rules, with its usual options. They are numbered from 1. A mere choice of peers has none.
     pub rules: &'static [&'static str],
     /// Returns the rule with a number as it is under some options, if they change it or add it.
     pub(crate) rule_for_options: fn(u8, Options<'_>) -> Option<&'static str>,
+    /// The rules that hold numbers, each after its own number. Where other options change a rule, it has its plain words.
+    pub(crate) rules_with_numbers: &'static [(u8, &'static [Piece])],
     /// Returns the title of its rules under some options, if they make it another protocol.
     pub(crate) title_for_options: fn(Options<'_>) -> Option<&'static str>,
     /// What each of its [packet kinds](ProtocolInfo::kinds) says, in plain words. `{}` stands for the contents, `{about}` for the node that
@@ -154,8 +210,10 @@ impl Guide {
         title: "",
         tagline: "",
         scenario: "",
+        fit: |_| Fit::new("flooding", Wiring::Ring, 6_000, 1_100),
         rules: &[],
         rule_for_options: |_, _| None,
+        rules_with_numbers: &[],
         title_for_options: |_| None,
         arrows: &[],
         unit: |_| VERSION,
@@ -199,17 +257,52 @@ impl Entry {
     /// Returns its rule with a number, under the options of a configuration that runs it.
     pub(crate) fn rule(&self, number: u8, config: &ProtocolConfig) -> Option<&'static str> {
         let usual = self.guide.rules.get(usize::from(number).checked_sub(1)?);
-        let options = Options {
-            config,
-            layer: self.layer,
-        };
+        let options = self.options(config);
         (self.guide.rule_for_options)(number, options).or(usual.copied())
     }
 
     /// Returns the title of its rules, under the options of a configuration that runs it.
     pub(crate) fn title(&self, config: &ProtocolConfig) -> &'static str {
-        let layer = self.layer;
-        (self.guide.title_for_options)(Options { config, layer }).unwrap_or(self.guide.title)
+        (self.guide.title_for_options)(self.options(config)).unwrap_or(self.guide.title)
+    }
+
+    /// Returns the pieces of its rule with a number, if that holds numbers under a configuration that runs it.
+    pub(crate) fn pieces(&self, number: u8, config: &ProtocolConfig) -> Option<&'static [Piece]> {
+        let (_, pieces) = self
+            .guide
+            .rules_with_numbers
+            .iter()
+            .find(|(rule, _)| *rule == number)?;
+
+        // Its own numbers must not take their controls away, so the test leaves them out.
+        let with_usual_numbers = pieces.iter().fold(*config, |config, piece| match piece {
+            Piece::Number(word, ..) => self.with_usual_number(config, word).unwrap_or(config),
+            Piece::Words(_) | Piece::Here(_) => config,
+        });
+        (self.guide.rule_for_options)(number, self.options(&with_usual_numbers))
+            .is_none()
+            .then_some(pieces)
+    }
+
+    fn with_usual_number(&self, config: ProtocolConfig, word: &str) -> Option<ProtocolConfig> {
+        let index = self.option_index(word)?;
+        let (_, _, usual) = self.about.options[index].number?;
+        Some(config.with(self.layer, index, config.option(self.layer, index).0, usual))
+    }
+
+    /// Returns the index of its option that has a word.
+    pub(crate) fn option_index(&self, word: &str) -> Option<usize> {
+        self.about
+            .options
+            .iter()
+            .position(|option| option.words.contains(&word))
+    }
+
+    pub(crate) fn options<'a>(&self, config: &'a ProtocolConfig) -> Options<'a> {
+        Options {
+            config,
+            layer: self.layer,
+        }
     }
 
     /// Returns all its [rules](Self::rule), in order.
@@ -237,22 +330,6 @@ impl Entry {
             Layer::Dissemination => ProtocolConfig::of(self.number).over_that_of(&config),
             Layer::Membership => config.over(self.number),
         }
-    }
-
-    /// Returns the configuration that the page offers for it. A membership protocol that can gossip news does so, and it then carries
-    /// the news of a room that still has the default protocol for news.
-    pub(crate) fn offered_in(&self, running: ProtocolConfig) -> ProtocolConfig {
-        let config = self.applied_to(running);
-        let Some(gossip) = self.guide.news_gossip.filter(|_| !self.is_in(&running)) else {
-            return config;
-        };
-
-        let config = config.with(Layer::Membership, gossip.option, gossip.word, 0);
-        let is_default = running.numbers().0 == ProtocolConfig::default().numbers().0;
-        let carried_protocol = entries().find(|entry| is_default && entry.about.rides_along);
-        carried_protocol.map_or(config, |carried_protocol| {
-            carried_protocol.applied_to(config)
-        })
     }
 }
 

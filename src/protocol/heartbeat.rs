@@ -23,7 +23,7 @@
 //!   from 1 again. So the others think that it is dead until its counter has passed the old value, or until they have forgotten the
 //!   node.
 
-use super::guide::{Effects, Guide, Options, Purpose, TeachingScript};
+use super::guide::{Effects, Fit, Guide, Options, Piece, Purpose, ROUNDS, TeachingScript, Wiring};
 use super::members::begin_with_peers;
 use super::probing::alive;
 use super::{
@@ -88,11 +88,39 @@ impl Protocol for State {
         title: "Heartbeats",
         tagline: "count and compare",
         scenario: "counting-heartbeats",
+        fit: |count| {
+            // A count needs about log n rounds to get round.
+            let fail = 3 * count.max(8).ilog2();
+            Fit::new(
+                format!("mail over heartbeat fail {fail} cleanup 1000"),
+                Wiring::Complete,
+                1_000,
+                200,
+            )
+        },
         rules: &[
             "Each round, count your own heartbeat up. Send all counts to someone.",
             "Of two counts for the same node, keep the higher.",
             "A count stands still for too long? That node is dead.",
             "Much later, forget the dead node.",
+        ],
+        rules_with_numbers: &[
+            (
+                3,
+                &[
+                    Piece::Words("A count stands still for "),
+                    Piece::Number("fail", &[2, 3, 6, 9, 12, 20], ROUNDS),
+                    Piece::Words("? That node is dead."),
+                ],
+            ),
+            (
+                4,
+                &[
+                    Piece::Words("Forget a dead node after "),
+                    Piece::Number("cleanup", &[10, 20, 40, 100, 1_000], ROUNDS),
+                    Piece::Words("."),
+                ],
+            ),
         ],
         rule_for_options,
         unit: |_| "count",

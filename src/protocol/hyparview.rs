@@ -29,7 +29,7 @@
 //! - With `passive 0`, a node's passive view stays empty. iroh-gossip keeps one node in the passive view even with that setting.
 //! - A peer travels in the format of a failure detector's opinion, with `"alive 0"` after its address. That adds 10 bytes for each peer.
 
-use super::guide::{Effects, Guide, NO_RULE, Options, Purpose};
+use super::guide::{Effects, Fit, Guide, NO_RULE, Options, Piece, Purpose, Wiring};
 use super::{
     Circumstances, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
     Reach, Report,
@@ -113,6 +113,20 @@ impl Protocol for State {
         title: "HyParView",
         tagline: "a few close friends",
         scenario: "friends-in-reserve",
+        fit: |count| {
+            // A node has spares only if it cannot take everyone as a peer.
+            let (active, passive) = match count {
+                0..=6 => (2, 3),
+                7..=16 => (3, 4),
+                _ => (4, 12),
+            };
+            Fit::new(
+                format!("anti-entropy over hyparview active {active} passive {passive}"),
+                Wiring::Ring,
+                2_000,
+                300,
+            )
+        },
         rules: &[
             "Take a newcomer as a peer, and send its name on random walks.",
             "A walk ends with you? Become the newcomer's peer too.",
@@ -121,6 +135,16 @@ impl Protocol for State {
             "Lost a peer? Ask a spare to take its place.",
             "Accept if you have room, or if the asker has nobody.",
         ],
+        rules_with_numbers: &[(
+            3,
+            &[
+                Piece::Words("More than "),
+                Piece::Number("active", &[2, 3, 4, 5], [" peer", " peers"]),
+                Piece::Words("? Drop one, and keep it among "),
+                Piece::Number("passive", &[1, 3, 4, 12, 30], [" spare", " spares"]),
+                Piece::Words("."),
+            ],
+        )],
         rule_for_options,
         unit: |_| "",
         arrows: &[

@@ -3,7 +3,7 @@
 //! With fanout f the R nodes that receive the news send f R messages in total. Either the news dies out early, or it reaches a
 //! share p of all nodes, where p = 1 - e^(-f p).
 
-use super::guide::{Guide, Options, Purpose, TeachingScript};
+use super::guide::{Fit, Guide, OTHERS, Options, Piece, Purpose, TeachingScript, Wiring};
 use super::{
     Circumstances, Context, DrawKey, Protocol, ProtocolConfig, ProtocolInfo, ProtocolOption, Reach,
     Report, Retransmission, Routes, Verdict,
@@ -47,10 +47,36 @@ impl Protocol for State {
         title: "Infect and die",
         tagline: "tell a few, once",
         scenario: "tell-a-few",
+        fit: |count| {
+            // It has to grow with the logarithm of the size.
+            let fanout = (count.max(1).ilog2() + 1).min(count.saturating_sub(1).max(1) as u32);
+            Fit::new(
+                format!("infect-and-die fanout {fanout} over everyone"),
+                Wiring::Complete,
+                4_000,
+                1_100,
+            )
+        },
         rules: &[
             "A new favourite? Tell a few others, picked at random.",
             "News to you? Tell a few others at once, and never again.",
             "Ignore what you have heard before.",
+        ],
+        rules_with_numbers: &[
+            (
+                1,
+                &[
+                    Piece::Words("A new favourite? Tell "),
+                    Piece::Number("fanout", &[1, 2, 3, 4, 6, 8], OTHERS),
+                    Piece::Words(", picked at random."),
+                ],
+            ),
+            (
+                2,
+                &[Piece::Words(
+                    "News to you? Tell as many at once, and never again.",
+                )],
+            ),
         ],
         rule_for_options,
         labels: &["Fanout"],

@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use super::guide::{self, Guide};
+use super::guide::{self, Fit, Guide, Wiring};
 use super::{
     Context, PEERS_MAX, PacketKind, Peering, Protocol, ProtocolConfig, ProtocolInfo, Reach, Report,
 };
@@ -45,6 +45,7 @@ impl Protocol for State {
         title: "Introducer",
         tagline: "ask one for more",
         scenario: "the-introducer",
+        fit: |_| Fit::new("flooding over introducer", Wiring::Ring, 6_000, 600),
         rules: &[
             "To join, ask one node for its peers.",
             "When asked, answer with your peers and your books.",

@@ -8,7 +8,7 @@
 //! - In the paper, a mail server keeps a message until its receiver is running again. A room has no such server, so a message to a dead
 //!   node is lost.
 
-use super::guide::{Guide, Purpose};
+use super::guide::{Fit, Guide, Purpose, Wiring};
 use super::{
     Circumstances, Context, NodeState, Protocol, ProtocolConfig, ProtocolInfo, Reach, Report,
     Retransmission, Routes,
@@ -42,6 +42,7 @@ impl Protocol for State {
         title: "Direct mail",
         tagline: "tell each once",
         scenario: "one-letter-each",
+        fit: |_| Fit::new("mail over everyone", Wiring::Complete, 4_000, 1_100),
         rules: &[
             "A new favourite? Send it to everyone you know.",
             "Keep what you get, and pass nothing on.",

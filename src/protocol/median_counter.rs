@@ -21,7 +21,7 @@
 //! - A node counts a partner that lacks the rumor only if the partner says so in a message, and that message can be lost. It does not
 //!   count a partner that has stopped spreading the rumor. safe_gossip counts both kinds of partner as having a lower counter.
 
-use super::guide::{Guide, NO_RULE, Purpose};
+use super::guide::{Fit, Guide, NO_RULE, NO_UNIT, Piece, Purpose, Wiring};
 use super::{
     Circumstances, Context, Layer, Mark, NodeState, PacketKind, Protocol, ProtocolInfo,
     ProtocolOption, Reach, Report, Retransmission, Routes, Verdict,
@@ -95,6 +95,7 @@ impl Protocol for State {
         title: "Median counter",
         tagline: "knows when to stop",
         scenario: "knowing-when-to-stop",
+        fit: |_| Fit::new("median-counter over everyone", Wiring::Complete, 1_500, 300),
         rules: &[
             "Each round, call someone. Both tell their rumors.",
             "News to you? Tell it too, with a counter of 1.",
@@ -102,6 +103,16 @@ impl Protocol for State {
             "At the limit, tell it a few more rounds, then stop.",
             "Told by someone who is at the limit? Jump there too (state C).",
         ],
+        rules_with_numbers: &[(
+            4,
+            &[
+                Piece::Words("At a count of "),
+                Piece::Number("counter", &[2, 3, 4, 6], NO_UNIT),
+                Piece::Words(", tell it for "),
+                Piece::Number("cooling", &[1, 2, 3, 4, 6], [" more round", " more rounds"]),
+                Piece::Words(", then stop."),
+            ],
+        )],
         arrows: &["what is new?", "that is new"],
         labels: &["Largest counter", "Cooling rounds", "Most rounds"],
         ..Guide::DEFAULT

@@ -29,10 +29,12 @@
 //! - A node ignores an accusation that it has already refuted, as in memberlist. So an accuser that missed the refutation learns of it
 //!   only when it exchanges member lists with another node.
 
-use super::guide::{Effects, Guide, NewsGossip, Options, Purpose};
+use super::guide::{
+    Effects, Fit, Guide, NewsGossip, OTHERS, Options, Piece, Purpose, ROUNDS, Wiring,
+};
 use super::probing::{
     BroadcastQueue, FIRST_RELAY_SEQ_NO, Relays, Suspicions, Targets, alive, local_health_fact,
-    ping_target, scaled_by_log_n, suspicion_time,
+    ping_target, scaled_by_log_n, scaled_rounds, suspicion_time,
 };
 use super::{
     Circumstances, Context, DrawKey, Layer, Mark, MemberView, NodeState, PacketKind, Profile,
@@ -216,6 +218,14 @@ impl Protocol for State {
         title: "memberlist",
         tagline: "Consul",
         scenario: "a-false-alarm",
+        fit: |_| {
+            Fit::new(
+                "piggyback over memberlist news gossip",
+                Wiring::Complete,
+                1_000,
+                200,
+            )
+        },
         rules: &[
             "Each round, ping one member. Answer every ping with an ack.",
             "No ack in time? Try TCP, and ask others to ping it.",
@@ -223,6 +233,27 @@ impl Protocol for State {
             "Gossip what is new, and now and then swap whole lists.",
             "Suspected yourself? Object: say that you are alive.",
             "A suspect that does not object in time is dead.",
+        ],
+        rules_with_numbers: &[
+            (
+                2,
+                &[
+                    Piece::Words("No ack in time? Try TCP, and ask "),
+                    Piece::Number("helpers", &[1, 2, 3, 5], OTHERS),
+                    Piece::Words(" to ping it."),
+                ],
+            ),
+            (
+                6,
+                &[
+                    Piece::Words("A suspect has at least "),
+                    Piece::Number("suspicion", &[1, 2, 3, 4, 6, 10], ROUNDS),
+                    Piece::Here(|options, count| {
+                        scaled_rounds(options.number(SUSPICION_MULT), count)
+                    }),
+                    Piece::Words(" to object. Then it is dead."),
+                ],
+            ),
         ],
         rule_for_options,
         unit: |_| "incarnation",

@@ -28,7 +28,7 @@
 
 use std::collections::VecDeque;
 
-use super::guide::{self, Effects, Guide, Purpose};
+use super::guide::{self, Effects, Fit, Guide, NO_UNIT, Piece, Purpose, Wiring};
 use super::members::begin_with_peers;
 use super::{
     Circumstances, Context, Layer, Mark, MemberView, NodeState, PacketKind, Peering, Protocol,
@@ -118,12 +118,21 @@ impl Protocol for State {
         title: "Phi accrual",
         tagline: "Akka, Cassandra",
         scenario: "growing-doubt",
+        fit: |_| Fit::new("mail over phi normal pause 2", Wiring::Complete, 1_000, 200),
         rules: &[
             "Each round, send everyone a heartbeat.",
             "Learn each node's rhythm. The later its next beat, the higher your doubt, φ.",
             "φ reaches the threshold? That node is dead.",
             "A heartbeat from a dead node brings it back.",
         ],
+        rules_with_numbers: &[(
+            3,
+            &[
+                Piece::Words("φ reaches "),
+                Piece::Number("threshold", &[1, 2, 4, 8, 12, 16], NO_UNIT),
+                Piece::Words("? That node is dead."),
+            ],
+        )],
         rule_for_options,
         title_for_options: |options| {
             (options.word(DISTRIBUTION) == DEADLINE).then_some("A fixed timeout")

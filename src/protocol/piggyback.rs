@@ -20,7 +20,7 @@
 //!   memberlist prefers the longest.
 //! - memberlist's messages have no TTL. Here a favourite whose TTL is spent is stored, but not sent, so the node's card does not count it.
 
-use super::guide::{Guide, Options, Purpose, gossip_retransmit_mult};
+use super::guide::{Fit, Guide, NO_UNIT, Options, Piece, Purpose, Wiring, gossip_retransmit_mult};
 use super::{
     Circumstances, Context, Mark, NodeState, Protocol, ProtocolConfig, ProtocolInfo,
     ProtocolOption, Reach, Report, Retransmission, Routes, Verdict,
@@ -69,12 +69,21 @@ impl Protocol for State {
         title: "Piggyback",
         tagline: "rides on pings",
         scenario: "a-free-ride",
+        fit: |_| Fit::new("piggyback over swim", Wiring::Complete, 2_000, 300),
         rules: &[
             "Keep news until you have to send a message anyway.",
             "Put news into the free space of each ping and ack.",
             "News to you? Let it ride on your messages too.",
             "After a few rides, stop sending it.",
         ],
+        rules_with_numbers: &[(
+            2,
+            &[
+                Piece::Words("Fill each ping and ack with news, up to "),
+                Piece::Number("budget", &[200, 300, 500, 1_400], NO_UNIT),
+                Piece::Words(" bytes."),
+            ],
+        )],
         rule_for_options,
         labels: &["Datagram (bytes)"],
         ..Guide::DEFAULT

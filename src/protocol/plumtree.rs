@@ -27,7 +27,7 @@
 
 use std::rc::Rc;
 
-use super::guide::{Guide, NO_RULE, Purpose, TeachingScript};
+use super::guide::{Fit, Guide, NO_RULE, NO_UNIT, Piece, Purpose, TeachingScript, Wiring};
 use super::reach::mentions;
 use super::records::Received;
 use super::records::only_origin;
@@ -116,6 +116,14 @@ impl Protocol for State {
         title: "Plumtree",
         tagline: "a tree that heals",
         scenario: "a-tree-from-a-flood",
+        fit: |_| {
+            Fit::new(
+                "plumtree wait 3000 over fixed",
+                Wiring::Shortcuts(1),
+                2_000,
+                600,
+            )
+        },
         rules: &[
             "Send new books along your tree links: at first, all links.",
             "Got a book twice? Prune that link from the tree.",
@@ -123,6 +131,14 @@ impl Protocol for State {
             "Announced, but not here? Wait for it a while.",
             "Still missing? Ask for it, and graft that link to the tree.",
         ],
+        rules_with_numbers: &[(
+            4,
+            &[
+                Piece::Words("Announced, but not here? Wait "),
+                Piece::Number("wait", &[200, 500, 1_000, 3_000, 6_000], NO_UNIT),
+                Piece::Words(" ms for it."),
+            ],
+        )],
         arrows: &["{}", "I have {}", "graft: send me {}", "prune: I had it"],
         labels: &["Wait (ms)", "Threshold"],
         needs_rounds: false,

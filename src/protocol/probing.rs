@@ -264,6 +264,12 @@ pub(super) fn scaled_by_log_n(period: Span, nodes: usize) -> u64 {
     u64::try_from(scaled).unwrap_or(u64::MAX)
 }
 
+/// Returns the words for what a suspicion of so many rounds comes to among some nodes; `None` if it stays as it is.
+pub(super) fn scaled_rounds(rounds: u32, node_count: usize) -> Option<String> {
+    let tenths = scaled_by_log_n(Span::from_secs(rounds.into()), node_count) / 100_000;
+    (tenths != u64::from(rounds) * 10).then(|| format!(", here {}.{},", tenths / 10, tenths % 10))
+}
+
 /// The news that a node still sends, and how often it has sent each. \[Das2002\], section 4.1.
 #[derive(Clone, Debug, Default)]
 pub(super) struct BroadcastQueue {

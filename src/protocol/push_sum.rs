@@ -12,7 +12,7 @@
 //! Numbers are in units of 2^-40. The sender keeps the remainder of a division by two, so that no unit is lost.
 
 use super::books::number_of_books;
-use super::guide::{Effects, Guide, Options, Purpose};
+use super::guide::{Effects, Fit, Guide, Options, Purpose, Wiring};
 use super::{
     Answer, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
     Question, Reach,
@@ -76,6 +76,7 @@ impl Protocol for State {
         title: "Push-sum",
         tagline: "an average",
         scenario: "giving-half-away",
+        fit: |_| Fit::new("push-sum over everyone", Wiring::Complete, 1_000, 200),
         rules: &[
             "Begin with your own number as the sum, and weight 1.",
             "Each round, give half of both to someone at random.",

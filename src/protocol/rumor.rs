@@ -25,7 +25,7 @@
 //! - The paper's rumors have no TTL. Here a rumor whose TTL is spent is stored, but not sent, so the node's card does not count it.
 //!   For example, the favourites that an introducer gives to a newcomer have a TTL for only that one hop.
 
-use super::guide::{Guide, NO_RULE, Options, Purpose, TeachingScript};
+use super::guide::{Fit, Guide, NO_RULE, Options, Piece, Purpose, TeachingScript, Wiring};
 use super::{
     Circumstances, Context, DrawKey, GossipDirection, Layer, Mark, NodeState, PacketKind, Protocol,
     ProtocolConfig, ProtocolInfo, ProtocolOption, Reach, Report, Retransmission, Routes, Verdict,
@@ -123,12 +123,28 @@ impl Protocol for State {
         title: "Rumor mongering",
         tagline: "until it is old",
         scenario: "until-it-is-old",
+        fit: |_| {
+            Fit::new(
+                "rumor push feedback counter 3 over everyone",
+                Wiring::Complete,
+                1_500,
+                300,
+            )
+        },
         rules: &[
             "Each round, tell your news to someone at random.",
             "Was it news to you? Say so, and start telling it too.",
             "Did you know it already? Say so.",
             "After a few tries that brought nothing new, stop telling it.",
         ],
+        rules_with_numbers: &[(
+            4,
+            &[
+                Piece::Words("After "),
+                Piece::Number("counter", &[1, 2, 3, 4, 6, 10], [" try", " tries"]),
+                Piece::Words(" that brought nothing new, stop telling it."),
+            ],
+        )],
         rule_for_options,
         arrows: &[
             "what is new?",

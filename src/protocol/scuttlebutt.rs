@@ -21,7 +21,7 @@
 //!   partner has never heard of.
 //! - The option `budget` limits only the bytes of the changes (deltas) in a message. Digests do not count towards it.
 
-use super::guide::{Guide, Options, Purpose, TeachingScript};
+use super::guide::{Fit, Guide, NO_UNIT, Options, Piece, Purpose, TeachingScript, Wiring};
 use super::{
     Circumstances, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolConfig, ProtocolInfo,
     ProtocolOption, Reach, Records, Retransmission, Routes,
@@ -95,12 +95,21 @@ impl Protocol for State {
         title: "Scuttlebutt",
         tagline: "Cassandra",
         scenario: "only-what-is-missing",
+        fit: |_| Fit::new("scuttlebutt over everyone", Wiring::Complete, 2_000, 400),
         rules: &[
             "Each round, send your version numbers to someone.",
             "Got version numbers? Answer with your own.",
             "Send what the other lacks, oldest first, as much as fits.",
             "Keep what is newer than yours.",
         ],
+        rules_with_numbers: &[(
+            3,
+            &[
+                Piece::Words("Send what the other lacks, oldest first, up to "),
+                Piece::Number("budget", &[200, 300, 500, 1_400], NO_UNIT),
+                Piece::Words(" bytes."),
+            ],
+        )],
         rule_for_options,
         arrows: &["my versions", "my versions", "{}"],
         compares: true,

@@ -41,10 +41,12 @@
 
 use std::rc::Rc;
 
-use super::guide::{Effects, Guide, NO_RULE, Options, Purpose, TeachingScript};
+use super::guide::{
+    Effects, Fit, Guide, NO_RULE, OTHERS, Options, Piece, Purpose, ROUNDS, TeachingScript, Wiring,
+};
 use super::probing::{
     BroadcastQueue, FIRST_RELAY_SEQ_NO, Relays, Suspicions, Targets, alive, local_health_fact,
-    ping_target, scaled_by_log_n, suspicion_time,
+    ping_target, scaled_by_log_n, scaled_rounds, suspicion_time,
 };
 use super::{
     Circumstances, Context, Layer, Mark, MemberView, NodeState, PacketKind, Protocol, ProtocolInfo,
@@ -158,6 +160,7 @@ impl Protocol for State {
         title: "SWIM",
         tagline: "ping, ask, suspect",
         scenario: "ping-ask-suspect",
+        fit: |_| Fit::new("piggyback over swim", Wiring::Complete, 2_000, 200),
         rules: &[
             "Each round, ping one member.",
             "No ack in time? Ask others to ping it for you.",
@@ -165,6 +168,27 @@ impl Protocol for State {
             "Answer every ping with an ack. News of members rides on both.",
             "Still no ack when the round ends? Suspect it.",
             "A suspect that does not object in time is dead.",
+        ],
+        rules_with_numbers: &[
+            (
+                2,
+                &[
+                    Piece::Words("No ack in time? Ask "),
+                    Piece::Number("helpers", &[1, 2, 3, 5], OTHERS),
+                    Piece::Words(" to ping it for you."),
+                ],
+            ),
+            (
+                6,
+                &[
+                    Piece::Words("A suspect has "),
+                    Piece::Number("suspicion", &[1, 2, 3, 4, 6, 10], ROUNDS),
+                    Piece::Here(|options, count| {
+                        scaled_rounds(options.number(SUSPICION_MULT), count)
+                    }),
+                    Piece::Words(" to object. Then it is dead."),
+                ],
+            ),
         ],
         rule_for_options,
         unit: |_| "incarnation",

@@ -14,7 +14,6 @@ use crate::components::widgets::dialogs::display_preferences_dialog;
 use crate::components::widgets::help::{commands_dialog, help_dialog};
 use crate::page::action::Place;
 use crate::page::model::overlays::Modal;
-use crate::scenario::showcase::Timing;
 
 impl Page {
     pub(super) fn view_dialog(&self) -> Html {
@@ -51,7 +50,13 @@ impl Page {
             Some(Modal::Code) => qr_code_dialog(dispatch, &model.overlays.shared),
             Some(Modal::Protocol) => {
                 html! {
-                    <ProtocolDialog {dispatch} now={model.snapshot.choice} timing={Timing::of(model.session.run())} />
+                    <ProtocolDialog
+                        {dispatch}
+                        now={model.snapshot.choice}
+                        act={&self.act}
+                        chosen={model.suited_protocol()}
+                        node_count={model.snapshot.nodes.len()}
+                    />
                 }
             }
             Some(Modal::Faults) => {

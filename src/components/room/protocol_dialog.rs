@@ -9,7 +9,7 @@ use super::picture::{PictureFrame, PictureProps};
 use super::read_the_code::read_the_code;
 use crate::base::english::capital;
 use crate::components::widgets::controls::{
-    button, folded_section, labelled_select, paragraph, send_all_on_click, send_on_click,
+    button, folded_section, labelled_select, paragraph, send_on_click,
 };
 use crate::components::widgets::dialogs::ModalDialog;
 use crate::components::widgets::handlers::{state_setter, store_on_click};
@@ -17,21 +17,23 @@ use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
 use crate::display::exchange::view::ExchangeView;
-use crate::page::action::{Action, Place, RoomAction};
+use crate::page::action::{Action, PageAction, Place};
 use crate::page::lesson::thumbnail::still;
+use crate::page::room::fit::fitted_config;
 use crate::page::room_view::RoomView;
-use crate::protocol::guide::{Entry, Purpose, entries, running};
-use crate::protocol::{Layer, ProtocolConfig};
-use crate::scenario::showcase::{Showcase, Timing};
+use crate::protocol::ProtocolConfig;
+use crate::protocol::guide::{Entry, Purpose, entries};
+use crate::scenario::showcase::Showcase;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ProtocolDialogProps {
     pub dispatch: Callback<Action>,
     /// The protocol that the nodes run now.
     pub now: ProtocolConfig,
-    /// The room's round length and latency, which may not suit another protocol.
-    #[prop_or_default]
-    pub timing: Option<Timing>,
+    pub act: Callback<PageAction>,
+    /// The protocol that the room suits, if it is known.
+    pub chosen: Option<Entry>,
+    pub node_count: usize,
 }
 
 /// The protocol on display, and the configuration that the room would get with it.
@@ -41,10 +43,15 @@ struct Selection {
     config: ProtocolConfig,
 }
 
-impl Selection {
-    fn of(entry: Entry, running_config: ProtocolConfig) -> Self {
-        let config = entry.offered_in(running_config);
-        Self { entry, config }
+impl ProtocolDialogProps {
+    /// Returns a protocol with the options that it has in the room, or would get.
+    fn selection(&self, entry: Entry) -> Selection {
+        let config = if self.chosen == Some(entry) {
+            self.now
+        } else {
+            fitted_config(entry, self.node_count)
+        };
+        Selection { entry, config }
     }
 }
 
@@ -52,75 +59,33 @@ impl Selection {
 #[component]
 pub(crate) fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
     let dispatch = &props.dispatch;
-    let running_config = props.now;
-    let room_timing = props.timing;
     let selection = use_state_eq(|| {
-        let running_entry = entries().find(|entry| entry.is_in(&running_config));
-        Selection::of(
-            running_entry.expect("every room has a built-in membership protocol"),
-            running_config,
-        )
+        let running = props
+            .chosen
+            .or_else(|| entries().find(|entry| entry.is_in(&props.now)));
+        props.selection(running.expect("every room has a built-in membership protocol"))
     });
     html! {
         <ModalDialog {dispatch} class="protocols" title="Protocol">
-            { running_protocols(dispatch, running_config) }
             <div class="protocol-panes">
                 <Toolbar class="protocol-list" label="Protocols">
-                    { for Purpose::ALL.map(|purpose| purpose_group(purpose, running_config, &selection)) }
+                    { for Purpose::ALL.map(|purpose| purpose_group(props, purpose, &selection)) }
                     <div>
                         <h3>{ "Your own" }</h3>
                         { button(dispatch, "quiet", "Write a protocol…", Action::Go(Place::Write)) }
                     </div>
                 </Toolbar>
-                { protocol_details(dispatch, running_config, room_timing, &selection) }
+                { protocol_details(dispatch, &selection) }
             </div>
-            { buttons(dispatch, running_config, *selection) }
+            { buttons(props, *selection) }
         </ModalDialog>
     }
 }
 
-/// The two protocols that the room runs, each with a button that puts the usual one in its place.
-fn running_protocols(dispatch: &Callback<Action>, config: ProtocolConfig) -> Html {
-    let layers = [
-        (Layer::Dissemination, "For news"),
-        (Layer::Membership, "For peers"),
-    ];
-    let choices = layers.map(|(layer, purpose)| {
-        let title = running(&config, layer).map_or("your script", |entry| entry.guide.title);
-        let usual =
-            running(&ProtocolConfig::default(), layer).expect("the usual protocols are built in");
-        // Some news can travel only on the messages of the protocol that ends.
-        let works =
-            |ended: &ProtocolConfig| ended.conflict().is_none() && !ended.about().rides_along;
-        let ended = Some(usual.applied_to(config))
-            .filter(works)
-            .unwrap_or_default();
-        let onclick = send_all_on_click(
-            dispatch,
-            [
-                Action::Dialog(None),
-                Action::Command(format!("protocol {ended}")),
-            ],
-        );
-        html! {
-            <span>
-                { format!("{purpose}: ") }
-                <strong>{ title }</strong>
-                if !usual.is_in(&config) {
-                    <button type="button" class="inline" {onclick}>
-                        { format!("End it, and use {}", usual.guide.title) }
-                    </button>
-                }
-            </span>
-        }
-    });
-    html! { <p class="running-protocols"><span>{ "Each node runs two protocols." }</span>{ for choices }</p> }
-}
-
 /// The protocols with one purpose, under its heading.
 fn purpose_group(
+    props: &ProtocolDialogProps,
     purpose: Purpose,
-    running_config: ProtocolConfig,
     selection: &UseStateHandle<Selection>,
 ) -> Html {
     let rows = entries().filter(|entry| entry.guide.purpose == purpose).map(|entry| {
@@ -130,10 +95,10 @@ fn purpose_group(
                 type="button"
                 class="quiet"
                 aria-pressed={aria_pressed}
-                onclick={store_on_click(selection, Selection::of(entry, running_config))}
+                onclick={store_on_click(selection, props.selection(entry))}
             >
                 <span>{ entry.guide.title }</span>
-                <small>{ if entry.is_in(&running_config) { "running now" } else { entry.guide.tagline } }</small>
+                <small>{ if entry.is_in(&props.now) { "running now" } else { entry.guide.tagline } }</small>
             </button>
         }
     });
@@ -141,12 +106,7 @@ fn purpose_group(
 }
 
 /// The chosen protocol: its idea, its picture, its paper and its options.
-fn protocol_details(
-    dispatch: &Callback<Action>,
-    running_config: ProtocolConfig,
-    room_timing: Option<Timing>,
-    selection: &UseStateHandle<Selection>,
-) -> Html {
+fn protocol_details(dispatch: &Callback<Action>, selection: &UseStateHandle<Selection>) -> Html {
     let Selection { entry, config } = **selection;
     let showcase = Showcase::of(&entry);
     let conflict = config.conflict();
@@ -161,37 +121,27 @@ fn protocol_details(
             if !entry.about.options.is_empty() {
                 { folded_section("Options", html! { <div class="options">{ for options }</div> }) }
             }
-            if let Some(kept) = unusual_other(entry, config) {
-                { paragraph("note", format!("In your room it runs together with {}.", kept.guide.title)) }
-            }
-            if let Some(reason) = &conflict { <p class="trouble" role="alert">{ format!("{}.", capital(reason)) }</p> }
-            if config != running_config && conflict.is_none() {
-                { for room_timing.and_then(|room_timing| timing_warning(dispatch, room_timing, config)) }
+            { paragraph("note", "In your room it begins a new run, with the same people, favourites and lasting faults.") }
+            if let Some(reason) = &conflict {
+                <p class="trouble" role="alert">{ format!("{}.", capital(reason)) }</p>
             }
         </section>
     }
 }
 
 /// The buttons that run the chosen protocol. They stay in sight, and in one place, however long its description is.
-fn buttons(
-    dispatch: &Callback<Action>,
-    running_config: ProtocolConfig,
-    Selection { entry, config }: Selection,
-) -> Html {
-    let on_use_in_room = send_all_on_click(
-        dispatch,
-        [
-            Action::Dialog(None),
-            Action::Command(format!("protocol {config}")),
-        ],
-    );
+fn buttons(props: &ProtocolDialogProps, Selection { entry, config }: Selection) -> Html {
+    let dispatch = &props.dispatch;
+    let on_use_in_room = props
+        .act
+        .reform(move |_| PageAction::Fit(entry, config.into()));
     let on_open_showcase = send_on_click(dispatch, Action::Scenario(Showcase::of(&entry).index));
     html! {
         <p class="protocol-buttons">
             <strong>{ entry.guide.title }</strong>
             <button
                 type="button"
-                disabled={config == running_config || config.conflict().is_some()}
+                disabled={(props.chosen, props.now) == (Some(entry), config) || config.conflict().is_some()}
                 onclick={on_use_in_room}
             >
                 { "Use it in my room" }
@@ -199,35 +149,6 @@ fn buttons(
             <button type="button" class="primary" onclick={on_open_showcase}>{ "Show me" }</button>
         </p>
     }
-}
-
-/// Returns the other protocol of a configuration, unless that is the usual one.
-fn unusual_other(entry: Entry, config: ProtocolConfig) -> Option<Entry> {
-    entries().find(|other| {
-        other.layer != entry.layer
-            && other.is_in(&config)
-            && !other.is_in(&ProtocolConfig::default())
-    })
-}
-
-/// The reason why the room's timing does not suit a protocol, with a button that changes both; `None` if it suits.
-fn timing_warning(
-    dispatch: &Callback<Action>,
-    room_timing: Timing,
-    config: ProtocolConfig,
-) -> Option<Html> {
-    let objection = room_timing.objection(&config)?;
-    let change_both = RoomAction::Try(format!("{}; protocol {config}", objection.commands));
-    let onclick = send_all_on_click(dispatch, [Action::Dialog(None), Action::Room(change_both)]);
-    Some(html! {
-        <p class="protocol-timing" role="note">
-            { objection.sentence }
-            { " " }
-            <button type="button" class="inline" title={objection.commands} {onclick}>
-                { "Use it with a timing that suits it" }
-            </button>
-        </p>
-    })
 }
 
 /// The fields of an option: a select if it has several variants, and an input if it has a number. The tooltip explains it.

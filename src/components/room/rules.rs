@@ -7,21 +7,22 @@ use yew::prelude::*;
 use super::read_the_code::read_the_code;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::{
-    send_if_some, store_on_click, target_selected_index, use_select_synced_to,
+    store_on_click, target_selected_index, use_select_synced_to,
 };
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::size::{use_size, use_style_flag};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::geometry::Size;
 use crate::display::geometry::rules::rules_fit;
-use crate::page::action::{Action, RoomAction};
-use crate::page::room::rule_numbers::{RuleNumber, RuleNumbers};
+use crate::page::action::{Action, PageAction, RoomAction};
+use crate::page::room::rule_numbers::{RuleNumber, RuleNumbers, RulePiece};
 use crate::page::room::switches::{Rule, Switch, Switches};
 use crate::page::room_view::{RoomView, RulesFold};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct WithRulesProps {
     pub dispatch: Callback<Action>,
+    pub act: Callback<PageAction>,
     pub room: Rc<RoomView>,
     /// The factor by which text is scaled.
     pub text: f64,
@@ -33,6 +34,7 @@ pub(crate) struct WithRulesProps {
 pub(crate) fn WithRules(
     WithRulesProps {
         dispatch,
+        act,
         room,
         text,
         children,
@@ -52,7 +54,7 @@ pub(crate) fn WithRules(
     html! {
         <div class="rules-column" ref={column}>
             { children.clone() }
-            if has_rules { <Rules {dispatch} {room} {is_open} /> }
+            if has_rules { <Rules {dispatch} {act} {room} {is_open} /> }
         </div>
     }
 }
@@ -75,15 +77,17 @@ fn has_switches_in_front(room: &RoomView) -> bool {
 #[derive(PartialEq, Properties)]
 struct RulesProps {
     dispatch: Callback<Action>,
+    act: Callback<PageAction>,
     room: Rc<RoomView>,
     is_open: bool,
 }
 
-/// The panel. *More* shows other rules in place of the numbered ones. The rule that has just acted is lit.
+/// The panel. *More* shows the partner and other rules in place of the numbered ones. The rule that has just acted is lit.
 #[component]
 fn Rules(
     RulesProps {
         dispatch,
+        act,
         room,
         is_open,
     }: &RulesProps,
@@ -95,13 +99,14 @@ fn Rules(
         "This script"
     };
     let title = format!("{name}: the rules");
-    let shows_more = *wants_more && room.switches.is_some();
+    let has_more = room.switches.is_some() || room.numbers.partner.is_some();
+    let shows_more = *wants_more && has_more;
     let in_front = has_switches_in_front(room);
     let rows = |switches: &Switches, shown: &[Switch]| {
         Vec::from_iter(
             shown
                 .iter()
-                .map(|switch| switch_row(dispatch, room, switches, switch)),
+                .map(|switch| switch_row(act, room, switches, switch)),
         )
     };
 
@@ -117,10 +122,11 @@ fn Rules(
             let more = if shows_more { &switches.more[..] } else { &[] };
             html! { <ol class="switches">{ for [rows(switches, numbered), rows(switches, more)].concat() }</ol> }
         }
+        _ if shows_more => Html::default(),
         _ => html! {
             <>
-                <ol>{ for (1..).zip(&room.rule_texts).map(|(number, text)| plain_rule(room, number, text)) }</ol>
-                { numbers_line(dispatch, &room.numbers) }
+                <ol>{ for (1..).zip(&room.rule_texts).map(|(number, text)| plain_rule(act, room, number, text)) }</ol>
+                { numbers_line(act, &room.numbers) }
             </>
         },
     };
@@ -144,9 +150,9 @@ fn Rules(
                             </button>
                         </h2>
                     }
-                    if *is_open && room.switches.is_some() {
+                    if *is_open && has_more {
                         <button type="button" class="inline" onclick={store_on_click(&wants_more, !shows_more)}>
-                            { if shows_more { "Main rules" } else { "More rules" } }
+                            { if shows_more { "Back" } else { "More" } }
                         </button>
                     }
                     if let Some(entry) = room.rules.filter(|_| *is_open && !room.is_puzzle()) {
@@ -154,6 +160,9 @@ fn Rules(
                     }
                 </header>
                 { rules }
+                if let Some(number) = room.numbers.partner.clone().filter(|_| *is_open && shows_more) {
+                    <p class="rule-numbers"><span>{ number.label }{ " " }<NumberField {act} {number} /></span></p>
+                }
             </Toolbar>
             if let Some(task) = room.done_task.filter(|_| *is_open) {
                 <p class="done-task">{ "You tried: " }<strong>{ task }</strong></p>
@@ -162,21 +171,26 @@ fn Rules(
     }
 }
 
-fn plain_rule(room: &RoomView, number: u8, text: &'static str) -> Html {
+fn plain_rule(act: &Callback<PageAction>, room: &RoomView, number: u8, text: &'static str) -> Html {
     let exchange = room.exchange.as_deref();
     let is_lit = room.lit_rules.contains(&number)
         || exchange.is_some_and(|exchange| exchange.lit_rules.contains(&number));
     let is_applied = exchange.is_some_and(|exchange| exchange.applied_rules.contains(&number));
+    let with_numbers = room.numbers.rules.iter().find(|(rule, _)| *rule == number);
+    let piece = |piece: &RulePiece| match piece {
+        RulePiece::Words(words) => html! { { words } },
+        RulePiece::Number(number) => html! { <NumberField {act} number={number.clone()} /> },
+    };
     html! {
         <li class={is_applied.then_some("applied")} aria-current={is_lit.then_some("step")}>
             <span class="rule-number">{ number }</span>
-            { text }
+            <span>if let Some((_, pieces)) = with_numbers { { for pieces.iter().map(piece) } } else { { text } }</span>
         </li>
     }
 }
 
 /// The numbers that no rule has in its words.
-pub(super) fn numbers_line(dispatch: &Callback<Action>, numbers: &RuleNumbers) -> Html {
+pub(super) fn numbers_line(act: &Callback<PageAction>, numbers: &RuleNumbers) -> Html {
     let all = [
         ("A round every ", &numbers.round),
         ("Fanout ", &numbers.fanout),
@@ -184,13 +198,13 @@ pub(super) fn numbers_line(dispatch: &Callback<Action>, numbers: &RuleNumbers) -
     ];
     let fields = all.into_iter().filter_map(|(words, number)| {
         let number = number.clone()?;
-        Some(html! { <span>{ words }<NumberField {dispatch} {number} /></span> })
+        Some(html! { <span>{ words }<NumberField {act} {number} /></span> })
     });
     html! { <p class="rule-numbers">{ for fields }</p> }
 }
 
 fn switch_row(
-    dispatch: &Callback<Action>,
+    act: &Callback<PageAction>,
     room: &RoomView,
     switches: &Switches,
     switch: &Switch,
@@ -200,7 +214,7 @@ fn switch_row(
     let id = format!("rule-{}", rule as usize);
     let label = |words: String| html! { <label for={id.clone()}>{ words }</label> };
     let around = |before: &str, number: &RuleNumber, after: &str| {
-        html! { <>{ label(before.to_owned()) }<NumberField {dispatch} number={number.clone()} />{ after }</> }
+        html! { <>{ label(before.to_owned()) }<NumberField {act} number={number.clone()} />{ after }</> }
     };
     let words = match (rule, &room.numbers.round, &room.numbers.ttl) {
         (Rule::Rounds, Some(round), _) if switch.is_on => {
@@ -230,7 +244,7 @@ fn switch_row(
                 aria-label={rule.label()}
                 aria-checked={switch.is_on.to_string()}
                 title={switch.command.clone()}
-                onclick={send_on_click(dispatch, Action::Command(switch.command.clone()))}
+                onclick={send_on_click(&act.reform(PageAction::from), Action::Command(switch.command.clone()))}
             />
             <span class="rule-words">{ words }</span>
             if let Some(field) = rule.field() { <code translate="no">{ field }</code> }
@@ -240,13 +254,13 @@ fn switch_row(
 
 #[derive(PartialEq, Properties)]
 struct NumberFieldProps {
-    dispatch: Callback<Action>,
+    act: Callback<PageAction>,
     number: RuleNumber,
 }
 
 /// A number in a rule, with its values to choose from.
 #[component]
-fn NumberField(NumberFieldProps { dispatch, number }: &NumberFieldProps) -> Html {
+fn NumberField(NumberFieldProps { act, number }: &NumberFieldProps) -> Html {
     let select = use_select_synced_to(number.current.to_string(), true);
     let options = number.values.iter().map(|it| {
         html! {
@@ -256,10 +270,11 @@ fn NumberField(NumberFieldProps { dispatch, number }: &NumberFieldProps) -> Html
         }
     });
     let values = number.values.clone();
-    let onchange = send_if_some(dispatch, move |event: Event| {
-        Some(Action::Command(
-            values.get(target_selected_index(&event))?.command.clone(),
-        ))
+    let act = act.clone();
+    let onchange = Callback::from(move |event: Event| {
+        if let Some(chosen) = values.get(target_selected_index(&event)) {
+            act.emit(chosen.action.clone());
+        }
     });
     html! { <select class="rule-value" ref={select} aria-label={number.label} {onchange}>{ for options }</select> }
 }

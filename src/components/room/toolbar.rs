@@ -54,6 +54,7 @@ impl ToolbarSummary {
         Self {
             // A failure detector or an overlay is what such a room is about.
             protocol_label: match config.about_membership() {
+                _ if let Some(chosen) = room.chosen_protocol => capital(chosen.guide.title),
                 membership if membership.keeps_watch || membership.has_partial_views() => {
                     format!("{} + {protocol_name}", capital(membership.display_name()))
                 }
@@ -156,7 +157,7 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
                     face={icon(lucide::ELLIPSIS)}
                 >
                     { button(dispatch, "", format!("Protocol: {}…", summary.protocol_label), open_protocols) }
-                    { for props.numbers.as_ref().map(|numbers| numbers_line(dispatch, numbers)) }
+                    { for props.numbers.as_ref().map(|numbers| numbers_line(&props.act, numbers)) }
                     { freeze_button(dispatch, summary, "") }
                     if summary.undo.can_redo { { button(dispatch, "", "Redo", Action::Time(TimeAction::Redo)) } }
                     { start_afresh("") }

@@ -52,7 +52,8 @@ impl Model {
         let history = &self.session.history;
         let mut strip = timeline::strip_without_points(history);
         strip.before = self.stored_runs.before().map(str::to_owned);
-        strip.can_undo = history.next_to_undo().is_some();
+        strip.can_undo = history.next_to_undo().is_some()
+            || strip.before.is_none() && self.restarts.can_go_back();
         strip.can_redo = history.can_redo_edit() || !self.restarts.undone.is_empty();
         keep_if_equal(&mut self.strip, strip);
     }

@@ -5,12 +5,14 @@ use std::rc::Rc;
 use super::Model;
 use crate::display::snapshot::keep_if_equal;
 use crate::page::action::{Place, View};
+use crate::page::room::chosen::chosen_protocol;
 use crate::page::room::following::UNFOLLOWED_MAX;
 use crate::page::room::rule_numbers::RuleNumbers;
 use crate::page::room::switches::Switches;
 use crate::page::room_view::RulesFold;
 use crate::protocol::Layer;
-use crate::protocol::guide::running;
+use crate::protocol::guide::{Entry, running};
+use crate::scenario::showcase::Showcase;
 
 impl Model {
     /// Updates the rules. They are those of the exchange that is followed, or else of the protocol that the room is about.
@@ -18,9 +20,13 @@ impl Model {
         let run = self.session.run();
         let showcase = self.showcase();
         let exchange = self.story.subject.tracker.exchange();
+        let chosen = chosen_protocol(run);
         let membership = run.choice().about_membership();
         let layer = match showcase {
             Some(showcase) => showcase.layer(),
+            None if let Some(chosen) = chosen.filter(|it| !it.guide.rules.is_empty()) => {
+                chosen.layer
+            }
             None if membership.keeps_watch || membership.has_partial_views() => Layer::Membership,
             None => Layer::Dissemination,
         };
@@ -36,10 +42,13 @@ impl Model {
             protocol.filter(|entry| !entry.guide.rules.is_empty()),
             config,
         );
+        room.chosen_protocol = chosen;
         room.rules_fold = fold;
         room.has_wide_picture = showcase.is_some() && self.route.place() != Place::Write;
         if !self.mode.is_embedded {
-            keep_if_equal(&mut room.numbers, RuleNumbers::of(run));
+            // An exchange from before a switch has the rules as they were then.
+            let shown = room.rules.filter(|_| config == run.choice());
+            keep_if_equal(&mut room.numbers, RuleNumbers::of(run, shown));
         }
 
         let is_about_other_protocol =
@@ -62,6 +71,17 @@ impl Model {
             }
         }
         room.switches = switches.map(Rc::new);
+    }
+
+    /// Returns the protocol that the room suits: the one that it was fitted to, that of its scenario, or flooding.
+    pub(crate) fn suited_protocol(&self) -> Option<Entry> {
+        let config = self.session.run().choice();
+        let of_scenario = self
+            .showcase()
+            .map(Showcase::entry)
+            .filter(|entry| entry.is_in(config));
+        let flooding = running(config, Layer::Dissemination).filter(|entry| entry.about.floods);
+        self.story.room.chosen_protocol.or(of_scenario).or(flooding)
     }
 
     fn rules_fold(&self) -> RulesFold {

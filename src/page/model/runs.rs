@@ -8,6 +8,9 @@ use crate::base::rng::Seed;
 use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::{Travel, View};
+use crate::page::room::fit::{FITTED_MAX, Fitted, FloodingRoom, fitted};
+use crate::protocol::ProtocolConfig;
+use crate::protocol::guide::Entry;
 
 /// The most runs that wait in memory behind *Start afresh*. Earlier ones come back from the storage, without their forks.
 const RESTARTS_MAX: usize = 3;
@@ -20,6 +23,10 @@ pub(super) struct Restarts {
 }
 
 impl Restarts {
+    pub(super) fn can_go_back(&self) -> bool {
+        !self.replaced.is_empty()
+    }
+
     /// Keeps *Undo* and *Redo* from bringing back a first minute that the visitor has closed.
     pub(super) fn forget_paths(&mut self) {
         for parked in self.replaced.iter_mut().chain(&mut self.undone) {
@@ -85,13 +92,64 @@ impl Model {
         self.changed(Change::Run);
     }
 
+    /// Starts a new run with the same people, in a room that suits a protocol. A room that was playing plays on.
+    pub(super) fn fit_room(&mut self, entry: Entry, config: ProtocolConfig) {
+        self.overlays.dialog = None;
+        if self.snapshot.nodes.len() > FITTED_MAX {
+            return self.press(&format!("protocol {config}"));
+        }
+
+        let flooding =
+            FloodingRoom::of(self.session.run(), &self.snapshot).or(self.flooding_room.take());
+        let Fitted {
+            title,
+            story,
+            lines,
+        } = fitted(
+            &self.session.history,
+            &self.snapshot,
+            entry,
+            config,
+            flooding.as_ref(),
+        );
+        self.flooding_room = flooding;
+        let mut session = match Session::of_text(&format!(
+            "seed {}\n{}",
+            self.session.seed(),
+            lines.join("\n")
+        )) {
+            Ok(session) => session,
+            Err(why) => return self.refuse(why),
+        };
+        session.title = title;
+        session.story = vec![story];
+
+        let was_playing = self.session.is_meant_to_play();
+        self.bar.queue.clear();
+        self.texts.notes.clear();
+        let earlier = std::mem::take(&mut self.restarts.replaced);
+        let left = self.begin(session);
+        self.keep_as_previous(Some(&left));
+        self.park_for_undo(earlier, Some(left));
+        self.bar.last_line = Some(format!("protocol {}", self.session.run().choice()));
+
+        if was_playing {
+            self.play();
+        }
+        self.changed(Change::Run);
+    }
+
     /// Keeps the run that a restart has replaced, after those of `earlier` restarts.
-    fn keep_for_undo(&mut self, mut earlier: Vec<ParkedRun>, left: Option<ParkedRun>) {
+    fn keep_for_undo(&mut self, earlier: Vec<ParkedRun>, left: Option<ParkedRun>) {
         self.keep_as_previous(left.as_ref());
         // A run in a lesson plan is never stored.
         let is_worth_keeping =
             |left: &ParkedRun| left.stored_at.is_some() || !left.session.history.edits().is_empty();
-        if let Some(mut left) = left.filter(is_worth_keeping) {
+        self.park_for_undo(earlier, left.filter(is_worth_keeping));
+    }
+
+    fn park_for_undo(&mut self, mut earlier: Vec<ParkedRun>, left: Option<ParkedRun>) {
+        if let Some(mut left) = left {
             left.session.pause();
             left.session.history.forget_undone_edits();
             earlier.push(left);

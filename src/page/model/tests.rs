@@ -16,6 +16,7 @@ mod captions;
 mod counts;
 mod figures;
 mod first_minute;
+mod fits;
 mod free_play;
 mod gossip_page;
 mod keys;

@@ -5,6 +5,7 @@ use crate::command::{Command, Scope};
 use crate::display::snapshot::{Fault, Snapshot};
 use crate::history::runs::History;
 use crate::network::LinkSetting;
+use crate::page::room::chosen::chosen_protocol;
 use crate::page::room::rehearsal::Rehearsal;
 use crate::recording::TimedCommand;
 
@@ -58,7 +59,7 @@ fn setting_of_all_links(fault: &Fault, snapshot: &Snapshot) -> Option<String> {
 }
 
 /// Returns the latency, if the visitor has chosen it. Every room has some latency, so that of a scenario or of a step is no fault.
-fn chosen_latency(history: &History) -> Option<LastingFault> {
+pub(super) fn chosen_latency(history: &History) -> Option<LastingFault> {
     let sets_latency = |given: &&TimedCommand| {
         matches!(
             given.command,
@@ -70,6 +71,17 @@ fn chosen_latency(history: &History) -> Option<LastingFault> {
         .iter()
         .filter_map(|edit| edit.only_command());
     let mut chosen = Vec::from_iter(alone.filter(sets_latency));
+    // A fitted room has the visitor's latency after the protocol's own.
+    if chosen_protocol(history.simulation()).is_some() {
+        chosen.extend(
+            history
+                .beginning()
+                .commands()
+                .iter()
+                .filter(sets_latency)
+                .skip(1),
+        );
+    }
     if chosen.is_empty() {
         return None;
     }

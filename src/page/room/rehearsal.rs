@@ -7,6 +7,7 @@ use crate::base::time::Span;
 use crate::command::{Command, Setting, command_of, statements};
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::message::NodeId;
+use crate::page::joining::peers_of_newcomer;
 use crate::page::joining::{retry_before, welcome};
 use crate::protocol::ProtocolConfig;
 use crate::settings::EXPIRE;
@@ -42,6 +43,13 @@ impl Rehearsal {
             if self.run.apply(&command).is_ok() {
                 self.lines.push(piece.text.trim().to_owned());
             }
+        }
+    }
+
+    /// Gives one command, unless it is refused.
+    pub(crate) fn give_command(&mut self, command: &Command) {
+        if self.run.apply(command).is_ok() {
+            self.lines.push(command.to_string());
         }
     }
 
@@ -189,6 +197,20 @@ pub(crate) fn growth(run: &Simulation, line: &str) -> Option<Growth> {
     }
     grown.apply(&command).ok()?;
     lines.extend(welcome(&grown, &command).unwrap_or_else(|| vec![(*new).to_owned()]));
+    if let [newcomer] = grown.members().ids()[run.members().len()..] {
+        let peers = Vec::from_iter(
+            peers_of_newcomer(&grown, newcomer)
+                .into_iter()
+                .map(|id| grown.directory().address(id).1.to_string()),
+        );
+        lines.extend((!peers.is_empty()).then(|| {
+            format!(
+                "link {} {}",
+                grown.directory().address(newcomer).1,
+                peers.join(",")
+            )
+        }));
+    }
 
     let mut rehearsal = Rehearsal::of(run);
     rehearsal.give(&lines.join("; "));

@@ -1,15 +1,19 @@
-//! The numbers that stand in the rules: the length of a round, the TTL and the fanout, each with the values to choose from.
+//! The numbers that stand in the rules: the length of a round, the TTL and the protocol's own, each with the values to choose from.
 
+use crate::base::english::grouped;
 use crate::base::sort;
 use crate::base::time::{Span, elapsed};
+use crate::page::action::{Action, PageAction};
+use crate::page::room::chosen::chosen_protocol;
 use crate::page::room::rounds::has_rounds;
+use crate::protocol::guide::{Entry, Piece, entries, running};
 use crate::protocol::{Layer, ProtocolConfig};
-use crate::simulation::Simulation;
+use crate::simulation::{Simulation, Status};
 
 /// The values to choose from, besides the room's own.
 const ROUNDS_MS: [u64; 9] = [200, 500, 1_000, 2_000, 3_000, 6_000, 10_000, 30_000, 60_000];
 const TTLS: [u64; 9] = [1, 2, 3, 4, 5, 6, 8, 12, 20];
-const FANOUTS: [u64; 8] = [1, 2, 3, 4, 5, 6, 7, 8];
+const FANOUTS: [u32; 6] = [1, 2, 3, 4, 6, 8];
 
 /// A number that the visitor can change.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,7 +29,7 @@ pub(crate) struct RuleNumber {
 pub(crate) struct NumberValue {
     pub value: u64,
     pub words: String,
-    pub command: String,
+    pub action: PageAction,
 }
 
 /// The numbers that act in a room.
@@ -33,39 +37,74 @@ pub(crate) struct NumberValue {
 pub(crate) struct RuleNumbers {
     pub round: Option<RuleNumber>,
     pub ttl: Option<RuleNumber>,
+    /// The fanout, unless a rule holds it.
     pub fanout: Option<RuleNumber>,
+    /// The rules that hold numbers, each after its own number.
+    pub rules: Vec<(u8, Vec<RulePiece>)>,
+    /// The protocols that can run on the other layer.
+    pub partner: Option<RuleNumber>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum RulePiece {
+    Words(String),
+    Number(RuleNumber),
 }
 
 impl RuleNumbers {
-    pub(crate) fn of(run: &Simulation) -> Self {
-        let protocol = run.choice().about();
+    /// `shown` is the protocol whose rules are in sight, if the room runs it.
+    pub(crate) fn of(run: &Simulation, shown: Option<Entry>) -> Self {
+        let config = run.choice();
+        let protocol = config.about();
+        let rules = shown.iter().flat_map(|entry| {
+            let numbers = entry
+                .guide
+                .rules_with_numbers
+                .iter()
+                .map(|(number, _)| *number);
+            numbers.filter_map(|number| {
+                Some((number, pieces(run, *entry, entry.pieces(number, config)?)?))
+            })
+        });
+        let rules = Vec::from_iter(rules);
+
+        let fanout = running(config, Layer::Dissemination)
+            .and_then(|entry| option_number(run, entry, "fanout", &FANOUTS));
+        let is_in_rule = |number: &RuleNumber| {
+            let mut all = rules.iter().flat_map(|(_, pieces)| pieces);
+            all.any(
+                |piece| matches!(piece, RulePiece::Number(other) if other.label == number.label),
+            )
+        };
         Self {
             round: has_rounds(run).then(|| round(run)),
             // A script can read the TTL.
             ttl: (protocol.floods || protocol.is_custom).then(|| ttl(run)),
-            fanout: fanout(run.choice()),
+            fanout: fanout.filter(|number| !is_in_rule(number)),
+            partner: shown.and_then(|entry| partner(config, entry)),
+            rules,
         }
     }
 }
 
 impl RuleNumber {
-    /// `describe` returns the words and the command for a value, unless it is not allowed.
+    /// `describe` returns the words and the action for a value, unless it is not allowed.
     fn new(
         label: &'static str,
         current: u64,
         usual: &[u64],
-        describe: impl Fn(u64) -> Option<(String, String)>,
+        describe: impl Fn(u64) -> Option<(String, PageAction)>,
     ) -> Self {
         let mut values = [usual, &[current]].concat();
         sort::sort(&mut values);
         values.dedup();
 
         let values = values.into_iter().filter_map(|value| {
-            let (words, command) = describe(value)?;
+            let (words, action) = describe(value)?;
             Some(NumberValue {
                 value,
                 words,
-                command,
+                action,
             })
         });
         Self {
@@ -76,6 +115,10 @@ impl RuleNumber {
     }
 }
 
+fn command(line: String) -> PageAction {
+    Action::Command(line).into()
+}
+
 fn round(run: &Simulation) -> RuleNumber {
     let current = run.settings().gossip().unwrap_or_default().as_micros();
     RuleNumber::new(
@@ -84,39 +127,96 @@ fn round(run: &Simulation) -> RuleNumber {
         &ROUNDS_MS.map(|ms| ms * 1_000),
         |micros| {
             let span = Span::from_micros(micros);
-            Some(match micros {
-                0 => ("never".to_owned(), "set gossip off".to_owned()),
-                _ if micros.is_multiple_of(1_000_000) => (
-                    format!("{} s", micros / 1_000_000),
-                    format!("set gossip {span}"),
-                ),
-                _ => (elapsed(span), format!("set gossip {span}")),
-            })
+            let (words, value) = match micros {
+                0 => ("never".to_owned(), "off".to_owned()),
+                _ if micros.is_multiple_of(1_000_000) => {
+                    (format!("{} s", micros / 1_000_000), span.to_string())
+                }
+                _ => (elapsed(span), span.to_string()),
+            };
+            Some((words, command(format!("set gossip {value}"))))
         },
     )
 }
 
 fn ttl(run: &Simulation) -> RuleNumber {
     RuleNumber::new("TTL", run.settings().ttl().into(), &TTLS, |ttl| {
-        Some((ttl.to_string(), format!("set ttl {ttl}")))
+        Some((ttl.to_string(), command(format!("set ttl {ttl}"))))
     })
 }
 
-fn fanout(config: &ProtocolConfig) -> Option<RuleNumber> {
-    const WORD: &str = "fanout";
-    let index = config
-        .about()
-        .options
-        .iter()
-        .position(|option| option.words.contains(&WORD))?;
-    let (_, current) = config.option(Layer::Dissemination, index);
-    Some(RuleNumber::new(
-        "Fanout",
+/// Returns a rule with its numbers; `None` if the options have chosen another word in the place of one.
+fn pieces(run: &Simulation, entry: Entry, pieces: &[Piece]) -> Option<Vec<RulePiece>> {
+    let mut rule = Vec::new();
+    for piece in pieces {
+        match *piece {
+            Piece::Words(words) => rule.push(RulePiece::Words(words.to_owned())),
+            Piece::Number(word, values, [one, several]) => {
+                let number = option_number(run, entry, word, values)?;
+                let unit = if number.current == 1 { one } else { several };
+                rule.extend([RulePiece::Number(number), RulePiece::Words(unit.to_owned())]);
+            }
+            Piece::Here(words) => rule.extend(
+                words(
+                    entry.options(run.choice()),
+                    run.ids_where(|it| it.status != Status::Dead).len(),
+                )
+                .map(RulePiece::Words),
+            ),
+        }
+    }
+    Some(rule)
+}
+
+/// Returns the number of the option with a word, if the protocol runs with that word.
+fn option_number(run: &Simulation, entry: Entry, word: &str, values: &[u32]) -> Option<RuleNumber> {
+    let config = run.choice();
+    let index = entry.option_index(word)?;
+    let (word_index, current) = config.option(entry.layer, index);
+    // Any `protocol` restarts the protocol for news, which forgets its mesh or its hot rumors. So a fitted room begins again.
+    let begins_again = entry.layer == Layer::Dissemination && chosen_protocol(run) == Some(entry);
+
+    let values = Vec::from_iter(values.iter().map(|value| u64::from(*value)));
+    let number = RuleNumber::new(
+        entry.guide.labels[index],
         current.into(),
-        &FANOUTS,
-        |count| {
-            let changed = config.with_number(WORD, count.try_into().ok()?).ok()?;
-            Some((count.to_string(), format!("protocol {changed}")))
+        &values,
+        |value| {
+            let changed = config.with_dependants(entry.layer, index, value.try_into().ok()?);
+            let is_allowed = u64::from(changed.option(entry.layer, index).1) == value
+                && changed.conflict().is_none();
+            let action = if begins_again {
+                PageAction::Fit(entry, changed.into())
+            } else {
+                command(format!("protocol {changed}"))
+            };
+            is_allowed.then(|| (grouped(value), action))
+        },
+    );
+    (entry.about.options[index].words[word_index] == word).then_some(number)
+}
+
+/// Returns the choice of the protocol on the other layer, by its number there.
+fn partner(config: &ProtocolConfig, entry: Entry) -> Option<RuleNumber> {
+    let others = || entries().filter(|other| other.layer != entry.layer);
+    let current = others().find(|other| other.is_in(config))?;
+    let label = if entry.layer == Layer::Membership {
+        "Books travel by"
+    } else {
+        "Peers are found by"
+    };
+    let numbers = Vec::from_iter(others().map(|other| u64::from(other.number)));
+
+    Some(RuleNumber::new(
+        label,
+        current.number.into(),
+        &numbers,
+        |number| {
+            let other = others().find(|other| u64::from(other.number) == number)?;
+            Some((
+                other.guide.title.to_owned(),
+                command(format!("protocol {}", other.applied_to(*config))),
+            ))
         },
     ))
 }
@@ -124,44 +224,108 @@ fn fanout(config: &ProtocolConfig) -> Option<RuleNumber> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::page::room::fit::fitted_config;
     use crate::test_support::played;
 
-    fn all(text: &str) -> Vec<RuleNumber> {
-        let RuleNumbers { round, ttl, fanout } = RuleNumbers::of(&played(text));
-        [round, ttl, fanout].into_iter().flatten().collect()
+    fn of(text: &str, layer: Layer) -> RuleNumbers {
+        let run = played(text);
+        RuleNumbers::of(&run, running(run.choice(), layer))
+    }
+
+    fn all(numbers: RuleNumbers) -> Vec<RuleNumber> {
+        let in_rules = numbers
+            .rules
+            .into_iter()
+            .flat_map(|(_, pieces)| pieces)
+            .filter_map(|piece| match piece {
+                RulePiece::Number(number) => Some(number),
+                RulePiece::Words(_) => None,
+            });
+        [numbers.round, numbers.ttl, numbers.fanout]
+            .into_iter()
+            .flatten()
+            .chain(in_rules)
+            .collect()
+    }
+
+    fn rule(text: &str, layer: Layer, wanted: u8) -> Option<String> {
+        let (_, pieces) = of(text, layer)
+            .rules
+            .into_iter()
+            .find(|(number, _)| *number == wanted)?;
+        let words = pieces.into_iter().map(|piece| match piece {
+            RulePiece::Words(words) => words,
+            RulePiece::Number(number) => format!("[{}]", number.current),
+        });
+        Some(words.collect())
     }
 
     #[test]
     fn only_numbers_that_act_are_offered() {
         let labels = |protocol| {
-            Vec::from_iter(
-                all(&format!("protocol {protocol}\nnew 3"))
-                    .iter()
-                    .map(|number| number.label),
-            )
+            let numbers = all(of(
+                &format!("protocol {protocol}\nnew 3"),
+                Layer::Dissemination,
+            ));
+            Vec::from_iter(numbers.iter().map(|number| number.label))
         };
         assert_eq!(labels("flooding"), ["Length of a round", "TTL"]);
-        assert_eq!(labels("rumor"), ["Length of a round", "Fanout"]);
+        assert_eq!(labels("rumor coin 2"), ["Length of a round", "Fanout"]);
+        assert_eq!(labels("infect-and-die over everyone"), ["Fanout"]);
         assert_eq!(labels("mail over everyone"), [""; 0]);
     }
 
     #[test]
-    fn every_value_has_the_command_that_leads_there() {
-        for room in [
-            "set gossip 1.5s\nset ttl 7\nnew 3",
-            "protocol rumor fanout 9\nset gossip off\nnew 3",
-        ] {
-            for (index, number) in all(room).into_iter().enumerate() {
+    fn a_rule_has_the_unit_of_its_number_and_says_how_it_scales() {
+        let of_swim = |options, count, number| {
+            rule(
+                &format!("protocol mail over swim {options}\nnew {count}"),
+                Layer::Membership,
+                number,
+            )
+        };
+        assert_eq!(
+            of_swim("helpers 1", 5, 2).unwrap(),
+            "No ack in time? Ask [1] other to ping it for you."
+        );
+        assert_eq!(of_swim("lifeguard", 5, 6), None);
+        assert_eq!(
+            of_swim("suspicion 3", 5, 6).unwrap(),
+            "A suspect has [3] rounds to object. Then it is dead."
+        );
+        assert_eq!(
+            of_swim("suspicion 3", 30, 6).unwrap(),
+            "A suspect has [3] rounds, here 4.4, to object. Then it is dead."
+        );
+    }
+
+    #[test]
+    fn every_value_of_every_protocol_has_the_command_that_leads_there() {
+        for entry in entries() {
+            let room = format!(
+                "set ttl 7\nprotocol {}\nset gossip 1.5s\nnew 3",
+                fitted_config(entry, 5)
+            );
+            let numbers = of(&room, entry.layer);
+            assert_eq!(
+                numbers.rules.len(),
+                entry.guide.rules_with_numbers.len(),
+                "{room}"
+            );
+
+            for number in all(numbers) {
                 assert!(
-                    number.values.iter().any(|it| it.value == number.current),
+                    number.values.len() >= 4
+                        && number.values.iter().any(|it| it.value == number.current),
                     "{number:?}"
                 );
-                for NumberValue { value, command, .. } in number.values {
-                    assert_eq!(
-                        all(&format!("{room}\n{command}"))[index].current,
-                        value,
-                        "{command}"
-                    );
+                for NumberValue { value, action, .. } in &number.values {
+                    let PageAction::Released(Action::Command(line)) = action else {
+                        panic!("{action:?}")
+                    };
+                    let after = all(of(&format!("{room}\n{line}"), entry.layer));
+                    let same = after.iter().find(|other| other.label == number.label);
+                    assert_eq!(same.map(|it| it.current), Some(*value), "{line}");
                 }
             }
         }

@@ -5,6 +5,13 @@ use std::fmt;
 use super::{Layer, ProtocolConfig};
 
 impl ProtocolConfig {
+    /// Returns it with another number for an option. The numbers that depend on that one follow as far as they have to.
+    pub(crate) fn with_dependants(self, layer: Layer, option: usize, number: u32) -> Self {
+        let (word, _) = self.option(layer, option);
+        self.with(layer, option, word, number)
+            .adapt_defaults(vec![(layer, option)])
+    }
+
     /// Adapts the default numbers to the `written` ones: `degree 20` raises the default of `high` to 20. Written numbers
     /// stay, even if they conflict.
     pub(super) fn adapt_defaults(mut self, mut written: Vec<(Layer, usize)>) -> Self {

@@ -95,24 +95,3 @@ fn news_gossip_follows_the_interval_the_fanout_and_the_copies_of_memberlist() {
         assert!(factors.contains(&factor), "{options}: {factor}");
     }
 }
-
-#[test]
-fn the_page_offers_memberlist_with_news_gossip_and_a_recording_has_it_only_if_it_is_on() {
-    let read = |words: &str| ProtocolConfig::read(&Vec::from_iter(words.split(' '))).expect(words);
-    let entry =
-        guide::running(&read("mail over memberlist"), Layer::Membership).expect("it is built in");
-    for (running, offered) in [
-        ("flooding", "piggyback@2 over memberlist@2 tcp news gossip"),
-        (
-            "piggyback budget 300 over swim",
-            "piggyback@2 budget 300 over memberlist@2 tcp news gossip",
-        ),
-        ("mail", "mail@1 over memberlist@2 tcp news gossip"),
-        (
-            "piggyback over memberlist",
-            "piggyback@2 over memberlist@2 tcp",
-        ),
-    ] {
-        assert_eq!(entry.offered_in(read(running)).to_string(), offered);
-    }
-}

@@ -14,6 +14,7 @@ use crate::page::first_minute::{self, Step};
 use crate::page::joining::add_node_command;
 use crate::page::model::Model;
 use crate::page::model::overlays::Modal;
+use crate::page::room::fit::fitted_config;
 use crate::page::route::Route;
 use crate::page::things::menu::Menu;
 use crate::page::things::{Effect, ThingAction};
@@ -90,6 +91,15 @@ pub(super) fn buttons(model: &Model) -> Vec<Vec<Action>> {
 pub(super) fn private_buttons(model: &Model) -> Vec<PageAction> {
     let has_toolbar = model.overlays.dialog.is_none() && model.route == Place::Playground.into();
     let mut actions = Vec::new();
+    if model.overlays.dialog == Some(Modal::Protocol) {
+        let others = entries().filter(|entry| Some(*entry) != model.suited_protocol());
+        actions.extend(others.map(|entry| {
+            PageAction::Fit(
+                entry,
+                fitted_config(entry, model.snapshot.nodes.len()).into(),
+            )
+        }));
+    }
     if has_toolbar && model.can_start_afresh() {
         actions.push(PageAction::StartAfresh);
     }
@@ -207,21 +217,14 @@ fn of_dialog(model: &Model, dialog: Modal) -> Vec<Action> {
                 ..display
             }),
         ],
-        Modal::Protocol => of_protocols(model),
+        Modal::Protocol => of_protocols(),
         _ => Vec::new(),
     }
 }
 
-fn of_protocols(model: &Model) -> Vec<Action> {
-    let running = model.snapshot.choice;
+fn of_protocols() -> Vec<Action> {
     let mut actions = vec![Action::Go(Place::Write)];
-    for entry in entries() {
-        let config = entry.offered_in(running);
-        if config != running && config.conflict().is_none() {
-            actions.push(Action::Command(format!("protocol {config}")));
-        }
-        actions.push(Action::Scenario(Showcase::of(&entry).index));
-    }
+    actions.extend(entries().map(|entry| Action::Scenario(Showcase::of(&entry).index)));
     actions
 }
 

@@ -59,11 +59,11 @@ pub(super) struct Player {
 }
 
 impl Player {
-    /// Opens a room, and chooses a protocol as the dialog does.
+    /// Opens a room, and switches it to a protocol.
     pub(super) fn new(protocol: Entry, seed: u64) -> Self {
         let address = ROOMS[seed as usize % ROOMS.len()];
         let mut tab = open(address);
-        let config = protocol.offered_in(*tab.model.session.run().choice());
+        let config = protocol.applied_to(*tab.model.session.run().choice());
         let line = format!("run 2 rounds; protocol {config}");
         tab.give(&line);
         let salt = u64::from(protocol.number) * 2 + protocol.layer as u64;

@@ -13,7 +13,6 @@ use crate::page::action::{
 use crate::page::caption::parts::Kind;
 use crate::page::first_minute;
 use crate::page::model::Model;
-use crate::page::model::overlays::Modal;
 use crate::page::room_view::TypedTitles;
 use crate::page::route::Route;
 use crate::page::wins::is_of_win;
@@ -272,10 +271,6 @@ fn press(tab: &mut Tab, action: &Action, list: &mut Checklist) -> Result<(), Fau
     let failed_before = failed_plans(&tab.model);
     let was_in_write = tab.model.place() == Place::Write;
 
-    // "Use it in my room" sends two actions.
-    if tab.model.overlays.dialog == Some(Modal::Protocol) && matches!(action, Action::Command(_)) {
-        tab.act(Action::Dialog(None));
-    }
     tab.act(action.clone());
 
     let model = &tab.model;

@@ -1,0 +1,264 @@
+//! Choosing a protocol fits the visitor's room to it.
+
+use std::collections::BTreeSet;
+
+use super::{Tab, UNDO, caption, open};
+use crate::display::snapshot::Status;
+use crate::page::action::{Action, PageAction, TimeAction};
+use crate::page::joining::add_node_command;
+use crate::page::room::fit::{FITTED_MAX, fitted_config};
+use crate::page::room::rule_numbers::RulePiece;
+use crate::protocol::guide::{Entry, entries};
+use crate::scenario::showcase::Timing;
+
+fn named(name: &str) -> Entry {
+    entries()
+        .find(|entry| entry.about.name == name)
+        .expect(name)
+}
+
+fn choose(tab: &mut Tab, entry: Entry) {
+    tab.act(PageAction::Fit(
+        entry,
+        fitted_config(entry, tab.model.snapshot.nodes.len()).into(),
+    ));
+    assert_eq!(tab.model.bar.echo.refused(), None, "{}", entry.about.name);
+}
+
+fn click(tab: &mut Tab, line: &str) {
+    tab.act(Action::Command(line.to_owned()));
+}
+
+fn people(tab: &Tab) -> Vec<(String, u16, String, Status)> {
+    let nodes = tab.model.snapshot.nodes.iter();
+    nodes
+        .map(|node| {
+            (
+                node.name.to_string(),
+                node.port,
+                node.favourite.to_string(),
+                node.status,
+            )
+        })
+        .collect()
+}
+
+fn links(tab: &Tab) -> BTreeSet<(usize, usize)> {
+    tab.model
+        .snapshot
+        .links
+        .iter()
+        .map(|&(a, b, _)| (a.min(b), a.max(b)))
+        .collect()
+}
+
+fn chips(tab: &Tab) -> BTreeSet<String> {
+    tab.model
+        .story
+        .room
+        .faults
+        .iter()
+        .map(|fault| fault.label.clone())
+        .collect()
+}
+
+/// Returns the running nodes that lack the newest favourite of a node.
+fn lacking(tab: &Tab, index: usize) -> usize {
+    let run = tab.model.session.run();
+    let owner = &tab.model.snapshot.nodes[index];
+    run.ids_where(|member| {
+        member.status == Status::Up
+            && member.node.id() != owner.id
+            && member.node.known_version(owner.id) != Some(owner.version)
+    })
+    .len()
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn every_protocol_works_in_rooms_of_all_sizes_after_another_and_with_a_dead_node() {
+    let mut faults = Vec::new();
+    for count in [3, 5, 12, 30] {
+        for (entry, before) in entries().zip(entries().skip(7).chain(entries())) {
+            let name = format!("{} among {count}", entry.about.name);
+            let mut tab = open(&format!("?explore#new {count}"));
+            choose(&mut tab, before);
+            tab.give("run 2 rounds; kill 8002");
+            let were = people(&tab);
+
+            choose(&mut tab, entry);
+            assert_eq!(people(&tab), were, "{name}");
+            assert_eq!(tab.model.suited_protocol(), Some(entry), "{name}");
+            assert!(
+                entry.guide.rules.is_empty() || tab.model.story.room.rules == Some(entry),
+                "{name}"
+            );
+            let run = tab.model.session.run();
+            faults.extend(
+                Timing::of(run)
+                    .objection(run.choice())
+                    .filter(|_| !entry.about.floods)
+                    .map(|it| format!("{name}: {}", it.sentence)),
+            );
+
+            tab.give("run 20 rounds");
+            let line = add_node_command(&tab.model.snapshot);
+            click(&mut tab, &line);
+            tab.give("run 10 rounds; book 8001 Holes; run 20 rounds");
+            // Some protocols leave a few out by design.
+            let allowed = count / 10;
+            if tab.model.session.run().tells_favourites() && lacking(&tab, 0) > allowed {
+                faults.push(format!("{name}: {}", caption(&tab)));
+            }
+            if entry.about.keeps_watch
+                && tab
+                    .model
+                    .snapshot
+                    .doubts
+                    .iter()
+                    .skip(2)
+                    .any(|doubts| *doubts != [0, 0])
+            {
+                faults.push(format!("{name}: a living node is doubted"));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn lasting_faults_come_along_and_undo_returns_to_the_old_run() {
+    let mut tab = open("?explore");
+    tab.give("run 9s; book ada \"Kim; or #1\"; freeze leslie; slow edsger 1s; hold ada -> grace; flap barbara up 4s down 1s");
+    for line in [
+        "loss 20%",
+        "latency 1s",
+        "partition ada,grace | edsger,barbara,leslie",
+    ] {
+        click(&mut tab, line);
+    }
+    let (were, faults, now) = (people(&tab), chips(&tab), tab.model.snapshot.now);
+
+    for name in ["swim", "gossipsub"] {
+        choose(&mut tab, named(name));
+        assert_eq!(
+            (people(&tab), chips(&tab)),
+            (were.clone(), faults.clone()),
+            "{name}"
+        );
+        assert!(!tab.model.story.room.manual_faults.is_empty());
+        assert_eq!(
+            tab.model.session.run().round().to_string(),
+            "5s",
+            "the round adapts to the latency"
+        );
+    }
+
+    tab.act(UNDO);
+    tab.act(UNDO);
+    assert_eq!(
+        (
+            tab.model.snapshot.choice.about().name,
+            tab.model.snapshot.now
+        ),
+        ("flooding", now)
+    );
+    tab.act(Action::Time(TimeAction::Redo));
+    assert_eq!(tab.model.suited_protocol(), Some(named("swim")));
+}
+
+#[test]
+fn undo_returns_even_to_an_untouched_room() {
+    let mut tab = open("");
+    choose(&mut tab, named("gossipsub"));
+    assert!(tab.model.strip.can_undo || tab.model.strip.before.is_some());
+    assert!(tab.model.session.playback.is_playing);
+    let caption = tab.model.caption();
+    assert!(
+        caption
+            .second_line
+            .starts_with("A new run with the same people, who are all linked."),
+        "{caption:?}"
+    );
+
+    tab.act(UNDO);
+    assert!(tab.model.path_in_sight().is_some());
+}
+
+#[test]
+fn flooding_gets_back_its_partner_its_links_and_its_timing() {
+    let mut tab = open("?explore");
+    tab.give("link ada edsger; set ttl 2; set gossip 3s; protocol flooding over fixed");
+    let before = (
+        links(&tab),
+        tab.model.snapshot.settings.clone(),
+        tab.model.snapshot.choice,
+    );
+
+    choose(&mut tab, named("swim"));
+    choose(&mut tab, named("introducer"));
+    choose(&mut tab, named("flooding"));
+    assert_eq!(
+        (
+            links(&tab),
+            tab.model.snapshot.settings.clone(),
+            tab.model.snapshot.choice
+        ),
+        before
+    );
+}
+
+#[test]
+fn the_chosen_protocol_of_a_pair_survives_a_reload_and_a_link() {
+    for name in ["swim", "piggyback"] {
+        let mut tab = open("?explore");
+        choose(&mut tab, named(name));
+        tab.give("run 3s");
+        tab.wait(2_000);
+        let guest = open(&tab.hash());
+        tab.reload();
+        for tab in [&tab, &guest] {
+            assert_eq!(tab.model.story.room.rules, Some(named(name)));
+        }
+    }
+}
+
+#[test]
+fn a_number_for_news_starts_afresh_and_one_for_members_changes_the_running_room() {
+    for (name, seconds) in [("gossipsub", "0s"), ("swim", "3s")] {
+        let mut tab = open("?explore");
+        choose(&mut tab, named(name));
+        tab.give("run 3s");
+        let numbers = tab.model.story.room.numbers.clone();
+        let RulePiece::Number(number) = &numbers.rules[0].1[1] else {
+            panic!("{numbers:?}")
+        };
+
+        tab.act(number.values[0].action.clone());
+        let RulePiece::Number(changed) = &tab.model.story.room.numbers.rules[0].1[1] else {
+            panic!()
+        };
+        assert_eq!(
+            (changed.current, &*tab.model.snapshot.now.to_string()),
+            (1, seconds),
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn a_very_large_room_switches_while_it_runs() {
+    let mut tab = open(&format!(
+        "?explore#set gossip off; new {}; run 1s",
+        FITTED_MAX + 1
+    ));
+    let now = tab.model.snapshot.now;
+    choose(&mut tab, named("mail"));
+    assert_eq!(
+        (
+            tab.model.snapshot.choice.about().name,
+            tab.model.snapshot.now
+        ),
+        ("mail", now)
+    );
+}

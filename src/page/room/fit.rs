@@ -1,0 +1,319 @@
+//! Fits the visitor's room to a protocol: the same people, favourites and lasting faults, in a new run that has what the protocol needs.
+//!
+//! Changing the running room instead fails around dead nodes and leftover links.
+
+use std::collections::BTreeSet;
+
+use crate::base::english::capital;
+use crate::base::time::Span;
+use crate::command::{Command, Scope, command_of};
+use crate::display::snapshot::{NodeView, Snapshot, Status};
+use crate::history::runs::History;
+use crate::message::BookId;
+use crate::network::LinkSetting;
+use crate::page::drawing::partition;
+use crate::page::room::chosen::chosen_protocol;
+use crate::page::room::lasting_faults::chosen_latency;
+use crate::page::room::rehearsal::Rehearsal;
+use crate::protocol::guide::{Entry, Fit, Wiring, running};
+use crate::protocol::{Layer, ProtocolConfig};
+use crate::simulation::Simulation;
+
+/// The largest room that is fitted. A larger one switches its protocol while it runs.
+pub(crate) const FITTED_MAX: usize = 200;
+/// A round lasts at least this many latencies, so that a request, a detour and their answers fit into it.
+const LATENCIES_IN_ROUND: u64 = 5;
+
+/// A new run, as the text of a scenario.
+pub(crate) struct Fitted {
+    pub title: String,
+    pub story: String,
+    pub lines: Vec<String>,
+}
+
+/// What a room had when it last flooded.
+#[derive(Clone, Debug)]
+pub(crate) struct FloodingRoom {
+    /// Its settings, its latency and its partner.
+    commands: Vec<Command>,
+    ports: BTreeSet<u16>,
+    links: Vec<(u16, u16)>,
+}
+
+impl FloodingRoom {
+    /// Returns `None` if the room is about another protocol.
+    pub(crate) fn of(run: &Simulation, snapshot: &Snapshot) -> Option<Self> {
+        let is_about_flooding = run.choice().about().floods
+            && chosen_protocol(run).is_none_or(|entry| entry.about.floods);
+        let is_kept = |command: &&Command| {
+            matches!(command, Command::Set(_) | Command::Protocol(_)) || sets_latency(command)
+        };
+        let port = |index: usize| snapshot.nodes[index].port;
+
+        is_about_flooding.then(|| Self {
+            commands: run
+                .commands()
+                .iter()
+                .map(|given| &given.command)
+                .filter(is_kept)
+                .cloned()
+                .collect(),
+            ports: snapshot.nodes.iter().map(|node| node.port).collect(),
+            links: snapshot
+                .links
+                .iter()
+                .map(|&(a, b, _)| (port(a), port(b)))
+                .collect(),
+        })
+    }
+}
+
+/// Returns the configuration that a protocol gets in a room of so many nodes.
+pub(crate) fn fitted_config(entry: Entry, node_count: usize) -> ProtocolConfig {
+    match command_of(&format!(
+        "protocol {}",
+        (entry.guide.fit)(node_count).protocols
+    )) {
+        Some(Command::Protocol(config)) => config,
+        _ => unreachable!("a test reads the fit of every protocol"),
+    }
+}
+
+/// Returns the current room under a protocol. Flooding gets back the room that it last had.
+pub(crate) fn fitted(
+    history: &History,
+    snapshot: &Snapshot,
+    entry: Entry,
+    config: ProtocolConfig,
+    flooding: Option<&FloodingRoom>,
+) -> Fitted {
+    let run = history.simulation();
+    let fit = (entry.guide.fit)(snapshot.nodes.len());
+    let flooding = flooding.filter(|_| entry.about.floods);
+    let ports = Vec::from_iter(snapshot.nodes.iter().map(|node| node.port));
+    let mut room = Rehearsal::of(&Simulation::new(run.seed()));
+
+    let links = if let Some(flooding) = flooding {
+        flooding
+            .commands
+            .iter()
+            .for_each(|command| room.give(&command.to_string()));
+        remembered_links(flooding, &ports)
+    } else {
+        if !entry.about.floods {
+            room.give(&format!(
+                "protocol {}",
+                entry.applied_to(ProtocolConfig::default())
+            ));
+        }
+        room.give(&format!("protocol {config}"));
+        set_timing(
+            &mut room,
+            &fit,
+            chosen_latency(history).is_some().then_some(run),
+        );
+        if config.knows_everybody() {
+            Vec::new()
+        } else {
+            wired(fit.wiring, &ports)
+        }
+    };
+
+    for node in snapshot.nodes.iter() {
+        room.give_command(&creation(run, node));
+    }
+    link(&mut room, &ports, &links);
+    if let Some(ttl) = room.lacking_ttl().filter(|_| flooding.is_none()) {
+        room.give(&format!("set ttl {ttl}"));
+    }
+    repeat_faults(&mut room, run, snapshot);
+
+    let story = match flooding {
+        Some(_) => {
+            "A new run with the same people, and the links and timing that flooding had.".to_owned()
+        }
+        None => story(&room.run, entry, fit.wiring),
+    };
+    Fitted {
+        title: format!("{} in your room", capital(entry.guide.title)),
+        story,
+        lines: room.lines,
+    }
+}
+
+fn sets_latency(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Links(LinkSetting::Latency(_), Scope::Everywhere)
+    )
+}
+
+/// Sets the protocol's timing. The latency of `chosen_in` follows it, if the visitor has chosen one there, and the round adapts.
+fn set_timing(room: &mut Rehearsal, fit: &Fit, chosen_in: Option<&Simulation>) {
+    room.give(&format!(
+        "latency uniform {}..{}",
+        Span::from_micros(fit.latency.as_micros() / 3 * 2 / 10_000 * 10_000),
+        fit.latency
+    ));
+    let mut round = fit.round;
+    if let Some(latency) = chosen_in.map(|run| run.links_by_hand().latency()) {
+        room.give(&format!("latency {latency}"));
+        let needed_s = (latency.usual_most().as_micros() * LATENCIES_IN_ROUND).div_ceil(1_000_000);
+        round = round.max(Span::from_secs(needed_s));
+    }
+    room.give(&format!("set gossip {round}"));
+}
+
+/// Returns the command that creates a node with its present favourite.
+fn creation(run: &Simulation, node: &NodeView) -> Command {
+    let has_book = run
+        .members()
+        .get(node.id)
+        .is_some_and(|member| member.node.favourite() != BookId::GONE);
+    Command::New {
+        name: node.name.to_string(),
+        port: Some(node.port),
+        book: has_book.then(|| node.favourite.to_string()),
+        join: None,
+    }
+}
+
+/// Returns the links of a wiring, by ports.
+fn wired(wiring: Wiring, ports: &[u16]) -> Vec<(u16, u16)> {
+    let count = ports.len();
+    // Each node is linked to those that are so many places further round the ring.
+    let distances: Vec<usize> = match wiring {
+        Wiring::Ring => vec![1],
+        Wiring::Shortcuts(shortcuts) => (0..=shortcuts)
+            .map(|step| 1 + step * count.isqrt().saturating_sub(1).max(1))
+            .collect(),
+        Wiring::Complete => (1..count).collect(),
+    };
+    let pairs = (0..count).flat_map(|from| {
+        distances
+            .iter()
+            .map(move |distance| (from, (from + distance) % count))
+    });
+    pairs.map(|(from, to)| (ports[from], ports[to])).collect()
+}
+
+/// Returns the links that flooding had among these nodes. A node that has come since is linked to the one before it.
+fn remembered_links(flooding: &FloodingRoom, ports: &[u16]) -> Vec<(u16, u16)> {
+    let of_newcomers = ports
+        .windows(2)
+        .filter(|pair| pair.iter().any(|port| !flooding.ports.contains(port)));
+    flooding
+        .links
+        .iter()
+        .copied()
+        .chain(of_newcomers.map(|pair| (pair[0], pair[1])))
+        .collect()
+}
+
+/// Makes links, with one command for each node.
+fn link(room: &mut Rehearsal, ports: &[u16], links: &[(u16, u16)]) {
+    let is_there = |port: &u16| ports.contains(port);
+    let pairs = links
+        .iter()
+        .filter(|(a, b)| a != b && is_there(a) && is_there(b));
+    let pairs = Vec::from_iter(BTreeSet::from_iter(
+        pairs.map(|&(a, b)| (a.min(b), a.max(b))),
+    ));
+
+    for of_node in pairs.chunk_by(|one, other| one.0 == other.0) {
+        let peers = Vec::from_iter(of_node.iter().map(|(_, peer)| *peer));
+        room.give(&format!("link {} {}", of_node[0].0, port_list(&peers)));
+    }
+}
+
+/// Writes ascending ports as a command does, with a range for each sequence.
+fn port_list(ports: &[u16]) -> String {
+    let sequences = ports
+        .chunk_by(|port, next| port + 1 == *next)
+        .map(|sequence| match sequence {
+            [first, .., last] => format!("{first}..{last}"),
+            _ => sequence[0].to_string(),
+        });
+    Vec::from_iter(sequences).join(",")
+}
+
+/// Gives the new room the faults that last in the old one.
+fn repeat_faults(room: &mut Rehearsal, old: &Simulation, snapshot: &Snapshot) {
+    let cuts = &old.network().links.cuts;
+    let port = |id| old.directory().address(id).1;
+    let ports = Vec::from_iter(snapshot.nodes.iter().map(|node| node.port));
+    let sides = Vec::from_iter(snapshot.nodes.iter().map(|node| cuts.group(node.id)));
+
+    let mut lines = Vec::from_iter(partition(&ports, &sides).ok());
+    lines.extend(
+        cuts.isolated()
+            .iter()
+            .map(|id| format!("isolate {}", port(*id))),
+    );
+    for (verb, ways) in [("cut", cuts.ways()), ("hold", old.network().holds())] {
+        lines.extend(
+            ways.iter()
+                .map(|(from, to)| format!("{verb} {} -> {}", port(*from), port(*to))),
+        );
+    }
+
+    // These replace each other, so giving them all again has the same result.
+    let is_setting = |command: &&Command| {
+        matches!(
+            command,
+            Command::Links(..) | Command::Fault(..) | Command::Place { .. }
+        ) && !sets_latency(command)
+    };
+    lines.extend(
+        old.commands()
+            .iter()
+            .map(|given| &given.command)
+            .filter(is_setting)
+            .map(Command::to_string),
+    );
+
+    // A schedule ends its own faults, in the new run too.
+    for node in snapshot
+        .nodes
+        .iter()
+        .filter(|node| node.health.by.is_none())
+    {
+        match node.status {
+            Status::Up => {}
+            Status::Frozen => lines.push(format!("freeze {}", node.port)),
+            Status::Dead => lines.push(format!("kill {}", node.port)),
+        }
+    }
+    lines.extend(
+        snapshot
+            .schedules
+            .iter()
+            .map(|schedule| schedule.line.clone()),
+    );
+
+    for line in lines {
+        room.give(&line);
+    }
+}
+
+/// Says what the protocol has got.
+fn story(run: &Simulation, entry: Entry, wiring: Wiring) -> String {
+    let config = run.choice();
+    let links = match wiring {
+        _ if config.knows_everybody() => "who all know each other",
+        Wiring::Complete => "who are all linked",
+        Wiring::Ring => "in a ring",
+        Wiring::Shortcuts(_) => "in a ring with shortcuts",
+    };
+    let partner = match entry.layer {
+        Layer::Membership => running(config, Layer::Dissemination)
+            .map(|partner| format!(" {} carries the books.", partner.guide.title)),
+        Layer::Dissemination => running(config, Layer::Membership)
+            .filter(|partner| partner.about.keeps_watch)
+            .map(|partner| format!(" They run {} too.", partner.guide.title)),
+    };
+    format!(
+        "A new run with the same people, {links}.{}",
+        partner.unwrap_or_default()
+    )
+}
