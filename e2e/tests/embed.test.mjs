@@ -274,6 +274,8 @@ const smallTexts = (page, least) =>
       if (
         !text.data.trim() ||
         !element.checkVisibility() ||
+        // A title shrinks a little before it is cut.
+        element.closest("[style*='--title-scale'] .title") ||
         element.closest(
           "title, script, .unseen, .skip, [role=status], #loading, dialog:not([open]), details:not([open]) > :not(summary)",
         )

@@ -210,9 +210,14 @@ test("faults: a form refuses in its own words, and the dialog shows no earlier e
   const form = await menu(page, "Add");
   await form.getByLabel("How many").fill("4000");
   await button(form, "Add them").click();
-  await page.locator("#echo.refused").waitFor();
-  assert.equal(await (await menu(page, "Add")).getByLabel("How many").inputValue(), "4000");
+  assert.ok(await form.getByLabel("How many").evaluate((field) => field.validity.rangeOverflow));
+  assert.equal(await form.getByLabel("How many").inputValue(), "4000");
+  await page.keyboard.press("Escape");
 
+  await page.keyboard.press("Control+k");
+  await page.locator("#command-input").fill("kill nobody");
+  await page.keyboard.press("Enter");
+  await page.locator("#echo.refused").waitFor();
   const panel = await faults(page);
   await panel.locator("#lasts").fill("9");
   await becomes(

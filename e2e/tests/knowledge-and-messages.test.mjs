@@ -85,7 +85,7 @@ test("lanes: a click on a line follows its rumor, and frozen and dead times are 
   for (const kind of ["news", "repeat"]) {
     await drawing.click({ position: await middle(page, kind) });
     await becomes(note, /: \d+ messages? \(\d+ news, /);
-    assert.match(await page.locator(".following").innerText(), /^Following one wave of/);
+    assert.match(await page.locator(".following").innerText(), /^Following\sone wave of/);
     // A click beside the lines ends the selection.
     await drawing.click({ position: { x: 4, y: 2 } });
     await becomes(note, /^An arrow has the colour of the person/);

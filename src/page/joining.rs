@@ -186,27 +186,37 @@ pub(crate) fn welcome(grown: &Simulation, command: &Command) -> Option<Vec<Strin
         };
         lines = vec![new.to_string(), split, join.to_string()];
     }
-    if is_join_one_way(grown.choice()) {
-        lines.push(Command::Link(by_name(first), by_name(introducer)).to_string());
+    let mut peers = if count == 1 {
+        peers_of_newcomer(grown, first)
+    } else {
+        Vec::new()
+    };
+    if is_join_one_way(grown.choice()) && !peers.contains(&introducer) {
+        peers.push(introducer);
+    }
+    if !peers.is_empty() {
+        let peers = NodeRef::Several(peers.into_iter().map(by_name).collect());
+        lines.push(Command::Link(by_name(first), peers).to_string());
     }
     (lines.len() > 1).then_some(lines)
 }
 
 /// Returns the nodes that a newcomer has to be linked to, because its protocols would never introduce them.
-pub(crate) fn peers_of_newcomer(run: &Simulation, newcomer: NodeId) -> Vec<NodeId> {
+fn peers_of_newcomer(run: &Simulation, newcomer: NodeId) -> Vec<NodeId> {
     let config = run.choice();
-    let finds_peers = config.knows_everybody()
+    let chooses_peers = config.knows_everybody()
         || config.learns_peers()
-        || config.about_membership().writes_to_strangers;
-    let Some(entry) = chosen_protocol(run).filter(|_| !finds_peers) else {
+        || config.about_membership().has_partial_views();
+    let Some(entry) = chosen_protocol(run).filter(|_| !chooses_peers) else {
         return Vec::new();
     };
 
     let others =
         run.ids_where(|member| member.status != Status::Dead && member.node.id() != newcomer);
     let wanted = match (entry.guide.fit)(others.len() + 1).wiring {
-        Wiring::Ring => 2,
-        Wiring::Shortcuts(count) => 2 + count,
+        Wiring::Cluster => 0,
+        Wiring::Ring => 1,
+        Wiring::Shortcuts(count) => 1 + count,
         Wiring::Complete => others.len(),
     };
     let step = (others.len() / wanted.max(1)).max(1);

@@ -114,6 +114,8 @@ pub(crate) enum Wiring {
     /// A ring in which each node also has this many shortcuts.
     Shortcuts(usize),
     Complete,
+    /// The same, but a newcomer gets to know everyone by joining.
+    Cluster,
 }
 
 /// What a protocol needs in a visitor's room.

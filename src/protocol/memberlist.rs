@@ -221,7 +221,7 @@ impl Protocol for State {
         fit: |_| {
             Fit::new(
                 "piggyback over memberlist news gossip",
-                Wiring::Complete,
+                Wiring::Cluster,
                 1_000,
                 200,
             )

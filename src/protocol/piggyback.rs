@@ -69,7 +69,7 @@ impl Protocol for State {
         title: "Piggyback",
         tagline: "rides on pings",
         scenario: "a-free-ride",
-        fit: |_| Fit::new("piggyback over swim", Wiring::Complete, 2_000, 300),
+        fit: |_| Fit::new("piggyback over swim", Wiring::Cluster, 2_000, 300),
         rules: &[
             "Keep news until you have to send a message anyway.",
             "Put news into the free space of each ping and ack.",

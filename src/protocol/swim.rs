@@ -160,7 +160,7 @@ impl Protocol for State {
         title: "SWIM",
         tagline: "ping, ask, suspect",
         scenario: "ping-ask-suspect",
-        fit: |_| Fit::new("piggyback over swim", Wiring::Complete, 2_000, 200),
+        fit: |_| Fit::new("piggyback over swim", Wiring::Cluster, 2_000, 200),
         rules: &[
             "Each round, ping one member.",
             "No ack in time? Ask others to ping it for you.",

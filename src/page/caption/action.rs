@@ -111,7 +111,8 @@ impl Facts<'_> {
         let is_repair = |command: &Command| {
             let is_of_one_node = matches!(
                 command,
-                Command::Thaw(Target::Node(_))
+                Command::Link(..)
+                    | Command::Thaw(Target::Node(_))
                     | Command::Restart {
                         target: Target::Node(_),
                         ..

@@ -187,7 +187,7 @@ fn wired(wiring: Wiring, ports: &[u16]) -> Vec<(u16, u16)> {
         Wiring::Shortcuts(shortcuts) => (0..=shortcuts)
             .map(|step| 1 + step * count.isqrt().saturating_sub(1).max(1))
             .collect(),
-        Wiring::Complete => (1..count).collect(),
+        Wiring::Complete | Wiring::Cluster => (1..count).collect(),
     };
     let pairs = (0..count).flat_map(|from| {
         distances
@@ -301,7 +301,7 @@ fn story(run: &Simulation, entry: Entry, wiring: Wiring) -> String {
     let config = run.choice();
     let links = match wiring {
         _ if config.knows_everybody() => "who all know each other",
-        Wiring::Complete => "who are all linked",
+        Wiring::Complete | Wiring::Cluster => "who are all linked",
         Wiring::Ring => "in a ring",
         Wiring::Shortcuts(_) => "in a ring with shortcuts",
     };

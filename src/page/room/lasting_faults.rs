@@ -44,10 +44,10 @@ pub(crate) fn lasting_faults(history: &History, snapshot: &Snapshot) -> Vec<Last
 /// Returns the commands of *Repair everything*. They also bring back the dead and the frozen.
 pub(crate) fn repair_commands(history: &History) -> Vec<String> {
     let mut rehearsal = Rehearsal::of(history.simulation());
-    rehearsal.end_faults();
     if let Some(latency) = chosen_latency(history) {
         rehearsal.give(&latency.end);
     }
+    rehearsal.end_faults();
     rehearsal.lines
 }
 

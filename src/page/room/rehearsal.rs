@@ -7,7 +7,6 @@ use crate::base::time::Span;
 use crate::command::{Command, Setting, command_of, statements};
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::message::NodeId;
-use crate::page::joining::peers_of_newcomer;
 use crate::page::joining::{retry_before, welcome};
 use crate::protocol::ProtocolConfig;
 use crate::settings::EXPIRE;
@@ -197,20 +196,6 @@ pub(crate) fn growth(run: &Simulation, line: &str) -> Option<Growth> {
     }
     grown.apply(&command).ok()?;
     lines.extend(welcome(&grown, &command).unwrap_or_else(|| vec![(*new).to_owned()]));
-    if let [newcomer] = grown.members().ids()[run.members().len()..] {
-        let peers = Vec::from_iter(
-            peers_of_newcomer(&grown, newcomer)
-                .into_iter()
-                .map(|id| grown.directory().address(id).1.to_string()),
-        );
-        lines.extend((!peers.is_empty()).then(|| {
-            format!(
-                "link {} {}",
-                grown.directory().address(newcomer).1,
-                peers.join(",")
-            )
-        }));
-    }
 
     let mut rehearsal = Rehearsal::of(run);
     rehearsal.give(&lines.join("; "));

@@ -104,11 +104,19 @@ fn every_protocol_works_in_rooms_of_all_sizes_after_another_and_with_a_dead_node
             tab.give("run 20 rounds");
             let line = add_node_command(&tab.model.snapshot);
             click(&mut tab, &line);
+            assert!(
+                caption(&tab).starts_with("You added "),
+                "{name}: {}",
+                caption(&tab)
+            );
             tab.give("run 10 rounds; book 8001 Holes; run 20 rounds");
             // Some protocols leave a few out by design.
             let allowed = count / 10;
             if tab.model.session.run().tells_favourites() && lacking(&tab, 0) > allowed {
                 faults.push(format!("{name}: {}", caption(&tab)));
+            }
+            if tab.model.session.run().tells_favourites() && lacking(&tab, count) > allowed {
+                faults.push(format!("{name}: the newcomer's book has stopped"));
             }
             if entry.about.keeps_watch
                 && tab
