@@ -93,7 +93,12 @@ fn ignoring(grid: &Grid, axis: &Axis) -> Vec<&'static str> {
     };
 
     let first = grid.script(0).unwrap_or_default();
-    let of_file = first.steps.iter().filter_map(|step| match &step.action {
+    let is_protocol = |step: &Step| matches!(step.action, ScenarioAction::Do(Command::Protocol(_)));
+    // Of protocols that are chosen in a row, only the last one runs.
+    let rows = first
+        .steps
+        .chunk_by(|a, b| is_protocol(a) && is_protocol(b) && a.at == b.at);
+    let of_file = rows.filter_map(|row| match &row.last()?.action {
         ScenarioAction::Do(command) => Some(command),
         ScenarioAction::Run(_) => None,
     });

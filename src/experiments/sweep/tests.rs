@@ -342,6 +342,11 @@ fn a_sweep_names_each_setting_that_has_no_effect() {
             "protocol mail, rumor, cache 1, 9",
             vec![same("cache") + ": mail and rumor ignore it; vary something else"],
         ),
+        (
+            "flooding\nprotocol mail",
+            "ttl 2, 5",
+            vec![same("ttl") + ": mail ignores it; vary something else"],
+        ),
         ("flooding", "ttl 20, 30", vec![same("ttl") + here]),
         (
             "mail over memberlist",
