@@ -208,10 +208,10 @@ test("faults: the chosen link stays when another node leaves, and a button says 
 test("faults: a form refuses in its own words, and the dialog shows no earlier error", async ({ newPage }) => {
   const page = await open(newPage);
   const form = await menu(page, "Add");
-  await form.getByLabel("How many").fill("4000");
+  await form.getByLabel("How many").fill("9000");
   await button(form, "Add them").click();
   assert.ok(await form.getByLabel("How many").evaluate((field) => field.validity.rangeOverflow));
-  assert.equal(await form.getByLabel("How many").inputValue(), "4000");
+  assert.equal(await form.getByLabel("How many").inputValue(), "9000");
   await page.keyboard.press("Escape");
 
   await page.keyboard.press("Control+k");
