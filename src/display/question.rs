@@ -375,11 +375,11 @@ fn opinions(run: &Simulation, doubt: &Doubt) -> Vec<String> {
             forgotten.each_ref().map(String::as_str),
         ),
         group(
-            &|it| it.is == Liveness::Suspect && it.is_first_hand,
+            &|it| it.is == Liveness::Suspect && it.noticed_at.is_some(),
             suspects.each_ref().map(String::as_str),
         ),
         group(
-            &|it| it.is == Liveness::Suspect && !it.is_first_hand,
+            &|it| it.is == Liveness::Suspect && it.noticed_at.is_none(),
             ["has heard the suspicion", "have heard the suspicion"],
         ),
         group(&|it| it.is == Liveness::Alive, unaware),

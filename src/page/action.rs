@@ -5,6 +5,7 @@
 use crate::base::time::SimTime;
 use crate::check::safety::{Fault, Question};
 use crate::display::chart::tree::Across;
+use crate::display::exchange::Target;
 use crate::display::geometry::Density;
 use crate::display::highlight::Pointed;
 use crate::display::lanes::{self, EventStep, LaneSeat, Zoom};
@@ -586,6 +587,8 @@ pub(crate) enum PageAction {
     StartAfresh,
     /// Starts a new run with the same people, in a room that suits this protocol with these options.
     Fit(Entry, Box<ProtocolConfig>),
+    /// Follows an exchange, and plays it from its beginning.
+    Watch(Target),
     /// Ends all faults of the network and of the nodes.
     RepairEverything,
     /// Opens the dialog with all kinds of faults.

@@ -7,6 +7,7 @@
 //! The cards, the meter, the grader and the search for bugs all read the same polls. Polling never affects the run.
 
 use super::{NodeEntry, Simulation, Status};
+use crate::base::time::SimTime;
 use crate::message::{Liveness, NodeId};
 use crate::protocol::script::Diagnostic;
 use crate::protocol::{Answer, Belief, Dissemination, MemberView, Question, Reason};
@@ -86,8 +87,8 @@ impl Poll {
 pub(crate) struct Witness {
     pub node: NodeId,
     pub is: Liveness,
-    /// It has noticed the silence itself, and was not just told.
-    pub is_first_hand: bool,
+    /// When it has come to its belief by noticing the silence itself; `None` if it was just told.
+    pub noticed_at: Option<SimTime>,
     /// It still lists the node. Otherwise it has declared the node dead, and then forgotten it.
     pub is_listing: bool,
 }
@@ -101,7 +102,9 @@ impl Witness {
             node,
             is: belief.map(|belief| belief.said.is).or(forgotten)?,
             is_listing: belief.is_some(),
-            is_first_hand: belief.is_some_and(|belief| belief.because == Reason::Silence),
+            noticed_at: belief
+                .filter(|belief| belief.because == Reason::Silence)
+                .map(|belief| belief.since),
         })
     }
 }

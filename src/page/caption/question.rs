@@ -92,7 +92,7 @@ fn next_step(facts: &Facts<'_>, view: &QuestionView) -> Option<Button> {
         }
         _ if !view.is_settled => None,
         _ if view.takes_requests => task.or_else(|| buttons::request(facts)),
-        Question::Alive => task,
+        Question::Alive => task.or_else(|| buttons::replay_of_verdict(facts, view.doubt.as_ref()?)),
         _ => task.or_else(|| buttons::new_favourite(facts, None).filter(|_| !view.is_of_script)),
     }
 }

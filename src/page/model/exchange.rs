@@ -21,6 +21,12 @@ impl Model {
         is_found
     }
 
+    pub(super) fn watch_exchange(&mut self, target: Target) {
+        if self.follow_exchange(Some(target)) {
+            self.replay_exchange();
+        }
+    }
+
     pub(super) fn replay_exchange(&mut self) {
         if let Some(start) = self
             .story
