@@ -35,8 +35,10 @@ function translator() {
 
 /** Opens a page with translation and one without. `both` does the same in each, and then compares the words of a part. */
 async function twins(newPage, path, part) {
-  const plain = await open(newPage, { path });
-  const translated = await open(newPage, { path, init: translator });
+  // In a smaller window the capitals give the toolbar a second row, and the cards arrange their parts differently.
+  const viewport = { width: 1920, height: 1080 };
+  const plain = await open(newPage, { path, viewport });
+  const translated = await open(newPage, { path, viewport, init: translator });
   // Translated words take more space, which may leave a log fewer lines.
   const textsOf = (parts) =>
     parts.map((one) => {
