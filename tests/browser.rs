@@ -957,7 +957,7 @@ async fn the_network_is_changed_by_commands() {
     assert_eq!(bench.texts("output"), ["0%"]);
     bench.choose("#fault-scope", 1).await;
     assert_eq!(bench.texts("output"), ["0%", "0%"]);
-    bench.click(".variations button").await;
+    bench.click(".variations button:not(.chip)").await;
     bench.click("form .chip").await;
     bench.click("form:has(.chip) button.primary").await;
     assert_eq!(
@@ -1005,7 +1005,7 @@ async fn every_field_about_links_is_a_command() {
         (both, 3, "hold 8001 <-> 8002"),
         (way, 4, "release 8001 -> 8002"),
     ] {
-        let button = format!(".variations button:nth-child({nth})");
+        let button = format!(".variations button:not(.chip):nth-child({nth})");
         assert_eq!(command_of(Tab::Faults, &[scope], &button).await, line);
     }
 }
