@@ -3,6 +3,7 @@
 pub mod action;
 pub(crate) mod announcements;
 pub(crate) mod caption;
+mod chosen;
 pub(crate) mod drawing;
 pub(crate) mod env;
 pub(crate) mod essay;

@@ -3,8 +3,8 @@
 use crate::command::{Command, Moment, Nemesis, NodeRef, Setting};
 use crate::display::snapshot::{NodeView, Snapshot, Status};
 use crate::message::NodeId;
+use crate::page::chosen::chosen_protocol;
 use crate::page::drawing::partition;
-use crate::page::room::chosen::chosen_protocol;
 use crate::protocol::guide::Wiring;
 use crate::protocol::{Membership, ProtocolConfig};
 use crate::settings::RETRY_JOIN;

@@ -1,6 +1,5 @@
 //! What the picture and the cards of a room show.
 
-pub(crate) mod chosen;
 pub(crate) mod dragged_seats;
 pub(crate) mod excerpt;
 pub(crate) mod favourite;

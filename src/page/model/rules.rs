@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::Model;
 use crate::display::snapshot::keep_if_equal;
 use crate::page::action::{Place, View};
-use crate::page::room::chosen::chosen_protocol;
+use crate::page::chosen::chosen_protocol;
 use crate::page::room::following::UNFOLLOWED_MAX;
 use crate::page::room::rule_numbers::RuleNumbers;
 use crate::page::room::switches::Switches;

@@ -5,7 +5,7 @@ use crate::command::{Command, Scope};
 use crate::display::snapshot::{Fault, Snapshot};
 use crate::history::runs::History;
 use crate::network::LinkSetting;
-use crate::page::room::chosen::chosen_protocol;
+use crate::page::chosen::chosen_protocol;
 use crate::page::room::rehearsal::Rehearsal;
 use crate::recording::TimedCommand;
 

@@ -4,7 +4,7 @@ use crate::base::english::grouped;
 use crate::base::sort;
 use crate::base::time::{Span, elapsed};
 use crate::page::action::{Action, PageAction};
-use crate::page::room::chosen::chosen_protocol;
+use crate::page::chosen::chosen_protocol;
 use crate::page::room::rounds::has_rounds;
 use crate::protocol::guide::{Entry, Piece, entries, running};
 use crate::protocol::{Layer, ProtocolConfig};
