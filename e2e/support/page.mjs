@@ -332,16 +332,19 @@ export async function run(page, time) {
   await rest(page);
 }
 
-/** Lets the page press the Stop button inside `part` as soon as there is one. The test itself could come after the end of the job. */
-export const stopSoon = (page, part) =>
-  page.evaluate((part) => {
-    new MutationObserver((_, observer) => {
-      const stop = [...document.querySelectorAll(`${part} button`)].find(({ textContent }) => textContent === "Stop");
-      if (!stop) return;
-      observer.disconnect();
-      stop.click();
-    }).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
-  }, part);
+/** Lets the page press the button that stops a job inside `part` as soon as there is one. The test itself could come too late. */
+export const stopSoon = (page, part, label = "Stop") =>
+  page.evaluate(
+    ([part, label]) => {
+      new MutationObserver((_, observer) => {
+        const stop = [...document.querySelectorAll(`${part} button`)].find(({ textContent }) => textContent === label);
+        if (!stop) return;
+        observer.disconnect();
+        stop.click();
+      }).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
+    },
+    [part, label],
+  );
 
 /** Moves the scrubber. The place is in thousandths of the run. */
 export const seek = (page, place) => page.locator("#scrubber").fill(String(place));

@@ -99,11 +99,23 @@ function withHiding() {
   };
   window.longestQueue = 0;
   if (!window.Worker) return;
+  // On a busy machine the page could do all the work before a worker has started, so its wake-ups wait for the first answer.
+  const { postMessage } = MessagePort.prototype;
+  let held = null;
+  MessagePort.prototype.postMessage = function (...all) {
+    if (held) held.push(() => postMessage.apply(this, all));
+    else postMessage.apply(this, all);
+  };
   window.Worker = class extends Worker {
     #queue = 0;
     constructor(...all) {
       super(...all);
-      this.addEventListener("message", () => (this.#queue -= 1));
+      held ??= [];
+      this.addEventListener("message", () => {
+        this.#queue -= 1;
+        held?.forEach((wake) => wake());
+        held = null;
+      });
     }
     postMessage(message) {
       if (!message.js) window.longestQueue = Math.max(window.longestQueue, (this.#queue += 1));

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { axe, shot, test } from "../support/harness.mjs";
-import { becomes, button, caption, clock, echo, give, go, isPlaying, open, rest } from "../support/page.mjs";
+import { becomes, button, caption, clock, echo, give, go, isPlaying, open, rest, stopSoon } from "../support/page.mjs";
 
 const SOLUTION = await readFile(new URL("../../tests/scripts/solution.rhai", import.meta.url), "utf8");
 
@@ -423,8 +423,8 @@ test("writing: the optional step's bug is found, explained and mended", async ({
   await write(page, SOLUTION.replace("this.books = #{};", "this.books = #{ };"));
   await button(page, "Run the case again").click();
   await page.getByText("This case works now").waitFor({ timeout: LONG });
+  await stopSoon(page, "body", "Cancel");
   await button(page, "Search").click();
-  await button(page, "Cancel").click();
   await page.getByText("Cancelled").waitFor();
   await button(page, "Back").click();
   await page.getByRole("heading", { name: "5 of 5" }).waitFor();
