@@ -303,7 +303,7 @@ pub trait Protocol: Clone + fmt::Debug + Default {
         None
     }
 
-    /// Returns its state with regard to a node or its news, for the picture of an exchange.
+    /// Returns its state with regard to a node or its news, for the rows of its card and the picture of an exchange.
     #[doc(hidden)]
     fn mark(&self, _about: NodeId, _: Circumstances<'_>) -> Option<Mark> {
         None

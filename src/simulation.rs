@@ -7,6 +7,7 @@
 //!
 //! A run can be cloned at any instant. The clone is independent.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::base::rng::{Fingerprint, Seed};
@@ -212,6 +213,8 @@ pub struct Simulation {
     /// Whether time has passed since the last step. Then the clock may be later than the last event, and void timers
     /// may have been removed.
     has_time_passed_since_step: bool,
+    /// The incarnation with which each node has last objected, as far as the journal has a note of it.
+    noted_objections: BTreeMap<NodeId, u32>,
     /// Reused between events, which avoids allocations.
     outputs: Outbox,
     /// The rules that were applied, if this is a replay that asks for them.
@@ -298,6 +301,7 @@ impl Simulation {
             events_of_instant: 0,
             has_time_passed_since_step: false,
             outputs: Outbox::default(),
+            noted_objections: BTreeMap::new(),
             trail: None,
         }
     }

@@ -36,18 +36,15 @@ test("protocols: one is chosen in a dialog, for this room or with its own scenar
   assert.equal(await use.isDisabled(), true);
   await window.getByRole("button", { name: /^Rumor mongering/ }).click();
   await window.locator(".protocol-still .room").waitFor();
-  await window.getByText("Options").click();
-  const count = window.getByLabel("K", { exact: true });
-  await count.fill("0");
-  await count.press("Tab");
-  await becomes(() => count.inputValue(), "1", "the minimum is 1");
-  await window.locator("#push").selectOption("pull");
   assert.deepEqual((await axe(page)).violations, []);
   await use.click();
   await window.waitFor({ state: "detached" });
+  await button(page.locator(".rules"), "More").click();
+  await page.getByRole("combobox", { name: "Direction" }).selectOption({ label: "pull" });
+  assert.deepEqual((await axe(page)).violations, []);
   await becomes(
     () => page.locator("#command-input").getAttribute("placeholder"),
-    "protocol rumor@1 pull feedback counter 1 over everyone",
+    "protocol rumor@1 pull feedback counter 3 over everyone",
   );
   assert.equal(await page.locator(".protocol .chosen").innerText(), "Rumor mongering");
   await protocols(page, "Rumor");

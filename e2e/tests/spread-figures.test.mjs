@@ -22,7 +22,6 @@ test("figures: the dialog's memberlist gossips the news, and a sweep says that i
   await page.locator(".protocol").click();
   const dialog = page.getByRole("dialog", { name: "Protocol" });
   await dialog.getByRole("button", { name: /^memberlist/ }).click();
-  await dialog.getByText("Options").click();
   await shot(page, "figures-dialog");
   await button(dialog, "Use it in my room").click();
   await becomes(

@@ -23,6 +23,7 @@ use crate::page::writing::WritingView;
 use crate::protocol::Layer;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::running;
+use crate::scenario::showcase::Showcase;
 
 /// Properties of [`Cards`].
 #[derive(PartialEq, Properties)]
@@ -169,11 +170,13 @@ pub fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
     const USUAL_NODE_COUNT: usize = 12;
     let dispatch = props.dispatch.clone();
     // Only the page can start a new run.
-    let act = Callback::from(move |action| {
-        if let PageAction::Fit(_, config) = action {
+    let act = Callback::from(move |action| match action {
+        PageAction::Fit(_, config) => {
             dispatch.emit(Action::Dialog(None));
             dispatch.emit(Action::Command(format!("protocol {config}")));
         }
+        PageAction::ShowMe(entry) => dispatch.emit(Action::Scenario(Showcase::of(&entry).index)),
+        _ => {}
     });
     let chosen = running(&props.now, Layer::Dissemination);
     html! {

@@ -15,6 +15,7 @@ use crate::simulation::trail::{Act, By, Trail};
 
 pub(crate) use target::{Promise, Target};
 
+mod causes;
 pub(crate) mod drawing;
 pub(crate) mod inset;
 mod target;
@@ -173,7 +174,7 @@ impl Exchange {
             has_end: acts.len() == members.len() && replay.has_exchange_ended(key),
             chosen: match target {
                 Target::Message { number, .. } => Some(trail.journeys.original(*number)),
-                Target::Deed { .. } | Target::Promise { .. } => None,
+                Target::Deed { .. } | Target::Join { .. } | Target::Promise { .. } => None,
             },
             news,
             path,

@@ -476,6 +476,14 @@ pub(crate) fn in_words(run: &Simulation, answer: &Answer) -> String {
     }
 }
 
+/// Returns the members of a set of books, and those that it lacks; none for another answer.
+fn members(run: &Simulation, answer: &Answer, truth: &Answer) -> script::Items {
+    let (Answer::Books(books), Answer::Books(all)) = (answer, truth) else {
+        return script::Items::default();
+    };
+    script::Items::of(books, all, &|book| title(run, book))
+}
+
 /// A node's answer, if that is a single value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct AnswerView {
@@ -489,7 +497,7 @@ pub(crate) struct AnswerView {
     pub verdict: String,
     /// What is behind the value; may be empty.
     pub detail: String,
-    /// The values or the nodes in a script's answer, and those that it lacks.
+    /// The books in a set, or the values or the nodes in a script's answer, and those that it lacks.
     pub items: script::Items,
 }
 
@@ -554,7 +562,7 @@ impl AnswerView {
                 error(run, answer, truth)
             },
             detail,
-            items: script::Items::default(),
+            items: members(run, answer, truth),
         })
     }
 }

@@ -9,6 +9,8 @@ pub(crate) enum Note {
     Packet(Outline),
     /// The receiver's guess afterwards.
     Guess(f32),
+    /// The packet has accused the receiver, which has objected with this incarnation.
+    Objection(u32),
 }
 
 /// What the items of a packet are.

@@ -587,6 +587,8 @@ pub(crate) enum PageAction {
     StartAfresh,
     /// Starts a new run with the same people, in a room that suits this protocol with these options.
     Fit(Entry, Box<ProtocolConfig>),
+    /// Opens a protocol's own scenario, with the options that the visitor has given it in their room.
+    ShowMe(Entry),
     /// Follows an exchange, and plays it from its beginning.
     Watch(Target),
     /// Ends all faults of the network and of the nodes.

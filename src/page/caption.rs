@@ -50,6 +50,7 @@ mod first_minute;
 mod headlines;
 mod hidden_causes;
 mod lecture;
+mod offers;
 mod pace;
 mod page;
 pub(crate) mod parts;

@@ -1,5 +1,6 @@
 //! What the picture and the cards of a room show.
 
+pub(crate) mod acting_rules;
 pub(crate) mod dragged_seats;
 pub(crate) mod excerpt;
 pub(crate) mod favourite;
@@ -15,6 +16,7 @@ pub(crate) mod opinion;
 pub(crate) mod prospect;
 pub(crate) mod rehearsal;
 pub(crate) mod rounds;
+pub(crate) mod row_state;
 pub(crate) mod rule_numbers;
 pub(crate) mod seat_plan;
 pub(crate) mod shade;

@@ -11,6 +11,7 @@ use crate::display::snapshot::cards::CardViews;
 use crate::display::snapshot::{CutLinks, ManualFaults, Snapshot, Status, keep_if_equal};
 use crate::message::NodeId;
 use crate::page::race::Race;
+use crate::page::room::acting_rules::ActingRules;
 use crate::page::room::following::{Choice, Followed};
 use crate::page::room::lasting_faults::LastingFault;
 use crate::page::room::membership::Standing;
@@ -72,6 +73,8 @@ pub(crate) struct RoomView {
     pub numbers: Rc<RuleNumbers>,
     /// The room is about an exchange, whose labels need space.
     pub has_wide_picture: bool,
+    /// The rules that act at present, unless an exchange is followed.
+    pub acting_rules: ActingRules,
     /// The numbers of the rules that have decided a puzzle.
     pub lit_rules: Vec<u8>,
     /// What the user has done to break the protocol, in the words of its scenario.
@@ -151,6 +154,12 @@ pub(crate) struct HeardCount<'a> {
 impl RoomView {
     pub(crate) fn is_puzzle(&self) -> bool {
         self.allowed_actions.is_some()
+    }
+
+    /// Returns whether the room is about a membership protocol that talks all the time, so that its partner stays in the background.
+    pub(crate) fn is_news_quiet(&self) -> bool {
+        self.chosen_protocol
+            .is_some_and(|entry| entry.about.keeps_watch || entry.about.has_partial_views())
     }
 
     /// Returns the count for the news in the caption: that of an exchange while it lasts.

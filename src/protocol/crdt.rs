@@ -35,7 +35,7 @@ use std::rc::Rc;
 
 use super::guide::{Effects, Fit, Guide, Options, Purpose, Wiring};
 use super::{
-    Answer, Circumstances, Context, Layer, NodeState, PacketKind, Protocol, ProtocolConfig,
+    Answer, Circumstances, Context, Layer, Mark, NodeState, PacketKind, Protocol, ProtocolConfig,
     ProtocolInfo, ProtocolOption, Question, Reach, Records, Retransmission, Routes, Verdict,
 };
 use crate::base::english::counted;
@@ -146,6 +146,7 @@ impl Protocol for State {
             heal: "The copies can merge again, in any order and without a conflict.",
             loss: "A lost message only causes a delay: a later one makes up for it.",
         }),
+        marks_rows: true,
         ..Guide::DEFAULT
     };
 
@@ -253,6 +254,11 @@ impl Protocol for State {
             merged.removed.extend(&replica.removed);
         }
         merged.value()
+    }
+
+    fn mark(&self, about: NodeId, _: Circumstances<'_>) -> Option<Mark> {
+        let (added, removed) = self.slots(about).filter(|_| self.kind == PN_COUNTER)?;
+        Some(Mark::Slots { added, removed })
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {
@@ -369,19 +375,26 @@ impl State {
 
     /// Returns the number of favourites that were picked, minus the number of deletions.
     fn count(&self) -> u64 {
-        // Versions count a node's favourites, but also its deletions.
-        let first = |id| self.events.of(id).first().map_or(0, |event| event.version);
-        let versions = self
+        let slots = self
             .events
             .digest()
-            .map(|(id, latest)| latest + 1 - first(id));
-        let deleted = self
-            .events
+            .filter_map(|(node, _)| self.slots(node));
+        let (added, removed) = slots.fold((0, 0), |sums: (u64, u64), slot| {
+            (sums.0 + slot.0, sums.1 + slot.1)
+        });
+        added.saturating_sub(removed)
+    }
+
+    /// Returns how many favourites a node has picked and deleted, if any of its events is known.
+    fn slots(&self, node: NodeId) -> Option<(u64, u64)> {
+        let events = self.events.of(node);
+        // Versions count a node's favourites, but also its deletions.
+        let versions = events.last()?.version + 1 - events.first()?.version;
+        let deleted = events
             .iter()
-            .filter(|event| event.book == BookId::GONE);
-        versions
-            .sum::<u64>()
-            .saturating_sub(2 * deleted.count() as u64)
+            .filter(|event| event.book == BookId::GONE)
+            .count() as u64;
+        Some((versions - deleted, deleted))
     }
 
     /// Returns whether the node of an event has picked the same book again later.

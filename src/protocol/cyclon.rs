@@ -21,7 +21,7 @@
 use super::guide::{Effects, Fit, Guide, Piece, Purpose, Wiring};
 use super::members::begin_with_peers;
 use super::{
-    Circumstances, Context, DrawKey, NodeState, PEERS_MAX, PacketKind, Peering, Protocol,
+    Circumstances, Context, DrawKey, Mark, NodeState, PEERS_MAX, PacketKind, Peering, Protocol,
     ProtocolInfo, ProtocolOption, Reach, Report,
 };
 use crate::base::english::counted;
@@ -124,6 +124,7 @@ impl Protocol for State {
             heal: "Only links that have outlasted the split can join the sides again.",
             loss: "Each offer that is lost costs its sender a link.",
         }),
+        marks_rows: true,
         ..Guide::DEFAULT
     };
 
@@ -185,6 +186,11 @@ impl Protocol for State {
         }
         cx.rule(rule::MERGE_VIEW, "makes new links");
         self.merge(got, sent, cx);
+    }
+
+    fn mark(&self, about: NodeId, _: Circumstances<'_>) -> Option<Mark> {
+        let (_, age) = self.view.iter().find(|(peer, _)| *peer == about)?;
+        Some(Mark::Age(*age))
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {

@@ -51,8 +51,9 @@ use super::guide::{Fit, Guide, Options, Piece, Purpose, TeachingScript, Wiring};
 use super::records::Received;
 use super::records::only_origin;
 use super::{
-    Circumstances, Context, NodeState, PacketKind, Profile, Protocol, ProtocolConfig, ProtocolInfo,
-    ProtocolOption, ProtocolTimer, Reach, Records, Report, Retransmission, Routes, Verdict,
+    Circumstances, Context, Layer, Mark, NodeState, PacketKind, Profile, Protocol, ProtocolConfig,
+    ProtocolInfo, ProtocolOption, ProtocolTimer, Reach, Records, Report, Retransmission, Routes,
+    Verdict,
 };
 use crate::base::english::counted;
 use crate::base::sort;
@@ -274,6 +275,7 @@ impl Protocol for State {
             "Profile",
             "Gossip factor (%)",
         ],
+        marks_rows: true,
         ..Guide::DEFAULT
     };
 
@@ -377,6 +379,18 @@ impl Protocol for State {
 
     fn role(&self, peer: NodeId) -> Option<&'static str> {
         self.is_in_mesh(peer).then_some("mesh")
+    }
+
+    fn mark(&self, about: NodeId, at: Circumstances<'_>) -> Option<Mark> {
+        let (_, announced) = at.config.option(Layer::Dissemination, HISTORY_GOSSIP);
+        let id = (about, at.version_of(about));
+        let (_, arrived) = self
+            .cache_history
+            .iter()
+            .find(|(cached, _)| *cached == id)?;
+        let has_listener = at.me.peers().iter().any(|peer| !self.is_in_mesh(*peer));
+        (has_listener && arrived + u64::from(announced) > at.me.rounds())
+            .then_some(Mark::Announcing)
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {

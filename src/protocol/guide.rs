@@ -192,6 +192,8 @@ pub struct Guide {
     pub(crate) unit: fn(Kind) -> &'static str,
     /// Whether two nodes compare their tables: of books, or of members.
     pub(crate) compares: bool,
+    /// Whether its [marks](super::Protocol::mark) on the rows of a card take the place of versions and of its facts.
+    pub(crate) marks_rows: bool,
     /// The options by which it gossips piggybacked news, if it can.
     pub(crate) news_gossip: Option<NewsGossip>,
     /// `None` if it only spreads books or keeps its peers. The caption then tries the next book out on a copy of the run.
@@ -220,6 +222,7 @@ impl Guide {
         arrows: &[],
         unit: |_| VERSION,
         compares: false,
+        marks_rows: false,
         news_gossip: None,
         effects: None,
         labels: &[],

@@ -31,8 +31,8 @@
 
 use super::guide::{Effects, Fit, Guide, NO_RULE, Options, Piece, Purpose, Wiring};
 use super::{
-    Circumstances, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
-    Reach, Report,
+    Circumstances, Context, DrawKey, Mark, NodeState, PacketKind, Protocol, ProtocolInfo,
+    ProtocolOption, Reach, Report,
 };
 use crate::base::english::counted;
 use crate::message::{Kind, NodeId, Packet, ViewEntry};
@@ -167,6 +167,7 @@ impl Protocol for State {
             heal: "Only peers and spares that have outlasted the split can join the sides again.",
             loss: "A lost message has to be made up for by another peer.",
         }),
+        marks_rows: true,
         ..Guide::DEFAULT
     };
 
@@ -301,6 +302,10 @@ impl Protocol for State {
 
     fn spares(&self) -> &[NodeId] {
         &self.passive
+    }
+
+    fn mark(&self, about: NodeId, _: Circumstances<'_>) -> Option<Mark> {
+        self.passive.contains(&about).then_some(Mark::Spare)
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {

@@ -1,4 +1,4 @@
-//! The state that a protocol reports for the picture of an exchange.
+//! The state that a protocol reports about one node or its news, for the rows of a card and the picture of an exchange.
 
 use super::{NodeState, ProtocolConfig};
 use crate::base::time::{SimTime, Span};
@@ -25,6 +25,21 @@ pub enum Mark {
         /// The threshold.
         threshold: u32,
     },
+    /// It still announces the news.
+    Announcing,
+    /// It keeps the node in reserve for a lost peer.
+    Spare,
+    /// Its link to the node is so many rounds old.
+    Age(u32),
+    /// The node's two slots in a counter.
+    Slots {
+        /// The increments.
+        added: u64,
+        /// The decrements.
+        removed: u64,
+    },
+    /// The node has objected to a suspicion, and raised its incarnation to this.
+    Incarnation(u32),
 }
 
 /// What a protocol's reports, such as a [`Mark`], depend on besides its state.

@@ -115,6 +115,7 @@ impl Protocol for State {
         )],
         arrows: &["what is new?", "that is new"],
         labels: &["Largest counter", "Cooling rounds", "Most rounds"],
+        marks_rows: true,
         ..Guide::DEFAULT
     };
 

@@ -33,8 +33,8 @@ use super::guide::{
     Effects, Fit, Guide, NewsGossip, OTHERS, Options, Piece, Purpose, ROUNDS, Wiring,
 };
 use super::probing::{
-    BroadcastQueue, FIRST_RELAY_SEQ_NO, Relays, Suspicions, Targets, alive, local_health_fact,
-    ping_target, scaled_by_log_n, scaled_rounds, suspicion_time,
+    BroadcastQueue, FIRST_RELAY_SEQ_NO, Relays, Suspicions, Targets, alive, incarnation_of,
+    local_health_fact, ping_target, scaled_by_log_n, scaled_rounds, suspicion_time,
 };
 use super::{
     Circumstances, Context, DrawKey, Layer, Mark, MemberView, NodeState, PacketKind, Profile,
@@ -411,12 +411,16 @@ impl Protocol for State {
         Some(&self.members)
     }
 
-    fn mark(&self, about: NodeId, _: Circumstances<'_>) -> Option<Mark> {
+    fn mark(&self, about: NodeId, at: Circumstances<'_>) -> Option<Mark> {
         let is_probed = self
             .probe
             .as_ref()
             .is_some_and(|probe| probe.target == about);
-        (is_probed || self.suspicions.has(about)).then_some(Mark::Waiting)
+        if is_probed || self.suspicions.has(about) {
+            return Some(Mark::Waiting);
+        }
+        let incarnation = incarnation_of(about, &self.members, self.incarnation, at)?;
+        (incarnation > 1).then_some(Mark::Incarnation(incarnation))
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {

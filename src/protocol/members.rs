@@ -52,6 +52,8 @@ pub struct MemberView {
     /// The nodes that it thought dead when it forgot them, each with the time at which it has listed them again. Only the observer reads
     /// this, so it is no part of the node's memory.
     forgotten_dead: BTreeMap<NodeId, Option<SimTime>>,
+    /// The time at which it last declared each node dead by itself, for the observer too. A belief may be backdated.
+    declared_at: BTreeMap<NodeId, SimTime>,
     /// The number of times it has probed another node.
     pub asked: u32,
     /// The number of probes without an answer. In SWIM's words, these probes failed: they got no ack.
@@ -105,6 +107,10 @@ impl MemberView {
 
     /// Stores a belief, in place of an earlier one about the same node.
     pub(super) fn put(&mut self, belief: Belief) {
+        let is_verdict = belief.said.is == Liveness::Dead && belief.because == Reason::Silence;
+        if is_verdict && !self.thinks(belief.said.about, Liveness::Dead) {
+            self.declared_at.insert(belief.said.about, belief.since);
+        }
         match self.search(belief.said.about) {
             Ok(at) => self.all[at] = belief,
             Err(at) => {
@@ -139,6 +145,17 @@ impl MemberView {
         let belief = self.all.remove(at);
         if belief.said.is == Liveness::Dead {
             self.forgotten_dead.insert(about, None);
+        }
+    }
+
+    /// Returns the time at which it has come to its belief about a node by noticing its silence; `None` if it was told.
+    pub(crate) fn noticed_at(&self, about: NodeId) -> Option<SimTime> {
+        let belief = self
+            .get(about)
+            .filter(|belief| belief.because == Reason::Silence)?;
+        match belief.said.is {
+            Liveness::Dead => self.declared_at.get(&about).copied(),
+            Liveness::Alive | Liveness::Suspect => Some(belief.since),
         }
     }
 

@@ -86,6 +86,7 @@ impl Protocol for State {
         )],
         rule_for_options,
         labels: &["Datagram (bytes)"],
+        marks_rows: true,
         ..Guide::DEFAULT
     };
 

@@ -145,6 +145,7 @@ impl Protocol for State {
         patience: Some(|config, _| {
             Span::from_millis(config.option(Layer::Dissemination, WAIT).1.into())
         }),
+        marks_rows: true,
         ..Guide::DEFAULT
     };
 

@@ -1,6 +1,6 @@
 //! The parts that SWIM and memberlist share: targets in turn, pings for others, suspicions, and news that rides on messages.
 
-use super::{Context, DrawKey, MemberView};
+use super::{Circumstances, Context, DrawKey, MemberView};
 use crate::base::quantile::log2;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
@@ -87,6 +87,19 @@ impl Targets {
     pub(super) fn heap_bytes(&self) -> usize {
         size_of_val(&*self.order)
     }
+}
+
+/// Returns the incarnation under which a node knows a member, or its `own`.
+pub(super) fn incarnation_of(
+    about: NodeId,
+    members: &MemberView,
+    own: u32,
+    at: Circumstances<'_>,
+) -> Option<u32> {
+    if about == at.me.id() {
+        return Some(own);
+    }
+    Some(members.get(about)?.said.number)
 }
 
 /// A ping for another node.

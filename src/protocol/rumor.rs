@@ -163,6 +163,7 @@ impl Protocol for State {
             "Fanout",
             "Anti-entropy every",
         ],
+        marks_rows: true,
         ..Guide::DEFAULT
     };
 

@@ -45,8 +45,8 @@ use super::guide::{
     Effects, Fit, Guide, NO_RULE, OTHERS, Options, Piece, Purpose, ROUNDS, TeachingScript, Wiring,
 };
 use super::probing::{
-    BroadcastQueue, FIRST_RELAY_SEQ_NO, Relays, Suspicions, Targets, alive, local_health_fact,
-    ping_target, scaled_by_log_n, scaled_rounds, suspicion_time,
+    BroadcastQueue, FIRST_RELAY_SEQ_NO, Relays, Suspicions, Targets, alive, incarnation_of,
+    local_health_fact, ping_target, scaled_by_log_n, scaled_rounds, suspicion_time,
 };
 use super::{
     Circumstances, Context, Layer, Mark, MemberView, NodeState, PacketKind, Protocol, ProtocolInfo,
@@ -342,10 +342,13 @@ impl Protocol for State {
         Some(&self.members)
     }
 
-    fn mark(&self, about: NodeId, _: Circumstances<'_>) -> Option<Mark> {
+    fn mark(&self, about: NodeId, at: Circumstances<'_>) -> Option<Mark> {
         let is_open = |probe: &Probe| probe.target == about && !probe.is_acked;
-        (self.probe.as_ref().is_some_and(is_open) || self.suspicions.has(about))
-            .then_some(Mark::Waiting)
+        if self.probe.as_ref().is_some_and(is_open) || self.suspicions.has(about) {
+            return Some(Mark::Waiting);
+        }
+        let incarnation = incarnation_of(about, &self.members, self.incarnation, at)?;
+        (incarnation > 0).then_some(Mark::Incarnation(incarnation))
     }
 
     fn facts(&self, _: &NodeState) -> Vec<(&'static str, String)> {

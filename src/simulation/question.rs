@@ -10,7 +10,7 @@ use super::{NodeEntry, Simulation, Status};
 use crate::base::time::SimTime;
 use crate::message::{Liveness, NodeId};
 use crate::protocol::script::Diagnostic;
-use crate::protocol::{Answer, Belief, Dissemination, MemberView, Question, Reason};
+use crate::protocol::{Answer, Belief, Dissemination, MemberView, Question};
 
 pub(crate) use history::AnswerHistory;
 pub(crate) use judgement::{Flaw, Judgement, WrongAnswer};
@@ -102,9 +102,7 @@ impl Witness {
             node,
             is: belief.map(|belief| belief.said.is).or(forgotten)?,
             is_listing: belief.is_some(),
-            noticed_at: belief
-                .filter(|belief| belief.because == Reason::Silence)
-                .map(|belief| belief.since),
+            noticed_at: view.noticed_at(about),
         })
     }
 }

@@ -15,7 +15,7 @@ use crate::network::Network;
 use crate::node::{KnownBook, Node, Timer};
 use crate::node_map::NodeMap;
 use crate::protocol::script::{Diagnostic, Mistake, Program};
-use crate::protocol::{Circumstances, ProtocolConfig};
+use crate::protocol::{Circumstances, Layer, Mark, ProtocolConfig};
 use crate::recording::{Recording, TimedCommand};
 use crate::settings::{Rounds, Settings};
 use crate::topology::Topology;
@@ -295,6 +295,16 @@ impl Simulation {
         match (self.network.next_at(), self.schedules.next_at()) {
             (Some(a), Some(b)) => Some(a.min(b)),
             (a, b) => a.or(b),
+        }
+    }
+
+    /// Returns the state of a node's protocol with regard to another node, or to its news.
+    pub(crate) fn mark(&self, node: NodeId, layer: Layer, about: NodeId) -> Option<Mark> {
+        let member = self.members.get(node)?;
+        let at = self.circumstances(member);
+        match layer {
+            Layer::Dissemination => member.node.dissemination().mark(about, at),
+            Layer::Membership => member.node.membership().mark(about, at),
         }
     }
 

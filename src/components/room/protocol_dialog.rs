@@ -1,18 +1,14 @@
-//! The Protocol dialog: all protocols by purpose, and the chosen one with its picture, its paper and its options.
+//! The Protocol dialog: all protocols by purpose, and the chosen one with its picture and its paper.
 
 use std::rc::Rc;
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::picture::{PictureFrame, PictureProps};
 use super::read_the_code::read_the_code;
-use crate::base::english::capital;
-use crate::components::widgets::controls::{
-    button, folded_section, labelled_select, paragraph, send_on_click,
-};
+use crate::components::widgets::controls::{button, paragraph};
 use crate::components::widgets::dialogs::ModalDialog;
-use crate::components::widgets::handlers::{state_setter, store_on_click};
+use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
@@ -36,26 +32,7 @@ pub(crate) struct ProtocolDialogProps {
     pub node_count: usize,
 }
 
-/// The protocol on display, and the configuration that the room would get with it.
-#[derive(Clone, Copy, PartialEq)]
-struct Selection {
-    entry: Entry,
-    config: ProtocolConfig,
-}
-
-impl ProtocolDialogProps {
-    /// Returns a protocol with the options that it has in the room, or would get.
-    fn selection(&self, entry: Entry) -> Selection {
-        let config = if self.chosen == Some(entry) {
-            self.now
-        } else {
-            fitted_config(entry, self.node_count)
-        };
-        Selection { entry, config }
-    }
-}
-
-/// The dialog. Choosing a protocol or an option changes nothing until a button uses it.
+/// The dialog. Choosing a protocol changes nothing until a button uses it.
 #[component]
 pub(crate) fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
     let dispatch = &props.dispatch;
@@ -63,7 +40,7 @@ pub(crate) fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
         let running = props
             .chosen
             .or_else(|| entries().find(|entry| entry.is_in(&props.now)));
-        props.selection(running.expect("every room has a built-in membership protocol"))
+        running.expect("every room has a built-in membership protocol")
     });
     html! {
         <ModalDialog {dispatch} class="protocols" title="Protocol">
@@ -75,7 +52,7 @@ pub(crate) fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
                         { button(dispatch, "quiet", "Write a protocol…", Action::Go(Place::Write)) }
                     </div>
                 </Toolbar>
-                { protocol_details(dispatch, &selection) }
+                { protocol_details(dispatch, *selection) }
             </div>
             { buttons(props, *selection) }
         </ModalDialog>
@@ -86,17 +63,12 @@ pub(crate) fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
 fn purpose_group(
     props: &ProtocolDialogProps,
     purpose: Purpose,
-    selection: &UseStateHandle<Selection>,
+    selection: &UseStateHandle<Entry>,
 ) -> Html {
     let rows = entries().filter(|entry| entry.guide.purpose == purpose).map(|entry| {
-        let aria_pressed = (entry == selection.entry).to_string();
+        let aria_pressed = (entry == **selection).to_string();
         html! {
-            <button
-                type="button"
-                class="quiet"
-                aria-pressed={aria_pressed}
-                onclick={store_on_click(selection, props.selection(entry))}
-            >
+            <button type="button" class="quiet" aria-pressed={aria_pressed} onclick={store_on_click(selection, entry)}>
                 <span>{ entry.guide.title }</span>
                 <small>{ if entry.is_in(&props.now) { "running now" } else { entry.guide.tagline } }</small>
             </button>
@@ -105,12 +77,9 @@ fn purpose_group(
     html! { <div><h3>{ purpose.heading() }</h3>{ for rows }</div> }
 }
 
-/// The chosen protocol: its idea, its picture, its paper and its options.
-fn protocol_details(dispatch: &Callback<Action>, selection: &UseStateHandle<Selection>) -> Html {
-    let Selection { entry, config } = **selection;
+/// The chosen protocol: its idea, its picture and its paper.
+fn protocol_details(dispatch: &Callback<Action>, entry: Entry) -> Html {
     let showcase = Showcase::of(&entry);
-    let conflict = config.conflict();
-    let options = (0..entry.about.options.len()).map(|index| option_fields(selection, index));
     html! {
         <section class="protocol-details" aria-label={entry.guide.title}>
             <h3>{ entry.guide.title }</h3>
@@ -118,30 +87,24 @@ fn protocol_details(dispatch: &Callback<Action>, selection: &UseStateHandle<Sele
             { renewed_with(entry.about.name, html! { <ProtocolPreview {entry} /> }) }
             { paragraph("note", entry.about.paper) }
             { read_the_code(dispatch, &entry, "Read and change the code") }
-            if !entry.about.options.is_empty() {
-                { folded_section("Options", html! { <div class="options">{ for options }</div> }) }
-            }
             { paragraph("note", "In your room it begins a new run, with the same people, favourites and lasting faults.") }
-            if let Some(reason) = &conflict {
-                <p class="trouble" role="alert">{ format!("{}.", capital(reason)) }</p>
-            }
         </section>
     }
 }
 
 /// The buttons that run the chosen protocol. They stay in sight, and in one place, however long its description is.
-fn buttons(props: &ProtocolDialogProps, Selection { entry, config }: Selection) -> Html {
-    let dispatch = &props.dispatch;
+fn buttons(props: &ProtocolDialogProps, entry: Entry) -> Html {
+    let config = fitted_config(entry, props.node_count);
     let on_use_in_room = props
         .act
         .reform(move |_| PageAction::Fit(entry, config.into()));
-    let on_open_showcase = send_on_click(dispatch, Action::Scenario(Showcase::of(&entry).index));
+    let on_open_showcase = props.act.reform(move |_| PageAction::ShowMe(entry));
     html! {
         <p class="protocol-buttons">
             <strong>{ entry.guide.title }</strong>
             <button
                 type="button"
-                disabled={(props.chosen, props.now) == (Some(entry), config) || config.conflict().is_some()}
+                disabled={props.chosen == Some(entry) && (props.now == config || entry.about.floods)}
                 onclick={on_use_in_room}
             >
                 { "Use it in my room" }
@@ -149,54 +112,6 @@ fn buttons(props: &ProtocolDialogProps, Selection { entry, config }: Selection) 
             <button type="button" class="primary" onclick={on_open_showcase}>{ "Show me" }</button>
         </p>
     }
-}
-
-/// The fields of an option: a select if it has several variants, and an input if it has a number. The tooltip explains it.
-fn option_fields(selection: &UseStateHandle<Selection>, index: usize) -> Html {
-    let Selection { entry, config } = **selection;
-    let option = &entry.about.options[index];
-    let label = entry.guide.labels[index];
-    let (word_index, number) = config.option(entry.layer, index);
-    let selection_with = move |word_index, number| Selection {
-        entry,
-        config: config.with(entry.layer, index, word_index, number),
-    };
-    let on_word =
-        state_setter(selection).reform(move |word_index| selection_with(word_index, number));
-    let on_number = state_setter(selection).reform(move |event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        let new_selection =
-            selection_with(word_index, input.value().trim().parse().unwrap_or(number));
-        // The field shows the number that was accepted.
-        let (_, accepted_number) = new_selection.config.option(entry.layer, index);
-        input.set_value(&accepted_number.to_string());
-        new_selection
-    });
-    let has_word_choice = option.words.len() > 1;
-    let words = option.words.iter().map(|word| (*word).into()).collect();
-    renewed_with(
-        entry.about.name,
-        html! {
-            <div class="option" title={option.is}>
-                if has_word_choice {
-                    { labelled_select(option.words[0], "field column", label, words, word_index, on_word) }
-                }
-                if option.number.is_some() {
-                    <label class="field column">
-                        // Beside a select, the number is the parameter that the papers call k.
-                        <span>{ if has_word_choice { "K" } else { label } }</span>
-                        <input
-                            class="number"
-                            inputmode="numeric"
-                            size="5"
-                            value={number.to_string()}
-                            onchange={on_number}
-                        />
-                    </label>
-                }
-            </div>
-        },
-    )
 }
 
 #[derive(PartialEq, Properties)]

@@ -15,7 +15,7 @@ use crate::components::widgets::toolbar::Toolbar;
 use crate::display::geometry::Size;
 use crate::display::geometry::rules::rules_fit;
 use crate::page::action::{Action, PageAction, RoomAction};
-use crate::page::room::rule_numbers::{RuleNumber, RuleNumbers, RulePiece};
+use crate::page::room::rule_numbers::{OtherOption, RuleNumber, RuleNumbers, RulePiece};
 use crate::page::room::switches::{Rule, Switch, Switches};
 use crate::page::room_view::{RoomView, RulesFold};
 
@@ -45,7 +45,10 @@ pub(crate) fn WithRules(
     // Above the cards, open rules would push those out of sight.
     let is_stacked = use_style_flag(&column, size, "--is-stacked");
     let is_open = match room.rules_fold {
-        RulesFold::OpenIfTheyFit => !is_stacked && fit_under_picture(room, size, *text),
+        // A protocol that the visitor has chosen is there to be read, so its rules would rather scroll.
+        RulesFold::OpenIfTheyFit => {
+            !is_stacked && (room.chosen_protocol.is_some() || fit_under_picture(room, size, *text))
+        }
         fold => fold == RulesFold::Open,
     };
     let has_rules = room.rules_fold != RulesFold::Absent
@@ -82,7 +85,7 @@ struct RulesProps {
     is_open: bool,
 }
 
-/// The panel. *More* shows the partner and other rules in place of the numbered ones. The rule that has just acted is lit.
+/// The panel. *More* shows the partner, other options and other rules in place of the numbered ones. The rule that has just acted is lit.
 #[component]
 fn Rules(
     RulesProps {
@@ -99,7 +102,7 @@ fn Rules(
         "This script"
     };
     let title = format!("{name}: the rules");
-    let has_more = room.switches.is_some() || room.numbers.partner.is_some();
+    let has_more = room.switches.is_some() || !room.numbers.more.is_empty();
     let shows_more = *wants_more && has_more;
     let in_front = has_switches_in_front(room);
     let rows = |switches: &Switches, shown: &[Switch]| {
@@ -160,9 +163,7 @@ fn Rules(
                     }
                 </header>
                 { rules }
-                if let Some(number) = room.numbers.partner.clone().filter(|_| *is_open && shows_more) {
-                    <p class="rule-numbers"><span>{ number.label }{ " " }<NumberField {act} {number} /></span></p>
-                }
+                if *is_open && shows_more { { other_options(act, &room.numbers.more) } }
             </Toolbar>
             if let Some(task) = room.done_task.filter(|_| *is_open) {
                 <p class="done-task">{ "You tried: " }<strong>{ task }</strong></p>
@@ -174,8 +175,10 @@ fn Rules(
 fn plain_rule(act: &Callback<PageAction>, room: &RoomView, number: u8, text: &'static str) -> Html {
     let exchange = room.exchange.as_deref();
     let is_lit = room.lit_rules.contains(&number)
+        || room.acting_rules.lit.contains(&number)
         || exchange.is_some_and(|exchange| exchange.lit_rules.contains(&number));
-    let is_applied = exchange.is_some_and(|exchange| exchange.applied_rules.contains(&number));
+    let is_applied = room.acting_rules.busy.contains(&number)
+        || exchange.is_some_and(|exchange| exchange.applied_rules.contains(&number));
     let with_numbers = room.numbers.rules.iter().find(|(rule, _)| *rule == number);
     let piece = |piece: &RulePiece| match piece {
         RulePiece::Words(words) => html! { { words } },
@@ -187,6 +190,18 @@ fn plain_rule(act: &Callback<PageAction>, room: &RoomView, number: u8, text: &'s
             <span>if let Some((_, pieces)) = with_numbers { { for pieces.iter().map(piece) } } else { { text } }</span>
         </li>
     }
+}
+
+/// The partner, and the options that no rule holds. The tooltip explains each.
+fn other_options(act: &Callback<PageAction>, options: &[OtherOption]) -> Html {
+    let row = |option: &OtherOption| {
+        let fields = option
+            .fields
+            .iter()
+            .map(|number| html! { <NumberField {act} number={number.clone()} /> });
+        html! { <li title={option.is}><span>{ option.label }</span>{ for fields }</li> }
+    };
+    html! { if !options.is_empty() { <ul class="other-options">{ for options.iter().map(row) }</ul> } }
 }
 
 /// The numbers that no rule has in its words.

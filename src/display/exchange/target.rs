@@ -129,6 +129,8 @@ pub(crate) enum Target {
     Message { number: u64, sent_at: SimTime },
     /// The one in which a node did something at an instant.
     Deed { node: NodeId, at: SimTime },
+    /// The one with which a node began to join at an instant.
+    Join { node: NodeId, at: SimTime },
     /// The first one on a layer that keeps a promise, from an instant on.
     #[serde(skip)]
     Promise {
@@ -161,6 +163,7 @@ impl Target {
         match *self {
             Self::Message { sent_at: at, .. }
             | Self::Deed { at, .. }
+            | Self::Join { at, .. }
             | Self::Promise { since: at, .. } => at,
         }
     }
@@ -177,6 +180,11 @@ impl Target {
                 };
                 trail.acts.iter().position(is_it)
             }
+            Self::Join { node, at } => trail.acts.iter().position(|act| {
+                (act.node, act.layer) == (*node, Layer::Membership)
+                    && act.at >= *at
+                    && !act.sent.is_empty()
+            }),
             Self::Promise {
                 promise,
                 layer,

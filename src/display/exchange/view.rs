@@ -8,7 +8,7 @@ use crate::base::time::{SimTime, Span};
 use crate::display::people::colours;
 use crate::journal::EventKind;
 use crate::message::NodeId;
-use crate::protocol::{Answer, Circumstances, Layer, Mark};
+use crate::protocol::{Answer, Layer, Mark};
 use crate::simulation::trail::{Act, By};
 use crate::simulation::{Simulation, Status};
 
@@ -345,16 +345,7 @@ impl ExchangeView {
             .enumerate()
             .filter(|(_, (_, member))| member.status == Status::Up)
         {
-            let at = Circumstances {
-                me: &member.node,
-                now: run.now(),
-                config: run.choice(),
-                round: run.round(),
-            };
-            let mark = match exchange.acts[0].layer {
-                Layer::Dissemination => member.node.dissemination().mark(exchange.subject, at),
-                Layer::Membership => member.node.membership().mark(exchange.subject, at),
-            };
+            let mark = run.mark(id, exchange.acts[0].layer, exchange.subject);
             let has_heard = exchange
                 .news
                 .is_none_or(|news| member.node.known_version(news.origin) >= Some(news.version));
@@ -393,7 +384,7 @@ impl ExchangeView {
                 (None, Some(Answer::Guess(guess))) => {
                     Some((Dial::Plain, format!("guess {guess:.1}")))
                 }
-                (None, _) => None,
+                _ => None,
             };
             self.gauges
                 .extend(gauge.map(|(dial, words)| Gauge { node, dial, words }));

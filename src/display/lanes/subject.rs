@@ -26,6 +26,8 @@ const NAMED_MAX: usize = 24;
 pub(crate) struct Subject<'a> {
     pub book: Option<&'a BookTrace>,
     pub exchange: Option<&'a Exchange>,
+    /// The messages that belong to the book without carrying it.
+    pub causes: Option<&'a Exchange>,
     /// All other messages are drawn too, faintly.
     pub has_other_talk: bool,
 }
@@ -65,6 +67,9 @@ impl Subject<'_> {
             add_exchange(&mut lanes, &mut annotations, exchange, &place_of);
         } else if let Some(trace) = self.book {
             add_book(&mut lanes, &mut annotations, trace, run, &place_of);
+            if let Some(causes) = self.causes {
+                add_exchange(&mut lanes, &mut annotations, causes, &place_of);
+            }
         }
 
         if self.has_other_talk {
@@ -313,6 +318,7 @@ fn add_exchange(
     place_of: &dyn Fn(NodeId) -> LanePlace,
 ) {
     let now = lanes.now;
+    let lines_before = lanes.lines.len();
     for arrow in exchange
         .arrows
         .iter()
@@ -353,7 +359,7 @@ fn add_exchange(
         }
         lanes.lines.push(line);
     }
-    lanes.messages = lanes.lines.len() as u64;
+    lanes.messages += (lanes.lines.len() - lines_before) as u64;
 
     for step in exchange.steps_by(now).iter().filter(|step| !step.is_loss) {
         let act = &exchange.acts[step.act];

@@ -34,11 +34,15 @@ pub(crate) enum ItemState {
 
 impl Items {
     /// Compares two sorted sets.
-    fn of(answer: &[i64], truth: &[i64], label: &dyn Fn(i64) -> String) -> Self {
+    pub(super) fn of<T: Copy + Ord>(
+        answer: &[T],
+        truth: &[T],
+        label: &dyn Fn(T) -> String,
+    ) -> Self {
         let mut all = [answer, truth].concat();
         crate::base::sort::sort(&mut all);
         all.dedup();
-        let state = |item: &i64| match (answer.binary_search(item), truth.binary_search(item)) {
+        let state = |item: &T| match (answer.binary_search(item), truth.binary_search(item)) {
             (Ok(_), Ok(_)) => ItemState::Right,
             (Ok(_), Err(_)) => ItemState::Extra,
             (Err(_), _) => ItemState::Missing,

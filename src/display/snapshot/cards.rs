@@ -11,7 +11,8 @@ use crate::display::people::colours;
 use crate::display::question::{AnswerView, QuestionView};
 use crate::message::{BookId, Liveness, NodeId};
 use crate::node::Node;
-use crate::protocol::{KnownBook, MemberView};
+use crate::protocol::guide::running;
+use crate::protocol::{KnownBook, Layer, Mark, MemberView};
 use crate::simulation::question::Poll;
 use crate::simulation::{Simulation, Status};
 
@@ -88,7 +89,7 @@ pub(crate) enum RowState {
 }
 
 /// A row of a table of books.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct TableRow {
     pub person: Person,
     /// The title and its version; `None` if the row is missing.
@@ -100,6 +101,8 @@ pub(crate) struct TableRow {
     pub is_followed: bool,
     /// What the node's failure detector thinks of the person.
     pub seems: Option<Seems>,
+    /// The state of the protocol in front with regard to the person, or to the book.
+    pub mark: Option<(Layer, Mark)>,
 }
 
 /// How another node seems to a failure detector.
@@ -156,7 +159,7 @@ pub(crate) struct PeerGroup {
 pub(crate) const PEERS: &str = "Peers";
 
 /// The content of a full card.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct CardView {
     pub id: NodeId,
     /// The nodes of the room in order of creation, then others that it has heard of.
@@ -169,6 +172,8 @@ pub(crate) struct CardView {
     pub has_books: bool,
     /// Whether the node detects failures, so that the table says how the others seem.
     pub keeps_watch: bool,
+    /// Whether the protocol in front marks the rows.
+    pub has_marks: bool,
     /// Its answer to the room's question, if that is a single value.
     pub answer: Option<AnswerView>,
     /// Never empty.
@@ -197,6 +202,7 @@ impl CardView {
             more_books: node.books.len() + node.more_books - listed,
             has_books: true,
             keeps_watch: false,
+            has_marks: false,
             answer: None,
             peers: vec![PeerGroup {
                 label: PEERS.to_owned(),
@@ -209,7 +215,7 @@ impl CardView {
         }
     }
 
-    /// Adds what a snapshot does not have: the failure detector's opinions, the answer, the facts, the roles of peers, and
+    /// Adds what a snapshot does not have: the failure detector's opinions, the answer, the marks, the facts, the roles of peers, and
     /// the node's own row if a script has overwritten it. In a room without books, it also removes the empty rows of the table.
     fn complete(
         &mut self,
@@ -217,6 +223,7 @@ impl CardView {
         node: &Node,
         room: &[Person],
         answer: Option<AnswerView>,
+        front: Option<Layer>,
     ) {
         for row in Rc::make_mut(&mut self.table) {
             let origin = row.person.id;
@@ -236,7 +243,11 @@ impl CardView {
         self.keeps_watch = node.membership().members().is_some();
         self.answer = answer;
         let mut groups = peer_groups(run, node, room);
-        self.facts = self.facts_of(run, node, !groups.is_empty());
+        if let Some(layer) = front {
+            self.add_marks(run, layer);
+        }
+        let are_marks_in_sight = front.is_some() && room.len() <= WHOLE_TABLES_MAX;
+        self.facts = self.facts_of(run, node, !groups.is_empty(), are_marks_in_sight);
         // This comes after `facts_of`, because a script's own row adds a fact.
         if self.has_books {
             self.show_own_row_of_script(node);
@@ -253,7 +264,14 @@ impl CardView {
     }
 
     /// Returns the card's small print: the facts from its two protocols. Beside an answer there are none, because they would repeat it.
-    fn facts_of(&self, run: &Simulation, node: &Node, has_peer_groups: bool) -> Vec<String> {
+    fn facts_of(
+        &self,
+        run: &Simulation,
+        node: &Node,
+        has_peer_groups: bool,
+        are_marks_in_sight: bool,
+    ) -> Vec<String> {
+        let is_in_rows = |layer| are_marks_in_sight && marks_rows(run, layer);
         let mut facts = Vec::new();
         if self.answer.is_some() {
             return facts;
@@ -263,7 +281,7 @@ impl CardView {
         // because they say what it still tells.
         let member = run.members().get(self.id);
         let is_dead = member.is_some_and(|it| it.status == Status::Dead);
-        if !has_peer_groups && !is_dead {
+        if !has_peer_groups && !is_dead && !is_in_rows(Layer::Dissemination) {
             facts.extend(node.dissemination().facts(node).iter().map(phrase));
         }
 
@@ -274,9 +292,31 @@ impl CardView {
             .map(MemberView::facts)
             .unwrap_or_default();
         let mut membership_facts = node.membership().facts(node);
-        membership_facts.retain(|fact| !member_counts.contains(fact));
+        membership_facts
+            .retain(|fact| !member_counts.contains(fact) && !is_in_rows(Layer::Membership));
         facts.extend(membership_facts.iter().map(phrase));
         facts
+    }
+
+    /// Adds the state of the protocol on a layer to the rows. A dead node has none.
+    fn add_marks(&mut self, run: &Simulation, layer: Layer) {
+        self.has_marks = marks_rows(run, layer);
+        if run
+            .members()
+            .get(self.id)
+            .is_none_or(|member| member.status == Status::Dead)
+        {
+            return;
+        }
+        for row in Rc::make_mut(&mut self.table) {
+            // A failure detector's level is the evidence of its opinion already.
+            let is_evidence =
+                |mark: &Mark| layer == Layer::Membership && matches!(mark, Mark::Level { .. });
+            let mark = run
+                .mark(self.id, layer, row.person.id)
+                .filter(|mark| !is_evidence(mark));
+            row.mark = mark.map(|mark| (layer, mark));
+        }
     }
 
     /// Marks the row of the node whose book the room follows. That row counts as old if it is behind, even if its node is dead.
@@ -351,6 +391,10 @@ impl CardView {
     }
 }
 
+fn marks_rows(run: &Simulation, layer: Layer) -> bool {
+    running(run.choice(), layer).is_some_and(|entry| entry.guide.marks_rows)
+}
+
 /// Returns whether a row has the title of its person's favourite.
 fn has_true_title(run: &Simulation, row: &TableRow) -> bool {
     let both = row.book.as_ref().zip(run.members().get(row.person.id));
@@ -389,6 +433,7 @@ impl TableRow {
             has_only_wrong_version: false,
             is_followed: false,
             seems: None,
+            mark: None,
         }
     }
 }
@@ -622,7 +667,13 @@ impl Snapshotter {
         };
         let mut content = CardView::of(&node, &update.room, run.now() - JUST_LEARNT);
         let answer = update.answer_of(id, self.logs.focus.is_under_judge);
-        content.complete(run, &run.members().get(id)?.node, &update.room, answer);
+        content.complete(
+            run,
+            &run.members().get(id)?.node,
+            &update.room,
+            answer,
+            self.logs.focus.front,
+        );
         if let Some((origin, _)) = self.logs.focus.book {
             content.mark_followed_row(run, origin);
         }

@@ -1,9 +1,12 @@
 //! The moving part of the picture: messages at their current positions, and lost ones where they were lost.
 
+use std::collections::BTreeSet;
+
 use crate::base::time::SimTime;
 use crate::display::news::News;
 use crate::journal::{EventKind, Intervention};
 use crate::message::Packet;
+use crate::network::Flight;
 use crate::protocol::{PacketMark, kind};
 use crate::simulation::Simulation;
 
@@ -46,6 +49,24 @@ pub struct Frame {
 }
 
 impl Frame {
+    /// Leaves out the messages of the protocol for news that will tell their receivers nothing new.
+    pub(crate) fn hide_idle_news(&mut self, run: &Simulation) {
+        let brings_news = |flight: &Flight| {
+            let known = |origin| run.members().get(flight.to)?.node.known_version(origin);
+            flight
+                .packet
+                .rumors()
+                .iter()
+                .any(|rumor| known(rumor.origin) < Some(rumor.version))
+        };
+        let flights = run.network().flights_unsorted();
+        let idle = flights
+            .filter(|flight| flight.packet.kind().is_of_dissemination() && !brings_news(flight));
+        let idle = BTreeSet::from_iter(idle.map(|flight| flight.number));
+        self.dots
+            .retain(|dot| dot.is_held || !idle.contains(&dot.number));
+    }
+
     /// Keeps the messages on cut links away from their receivers. The network ends those that a cut has overtaken only when they are due.
     pub(crate) fn stop_at_cuts(&mut self, run: &Simulation) {
         /// The farthest that a message gets which is sent into a cut.

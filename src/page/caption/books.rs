@@ -382,8 +382,7 @@ fn after_success(facts: &Facts<'_>, audience: &Audience) -> Option<Button> {
         .task
         .clone()
         .filter(|_| audience.news.version == 1);
-    task.or_else(|| buttons::replay_of_book(facts, audience))
-        .or_else(|| buttons::dare(facts, audience))
+    task.or_else(|| buttons::dare(facts, audience))
         .or_else(|| buttons::new_favourite(facts, Some(audience.news.origin)))
 }
 

@@ -3,18 +3,14 @@
 use super::facts::Facts;
 use super::parts::Button;
 use crate::analysis::diagnosis::{Barrier, Blockage, Cause, Finding, Remedy};
-use crate::base::time::{SimTime, Span};
-use crate::display::exchange::Target;
-use crate::display::news::{Audience, News};
+use crate::base::time::Span;
+use crate::display::news::Audience;
 use crate::display::snapshot::{NodeView, Status};
-use crate::message::{Liveness, NodeId};
-use crate::page::action::{Action, BugAction, PageAction, RoomAction, WriteAction};
-use crate::page::chosen::chosen_protocol;
+use crate::message::NodeId;
+use crate::page::action::{Action, BugAction, RoomAction, WriteAction};
 use crate::page::joining::called;
 use crate::page::room::prospect::Stop;
 use crate::page::room::switches::Rule;
-use crate::protocol::Layer;
-use crate::simulation::question::Doubt;
 
 /// The shortest wait for a node's round that is worth skipping.
 const LONG_WAIT: Span = Span::from_secs(6);
@@ -39,37 +35,6 @@ pub(super) fn dare(facts: &Facts<'_>, audience: &Audience) -> Option<Button> {
         label,
         Action::Room(RoomAction::Dare { origin, outsider }),
     ))
-}
-
-/// Offers to replay how the last node has heard the visitor's book, in a room that is about a chosen protocol.
-pub(super) fn replay_of_book(facts: &Facts<'_>, audience: &Audience) -> Option<Button> {
-    // Under a membership protocol the replay would show its partner.
-    chosen_protocol(facts.run)
-        .filter(|entry| entry.layer == Layer::Dissemination && !entry.about.floods)?;
-    let given = facts.actions.last_of_visitor()?;
-    if News::changed_by(facts.run, &given.command) != Some(audience.news) {
-        return None;
-    }
-    let others = audience.hearers().filter(|(at, _)| *at != audience.origin);
-    let (last, hearing) = others.max_by_key(|(_, hearing)| hearing.at)?;
-    Some(replay(facts, facts.snapshot.nodes[last].id, hearing.at))
-}
-
-/// Offers to replay how the first node has noticed that another is down.
-pub(super) fn replay_of_verdict(facts: &Facts<'_>, doubt: &Doubt) -> Option<Button> {
-    chosen_protocol(facts.run).filter(|entry| entry.about.keeps_watch)?;
-    let convinced = doubt
-        .witnesses
-        .iter()
-        .filter(|witness| witness.is == Liveness::Dead);
-    let verdicts = convinced.filter_map(|witness| Some((witness.noticed_at?, witness.node)));
-    let (at, node) = verdicts.min()?;
-    Some(replay(facts, node, at))
-}
-
-fn replay(facts: &Facts<'_>, node: NodeId, at: SimTime) -> Button {
-    let label = format!("Watch how {} found out", facts.name(node));
-    Button::new(label, PageAction::Watch(Target::Deed { node, at }))
 }
 
 /// Offers a new favourite for a running node: the preferred one, or else the first.

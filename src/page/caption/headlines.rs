@@ -6,8 +6,8 @@ use super::ending::{self, Ending};
 use super::facts::Facts;
 use super::parts::Headline;
 use super::{
-    books, dare, faults, first_minute, lecture, page, question, replay, showcase, switch_cases,
-    trouble,
+    books, dare, faults, first_minute, lecture, offers, page, question, replay, showcase,
+    switch_cases, trouble,
 };
 
 /// A rule with its name.
@@ -43,7 +43,17 @@ const OF_ROOM: &[Rule] = table! {
 
 /// Returns the headline, and the name of its rule.
 pub(super) fn choose(facts: &Facts<'_>) -> (&'static str, Headline) {
-    first_of(&[OF_PAGE, OF_ATTEMPTS, OF_ROOM], facts)
+    let (rule, headline) = first_of(&[OF_PAGE, OF_ATTEMPTS, OF_ROOM], facts);
+    let is_of_room = OF_ROOM.iter().any(|(name, _)| *name == rule);
+    match is_of_room
+        .then(|| offers::of_protocol(facts, &headline))
+        .flatten()
+    {
+        // A reason brings its remedy, which takes the first place.
+        Some(offer) if headline.has_reason() => (rule, headline.other_button(offer)),
+        Some(offer) => (rule, headline.button(offer)),
+        None => (rule, headline),
+    }
 }
 
 /// Returns the headline without what the page itself has to say.

@@ -5,14 +5,14 @@ use super::parts::{Button, Headline, Line, fitting_after};
 use super::{buttons, causes};
 use crate::analysis::diagnosis::is_long_ago;
 use crate::base::english::counted;
-use crate::base::time::Span;
+use crate::base::time::{Span, clock_label};
 use crate::command::Command;
 use crate::display::caption;
 use crate::display::question::QuestionView;
 use crate::message::Liveness;
 use crate::protocol::Question;
 use crate::simulation::Status;
-use crate::simulation::question::Doubt;
+use crate::simulation::question::{Doubt, Witness};
 
 /// Tells the answers without a verdict, because an exercise's own judge gives that.
 pub(super) fn under_judge(facts: &Facts<'_>) -> Option<Headline> {
@@ -92,7 +92,7 @@ fn next_step(facts: &Facts<'_>, view: &QuestionView) -> Option<Button> {
         }
         _ if !view.is_settled => None,
         _ if view.takes_requests => task.or_else(|| buttons::request(facts)),
-        Question::Alive => task.or_else(|| buttons::replay_of_verdict(facts, view.doubt.as_ref()?)),
+        Question::Alive => task,
         _ => task.or_else(|| buttons::new_favourite(facts, None).filter(|_| !view.is_of_script)),
     }
 }
@@ -142,7 +142,9 @@ pub(super) fn opinions(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
         .actions
         .last_of_visitor()
         .is_some_and(|given| !is_long_ago(facts.run, given.moment.at));
-    (!is_action_recent).then(|| Line::default().also(&view.details).announced())
+    let line =
+        || first_to_notice(facts, view).unwrap_or_else(|| Line::default().also(&view.details));
+    (!is_action_recent).then(|| line().announced())
 }
 
 /// Tells the details of the answers, if the headline has no space for them.
@@ -152,7 +154,30 @@ pub(super) fn details(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
         || view.doubt.is_some()
         || fitting_after(&view.caption.strong, [view.caption.rest.clone()]).is_empty();
     let (first, others) = view.details.split_first().filter(|_| is_left_out)?;
-    Some(Line::new(first).also(others))
+    Some(first_to_notice(facts, view).unwrap_or_else(|| Line::new(first).also(others)))
+}
+
+/// Tells who has declared a node dead first, once all list it so. The details would only repeat the headline's count.
+fn first_to_notice(facts: &Facts<'_>, view: &QuestionView) -> Option<Line> {
+    let doubt = view.doubt.as_ref()?;
+    let is_convinced = |witness: &Witness| witness.is == Liveness::Dead && witness.is_listing;
+    // The first may be among the nodes that are down now.
+    let are_all_here = doubt.witnesses.len() + 1 == facts.snapshot.nodes.len();
+    if !are_all_here || !doubt.witnesses.iter().all(is_convinced) {
+        return None;
+    }
+
+    let (at, first) = doubt
+        .witnesses
+        .iter()
+        .filter_map(|witness| Some((witness.noticed_at?, witness.node)))
+        .min()?;
+    Some(Line::new(format!(
+        "{} was the first to declare {} dead, at {}.",
+        facts.name(first),
+        facts.name(doubt.about),
+        clock_label(at)
+    )))
 }
 
 /// Names the node that has raised most of the false alarms.

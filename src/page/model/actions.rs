@@ -43,6 +43,7 @@ impl Model {
             PageAction::Released(action) => self.act(action),
             PageAction::StartAfresh => self.start_afresh(),
             PageAction::Fit(entry, config) => self.fit_room(entry, *config),
+            PageAction::ShowMe(entry) => self.show_protocol(entry),
             PageAction::Watch(target) => self.watch_exchange(target),
             PageAction::RepairEverything => self.repair_everything(),
             PageAction::MoreFaults => self.open_faults(),

@@ -37,7 +37,9 @@ impl Model {
         {
             // There is no instant before the first.
             self.seek(start - Span::from_micros(start.as_micros().min(1)));
-            if !self.session.is_seeking() {
+            if self.session.is_seeking() {
+                self.session.play_after_seek();
+            } else {
                 self.play();
             }
         }

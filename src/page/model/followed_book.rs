@@ -7,6 +7,7 @@ use crate::base::time::SimTime;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::display::book_curve::{Bill, BookCurve, missing_in_words};
 use crate::display::book_trace::{BookTrace, Count};
+use crate::display::exchange::Exchange;
 use crate::display::infection_tree::Tree;
 use crate::display::news::{Audience, News};
 use crate::history::runs::{History, RunId};
@@ -21,6 +22,9 @@ pub(crate) struct FollowedBook {
     pub(super) trace: Option<BookTrace>,
     /// An earlier state of the run, and the time up to which the views need its log.
     replay: Option<(Box<Simulation>, SimTime)>,
+    /// The messages that belong to the book without carrying it, and the number of commands and the end of the time that they cover.
+    pub(super) causes: Option<Exchange>,
+    causes_of: Option<(usize, SimTime)>,
     pub curve: Option<Rc<BookCurve>>,
     pub tree: Option<Rc<Tree>>,
     pub bill: Option<Rc<Bill>>,
@@ -90,6 +94,36 @@ impl FollowedBook {
             .filter(|trace| trace.can_read(run.live()))
         {
             trace.read(run.live());
+        }
+    }
+
+    /// Updates the causes, for the time in which the book spreads. A flood has none, and a crowd has no space for them.
+    fn find_causes(&mut self, history: &History) {
+        let live = history.current().live();
+        let protocol = live.choice().about();
+        let trace = self
+            .trace
+            .as_ref()
+            .filter(|_| live.is_marked() && !protocol.floods);
+        let Some(trace) = trace else {
+            self.causes = None;
+            self.causes_of = None;
+            return;
+        };
+
+        let (from, until) = trace.window(trace.last_heard_at, live);
+        let commands = live.commands().len();
+        if self
+            .causes_of
+            .is_none_or(|(given, covered)| given != commands || covered < until)
+        {
+            // The window grows with each node that hears.
+            let covered = until + until.since(from) + live.round();
+            let began_at = trace.began_at().unwrap_or(from);
+            // A digest may be on its way before the book is picked.
+            let replay = history.retrace(began_at - live.round(), covered);
+            self.causes = Exchange::of_causes(&replay, trace.news);
+            self.causes_of = Some((commands, covered));
         }
     }
 
@@ -166,6 +200,9 @@ impl Model {
         let run = self.session.run();
         let present = Audience::of(run, audience.news).filter(|_| self.stage.view != View::Lanes);
         self.book.read(history, &audience);
+        if self.stage.view == View::Lanes {
+            self.book.find_causes(history);
+        }
         let counts = self
             .book
             .trace

@@ -218,6 +218,8 @@ impl Model {
                     Some((*ids.get(arrow.from)?, *ids.get(arrow.to)?, arrow.sent_at))
                 })
                 .collect(),
+            front: room.rules.map(|entry| entry.layer),
+            is_news_quiet: room.is_news_quiet(),
             is_everything: self.place() == Place::Write || self.screens.lesson.puzzle.is_some(),
             has_unnoticed: self.place() == Place::Write,
         }
@@ -338,6 +340,9 @@ impl Model {
             self.refresh_message_titles(run);
             let mut frame = self.frame_of(run);
             frame.stop_at_cuts(run);
+            if self.story.room.is_news_quiet() {
+                frame.hide_idle_news(run);
+            }
             self.animation.show(frame);
         } else {
             // In views without a picture only the clock moves.

@@ -71,6 +71,19 @@ impl Model {
             }
         }
         room.switches = switches.map(Rc::new);
+
+        let is_in_sight = matches!(fold, RulesFold::Open | RulesFold::OpenIfTheyFit);
+        // Flooding's switches light up by themselves.
+        let watched = room
+            .rules
+            .filter(|entry| is_in_sight && room.exchange.is_none() && !entry.about.floods);
+        let speed = self.session.playback.speed().factor;
+        let acting = watched.map(|entry| {
+            self.story
+                .rule_watch
+                .acting(&self.session.history, entry.layer, speed)
+        });
+        room.acting_rules = acting.unwrap_or_default();
     }
 
     /// Returns the protocol that the room suits: the one that it was fitted to, that of its scenario, or flooding.

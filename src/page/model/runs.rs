@@ -8,9 +8,10 @@ use crate::base::rng::Seed;
 use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::{Travel, View};
-use crate::page::room::fit::{FITTED_MAX, Fitted, FloodingRoom, fitted};
+use crate::page::room::fit::{FITTED_MAX, Fitted, FloodingRoom, fitted, showcase_with_own_options};
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
+use crate::scenario::showcase::Showcase;
 
 /// The most runs that wait in memory behind *Start afresh*. Earlier ones come back from the storage, without their forks.
 const RESTARTS_MAX: usize = 3;
@@ -101,11 +102,7 @@ impl Model {
 
         let flooding =
             FloodingRoom::of(self.session.run(), &self.snapshot).or(self.flooding_room.take());
-        let Fitted {
-            title,
-            story,
-            lines,
-        } = fitted(
+        let fitted = fitted(
             &self.session.history,
             &self.snapshot,
             entry,
@@ -113,11 +110,29 @@ impl Model {
             flooding.as_ref(),
         );
         self.flooding_room = flooding;
-        let mut session = match Session::of_text(&format!(
-            "seed {}\n{}",
-            self.session.seed(),
-            lines.join("\n")
-        )) {
+        self.begin_fitted(fitted);
+    }
+
+    /// Opens a protocol's scenario, or only its room if the visitor has chosen other options, of which its story would be false.
+    pub(super) fn show_protocol(&mut self, entry: Entry) {
+        let Some(fitted) = showcase_with_own_options(self.session.run(), entry) else {
+            return self.choose_scenario(Showcase::of(&entry).index);
+        };
+        self.overlays.dialog = None;
+        self.begin_fitted(fitted);
+        self.play();
+    }
+
+    /// Starts a run from which *Undo* returns to the present one.
+    fn begin_fitted(
+        &mut self,
+        Fitted {
+            title,
+            story,
+            lines,
+        }: Fitted,
+    ) {
+        let mut session = match Session::of_text(&lines.join("\n")) {
             Ok(session) => session,
             Err(why) => return self.refuse(why),
         };

@@ -18,6 +18,7 @@ use crate::page::caption::switch_cases::case_label;
 use crate::page::caption::{self, Caption, Pacer};
 use crate::page::env::Effect;
 use crate::page::first_minute::{Path, Step};
+use crate::page::room::acting_rules::RuleWatch;
 use crate::page::room::favourite;
 use crate::page::room::following::Choice;
 use crate::page::room::implied_links::implied_links;
@@ -65,6 +66,7 @@ pub(crate) struct StoryState {
     pub(super) on_arrival: Option<Recalled>,
     /// Whether the user has opened the rules or folded them.
     pub(super) wants_rules: Option<bool>,
+    pub(super) rule_watch: RuleWatch,
 }
 
 impl StoryState {

@@ -19,6 +19,7 @@ mod first_minute;
 mod fits;
 mod free_play;
 mod gossip_page;
+mod in_front;
 mod keys;
 mod lessons;
 mod navigation;

@@ -71,6 +71,7 @@ impl Model {
         (book.is_some() || exchange.is_some()).then_some(Subject {
             book,
             exchange,
+            causes: self.book.causes.as_ref(),
             has_other_talk: self.lanes.has_other_talk,
         })
     }

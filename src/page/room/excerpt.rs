@@ -8,7 +8,7 @@ use crate::message::{Liveness, NodeId};
 const STRANGER: &str = "stranger";
 
 /// Some rows of a table, and a line about the others.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, PartialEq)]
 pub(crate) struct Excerpt<'a> {
     pub rows: Vec<&'a TableRow>,
     /// For example: "56 more: 2 old, 1 unheard".
@@ -153,6 +153,7 @@ mod tests {
     /// Returns the excerpt of a table with a letter for each row: current, new, old, missing, false, suspected, or x for a stranger.
     fn excerpt(states: &str, holder: u32, shared: [u32; 4]) -> (Vec<u32>, String) {
         let row = |(id, state)| TableRow {
+            mark: None,
             has_only_wrong_version: false,
             is_followed: false,
             person: Person {

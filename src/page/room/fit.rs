@@ -4,7 +4,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::english::capital;
 use crate::base::time::Span;
 use crate::command::{Command, Scope, command_of};
 use crate::display::snapshot::{NodeView, Snapshot, Status};
@@ -17,6 +16,7 @@ use crate::page::room::lasting_faults::chosen_latency;
 use crate::page::room::rehearsal::Rehearsal;
 use crate::protocol::guide::{Entry, Fit, Wiring, running};
 use crate::protocol::{Layer, ProtocolConfig};
+use crate::scenario::showcase::Showcase;
 use crate::simulation::Simulation;
 
 /// The largest room that is fitted. A larger one switches its protocol while it runs.
@@ -100,13 +100,9 @@ pub(crate) fn fitted(
             .for_each(|command| room.give(&command.to_string()));
         remembered_links(flooding, &ports)
     } else {
-        if !entry.about.floods {
-            room.give(&format!(
-                "protocol {}",
-                entry.applied_to(ProtocolConfig::default())
-            ));
+        for line in protocol_lines(entry, config) {
+            room.give(&line);
         }
-        room.give(&format!("protocol {config}"));
         set_timing(
             &mut room,
             &fit,
@@ -135,10 +131,65 @@ pub(crate) fn fitted(
         None => story(&room.run, entry, fit.wiring),
     };
     Fitted {
-        title: format!("{} in your room", capital(entry.guide.title)),
+        title: "Your room".to_owned(),
         story,
-        lines: room.lines,
+        lines: [vec![format!("seed {}", run.seed())], room.lines].concat(),
     }
+}
+
+/// Returns the room of a protocol's scenario with the options that it has in a run; `None` unless the visitor has changed them there.
+pub(crate) fn showcase_with_own_options(run: &Simulation, entry: Entry) -> Option<Fitted> {
+    let with_own_options = |config: ProtocolConfig| {
+        (0..entry.about.options.len()).fold(config, |config, index| {
+            let (word, number) = run.choice().option(entry.layer, index);
+            config.with(entry.layer, index, word, number)
+        })
+    };
+    chosen_protocol(run).filter(|chosen| *chosen == entry)?;
+    let usual = fitted_config(entry, run.members().len());
+    if with_own_options(usual) == usual {
+        return None;
+    }
+
+    let scenario = Showcase::of(&entry).scenario();
+    let mut lines = Vec::from_iter(
+        scenario
+            .text
+            .lines()
+            .filter(|line| !line.starts_with('#'))
+            .map(str::to_owned),
+    );
+    let (index, config) =
+        lines
+            .iter()
+            .enumerate()
+            .find_map(|(index, line)| match command_of(line)? {
+                Command::Protocol(config) if entry.is_in(&config) => Some((index, config)),
+                _ => None,
+            })?;
+    lines.remove(index);
+    let first_command = lines.iter().position(|line| command_of(line).is_some())?;
+    lines.splice(
+        first_command..first_command,
+        protocol_lines(entry, with_own_options(config)),
+    );
+
+    Some(Fitted {
+        title: "Your numbers".to_owned(),
+        story: "This is the room of its own scenario, with the numbers that you have chosen."
+            .to_owned(),
+        lines,
+    })
+}
+
+/// Returns the first commands of a run that is about a protocol. [`chosen_protocol`] recognises them.
+fn protocol_lines(entry: Entry, config: ProtocolConfig) -> Vec<String> {
+    let alone = (!entry.about.floods).then(|| entry.applied_to(ProtocolConfig::default()));
+    alone
+        .into_iter()
+        .chain([config])
+        .map(|config| format!("protocol {config}"))
+        .collect()
 }
 
 fn sets_latency(command: &Command) -> bool {

@@ -41,8 +41,18 @@ pub(crate) struct RuleNumbers {
     pub fanout: Option<RuleNumber>,
     /// The rules that hold numbers, each after its own number.
     pub rules: Vec<(u8, Vec<RulePiece>)>,
-    /// The protocols that can run on the other layer.
-    pub partner: Option<RuleNumber>,
+    /// The partner on the other layer, and then the options that have no place above.
+    pub more: Vec<OtherOption>,
+}
+
+/// A row under *More*.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct OtherOption {
+    pub label: &'static str,
+    /// Its explanation.
+    pub is: &'static str,
+    /// The choice of its word, that of its number, or both.
+    pub fields: Vec<RuleNumber>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -70,18 +80,26 @@ impl RuleNumbers {
 
         let fanout = running(config, Layer::Dissemination)
             .and_then(|entry| option_number(run, entry, "fanout", &FANOUTS));
-        let is_in_rule = |number: &RuleNumber| {
+        let is_in_rule = |label: &str| {
             let mut all = rules.iter().flat_map(|(_, pieces)| pieces);
-            all.any(
-                |piece| matches!(piece, RulePiece::Number(other) if other.label == number.label),
-            )
+            all.any(|piece| matches!(piece, RulePiece::Number(other) if other.label == label))
         };
+        let fanout = fanout.filter(|number| !is_in_rule(number.label));
+        let is_above = |label: &str| {
+            is_in_rule(label) || fanout.as_ref().is_some_and(|number| number.label == label)
+        };
+        let more = shown.into_iter().flat_map(|entry| {
+            let options = (0..entry.about.options.len()).filter_map(move |index| {
+                other_option(run, entry, index, is_above(entry.guide.labels[index]))
+            });
+            partner(config, entry).into_iter().chain(options)
+        });
         Self {
             round: has_rounds(run).then(|| round(run)),
             // A script can read the TTL.
             ttl: (protocol.floods || protocol.is_custom).then(|| ttl(run)),
-            fanout: fanout.filter(|number| !is_in_rule(number)),
-            partner: shown.and_then(|entry| partner(config, entry)),
+            more: more.collect(),
+            fanout,
             rules,
         }
     }
@@ -170,14 +188,18 @@ fn pieces(run: &Simulation, entry: Entry, pieces: &[Piece]) -> Option<Vec<RulePi
 
 /// Returns the number of the option with a word, if the protocol runs with that word.
 fn option_number(run: &Simulation, entry: Entry, word: &str, values: &[u32]) -> Option<RuleNumber> {
-    let config = run.choice();
     let index = entry.option_index(word)?;
-    let (word_index, current) = config.option(entry.layer, index);
-    // Any `protocol` restarts the protocol for news, which forgets its mesh or its hot rumors. So a fitted room begins again.
-    let begins_again = entry.layer == Layer::Dissemination && chosen_protocol(run) == Some(entry);
+    let (word_index, _) = run.choice().option(entry.layer, index);
+    (entry.about.options[index].words[word_index] == word)
+        .then(|| number_of(run, entry, index, values))
+}
 
+fn number_of(run: &Simulation, entry: Entry, index: usize, values: &[u32]) -> RuleNumber {
+    let config = run.choice();
+    let (_, current) = config.option(entry.layer, index);
     let values = Vec::from_iter(values.iter().map(|value| u64::from(*value)));
-    let number = RuleNumber::new(
+
+    RuleNumber::new(
         entry.guide.labels[index],
         current.into(),
         &values,
@@ -185,19 +207,76 @@ fn option_number(run: &Simulation, entry: Entry, word: &str, values: &[u32]) -> 
             let changed = config.with_dependants(entry.layer, index, value.try_into().ok()?);
             let is_allowed = u64::from(changed.option(entry.layer, index).1) == value
                 && changed.conflict().is_none();
-            let action = if begins_again {
-                PageAction::Fit(entry, changed.into())
-            } else {
-                command(format!("protocol {changed}"))
-            };
-            is_allowed.then(|| (grouped(value), action))
+            is_allowed.then(|| (grouped(value), change_to(run, entry, changed)))
         },
-    );
-    (entry.about.options[index].words[word_index] == word).then_some(number)
+    )
+}
+
+fn word_of(run: &Simulation, entry: Entry, index: usize) -> RuleNumber {
+    let config = run.choice();
+    let (current, _) = config.option(entry.layer, index);
+    let words = entry.about.options[index].words;
+
+    RuleNumber::new(
+        entry.guide.labels[index],
+        current as u64,
+        &Vec::from_iter(0..words.len() as u64),
+        |word| {
+            let changed = config.with_word(entry.layer, index, word as usize);
+            changed.conflict().is_none().then(|| {
+                (
+                    words[word as usize].to_owned(),
+                    change_to(run, entry, changed),
+                )
+            })
+        },
+    )
+}
+
+/// Returns the action that gives a protocol other options.
+fn change_to(run: &Simulation, entry: Entry, config: ProtocolConfig) -> PageAction {
+    // Any `protocol` restarts the protocol for news, which forgets its mesh or its hot rumors. So a fitted room begins again.
+    if entry.layer == Layer::Dissemination && chosen_protocol(run) == Some(entry) {
+        PageAction::Fit(entry, config.into())
+    } else {
+        command(format!("protocol {config}"))
+    }
+}
+
+/// Returns an option without the number that stands above; `None` if nothing is left of it.
+fn other_option(
+    run: &Simulation,
+    entry: Entry,
+    index: usize,
+    is_number_above: bool,
+) -> Option<OtherOption> {
+    let option = &entry.about.options[index];
+    let mut fields = Vec::from_iter((option.words.len() > 1).then(|| word_of(run, entry, index)));
+    if let Some((min, _, usual)) = option.number.filter(|_| !is_number_above) {
+        let scaled = [
+            usual / 4,
+            usual / 2,
+            usual,
+            usual.saturating_mul(2),
+            usual.saturating_mul(4),
+        ];
+        let values = [&[min, 1, 2, 3, 5, 10][..], &scaled].concat();
+        let mut number = number_of(run, entry, index, &values);
+        // Beside a word, the number is the parameter that the papers call k.
+        if !fields.is_empty() {
+            number.label = "K";
+        }
+        fields.push(number);
+    }
+    (!fields.is_empty()).then_some(OtherOption {
+        label: entry.guide.labels[index],
+        is: option.is,
+        fields,
+    })
 }
 
 /// Returns the choice of the protocol on the other layer, by its number there.
-fn partner(config: &ProtocolConfig, entry: Entry) -> Option<RuleNumber> {
+fn partner(config: &ProtocolConfig, entry: Entry) -> Option<OtherOption> {
     let others = || entries().filter(|other| other.layer != entry.layer);
     let current = others().find(|other| other.is_in(config))?;
     let label = if entry.layer == Layer::Membership {
@@ -207,18 +286,18 @@ fn partner(config: &ProtocolConfig, entry: Entry) -> Option<RuleNumber> {
     };
     let numbers = Vec::from_iter(others().map(|other| u64::from(other.number)));
 
-    Some(RuleNumber::new(
+    let choice = RuleNumber::new(label, current.number.into(), &numbers, |number| {
+        let other = others().find(|other| u64::from(other.number) == number)?;
+        Some((
+            other.guide.title.to_owned(),
+            command(format!("protocol {}", other.applied_to(*config))),
+        ))
+    });
+    Some(OtherOption {
         label,
-        current.number.into(),
-        &numbers,
-        |number| {
-            let other = others().find(|other| u64::from(other.number) == number)?;
-            Some((
-                other.guide.title.to_owned(),
-                command(format!("protocol {}", other.applied_to(*config))),
-            ))
-        },
-    ))
+        is: current.about.is,
+        fields: vec![choice],
+    })
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@ use crate::base::time::Span;
 use crate::command::{Command, Setting};
 use crate::journal::EventKind;
 use crate::message::NodeId;
+use crate::page::room::acting_rules::LIT_MICROS;
 use crate::protocol::{Forwarding, Verdict};
 use crate::recording::TimedCommand;
 use crate::settings::{
@@ -11,9 +12,7 @@ use crate::settings::{
 };
 use crate::simulation::Simulation;
 
-/// The real time for which a rule stays lit after it has acted, in microseconds.
-const LIT_MICROS: f64 = 1_200_000.0;
-/// The latest entries of the log in which such acts are looked for.
+/// The latest entries of the log in which the acts of rules are looked for.
 const RECENT_ENTRIES: usize = 3_000;
 
 /// A rule that a setting switches.

@@ -221,6 +221,16 @@ impl ProtocolConfig {
         Ok(choice.adapt_defaults(written))
     }
 
+    /// Returns the configuration with another word for an option. A profile brings its defaults.
+    pub(crate) fn with_word(self, layer: Layer, option: usize, word: usize) -> Self {
+        let (_, number) = self.option(layer, option);
+        let mut config = self.with(layer, option, word, number);
+        if self.about_layer(layer).options[option].label == PROFILE {
+            config.adopt_profile(layer, &[(layer, option)]);
+        }
+        config
+    }
+
     /// Gives the options of a layer that are not `written` the defaults of its profile.
     fn adopt_profile(&mut self, layer: Layer, written: &[(Layer, usize)]) {
         for index in 0..self.about_layer(layer).options.len() {

@@ -7,7 +7,7 @@ use crate::journal::{EventKind, Transit};
 use crate::message::{Liveness, Message, NodeId, Packet};
 use crate::network::Flight;
 use crate::node::{Forwarding, Report, Verdict};
-use crate::protocol::Reason;
+use crate::protocol::{Layer, Mark, Reason};
 use crate::simulation::fingerprint::fingerprint_heard;
 use crate::simulation::{Cause, Simulation, Status};
 
@@ -155,16 +155,34 @@ impl Simulation {
         }
     }
 
-    /// Adds a note for the cards' logs to the arrival that was just logged: the receiver's new guess after a `Mass` packet, or else an
-    /// outline of the packet.
+    /// Adds a note for the cards' logs to the arrival that was just logged: the receiver's new guess after a `Mass` packet, its
+    /// objection, or else an outline of the packet.
     fn annotate_arrival(&mut self, flight: &Flight) {
         let note = match flight.packet {
             Packet::Mass(..) => self
                 .answer(flight.to)
                 .and_then(|answer| Some(Note::Guess(answer.number()? as f32))),
-            ref packet => Some(Note::Packet(Outline::of(packet))),
+            ref packet => self
+                .objection(flight)
+                .or(Some(Note::Packet(Outline::of(packet)))),
         };
         self.journal.annotate(note);
+    }
+
+    /// Returns a note if a packet is the first to have raised its receiver's incarnation to what it is now.
+    fn objection(&mut self, flight: &Flight) -> Option<Note> {
+        let mut opinions = flight.packet.opinions().iter();
+        let accusation =
+            opinions.find(|said| said.about == flight.to && said.is != Liveness::Alive)?;
+        let incarnation = accusation.number.checked_add(1)?;
+        if self.mark(flight.to, Layer::Membership, flight.to)
+            != Some(Mark::Incarnation(incarnation))
+        {
+            return None;
+        }
+
+        let is_first = self.noted_objections.insert(flight.to, incarnation) != Some(incarnation);
+        is_first.then_some(Note::Objection(incarnation))
     }
 
     /// Counts a suspicion or a verdict of death that a node has reached itself, and whether it is right. A frozen node counts as dead,

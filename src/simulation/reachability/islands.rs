@@ -157,7 +157,10 @@ impl Simulation {
         contacts
     }
 
-    pub(super) fn circumstances<'a>(&'a self, member: &'a NodeEntry) -> Circumstances<'a> {
+    pub(in crate::simulation) fn circumstances<'a>(
+        &'a self,
+        member: &'a NodeEntry,
+    ) -> Circumstances<'a> {
         Circumstances {
             me: &member.node,
             now: self.now(),

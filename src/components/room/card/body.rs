@@ -71,6 +71,7 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
                     typed_title={props.typed_title.clone()}
                     can_edit={!props.is_in_puzzle}
                     has_failure_detector={content.keeps_watch}
+                    has_marks={content.has_marks}
                 />
             }
             if lines.has_peers {
@@ -174,6 +175,7 @@ struct ShortenedTableProps {
     can_edit: bool,
     /// A failure detector runs.
     has_failure_detector: bool,
+    has_marks: bool,
 }
 
 /// The table of books. If it does not fit, its last line says how the other rows stand, and unfolds the tables of all cards.
@@ -223,6 +225,7 @@ fn ShortenedTable(props: &ShortenedTableProps) -> Html {
                     typed_title={props.typed_title.clone()}
                     {can_edit}
                     has_failure_detector={props.has_failure_detector}
+                    has_marks={props.has_marks}
                 />
                 if unlisted_count > 0 { <p class="more">{ format!("and {unlisted_count} more") }</p> }
             </div>

@@ -19,6 +19,7 @@ use crate::display::snapshot::cards::{RowState, TableRow};
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
 use crate::page::room::opinion::Opinion;
+use crate::page::room::row_state::StateNote;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct BooksTableProps {
@@ -35,6 +36,9 @@ pub(crate) struct BooksTableProps {
     /// A failure detector runs: the rows say how each node seems, in place of the version.
     #[prop_or_default]
     pub has_failure_detector: bool,
+    /// The protocol has a state of its own for some rows, in place of the version.
+    #[prop_or_default]
+    pub has_marks: bool,
     /// Each row has a button that asks why.
     #[prop_or_default]
     pub has_why_buttons: bool,
@@ -54,10 +58,11 @@ pub(crate) struct BooksTableProps {
 pub(crate) fn BooksTable(props: &BooksTableProps) -> Html {
     let columns = props.columns;
     let mut headings = vec![("origin", "Node"), ("port", "Port"), ("title", "Book")];
-    headings.push(if props.has_failure_detector {
-        ("seems", "Seems")
-    } else {
-        ("version", "Version")
+    headings.push(match (props.has_failure_detector, props.has_marks) {
+        (true, false) => ("seems", "Seems"),
+        (true, true) => ("seems", "State"),
+        (false, true) => ("version", "State"),
+        (false, false) => ("version", "Version"),
     });
     headings.extend(props.has_why_buttons.then_some(("ask", "Why")));
     let class = classes!(
@@ -95,12 +100,14 @@ fn book_row(props: &BooksTableProps, row: &TableRow) -> Html {
         .seems
         .as_ref()
         .map(|seems| Opinion::beside(&title, seems, columns));
-    let note = match &opinion {
-        Some(opinion) => opinion.text(),
-        None if props.has_failure_detector => {
+    let state = StateNote::beside(&title, row, columns);
+    let note = match (&state, &opinion) {
+        (Some(state), _) => state.words.clone(),
+        (None, Some(opinion)) => opinion.text(),
+        (None, None) if props.has_failure_detector => {
             note_without_opinion(props, row, &title, columns).to_owned()
         }
-        None => version_note(row, &title, columns),
+        (None, None) => version_note(row, &title, columns),
     };
     let style = row_style(&title, &note, columns, props.columns);
 
@@ -127,14 +134,14 @@ fn book_row(props: &BooksTableProps, row: &TableRow) -> Html {
             } else {
                 { title_cell(props, row, title) }
             }
-            if props.has_failure_detector {
+            if let Some(state) = state {
+                <td class="seems own-state" title={state.sentence}>{ note }</td>
+            } else if props.has_failure_detector {
                 { opinion_cell(opinion.as_ref(), &note) }
             } else {
                 { version_cell(row, note) }
             }
-            if props.has_why_buttons {
-                <td class="ask">{ why_button(props, row) }</td>
-            }
+            if props.has_why_buttons { <td class="ask">{ why_button(props, row) }</td> }
         </tr>
     }
 }

@@ -38,6 +38,8 @@ pub(super) struct Event {
     pub sending: Option<Sending>,
     /// The book in whose first round it is.
     pub first_round: Option<Topic>,
+    /// It is about a message of the protocol for news.
+    pub is_of_dissemination: bool,
 }
 
 impl Event {
@@ -55,6 +57,7 @@ impl Event {
             entry,
             sending: sending(transit),
             first_round: None,
+            is_of_dissemination: false,
         }
     }
 }
@@ -160,6 +163,7 @@ impl Ledger {
             entry: Some(number),
             sending: entry.what.transit().and_then(sending),
             first_round: None,
+            is_of_dissemination: is_of_dissemination(&entry.what),
         };
         if entry.what.is_unnoticed() {
             return self.unnoticed.add(event);
@@ -208,6 +212,7 @@ impl Ledger {
 
         let event = Event {
             first_round: self.count_first_round(kind),
+            is_of_dissemination: is_of_dissemination(kind),
             ..Event::sent(transit, Some(number))
         };
         self.add_traffic(event);
@@ -253,6 +258,11 @@ impl Ledger {
     }
 }
 
+fn is_of_dissemination(kind: &EventKind) -> bool {
+    kind.said()
+        .is_some_and(|packet| packet.kind().is_of_dissemination())
+}
+
 /// Returns whether an event has changed its node, was the user's doing, or is the refusal of an old book.
 fn is_change(kind: &EventKind, note: Option<Note>) -> bool {
     let is_from_user = kind.transit().is_some_and(|transit| transit.from.is_none());
@@ -270,7 +280,7 @@ fn is_change(kind: &EventKind, note: Option<Note>) -> bool {
             matches!(verdict, Verdict::New { .. } | Verdict::Forged { .. })
         }
         EventKind::Introduced { learned, .. } => !learned.is_empty(),
-        EventKind::Read(..) => matches!(note, Some(Note::Guess(_))),
+        EventKind::Read(..) => matches!(note, Some(Note::Guess(_) | Note::Objection(_))),
         EventKind::Gossiped { .. } => false,
         _ => kind.transit().is_none(),
     }

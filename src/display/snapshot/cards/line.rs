@@ -139,6 +139,12 @@ impl LogLine {
             content = std::mem::take(&mut outcome);
         }
 
+        let mut sentence = wording.sentence.timed(entry.at);
+        if let Some(Note::Objection(incarnation)) = run.journal().note(number) {
+            content = "I am doubted".to_owned();
+            sentence += &format!(" It objects, and raises its incarnation to {incarnation}.");
+        }
+
         let has_sender = entry.what.transit().is_some() || entry.what.line().is_some();
         Self {
             number,
@@ -155,7 +161,7 @@ impl LogLine {
             content,
             outcome,
             tone,
-            sentence: wording.sentence.timed(entry.at),
+            sentence,
         }
     }
 }
@@ -230,6 +236,9 @@ pub(in crate::display::snapshot) fn outcome_of_entry(
         (EventKind::Believes { is, .. }, _) => is.word(),
         (EventKind::Read(..), Some(Note::Guess(guess))) => {
             return (format!("now {guess:.1}"), Tone::New);
+        }
+        (EventKind::Read(..), Some(Note::Objection(_))) => {
+            return ("objects".to_owned(), Tone::New);
         }
         (EventKind::Read(_, packet), _) if packet.rumors().is_empty() => "",
         (EventKind::Read(..), _) => NO_NEWS,

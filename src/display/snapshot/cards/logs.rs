@@ -11,6 +11,7 @@ use crate::base::time::SimTime;
 use crate::journal::{Journal, Transit};
 use crate::message::{BookId, NodeId};
 use crate::network::Flight;
+use crate::protocol::Layer;
 use crate::simulation::Simulation;
 
 /// The real time for which each new event keeps a log still during playback, in milliseconds.
@@ -31,6 +32,10 @@ pub(crate) struct LogFocus {
     pub is_under_judge: bool,
     /// The messages of the followed exchange.
     pub exchange: Vec<Sending>,
+    /// The layer of the protocol whose rules the room is about.
+    pub front: Option<Layer>,
+    /// The messages of the protocol for news get a line only if they change something, or are about the followed book.
+    pub is_news_quiet: bool,
     /// Every message stays.
     pub is_everything: bool,
     /// The logs also have the messages that never reached their node, which only the network knows of.
@@ -158,6 +163,9 @@ impl Logs {
                 .chain(writer.events_in_flight(ledger))
                 .chain(unnoticed),
         );
+        traffic.retain(|event| {
+            !self.focus.is_news_quiet || !event.is_of_dissemination || self.focus.has(event)
+        });
         sort::sort_by_key(&mut traffic, Event::order);
         traffic.dedup_by_key(|event| event.order());
 
@@ -257,6 +265,7 @@ impl<'a> Writer<'a> {
             let rumor = flight.packet.rumor();
             Event {
                 first_round: rumor.and_then(|rumor| ledger.first_round(rumor)),
+                is_of_dissemination: flight.packet.kind().is_of_dissemination(),
                 ..Event::sent(&Transit::of(flight), None)
             }
         });

@@ -2,7 +2,9 @@
 
 use super::browser::Tab;
 use super::caption;
+use crate::display::snapshot::cards::TableRow;
 use crate::message::NodeId;
+use crate::protocol::Mark;
 use crate::test_support::played;
 
 #[test]
@@ -33,6 +35,7 @@ fn a_newcomer_does_not_still_tell_rumors_whose_ttl_is_spent() {
     let tab = Tab::with_room(played(lines));
 
     let cards = tab.model.snapshotter.cards();
-    let facts = &cards.get(NodeId(8006)).expect("the newcomer's card").facts;
-    assert!(facts.concat().contains("still tells nothing"), "{facts:?}");
+    let rows = &cards.get(NodeId(8006)).expect("the newcomer's card").table;
+    let has_stopped = |row: &TableRow| matches!(row.mark, Some((_, Mark::Tries { left: 0, .. })));
+    assert!(rows.iter().all(has_stopped), "{rows:?}");
 }

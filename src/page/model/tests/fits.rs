@@ -9,16 +9,15 @@ use crate::page::joining::add_node_command;
 use crate::page::room::fit::{FITTED_MAX, fitted_config};
 use crate::page::room::rule_numbers::RulePiece;
 use crate::protocol::guide::{Entry, entries};
-use crate::protocol::{Layer, Question};
 use crate::scenario::showcase::Timing;
 
-fn named(name: &str) -> Entry {
+pub(super) fn named(name: &str) -> Entry {
     entries()
         .find(|entry| entry.about.name == name)
         .expect(name)
 }
 
-fn choose(tab: &mut Tab, entry: Entry) {
+pub(super) fn choose(tab: &mut Tab, entry: Entry) {
     tab.act(PageAction::Fit(
         entry,
         fitted_config(entry, tab.model.snapshot.nodes.len()).into(),
@@ -26,7 +25,7 @@ fn choose(tab: &mut Tab, entry: Entry) {
     assert_eq!(tab.model.bar.echo.refused(), None, "{}", entry.about.name);
 }
 
-fn click(tab: &mut Tab, line: &str) {
+pub(super) fn click(tab: &mut Tab, line: &str) {
     tab.act(Action::Command(line.to_owned()));
 }
 
@@ -270,50 +269,4 @@ fn a_very_large_room_switches_while_it_runs() {
         ),
         ("mail", now)
     );
-}
-
-#[test]
-fn the_caption_offers_to_replay_how_a_node_has_found_out() {
-    for entry in entries() {
-        let name = entry.about.name;
-        let mut tab = open("?explore");
-        choose(&mut tab, entry);
-        tab.give("run 20 rounds");
-        click(
-            &mut tab,
-            if entry.about.keeps_watch {
-                "kill grace"
-            } else {
-                "book ada Holes"
-            },
-        );
-        tab.give("run 30 rounds");
-
-        let spreads_books = entry.layer == Layer::Dissemination
-            && tab.model.session.run().news_question() == Question::Books;
-        let is_expected = entry.about.keeps_watch || spreads_books && !entry.about.floods;
-        let offer = tab
-            .model
-            .caption()
-            .button
-            .filter(|button| matches!(button.action, PageAction::Watch(_)));
-        assert_eq!(offer.is_some(), is_expected, "{name}: {}", caption(&tab));
-        let Some(offer) = offer else { continue };
-
-        tab.act(offer.action);
-        let run = tab.model.session.run();
-        let exchange = tab.model.story.subject.tracker.exchange().expect(name);
-        assert!(run.now() < exchange.start(), "{name}");
-        assert_eq!(exchange.protocol, Some(entry), "{name}");
-        let finds = exchange
-            .acts
-            .iter()
-            .filter(|act| entry.about.keeps_watch || !act.learned.is_empty());
-        let mut labels =
-            finds.map(|act| format!("watch how {} found out", run.directory().label(act.node)));
-        assert!(
-            labels.any(|label| label == offer.label.to_lowercase()),
-            "{name}"
-        );
-    }
 }

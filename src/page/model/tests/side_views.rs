@@ -22,7 +22,7 @@ fn show(tab: &mut Tab, view: View) {
     }
 }
 
-fn words(tab: &Tab) -> Vec<String> {
+pub(super) fn words(tab: &Tab) -> Vec<String> {
     let lanes = &tab.model.lanes;
     let shapes = lanes.annotations.words(
         &lanes.seen,
