@@ -170,6 +170,8 @@ fn differences(props: &CompareViewProps, playground: &RoomView, race: Option<&Rc
     let measures = &comparison.measures;
     // The chart of agreement says nothing about failure detection, so the table takes its place then.
     let has_detector = measures.iter().any(Values::has_failure_detection);
+    // Nor does it about guesses.
+    let has_books = props.current.0.choice.about().tells_favourites;
     let names: Vec<String> = lines
         .iter()
         .map(|line| format!("Run {}", line.name))
@@ -185,7 +187,11 @@ fn differences(props: &CompareViewProps, playground: &RoomView, race: Option<&Rc
             if race.is_none() {
                 <div>
                     if !playground.is_under_judge {
-                        if has_detector { { measures_table.clone() } } else { <AgreementChart {dispatch} {comparison} /> }
+                        if has_detector {
+                            { measures_table.clone() }
+                        } else if has_books {
+                            <AgreementChart {dispatch} {comparison} />
+                        }
                     }
                     { for messages_table.clone() }
                 </div>

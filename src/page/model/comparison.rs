@@ -30,6 +30,7 @@ use crate::page::lesson::OpenLesson;
 use crate::page::race::{self, OwnCommands, Race, Runner};
 use crate::page::room::following::Choice;
 use crate::page::room::prospect::Prospects;
+use crate::protocol::{ProtocolConfig, Question};
 use crate::simulation::Simulation;
 use crate::teaching::lesson::find_node;
 
@@ -234,18 +235,25 @@ impl Other {
     }
 }
 
-/// Returns the meters of two runs that are not about books as a sentence; `None` unless both have a question.
+/// Returns the answers of two runs that are not about books as a sentence; `None` unless both have a question.
 fn difference_of_answers(names: [&str; 2], runs: [&Simulation; 2]) -> Option<String> {
-    let ours = QuestionView::of(runs[0])?.meter;
-    let theirs = QuestionView::of(runs[1])?.meter;
+    // A count of right guesses does not say how wrong the others are.
+    let state = |run| {
+        let view = QuestionView::of(run)?;
+        let is_about_guesses = view.question == Question::Average && !view.is_of_script;
+        Some(if is_about_guesses {
+            view.caption.to_string()
+        } else {
+            format!("{}.", view.meter)
+        })
+    };
+    let ours = state(runs[0])?;
+    let theirs = state(runs[1])?;
     let at = tenths(runs[0].now());
     Some(if ours == theirs {
-        format!("At {at}, in both runs: {ours}.")
+        format!("At {at}, in both runs: {ours}")
     } else {
-        format!(
-            "At {at}, in {}: {ours}. In {}: {theirs}.",
-            names[0], names[1]
-        )
+        format!("At {at}, in {}: {ours} In {}: {theirs}", names[0], names[1])
     })
 }
 
@@ -429,7 +437,13 @@ impl Model {
         self.comparison.refused = Rc::default();
         let before = self.session.history.current().id;
         let history = &mut self.session.history;
-        let added = read(lines).map(|added| history.upheld(&added));
+        // A lesson's race names both protocols of its rival, or means the usual membership.
+        let kept = if self.route.has_lesson() {
+            ProtocolConfig::default()
+        } else {
+            *history.current().live().choice()
+        };
+        let added = read(lines, &kept).map(|added| history.upheld(&added));
         let varied = added.and_then(|added| match side {
             Side::Current => history.begin_variation(&added).map(|name| (name, before)),
             Side::Other => history.vary_aside(&added).map(|id| {
@@ -477,8 +491,9 @@ impl Model {
     }
 }
 
-/// Parses the lines that a restarted run is to have in addition.
-fn read(lines: &str) -> Result<Vec<(Option<Moment>, Command)>, String> {
+/// Parses the lines that a restarted run is to have in addition. A `protocol` without `over` has the membership of `kept`, because the
+/// links of the room may depend on it.
+fn read(lines: &str, kept: &ProtocolConfig) -> Result<Vec<(Option<Moment>, Command)>, String> {
     let mut added = Vec::new();
     for piece in statements(lines) {
         let Some(parsed) = parse(piece.text).map_err(|e| e.to_string())? else {
@@ -489,6 +504,16 @@ fn read(lines: &str) -> Result<Vec<(Option<Moment>, Command)>, String> {
                 "only settings and commands that change the room can be varied; try loss 30%"
                     .to_owned(),
             );
+        };
+        let names_membership = piece
+            .text
+            .split_whitespace()
+            .any(|word| word.eq_ignore_ascii_case("over"));
+        let command = match command {
+            Command::Protocol(config) if !names_membership => {
+                Command::Protocol(config.over_that_of(kept))
+            }
+            command => command,
         };
         added.push((parsed.line.at, command));
     }

@@ -231,3 +231,41 @@ fn the_curves_of_a_race_part_only_where_the_runs_do() {
         assert_eq!((last.at, last.heard), (forked_at, 4), "{fault}");
     }
 }
+
+#[test]
+fn another_protocol_keeps_the_membership_unless_it_names_one() {
+    for (line, membership) in [
+        ("protocol scuttlebutt", "everyone"),
+        ("protocol scuttlebutt over fixed", "fixed"),
+    ] {
+        let mut tab = open("?explore#protocol anti-entropy over everyone; new 8");
+        compare(&mut tab, line);
+        let (other, _) = tab.model.comparison.other_room().unwrap();
+        assert_eq!(
+            (
+                other.choice.about().name,
+                other.choice.about_membership().name
+            ),
+            ("scuttlebutt", membership)
+        );
+    }
+}
+
+#[test]
+fn guesses_are_compared_with_the_true_average() {
+    let mut tab = open("?explore#protocol push-sum over everyone; new 8");
+    tab.give("run 100 rounds");
+    compare(&mut tab, "loss 30%");
+    while tab.model.comparison.is_working() {
+        tab.frame();
+    }
+    let sentences = tab.model.comparison.shown.sentences.join(" ");
+    assert!(
+        sentences.contains("in A: Every guess is within 1% of the true average"),
+        "{sentences}"
+    );
+    assert!(
+        sentences.contains("In B: Everyone agrees on about"),
+        "{sentences}"
+    );
+}

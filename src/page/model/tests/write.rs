@@ -124,7 +124,10 @@ fn a_comparison_of_answers_counts_no_books_and_has_no_verdict_under_a_judge() {
     let tab = open("?explore#protocol push-sum over everyone; new 5; run 3s");
     let (words, is_under_judge) = compared(tab);
     assert!(!is_under_judge && !words.contains("everything"), "{words}");
-    assert!(words.contains("At ") && words.contains(" of 5"), "{words}");
+    assert!(
+        words.contains("At ") && words.contains("true average"),
+        "{words}"
+    );
 }
 
 #[test]
