@@ -17,7 +17,7 @@ use std::rc::Rc;
 
 use crate::base::sort;
 use crate::base::time::SimTime;
-use crate::message::NodeId;
+use crate::message::{Liveness, NodeId};
 use crate::simulation::question::WrongAnswer;
 use crate::simulation::{NodeEntry, PendingJoin, Simulation, Status};
 
@@ -222,6 +222,15 @@ pub(crate) fn diagnose(run: &Simulation, lack: Lack<'_>) -> Diagnosis {
     }
     diagnosis.sort();
     diagnosis
+}
+
+/// Returns whether a node has declared all of some others dead.
+fn thinks_dead(run: &Simulation, observer: NodeId, nodes: &[NodeId]) -> bool {
+    let view = run
+        .members()
+        .get(observer)
+        .and_then(|member| member.node.membership().members());
+    view.is_some_and(|view| nodes.iter().all(|node| view.thinks(*node, Liveness::Dead)))
 }
 
 impl Cause {

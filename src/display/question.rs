@@ -27,6 +27,9 @@ const VALUE_CHARS: usize = 30;
 /// The numbers that fit beside a person.
 const FIGURES: RangeInclusive<f64> = -999_999.0..=999_999.0;
 
+/// A smaller weight would read as zero.
+const SHOWN_WEIGHT_MIN: f64 = 0.005;
+
 /// From this error on, a guess is only called far off.
 const PERCENT_MAX: f64 = 10_000.0;
 
@@ -522,7 +525,11 @@ impl AnswerView {
                 let held = mass.filter(|mass| mass.weight != Mass::ONE).map(|mass| {
                     let [sum, weight] =
                         [mass.sum, mass.weight].map(|units| units as f64 / Mass::ONE as f64);
-                    format!("Holds {sum:.1} ÷ {weight:.2}, read")
+                    if weight < SHOWN_WEIGHT_MIN {
+                        "Holds almost nothing, read".to_owned()
+                    } else {
+                        format!("Holds {sum:.1} ÷ {weight:.2}, read")
+                    }
                 });
                 // A narrow card cuts the end off, which must not be the weight.
                 let start = held.as_deref().unwrap_or("Has read");

@@ -282,6 +282,17 @@ impl ProtocolConfig {
         self
     }
 
+    /// Returns the value of an option as it follows its label: `3`, `pull` or `counter 3`.
+    pub(crate) fn option_in_words(&self, layer: Layer, index: usize) -> String {
+        let option = &self.about_layer(layer).options[index];
+        let (word, number) = self.option(layer, index);
+        match (option.words, option.number) {
+            ([_], Some(_)) => number.to_string(),
+            (words, Some(_)) => format!("{} {number}", words[word]),
+            (words, None) => words[word].to_owned(),
+        }
+    }
+
     /// Returns the description of the protocol of a layer.
     #[must_use]
     pub fn about_layer(&self, layer: Layer) -> &'static ProtocolInfo {

@@ -128,6 +128,8 @@ pub(crate) struct Fit {
     /// A round, and the longest latency, at which it can be watched.
     pub(crate) round: Span,
     pub(crate) latency: Span,
+    /// What the visitor could otherwise take for a fault, in at most ten words.
+    pub(crate) remark: Option<&'static str>,
 }
 
 impl Fit {
@@ -142,6 +144,7 @@ impl Fit {
             wiring,
             round: Span::from_millis(round_ms),
             latency: Span::from_millis(latency_ms),
+            remark: None,
         }
     }
 }

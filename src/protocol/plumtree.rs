@@ -116,8 +116,9 @@ impl Protocol for State {
         title: "Plumtree",
         tagline: "a tree that heals",
         scenario: "a-tree-from-a-flood",
-        fit: |_| {
-            Fit::new(
+        fit: |_| Fit {
+            remark: Some("Crossing books prune too much; the next mends the tree."),
+            ..Fit::new(
                 "plumtree wait 3000 over fixed",
                 Wiring::Shortcuts(1),
                 2_000,

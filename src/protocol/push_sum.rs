@@ -90,7 +90,7 @@ impl Protocol for State {
             crash: "A dead node takes its part of the sum and the weight with it.",
             pause: "Shares wait at a frozen node, so the others' guesses lack them.",
             split: "Each share that is sent across the wall is lost for good.",
-            heal: "Shares flow again, but those that were lost stay lost.",
+            heal: "Lost shares stay lost, and a weight that has become tiny is not sent.",
             loss: "Each lost message takes a part of the sum and the weight with it.",
         }),
         ..Guide::DEFAULT

@@ -6,6 +6,7 @@ use super::{DepartedNode, NodeEntry, Simulation, traffic_of};
 use crate::base::heap::RC_OVERHEAD;
 use crate::base::rng::{Fingerprint, Seed};
 use crate::base::time::{SimTime, Span};
+use crate::command::{Command, Setting};
 use crate::directory::Directory;
 use crate::invariants::Invariants;
 use crate::journal::{ENTRIES_MAX, Journal};
@@ -17,7 +18,7 @@ use crate::node_map::NodeMap;
 use crate::protocol::script::{Diagnostic, Mistake, Program};
 use crate::protocol::{Circumstances, Layer, Mark, ProtocolConfig};
 use crate::recording::{Recording, TimedCommand};
-use crate::settings::{Rounds, Settings};
+use crate::settings::{GOSSIP, Rounds, Settings};
 use crate::topology::Topology;
 
 impl Simulation {
@@ -326,6 +327,30 @@ impl Simulation {
     /// Returns the length of a round: one gossip period, or a second if gossip is off.
     #[must_use]
     pub fn round(&self) -> Span {
-        self.settings.gossip().unwrap_or(Span::from_secs(1))
+        round_of(&self.settings)
     }
+
+    /// Returns the number of rounds that have passed, each with the length that it had then.
+    pub(crate) fn rounds_passed(&self) -> u64 {
+        let mut settings = Settings::default();
+        let mut since = SimTime::ZERO;
+        let mut passed = 0;
+        for given in self.commands() {
+            let length = round_of(&settings);
+            match &given.command {
+                Command::Set(Setting::Number(GOSSIP, micros)) => settings.set(GOSSIP, *micros),
+                Command::Protocol(config) => _ = settings.take_round(config.round()),
+                _ => continue,
+            }
+            if round_of(&settings) != length {
+                passed += given.moment.at.since(since).as_micros() / length.as_micros();
+                since = given.moment.at;
+            }
+        }
+        passed + self.now().since(since).as_micros() / self.round().as_micros()
+    }
+}
+
+fn round_of(settings: &Settings) -> Span {
+    settings.gossip().unwrap_or(Span::from_secs(1))
 }

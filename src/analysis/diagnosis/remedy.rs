@@ -1,7 +1,7 @@
 //! The remedy of a cause: one line of commands.
 
 use super::joins::other_introducer;
-use super::{Barrier, Cause, Finding, Outlook, blame};
+use super::{Barrier, Cause, Finding, Outlook, blame, thinks_dead};
 use crate::base::sort;
 use crate::command::{Command, NodeRef, Target};
 use crate::message::{BookId, NodeId};
@@ -101,6 +101,13 @@ impl Finding {
                 wake(run, &[*origin]).or_else(|| renew(run, *origin))
             }
             Cause::NotForwarded(_) if run.choice().about().floods => Some(Remedy::Forward),
+            // No protocol for news writes to a node that seems dead.
+            Cause::NotForwarded(origin)
+                if thinks_dead(run, *origin, &self.nodes)
+                    && is_clear(run, *origin, self.nodes[0]) =>
+            {
+                Some(Remedy::Link(*origin, self.nodes[0]))
+            }
             Cause::NoRoom | Cause::NotForwarded(_) if !is_off => Some(Remedy::Repair),
             // Only a flood repeats old news in its rounds.
             _ if is_off
@@ -114,6 +121,13 @@ impl Finding {
             _ => (self.outlook != Outlook::Open).then_some(Remedy::Repair),
         }
     }
+}
+
+/// Returns whether all messages between two nodes arrive, so that a link between them would last.
+fn is_clear(run: &Simulation, a: NodeId, b: NodeId) -> bool {
+    let links = &run.network().links;
+    let is_open = |(from, to)| !links.is_cut(from, to) && links.ways(from, to).0 == Loss::NONE;
+    run.network().holds().is_empty() && [(a, b), (b, a)].into_iter().all(is_open)
 }
 
 /// Returns the remedy for a request to join that has had no answer; `None` if the next repeat will do.

@@ -1,9 +1,12 @@
 //! The words for a cause, which are the same wherever it is told.
 
-use super::{Barrier, Cause, DeadEnd, Finding, Forgetting, Imbalance, LostCopy, Outlook, Silence};
+use super::{
+    Barrier, Cause, DeadEnd, Finding, Forgetting, Imbalance, LostCopy, Outlook, Silence,
+    thinks_dead,
+};
 use crate::base::english::{capital, counted, grouped, listed, plural};
 use crate::base::time::{SimTime, tenths};
-use crate::message::{Liveness, NodeId};
+use crate::message::NodeId;
 use crate::simulation::{PendingJoin, Simulation, Status};
 
 /// The most nodes that are named; more are counted.
@@ -165,7 +168,7 @@ impl<'a> Wording<'a> {
                 "{cause}: {} still had it, and {who} had forgotten the deletion",
                 self.name(*keeper)
             ),
-            Cause::NoWay(from) if self.thinks_dead(*from, nodes) => {
+            Cause::NoWay(from) if thinks_dead(self.run, *from, nodes) => {
                 format!(
                     "{cause} from {0} to {who}, whom {0} has declared dead",
                     self.name(*from)
@@ -269,15 +272,6 @@ impl<'a> Wording<'a> {
         } else {
             "this protocol does not repeat"
         }
-    }
-
-    fn thinks_dead(self, observer: NodeId, nodes: &[NodeId]) -> bool {
-        let view = self
-            .run
-            .members()
-            .get(observer)
-            .and_then(|member| member.node.membership().members());
-        view.is_some_and(|view| nodes.iter().all(|node| view.thinks(*node, Liveness::Dead)))
     }
 
     /// Returns the sentence for [`Cause::Unjoined`]. `cause` is its name.

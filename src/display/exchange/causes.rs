@@ -1,10 +1,11 @@
-//! The messages that belong to the spread of a book without carrying it: announcements, requests and digests that have led to a delivery,
-//! and the answers to a delivery, such as "I knew that".
+//! The messages that belong to the spread of a book without carrying it: its announcements, the requests and digests that have led to a
+//! delivery, and the answers to a delivery, such as "I knew that".
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{ACTS_MAX, Exchange};
 use crate::display::news::News;
+use crate::message::Packet;
 use crate::protocol::{Layer, PacketMark, kind};
 use crate::simulation::Simulation;
 use crate::simulation::trail::{Act, Sent, Trail};
@@ -35,6 +36,12 @@ impl Exchange {
                         .map(|sent| sent.number),
                 );
             }
+            messages.extend(
+                act.sent
+                    .iter()
+                    .filter(|sent| is_announcement(act, sent, news))
+                    .map(|sent| sent.number),
+            );
             // A node may wait and ask in vain, which belongs to the story too.
             let is_waiting = act.layer == Layer::Dissemination
                 && act.awaits.is_some()
@@ -112,6 +119,12 @@ fn causes<'a>(trail: &'a Trail, act: &Act) -> impl Iterator<Item = &'a Act> {
     indexes
         .map(|index| &trail.acts[index])
         .take_while(|cause| cause.layer == Layer::Dissemination)
+}
+
+/// Returns whether a message names the book. The digests of a protocol that compares tables do so for ever, and do not count.
+fn is_announcement(act: &Act, sent: &Sent, news: News) -> bool {
+    let names_book = matches!(&sent.packet, Packet::Versions(_, ids) if ids.contains(&(news.origin, news.version)));
+    names_book && act.layer == Layer::Dissemination && act.config.about().chooses_links
 }
 
 fn is_answer(sent: &Sent) -> bool {

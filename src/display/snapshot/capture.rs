@@ -186,10 +186,9 @@ impl Snapshotter {
         }
         keep_if_equal(&mut self.settings, settings(simulation));
         keep_if_equal(&mut self.commands, commands(simulation));
-        let round = simulation.round().as_micros();
         Rc::new(Snapshot {
             now: simulation.now(),
-            round: simulation.now().as_micros() / round.max(1),
+            round: simulation.rounds_passed(),
             is_over: simulation.next_at().is_none(),
             nodes: self
                 .nodes

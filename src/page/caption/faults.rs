@@ -2,7 +2,7 @@
 //! book, and afterwards offer the repair.
 
 use super::facts::Facts;
-use super::parts::{Button, Headline, Line, fitting_after};
+use super::parts::{Button, Headline, Line, Pace, fitting_after};
 use super::{buttons, causes, hidden_causes};
 use crate::analysis::diagnosis::{Barrier, Cause, Remedy, missing};
 use crate::base::english::counted;
@@ -30,7 +30,9 @@ pub(super) fn forecast(facts: &Facts<'_>) -> Option<Headline> {
     let action = facts.action()?;
     let next_book = fitting_after(&action, next_book(facts, &forecast, &change, command));
     let label = format!("Try it: give {} a new book", facts.name(forecast.origin));
+    let is_passing = matches!(forecast.fate, Fate::Blocked(_)) && run.detects_failures();
     let headline = Headline::new(action)
+        .pace(if is_passing { Pace::Live } else { Pace::Steady })
         .result(next_book)
         .because(obstacle(facts, &forecast, &change))
         .button(Button::new(
@@ -89,7 +91,10 @@ pub(super) fn failed_repair(facts: &Facts<'_>) -> Option<Line> {
     let book = format!("{}'s next book", facts.name(origin));
     Some(causes::with_beginning(
         facts,
-        [format!("{book} still cannot reach everyone"), book],
+        [
+            format!("{book} still cannot reach everyone"),
+            "Still blocked".to_owned(),
+        ],
         &finding,
     ))
 }

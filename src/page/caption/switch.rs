@@ -70,9 +70,14 @@ pub(super) fn change(facts: &Facts<'_>) -> String {
     };
 
     let [old, new] = [&config_before(facts, index), facts.run.choice()]
-        .map(|config| value(config, entry.layer, option));
+        .map(|config| config.option_in_words(entry.layer, option));
+    let apostrophe = if entry.guide.title.ends_with('s') {
+        "'"
+    } else {
+        "'s"
+    };
     format!(
-        "set {}'s “{}” to {new}, from {old}",
+        "set {}{apostrophe} “{}” to {new}, from {old}",
         entry.guide.title, entry.guide.labels[option]
     )
 }
@@ -90,7 +95,7 @@ pub(super) fn other_options(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
             format!(
                 "“{}” is now {}.",
                 entry.guide.labels[option],
-                value(facts.run.choice(), entry.layer, option)
+                facts.run.choice().option_in_words(entry.layer, option)
             )
         });
     Some(Line::default().also(sentences)).filter(|line| *line != Line::default())
@@ -121,17 +126,6 @@ fn changed_options(
     let changed = (0..entry.about.options.len())
         .filter(|option| before.option(layer, *option) != after.option(layer, *option));
     changed.map(|option| (entry, option)).collect()
-}
-
-/// Returns the value of an option: its word, its number, or both.
-fn value(config: &ProtocolConfig, layer: Layer, index: usize) -> String {
-    let option = &config.about_layer(layer).options[index];
-    let (word, number) = config.option(layer, index);
-    match (option.words, option.number) {
-        ([_], Some(_)) => number.to_string(),
-        (words, Some(_)) => format!("{} {number}", words[word]),
-        (words, None) => words[word].to_owned(),
-    }
 }
 
 /// Returns the configuration that the room had before the command with an index.

@@ -113,7 +113,16 @@ pub(super) fn loners(facts: &Facts<'_>) -> Option<Headline> {
         "Let {who} join through {}",
         facts.name(joining.introducer.id)
     );
-    let sentence = format!("{} nobody yet.", facts.names_with(&people, "knows", "know"));
+    // In an overlay, a node can also lose all its peers.
+    let yet = if facts.run.choice().about_membership().has_partial_views() {
+        ""
+    } else {
+        " yet"
+    };
+    let sentence = format!(
+        "{} nobody{yet}.",
+        facts.names_with(&people, "knows", "know")
+    );
     Some(
         action_and_trouble(facts, sentence)
             .button(Button::new(label, Action::Command(lines.join("; ")))),

@@ -128,7 +128,9 @@ pub(crate) fn fitted(
         Some(_) => {
             "A new run with the same people, and the links and timing that flooding had.".to_owned()
         }
-        None => story(&room.run, entry, fit.wiring),
+        None => {
+            story_of_option(run, entry, &config).unwrap_or_else(|| story(&room.run, entry, &fit))
+        }
     };
     Fitted {
         title: "Your room".to_owned(),
@@ -347,10 +349,28 @@ fn repeat_faults(room: &mut Rehearsal, old: &Simulation, snapshot: &Snapshot) {
     }
 }
 
+/// Says why another option needs a new run; `None` unless the old run has the same protocol with other options.
+fn story_of_option(old: &Simulation, entry: Entry, config: &ProtocolConfig) -> Option<String> {
+    chosen_protocol(old).filter(|chosen| *chosen == entry)?;
+    let has_changed = |index: &usize| {
+        old.choice().option(entry.layer, *index) != config.option(entry.layer, *index)
+    };
+    let changes = (0..entry.about.options.len()).filter(has_changed);
+    let [index] = Vec::from_iter(changes)[..] else {
+        return Some("Other options need a new run. Undo returns to the old one.".to_owned());
+    };
+
+    let value = config.option_in_words(entry.layer, index);
+    Some(format!(
+        "“{}” is now {value}. That needs a new run; Undo returns to the old one.",
+        entry.guide.labels[index]
+    ))
+}
+
 /// Says what the protocol has got.
-fn story(run: &Simulation, entry: Entry, wiring: Wiring) -> String {
+fn story(run: &Simulation, entry: Entry, fit: &Fit) -> String {
     let config = run.choice();
-    let links = match wiring {
+    let links = match fit.wiring {
         _ if config.knows_everybody() => "who all know each other",
         Wiring::Complete | Wiring::Cluster => "who are all linked",
         Wiring::Ring => "in a ring",
@@ -365,6 +385,8 @@ fn story(run: &Simulation, entry: Entry, wiring: Wiring) -> String {
     };
     format!(
         "A new run with the same people, {links}.{}",
-        partner.unwrap_or_default()
+        partner
+            .or(fit.remark.map(|remark| format!(" {remark}")))
+            .unwrap_or_default()
     )
 }

@@ -24,7 +24,7 @@ impl<'a> Opinion<'a> {
             opinion(seems.evidence.as_deref(), timed_word(seems)),
             opinion(None, timed_word(seems)),
             opinion(None, word(seems)),
-            opinion(None, short_word(seems).to_owned()),
+            opinion(None, seems.is.word().to_owned()),
         ];
         let mut fitting = candidates
             .into_iter()
@@ -60,14 +60,6 @@ impl<'a> Opinion<'a> {
 fn word(seems: &Seems) -> String {
     let mark = if seems.is_mistaken { " (wrong)" } else { "" };
     format!("{}{mark}", seems.is.word())
-}
-
-fn short_word(seems: &Seems) -> &'static str {
-    if seems.is_mistaken {
-        "wrong"
-    } else {
-        seems.is.word()
-    }
 }
 
 /// Returns the word with the time for which a node has been suspected.

@@ -171,7 +171,17 @@ impl Prospects {
         } else {
             0
         };
-        refreshed(&self.of_next_book, run, period, Forecast::of)
+        // A failure detector gives a peer back within a round. In a crowd that happens too often to follow.
+        let peer_counts = run
+            .members()
+            .values()
+            .map(|member| member.node.peers().len() as u64);
+        let links = if run.detects_failures() && run.is_marked() {
+            peer_counts.sum()
+        } else {
+            0
+        };
+        refreshed(&self.of_next_book, run, period << 32 | links, Forecast::of)
     }
 
     /// Returns the newest node that has not got into the room.

@@ -315,6 +315,7 @@ fn messages_has_the_causes_of_a_delivery() {
         ),
         (after_book("scuttlebutt"), &["my versions"]),
         (after_book("rumor"), &["I knew that"]),
+        (after_book("gossipsub"), &["I have"]),
     ] {
         tab.give("run 10 rounds");
         tab.act(Action::View(View::Lanes));
@@ -512,4 +513,67 @@ fn a_replay_plays_even_if_the_way_back_takes_some_frames() {
     tab.send(Event::Act(offer(&tab).action));
     assert!(tab.model.session.is_seeking());
     assert!(tab.model.session.is_meant_to_play());
+}
+
+#[test]
+fn a_forecast_follows_the_failure_detector_at_once() {
+    for name in ["heartbeat", "phi"] {
+        let mut tab = settled(named(name));
+        tab.give("freeze barbara; run 20s");
+        click(&mut tab, "thaw barbara");
+        tab.give("run 5s");
+        assert!(!caption(&tab).contains("cannot reach"), "{}", caption(&tab));
+    }
+}
+
+#[test]
+fn sides_that_think_each_other_dead_are_offered_a_link() {
+    for name in ["heartbeat", "swim"] {
+        let mut tab = settled(named(name));
+        tab.act(Action::Split);
+        tab.give("run 25s");
+        tab.give("book ada Kim; run 5s; heal; run 10s");
+        assert_eq!(offer(&tab).label, "Link Ada and Edsger", "{name}");
+    }
+}
+
+#[test]
+fn a_new_number_says_that_it_has_begun_a_new_run() {
+    let mut tab = settled(named("infect-and-die"));
+    set(&mut tab, "Fanout", "2");
+    assert!(
+        caption(&tab).contains("“Fanout” is now 2. That needs a new run"),
+        "{}",
+        caption(&tab)
+    );
+}
+
+#[test]
+fn shorter_rounds_do_not_add_to_those_that_have_passed() {
+    let mut tab = settled(named("swim"));
+    tab.give("set gossip 500ms; run 1s");
+    assert_eq!(tab.model.snapshot.round, 22);
+}
+
+#[test]
+fn a_share_that_has_dwindled_is_no_division_by_zero() {
+    let mut tab = settled(named("push-sum"));
+    tab.act(Action::Split);
+    tab.give("run 100s");
+    for card in cards(&tab) {
+        let detail = card.answer.unwrap().detail;
+        assert!(detail.starts_with("Holds almost nothing"), "{detail}");
+    }
+}
+
+#[test]
+fn a_split_is_not_told_as_one_node_that_is_cut_off() {
+    let mut tab = settled(named("memberlist"));
+    tab.act(Action::Split);
+    tab.give("run 25s");
+    assert!(
+        caption(&tab).contains("The room is split."),
+        "{}",
+        caption(&tab)
+    );
 }

@@ -78,7 +78,11 @@ pub(crate) fn check_recovery(tab: &mut Tab, list: &mut Checklist) -> Result<(), 
         let knows_nobody = [node, origin]
             .iter()
             .any(|id| run.members().get(*id).unwrap().node.peers().is_empty());
-        said.contains(&cause.name().to_lowercase()) || knows_nobody && said.contains("nobody yet")
+        said.contains(&cause.name().to_lowercase())
+            || knows_nobody
+                && ["knows nobody", "know nobody"]
+                    .iter()
+                    .any(|words| said.contains(words))
     });
     let wrong = (!lacks.is_empty() && !is_explained)
         .then(|| (said, diagnose(run, Lack::Rumor(lacks[0].1))));
