@@ -27,8 +27,8 @@ const VALUE_CHARS: usize = 30;
 /// The numbers that fit beside a person.
 const FIGURES: RangeInclusive<f64> = -999_999.0..=999_999.0;
 
-/// A smaller weight would read as zero.
-const SHOWN_WEIGHT_MIN: f64 = 0.005;
+/// A smaller weight has too many zeros for a card.
+const SHOWN_WEIGHT_MIN: f64 = 0.001;
 
 /// From this error on, a guess is only called far off.
 const PERCENT_MAX: f64 = 10_000.0;
@@ -528,7 +528,11 @@ impl AnswerView {
                     if weight < SHOWN_WEIGHT_MIN {
                         "Holds almost nothing, read".to_owned()
                     } else {
-                        format!("Holds {sum:.1} ÷ {weight:.2}, read")
+                        format!(
+                            "Holds {} ÷ {}, read",
+                            script::four_digits(sum),
+                            script::four_digits(weight)
+                        )
                     }
                 });
                 // A narrow card cuts the end off, which must not be the weight.

@@ -164,7 +164,7 @@ impl Protocol for State {
             crash: "A dead node's peers notice that, and ask a spare to take its place.",
             pause: "A frozen node passes nothing on, so news needs other peers.",
             split: "Peers across the wall are replaced with spares from the same side.",
-            heal: "Only peers and spares that have outlasted the split can join the sides again.",
+            heal: "Sides that have dropped each other as peers may stay apart for good.",
             loss: "A lost message has to be made up for by another peer.",
         }),
         marks_rows: true,

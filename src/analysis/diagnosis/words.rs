@@ -110,7 +110,11 @@ impl<'a> Wording<'a> {
                 } else {
                     "depend"
                 };
-                format!("{who} {depend} on {} {cause}", self.names(down))
+                // Where every node could tell every other, only the random choices have made it so.
+                let is_chance =
+                    self.run.choice().knows_everybody() && self.run.network().links.is_whole();
+                let chance = if is_chance { "by chance, " } else { "" };
+                format!("{chance}{who} {depend} on {} {cause}", self.names(down))
             }
             Cause::CutOff(Barrier::Cut) => format!("{who_are} {cause}"),
             Cause::CutOff(Barrier::Hold(..) | Barrier::HeldMessage(_)) => {

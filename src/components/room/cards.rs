@@ -271,7 +271,10 @@ fn needs_of(snapshot: &Snapshot, cards: &CardViews, room: &RoomView) -> CardNeed
     CardNeeds {
         node_count,
         table_rows,
-        table: TableNeeds::of(nodes, has_opinions),
+        table: TableNeeds::of(
+            nodes,
+            has_opinions || cards.contents().any(|content| content.has_marks),
+        ),
         answer_lines: longest(cards, CardView::answer_lines),
         has_subject_row: room.followed_news.is_some() || has_opinions,
         has_facts: cards.contents().any(|content| !content.facts.is_empty()),

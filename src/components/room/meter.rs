@@ -63,7 +63,15 @@ pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
         (count, " for it", title)
     } else {
         let is_about_one_book = room.heard_count(&props.snapshot).is_some();
-        let title = format!("All messages since 0 s; {} in flight", summary.in_flight);
+        let riders = if props.snapshot.choice.about().rides_along {
+            ". Each book that rides on another message counts as one"
+        } else {
+            ""
+        };
+        let title = format!(
+            "All messages since 0 s; {} in flight{riders}",
+            summary.in_flight
+        );
         (
             summary.sent,
             if is_about_one_book { " in all" } else { "" },

@@ -116,8 +116,8 @@ fn guesses_are_told_with_their_error() {
         runs.each_ref().map(|run| answer(run, 8002)),
         [
             "Guesses that the average is 18.0 | 6% too high | Has read 18 books",
-            "Guesses that the average is 17.0 | right | Holds 43.3 ÷ 2.55, read 18 books",
-            "Guesses that the average is 17.0 | 16% too low | Holds 43.3 ÷ 2.55, read 18 books"
+            "Guesses that the average is 17.0 | right | Holds 43.33 ÷ 2.549, read 18 books",
+            "Guesses that the average is 17.0 | 16% too low | Holds 43.33 ÷ 2.549, read 18 books"
         ]
     );
 }

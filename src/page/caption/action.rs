@@ -13,7 +13,7 @@ use crate::page::subject::showcase::Progress;
 use crate::simulation::Status;
 
 /// The most words for what was done, so that a headline has space left for the state of the room.
-const ACTION_WORDS_MAX: usize = 9;
+pub(super) const ACTION_WORDS_MAX: usize = 9;
 
 impl Facts<'_> {
     /// Returns the last action as a sentence; `None` if there has been none since the subject was chosen.

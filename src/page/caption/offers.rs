@@ -12,6 +12,7 @@ use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, PageAction};
 use crate::page::chosen::chosen_protocol;
 use crate::page::joining::called;
+use crate::page::room::forecast::Change;
 use crate::protocol::Layer;
 use crate::protocol::guide::{Entry, Purpose};
 use crate::recording::TimedCommand;
@@ -127,7 +128,11 @@ fn experiment(facts: &Facts<'_>, entry: Entry) -> Option<Button> {
     let is_calm = running.len() == nodes.len()
         && facts.snapshot.faults.is_empty()
         && facts.run.coverage().is_complete();
-    if running.len() < RUNNING_MIN || !is_calm && !has_new_number {
+    // After a repair the caption offers a book, which shows whether it has helped.
+    let last = facts.actions.last_of_visitor();
+    let is_repaired =
+        last.is_some_and(|given| Change::of(facts.run, &given.command) == Some(Change::Repair));
+    if is_repaired || running.len() < RUNNING_MIN || !is_calm && !has_new_number {
         return None;
     }
 

@@ -187,6 +187,14 @@ fn first_to_notice(facts: &Facts<'_>, view: &QuestionView) -> Option<Line> {
         .iter()
         .filter_map(|witness| Some((witness.noticed_at?, witness.node)))
         .min()?;
+    // After a later action, it would read as the result of that.
+    if facts
+        .actions
+        .last()
+        .is_some_and(|given| given.moment.at > at)
+    {
+        return None;
+    }
     Some(Line::new(format!(
         "{} was the first to declare {} dead, at {}.",
         facts.name(first),

@@ -1,7 +1,8 @@
 //! The words for a switch: to another protocol, to a script, or of one of flooding's rules.
 
+use super::action::ACTION_WORDS_MAX;
 use super::facts::Facts;
-use super::parts::{Headline, Line};
+use super::parts::{Headline, Line, word_count};
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
 use crate::display::news::News;
@@ -76,10 +77,18 @@ pub(super) fn change(facts: &Facts<'_>) -> String {
     } else {
         "'s"
     };
-    format!(
-        "set {}{apostrophe} “{}” to {new}, from {old}",
-        entry.guide.title, entry.guide.labels[option]
-    )
+    let label = entry.guide.labels[option];
+    let wordings = [
+        format!(
+            "set {}{apostrophe} “{label}” to {new}, from {old}",
+            entry.guide.title
+        ),
+        format!("set “{label}” to {new}, from {old}"),
+    ];
+    let fitting = wordings
+        .into_iter()
+        .find(|words| word_count(words) <= ACTION_WORDS_MAX);
+    fitting.unwrap_or_else(|| format!("set “{label}” to {new}"))
 }
 
 /// Names the options that have changed together with the one in the headline.

@@ -15,7 +15,8 @@ pub(crate) struct StateNote {
 }
 
 impl StateNote {
-    /// Returns `None` if the row has no state, or something more urgent to say: that it is out of date, or that its node is doubted.
+    /// Returns `None` if the row has no state, no room for it, or something more urgent to say: that it is out of date, or that its node
+    /// is doubted.
     pub(crate) fn beside(title: &str, row: &TableRow, columns: TableColumns) -> Option<Self> {
         let (layer, mark) = row.mark?;
         let is_doubted = row.seems.as_ref().is_some_and(|seems| {
@@ -80,7 +81,9 @@ impl StateNote {
         } else {
             short
         };
-        Some(Self { words, sentence })
+        columns
+            .nearly_fits(title, &words)
+            .then_some(Self { words, sentence })
     }
 }
 

@@ -577,3 +577,66 @@ fn a_split_is_not_told_as_one_node_that_is_cut_off() {
         caption(&tab)
     );
 }
+
+#[test]
+fn the_caption_names_every_option_that_is_changed() {
+    for entry in entries().filter(|entry| entry.layer == Layer::Membership) {
+        let mut tab = open("?explore");
+        choose(&mut tab, entry);
+        let numbers = tab.model.story.room.numbers.clone();
+        for number in numbers
+            .more
+            .iter()
+            .skip(1)
+            .flat_map(|option| &option.fields)
+        {
+            tab.give("run 1s");
+            tab.act(
+                number
+                    .values
+                    .iter()
+                    .find(|it| it.value != number.current)
+                    .unwrap()
+                    .action
+                    .clone(),
+            );
+            assert!(
+                caption(&tab).starts_with("You set "),
+                "{}: {}",
+                number.label,
+                caption(&tab)
+            );
+            tab.act(UNDO);
+        }
+    }
+}
+
+#[test]
+fn an_overlay_that_has_fallen_apart_is_drawn_so_and_offered_a_book() {
+    let mut tab = settled(named("hyparview"));
+    click(&mut tab, "book barbara Kim");
+    tab.give("run 10s");
+    tab.act(Action::Split);
+    tab.give("run 16s");
+    click(&mut tab, "heal");
+
+    let run = tab.model.session.run();
+    let ids = run.members().ids();
+    let followed = tab.model.story.room.followed_news.as_ref().unwrap();
+    assert!(followed.ways.len() < followed.audience.ways().count());
+    assert!(
+        followed
+            .ways
+            .iter()
+            .all(|&(from, to)| run.can_tell(ids[from], ids[to]))
+    );
+    assert!(!offer(&tab).label.starts_with("Kill"));
+}
+
+#[test]
+fn a_room_with_riders_says_how_they_are_counted() {
+    for name in ["piggyback", "swim", "memberlist"] {
+        let said = settled(named(name)).model.caption().second_line;
+        assert!(said.contains("but are counted as messages."), "{said}");
+    }
+}

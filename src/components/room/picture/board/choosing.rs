@@ -414,6 +414,7 @@ impl InteractivePicture {
             _ if is_playground(ctx)
                 && has_room_for_hint
                 && !room.has_clicked_picture
+                && room.chosen_protocol.is_none()
                 && room.faults.is_empty() =>
             {
                 html! {
