@@ -303,24 +303,25 @@ fn a_partner_has_lines_and_arrows_only_where_it_brings_news() {
 
 #[test]
 fn messages_has_the_causes_of_a_delivery() {
-    let after_book = |name| {
-        let mut tab = settled(named(name));
-        click(&mut tab, "book ada Holes");
-        tab
-    };
-    for (mut tab, expected) in [
-        (
-            before_grafts(),
-            &["I have Holes", "and waits", "graft: send me Holes"][..],
-        ),
-        (after_book("scuttlebutt"), &["my versions"]),
-        (after_book("rumor"), &["I knew that"]),
-        (after_book("gossipsub"), &["I have"]),
-    ] {
+    let assert_words = |tab: &mut Tab, expected: &[&str]| {
         tab.give("run 10 rounds");
         tab.act(Action::View(View::Lanes));
-        let words = super::side_views::words(&tab).join(" | ");
+        let words = super::side_views::words(tab).join(" | ");
         assert!(expected.iter().all(|word| words.contains(word)), "{words}");
+    };
+    assert_words(
+        &mut before_grafts(),
+        &["I have Holes", "and waits", "graft: send me Holes"],
+    );
+
+    for (name, expected) in [
+        ("scuttlebutt", "my versions"),
+        ("rumor", "I knew that"),
+        ("gossipsub", "I have"),
+    ] {
+        let mut tab = settled(named(name));
+        click(&mut tab, "book ada Holes");
+        assert_words(&mut tab, &[expected]);
     }
 }
 
