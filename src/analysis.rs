@@ -5,6 +5,7 @@ pub(crate) mod detection;
 pub(crate) mod diagnosis;
 pub(crate) mod measures;
 pub(crate) mod narration;
+pub(crate) mod news;
 pub(crate) mod prediction;
 mod random_calls;
 pub(crate) mod rumor_metrics;

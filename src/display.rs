@@ -21,7 +21,6 @@ pub(crate) mod labels;
 pub(crate) mod lanes;
 pub(crate) mod layout;
 pub(crate) mod matrix;
-pub(crate) mod news;
 pub(crate) mod people;
 pub(crate) mod question;
 pub(crate) mod raster;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::band::Band;
 use super::book_trace::{BookTrace, Count};
-use super::news::Audience;
+use crate::analysis::news::Audience;
 use crate::base::english::{counted, grouped, listed};
 use crate::base::sort;
 use crate::base::time::{SimTime, tenths};

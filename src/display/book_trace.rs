@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::news::News;
+use crate::analysis::news::News;
 use crate::base::time::{SimTime, Span};
 use crate::journal::loss::Loss;
 use crate::journal::{Entry, EventKind, Transit};

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
+use crate::analysis::news::News;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
-use crate::display::news::News;
 use crate::journal::loss::Loss;
 use crate::message::{NodeId, Packet};
 use crate::protocol::Layer;

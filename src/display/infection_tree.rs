@@ -7,13 +7,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::analysis::narration::Narrator;
+use crate::analysis::news::News;
 use crate::analysis::spread::{BegunRumor, Delivery, RumorCost, Spread, SpreadEvent, in_flight};
 use crate::base::english::{capital, counted};
 use crate::base::time::SimTime;
 use crate::base::{csv, sort};
 use crate::directory::Directory;
 use crate::display::book_trace::{BookTrace, Fate};
-use crate::display::news::News;
 use crate::display::snapshot::seconds;
 use crate::message::{BookId, Message, NodeId};
 use crate::simulation::{Simulation, Status};

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::job::JobSpec;
+use crate::analysis::news::News;
 use crate::base::rng::Seed;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
@@ -10,7 +11,6 @@ use crate::base::time_slice::WORK_PER_LOOK;
 use crate::command::{Statement, parse, statements};
 use crate::display::book_trace::{BookTrace, NodeTrace};
 use crate::display::film::{Film, Mark, Seats};
-use crate::display::news::News;
 use crate::message::NodeId;
 use crate::simulation::{Ran, Simulation};
 pub(crate) use rooms::{FAULT_AT, Setup, Topic};

@@ -4,12 +4,12 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::analysis::news::News;
 use crate::analysis::rumor_metrics::{RumorMetrics, RumorTracker};
 use crate::base::english::{counted, grouped};
 use crate::base::time::{SimTime, Span, elapsed, tenths};
 use crate::base::time_slice::WORK_PER_LOOK;
 use crate::command::{Command, NodeRef, Setting, Target};
-use crate::display::news::News;
 use crate::display::snapshot::bytes;
 use crate::experiments::faults::Faults;
 use crate::experiments::job::JobSpec;

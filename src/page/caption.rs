@@ -34,7 +34,7 @@ pub(crate) use pace::Pacer;
 pub(crate) use page::RECORDING_ENDS;
 pub(crate) use parts::{Button, Caption};
 
-use crate::display::news::News;
+use crate::analysis::news::News;
 
 mod action;
 mod activity;

@@ -6,8 +6,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::analysis::news::News;
 use crate::command::Command;
-use crate::display::news::News;
 use crate::message::{BookId, NodeId};
 use crate::page::action::{Action, PathAction, RoomAction};
 use crate::page::room::favourite;

@@ -7,10 +7,10 @@
 use std::rc::Rc;
 
 use crate::analysis::narration::Narrator;
+use crate::analysis::news::News;
 use crate::base::english::capital;
 use crate::base::time::tenths;
 use crate::display::exchange::Target;
-use crate::display::news::News;
 use crate::display::snapshot::Change;
 use crate::history::runs::History;
 use crate::journal::loss::Loss;

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use crate::analysis::news::{Audience, News};
 use crate::base::english::{capital, counted, grouped};
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span, elapsed};
 use crate::command::{Command, Scope};
 use crate::display::book_trace::Count;
 use crate::display::caption::settings::in_prose;
-use crate::display::news::{Audience, News};
 use crate::display::snapshot::Snapshot;
 use crate::history::comparison::own_commands;
 use crate::history::runs::Run;

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{ACTS_MAX, Exchange};
-use crate::display::news::News;
+use crate::analysis::news::News;
 use crate::message::Packet;
 use crate::protocol::{Layer, PacketMark, kind};
 use crate::simulation::Simulation;

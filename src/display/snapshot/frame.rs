@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use crate::analysis::news::News;
 use crate::base::time::SimTime;
-use crate::display::news::News;
 use crate::journal::{EventKind, Intervention};
 use crate::message::Packet;
 use crate::network::Flight;

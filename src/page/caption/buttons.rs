@@ -3,8 +3,8 @@
 use super::facts::Facts;
 use super::parts::Button;
 use crate::analysis::diagnosis::{Barrier, Blockage, Cause, Finding, Remedy};
+use crate::analysis::news::Audience;
 use crate::base::time::Span;
-use crate::display::news::Audience;
 use crate::display::snapshot::{NodeView, Status};
 use crate::message::NodeId;
 use crate::page::action::{Action, BugAction, RoomAction, WriteAction};

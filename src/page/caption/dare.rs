@@ -4,7 +4,7 @@ use super::facts::Facts;
 use super::parts::{Button, Headline, Kind, Line, Look};
 use super::{books, buttons, causes, first_minute};
 use crate::analysis::diagnosis::Remedy;
-use crate::display::news::Audience;
+use crate::analysis::news::Audience;
 use crate::message::NodeId;
 use crate::page::action::{Action, LessonAction, RoomAction};
 use crate::page::first_minute::Step;

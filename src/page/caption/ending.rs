@@ -3,7 +3,7 @@
 use super::facts::Facts;
 use super::parts::Headline;
 use crate::analysis::diagnosis::Cause;
-use crate::display::news::Audience;
+use crate::analysis::news::Audience;
 use crate::message::Liveness;
 use crate::page::room::membership::Standing;
 use crate::scenario::showcase::Showcase;

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use super::parts::Button;
+use crate::analysis::news::{Audience, News};
 use crate::base::english::{capital, counted, listed};
 use crate::command::Command;
-use crate::display::news::{Audience, News};
 use crate::display::question::QuestionView;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;

@@ -3,9 +3,9 @@
 use super::facts::Facts;
 use super::parts::{Button, Caption, Headline, Kind, Line, LineStyle, Steps};
 use super::{books, rounds};
+use crate::analysis::news::{Audience, News};
 use crate::base::english::{counted, grouped};
 use crate::base::time::Span;
-use crate::display::news::{Audience, News};
 use crate::page::action::{Action, PathAction};
 use crate::page::first_minute::{Path, Step, action, first_running};
 use crate::scenario::file::SCENARIOS;

@@ -3,10 +3,10 @@
 use super::buttons;
 use super::facts::Facts;
 use super::parts::{Button, Headline, Kind};
+use crate::analysis::news::News;
 use crate::base::time::SimTime;
 use crate::command::Command;
 use crate::display::exchange::Target;
-use crate::display::news::News;
 use crate::journal::EventKind;
 use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, PageAction};

@@ -1,7 +1,7 @@
 //! What rules return, and the finished caption. The words of a headline and of a line are private, so no rule can read another's.
 
+use crate::analysis::news::News;
 use crate::base::text::printable;
-use crate::display::news::News;
 use crate::message::NodeId;
 use crate::page::action::{Action, PageAction, RoomAction};
 use crate::page::first_minute::Step;

@@ -2,8 +2,8 @@
 
 use super::facts::Facts;
 use super::parts::{Headline, Line};
+use crate::analysis::news::Audience;
 use crate::base::time::{SimTime, Span};
-use crate::display::news::Audience;
 use crate::page::room::rounds::working_round;
 use crate::simulation::{Simulation, Status};
 

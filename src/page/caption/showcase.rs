@@ -2,9 +2,9 @@
 
 use super::facts::Facts;
 use super::parts::{Button, Headline, Line, LineStyle, fitting_after};
+use crate::analysis::news::News;
 use crate::base::english::counted;
 use crate::command::{Command, Target};
-use crate::display::news::News;
 use crate::page::action::Action;
 use crate::page::room::membership::Standing;
 use crate::page::subject::showcase::Progress;

@@ -3,9 +3,9 @@
 use super::action::ACTION_WORDS_MAX;
 use super::facts::Facts;
 use super::parts::{Headline, Line, word_count};
+use crate::analysis::news::News;
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
-use crate::display::news::News;
 use crate::page::room::switches::Rule;
 use crate::protocol::guide::{Entry, running};
 use crate::protocol::{Layer, ProtocolConfig};

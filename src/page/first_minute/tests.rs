@@ -1,8 +1,8 @@
 //! Tests that walk the path through the first minute.
 
 use super::{Path, Step, action};
+use crate::analysis::news::{Audience, News};
 use crate::base::time::Span;
-use crate::display::news::{Audience, News};
 use crate::page::action::{Action, PageAction, PathAction, TimeAction};
 use crate::page::caption::tests::Visit;
 use crate::test_support::cases;

@@ -11,13 +11,13 @@ use super::echo::Echo;
 use super::followed_book::FollowedBook;
 use crate::analysis::detection::Absences;
 use crate::analysis::measures::Values;
+use crate::analysis::news::News;
 use crate::base::text::printable;
 use crate::base::time::tenths;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::command::{Command, Moment, Statement, parse, statements};
 use crate::display::animation::Animation;
 use crate::display::band::CoverageCurve;
-use crate::display::news::News;
 use crate::display::question::QuestionView;
 use crate::display::snapshot::{Snapshot, Snapshotter, keep_if_equal};
 use crate::history::comparison::{

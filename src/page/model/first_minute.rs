@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use super::Model;
 use super::echo::Echo;
+use crate::analysis::news::News;
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span};
 use crate::display::exchange::Stride;
-use crate::display::news::News;
 use crate::message::PAYLOAD_CHARS_MAX;
 use crate::page::action::{Action, PathAction, Place, View};
 use crate::page::env::Effect;

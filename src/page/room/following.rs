@@ -5,13 +5,13 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use super::prospect::{Prospects, Stop};
+use crate::analysis::news::{Audience, News};
 use crate::base::text::isolated;
 use crate::base::time::Span;
 use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
 use crate::display::labels::notes::{Meaning, NoteLine, TITLED_MAX};
 use crate::display::layout::PLANNED_MAX;
 use crate::display::layout::rings::Rings;
-use crate::display::news::{Audience, News};
 use crate::display::people::colours;
 use crate::display::snapshot::titles::{Titles, titled, ttl_matters, ttl_titles};
 use crate::display::snapshot::{Snapshot, Status};

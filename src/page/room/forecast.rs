@@ -4,8 +4,8 @@
 
 use crate::analysis::diagnosis::blame::{Awaited, NextBookOf, verified};
 use crate::analysis::diagnosis::{Cause, Finding, Lack, Outlook, diagnose};
+use crate::analysis::news::{Audience, News};
 use crate::command::{Command, NodeFault, NodeRef, Scope, Setting, Target};
-use crate::display::news::{Audience, News};
 use crate::message::NodeId;
 use crate::network::{LinkSetting, Loss};
 use crate::settings::{GOSSIP, TTL};

@@ -130,7 +130,7 @@ impl PersonFacts<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::display::news::News;
+    use crate::analysis::news::News;
     use crate::display::snapshot::Snapshotter;
     use crate::message::NodeId;
     use crate::page::room::following::belief;

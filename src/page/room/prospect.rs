@@ -11,8 +11,8 @@ use crate::analysis::diagnosis::{
     Blockage, Cause, Diagnosis, Finding, Lack, Outlook, Remedy, blockage, diagnose, is_quiet,
     missing, verified_blockage,
 };
+use crate::analysis::news::{Audience, News};
 use crate::base::time::SimTime;
-use crate::display::news::{Audience, News};
 use crate::message::NodeId;
 use crate::simulation::{Goal, Obstacle, Simulation};
 

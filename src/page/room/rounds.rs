@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
+use crate::analysis::news::Audience;
 use crate::base::time::Span;
-use crate::display::news::Audience;
 use crate::history::playback::Speed;
 use crate::message::NodeId;
 use crate::protocol::Layer;
@@ -122,7 +122,7 @@ pub(crate) fn countdown(run: &Simulation, audience: &Audience, speed: Speed) -> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::display::news::News;
+    use crate::analysis::news::News;
     use crate::history::playback::{REAL_TIME, SPEEDS};
     use crate::test_support::{give, played};
 

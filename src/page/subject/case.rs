@@ -6,10 +6,10 @@ use std::cell::Cell;
 
 use serde::{Deserialize, Serialize};
 
+use crate::analysis::news::News;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Setting};
-use crate::display::news::News;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::joining::called;

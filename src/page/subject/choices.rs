@@ -2,8 +2,8 @@
 //!
 //! If the subject is a book, `page/room/following.rs` reads from the run how far that book has spread.
 
+use crate::analysis::news::News;
 use crate::command::{Command, Target};
-use crate::display::news::News;
 use crate::message::NodeId;
 use crate::page::room::following::{Choice, UNFOLLOWED_MAX, usual_news};
 use crate::simulation::Simulation;

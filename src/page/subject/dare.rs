@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::display::news::News;
+use crate::analysis::news::News;
 use crate::message::NodeId;
 use crate::simulation::{Simulation, Status};
 

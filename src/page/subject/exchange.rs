@@ -6,10 +6,10 @@ use serde::{Deserialize, Serialize};
 
 use super::actions::Actions;
 use super::showcase::Progress;
+use crate::analysis::news::News;
 use crate::base::time::SimTime;
 use crate::command::Command;
 use crate::display::exchange::{Exchange, Target};
-use crate::display::news::News;
 use crate::history::runs::{History, RunId};
 
 pub(crate) use search::find;

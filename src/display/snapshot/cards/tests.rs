@@ -511,7 +511,7 @@ fn the_log_keeps_the_line_in_which_the_followed_book_arrived() {
     let changes = "book flo Emma\nrun 2s\n".repeat(ledger::LINES_MAX);
     for protocol in ["flooding", "anti-entropy", "scuttlebutt"] {
         let lines = format!("protocol {protocol}\n{TRIANGLE}\nbook ada Kim\nrun 9s\n{changes}");
-        let news = crate::display::news::News::newest(&played(&lines), NodeId(81));
+        let news = crate::analysis::news::News::newest(&played(&lines), NodeId(81));
         let focus = LogFocus {
             book: Some((NodeId(81), 2)),
             title: news.map(|news| news.book),

@@ -4,12 +4,12 @@ use std::cmp::Reverse;
 use std::rc::Rc;
 
 use super::OpenPuzzle;
+use crate::analysis::news::{Audience, Hearing, News};
 use crate::base::english::capital;
 use crate::base::sort;
 use crate::base::time::tenths;
 use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
 use crate::display::highlight::{Highlights, named_in};
-use crate::display::news::{Audience, Hearing, News};
 use crate::display::people::{colours, shortened};
 use crate::display::snapshot::titles::{Titles, titles};
 use crate::display::snapshot::{Dot, Frame};

@@ -2,9 +2,9 @@
 
 use super::browser::Tab;
 use super::{UNDO, caption, open};
+use crate::analysis::news::News;
 use crate::base::time::Span;
 use crate::command::Command;
-use crate::display::news::News;
 use crate::display::snapshot::cards::RowState;
 use crate::message::NodeId;
 use crate::page::action::{Action, PageAction, TimeAction};

@@ -3,10 +3,10 @@
 use rayon::prelude::*;
 
 use super::find_built_in;
+use crate::analysis::news::{Audience, News};
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::command::Moment;
-use crate::display::news::{Audience, News};
 use crate::test_support::give;
 
 /// How the book has spread in one run.
