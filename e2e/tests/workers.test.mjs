@@ -7,8 +7,8 @@ import { becomes, button, open, rest, sweepOver } from "../support/page.mjs";
 
 /**
  * Runs in a page before its own scripts. Sets the number of cores (no workers if it is 0), and counts the messages of the workers.
- * After `stopAfter` messages it presses Stop, because the test itself could be too late. The page gets no frame before every worker has
- * started, failed or been ended. Otherwise it might do all the work itself.
+ * After `stopAfter` messages it presses Stop, because the test itself could be too late. From the start of the first worker until one of
+ * them has failed or Stop is pressed, the page gets no frame. Otherwise it might do all the work itself.
  */
 function withCores([cores, stopAfter]) {
   Object.defineProperty(navigator, "hardwareConcurrency", { value: cores });
@@ -18,27 +18,24 @@ function withCores([cores, stopAfter]) {
     delete window.Worker;
     return;
   }
-  const silent = new Set();
-  const held = [];
-  window.requestAnimationFrame = (frame) => (silent.size > 0 ? held.push(frame) : requestAnimationFrame(frame));
-  const stopWaitingFor = (worker) => {
-    if (silent.delete(worker) && silent.size === 0) held.splice(0).forEach((frame) => requestAnimationFrame(frame));
+  let hasStarted = false;
+  let held = null;
+  window.requestAnimationFrame = (frame) => (held ? held.push(frame) : requestAnimationFrame(frame));
+  const release = () => {
+    held?.forEach((frame) => requestAnimationFrame(frame));
+    held = null;
   };
   window.Worker = class extends Worker {
-    // One worker can reach Stop before the other has started.
-    terminate() {
-      super.terminate();
-      stopWaitingFor(this);
-    }
     constructor(...all) {
       super(...all);
-      silent.add(this);
-      this.addEventListener("error", () => stopWaitingFor(this));
+      if (!hasStarted) held = [];
+      hasStarted = true;
+      this.addEventListener("error", release);
       this.addEventListener("message", () => {
-        stopWaitingFor(this);
         window.said += 1;
-        if (window.said === stopAfter)
-          [...document.querySelectorAll("main button")].find(({ textContent }) => textContent === "Stop").click();
+        if (window.said !== stopAfter) return;
+        [...document.querySelectorAll("main button")].find(({ textContent }) => textContent === "Stop").click();
+        release();
       });
     }
   };
