@@ -78,7 +78,7 @@ const PICTURES = {
       await button(page, "Thaw edsger").click();
       await play(page, 8);
       await press(page, playButton(page), 0.2);
-      await press(page, button(page, "Compare"), 1);
+      await press(page, button(page, "What if"), 1);
     },
     shows: "The only difference",
   },

@@ -11,3 +11,4 @@ pub(crate) mod protocol_comparison;
 pub(crate) mod resilience;
 pub(crate) mod seeds;
 pub(crate) mod sweep;
+pub(crate) mod what_if;

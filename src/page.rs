@@ -35,6 +35,7 @@ pub(crate) mod screens;
 pub(crate) mod sliders;
 pub(crate) mod subject;
 pub(crate) mod things;
+pub(crate) mod what_if;
 pub(crate) mod wins;
 pub mod writing;
 

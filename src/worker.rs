@@ -7,6 +7,7 @@ use crate::experiments::papers::Papers;
 use crate::experiments::protocol_comparison::ProtocolComparison;
 use crate::experiments::seeds::BandJob;
 use crate::experiments::sweep::SweepJob;
+use crate::experiments::what_if::SeedSeries;
 use crate::scenario::file::{SEED, ScenarioFile};
 use crate::scenario::room::Room;
 use crate::search::Search;
@@ -43,6 +44,7 @@ pub fn job_runner(order: &str) -> Result<Box<dyn JobRunner>, String> {
     match kind {
         ProtocolComparison::KIND => of::<ProtocolComparison>(order),
         BandJob::KIND => of::<BandJob>(order),
+        SeedSeries::KIND => of::<SeedSeries>(order),
         Papers::KIND => of::<Papers>(order),
         SweepJob::KIND => of::<SweepJob>(order),
         SafetyCheck::KIND => of::<SafetyCheck>(order),

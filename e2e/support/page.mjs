@@ -228,9 +228,15 @@ export async function faults(page) {
   return dialog;
 }
 
-/** Opens the list of runs in Compare, and returns it. */
+/** Opens the view of two runs that are made by hand. */
+export async function typeAChange(page) {
+  await view(page, "What if");
+  await button(page, "Type a change").click();
+}
+
+/** Opens the list of runs in What if, and returns it. */
 export async function runs(page) {
-  if (!(await page.locator(MENUS.Runs).isVisible())) await view(page, "Compare");
+  if (!(await page.locator(MENUS.Runs).isVisible())) await view(page, "What if");
   return menu(page, "Runs");
 }
 

@@ -73,12 +73,13 @@ async function tourFirstMinute(page, look) {
 async function tourViews(page, look) {
   await playAfter(page, "run 4s; freeze 8002; kill 8003; book 8001 Middlemarch; run 3s");
   await playButton(page).click();
-  for (const name of ["Cards", "Picture", "Knowledge", "Messages", "Spread", "Tree", "Compare"]) {
+  for (const name of ["Cards", "Picture", "Knowledge", "Messages", "Spread", "Tree", "What if"]) {
     await view(page, name);
     await settle(page);
     await look(name);
   }
 
+  await button(page, "Type a change").click();
   await page.locator("#under-other").fill("loss 40%");
   await page.keyboard.press("Enter");
   await settle(page);

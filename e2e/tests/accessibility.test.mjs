@@ -33,12 +33,13 @@ import {
   step,
   tab,
   toggleInspector,
+  typeAChange,
   view,
 } from "../support/page.mjs";
 
 /** Compares the current run with one with more loss. */
 async function compare(page) {
-  await view(page, "Compare");
+  await typeAChange(page);
   await page.locator("#under-other").fill("loss 30%");
   await page.locator("#under-other").press("Enter");
   await rest(page);

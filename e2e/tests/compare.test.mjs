@@ -1,13 +1,13 @@
-// The Compare view: two runs on one clock.
+// A typed change in What if: two runs on one clock.
 
 import assert from "node:assert/strict";
 import { shot, test } from "../support/harness.mjs";
 import {
   badge,
   becomes,
+  button,
   clock,
   commands,
-  experiment,
   fingerprint,
   must,
   numbers,
@@ -16,7 +16,7 @@ import {
   seek,
   shortcut,
   tab,
-  view,
+  typeAChange,
 } from "../support/page.mjs";
 import { sideways } from "../support/accessibility.mjs";
 
@@ -61,7 +61,7 @@ test.inBothBuilds("compare: two losses on one clock, with the words and numbers 
   const page = await open(newPage);
   await must(page, "run 12s");
   const before = await fingerprint(page);
-  await experiment(page, "Compare with another setting…");
+  await typeAChange(page);
   await becomes(() => page.evaluate(() => document.activeElement.id), "under-other");
   await under(page, "other", "loss 200%");
   await becomes(() => page.locator("#compare-refused").innerText(), /200%/);
@@ -103,6 +103,7 @@ test("compare: it fits a desktop with the inspector and a phone", async ({ newPa
   ]) {
     const page = await open(newPage, { path: "?view=compare", viewport: size });
     if (people > 5) await must(page, `new ${people - 5}`);
+    await button(page, "Type a change").click();
     await under(page, "other", "loss 30%");
     if (name === "desk") await tab(page, "Run");
     await sentences(page);
@@ -142,7 +143,7 @@ for (const [current, other] of [
 ]) {
   test(`compare: only the run that spreads books counts them, with ${current} on the left`, async ({ newPage }) => {
     const page = await open(newPage, { path: `?explore#protocol ${current}; new 5; run 1s` });
-    await view(page, "Compare");
+    await typeAChange(page);
     await under(page, "other", `protocol ${other}`);
     const countsBooks = () =>
       page.locator(".compare-picture").evaluateAll((all) => all.map((one) => /knows \d+ of/.test(one.innerHTML)));

@@ -199,7 +199,7 @@ async function hostState(page) {
 const IN_A_FRAME = [
   ["embed=1&explore&controls=all&view=cards&theme=dark&seen=e30", "[data-theme=dark] #command-input"],
   ["embed=1&scenario=a-flood&view=lanes&autoplay=1", "[aria-label=Pause]"],
-  ["embed=1&present=1&view=compare&remote=host&host=https://example.org", "[data-room=projector] .compare-stage"],
+  ["embed=1&present=1&view=compare&remote=host&host=https://example.org", "[data-room=projector] .what-if-stage"],
   ["embed=1&lesson=ttl", ".app.lesson"],
   ["embed=1&lesson=ttl,swim", ".app.lesson"],
   ["embed=1&lesson=bridge&room=2&moves=", ".app.puzzle"],

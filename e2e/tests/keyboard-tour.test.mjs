@@ -64,7 +64,8 @@ test("walk: gossip, a fault, back in time, two losses compared and a link, by ke
 
   // Two values of loss, side by side.
   await page.locator(".view-tools [aria-pressed=true]").focus();
-  await press(page, "Compare");
+  await press(page, "What if");
+  await press(page, "Type a change");
   await becomes(() => focused(page), /^Compare it with/);
   await page.keyboard.type("loss 30%\n");
   const words = page.locator(".compare-words p").first();

@@ -121,10 +121,7 @@ test("places: the experiments have ready examples", async ({ newPage }) => {
   await page.goBack();
   await page.getByRole("main", { name: "Try many settings" }).waitFor();
   await page.goForward();
-  await button(page, "Compare with loss 30%").click();
-  await becomes(
-    () => page.locator(".compare-words p").first().innerText(),
-    "The only difference: in B you set loss to 30%.",
-  );
+  await button(page, "Ask what if").click();
+  await page.getByRole("combobox", { name: "What to change" }).waitFor();
   assert.equal(await place(page), "Playground");
 });

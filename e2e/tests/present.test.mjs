@@ -105,7 +105,8 @@ test("stage: a race has the same seats on both sides, and its forms behind More"
   );
   await skipTo(page, "18s");
   await showMore(page);
-  await view(page, "Compare");
+  await view(page, "What if");
+  await button(page, "Type a change").click();
   await page.locator("#under-other").fill("protocol anti-entropy pull over everyone");
   await page.keyboard.press("Enter");
   await button(page, "Less").click();

@@ -5,10 +5,13 @@
 use serde::{Deserialize, Serialize};
 
 use crate::analysis::detection::{self, Absences, Detection, Stage, by_when};
+use crate::analysis::news::{Audience, News};
 use crate::base::english::grouped;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span, elapsed};
 use crate::simulation::Simulation;
+
+pub(crate) mod own;
 
 /// A quantity that every run has, or has in some rooms.
 #[derive(Clone, Copy)]
@@ -27,7 +30,7 @@ pub struct Measure {
     of: fn(&Observed<'_>) -> Option<u64>,
 }
 
-/// The identity of a measure, which is also its index in [`ALL`].
+/// The identity of a measure, which is also its index in [`TABLE`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MeasureId {
     Agreed,
@@ -51,6 +54,10 @@ pub(crate) enum MeasureId {
     LastChange,
     TimeToAgree,
     MessagesToAgree,
+    Heard,
+    GuessError,
+    Connected,
+    DegreeSpread,
 }
 
 /// The unit of a measure. All except counts are in millionths.
@@ -77,14 +84,17 @@ struct Observed<'a> {
 }
 
 /// The number of measures.
-const COUNT: usize = 21;
+const COUNT: usize = 25;
 
 /// The measures of the first releases. Their number is part of the API.
 pub const MEASURES: [Measure; 18] = *ALL.first_chunk().expect("new measures come last");
 
+/// The measures in the terminal's output and in saved tables.
+pub(crate) const ALL: [Measure; 21] = *TABLE.first_chunk().expect("new measures come last");
+
 /// All measures. Programs depend on the names and the order; new ones come last.
 #[rustfmt::skip]
-pub(crate) const ALL: [Measure; COUNT] = [
+pub(crate) const TABLE: [Measure; COUNT] = [
     measure(MeasureId::Agreed, "agreed_s", "Clock when everyone agreed", Unit::Seconds,
         "the time at which every node knew every newest favourite, or had the right answer to the question of its script; \
         it counts from 0 s, idle time included",
@@ -149,13 +159,25 @@ pub(crate) const ALL: [Measure; COUNT] = [
     measure(MeasureId::MessagesToAgree, "messages_to_agree", "Messages from last change to agreement", Unit::Count,
         "all messages, about any book, that were sent from the last change until everyone agreed",
         |of| Some(of.run.effort()?.messages)),
+    measure(MeasureId::Heard, "heard", "Nodes that heard the latest book", Unit::Share,
+        "the share of the living nodes that had heard, at the end, of the last favourite that a command gave to a node",
+        |of| { let audience = Audience::of(of.run, News::last_changed(of.run)?)?; share(audience.heard, audience.alive) }),
+    measure(MeasureId::GuessError, "guess_error", "Error of the worst guess", Unit::Share,
+        "the distance of the worst guess from the true average at the end, as a share of that average",
+        |of| own::guess_error_ppm(of.run)),
+    measure(MeasureId::Connected, "connected", "Nodes that stay connected", Unit::Share,
+        "the share of the running nodes in the largest group that their lists of peers hold together, at the end",
+        |of| { let overlay = own::Overlay::of(of.run)?; share(overlay.connected, overlay.running) }),
+    measure(MeasureId::DegreeSpread, "degree_spread", "Spread of the in-degrees", Unit::Count,
+        "how many more nodes know the best-known node than know the least-known one, at the end",
+        |of| own::Overlay::of(of.run).map(|overlay| overlay.spread() as u64)),
 ];
 
 // Each measure stands at the index of its identity.
 const _: () = {
     let mut at = 0;
     while at < COUNT {
-        assert!(ALL[at].id as usize == at, "a measure is out of order");
+        assert!(TABLE[at].id as usize == at, "a measure is out of order");
         at += 1;
     }
 };
@@ -200,6 +222,10 @@ const fn about_failures(
 fn ratio(count: u64, times: u64, by: u128) -> Option<u64> {
     let all = u128::from(count) * u128::from(times) + by / 2;
     u64::try_from(all.checked_div(by)?).ok()
+}
+
+fn share(some: usize, all: usize) -> Option<u64> {
+    ratio(some as u64, 1_000_000, all as u128)
 }
 
 impl Observed<'_> {
@@ -250,12 +276,12 @@ fn healed(of: &Observed<'_>) -> Option<u64> {
 #[serde(try_from = "Vec<Option<u64>>")]
 pub struct Values([Option<u64>; COUNT]);
 
-/// Also reads the shorter list of earlier releases.
+/// Also reads the shorter lists of earlier releases.
 impl TryFrom<Vec<Option<u64>>> for Values {
     type Error = String;
 
     fn try_from(stored: Vec<Option<u64>>) -> Result<Self, String> {
-        if ![MEASURES.len(), COUNT].contains(&stored.len()) {
+        if ![MEASURES.len(), ALL.len(), COUNT].contains(&stored.len()) {
             return Err(format!("a run has {COUNT} measures, not {}", stored.len()));
         }
 
@@ -281,8 +307,8 @@ impl Values {
         };
         let knows_failures = detects_failures && absences.is_complete();
         Self(std::array::from_fn(|at| {
-            let is_there = knows_failures || !ALL[at].is_about_failures;
-            is_there.then(|| (ALL[at].of)(&observed)).flatten()
+            let is_there = knows_failures || !TABLE[at].is_about_failures;
+            is_there.then(|| (TABLE[at].of)(&observed)).flatten()
         }))
     }
 
@@ -303,7 +329,12 @@ impl Values {
         self.all().take(MEASURES.len())
     }
 
-    /// Returns all measures with their values.
+    /// Returns the values in the order of the [`TABLE`].
+    pub(crate) fn of_table(&self) -> [Option<u64>; COUNT] {
+        self.0
+    }
+
+    /// Returns the measures of [`ALL`] with their values.
     pub(crate) fn all(&self) -> impl Iterator<Item = (&'static Measure, Option<u64>)> {
         ALL.iter().zip(self.0)
     }
@@ -314,7 +345,7 @@ impl Values {
 #[must_use]
 pub fn rows(runs: &[Values]) -> Vec<(&'static Measure, Vec<String>)> {
     let values = |at: usize| runs.iter().map(move |run| run.0[at]);
-    let mut all: Vec<usize> = (0..COUNT).collect();
+    let mut all: Vec<usize> = (0..ALL.len()).collect();
     all.retain(|at| values(*at).any(|value| value.is_some()));
     sort::sort_by_key(&mut all, |at| {
         (

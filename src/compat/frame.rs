@@ -195,7 +195,7 @@ pub fn contest_dialog(dispatch: &Callback<Action>, job: &Job<Contest>) -> Html {
 
 /// The sweep, in a dialog.
 pub fn sweep_dialog(dispatch: &Callback<Action>, window: &SweepPageState) -> Html {
-    html! { <ModalDialog {dispatch} title="Try many settings">{ sweep_page(dispatch, window) }</ModalDialog> }
+    html! { <ModalDialog {dispatch} title="Try many settings">{ sweep_page(dispatch, window, true) }</ModalDialog> }
 }
 
 /// The rumor in a crowd, in a dialog.

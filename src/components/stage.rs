@@ -15,6 +15,7 @@ use super::room::follow_menu::{Waves, follow_menu};
 use super::room::picture::{PictureFrame, PictureProps};
 use super::room::rules::WithRules;
 use super::time::comparison::CompareView;
+use super::time::what_if::WhatIf;
 use super::widgets::controls::button;
 use crate::components::room::node_form::NodeForm;
 use crate::display::animation::Animation;
@@ -37,6 +38,7 @@ use crate::page::room::node_form::NodeFormView;
 use crate::page::room::rounds::RoundBars;
 use crate::page::room::shade::Shade;
 use crate::page::room_view::{RoomView, TypedTitles};
+use crate::page::what_if::WhatIfView;
 use crate::protocol::Question;
 
 // Earlier names of this module's public items.
@@ -97,8 +99,11 @@ pub(crate) struct PlaygroundData {
     pub round_bars: RoundBars,
     pub typed_titles: Rc<TypedTitles>,
     pub node_form: Option<Rc<NodeFormView>>,
-    /// The data of Compare's menu of all runs.
+    /// The data of the menu of all runs.
     pub runs: Option<PanelData>,
+    /// The view has its question in place of two runs that were chosen by hand.
+    pub asks_what_if: bool,
+    pub what_if: Option<Rc<WhatIfView>>,
     pub charts: ChartContext,
 }
 
@@ -157,6 +162,7 @@ impl Stage<'_> {
                 view.label().to_lowercase(),
                 crowd_class(snapshot.nodes.len())
             ),
+            View::Compare if self.playground.asks_what_if => classes!("stage", "what-if-stage"),
             View::Compare => classes!("stage", "matrix-stage", "compare-stage"),
             _ => classes!("stage", "matrix-stage", "side-view"),
         };
@@ -164,6 +170,7 @@ impl Stage<'_> {
             View::Matrix => self.matrix_view(dispatch),
             View::Curves => self.curves_view(dispatch),
             View::Tree => self.tree_view(dispatch),
+            View::Compare if self.playground.asks_what_if => self.what_if_view(dispatch),
             View::Compare => self.compare_view(dispatch),
             View::Lanes => self.lanes_view(dispatch),
             View::Both | View::Cards | View::Picture => self.room_view(dispatch),
@@ -220,18 +227,47 @@ impl Stage<'_> {
         }
     }
 
+    fn picture_props(&self, dispatch: &Callback<Action>) -> PictureProps {
+        PictureProps {
+            dispatch: dispatch.clone(),
+            snapshot: Rc::clone(self.snapshot),
+            moving: self.moving.clone(),
+            selected: self.selected,
+            lit: Rc::clone(self.lit),
+            layout: self.layout,
+            text: self.text,
+            is_still: self.is_still,
+            is_dark: self.is_dark,
+            side: None,
+        }
+    }
+
+    fn what_if_view(&self, dispatch: &Callback<Action>) -> Html {
+        let PlaygroundData {
+            charts,
+            what_if,
+            runs,
+            ..
+        } = &self.playground;
+        html! {
+            <WhatIf
+                act={&charts.act}
+                view={what_if.clone()}
+                picture_props={self.picture_props(dispatch)}
+                runs={runs.clone()}
+            />
+        }
+    }
+
     /// The picture, the cards, or both.
     fn room_view(&self, dispatch: &Callback<Action>) -> Html {
         let Self {
             snapshot,
             selected,
             view,
-            layout,
             density,
             text,
             is_presenting,
-            is_still,
-            is_dark,
             lit,
             ..
         } = *self;
@@ -257,18 +293,7 @@ impl Stage<'_> {
                 {typed_titles}
             />
         };
-        let picture_props = PictureProps {
-            dispatch: dispatch.clone(),
-            snapshot: Rc::clone(snapshot),
-            moving: self.moving.clone(),
-            selected,
-            lit: Rc::clone(lit),
-            layout,
-            text,
-            is_still,
-            is_dark,
-            side: None,
-        };
+        let picture_props = self.picture_props(dispatch);
 
         let picture = if view == View::Both && self.shows_average() {
             html! { <div class="picture-room"><AnswerChart {text} /></div> }
@@ -378,6 +403,7 @@ impl Stage<'_> {
                 {dispatch}
                 room={&self.playground.room}
                 runs={self.playground.runs.clone()}
+                act={&self.playground.charts.act}
                 {comparison}
                 refused={refused.clone()}
                 {current}

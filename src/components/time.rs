@@ -4,3 +4,4 @@ pub(crate) mod comparison;
 pub(crate) mod playback;
 mod race;
 pub(crate) mod timeline;
+pub(crate) mod what_if;

@@ -12,7 +12,7 @@ use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Moment, Scope, Statement, Sweep, Until, Variation};
 use crate::experiments::faults::Faults;
 use crate::network::LinkSetting;
-use crate::recording::Recording;
+use crate::recording::{Recording, TimedCommand};
 use crate::scenario::file::{SEED, ScenarioFile};
 use crate::scenario::scheduled_run::{ScenarioAction, ScenarioError, ScheduledRun, Step};
 
@@ -120,11 +120,24 @@ impl Grid {
     /// # Errors
     /// As [`of`](Self::of), or if the grid has more runs than a page can compute.
     pub fn of_recording(recording: Recording, sweep: Sweep, until: Until) -> Result<Self, String> {
+        Self::with_runs(recording, sweep, vec![until])
+    }
+
+    /// As [`of_recording`](Self::of_recording), with one `run` after another at the end.
+    pub(crate) fn with_runs(
+        recording: Recording,
+        sweep: Sweep,
+        runs: Vec<Until>,
+    ) -> Result<Self, String> {
         if sweep.runs() > RUNS_HERE {
             return Err(format!(
                 "these are {} runs, and a page computes at most {RUNS_HERE}; for more, use watercooler sweep in a terminal",
                 sweep.runs()
             ));
+        }
+        if sweep.axes.iter().any(|axis| axis.name == "n") && !can_vary_size(&recording.commands) {
+            let why = "n cannot be varied in this room, because no single command made its nodes; start afresh with one like new 50";
+            return Err(why.to_owned());
         }
         let mut steps = Vec::new();
         let mut last = Moment::START;
@@ -140,8 +153,8 @@ impl Grid {
             });
             last = moment;
         }
-        let waits = last.at > SimTime::ZERO && !matches!(until, Until::To(_));
-        let runs = waits.then_some(Until::To(last)).into_iter().chain([until]);
+        let waits = last.at > SimTime::ZERO && !matches!(runs[..], [Until::To(_)]);
+        let runs = waits.then_some(Until::To(last)).into_iter().chain(runs);
         steps.extend(runs.map(|until| Step::added(ScenarioAction::Run(until))));
         let script = ScenarioFile {
             seed: Some(recording.seed),
@@ -351,6 +364,14 @@ impl Grid {
         cells.extend(written);
         cells
     }
+}
+
+/// Returns whether a sweep can vary the number of nodes in a room with these commands.
+pub(crate) fn can_vary_size(commands: &[TimedCommand]) -> bool {
+    let crowds = commands
+        .iter()
+        .filter(|given| matches!(given.command, Command::NewMany { .. }));
+    crowds.count() == 1
 }
 
 impl SweptRun {

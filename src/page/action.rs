@@ -16,6 +16,7 @@ use crate::experiments::sweep::Gauge;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
 pub use crate::page::place::Place;
+use crate::page::what_if::luck::Axis;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
 pub use choices::{
@@ -605,6 +606,32 @@ pub(crate) enum PageAction {
     FitSubject,
     /// Gives the commands in a message from the page around a frame.
     FrameCommands(String),
+    WhatIf(WhatIfAction),
+}
+
+/// An action of the view *What if*.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum WhatIfAction {
+    /// Shows the question, also in place of two runs that were chosen by hand.
+    Open,
+    /// Opens the view with the question about the number in the rules that has this label.
+    AskAbout(&'static str),
+    /// Asks the question at an index.
+    Ask(usize),
+    /// Asks about its variant at an index.
+    Choose(usize),
+    /// Shows the fields for typed commands and other runs.
+    Type,
+    Show(Axis),
+    /// Stops the work, or goes on with it.
+    Run(bool),
+    Replay,
+    /// Opens the run with this number in the series.
+    OpenDot(u64),
+    /// Makes the changed room the visitor's own.
+    Keep,
+    /// Starts a sweep over the question's values.
+    Sweep,
 }
 
 impl From<Action> for PageAction {

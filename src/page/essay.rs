@@ -218,13 +218,15 @@ impl Figure {
             let marked = shown
                 .and_then(measure.of)
                 .map(|result| (self.position, result));
-            charts.push(runs::dots(
+            let marked = marked.map(runs::Marked::this_run);
+            let (shapes, _) = runs::dots(
                 measure.title,
                 &columns,
-                marked,
+                marked.as_slice(),
                 measure.most,
                 size,
-            ));
+            );
+            charts.push(shapes);
         }
 
         let placed = charts.into_iter().enumerate();

@@ -133,7 +133,7 @@ pub const GLOSSARY: &[GlossaryEntry] = &[
     },
     GlossaryEntry {
         word: "Fork",
-        meaning: "A fork is a new run that shares its past with another one. Compare shows the two side by side.",
+        meaning: "A fork is a new run that shares its past with another one. The view What if shows the two side by side.",
         slug: None,
     },
     GlossaryEntry {

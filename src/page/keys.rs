@@ -246,7 +246,7 @@ pub const KEYS: [(&str, &str); 25] = [
     ("N", "in Present: add a node"),
     ("F", "in Present: freeze or thaw the selected node"),
     ("K", "in Present: kill or restart the selected node"),
-    ("C, I and L", "in Present: Compare, the inspector, its log"),
+    ("C, I and L", "in Present: What if, the inspector, its log"),
     ("S", "in Present: share the run"),
     ("P", "leave Present; in a lesson, also enter it"),
 ];

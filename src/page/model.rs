@@ -61,6 +61,7 @@ mod story;
 mod texts;
 mod time_machine;
 mod views;
+mod what_if;
 mod writing;
 
 /// The span of time that the space-time diagram shows at first, as an index of [`SPANS`](crate::display::lanes::SPANS).
@@ -138,6 +139,7 @@ pub(crate) struct Model {
     pub charts: charts::ChartState,
     pub book: followed_book::FollowedBook,
     pub comparison: comparison::ComparedRuns,
+    pub what_if: what_if::WhatIfState,
 }
 
 /// Returns the scenario that the page begins with: the one that the address names, or else the first.
@@ -195,6 +197,7 @@ impl Model {
             charts: charts::ChartState::default(),
             book: followed_book::FollowedBook::default(),
             comparison: comparison::ComparedRuns::default(),
+            what_if: what_if::WhatIfState::default(),
             env,
         };
         model.start(address, location.hash);
@@ -208,7 +211,8 @@ impl Model {
         self.arrive();
         self.address_link = self.session.link(Extent::Moment, None);
         if let Some(view) = self.mode.view {
-            self.stage.view = view;
+            self.show_view(view);
+            self.changed(Change::Run);
         }
 
         let mut query = self.env.location().query;

@@ -140,6 +140,7 @@ impl Protocol for State {
             "Forget deletions after",
             "Dormant certificates",
         ],
+        never_rests: true,
         ..Guide::DEFAULT
     };
 

@@ -100,6 +100,7 @@ impl Protocol for State {
             heal: "The numbers of all sides can mix again.",
             loss: "If an answer is lost, only one partner moves, and the average shifts.",
         }),
+        never_rests: true,
         ..Guide::DEFAULT
     };
 

@@ -147,6 +147,7 @@ impl Protocol for State {
             loss: "A lost message only causes a delay: a later one makes up for it.",
         }),
         marks_rows: true,
+        never_rests: true,
         ..Guide::DEFAULT
     };
 

@@ -73,6 +73,7 @@ impl Protocol for State {
             "Keep the book with the higher version.",
         ],
         arrows: &["{}"],
+        never_rests: true,
         ..Guide::DEFAULT
     };
 

@@ -203,6 +203,8 @@ pub struct Guide {
     pub(crate) effects: Option<Effects>,
     /// A short label for each of its [options](ProtocolInfo::options).
     pub labels: &'static [&'static str],
+    /// Whether its nodes go on talking in every round, even if nothing is new.
+    pub(crate) never_rests: bool,
     /// Whether it does nothing without rounds.
     pub needs_rounds: bool,
     /// The time within which a node expects an answer, given the length of a round, if later answers do harm. That is its timeout.
@@ -229,6 +231,7 @@ impl Guide {
         news_gossip: None,
         effects: None,
         labels: &[],
+        never_rests: false,
         needs_rounds: true,
         patience: None,
     };

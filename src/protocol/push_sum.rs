@@ -93,6 +93,7 @@ impl Protocol for State {
             heal: "Lost shares stay lost, and a weight that has become tiny is not sent.",
             loss: "Each lost message takes a part of the sum and the weight with it.",
         }),
+        never_rests: true,
         ..Guide::DEFAULT
     };
 

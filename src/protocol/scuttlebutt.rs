@@ -114,6 +114,7 @@ impl Protocol for State {
         arrows: &["my versions", "my versions", "{}"],
         compares: true,
         labels: &["Order", "Message (bytes)", "Generations"],
+        never_rests: true,
         ..Guide::DEFAULT
     };
 

@@ -19,7 +19,7 @@ use crate::page::model::Model;
 use crate::page::room_view::RoomView;
 
 impl Page {
-    /// Returns what the stage shows. `refusal` is the error in the setting that was typed into Compare.
+    /// Returns what the stage shows. `refusal` is the error in the setting that was typed into *What if*.
     pub(super) fn stage<'a>(
         &'a self,
         layout: &PageLayout<'_>,
@@ -109,6 +109,8 @@ fn playground(
         typed_titles: Rc::clone(&model.stage.typed_titles),
         node_form: model.stage.form.view.clone(),
         runs: Some(model.inspector.panel.clone()),
+        asks_what_if: model.asks_what_if(),
+        what_if: model.what_if.view.clone(),
         charts: ChartContext {
             act: act.clone(),
             follows_wave: model.selection.follows_wave() && model.stage.view != View::Matrix,

@@ -14,6 +14,7 @@ use crate::components::teaching::learn::Learn;
 use crate::components::teaching::plan_end::plan_end;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::lucide::{self, icon};
+use crate::experiments::sweep::can_vary_size;
 use crate::page::action::{Action, Place};
 use crate::page::experiment::{Experiment, ExperimentPage};
 use crate::page::first_minute::Step;
@@ -58,7 +59,10 @@ impl Page {
                 .contest
                 .as_ref()
                 .map(|job| protocol_comparison_page(dispatch, job)),
-            Experiment::Sweep => Some(sweep_page(dispatch, &all.sweep)),
+            Experiment::Sweep => {
+                let commands = model.session.history.current().recording().commands;
+                Some(sweep_page(dispatch, &all.sweep, can_vary_size(&commands)))
+            }
             Experiment::Bugs => Some(self.view_built_in_hunt()),
             Experiment::Crowd => all.crowd.as_ref().map(|it| {
                 crowd_page(

@@ -4,14 +4,10 @@ use yew::prelude::*;
 
 use crate::components::widgets::controls::{button, send_all_on_click};
 use crate::experiments::sweep::Gauge;
-use crate::page::action::{
-    Action, BugAction, Dialog, RunAction, Side, SweepAction, TimeAction, View, WriteAction,
-};
+use crate::page::action::{Action, BugAction, Dialog, SweepAction, View, WriteAction};
 use crate::page::panels::EXAMPLE_SWEEP;
 use crate::protocol::Dissemination;
 
-/// The setting with which the example compares the run.
-const COMPARED_SETTING: &str = "loss 30%";
 /// The protocol that the example searches for a bug.
 const SEARCHED_PROTOCOL: &str = "infect-and-die";
 
@@ -35,11 +31,6 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
         SweepAction::Show(Gauge::TIME),
     ]
     .map(Action::Sweep);
-    let compare_actions = [
-        Action::View(View::Compare),
-        Action::Runs(RunAction::Vary(Side::Other, COMPARED_SETTING.to_owned())),
-        Action::Time(TimeAction::Play),
-    ];
     // The list of the search begins with the playground's protocol.
     let searched = Dissemination::ALL
         .iter()
@@ -65,22 +56,15 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
             ],
         },
         ExperimentCard {
-            title: "Compare two runs",
-            description: "Shows your run beside one with a single change, on one clock, and finds the first moment at which they differ.",
-            example_question: "What changes if three messages in ten are lost?",
-            buttons: vec![
-                html! {
-                    <button type="button" onclick={send_all_on_click(dispatch, compare_actions)}>
-                        { format!("Compare with {COMPARED_SETTING}") }
-                    </button>
-                },
-                button(
-                    dispatch,
-                    "quiet",
-                    "Compare with another setting…",
-                    Action::View(View::Compare),
-                ),
-            ],
+            title: "What if",
+            description: "Replays your room beside the same room with one change, and tells whether the result was luck.",
+            example_question: "What if three messages in ten were lost?",
+            buttons: vec![button(
+                dispatch,
+                "",
+                "Ask what if",
+                Action::View(View::Compare),
+            )],
         },
         ExperimentCard {
             title: "Compare protocols",

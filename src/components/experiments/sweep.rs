@@ -28,13 +28,27 @@ const PLOT_HEIGHT: f64 = 200.0;
 const HEAT_MAX_PERCENT: f64 = 45.0;
 
 /// The page: the form for the settings to vary, and the results.
-pub(crate) fn sweep_page(dispatch: &Callback<Action>, state: &SweepPageState) -> Html {
+pub(crate) fn sweep_page(
+    dispatch: &Callback<Action>,
+    state: &SweepPageState,
+    can_vary_size: bool,
+) -> Html {
+    let size = if can_vary_size {
+        "the number of nodes (n), "
+    } else {
+        ""
+    };
+    let help = format!(
+        "Write a range with a step, or values separated by commas. You can vary every setting, loss, latency and the like on all \
+         links, {size}the protocol, and its numeric options, like fanout. In a terminal, watercooler sweep does the same."
+    );
     html! {
         <div class="papers sweep">
             <p>
                 { "This replays your room from the start with every combination of the settings you vary, each with many seeds. \
                    They replace your own values. \
-                   After your last command, everyone gets ten simulated minutes to agree: to know all newest favourites." }
+                   After your last command, everyone gets ten simulated minutes to agree: to know all newest favourites. \
+                   A room about guesses, a crash or its peers first runs for thirty rounds." }
             </p>
             <SweepForm {dispatch} spec={state.text.clone()} />
             if let Some(error) = &state.trouble {
@@ -43,9 +57,7 @@ pub(crate) fn sweep_page(dispatch: &Callback<Action>, state: &SweepPageState) ->
             if let Some(job) = &state.job {
                 { sweep_results(dispatch, state, job) }
             }
-            { paragraph("note", "Write a range with a step, or values separated by commas. You can vary every setting, \
-                loss, latency and the like on all links, the number of nodes (n), the protocol, and its numeric \
-                options, like fanout. In a terminal, watercooler sweep does the same.") }
+            { paragraph("note", help) }
         </div>
     }
 }
@@ -85,7 +97,20 @@ fn sweep_results(dispatch: &Callback<Action>, state: &SweepPageState, job: &Job<
     let sweep_job = &job.work;
     let (done, total) = sweep_job.progress();
     let mut gauges = sweep_job.gauges();
-    gauges.splice(1..1, [Gauge::TIME, Gauge::MESSAGES]);
+    let has_value = |gauge: &Gauge| {
+        *gauge == state.outcome
+            || sweep_job
+                .points()
+                .iter()
+                .any(|point| gauge.of(point).is_some())
+    };
+    let of_this_room = Gauge::OF_SOME_ROOMS.into_iter().filter(has_value);
+    gauges.splice(
+        1..1,
+        [Gauge::TIME, Gauge::MESSAGES]
+            .into_iter()
+            .chain(of_this_room),
+    );
     let names = gauges.iter().map(|gauge| gauge_name(*gauge).into());
     let names: Vec<AttrValue> = names.collect();
     let selected_index = gauges.iter().position(|gauge| *gauge == state.outcome);

@@ -14,7 +14,7 @@ use crate::components::widgets::size::{use_size, use_style_flag};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::geometry::Size;
 use crate::display::geometry::rules::rules_fit;
-use crate::page::action::{Action, PageAction, RoomAction};
+use crate::page::action::{Action, PageAction, RoomAction, WhatIfAction};
 use crate::page::room::rule_numbers::{OtherOption, RuleNumber, RuleNumbers, RulePiece};
 use crate::page::room::switches::{Rule, Switch, Switches};
 use crate::page::room_view::{RoomView, RulesFold};
@@ -273,7 +273,7 @@ struct NumberFieldProps {
     number: RuleNumber,
 }
 
-/// A number in a rule, with its values to choose from.
+/// A number in a rule, with its values to choose from. The last choice leads to *What if*.
 #[component]
 fn NumberField(NumberFieldProps { act, number }: &NumberFieldProps) -> Html {
     let select = use_select_synced_to(number.current.to_string(), true);
@@ -285,11 +285,19 @@ fn NumberField(NumberFieldProps { act, number }: &NumberFieldProps) -> Html {
         }
     });
     let values = number.values.clone();
+    let label = number.label;
     let act = act.clone();
     let onchange = Callback::from(move |event: Event| {
-        if let Some(chosen) = values.get(target_selected_index(&event)) {
-            act.emit(chosen.action.clone());
-        }
+        let chosen = values.get(target_selected_index(&event));
+        act.emit(chosen.map_or(
+            PageAction::WhatIf(WhatIfAction::AskAbout(label)),
+            |chosen| chosen.action.clone(),
+        ));
     });
-    html! { <select class="rule-value" ref={select} aria-label={number.label} {onchange}>{ for options }</select> }
+    html! {
+        <select class="rule-value" ref={select} aria-label={number.label} {onchange}>
+            { for options }
+            <option value="what-if">{ "What if…" }</option>
+        </select>
+    }
 }

@@ -25,7 +25,7 @@ use crate::display::snapshot::Snapshot;
 use crate::history::comparison::{Comparison, message_counts};
 use crate::history::runs::RunId;
 use crate::message::NodeId;
-use crate::page::action::{Action, RunAction, Side, TimeAction};
+use crate::page::action::{Action, PageAction, RunAction, Side, TimeAction, WhatIfAction};
 use crate::page::panels::PanelData;
 use crate::page::race::Race;
 use crate::page::room::following::UNFOLLOWED_MAX;
@@ -59,9 +59,11 @@ pub(crate) struct CompareViewProps {
     /// The data of the menu of all runs.
     #[prop_or_default]
     pub runs: Option<PanelData>,
+    #[prop_or_default]
+    pub act: Callback<PageAction>,
 }
 
-/// The Compare view.
+/// Two runs that were chosen by hand, side by side.
 #[component]
 pub(crate) fn CompareView(props: &CompareViewProps) -> Html {
     let error = &props.refused;
@@ -286,7 +288,16 @@ fn side_header(props: &CompareViewProps, side: Side, run_index: Option<usize>) -
             } else {
                 <VariationForm {dispatch} {side} {run_id} has_no_other_run={selected_index.is_none()} />
             }
-            if let Some(runs) = props.runs.as_ref().filter(|_| side == Side::Current) { { runs_menu(dispatch, runs) } }
+            if let Some(runs) = props.runs.as_ref().filter(|_| side == Side::Current) {
+                { runs_menu(dispatch, runs) }
+                <button
+                    type="button"
+                    class="quiet to-question"
+                    onclick={props.act.reform(|_| PageAction::WhatIf(WhatIfAction::Open))}
+                >
+                    { "Ask what if" }
+                </button>
+            }
         </div>
     }
 }

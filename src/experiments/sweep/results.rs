@@ -3,9 +3,13 @@
 use super::RunResult;
 use crate::analysis::measures::MeasureId;
 use crate::analysis::measures::{self, Unit};
+use crate::analysis::news::News;
 use crate::base::stats;
 use crate::base::stats::share;
-use crate::command::Sweep;
+use crate::command::{Command, Sweep};
+use crate::experiments::what_if::never_rests;
+use crate::protocol::Question;
+use crate::simulation::Simulation;
 
 /// The results of the runs at one point.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -15,7 +19,7 @@ pub struct GridPoint {
     /// The number of runs with a failed command. They are not the run that the file describes, and nothing else of them is counted.
     pub refused: u64,
     /// The values of each measure, sorted.
-    pub(crate) values: [Vec<u64>; measures::ALL.len()],
+    pub(crate) values: [Vec<u64>; measures::TABLE.len()],
 }
 
 impl GridPoint {
@@ -26,7 +30,7 @@ impl GridPoint {
             return;
         }
         self.runs += 1;
-        for (all, (_, value)) in self.values.iter_mut().zip(row.values.all()) {
+        for (all, value) in self.values.iter_mut().zip(row.values.of_table()) {
             if let Some(value) = value {
                 all.insert(all.partition_point(|other| *other <= value), value);
             }
@@ -129,6 +133,50 @@ impl Gauge {
     /// The messages in that time.
     pub(crate) const MESSAGES: Self = Self::Measure(MeasureId::MessagesToAgree as usize);
 
+    /// The measures that only some rooms have.
+    pub(crate) const OF_SOME_ROOMS: [Self; 4] = [
+        Self::Measure(MeasureId::Heard as usize),
+        Self::Measure(MeasureId::GuessError as usize),
+        Self::Measure(MeasureId::Connected as usize),
+        Self::Measure(MeasureId::DegreeSpread as usize),
+    ];
+
+    /// Returns the gauge of what a room is about.
+    pub(crate) fn own(room: &Simulation) -> Self {
+        let has = |is_wanted: fn(&Command) -> bool| {
+            room.commands()
+                .iter()
+                .any(|given| is_wanted(&given.command))
+        };
+        let measure = if room.news_question() == Question::Average {
+            MeasureId::GuessError
+        } else if room.detects_failures()
+            && has(|command| matches!(command, Command::Kill(_) | Command::Freeze(_)))
+        {
+            MeasureId::AllDetected
+        } else if News::last_changed(room).is_some() && !never_rests(room) {
+            // Where nodes stop telling, one book that falls short keeps the whole room from agreeing.
+            MeasureId::Heard
+        } else if room.choice().about_membership().has_partial_views() {
+            MeasureId::Connected
+        } else {
+            return Self::Share;
+        };
+        Self::Measure(measure as usize)
+    }
+
+    /// Returns whether a room that is about it has to run on after its nodes agree on the books.
+    pub(crate) fn needs_rounds(self) -> bool {
+        let measures = [
+            MeasureId::GuessError,
+            MeasureId::AllDetected,
+            MeasureId::Connected,
+        ];
+        measures
+            .map(|id| Self::Measure(id as usize))
+            .contains(&self)
+    }
+
     /// Returns its name and its description.
     #[must_use]
     pub fn about(self) -> (&'static str, &'static str) {
@@ -137,7 +185,7 @@ impl Gauge {
                 "Runs that converged",
                 "the share of the runs in which everyone agreed within ten minutes",
             ),
-            Self::Measure(at) => (measures::ALL[at].label, measures::ALL[at].is),
+            Self::Measure(at) => (measures::TABLE[at].label, measures::TABLE[at].is),
         }
     }
 
@@ -180,7 +228,7 @@ impl Gauge {
     fn unit(self) -> (Unit, f64) {
         let unit = match self {
             Self::Share => Unit::Share,
-            Self::Measure(at) => measures::ALL[at].unit,
+            Self::Measure(at) => measures::TABLE[at].unit,
         };
         (unit, if unit == Unit::Count { 1.0 } else { 1e6 })
     }

@@ -80,7 +80,7 @@ impl View {
             Self::Lanes => "Who told whom, and when?",
             Self::Curves => "How fast does it spread?",
             Self::Tree => "Who heard it from whom?",
-            Self::Compare => "What differs between two runs?",
+            Self::Compare => "What if one thing were different?",
             Self::Both | Self::Cards | Self::Picture => "Who is here, and who is talking to whom?",
         }
     }
@@ -96,7 +96,7 @@ impl View {
             Self::Lanes => "Messages",
             Self::Curves => "Spread",
             Self::Tree => "Tree",
-            Self::Compare => "Compare",
+            Self::Compare => "What if",
         }
     }
 }

@@ -50,6 +50,7 @@ impl Model {
             PageAction::PictureClicked => self.stage.has_clicked_picture = true,
             PageAction::StageCase => self.stage_case(),
             PageAction::OtherTalk(is_shown) => self.show_other_talk(is_shown),
+            PageAction::WhatIf(action) => self.act_on_what_if(action),
             PageAction::FitSubject => self.fit_subject(),
             PageAction::FrameCommands(text) => self.enter(&text, &text, Author::Program),
         }
@@ -282,14 +283,11 @@ impl Model {
         self.overlays.menu = menu;
     }
 
-    /// Shows the room in a view. If Compare has no second run yet, the focus moves to where the user chooses one.
+    /// Shows the room in a view.
     fn choose_view(&mut self, view: View) {
         self.show_room();
         self.show_view(view);
         self.changed(Change::Run);
-        if view == View::Compare && self.comparison.other_room().is_none() {
-            self.effects.push(Effect::Focus("under-other".to_owned()));
-        }
     }
 
     /// Opens the inspector at a tab. [`Tab::Node`] stands for the log, limited to the selected node.

@@ -5,6 +5,7 @@ use super::changes::Change;
 use crate::base::english::capital;
 use crate::base::time::SimTime;
 use crate::page::action::{Action, LessonAction, Place};
+use crate::page::caption::parts::Kind;
 use crate::page::caption::{Button, Caption, Facts, Halt, Notice, Opening, PageFacts};
 use crate::page::room::rounds::watchable_round;
 use crate::page::subject::actions::Actions;
@@ -13,7 +14,14 @@ use crate::scenario::showcase::Showcase;
 impl Model {
     /// Returns the caption on the page, with the notes on what was opened.
     pub(crate) fn caption(&self) -> Caption {
-        let mut caption = self.story.pacer.shown().clone();
+        let of_room = self.story.pacer.shown();
+        // A long seek has to keep its progress and its buttons.
+        let answer = self
+            .what_if
+            .caption
+            .as_ref()
+            .filter(|_| of_room.kind != Kind::Work);
+        let mut caption = answer.unwrap_or(of_room).clone();
         let said = caption.spoken();
         for note in self.texts.notes.iter().map(|note| capital(note) + ".") {
             if !said.contains(&note) && !caption.notes.contains(&note) {
@@ -37,7 +45,7 @@ impl Model {
     /// Lets the caption go on while time runs.
     pub(super) fn advance_caption(&mut self, now_ms: f64) {
         let next = self.with_facts(None, Caption::of);
-        if self.story.pacer.advance(next, now_ms) {
+        if self.story.pacer.advance(next, now_ms) && !self.asks_what_if() {
             self.announce(&self.story.pacer.shown().clone());
         }
     }

@@ -24,8 +24,10 @@ pub(super) enum Change {
     Dialog,
     /// The results of the charts' own runs.
     Charts,
-    /// The second run of Compare.
+    /// The second of two runs that were chosen by hand.
     OtherRun,
+    /// The question of *What if*, or its results.
+    WhatIf,
 }
 
 /// The refresh of a part, and the changes that it follows besides [`Change::Run`].
@@ -44,6 +46,7 @@ const PARTS: &[Part] = &[
     (Model::refresh_lanes, &[Change::Selection, Change::Charts]),
     (Model::refresh_charts, &[Change::Charts]),
     (Model::refresh_comparison, &[Change::OtherRun]),
+    (Model::refresh_what_if, &[Change::WhatIf]),
     (Model::refresh_caption, &[Change::Status]),
     // The cards of the people whom the caption names.
     (Model::refresh_panel, &[Change::Selection, Change::Panel]),

@@ -25,7 +25,7 @@ use crate::history::comparison::{
 };
 use crate::history::runs::{Difference, DifferenceSearch, History, RunId};
 use crate::page::action::{Side, View};
-use crate::page::env::Stopwatch;
+use crate::page::env::{Effect, Stopwatch};
 use crate::page::lesson::OpenLesson;
 use crate::page::race::{self, OwnCommands, Race, Runner};
 use crate::page::room::following::Choice;
@@ -40,6 +40,10 @@ pub(super) const PAUSED_BUDGET_MS: f64 = 24.0;
 /// The comparison of the current run with another.
 #[derive(Default)]
 pub(crate) struct ComparedRuns {
+    /// The visitor or a lesson has asked for it.
+    is_chosen: bool,
+    /// The run in which the visitor has left it for the question of *What if*.
+    left_in: Option<RunId>,
     /// The run to compare with.
     wanted: Option<RunId>,
     /// The current run at the last update.
@@ -258,6 +262,18 @@ fn difference_of_answers(names: [&str; 2], runs: [&Simulation; 2]) -> Option<Str
 }
 
 impl ComparedRuns {
+    /// Returns whether it takes the place of the question. A fork is a question of its own, until the visitor asks another.
+    pub(super) fn is_wanted(&self, history: &History) -> bool {
+        let current = history.current();
+        self.is_chosen || current.fork.is_some() && self.left_in != Some(current.id)
+    }
+
+    /// Gives way to the question.
+    pub(super) fn leave(&mut self, history: &History) {
+        self.is_chosen = false;
+        self.left_in = Some(history.current().id);
+    }
+
     /// Returns the state and the moving messages of the other run, if there is one.
     pub(crate) fn other_room(&self) -> Option<(&Rc<Snapshot>, &Animation)> {
         let other = self.other.as_ref()?;
@@ -315,8 +331,8 @@ impl Model {
     /// Updates the comparison if it is visible.
     pub(super) fn refresh_comparison(&mut self) {
         let shown_race = self.story.room.race.take();
-        if self.stage.view != View::Compare {
-            return;
+        if self.stage.view != View::Compare || self.asks_what_if() {
+            return self.comparison.hide();
         }
         self.comparison.choose(&self.session.history);
         let is_moving = self.session.is_moving();
@@ -424,8 +440,21 @@ impl Model {
         }
     }
 
+    /// Shows the fields for another run and for typed commands. If there is no second run yet, the focus moves to where one is made.
+    pub(super) fn compare_by_hand(&mut self) {
+        self.comparison.is_chosen = true;
+        self.changed(Change::Run);
+        let field = if self.comparison.other.is_some() {
+            "compare-other"
+        } else {
+            "under-other"
+        };
+        self.effects.push(Effect::Focus(field.to_owned()));
+    }
+
     /// Compares the current run with another.
     pub(super) fn compare_with(&mut self, other: RunId) {
+        self.comparison.is_chosen = true;
         self.comparison.wanted = Some(other);
         self.show_view(View::Compare);
         self.changed(Change::Run);
@@ -434,6 +463,7 @@ impl Model {
     /// Restarts the run with these lines added, as the current run or as the other one, and compares the two.
     pub(super) fn vary(&mut self, side: Side, lines: &str) {
         self.session.pause();
+        self.comparison.is_chosen = true;
         self.comparison.refused = Rc::default();
         let before = self.session.history.current().id;
         let history = &mut self.session.history;

@@ -17,6 +17,8 @@ enum Work {
     Experiment,
     /// The other run of a comparison, and the search for the first difference.
     Comparison,
+    /// The runs of *What if*.
+    WhatIf,
     /// The replay of the followed book's spread.
     BookReplay,
     /// The replay of what the log has dropped.
@@ -42,7 +44,9 @@ impl Work {
     fn budget_ms(self) -> f64 {
         match self {
             Self::Comparison => super::comparison::PAUSED_BUDGET_MS,
-            Self::BookReplay | Self::LogReplay | Self::RumorReplay | Self::Rooms => 12.0,
+            Self::WhatIf | Self::BookReplay | Self::LogReplay | Self::RumorReplay | Self::Rooms => {
+                12.0
+            }
             Self::Experiment | Self::Bugs | Self::Puzzle => 9.0,
             Self::Beginning | Self::Failures | Self::Seeds => 5.0,
         }
@@ -64,6 +68,7 @@ impl Model {
         let all = [
             (job.is_some_and(|job| job.is_running()), Work::Experiment),
             (self.comparison.is_working(), Work::Comparison),
+            (self.what_if.is_working(), Work::WhatIf),
             (is_hunting, Work::Bugs),
             (
                 self.screens
@@ -96,14 +101,14 @@ impl Model {
         self.next_work().is_some()
     }
 
-    /// Advances a replay that the open chart waits for. Unlike other long work, it goes on while the room plays.
+    /// Advances a replay that the open view waits for. Unlike other long work, it goes on while the room plays.
     pub(super) fn work_for_chart(&mut self, now_ms: f64) {
-        if (self.charts.retold.is_some() || self.book.is_replaying())
+        let is_for_chart = (self.charts.retold.is_some() || self.book.is_replaying())
             && matches!(
                 self.next_work(),
                 Some(Work::BookReplay | Work::LogReplay | Work::RumorReplay)
-            )
-        {
+            );
+        if is_for_chart || self.what_if.is_working() {
             self.work(now_ms, &Stopwatch::start(&self.env));
         }
     }
@@ -127,6 +132,7 @@ impl Model {
                 })
             }
             Work::Comparison => self.comparison.work(history, &is_late),
+            Work::WhatIf => self.work_on_what_if(now_ms, &is_late),
             Work::BookReplay => self.book.work(history.current().live(), &is_late),
             Work::LogReplay => {
                 let live = history.current().live();
@@ -178,6 +184,7 @@ impl Model {
             Work::Puzzle => self.changed(Change::Run),
             Work::BookReplay | Work::Beginning => self.changed(Change::Charts),
             Work::Comparison => self.changed(Change::OtherRun),
+            Work::WhatIf => self.changed(Change::WhatIf),
             Work::LogReplay => self.show_log_replay(is_done),
             Work::RumorReplay => self.show_rumor_replay(is_done),
             Work::Failures => self.show_failures(is_done),

@@ -76,7 +76,7 @@ impl Model {
         matrix(self.session.run(), knowledge.order, knowledge.topic)
     }
 
-    /// Updates what depends on the selected node: the full cards, and the open panel if there is one. In Compare it also updates the
+    /// Updates what depends on the selected node: the full cards, and the open panel if there is one. In *What if* it also updates the
     /// lists of runs.
     pub(super) fn refresh_panel(&mut self) {
         let is_writing = self.place() == Place::Write;
@@ -106,7 +106,7 @@ impl Model {
         self.selection.node
     }
 
-    /// Updates the runs that Compare lists: those in the browser's storage, and those in the history.
+    /// Updates the runs that *What if* lists: those in the browser's storage, and those in the history.
     fn refresh_run_lists(&mut self) {
         let panel = &mut self.inspector.panel;
         keep_if_equal(&mut panel.kept, self.stored_runs.others().collect());

@@ -124,7 +124,7 @@ impl Model {
     }
 
     /// Starts a run from which *Undo* returns to the present one.
-    fn begin_fitted(
+    pub(super) fn begin_fitted(
         &mut self,
         Fitted {
             title,
@@ -266,6 +266,7 @@ impl Model {
         self.lanes.is_span_chosen = false;
         self.lanes.aspect = std::rc::Rc::default();
         self.comparison = super::comparison::ComparedRuns::default();
+        self.what_if.hide();
         if is_another && !self.mode.is_embedded {
             self.show_view(View::Both);
         }

@@ -250,7 +250,7 @@ impl Model {
         let back = if is_next {
             "Undo brings back the previous run"
         } else {
-            "the previous run is under All runs in Compare"
+            "the previous run is under All runs in What if"
         };
         self.add_to_echo(&format!("{back}{said}"));
         self.session

@@ -37,6 +37,7 @@ mod transcripts;
 mod undo;
 mod visitor;
 mod walk;
+mod what_if;
 mod write;
 
 const UNDO: Action = Action::Time(TimeAction::Undo);

@@ -9,7 +9,7 @@ use crate::command::{Command, Scope, command_of};
 use crate::display::snapshot::{NodeView, Snapshot, Status};
 use crate::history::runs::History;
 use crate::message::BookId;
-use crate::network::LinkSetting;
+use crate::network::{Latency, LinkSetting};
 use crate::page::chosen::chosen_protocol;
 use crate::page::drawing::partition;
 use crate::page::room::lasting_faults::chosen_latency;
@@ -100,8 +100,8 @@ pub(crate) fn fitted(
             .for_each(|command| room.give(&command.to_string()));
         remembered_links(flooding, &ports)
     } else {
-        for line in protocol_lines(entry, config) {
-            room.give(&line);
+        for command in protocol_commands(entry, config) {
+            room.give_command(&command);
         }
         set_timing(
             &mut room,
@@ -173,7 +173,9 @@ pub(crate) fn showcase_with_own_options(run: &Simulation, entry: Entry) -> Optio
     let first_command = lines.iter().position(|line| command_of(line).is_some())?;
     lines.splice(
         first_command..first_command,
-        protocol_lines(entry, with_own_options(config)),
+        protocol_commands(entry, with_own_options(config))
+            .iter()
+            .map(Command::to_string),
     );
 
     Some(Fitted {
@@ -185,12 +187,12 @@ pub(crate) fn showcase_with_own_options(run: &Simulation, entry: Entry) -> Optio
 }
 
 /// Returns the first commands of a run that is about a protocol. [`chosen_protocol`] recognises them.
-fn protocol_lines(entry: Entry, config: ProtocolConfig) -> Vec<String> {
+pub(crate) fn protocol_commands(entry: Entry, config: ProtocolConfig) -> Vec<Command> {
     let alone = (!entry.about.floods).then(|| entry.applied_to(ProtocolConfig::default()));
     alone
         .into_iter()
         .chain([config])
-        .map(|config| format!("protocol {config}"))
+        .map(Command::Protocol)
         .collect()
 }
 
@@ -211,10 +213,14 @@ fn set_timing(room: &mut Rehearsal, fit: &Fit, chosen_in: Option<&Simulation>) {
     let mut round = fit.round;
     if let Some(latency) = chosen_in.map(|run| run.links_by_hand().latency()) {
         room.give(&format!("latency {latency}"));
-        let needed_s = (latency.usual_most().as_micros() * LATENCIES_IN_ROUND).div_ceil(1_000_000);
-        round = round.max(Span::from_secs(needed_s));
+        round = round.max(round_for(latency));
     }
     room.give(&format!("set gossip {round}"));
+}
+
+/// Returns the shortest round, in whole seconds, that leaves time for answers.
+pub(crate) fn round_for(latency: &Latency) -> Span {
+    Span::from_secs((latency.usual_most().as_micros() * LATENCIES_IN_ROUND).div_ceil(1_000_000))
 }
 
 /// Returns the command that creates a node with its present favourite.
@@ -232,7 +238,7 @@ fn creation(run: &Simulation, node: &NodeView) -> Command {
 }
 
 /// Returns the links of a wiring, by ports.
-fn wired(wiring: Wiring, ports: &[u16]) -> Vec<(u16, u16)> {
+pub(crate) fn wired(wiring: Wiring, ports: &[u16]) -> Vec<(u16, u16)> {
     let count = ports.len();
     // Each node is linked to those that are so many places further round the ring.
     let distances: Vec<usize> = match wiring {
@@ -264,7 +270,7 @@ fn remembered_links(flooding: &FloodingRoom, ports: &[u16]) -> Vec<(u16, u16)> {
 }
 
 /// Makes links, with one command for each node.
-fn link(room: &mut Rehearsal, ports: &[u16], links: &[(u16, u16)]) {
+pub(crate) fn link(room: &mut Rehearsal, ports: &[u16], links: &[(u16, u16)]) {
     let is_there = |port: &u16| ports.contains(port);
     let pairs = links
         .iter()

@@ -3,11 +3,13 @@
 use crate::base::english::grouped;
 use crate::base::sort;
 use crate::base::time::{Span, elapsed};
+use crate::command::{Command, Setting};
 use crate::page::action::{Action, PageAction};
 use crate::page::chosen::chosen_protocol;
 use crate::page::room::rounds::has_rounds;
 use crate::protocol::guide::{Entry, Piece, entries, running};
 use crate::protocol::{Layer, ProtocolConfig};
+use crate::settings::{GOSSIP, SettingId, TTL};
 use crate::simulation::{Simulation, Status};
 
 /// The values to choose from, besides the room's own.
@@ -29,6 +31,8 @@ pub(crate) struct RuleNumber {
 pub(crate) struct NumberValue {
     pub value: u64,
     pub words: String,
+    /// The change itself, and the action that makes it in the visitor's room.
+    pub command: Command,
     pub action: PageAction,
 }
 
@@ -106,22 +110,31 @@ impl RuleNumbers {
 }
 
 impl RuleNumber {
-    /// `describe` returns the words and the action for a value, unless it is not allowed.
+    /// `describe` returns the words and the command for a value, unless it is not allowed. A `protocol` that changes the options of
+    /// `refitted` begins the room again.
     fn new(
+        refitted: Option<Entry>,
         label: &'static str,
         current: u64,
         usual: &[u64],
-        describe: impl Fn(u64) -> Option<(String, PageAction)>,
+        describe: impl Fn(u64) -> Option<(String, Command)>,
     ) -> Self {
         let mut values = [usual, &[current]].concat();
         sort::sort(&mut values);
         values.dedup();
 
         let values = values.into_iter().filter_map(|value| {
-            let (words, action) = describe(value)?;
+            let (words, command) = describe(value)?;
+            let action = match (refitted, &command) {
+                (Some(entry), Command::Protocol(config)) => {
+                    PageAction::Fit(entry, Box::new(*config))
+                }
+                _ => Action::Command(command.to_string()).into(),
+            };
             Some(NumberValue {
                 value,
                 words,
+                command,
                 action,
             })
         });
@@ -133,33 +146,38 @@ impl RuleNumber {
     }
 }
 
-fn command(line: String) -> PageAction {
-    Action::Command(line).into()
+fn set(setting: SettingId, value: u64) -> Command {
+    Command::Set(Setting::Number(setting, value))
 }
 
 fn round(run: &Simulation) -> RuleNumber {
     let current = run.settings().gossip().unwrap_or_default().as_micros();
     RuleNumber::new(
+        None,
         "Length of a round",
         current,
         &ROUNDS_MS.map(|ms| ms * 1_000),
         |micros| {
-            let span = Span::from_micros(micros);
-            let (words, value) = match micros {
-                0 => ("never".to_owned(), "off".to_owned()),
-                _ if micros.is_multiple_of(1_000_000) => {
-                    (format!("{} s", micros / 1_000_000), span.to_string())
-                }
-                _ => (elapsed(span), span.to_string()),
+            let words = match micros {
+                0 => "never".to_owned(),
+                _ => span_in_words(Span::from_micros(micros)),
             };
-            Some((words, command(format!("set gossip {value}"))))
+            Some((words, set(GOSSIP, micros)))
         },
     )
 }
 
+/// Formats a span without a fraction that is zero.
+pub(crate) fn span_in_words(span: Span) -> String {
+    match span.as_micros() {
+        micros if micros.is_multiple_of(1_000_000) => format!("{} s", micros / 1_000_000),
+        _ => elapsed(span),
+    }
+}
+
 fn ttl(run: &Simulation) -> RuleNumber {
-    RuleNumber::new("TTL", run.settings().ttl().into(), &TTLS, |ttl| {
-        Some((ttl.to_string(), command(format!("set ttl {ttl}"))))
+    RuleNumber::new(None, "TTL", run.settings().ttl().into(), &TTLS, |ttl| {
+        Some((ttl.to_string(), set(TTL, ttl)))
     })
 }
 
@@ -200,6 +218,7 @@ fn number_of(run: &Simulation, entry: Entry, index: usize, values: &[u32]) -> Ru
     let values = Vec::from_iter(values.iter().map(|value| u64::from(*value)));
 
     RuleNumber::new(
+        refitted(run, entry),
         entry.guide.labels[index],
         current.into(),
         &values,
@@ -207,7 +226,7 @@ fn number_of(run: &Simulation, entry: Entry, index: usize, values: &[u32]) -> Ru
             let changed = config.with_dependants(entry.layer, index, value.try_into().ok()?);
             let is_allowed = u64::from(changed.option(entry.layer, index).1) == value
                 && changed.conflict().is_none();
-            is_allowed.then(|| (grouped(value), change_to(run, entry, changed)))
+            is_allowed.then(|| (grouped(value), Command::Protocol(changed)))
         },
     )
 }
@@ -218,29 +237,24 @@ fn word_of(run: &Simulation, entry: Entry, index: usize) -> RuleNumber {
     let words = entry.about.options[index].words;
 
     RuleNumber::new(
+        refitted(run, entry),
         entry.guide.labels[index],
         current as u64,
         &Vec::from_iter(0..words.len() as u64),
         |word| {
             let changed = config.with_word(entry.layer, index, word as usize);
-            changed.conflict().is_none().then(|| {
-                (
-                    words[word as usize].to_owned(),
-                    change_to(run, entry, changed),
-                )
-            })
+            changed
+                .conflict()
+                .is_none()
+                .then(|| (words[word as usize].to_owned(), Command::Protocol(changed)))
         },
     )
 }
 
-/// Returns the action that gives a protocol other options.
-fn change_to(run: &Simulation, entry: Entry, config: ProtocolConfig) -> PageAction {
-    // Any `protocol` restarts the protocol for news, which forgets its mesh or its hot rumors. So a fitted room begins again.
-    if entry.layer == Layer::Dissemination && chosen_protocol(run) == Some(entry) {
-        PageAction::Fit(entry, config.into())
-    } else {
-        command(format!("protocol {config}"))
-    }
+/// Returns a protocol if the room has to begin again when its options change. Any `protocol` restarts the protocol for news, which
+/// forgets its mesh or its hot rumors.
+fn refitted(run: &Simulation, entry: Entry) -> Option<Entry> {
+    chosen_protocol(run).filter(|chosen| *chosen == entry && entry.layer == Layer::Dissemination)
 }
 
 /// Returns an option without the number that stands above; `None` if nothing is left of it.
@@ -286,11 +300,11 @@ fn partner(config: &ProtocolConfig, entry: Entry) -> Option<OtherOption> {
     };
     let numbers = Vec::from_iter(others().map(|other| u64::from(other.number)));
 
-    let choice = RuleNumber::new(label, current.number.into(), &numbers, |number| {
+    let choice = RuleNumber::new(None, label, current.number.into(), &numbers, |number| {
         let other = others().find(|other| u64::from(other.number) == number)?;
         Some((
             other.guide.title.to_owned(),
-            command(format!("protocol {}", other.applied_to(*config))),
+            Command::Protocol(other.applied_to(*config)),
         ))
     });
     Some(OtherOption {

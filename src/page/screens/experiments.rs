@@ -7,7 +7,8 @@ use crate::experiments::faults::Faults;
 use crate::experiments::job::{AnyJob, Job};
 use crate::experiments::papers::Papers;
 use crate::experiments::protocol_comparison::{EXAMPLE, ProtocolComparison};
-use crate::experiments::sweep::{Grid, SweepJob};
+use crate::experiments::sweep::{Gauge, Grid, SweepJob};
+use crate::experiments::what_if::ROUNDS_MAX;
 use crate::history::session::Session;
 use crate::page::action::{
     Action, ContestAction, CrowdAction, PapersAction, RunAction, Side, SweepAction, View,
@@ -17,6 +18,7 @@ use crate::page::experiment::{Experiment, ExperimentPage, SWEEP_PAGE};
 use crate::page::lesson::progress;
 use crate::page::panels::{CrowdPageState, SweepPageState};
 use crate::page::route::Route;
+use crate::page::what_if::premise::after_all;
 use crate::scenario::link::{Extent, Link};
 use crate::scenario::loader::LoadedRun;
 
@@ -135,8 +137,13 @@ impl Experiments {
         link.sweep = Some(sweep.clone());
         let link = link.encode();
 
+        let own_gauge = Gauge::own(&after_all(&room, cx.session.history.current().live()));
+        // The visitor's choice of a gauge lasts as long as the room.
+        let is_same_room = self.sweep.job.is_some() && self.sweep.of == swept_room(cx.session);
+        let needs_rounds = until == Until::Converged && own_gauge.needs_rounds();
+        let rounds = needs_rounds.then_some(Until::Rounds(ROUNDS_MAX as u32));
         let written = sweep.to_string();
-        let grid = Grid::of_recording(room, sweep, until)?;
+        let grid = Grid::with_runs(room, sweep, rounds.into_iter().chain([until]).collect())?;
 
         self.sweep = SweepPageState {
             text: written.trim_start_matches("sweep ").to_owned(),
@@ -144,7 +151,11 @@ impl Experiments {
             job: Some(Job::of(SweepJob::of(grid))),
             address: format!("{}#{link}", cx.env.location().base),
             finds: false,
-            outcome: self.sweep.outcome,
+            outcome: if is_same_room {
+                self.sweep.outcome
+            } else {
+                own_gauge
+            },
             of: swept_room(cx.session),
         };
         if cx.route.experiment() != Some(&SWEEP_PAGE) {

@@ -1,0 +1,57 @@
+//! The result of one run: what its protocol has achieved since the event, and what that has cost.
+
+use serde::{Deserialize, Serialize};
+
+use crate::analysis::measures::own::Overlay;
+use crate::base::time::Span;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Reading {
+    Measured(Finding, Cost),
+    /// Duplicates multiplied without end.
+    Storm,
+    /// It was stopped, because it took too much work.
+    TooLong,
+    /// There is nothing to count: for example, the book's owner was dead when it was to pick the book.
+    Void,
+}
+
+/// The room's own measure at the end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Finding {
+    /// The nodes that have heard, are right, have noticed the crash, or are connected.
+    pub reached: usize,
+    /// The nodes that should.
+    pub of: usize,
+    /// The time until all of them had; `None` if they have not.
+    pub time: Option<Span>,
+    /// The room has fallen silent, so the others never will.
+    pub is_final: bool,
+    /// How often a node declared a running one dead.
+    pub false_verdicts: u64,
+    /// The error of the worst guess, in millionths.
+    pub error_ppm: Option<u64>,
+    pub overlay: Option<Overlay>,
+}
+
+impl Finding {
+    pub(crate) fn missing(&self) -> usize {
+        self.of - self.reached
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Cost {
+    pub messages: u64,
+    /// `None` if the book's messages were mixed with other talk.
+    pub bytes: Option<u64>,
+    /// The time in which all that the nodes sent was counted. `None` if they stop telling: the count is then the whole cost.
+    pub over: Option<Span>,
+}
+
+impl Cost {
+    /// Returns one of its counts as a rate per second, if the talk goes on.
+    pub(crate) fn per_second(&self, count: u64) -> Option<f64> {
+        Some(count as f64 / self.over?.as_secs_f64())
+    }
+}

@@ -1,0 +1,62 @@
+//! The view *What if*: the visitor's room beside the same room with one change.
+//!
+//! `premise` decides what is measured, `questions` lists what can be changed, and `variation` makes the changed room.
+//! `experiments/what_if.rs` runs both. `answer` puts the result into words, and `luck` sets it among the runs with other seeds.
+
+use std::rc::Rc;
+
+use crate::display::animation::Animation;
+use crate::display::question::Phrase;
+use crate::display::snapshot::Snapshot;
+use crate::page::room_view::RoomView;
+use luck::DotChart;
+
+pub(crate) mod answer;
+pub(crate) mod luck;
+pub(crate) mod premise;
+pub(crate) mod questions;
+pub(crate) mod shown;
+pub(crate) mod sweep;
+pub(crate) mod variation;
+
+/// What the view shows below its caption.
+#[derive(Clone, PartialEq)]
+pub(crate) struct WhatIfView {
+    /// The subjects of the sentence, each after the heading of its group, and the index of the chosen one.
+    pub subjects: Vec<(&'static str, String)>,
+    pub subject: usize,
+    /// `None` if the subject is the whole question.
+    pub values: Option<Values>,
+    /// What the page has added to both rooms, and what else differs between them.
+    pub remarks: Vec<String>,
+    /// The visitor's room and the changed one, once they have run.
+    pub rooms: Option<[ShownRoom; 2]>,
+    pub can_replay: bool,
+    pub chart: Option<DotChart>,
+    /// The progress of the work that is left, and whether it goes on.
+    pub progress: Option<(String, bool)>,
+    pub can_sweep: bool,
+}
+
+/// The values to choose from in the sentence.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Values {
+    /// All but the room's own, each after its index in the question.
+    pub others: Vec<(usize, String)>,
+    pub asked: usize,
+    pub own: String,
+}
+
+/// One of the two rooms.
+#[derive(Clone, PartialEq)]
+pub(crate) struct ShownRoom {
+    pub title: String,
+    pub snapshot: Rc<Snapshot>,
+    pub room: Rc<RoomView>,
+    pub animation: Animation,
+    pub result: Phrase,
+    pub cost: String,
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,514 @@
+//! The questions that a room allows: each thing that can be varied in it, with its values.
+
+use super::premise::{Premise, is_fault, name_of};
+use super::variation::{Change, is_possible};
+use crate::analysis::measures::own::Focus;
+use crate::base::english::counted;
+use crate::base::ratio::Ratio;
+use crate::base::sort;
+use crate::base::text::printable;
+use crate::base::time::{Span, tenths};
+use crate::command::{Command, NodeRef, Scope, Setting, Target};
+use crate::network::{Latency, LinkSetting, Loss};
+use crate::page::room::fit::{FITTED_MAX, fitted_config};
+use crate::page::room::rule_numbers::{RuleNumber, RuleNumbers, RulePiece, span_in_words};
+use crate::page::room::switches::Switches;
+use crate::protocol::Layer;
+use crate::protocol::guide::{Entry, Purpose, entries, running};
+use crate::recording::TimedCommand;
+use crate::simulation::{Simulation, Ways};
+use crate::topology::Topology;
+
+const LOSSES_PERCENT: [u32; 7] = [0, 5, 10, 20, 30, 50, 70];
+/// The loss that a room without any is asked about first.
+const TELLING_LOSS_PPM: u64 = 300_000;
+const LATENCIES_MS: [u64; 6] = [10, 50, 100, 300, 1_000, 3_000];
+const SIZES: [u32; 7] = [4, 8, 16, 32, 64, 128, 200];
+const SHAPES: [Topology; 7] = [
+    Topology::Line,
+    Topology::Ring,
+    Topology::Star,
+    Topology::Tree,
+    Topology::Grid,
+    Topology::Regular(4),
+    Topology::Complete,
+];
+/// The most faults that are offered: the latest ones.
+const FAULTS_MAX: usize = 4;
+
+const RULES: &str = "The rules";
+const NETWORK: &str = "The network";
+const ROOM: &str = "The room";
+const MORE: &str = "More rules";
+
+/// Something that can be varied.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Question {
+    /// The heading under which the menu has it.
+    pub group: &'static str,
+    /// Its words after "What if": "the fanout", or "Grace had not died".
+    pub subject: String,
+    /// The label of its number in the rules, if it has one.
+    pub label: Option<&'static str>,
+    /// In ascending order, if they have one.
+    pub variants: Vec<Variant>,
+    /// The indexes of the room's own variant, and of the one to ask about first.
+    pub own: usize,
+    pub first: usize,
+}
+
+/// One value of a question.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Variant {
+    /// In the sentence: "2".
+    pub words: String,
+    /// Under the chart.
+    pub short: String,
+    /// On its own: "fanout 2".
+    pub name: String,
+    pub change: Change,
+}
+
+impl Variant {
+    fn new(words: String, name: String, change: Change) -> Self {
+        Self {
+            short: words.clone(),
+            words,
+            name,
+            change,
+        }
+    }
+
+    /// Returns the beginning of a sentence about it.
+    pub(crate) fn condition(&self) -> String {
+        match self.change {
+            Change::Without(_) => format!("If {}", self.name),
+            _ => format!("With {}", self.name),
+        }
+    }
+}
+
+impl Question {
+    /// Returns a question of variants that each have a size. It asks first about half the room's `own` size, or else about more.
+    fn of_sizes(
+        group: &'static str,
+        subject: &str,
+        mut sized: Vec<(u64, Variant)>,
+        own: u64,
+    ) -> Option<Self> {
+        sort::sort_by_key(&mut sized, |(size, _)| *size);
+        sized.dedup_by_key(|(size, _)| *size);
+        let own_index = sized.iter().position(|(size, _)| *size == own)?;
+        let half = sized
+            .iter()
+            .rposition(|(size, _)| (1..=own / 2).contains(size));
+        let more = Some(own_index + 1).filter(|index| *index < sized.len());
+        Some(Self {
+            group,
+            subject: subject.to_owned(),
+            label: None,
+            own: own_index,
+            first: half.or(more).or(own_index.checked_sub(1))?,
+            variants: sized.into_iter().map(|(_, variant)| variant).collect(),
+        })
+    }
+
+    /// Returns a question whose first variant is the room's own.
+    fn of_choices(group: &'static str, subject: String, variants: Vec<Variant>) -> Option<Self> {
+        (variants.len() > 1).then_some(Self {
+            group,
+            subject,
+            label: None,
+            variants,
+            own: 0,
+            first: 1,
+        })
+    }
+
+    /// Returns whether its subject says it all.
+    pub(crate) fn is_about_fault(&self) -> bool {
+        matches!(self.variants[self.first].change, Change::Without(_))
+    }
+}
+
+/// Returns the questions of a room, and the index of the one that the view opens with.
+pub(crate) fn questions(premise: &Premise) -> (Vec<Question>, usize) {
+    let room = &premise.room;
+    let numbers = RuleNumbers::of(room, premise.entry);
+    let in_rules = numbers
+        .rules
+        .iter()
+        .flat_map(|(_, pieces)| pieces)
+        .filter_map(|piece| match piece {
+            RulePiece::Number(number) => Some(number),
+            RulePiece::Words(_) => None,
+        });
+    // Where books only come along, their fanout and TTL have no say in the measure.
+    let is_about_news = !matches!(premise.plan.focus, Focus::Crash(_) | Focus::Peers);
+    let of_news = [&numbers.fanout, &numbers.ttl]
+        .into_iter()
+        .flatten()
+        .filter(|_| is_about_news);
+
+    let mut all = Vec::from_iter(
+        in_rules
+            .chain(of_news)
+            .filter_map(|number| of_number(RULES, number.label, number)),
+    );
+    if let Some(ttl) = all
+        .iter_mut()
+        .find(|it| Some(it.label) == numbers.ttl.as_ref().map(|ttl| Some(ttl.label)))
+    {
+        ttl.first = short_ttl(room, &numbers)
+            .filter(|index| *index < ttl.own)
+            .unwrap_or(ttl.first);
+    }
+    let mut first = (!all.is_empty()).then_some(0);
+    all.extend(numbers.round.as_ref().and_then(round));
+    if let Some(race) = protocol(premise) {
+        // Protocols that repair differ most in what they send.
+        first = Some(all.len())
+            .filter(|_| {
+                premise
+                    .entry
+                    .is_some_and(|it| it.guide.purpose == Purpose::Repair)
+            })
+            .or(first);
+        all.push(race);
+    }
+    let first = first.unwrap_or(all.len());
+    all.extend(loss(room));
+    all.extend(latency(room));
+    all.extend(faults(premise));
+    all.extend(size_and_shape(premise).into_iter().flatten());
+    if is_about_news {
+        all.extend(switches(room));
+    }
+    all.extend(other_options(room, &numbers));
+    (all, first)
+}
+
+/// Returns the index of the highest TTL that cannot take a flood across the room.
+fn short_ttl(room: &Simulation, numbers: &RuleNumbers) -> Option<usize> {
+    let hops = Ways::present(room).diameter(0);
+    let mut values = numbers.ttl.as_ref()?.values.iter();
+    values.rposition(|it| it.value < hops.into())
+}
+
+fn of_number(group: &'static str, label: &str, number: &RuleNumber) -> Option<Question> {
+    let (subject, noun) = match label {
+        "Fanout" => ("the fanout".to_owned(), "fanout".to_owned()),
+        "TTL" => ("the TTL".to_owned(), "TTL".to_owned()),
+        _ => (format!("“{label}”"), format!("“{label}”")),
+    };
+    let sized = number.values.iter().map(|it| {
+        (
+            it.value,
+            Variant::new(
+                it.words.clone(),
+                format!("{noun} {}", it.words),
+                Change::Set(it.command.clone()),
+            ),
+        )
+    });
+    Some(Question {
+        label: Some(number.label),
+        ..Question::of_sizes(group, &subject, sized.collect(), number.current)?
+    })
+}
+
+fn round(number: &RuleNumber) -> Option<Question> {
+    let mut question = of_number(RULES, number.label, number)?;
+    question.subject = "a round".to_owned();
+    for (variant, value) in question.variants.iter_mut().zip(&number.values) {
+        variant.name = match value.value {
+            0 => "no rounds".to_owned(),
+            _ => format!("rounds of {}", value.words),
+        };
+    }
+    Some(question)
+}
+
+/// Returns the protocol's options that no rule holds.
+fn other_options(room: &Simulation, numbers: &RuleNumbers) -> Vec<Question> {
+    let keeps_protocols = |field: &&RuleNumber| {
+        let mut commands = field.values.iter().map(|value| &value.command);
+        commands.all(|command| matches!(command, Command::Protocol(config) if config.numbers() == room.choice().numbers()))
+    };
+    let mut all = Vec::new();
+    for option in &numbers.more {
+        for (index, field) in option
+            .fields
+            .iter()
+            .enumerate()
+            .filter(|(_, field)| keeps_protocols(field))
+        {
+            let label = if index == 0 {
+                option.label.to_owned()
+            } else {
+                format!("{} {}", option.label, field.label)
+            };
+            all.extend(of_number(MORE, &label, field));
+        }
+    }
+    all
+}
+
+fn switches(room: &Simulation) -> Vec<Question> {
+    let Some(switches) = Switches::of(room, None, None) else {
+        return Vec::new();
+    };
+    let questions = switches
+        .numbered
+        .iter()
+        .chain(&switches.more)
+        .filter_map(|switch| {
+            let subject = format!("“{}”", switch.rule.label());
+            let variants = [switch.is_on, !switch.is_on].map(|is_on| {
+                let words = if is_on { "on" } else { "off" };
+                Variant::new(
+                    words.to_owned(),
+                    format!("{subject} {words}"),
+                    Change::Set(switch.rule.command(room, is_on)),
+                )
+            });
+            Question::of_choices(MORE, subject, variants.into())
+        });
+    questions.collect()
+}
+
+/// Returns the protocols that answer the same question as the room's.
+fn protocol(premise: &Premise) -> Option<Question> {
+    let room = &premise.room;
+    let count = room.members().len();
+    let layer = match premise.plan.focus {
+        Focus::Crash(_) | Focus::Peers => Layer::Membership,
+        _ => Layer::Dissemination,
+    };
+    let own = running(room.choice(), layer)
+        .filter(|_| count <= FITTED_MAX && !room.choice().about().is_custom)?;
+    let is_rival = |entry: &Entry| match premise.plan.focus {
+        Focus::Crash(_) => entry.guide.purpose == Purpose::Detect,
+        Focus::Peers => {
+            entry.guide.purpose == Purpose::Connect
+                && !fitted_config(*entry, count).knows_everybody()
+        }
+        _ => fitted_config(*entry, count).question() == room.news_question(),
+    };
+
+    let mut rivals = Vec::from_iter(
+        entries()
+            .filter(|entry| entry.layer == layer && *entry != own)
+            .filter(is_rival),
+    );
+    sort::sort_by_key(&mut rivals, |entry| {
+        entry.guide.purpose != own.guide.purpose
+    });
+    let variants = [own].into_iter().chain(rivals).map(|entry| {
+        let title = if entry == own {
+            entry.title(room.choice())
+        } else {
+            entry.guide.title
+        };
+        Variant::new(title.to_owned(), title.to_owned(), Change::Protocol(entry))
+    });
+    Question::of_choices(RULES, "the protocol".to_owned(), variants.collect())
+}
+
+fn on_all_links(setting: LinkSetting) -> Change {
+    Change::Set(Command::Links(setting, Scope::Everywhere))
+}
+
+fn loss(room: &Simulation) -> Option<Question> {
+    let sized = |loss: Loss| {
+        let (Loss::Each(share) | Loss::Burst { share, .. }) = loss;
+        let words = if matches!(loss, Loss::Each(_)) {
+            share.to_string()
+        } else {
+            format!("{share} in bursts")
+        };
+        let variant = Variant::new(
+            words.clone(),
+            format!("loss {words}"),
+            on_all_links(LinkSetting::Loss(Some(loss))),
+        );
+        (
+            u64::from(share.ppm()),
+            Variant {
+                short: share.to_string(),
+                ..variant
+            },
+        )
+    };
+    let own = sized(room.links_by_hand().loss);
+    let own_ppm = own.0;
+    let others = LOSSES_PERCENT.map(|percent| sized(Loss::Each(Ratio::from_ppm(percent * 10_000))));
+    let telling = others
+        .iter()
+        .position(|(ppm, _)| *ppm == TELLING_LOSS_PPM)?;
+
+    let question = Question::of_sizes(
+        NETWORK,
+        "the loss",
+        [own].into_iter().chain(others).collect(),
+        own_ppm,
+    )?;
+    Some(Question {
+        first: if own_ppm == 0 { telling } else { 0 },
+        ..question
+    })
+}
+
+fn latency(room: &Simulation) -> Option<Question> {
+    let sized = |latency: Latency| {
+        let most = latency.usual_most();
+        let words = match &latency {
+            Latency::Constant(span) => span_in_words(*span),
+            Latency::Uniform { min, max } => {
+                format!("{} to {}", span_in_words(*min), span_in_words(*max))
+            }
+            other => other.to_string(),
+        };
+        let variant = Variant::new(
+            words.clone(),
+            format!("latency {words}"),
+            on_all_links(LinkSetting::Latency(Some(latency))),
+        );
+        (
+            most.as_micros(),
+            Variant {
+                short: span_in_words(most),
+                ..variant
+            },
+        )
+    };
+    let own = sized(room.links_by_hand().latency().clone());
+    let own_micros = own.0;
+    let others = LATENCIES_MS.map(|ms| sized(Latency::Constant(Span::from_millis(ms))));
+    Question::of_sizes(
+        NETWORK,
+        "the latency",
+        [own].into_iter().chain(others).collect(),
+        own_micros,
+    )
+}
+
+/// Returns a question for each of the latest faults, except the crash that is measured.
+fn faults(premise: &Premise) -> Vec<Question> {
+    let Premise { plan, room, .. } = premise;
+    let is_measured = |given: &TimedCommand| match (plan.focus, &given.command) {
+        (
+            Focus::Crash(victim),
+            Command::Kill(Target::Node(node)) | Command::Freeze(Target::Node(node)),
+        ) => given.moment.at == plan.since && room.meant(node) == Some(victim),
+        _ => false,
+    };
+    let latest_first = plan.room.commands.iter().enumerate().rev();
+    let latest = latest_first
+        .filter(|(_, given)| is_fault(&given.command) && !is_measured(given))
+        .take(FAULTS_MAX);
+
+    let mut all: Vec<Question> = Vec::new();
+    for (index, given) in latest {
+        let [done, mut undone] = fault_in_words(room, &given.command);
+        if all.iter().any(|question| question.subject == undone) {
+            undone += &format!(" at {}", tenths(given.moment.at));
+        }
+        let variants = vec![
+            Variant::new("with it".to_owned(), done, Change::Without(index)),
+            Variant::new("without".to_owned(), undone.clone(), Change::Without(index)),
+        ];
+        all.extend(Question::of_choices(ROOM, undone, variants));
+    }
+    all
+}
+
+/// Returns that a fault has happened, and that it had not.
+fn fault_in_words(room: &Simulation, command: &Command) -> [String; 2] {
+    let name = |node: &NodeRef| room.meant(node).map(|id| name_of(room, id));
+    match command {
+        Command::Kill(Target::Node(node)) if let Some(name) = name(node) => {
+            [format!("{name} died"), format!("{name} had not died")]
+        }
+        Command::Freeze(Target::Node(node)) if let Some(name) = name(node) => {
+            [format!("{name} froze"), format!("{name} had not frozen")]
+        }
+        Command::Isolate(node) if let Some(name) = name(node) => [
+            format!("{name} was cut off"),
+            format!("{name} had not been cut off"),
+        ],
+        Command::Partition(_) => [
+            "the room split".to_owned(),
+            "the room had not split".to_owned(),
+        ],
+        _ => {
+            let line = printable(&command.to_string()).into_owned();
+            [format!("“{line}”"), format!("there had been no “{line}”")]
+        }
+    }
+}
+
+/// Returns the questions of a room that one `new COUNT` has made.
+fn size_and_shape(premise: &Premise) -> [Option<Question>; 2] {
+    let Premise { plan, room, .. } = premise;
+    let mut crowds =
+        plan.room
+            .commands
+            .iter()
+            .enumerate()
+            .filter_map(|(index, given)| match &given.command {
+                Command::NewMany { count, join } => Some((index, *count, join.is_some())),
+                _ => None,
+            });
+    // One node may come first, as the introducer.
+    let Some((index, own, is_joining)) = crowds.clone().rfind(|(_, count, _)| *count > 1) else {
+        return [None, None];
+    };
+    if crowds.any(|(other, count, _)| other != index && count > 1) {
+        return [None, None];
+    }
+
+    let others = room.members().len().saturating_sub(own as usize) as u32;
+    let sized = |count: u32| {
+        let all = u64::from(count + others);
+        (
+            all,
+            Variant::new(
+                all.to_string(),
+                counted(all, "node"),
+                Change::Size { index, count },
+            ),
+        )
+    };
+    let counts = SIZES
+        .into_iter()
+        .filter_map(|size| size.checked_sub(others))
+        .filter(|count| *count > 1);
+    let possible = counts.filter(|count| {
+        *count > own
+            || is_possible(
+                plan,
+                &Change::Size {
+                    index,
+                    count: *count,
+                },
+            )
+    });
+    let sizes = Vec::from_iter([own].into_iter().chain(possible).map(sized));
+    let size = Question::of_sizes(ROOM, "the number of nodes", sizes, u64::from(own + others));
+
+    let has_shape =
+        !is_joining && !room.choice().knows_everybody() && room.members().len() <= FITTED_MAX;
+    let change = |shape| Change::Shape { index, shape };
+    let shapes = SHAPES.into_iter().filter(|shape| {
+        has_shape && *shape != room.topology() && is_possible(plan, &change(*shape))
+    });
+    let variants = [room.topology()].into_iter().chain(shapes).map(|shape| {
+        let words = Setting::Topology(shape).value();
+        Variant::new(words.clone(), format!("the shape “{words}”"), change(shape))
+    });
+    [
+        size,
+        Question::of_choices(ROOM, "the shape".to_owned(), variants.collect()),
+    ]
+}

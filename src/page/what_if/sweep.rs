@@ -1,0 +1,45 @@
+//! The way from a question to the page's sweep.
+
+use super::premise::Premise;
+use super::questions::{Question, Variant};
+use super::variation::Change;
+use crate::command::{Command, parse};
+use crate::experiments::what_if::SEEDS;
+use crate::network::{LinkSetting, Loss};
+
+/// Returns the sweep over all values of a question, as written after `sweep`; `None` if a sweep cannot vary or measure that.
+pub(crate) fn sweep_over(premise: &Premise, question: &Question) -> Option<String> {
+    let axis = |variant: &Variant| match &variant.change {
+        Change::Set(Command::Set(setting)) => Some((setting.name(), setting.value())),
+        Change::Set(Command::Links(LinkSetting::Loss(Some(loss @ Loss::Each(_))), _)) => {
+            Some(("loss", loss.to_string()))
+        }
+        Change::Set(Command::Links(LinkSetting::Latency(Some(latency)), _)) => {
+            Some(("latency", latency.usual_most().to_string()))
+        }
+        Change::Set(Command::Protocol(config)) => {
+            let entry = premise.entry?;
+            let index = entry
+                .guide
+                .labels
+                .iter()
+                .position(|label| Some(*label) == question.label)?;
+            let (word, number) = config.option(entry.layer, index);
+            let option = &entry.about.options[index];
+            (option.number.is_some() && word == premise.room.choice().option(entry.layer, index).0)
+                .then(|| (option.words[word], number.to_string()))
+        }
+        Change::Size { count, .. } => Some(("n", count.to_string())),
+        _ => None,
+    };
+    let (names, values): (Vec<_>, Vec<_>) = question
+        .variants
+        .iter()
+        .map(axis)
+        .collect::<Option<Vec<_>>>()?
+        .into_iter()
+        .unzip();
+    let text = format!("{} {}, seeds {SEEDS}", names.first()?, values.join(","));
+    // A sweep replays the room as it is, without an added event.
+    (!premise.plan.has_added_event && parse(&format!("sweep {text}")).is_ok()).then_some(text)
+}

@@ -1,0 +1,562 @@
+//! Tests of the questions and their answers, in the rooms of all protocols and in generated ones.
+
+use super::answer::{figures, headline};
+use super::luck::{Axis, Runs};
+use super::premise::Premise;
+use super::questions::{Question, questions};
+use super::sweep::sweep_over;
+use super::variation::Pair;
+use crate::analysis::measures::own::Focus;
+use crate::analysis::news::Audience;
+use crate::base::time::{SimTime, Span, elapsed};
+use crate::command::Command;
+use crate::experiments::job::JobSpec;
+use crate::experiments::what_if::{Cost, Finding, Plan, Reading, SEEDS, SeedSeries, Trial};
+use crate::message::NodeId;
+use crate::protocol::guide::{Entry, entries};
+use crate::scenario::showcase::Showcase;
+use crate::simulation::Simulation;
+use crate::test_support::cases;
+use crate::test_support::rooms::Room;
+use crate::test_support::sessions::{assert_same, done, set_up};
+
+const CROWD: &str = "latency 100ms\nset gossip 1s\nset peers 0\nset topology ring\nnew 8";
+
+fn premise(text: &str, entry: Option<Entry>) -> Premise {
+    let run = set_up(text);
+    Premise::of(run.recording(), &run.simulation, entry, None).expect("two nodes")
+}
+
+fn of_showcase(name: &str) -> Premise {
+    let entry = entries()
+        .find(|entry| entry.about.name == name)
+        .expect(name);
+    premise(Showcase::of(&entry).scenario().text, Some(entry))
+}
+
+fn finished(mut trial: Trial) -> Trial {
+    while !trial.advance(SimTime::MAX) {}
+    trial
+}
+
+fn reading(plan: &Plan) -> Reading {
+    finished(Trial::of(plan)).reading().expect("it is over")
+}
+
+#[track_caller]
+fn question(premise: &Premise, subject: &str) -> Question {
+    let (all, _) = questions(premise);
+    all.into_iter()
+        .find(|it| it.subject == subject)
+        .expect(subject)
+}
+
+fn subjects(premise: &Premise) -> Vec<String> {
+    questions(premise)
+        .0
+        .into_iter()
+        .map(|it| it.subject)
+        .collect()
+}
+
+#[track_caller]
+fn pair(premise: &Premise, subject: &str, value: &str) -> (String, Pair) {
+    let variants = question(premise, subject).variants;
+    let variant = variants.iter().find(|it| it.words == value).expect(value);
+    (variant.condition(), Pair::of(premise, &variant.change))
+}
+
+#[track_caller]
+fn answer(premise: &Premise, subject: &str, value: &str) -> String {
+    let (condition, pair) = pair(premise, subject, value);
+    headline(
+        &condition,
+        premise.plan.focus,
+        &pair.plans.each_ref().map(reading),
+    )
+    .to_string()
+}
+
+#[test]
+fn each_kind_of_room_has_its_own_gain_and_price() {
+    let answers = [
+        ("infect-and-die", "the fanout", "2"),
+        ("infect-and-die", "the protocol", "Anti-entropy"),
+        ("anti-entropy", "the protocol", "Scuttlebutt"),
+        ("anti-entropy", "the protocol", "Direct mail"),
+        ("push-sum", "the loss", "30%"),
+        ("heartbeat", "“Dead after”", "2"),
+        ("cyclon", "the loss", "30%"),
+        ("cyclon", "“View size”", "5"),
+        ("flooding", "the TTL", "2"),
+        ("flooding", "the number of nodes", "4"),
+        ("swim", "there had been no “cut ada <-> edsger”", "without"),
+    ];
+    let answers = answers.map(|(name, subject, value)| answer(&of_showcase(name), subject, value));
+    assert_eq!(
+        answers,
+        [
+            "With fanout 2, 2 of 16 never hear. It saves 36 messages.",
+            "With Anti-entropy, all 16 hear within 10.9 s, instead of 3.6 s. It keeps sending 10 messages a second; your room stops \
+             after 64.",
+            "With Scuttlebutt, all 5 agree after 4.0 s, instead of 5.0 s. It sends 7.7 messages a second instead of 4.8, and 823 B \
+             instead of 2.0 kB.",
+            "With Direct mail, all 5 agree after 2.3 s, instead of 5.0 s. It stops after 20 messages; your room keeps sending 4.8 a \
+             second.",
+            "With loss 30%, after 30 rounds the worst guess misses the true average by 1.6%. It sends about as much.",
+            "With “Dead after” 2, all notice the failure within 1.9 s, instead of 7.9 s. It makes 27 false verdicts, against none. \
+             It sends 5.6 messages a second instead of 8.0, and 501 B instead of 992 B.",
+            "With loss 30%, the room falls apart, and its largest group has 4 of 12. It sends 17 messages a second instead of 32, \
+             and 8.6 kB instead of 24.6 kB.",
+            "With “View size” 5, all 12 stay connected, and each is known by 2 to 7, instead of 1 to 6. It sends about as much.",
+            "With TTL 2, 3 of 9 have not heard after 30 rounds. It sends 14 messages a second instead of 29.",
+            "With 4 nodes, all 4 hear within 3.3 s, instead of 4.3 s. It sends 4.0 messages a second instead of 29.",
+            "If there had been no “cut ada <-> edsger”, all notice the failure within 12.3 s, instead of 11.8 s. It sends 4.5 \
+             messages a second instead of 6.8."
+        ]
+    );
+}
+
+#[test]
+fn the_view_opens_with_a_question_that_suits_the_protocol() {
+    let first = |name| {
+        let (all, first) = questions(&of_showcase(name));
+        all[first].variants[all[first].first].name.clone()
+    };
+    assert_eq!(
+        [
+            "flooding",
+            "infect-and-die",
+            "anti-entropy",
+            "push-sum",
+            "heartbeat"
+        ]
+        .map(first),
+        [
+            "TTL 3",
+            "fanout 2",
+            "Scuttlebutt",
+            "loss 30%",
+            "“Dead after” 3"
+        ]
+    );
+}
+
+#[test]
+fn only_what_can_be_varied_is_offered() {
+    let offers = |text: &str, subject: &str| {
+        subjects(&premise(text, None))
+            .iter()
+            .any(|it| it == subject)
+    };
+    let by_hand = "new ada\nnew grace join ada";
+    assert!(offers(CROWD, "the number of nodes") && offers(CROWD, "the shape"));
+    assert!(!offers(by_hand, "the number of nodes") && !offers(by_hand, "the shape"));
+    assert!(!offers(&format!("{CROWD}\nnew 3"), "the number of nodes"));
+    assert!(!offers("protocol mail over everyone\nnew 8", "the shape"));
+    assert!(!offers("protocol mail over everyone\nnew 8", "the TTL"));
+    assert!(!offers(
+        "protocol crdt over everyone\nnew 8",
+        "the protocol"
+    ));
+
+    let values = |premise: &Premise, subject| {
+        Vec::from_iter(
+            question(premise, subject)
+                .variants
+                .into_iter()
+                .map(|it| it.words),
+        )
+    };
+    let with_late_node = premise(&format!("{CROWD}\nat 1s book 8006 Dune"), None);
+    assert_eq!(values(&with_late_node, "the number of nodes")[0], "8");
+    assert_eq!(
+        values(&of_showcase("push-sum"), "the protocol"),
+        ["Push-sum", "Averaging"]
+    );
+    assert_eq!(
+        values(&of_showcase("swim"), "the protocol"),
+        ["SWIM", "Heartbeats", "Phi accrual", "memberlist"]
+    );
+    // Without its crash there would be nothing to notice.
+    assert!(!subjects(&of_showcase("heartbeat")).contains(&"Edsger had not died".to_owned()));
+}
+
+#[test]
+fn a_book_is_measured_only_while_it_tells_how_the_room_is() {
+    let event = |later: &str| {
+        let plan = premise(&format!("{CROWD}\nat 5s book 8002 Dune\n{later}"), None).plan;
+        (plan.focus, plan.has_added_event)
+    };
+    let own = (Focus::Book(NodeId(8002)), false);
+    let added = (Focus::Book(NodeId(8001)), true);
+    assert_eq!(
+        ["", "at 5.5s kill 8004", "at 20s new 1"].map(event),
+        [own; 3]
+    );
+    assert_eq!(
+        ["at 6s set ttl 2", "at 6s loss 10%", "at 20s kill 8004"].map(event),
+        [added; 3]
+    );
+    assert_eq!(event("at 20s kill 8001"), (Focus::Book(NodeId(8002)), true));
+
+    let run = set_up(&format!(
+        "{CROWD}\nat 5s book 8002 Dune\nat 6s book 8003 Emma"
+    ));
+    let followed = Premise::of(run.recording(), &run.simulation, None, Some(NodeId(8002))).unwrap();
+    assert_eq!(followed.plan.focus, own.0);
+    assert!(
+        Premise::of(
+            set_up("new 1").recording(),
+            &set_up("new 1").simulation,
+            None,
+            None
+        )
+        .is_none()
+    );
+}
+
+#[test]
+fn without_a_fault_the_room_does_what_the_fault_has_prevented() {
+    let line = premise(
+        "latency 100ms\nset gossip 1s\nset peers 0\nset topology line\nnew ada\nnew grace join ada\nnew alan join grace\nat 3s kill \
+         grace",
+        None,
+    );
+    let answer = answer(&line, "Grace had not died", "without");
+    assert!(
+        answer.starts_with("If Grace had not died, all 3 hear within "),
+        "{answer}"
+    );
+    assert!(
+        answer.contains("In your room, 1 of 2 has not heard after 30 rounds."),
+        "{answer}"
+    );
+}
+
+#[test]
+fn a_storm_and_a_dead_owner_are_no_measurements() {
+    let dense = premise(
+        "latency 100ms\nset ttl 20\nset topology complete\nnew 8",
+        None,
+    );
+    let storm = answer(&dense, "“Ignore a message seen before”", "off");
+    assert!(
+        storm.contains("off, the copies multiply into a storm. In your room, all 8 hear"),
+        "{storm}"
+    );
+
+    let mut plan = premise(&format!("{CROWD}\nat 5s book 8002 Dune"), None).plan;
+    let kill = set_up("new 2\nat 4s kill 8002")
+        .recording()
+        .commands
+        .pop()
+        .unwrap();
+    plan.room
+        .commands
+        .insert(plan.room.commands.len() - 1, kill);
+    assert_eq!(reading(&plan), Reading::Void);
+}
+
+#[test]
+fn other_seeds_do_not_wait_as_long_as_the_visitor_did() {
+    let plan = premise(&format!("{CROWD}\nat 600s book 8002 Dune"), None).plan;
+    let of_series = finished(SeedSeries::of(vec![plan.clone()]).begin(0));
+    assert!(of_series.since() < Some(SimTime::from_micros(10_000_000)));
+    assert_eq!(finished(Trial::of(&plan)).since(), Some(plan.since));
+    assert_ne!(of_series.run.seed(), plan.room.seed);
+}
+
+#[test]
+fn a_sweep_is_offered_for_numbers_that_it_can_measure() {
+    let sweep = |premise: &Premise, subject| sweep_over(premise, &question(premise, subject));
+    let room = of_showcase("infect-and-die");
+    assert_eq!(
+        sweep(&room, "the fanout").unwrap(),
+        "fanout 1,2,3,4,6,8, seeds 20"
+    );
+    assert!(
+        ["the loss", "the latency", "the number of nodes"]
+            .iter()
+            .all(|it| sweep(&room, it).is_some())
+    );
+    assert_eq!(sweep(&room, "the protocol"), None);
+    assert_eq!(sweep(&premise(CROWD, None), "the loss"), None);
+}
+
+/// Returns the verdict on a pair of times, among series that begin at some times and rise by a tenth of a second.
+fn verdict(pair: [u64; 2], lowest: [u64; 2]) -> Option<String> {
+    let reading = |tenths: u64| {
+        let finding = Finding {
+            reached: 8,
+            of: 8,
+            time: Some(Span::from_millis(100 * tenths)),
+            is_final: false,
+            false_verdicts: 0,
+            error_ppm: None,
+            overlay: None,
+        };
+        Reading::Measured(
+            finding,
+            Cost {
+                messages: 1,
+                bytes: None,
+                over: None,
+            },
+        )
+    };
+    let mut series = SeedSeries::of(vec![premise(CROWD, None).plan; 2]);
+    let pair = pair.map(reading);
+    for seed in 0..SEEDS {
+        assert_eq!(
+            Runs {
+                focus: Focus::Agreement,
+                pair: &pair,
+                series: &series,
+                columns: [0, 1]
+            }
+            .verdict(),
+            None
+        );
+        lowest
+            .iter()
+            .for_each(|lowest| series.take(reading(lowest + seed)));
+    }
+    Runs {
+        focus: Focus::Agreement,
+        pair: &pair,
+        series: &series,
+        columns: [0, 1],
+    }
+    .verdict()
+}
+
+#[test]
+fn other_seeds_tell_luck_from_a_real_difference() {
+    let typical = "20 other seeds typically give 6.0 s instead of 2.0 s.";
+    assert_eq!(
+        verdict([18, 62], [10, 50]).unwrap(),
+        format!("That is no luck: {typical}")
+    );
+    for unusual in [[18, 80], [5, 62], [29, 62]] {
+        assert_eq!(
+            verdict(unusual, [10, 50]).unwrap(),
+            format!("This pair of runs is unusual: {typical}")
+        );
+    }
+    // Both are usual runs, but the wrong one is ahead.
+    assert!(
+        verdict([25, 22], [10, 18])
+            .unwrap()
+            .starts_with("This pair of runs is unusual")
+    );
+    assert_eq!(
+        verdict([15, 25], [10, 11]).unwrap(),
+        "That may be luck: 20 other seeds show no clear difference, typically 2.1 s against 2.0 s."
+    );
+    assert!(
+        verdict([15, 15], [10, 11])
+            .unwrap()
+            .starts_with("20 other seeds show no")
+    );
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_chart_has_a_dot_for_each_run_in_a_unit_that_suits_all() {
+    let chart = |name, subject, value, axis| {
+        let premise = of_showcase(name);
+        let plans = pair(&premise, subject, value).1.plans;
+        let pair = plans.each_ref().map(reading);
+        let series = done(SeedSeries::ordered(&SeedSeries::of(plans.into()).order()).unwrap());
+        let runs = Runs {
+            focus: premise.plan.focus,
+            pair: &pair,
+            series: &series,
+            columns: [0, 1],
+        };
+        runs.chart(&[String::new(), String::new()], axis)
+    };
+    let heard = chart("infect-and-die", "the fanout", "1", None);
+    assert_eq!(
+        (&*heard.title, heard.uncounted, heard.marked[0]),
+        ("Nodes that heard", 0, Some((0, 16.0)))
+    );
+    assert!(heard.columns[1].1.iter().all(|dot| dot.height < 16.0));
+    let times = chart("infect-and-die", "the fanout", "1", Some(Axis::Time));
+    assert!(
+        times.columns[1]
+            .1
+            .iter()
+            .all(|dot| dot.height.is_infinite())
+    );
+
+    let title = |name, subject, value, axis| chart(name, subject, value, Some(axis)).title;
+    assert_eq!(
+        title("infect-and-die", "the number of nodes", "8", Axis::Reached),
+        "Heard, in percent"
+    );
+    assert_eq!(
+        title(
+            "infect-and-die",
+            "the protocol",
+            "Anti-entropy",
+            Axis::Messages
+        ),
+        "Messages until it has settled"
+    );
+    assert_eq!(
+        title("anti-entropy", "the protocol", "Scuttlebutt", Axis::Bytes),
+        "Bytes a second"
+    );
+}
+
+/// Replays a finished trial from its recording alone, and checks its reading against that run.
+#[track_caller]
+fn assert_true_of_its_run(plan: &Plan, trial: &Trial, what: &str) {
+    let Some(Reading::Measured(finding, _)) = trial.reading() else {
+        return;
+    };
+    let run = Simulation::replay(&trial.run.recording()).expect(what);
+    assert_same(&run, &trial.run);
+    let counted = match plan.focus {
+        Focus::Book(_) => {
+            let audience = Audience::of(&run, trial.book().expect(what)).expect(what);
+            let time = audience
+                .is_complete()
+                .then(|| audience.last_heard_at().since(trial.since().unwrap()));
+            assert_eq!(finding.time, time, "{what}");
+            audience.heard
+        }
+        Focus::Agreement | Focus::Guesses => run.poll(run.news_question()).right(),
+        Focus::Peers => run.greatest_part(),
+        Focus::Crash(_) => return,
+    };
+    assert_eq!(finding.reached, counted, "{what}");
+
+    if finding.is_final
+        && finding.missing() > 0
+        && let Some(book) = trial.book()
+    {
+        let mut later = run;
+        later.run_until(later.now() + Span::from_secs(600), 200_000);
+        let is_undisturbed = later.schedules().all().is_empty();
+        assert!(
+            !is_undisturbed || Audience::of(&later, book).is_some_and(|it| it.heard == counted),
+            "never: {what}"
+        );
+    }
+}
+
+#[track_caller]
+fn assert_every_question_is_answered(premise: &Premise, room: &str) {
+    let focus = premise.plan.focus;
+    for question in questions(premise).0 {
+        let is_race = question.subject == "the protocol";
+        for (index, variant) in question.variants.iter().enumerate() {
+            if index == question.own || !is_race && index != question.first {
+                continue;
+            }
+            let what = format!("{} in\n{room}", variant.name);
+            let Pair { plans, .. } = Pair::of(premise, &variant.change);
+            assert_ne!(plans[0], plans[1], "{what}");
+            let trials = plans.each_ref().map(|plan| finished(Trial::of(plan)));
+            assert_true_of_its_run(&plans[1], &trials[1], &what);
+
+            let readings = trials.each_ref().map(|trial| trial.reading().unwrap());
+            let said = headline(&variant.condition(), focus, &readings).strong;
+            if let Reading::Measured(finding, _) = readings[1] {
+                let figure = match (finding.time, focus) {
+                    (Some(time), _) => elapsed(time),
+                    (None, Focus::Guesses | Focus::Peers) => String::new(),
+                    (None, _) => format!("{} of {}", finding.missing(), finding.of),
+                };
+                assert!(said.contains(&figure), "{said} {what}");
+                assert!(
+                    figures(focus, &readings[1])
+                        .0
+                        .strong
+                        .starts_with(&finding.reached.to_string())
+                );
+            }
+            if is_race {
+                assert_fair(&plans, &trials, &what);
+            }
+        }
+    }
+    let dot = finished(SeedSeries::of(vec![premise.plan.clone()]).begin(3));
+    assert_true_of_its_run(&premise.plan, &dot, room);
+}
+
+#[track_caller]
+fn assert_fair(plans: &[Plan; 2], [ours, theirs]: &[Trial; 2], what: &str) {
+    let shared = plans.each_ref().map(|plan| {
+        let commands = plan.room.commands.iter();
+        Vec::from_iter(commands.filter(|given| {
+            !matches!(
+                given.command,
+                Command::Protocol(_) | Command::Set(_) | Command::Link(..)
+            )
+        }))
+    });
+    assert_eq!(shared[0], shared[1], "{what}");
+    assert_eq!(
+        ours.run.settings().gossip(),
+        theirs.run.settings().gossip(),
+        "{what}"
+    );
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn the_room_of_every_protocol_answers_all_its_questions() {
+    for entry in entries() {
+        let premise = of_showcase(entry.about.name);
+        assert!(
+            matches!(reading(&premise.plan), Reading::Measured(..)),
+            "{}",
+            entry.about.name
+        );
+        assert_every_question_is_answered(&premise, entry.about.name);
+    }
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn generated_rooms_answer_all_their_questions_and_stay_the_visitors_own() {
+    let mut answered = 0;
+    for seed in 0..cases(60, 1_000) {
+        let room = if seed % 4 == 0 {
+            Room::with_script_or_value(seed)
+        } else {
+            Room::of(seed)
+        };
+        let config = room.run.choice();
+        let membership = entries()
+            .find(|it| it.is_in(config) && (it.about.keeps_watch || it.about.has_partial_views()));
+        let premise = Premise::of(
+            room.run.recording(),
+            &room.run,
+            membership.filter(|_| seed % 3 > 0),
+            None,
+        );
+        let Some(premise) = premise.filter(|_| room.run.members().len() <= 12) else {
+            continue;
+        };
+
+        let own = finished(Trial::of(&premise.plan));
+        if matches!(own.reading(), Some(Reading::Measured(..)))
+            && own.given() >= room.run.commands().len()
+        {
+            assert_eq!(
+                own.run.commands()[..room.run.commands().len()],
+                *room.run.commands(),
+                "{}",
+                room.lines
+            );
+        }
+        assert_every_question_is_answered(&premise, &room.lines);
+        answered += 1;
+    }
+    assert!(answered >= 20, "{answered}");
+}
