@@ -7,6 +7,7 @@ pub(crate) mod charts;
 pub(crate) mod check;
 pub(crate) mod essay;
 pub(crate) mod experiments;
+mod figure;
 pub mod inspector;
 pub(crate) mod page_header;
 pub(crate) mod room;

@@ -8,6 +8,7 @@ pub(crate) mod drawing;
 pub(crate) mod env;
 pub(crate) mod essay;
 pub(crate) mod experiment;
+pub(crate) mod figure;
 pub mod first_minute;
 pub(crate) mod glossary;
 pub(crate) mod joining;

@@ -1,6 +1,5 @@
 //! Lessons, case studies of real failures, and the panel for writing a protocol.
 
-mod figure;
 mod fixes;
 pub(crate) mod homework;
 pub(crate) mod learn;

@@ -18,7 +18,6 @@ use crate::teaching::lesson::{
 
 use fixes::{FixOrder, FixView};
 
-pub(crate) mod figure;
 pub(crate) mod fixes;
 pub(crate) mod progress;
 pub(crate) mod puzzle;

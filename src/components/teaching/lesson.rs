@@ -5,13 +5,13 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::figure::LessonPicture;
 use super::fixes::fix_list;
 use super::learn::follow_up_gallery;
 use super::show_of_hands::{self, HandCounts};
 use super::text::rich_text;
 use super::worksheet::PrintControls;
 use crate::base::english::{capital, counted, whole};
+use crate::components::figure::FigurePicture;
 use crate::components::widgets::controls::{button, send_on_click, toggle_button};
 use crate::components::widgets::handlers::{send_on_first_click, store_on_click};
 use crate::components::widgets::popover::Popover;
@@ -20,7 +20,7 @@ use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
 use crate::display::people::{colour_class, initial};
 use crate::page::action::{Action, LessonAction, TimeAction};
-use crate::page::lesson::figure::Figure;
+use crate::page::figure::Figure;
 use crate::page::lesson::{LessonView, StepContext};
 use crate::scenario::showcase::Showcase;
 use crate::teaching::lesson::IncidentReport;
@@ -145,7 +145,7 @@ pub(crate) fn LessonPage(props: &LessonPageProps) -> Html {
             } else {
                 <div class="lesson-stage">
                     if let Some(figure) = &props.figure {
-                        <LessonPicture
+                        <FigurePicture
                             {figure}
                             text_scale={props.text_scale}
                             animation={props.animation.clone()}

@@ -14,7 +14,7 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, LessonAction};
-use crate::page::lesson::figure::Figure;
+use crate::page::figure::Figure;
 use crate::page::lesson::puzzle::view::PuzzleView;
 
 #[derive(PartialEq, Properties)]

@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use super::figure::colour_style;
+use crate::components::figure::colour_style;
 use crate::components::widgets::deferred::use_deferred;
 use crate::display::geometry::{Seat, Spot, distance, px, segment};
 use crate::display::layout::figure::{Widths, place};
 use crate::display::people::{colour_class, colours};
 use crate::display::snapshot::{Snapshot, Status};
-use crate::page::lesson::figure::Figure;
+use crate::page::figure::Figure;
 use crate::page::lesson::thumbnail::{PuzzleStill, still, thumbnail};
 use crate::page::room::seat_plan::SeatPlan;
 use crate::scenario::showcase::Showcase;

@@ -5,8 +5,8 @@ use std::ops::Range;
 use gloo_events::EventListener;
 use yew::prelude::*;
 
-use super::figure::{FigureDrawing, colour_style, legend};
 use super::text::rich_text;
+use crate::components::figure::{FigureDrawing, colour_style, legend};
 use crate::components::share::{address_with, qr_code, typeable_address};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;

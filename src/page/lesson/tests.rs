@@ -1,4 +1,3 @@
-use super::figure::{Figure, Stroke, Subject, Tone};
 use super::worksheet::Worksheet;
 use super::*;
 use crate::command::{Statement, parse, statements};
@@ -6,6 +5,7 @@ use crate::display::layout::figure::Plan;
 use crate::display::snapshot::titles::{Titles, ttl_titles};
 use crate::display::snapshot::{Snapshotter, frame};
 use crate::history::session::Session;
+use crate::page::figure::{Figure, Stroke, Subject, Theme, Tone};
 
 /// Everything on the screen at a stop.
 #[derive(Debug, PartialEq)]
@@ -63,7 +63,7 @@ impl Class {
         let run = self.session.run();
         let view = self.open.view(run);
         let subject = Subject {
-            lesson: &self.open.lesson,
+            theme: Theme::of(&self.open.lesson),
             show: &self.open.show(),
             caption: &view.text,
             run,

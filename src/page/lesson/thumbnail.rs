@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use super::figure::{Figure, Subject};
 use crate::base::time::SimTime;
 use crate::display::exchange::Target;
 use crate::display::exchange::view::ExchangeView;
@@ -11,6 +10,7 @@ use crate::display::layout::figure::Plan;
 use crate::display::snapshot::{Snapshot, Snapshotter, frame};
 use crate::history::session::Session;
 use crate::message::NodeId;
+use crate::page::figure::{Figure, Subject, Theme};
 use crate::page::room::implied_links::implied_links;
 use crate::page::room::seat_plan::SeatPlan;
 use crate::page::subject::exchange::find;
@@ -84,7 +84,7 @@ fn figure(lesson: &Lesson, run: &Simulation, show: &PictureOptions) -> Figure {
     let snapshot = Snapshotter::default().snapshot(run, 0);
     let figure = |show: &PictureOptions| {
         let subject = Subject {
-            lesson,
+            theme: Theme::of(lesson),
             show,
             caption: "",
             run,

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use super::figure::{Figure, PEOPLE_MAX, Subject};
 use super::fixes::letter;
 use super::result;
 use crate::base::english::{capital, listed};
 use crate::display::layout::figure::Plan;
 use crate::display::layout::untangle::USUAL_SIZE;
 use crate::display::snapshot::Snapshotter;
+use crate::page::figure::{Figure, PEOPLE_MAX, Subject, Theme};
 use crate::page::room::seat_plan::SeatPlan;
 use crate::simulation::Simulation;
 use crate::teaching::lesson::built_in::PUZZLES;
@@ -187,7 +187,7 @@ fn solutions(game: &Game) -> String {
 
 fn question_figure(lesson: &Lesson, question: &str, run: &Simulation) -> Figure {
     let subject = Subject {
-        lesson,
+        theme: Theme::of(lesson),
         show: &LessonPresentation::of(lesson).question_picture,
         caption: question,
         run,

@@ -14,7 +14,7 @@ use crate::history::playback::REAL_TIME;
 use crate::history::session::Session;
 use crate::page::action::{Action, HomeworkAction, LessonAction, Place, Side, View};
 use crate::page::announcements::Announcer;
-use crate::page::lesson::figure::{Figure, PEOPLE_MAX, Subject};
+use crate::page::figure::{Figure, PEOPLE_MAX, Subject, Theme};
 use crate::page::lesson::{Cue, OpenLesson};
 use crate::page::route::Route;
 use crate::page::screens::lesson::LessonRequest;
@@ -256,7 +256,7 @@ impl Model {
             return None;
         }
         let subject = Subject {
-            lesson: open.lesson(),
+            theme: Theme::of(open.lesson()),
             show: &open.show(),
             caption: &self.screens.lesson.view.text,
             run,

@@ -6,7 +6,7 @@ use super::{Cx, Request};
 use crate::base::time::SimTime;
 use crate::page::action::{Action, HomeworkAction, LessonAction, Place};
 use crate::page::env::Env;
-use crate::page::lesson::figure::Figure;
+use crate::page::figure::Figure;
 use crate::page::lesson::puzzle::OpenPuzzle;
 use crate::page::lesson::puzzle::view::PuzzleView;
 use crate::page::lesson::{Cue, LessonView, OpenLesson, StepContext, progress};

@@ -1,6 +1,4 @@
-//! The picture of a lesson as plain values: what each person, link and message shows, and the legend.
-//!
-//! The lesson's number decides what the colours mean, so the picture shows what is counted.
+//! The picture of a lesson or of a close-up, as plain values: what each person, link and message shows, and the legend.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -79,9 +77,30 @@ pub(crate) struct Figure {
     pub keys: Vec<(&'static str, String)>,
 }
 
+/// What a picture is about.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Theme<'a> {
+    /// The name of the person whose news or fate it shows.
+    pub about: Option<&'a str>,
+    /// The number beside it, which decides what the colours mean.
+    pub count: Option<Count>,
+    /// Each person's book is shown.
+    pub names_books: bool,
+}
+
+impl<'a> Theme<'a> {
+    pub(crate) fn of(lesson: &'a Lesson) -> Self {
+        Self {
+            about: lesson.about.as_deref(),
+            count: lesson.count,
+            names_books: lesson.names_books,
+        }
+    }
+}
+
 /// The inputs of a picture.
 pub(crate) struct Subject<'a> {
-    pub lesson: &'a Lesson,
+    pub theme: Theme<'a>,
     pub show: &'a PictureOptions,
     pub caption: &'a str,
     pub run: &'a Simulation,
@@ -93,12 +112,12 @@ pub(crate) struct Subject<'a> {
 impl Figure {
     /// Returns the picture. Groups stay as they were `before` when their wall is gone.
     pub(crate) fn of(subject: &Subject<'_>, before: &Plan) -> Self {
-        let Subject { lesson, run, .. } = *subject;
+        let Subject { theme, run, .. } = *subject;
         let nodes = &subject.snapshot.nodes;
         let show = subject.show;
         let place =
             |name: Option<&str>| find_node(run, name).and_then(|id| run.members().place(id));
-        let about = place(lesson.about.as_deref());
+        let about = place(theme.about);
         let delivered = messages::delivered(run);
         let card = place(show.card_node_name.as_deref());
         let names: Vec<&str> = nodes.iter().map(|node| &*node.name).collect();
@@ -128,7 +147,7 @@ impl Figure {
         let tellers: Vec<Option<usize>> = states.iter().map(|state| state.teller).collect();
         let arranged = plan::of(subject, about, &tellers, before);
         // Unless all messages are counted, or the news is a stranger's, other rumors would only distract.
-        let is_only_about = match lesson.count {
+        let is_only_about = match theme.count {
             Some(Count::Messages | Count::Copies | Count::Lost) | None => false,
             Some(Count::Alone | Count::Unlinked | Count::Apart | Count::Notes) => true,
             Some(_) => about.is_some(),

@@ -1,4 +1,4 @@
-//! The picture of a lesson: people with their names, lines, walls and messages, and its legend.
+//! The picture of a lesson or of a close-up: people with their names, lines, walls and messages, and its legend.
 
 use std::rc::Rc;
 
@@ -14,14 +14,14 @@ use crate::display::geometry::{Size, Spot, px, width_of};
 use crate::display::layout::figure::{Placing, TAG_FONT_EM, TAG_HEIGHT_EM, Way, place};
 use crate::display::people::colour_class;
 use crate::display::snapshot::Status;
-use crate::page::lesson::figure::{Figure, Person, Tone, short};
+use crate::page::figure::{Figure, Person, Tone, short};
 
 use messages::{FigureMessages, LinkCurves};
 
 mod messages;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct LessonPictureProps {
+pub(super) struct FigurePictureProps {
     pub figure: Rc<Figure>,
     pub animation: Animation,
     /// Messages do not move.
@@ -32,7 +32,7 @@ pub(super) struct LessonPictureProps {
 
 /// The picture, as large as the space allows, with its legend.
 #[component]
-pub(super) fn LessonPicture(props: &LessonPictureProps) -> Html {
+pub(super) fn FigurePicture(props: &FigurePictureProps) -> Html {
     let container = use_node_ref();
     let figure = &props.figure;
     let size @ (width, height) = use_size(&container);

@@ -90,19 +90,19 @@ pub(super) fn of(
     about: Option<usize>,
     tellers: &[Option<usize>],
 ) -> Vec<Link> {
-    let lesson = subject.lesson;
+    let theme = subject.theme;
     let count = tellers.len();
     let is_tree = subject.show.arrangement == Some(Arrangement::Tree);
     let mut links = of_peers(subject);
     let has_roles = links.iter().any(|link| link.stroke == Stroke::Used);
-    match (lesson.count, about) {
+    match (theme.count, about) {
         // Here the opinions matter, and peers follow from them.
         (Some(Count::FalseAlarms | Count::Deaths | Count::Apart), _) => links.clear(),
         _ if is_tree => links.retain(|link| link.stroke == Stroke::Used),
         _ => {}
     }
     let mut special = Vec::new();
-    match (lesson.count, about) {
+    match (theme.count, about) {
         (Some(Count::FalseAlarms), Some(about)) => {
             let is_accused = |at: &usize| {
                 let opinion = opinion(subject.run, about, *at);
@@ -132,7 +132,7 @@ pub(super) fn of(
         }
         (counted, _) => {
             let is_spread = matches!(counted, Some(Count::Heard | Count::Frozen));
-            if !has_roles && (is_tree || is_spread && !lesson.names_books) {
+            if !has_roles && (is_tree || is_spread && !theme.names_books) {
                 let told = tellers.iter().enumerate();
                 special.extend(told.filter_map(|(at, by)| Some(link(at, (*by)?, Stroke::Told))));
             }

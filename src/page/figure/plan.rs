@@ -48,7 +48,7 @@ pub(super) fn of(
     let is_in_all = |at: &usize| peers.iter().all(|it| it.ends.0 == *at || it.ends.1 == *at);
     let hub = (0..count).find(is_in_all).filter(|_| peers.len() > 2);
     let is_about_opinions = matches!(
-        subject.lesson.count,
+        subject.theme.count,
         Some(Count::FalseAlarms | Count::Deaths)
     );
     // Columns count the steps that the news will take, which is often what the question asks.
@@ -95,7 +95,7 @@ pub(super) fn of(
 
 /// Returns whether the lesson counts who is cut off, so that old groups would mislead.
 fn is_connecting(subject: &Subject<'_>) -> bool {
-    subject.lesson.count == Some(Count::Alone)
+    subject.theme.count == Some(Count::Alone)
 }
 
 /// Returns people by their number of links from one of them, each near the one before; those whom no link reaches come last.

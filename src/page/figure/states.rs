@@ -99,7 +99,7 @@ pub(super) fn of(subject: &Subject<'_>, about: Option<usize>) -> Vec<State> {
         Some([suspect, _]) if *suspect > 0 => state(Tone::Suspected, "suspected"),
         _ => State::default(),
     };
-    let if_running = |at: usize| match (subject.lesson.count, about) {
+    let if_running = |at: usize| match (subject.theme.count, about) {
         (Some(Count::FalseAlarms | Count::Deaths), Some(about)) if at == about => State::default(),
         (Some(Count::FalseAlarms), Some(about)) => match opinion(run, about, at) {
             Some(Liveness::Suspect) => state(Tone::Suspected, format!("suspected by {name}")),
@@ -182,27 +182,27 @@ impl News {
     }
 
     fn state(&self, subject: &Subject<'_>, at: usize) -> State {
-        let Subject { lesson, run, .. } = *subject;
+        let Subject { theme, run, .. } = *subject;
         let view = &subject.snapshot.nodes[at];
         let Some(member) = run.members().get(view.id) else {
             return State::default();
         };
         let row = run.remembered_row(view.id, self.origin);
         let book = row.map(|row| title(run, &row, subject.show.shows_versions));
-        let names_books = lesson.names_books || subject.show.shows_versions;
+        let names_books = theme.names_books || subject.show.shows_versions;
         let is_newest = row.is_some_and(|row| row.is(self.version, self.book));
         let has_stopped = |(label, value): &(&str, String)| (*label, &**value) == STOPPED;
         // The origin has not stopped before it has begun.
         let is_told = view.id != self.origin || view.sent > 0;
         let mut state = match (row, book.as_deref().unwrap_or_default()) {
-            (None, _) if lesson.count == Some(Count::Owners) && self.book == BookId::GONE => {
+            (None, _) if theme.count == Some(Count::Owners) && self.book == BookId::GONE => {
                 state(Tone::Plain, "has forgotten the book and its deletion")
             }
-            (Some(row), _) if lesson.count == Some(Count::Owners) => match row.book {
+            (Some(row), _) if theme.count == Some(Count::Owners) => match row.book {
                 BookId::GONE => state(Tone::Other, "knows that it is deleted"),
                 _ => state(Tone::Full, "has the book"),
             },
-            (Some(_), book) if !is_newest && (names_books || lesson.count == Some(Count::Know)) => {
+            (Some(_), book) if !is_newest && (names_books || theme.count == Some(Count::Know)) => {
                 state(Tone::Other, format!("believes in {book}"))
             }
             _ if !is_newest => state(Tone::Plain, "has not heard"),
@@ -226,7 +226,7 @@ impl News {
             }) => run.members().place(teller),
             _ => None,
         };
-        state.book = book.filter(|_| lesson.names_books);
+        state.book = book.filter(|_| theme.names_books);
         state
     }
 

@@ -10,7 +10,7 @@ use crate::display::geometry::{Size, Spot, distance, put_place, px, segment};
 use crate::display::layout::figure::{Placing, Way};
 use crate::display::snapshot::Dot;
 use crate::display::snapshot::titles::Titles;
-use crate::page::lesson::figure::{Figure, MESSAGES, message_class};
+use crate::page::figure::{Figure, MESSAGES, message_class};
 use crate::protocol::PacketMark;
 
 /// The curve of each link, with the indexes of its two people; sorted by those.
