@@ -7,7 +7,7 @@ use crate::analysis::measures::own::Focus;
 use crate::base::time::SimTime;
 use crate::recording::Recording;
 pub(crate) use reading::{Cost, Finding, Reading};
-pub(crate) use trial::{ROUNDS_MAX, Trial, never_rests};
+pub(crate) use trial::{ROUNDS_MAX, Trial, is_quiet, never_rests};
 
 mod reading;
 mod trial;

@@ -174,7 +174,7 @@ impl Protocol for State {
                 2,
                 &[
                     Piece::Words("No ack in time? Ask "),
-                    Piece::Number("helpers", &[1, 2, 3, 5], OTHERS),
+                    Piece::Number("helpers", &[0, 1, 2, 3, 5], OTHERS),
                     Piece::Words(" to ping it for you."),
                 ],
             ),

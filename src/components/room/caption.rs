@@ -119,7 +119,7 @@ pub(crate) fn bind_units_to_numbers(text: &str) -> String {
     for word in words {
         let is_unit = matches!(
             word.trim_end_matches([',', ';', '.', ':']),
-            "s" | "ms" | "%"
+            "s" | "ms" | "%" | "B" | "kB" | "MB"
         );
         let follows_number = joined.ends_with(|last: char| last.is_ascii_digit());
         joined.push(if is_unit && follows_number {

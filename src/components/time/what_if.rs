@@ -106,7 +106,7 @@ fn Sentence(SentenceProps { act, view }: &SentenceProps) -> Html {
             <select id="what-if-subject" ref={select} aria-label="What to change" {onchange}>{ for groups }</select>
             if let Some(values) = &view.values {
                 <span>{ " were " }<ValueMenu key={key_of(view.subject)} {act} values={values.clone()} /></span>
-                <span>{ format!(" instead of {}?", values.own) }</span>
+                <span>{ format!(" instead of {}?", bind_units_to_numbers(&values.own)) }</span>
             } else {
                 { "?" }
             }

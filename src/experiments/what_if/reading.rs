@@ -43,6 +43,8 @@ impl Finding {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Cost {
     pub messages: u64,
+    /// Those among a book's messages that only asked for news or announced it.
+    pub questions: u64,
     /// `None` if the book's messages were mixed with other talk.
     pub bytes: Option<u64>,
     /// The time in which all that the nodes sent was counted. `None` if they stop telling: the count is then the whole cost.

@@ -9,9 +9,10 @@ use crate::analysis::news::{Audience, News};
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::base::time_slice::WORK_PER_LOOK;
-use crate::command::Moment;
+use crate::command::{Command, Moment, Setting};
 use crate::protocol::guide::running;
 use crate::protocol::{Layer, Question};
+use crate::recording::TimedCommand;
 use crate::simulation::{Ran, Simulation, Status};
 
 /// The most rounds for which a run is measured, and for which it waits to settle.
@@ -69,7 +70,25 @@ impl Trial {
 
     /// Begins a run of a series.
     pub(super) fn with_other_seed(plan: &Plan, seed: Seed) -> Self {
-        Self::new(plan, Simulation::new(seed), true)
+        let mut plan = plan.clone();
+        let commands = &mut plan.room.commands;
+        // The seed picks the names of new nodes, and commands may name them.
+        if let Some(index) = commands.iter().position(|given| given.command.adds_nodes()) {
+            let command = Command::Set(Setting::Names(Some(plan.room.seed)));
+            let has_names = commands[..index]
+                .iter()
+                .any(|given| matches!(given.command, Command::Set(Setting::Names(Some(_)))));
+            if !has_names {
+                commands.insert(
+                    index,
+                    TimedCommand {
+                        moment: commands[index].moment,
+                        command,
+                    },
+                );
+            }
+        }
+        Self::new(&plan, Simulation::new(seed), true)
     }
 
     fn new(plan: &Plan, run: Simulation, skips_idle_time: bool) -> Self {
@@ -318,16 +337,19 @@ impl Trial {
         let network = self.run.network();
         Cost {
             messages: network.tally().sent - watch.before[0],
+            questions: 0,
             bytes: Some(network.tally_of_bytes().sent - watch.before[1]),
             over: Some(self.run.now().since(self.origin)),
         }
     }
 
     fn cost_of_book(&self, watch: &Watch) -> Option<Cost> {
-        let messages = watch.book?.cost(&self.run, false)?.messages();
+        let cost = watch.book?.cost(&self.run, false)?;
+        let messages = cost.messages();
         let all = self.traffic(watch);
         Some(Cost {
             messages,
+            questions: cost.questions,
             bytes: all.bytes.filter(|_| all.messages == messages),
             over: None,
         })
@@ -390,7 +412,8 @@ fn is_telling(run: &Simulation) -> bool {
         && running.any(|member| member.node.dissemination().has_news())
 }
 
-fn is_quiet(run: &Simulation) -> bool {
+/// Returns whether the nodes have stopped telling, and no message is in flight.
+pub(crate) fn is_quiet(run: &Simulation) -> bool {
     !never_rests(run) && !is_telling(run) && run.network().in_flight() == 0
 }
 

@@ -54,7 +54,7 @@ pub(crate) fn headline(condition: &str, focus: Focus, readings: &[Reading; 2]) -
             false_verdicts(theirs.false_verdicts)
         )
     });
-    let traffic = price(our_cost, their_cost);
+    let traffic = price(focus, our_cost, their_cost);
     let is_same_traffic = traffic.is_none();
     rest.extend(traffic);
     match verdicts {
@@ -108,7 +108,9 @@ fn clause(focus: Focus, finding: &Finding) -> String {
         (Focus::Guesses, false) => {
             format!("{in_time} the worst guess misses the true average by {figure}")
         }
-        (Focus::Peers, true) => format!("all {all} stay connected, and each is known by {figure}"),
+        (Focus::Peers, true) => {
+            format!("all {all} stay connected, and each is known by {figure} others")
+        }
         (Focus::Peers, false) => {
             format!("the room falls apart, and its largest group has {figure}")
         }
@@ -169,10 +171,17 @@ fn false_verdicts(count: u64) -> String {
 }
 
 /// Says how the traffic differs; `None` if it is about the same.
-fn price(ours: &Cost, theirs: &Cost) -> Option<String> {
+fn price(focus: Focus, ours: &Cost, theirs: &Cost) -> Option<String> {
     let ratio = |a: f64, b: f64| a.max(1e-9) / b.max(1e-9);
     let differ = |a: f64, b: f64| ratio(a, b).max(ratio(b, a)) >= ALIKE;
     let byte_rate = |cost: &Cost| cost.per_second(cost.bytes?);
+
+    // Talk that never ends is about all books.
+    let [for_all, for_one] = if matches!(focus, Focus::Book(_)) {
+        [" for all books", " for this book"]
+    } else {
+        ["", ""]
+    };
 
     match [ours, theirs].map(|cost| cost.per_second(cost.messages)) {
         [None, None] if theirs.messages < ours.messages => Some(format!(
@@ -186,12 +195,12 @@ fn price(ours: &Cost, theirs: &Cost) -> Option<String> {
             )
         }),
         [Some(own), None] => Some(format!(
-            "It stops after {}; your room keeps sending {} a second.",
+            "It stops after {}{for_one}; your room keeps sending {} a second{for_all}.",
             counted(theirs.messages, "message"),
             rate(own)
         )),
         [None, Some(other)] => Some(format!(
-            "It keeps sending {} messages a second; your room stops after {}.",
+            "It keeps sending {} messages a second{for_all}; your room stops after {}{for_one}.",
             rate(other),
             grouped(ours.messages)
         )),
@@ -269,7 +278,7 @@ pub(crate) fn figures(focus: Focus, reading: &Reading) -> (Phrase, String) {
             details.push(format!("at the end up to {} off", error(ppm as f64 / 1e4)));
         }
         (Focus::Peers, _, Some(overlay)) => {
-            details.push(format!("each known by {}", degrees(overlay)))
+            details.push(format!("each known by {}", degrees(overlay)));
         }
         _ => {}
     }
@@ -282,6 +291,11 @@ pub(crate) fn figures(focus: Focus, reading: &Reading) -> (Phrase, String) {
                 bytes(size.round() as u64)
             )
         }
+        (None, _) if cost.questions > 0 => format!(
+            "{} with the book, and {} that announce or ask",
+            counted(cost.messages - cost.questions, "message"),
+            grouped(cost.questions)
+        ),
         (None, Some(size)) => format!(
             "{} and {} {what}",
             counted(cost.messages, "message"),

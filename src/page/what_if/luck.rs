@@ -10,8 +10,10 @@ use crate::experiments::what_if::{Cost, Finding, Reading, SEEDS, SeedSeries};
 
 /// Between two series of twenty, one wins this share of all pairs of runs by chance only once in twenty times (Mann-Whitney).
 const CLEAR_SHARE: f64 = 0.68;
-/// The share of a series that is unusually low, and the share that is unusually high.
-const TAIL: f64 = 0.1;
+/// A pair of runs is unusual if its difference is that many times the typical one, or that many times less.
+const UNUSUAL_RATIO: f64 = 2.0;
+/// The difference between the numbers of seeds that leave nodes out, from which it is mentioned.
+const SHORTFALLS_MIN: usize = 3;
 
 /// What the height of a dot stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -158,7 +160,15 @@ impl Scale {
                 }
             ),
             Axis::Error => "Error of the worst guess, in percent".to_owned(),
-            Axis::Time => "Seconds until all are there".to_owned(),
+            Axis::Time => format!(
+                "Seconds until all {}",
+                match focus {
+                    Focus::Book(_) => "have heard",
+                    Focus::Crash(_) => "have noticed",
+                    Focus::Guesses => "are within 1%",
+                    Focus::Agreement | Focus::Peers => "agree",
+                }
+            ),
             Axis::FalseVerdicts => "Running nodes declared dead".to_owned(),
             Axis::Spread => "Highest minus lowest in-degree".to_owned(),
             Axis::Messages => format!("Messages {period}"),
@@ -231,11 +241,9 @@ impl Runs<'_> {
         }
     }
 
-    /// Says what other seeds give, and whether the pair is unusual; `None` until they have all run, or if most have no result.
-    pub(crate) fn verdict(&self) -> Option<String> {
-        let (done, all) = self.series.progress();
-        let scale = self.scale(self.main_axis());
-        let series = self.columns.map(|column| {
+    /// Returns the sorted values of the other seeds in both rooms.
+    fn values(&self, scale: Scale) -> [Vec<f64>; 2] {
+        self.columns.map(|column| {
             let mut values = Vec::from_iter(
                 self.series
                     .readings(column)
@@ -243,13 +251,32 @@ impl Runs<'_> {
             );
             sort::sort_by(&mut values, f64::total_cmp);
             values
-        });
-        if done < all || series.iter().any(|values| 2 * values.len() as u64 <= SEEDS) {
+        })
+    }
+
+    /// Says what other seeds give, and whether the pair is unusual; `None` until they have all run.
+    pub(crate) fn verdict(&self) -> Option<String> {
+        let (done, all) = self.series.progress();
+        if done < all {
             return None;
+        }
+        let scale = self.scale(self.main_axis());
+        let series = self.values(scale);
+        if series.iter().any(|values| 2 * values.len() as u64 <= SEEDS) {
+            return Some("Most runs with other seeds have no result, so they cannot tell whether that was luck.".to_owned());
         }
 
         let pair = [scale.value(&self.pair[0])?, scale.value(&self.pair[1])?];
-        let medians = series.each_ref().map(|values| values[values.len() / 2]);
+        let sentences = [
+            Some(self.luck(scale, pair, &series)),
+            self.shortfalls(scale),
+            self.false_verdicts(),
+        ];
+        Some(Vec::from_iter(sentences.into_iter().flatten()).join(" "))
+    }
+
+    fn luck(&self, scale: Scale, pair: [f64; 2], series: &[Vec<f64>; 2]) -> String {
+        let medians = series.each_ref().map(|values| median(values));
         let [own, other] = medians.map(|median| scale.write(median));
         let typical = match scale.axis {
             Axis::Reached => format!("{other} {}", scale.axis.label(self.focus).to_lowercase()),
@@ -260,32 +287,66 @@ impl Runs<'_> {
         let differs = scale.write(pair[0]) != scale.write(pair[1]);
 
         let wins = share_of_wins(&series[1], &series[0]);
-        if wins.max(1.0 - wins) < CLEAR_SHARE {
+        if !is_clear(wins) {
             let luck = if differs { "That may be luck: " } else { "" };
-            return Some(format!(
-                "{luck}{seeds} show no clear difference, typically {typical} against {own}."
-            ));
+            let what = if scale.axis == Axis::Time {
+                " in time"
+            } else {
+                ""
+            };
+            return format!(
+                "{luck}{seeds} show no clear difference{what}, typically {typical} against {own}."
+            );
         }
-        let is_in_tail = |side: usize| {
-            let rank = share_of_wins(&pair[side..=side], &series[side]);
-            rank.min(1.0 - rank) < TAIL && scale.write(pair[side]) != scale.write(medians[side])
-        };
-        let is_unusual =
-            !differs || (pair[1] > pair[0]) != (wins > 0.5) || is_in_tail(0) || is_in_tail(1);
-        let lead = if is_unusual {
-            "This pair of runs is unusual"
-        } else {
+
+        let ratio = (pair[1] - pair[0]) / (medians[1] - medians[0]);
+        let has_usual_size =
+            !ratio.is_finite() || (1.0 / UNUSUAL_RATIO..=UNUSUAL_RATIO).contains(&ratio);
+        let lead = if !differs || (pair[1] > pair[0]) != (wins > 0.5) {
+            "This pair of runs misleads"
+        } else if has_usual_size {
             "That is no luck"
+        } else if ratio < 1.0 {
+            "The difference is usually larger"
+        } else {
+            "The difference is usually smaller"
         };
-        Some(if own == other {
+        if own == other {
             let way = if wins > 0.5 { "more" } else { "less" };
             format!(
                 "{lead}: {seeds} typically give {typical} in both, but often {way} after the change."
             )
         } else {
             format!("{lead}: {seeds} typically give {typical} instead of {own}.")
-        })
+        }
     }
+
+    /// Says how many seeds leave nodes out. A typical time would hide them.
+    fn shortfalls(&self, scale: Scale) -> Option<String> {
+        let [own, other] = self
+            .values(scale)
+            .map(|times| times.iter().filter(|time| time.is_infinite()).count());
+        (own.abs_diff(other) >= SHORTFALLS_MIN)
+            .then(|| format!("In {other} of them not all get there, against {own}."))
+    }
+
+    fn false_verdicts(&self) -> Option<String> {
+        let scale = self.scale(Axis::FalseVerdicts);
+        let series = self.values(scale);
+        let [own, other] = series.each_ref().map(|values| scale.write(median(values)));
+        let is_news = matches!(self.focus, Focus::Crash(_))
+            && own != other
+            && is_clear(share_of_wins(&series[1], &series[0]));
+        is_news.then(|| format!("Their false verdicts go from {own} to {other}."))
+    }
+}
+
+fn median(sorted: &[f64]) -> f64 {
+    sorted[sorted.len() / 2]
+}
+
+fn is_clear(share_of_wins: f64) -> bool {
+    share_of_wins.max(1.0 - share_of_wins) >= CLEAR_SHARE
 }
 
 /// Returns the share of all pairs in which the value from `ours` is higher. A tie counts half.

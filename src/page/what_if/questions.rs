@@ -184,7 +184,13 @@ pub(crate) fn questions(premise: &Premise) -> (Vec<Question>, usize) {
     if is_about_news {
         all.extend(switches(room));
     }
-    all.extend(other_options(room, &numbers));
+    for mut question in other_options(room, &numbers) {
+        // A rule may hold the number of an option whose word is still to choose.
+        if all.iter().any(|other| other.subject == question.subject) {
+            question.subject = format!("the kind of {}", question.subject);
+        }
+        all.push(question);
+    }
     (all, first)
 }
 
@@ -504,8 +510,18 @@ fn size_and_shape(premise: &Premise) -> [Option<Question>; 2] {
         has_shape && *shape != room.topology() && is_possible(plan, &change(*shape))
     });
     let variants = [room.topology()].into_iter().chain(shapes).map(|shape| {
-        let words = Setting::Topology(shape).value();
-        Variant::new(words.clone(), format!("the shape “{words}”"), change(shape))
+        let words = match shape {
+            Topology::Random(count) => {
+                format!("a ring and {} each", counted(count.into(), "random link"))
+            }
+            Topology::Regular(count) => format!("{} each", counted(count.into(), "random link")),
+            _ => Setting::Topology(shape).value(),
+        };
+        let name = format!("the shape “{words}”");
+        Variant {
+            short: Setting::Topology(shape).value(),
+            ..Variant::new(words, name, change(shape))
+        }
     });
     [
         size,

@@ -97,8 +97,8 @@ fn each_kind_of_room_has_its_own_gain_and_price() {
         answers,
         [
             "With fanout 2, 2 of 16 never hear. It saves 36 messages.",
-            "With Anti-entropy, all 16 hear within 10.9 s, instead of 3.6 s. It keeps sending 10 messages a second; your room stops \
-             after 64.",
+            "With Anti-entropy, all 16 hear within 10.9 s, instead of 3.6 s. It keeps sending 10 messages a second for all books; \
+             your room stops after 64 for this book.",
             "With Scuttlebutt, all 5 agree after 4.0 s, instead of 5.0 s. It sends 7.7 messages a second instead of 4.8, and 823 B \
              instead of 2.0 kB.",
             "With Direct mail, all 5 agree after 2.3 s, instead of 5.0 s. It stops after 20 messages; your room keeps sending 4.8 a \
@@ -108,7 +108,7 @@ fn each_kind_of_room_has_its_own_gain_and_price() {
              It sends 5.6 messages a second instead of 8.0, and 501 B instead of 992 B.",
             "With loss 30%, the room falls apart, and its largest group has 4 of 12. It sends 17 messages a second instead of 32, \
              and 8.6 kB instead of 24.6 kB.",
-            "With “View size” 5, all 12 stay connected, and each is known by 2 to 7, instead of 1 to 6. It sends about as much.",
+            "With “View size” 5, all 12 stay connected, and each is known by 2 to 7 others, instead of 1 to 6. It sends about as much.",
             "With TTL 2, 3 of 9 have not heard after 30 rounds. It sends 14 messages a second instead of 29.",
             "With 4 nodes, all 4 hear within 3.3 s, instead of 4.3 s. It sends 4.0 messages a second instead of 29.",
             "If there had been no “cut ada <-> edsger”, all notice the failure within 12.3 s, instead of 11.8 s. It sends 4.5 \
@@ -300,6 +300,7 @@ fn verdict(pair: [u64; 2], lowest: [u64; 2]) -> Option<String> {
             finding,
             Cost {
                 messages: 1,
+                questions: 0,
                 bytes: None,
                 over: None,
             },
@@ -338,26 +339,84 @@ fn other_seeds_tell_luck_from_a_real_difference() {
         verdict([18, 62], [10, 50]).unwrap(),
         format!("That is no luck: {typical}")
     );
-    for unusual in [[18, 80], [5, 62], [29, 62]] {
-        assert_eq!(
-            verdict(unusual, [10, 50]).unwrap(),
-            format!("This pair of runs is unusual: {typical}")
-        );
-    }
-    // Both are usual runs, but the wrong one is ahead.
-    assert!(
-        verdict([25, 22], [10, 18])
+    let lead = |pair, lowest| {
+        verdict(pair, lowest)
             .unwrap()
-            .starts_with("This pair of runs is unusual")
+            .split(':')
+            .next()
+            .unwrap()
+            .to_owned()
+    };
+    assert_eq!(
+        [[5, 95], [29, 45], [25, 22]].map(|pair| lead(pair, [10, 50])),
+        [
+            "The difference is usually smaller",
+            "The difference is usually larger",
+            "This pair of runs misleads"
+        ]
     );
     assert_eq!(
         verdict([15, 25], [10, 11]).unwrap(),
-        "That may be luck: 20 other seeds show no clear difference, typically 2.1 s against 2.0 s."
+        "That may be luck: 20 other seeds show no clear difference in time, typically 2.1 s against 2.0 s."
     );
     assert!(
         verdict([15, 15], [10, 11])
             .unwrap()
             .starts_with("20 other seeds show no")
+    );
+}
+
+fn verdict_of(premise: &Premise, subject: &str, value: &str) -> String {
+    let plans = pair(premise, subject, value).1.plans;
+    let pair = plans.each_ref().map(reading);
+    let series = done(SeedSeries::of(plans.into()));
+    Runs {
+        focus: premise.plan.focus,
+        pair: &pair,
+        series: &series,
+        columns: [0, 1],
+    }
+    .verdict()
+    .unwrap()
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn other_seeds_tell_what_the_typical_time_hides() {
+    let left_out = verdict_of(&of_showcase("infect-and-die"), "the fanout", "8");
+    assert!(
+        left_out.contains("In 0 of them not all get there, against "),
+        "{left_out}"
+    );
+    let accused = verdict_of(&of_showcase("heartbeat"), "“Dead after”", "2");
+    assert!(
+        accused.contains("Their false verdicts go from 0 to "),
+        "{accused}"
+    );
+}
+
+#[test]
+fn other_seeds_have_the_people_whom_the_commands_name() {
+    let run = set_up(CROWD);
+    let name = run.simulation.directory().label(NodeId(8004)).to_string();
+    let plan = premise(&format!("{CROWD}\nat 3s kill {name}"), None).plan;
+    for piece in 0..3 {
+        let trial = finished(SeedSeries::of(vec![plan.clone()]).begin(piece));
+        assert!(matches!(trial.reading(), Some(Reading::Measured(finding, _)) if finding.of == 7));
+    }
+}
+
+#[test]
+fn a_shape_that_will_not_last_is_said_to_be_the_start() {
+    let remarks = |room: &str| {
+        pair(&premise(room, None), "the shape", "line")
+            .1
+            .remarks
+            .len()
+    };
+    assert_eq!(
+        [CROWD, &CROWD.replace("peers 0", "peers 4")].map(remarks),
+        [0, 1]
     );
 }
 
@@ -451,6 +510,14 @@ fn assert_true_of_its_run(plan: &Plan, trial: &Trial, what: &str) {
 #[track_caller]
 fn assert_every_question_is_answered(premise: &Premise, room: &str) {
     let focus = premise.plan.focus;
+    let subjects = subjects(premise);
+    assert!(
+        subjects
+            .iter()
+            .enumerate()
+            .all(|(index, it)| !subjects[..index].contains(it)),
+        "{subjects:?}"
+    );
     for question in questions(premise).0 {
         let is_race = question.subject == "the protocol";
         for (index, variant) in question.variants.iter().enumerate() {

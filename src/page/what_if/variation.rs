@@ -11,7 +11,7 @@ use crate::protocol::guide::{Entry, Wiring, running};
 use crate::protocol::{Layer, ProtocolConfig};
 use crate::recording::TimedCommand;
 use crate::scenario::file::is_same_thing;
-use crate::settings::{GOSSIP, TTL};
+use crate::settings::{GOSSIP, PEERS, TTL};
 use crate::simulation::{Simulation, Status};
 use crate::topology::Topology;
 
@@ -45,10 +45,22 @@ impl Pair {
             Change::Protocol(rival) => race(premise, *rival),
             _ => Self {
                 plans: [premise.plan.clone(), changed(&premise.plan, change)],
-                remarks: Vec::new(),
+                remarks: Vec::from_iter(shape_remark(premise, change)),
             },
         }
     }
+}
+
+/// Says that a shape does not last, if the nodes add links of their own.
+fn shape_remark(premise: &Premise, change: &Change) -> Option<String> {
+    let room = &premise.room;
+    let membership = room.choice().about_membership();
+    let adds_links = membership.learns_peers && room.settings()[PEERS] > 0
+        || membership.keeps_watch
+        || membership.has_partial_views();
+    (matches!(change, Change::Shape { .. }) && adds_links).then(|| {
+        "The shape is only the start: these nodes find more peers as they gossip.".to_owned()
+    })
 }
 
 /// Returns a plan with a change other than that of the protocol.

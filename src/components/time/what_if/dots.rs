@@ -179,8 +179,10 @@ fn RunMenu(RunMenuProps { act, chart }: &RunMenuProps) -> Html {
         .nth(*chosen)
         .map(|dot| dot.piece);
     let groups = chart.columns.iter().map(|(label, dots)| {
-        let options = dots.iter().map(|dot| {
-            html! { <option selected={Some(dot.piece) == piece}>{ format!("{label}: {}", dot.words) }</option> }
+        let options = (1..).zip(dots).map(|(number, dot)| {
+            html! {
+                <option selected={Some(dot.piece) == piece}>{ format!("{label}, run {number}: {}", dot.words) }</option>
+            }
         });
         html! { <optgroup label={label.clone()}>{ for options }</optgroup> }
     });
