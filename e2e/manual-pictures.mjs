@@ -13,6 +13,8 @@ import { button, card, playButton, rest, seek } from "./support/page.mjs";
 const DOCS = new URL("../docs/", import.meta.url);
 const QUALITY = 60;
 const FILM = { frames: 56, frameMs: 250, quality: 30, bytesMax: 1_000_000 };
+/** The live figures whose stills are screenshots. The tests of src/page/essay/crowd.rs draw the others. */
+const LIVE_FIGURES = ["close-flooding", "close-rumor", "close-anti-entropy", "close-swim", "race"];
 const TOUR = readFileSync(new URL("tour.md", DOCS), "utf8");
 const CONSUL = 'datacenter = "dc1"\n\ngossip_lan {\n  probe_interval = "700ms"\n  suspicion_mult = 3\n}\n';
 
@@ -122,12 +124,31 @@ const PICTURES = {
   },
   lesson: { path: "?lesson=ttl" },
   phone: { path: stop("watch"), act: (page) => play(page, 4.6), viewport: { width: 390, height: 720 } },
+  ...Object.fromEntries(LIVE_FIGURES.map((name) => [`gossip-${name}`, stillOf(name)])),
 };
 
+/** Returns the picture that stands for a live figure of "How gossip works", without its controls. */
+function stillOf(name) {
+  const figure = (page) => page.locator(`[data-figure="gossip-${name}"] .figure-parts`);
+  return {
+    path: "manual-gossip.html",
+    reducedMotion: "reduce",
+    async act(page) {
+      await figure(page).scrollIntoViewIfNeeded();
+      await figure(page).locator(".figure-drawing, .race-lane:nth-child(5)").waitFor();
+    },
+    async save(page, file) {
+      const { x, y, width } = await figure(page).boundingBox();
+      const height = (await figure(page).locator(".figure-buttons").boundingBox()).y - y;
+      await still(page, file, { x, y: y + (await page.evaluate(() => scrollY)), width, height, scale: 1 });
+    },
+  };
+}
+
 /** Playwright itself writes no WebP, which is a third of the size of a PNG. */
-async function still(page, file) {
+async function still(page, file, clip) {
   const session = await page.context().newCDPSession(page);
-  const { data } = await session.send("Page.captureScreenshot", { format: "webp", quality: QUALITY });
+  const { data } = await session.send("Page.captureScreenshot", { format: "webp", quality: QUALITY, clip });
   writeFileSync(file, data, "base64");
 }
 

@@ -12,9 +12,8 @@ use web_sys::{File, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::base::text::printable;
-use crate::components::essay::{LiveFigure, LiveFigureProps};
+use crate::components::essay;
 use crate::components::widgets::picture_controls::PictureControls;
-use crate::experiments::essay::Topic;
 use crate::page::action::{Action, PageAction};
 use crate::page::env::{Effect, Env, Stopwatch};
 use crate::page::model::keyboard::KeyMeaning;
@@ -55,18 +54,12 @@ pub fn mount() {
 fn mount_figures() {
     let env: Rc<dyn Env> = Rc::new(BrowserEnv::new());
     let start_stopwatch = Callback::from(move |()| Stopwatch::start(&env));
-    for (topic, name) in Topic::ALL {
-        if let Ok(Some(root)) = document().query_selector(&format!("[data-figure={name}]")) {
-            yew::Renderer::<LiveFigure>::with_root_and_props(
-                root,
-                LiveFigureProps {
-                    start_stopwatch: start_stopwatch.clone(),
-                    topic,
-                },
-            )
-            .render();
-        }
-    }
+    let root = |name: &str| {
+        document()
+            .query_selector(&format!("[data-figure={name}]"))
+            .ok()?
+    };
+    essay::mount(root, &start_stopwatch);
 }
 
 /// The messages of the root component.

@@ -11,7 +11,7 @@ const dotCount = async (figure) => (await figure.locator(".other-runs").getAttri
 
 test.inBothBuilds("essay: a figure works once it is in sight, takes keys, and stores nothing", async ({ newPage }) => {
   const page = await newPage({ path, reducedMotion: "reduce" });
-  await becomes(() => sentence(figureOf(page, "fanout")), /^This run: 60 of 60 heard in .* in 20 runs/);
+  await becomes(() => sentence(figureOf(page, "fanout")), /^This run: \d+ of 60 heard in .* in 20 runs/);
   const flooding = figureOf(page, "flooding");
   assert.equal(await sentence(flooding), "");
 
@@ -21,12 +21,41 @@ test.inBothBuilds("essay: a figure works once it is in sight, takes keys, and st
   const first = await flooding.getByRole("link").getAttribute("href");
   await flooding.getByRole("button", { name: "Another run" }).click();
   await becomes(async () => (await flooding.getByRole("link").getAttribute("href")) === first, false);
-  await becomes(
-    async () => decodeURIComponent(await flooding.getByRole("link").getAttribute("href")),
-    /#seed \d+; .*loss 100%/,
-  );
   assert.deepEqual(await page.evaluate(() => [localStorage.length, sessionStorage.length]), [0, 0]);
   assert.deepEqual((await axe(page)).violations, []);
+});
+
+test.inBothBuilds("essay: a close-up takes clicks and keys, and the race its sliders", async ({ newPage }) => {
+  const page = await newPage({ path, reducedMotion: "reduce" });
+  const closeUp = figureOf(page, "close-flooding");
+  const time = closeUp.getByRole("slider", { name: "Time" });
+  await time.press("Home");
+  await closeUp.getByRole("button", { name: "Kill Grace" }).click();
+  await page.keyboard.press("ArrowRight");
+  await page.keyboard.press("Enter");
+  await becomes(() => closeUp.getByRole("button", { pressed: true }).count(), 2);
+  await time.press("End");
+  await becomes(() => sentence(closeUp), "1 of 5 heard");
+
+  await closeUp.getByRole("button", { name: "Start afresh" }).click();
+  await closeUp.getByRole("button", { name: "Cut the link between Ada and Grace" }).click();
+  await becomes(() => closeUp.locator(".figure-lines .line-cut").count(), 1);
+
+  const race = figureOf(page, "race");
+  await race.getByRole("slider", { name: "Loss" }).press("Home");
+  await race.getByRole("slider", { name: "Crashes" }).press("Home");
+  await becomes(() => race.locator(".race-lane").first().innerText(), /63 of 63 heard/);
+  assert.deepEqual((await axe(page)).violations, []);
+});
+
+test("essay: it stands by itself, and a figure plays in a very low window", async ({ newPage }) => {
+  const page = await newPage({ path, viewport: { width: 800, height: 160 } });
+  assert.equal(await page.locator("nav.contents").count(), 0);
+  assert.match(await page.locator('meta[property="og:description"]').getAttribute("content"), /^One computer/);
+
+  const closeUp = figureOf(page, "close-flooding");
+  await closeUp.locator(".figure-room").scrollIntoViewIfNeeded();
+  await becomes(() => sentence(closeUp), /^[2-7] of 7 heard/);
 });
 
 test("essay: nothing moves when the figures come alive, and paper has their stills", async ({ newPage, site }) => {
@@ -42,7 +71,7 @@ test("essay: nothing moves when the figures come alive, and paper has their stil
   const [, height] = await size();
 
   await (await request).continue();
-  await becomes(() => page.locator(".figure-parts").count(), 9);
+  await becomes(() => page.locator(".figure-parts").count(), 14);
   assert.deepEqual(await size(), [390, height]);
 
   await page.emulateMedia({ media: "print" });

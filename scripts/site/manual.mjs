@@ -13,6 +13,7 @@ import { fileURLToPath } from "node:url";
 import { buildSync } from "../../editor/node_modules/esbuild/lib/main.js";
 import { Marked, Renderer } from "../../editor/node_modules/marked/lib/marked.esm.js";
 import { APP, documents, groups, plain, read, releasedAnchors, ROOT, target } from "./documents.mjs";
+import { pictureTags } from "./preview.mjs";
 
 const START = "manual.html";
 /** The address of the manual in 0.3.0. */
@@ -55,29 +56,36 @@ function sizeOf(webp) {
   return `width="${webp.readUIntLE(24, 3) + 1}" height="${webp.readUIntLE(27, 3) + 1}"`;
 }
 
-/** Returns whether a token is the still of a live figure. No other picture is an SVG. */
-const isStill = ({ type, href }) => type === "image" && href.endsWith(".svg");
+/** Returns whether a token is the still of a live figure. */
+const isStill = ({ type, href }) => type === "image" && posix.basename(href).startsWith("gossip-");
 
 /** Returns a still with the element on which the program mounts its figure. */
 function liveFigure(path, { href, text }) {
-  const still = read(target(path, href).path);
-  const name = posix.basename(href, ".svg");
-  files.set(`picture-${name}.svg`, still);
-  const [, width, height] = /width="(\d+)[.\d]*" height="(\d+)/.exec(still);
-  const image = `<img src="./picture-${name}.svg" alt="${escape(text)}" width="${width}" height="${height}">`;
+  const still = readFileSync(new URL(target(path, href).path, ROOT));
+  const { name, base, ext } = posix.parse(href);
+  files.set(`picture-${base}`, still);
+  const size = ext === ".svg" ? /width="\d+" height="\d+"/.exec(String(still).replace(/\.0"/g, '"'))[0] : sizeOf(still);
+  const image = `<img src="./picture-${base}" alt="${escape(text)}" ${size}>`;
   const note = '<div class="figure-note">Loading the simulator…</div>';
   return `<figure class="live-figure">${image}<div data-figure="${name}">${note}</div></figure>\n`;
 }
 
-/** Returns the security policy and the script of a page with live figures, which runs the app's program. */
-function withProgram() {
+/** Returns the security policy and the head of a page with live figures, which runs the app's program and has a preview. */
+function withProgram(document) {
   const [js, wasm] = ["js", "wasm"].map((kind) => posix.basename(new RegExp(` data-${kind}="([^"]+)"`).exec(app)[1]));
   const [size = ""] = / data-size="\d+"/.exec(app) ?? [];
   const released = app.includes(" data-rest=") ? " data-released" : "";
   const essay = `<script defer src="./essay.js" data-js="./${js}" data-wasm="./${wasm}"${size}${released}></script>`;
+  const description = escape(plain(document.tokens.find(({ type }) => type === "paragraph").tokens));
+  const preview = [
+    `<meta name="description" content="${description}">`,
+    `<meta property="og:title" content="${escape(document.title)}">`,
+    `<meta property="og:description" content="${description}">`,
+    pictureTags(process.env.SITE_URL, [...files.keys()], "picture-gossip-close-flooding"),
+  ];
   return {
     policy: /content="(default-src[^"]+)"/.exec(app)[1],
-    script: `<script defer src="./loader.js"></script>${essay}`,
+    head: `<script defer src="./loader.js"></script>${essay}${preview.join("")}`,
   };
 }
 
@@ -122,7 +130,7 @@ function html({ path }, tokens) {
 }
 
 /** Returns a whole page. */
-function page(title, main, aside = "", { policy = POLICY, script = "" } = {}) {
+function page(title, main, aside = "", { policy = POLICY, head = "" } = {}) {
   const places = Object.entries(PLACES).map(([place, query]) => `<a href="./${query}">${place}</a>`);
   return `<!doctype html>
 <html lang="en">
@@ -132,7 +140,7 @@ function page(title, main, aside = "", { policy = POLICY, script = "" } = {}) {
 <title>${escape(title)}</title>
 <link rel="icon" href="./${/favicon[\w-]*\.svg/.exec(app)[0]}">
 <link rel="stylesheet" href="./manual.css">
-<script src="./manual.js"></script>${script}
+<script src="./manual.js"></script>${head}
 <header class="header">
 <a class="brand" href="./"><svg class="logo" viewBox="0 0 24 24" aria-hidden="true"><path d="${LOGO}"/></svg>Watercooler</a>
 <nav class="places" aria-label="Places">${places.join("")}<a href="./${START}" aria-current="true">Manual</a></nav>
@@ -206,15 +214,15 @@ function outlineOf(sections) {
 function documentPage(document) {
   const [title, ...rest] = document.tokens;
   const outline = outlineOf(document.sections);
-  // A page with figures opens on its first one, and has the outline before its first section.
+  // A page with figures stands by itself. It opens on its first one, and has the outline before its first section.
   const hasFigures = document.links.some(isStill);
   const lead = rest.splice(0, hasFigures ? rest.findIndex(({ depth }) => depth === 2) : 0);
   const main = html(document, [title, ...lead]) + outline + html(document, rest);
   return page(
     `${document.title} · Watercooler`,
     main,
-    sidebar(document.path) + forwardsOf(document.name, document.headings),
-    hasFigures ? withProgram() : {},
+    (hasFigures ? "" : sidebar(document.path)) + forwardsOf(document.name, document.headings),
+    hasFigures ? withProgram(document) : {},
   );
 }
 

@@ -14,11 +14,13 @@ use crate::display::geometry::{Size, Spot, px, width_of};
 use crate::display::layout::figure::{Placing, TAG_FONT_EM, TAG_HEIGHT_EM, Way, place};
 use crate::display::people::colour_class;
 use crate::display::snapshot::Status;
-use crate::page::figure::{Figure, Person, Tone, short};
+use crate::page::figure::{Figure, Person, Target, Tone, short};
 
 use messages::{FigureMessages, LinkCurves};
+use targets::targets;
 
 mod messages;
+mod targets;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct FigurePictureProps {
@@ -28,6 +30,9 @@ pub(super) struct FigurePictureProps {
     pub is_motion_reduced: bool,
     /// The text size; 1 is the default.
     pub text_scale: f64,
+    /// Makes its people and links buttons.
+    #[prop_or_default]
+    pub on_press: Option<Callback<Target>>,
 }
 
 /// The picture, as large as the space allows, with its legend.
@@ -46,6 +51,7 @@ pub(super) fn FigurePicture(props: &FigurePictureProps) -> Html {
                         text_scale={props.text_scale}
                         animation={props.animation.clone()}
                         is_motion_reduced={props.is_motion_reduced}
+                        on_press={props.on_press.clone()}
                     />
                 }
             </div>
@@ -84,6 +90,8 @@ pub(super) struct FigureDrawingProps {
     pub animation: Option<Animation>,
     #[prop_or_default]
     pub is_motion_reduced: bool,
+    #[prop_or_default]
+    pub on_press: Option<Callback<Target>>,
 }
 
 /// The picture at a given size.
@@ -122,29 +130,36 @@ pub(super) fn FigureDrawing(props: &FigureDrawingProps) -> Html {
         .as_ref()
         .map(|(index, content)| delivery_bubble(content, *index, &placing, size))
         .unzip();
+    let buttons = props
+        .on_press
+        .as_ref()
+        .map(|on_press| targets(figure, &placing, &link_curves, on_press));
     html! {
-        <svg
-            class="figure-drawing"
-            viewBox={view_box(size)}
-            role="img"
-            aria-label={figure.words()}
-            style={format!("font-size: {}px", px(font_size))}
-        >
-            <g>{ for headings }</g>
-            <g class="figure-lines">{ for lines }</g>
-            <g>{ for walls }</g>
-            <FigureMessages
-                {figure}
-                placing={&placing}
-                {link_curves}
-                {bubble_box}
-                animation={props.animation.clone()}
-                is_motion_reduced={props.is_motion_reduced}
-            />
-            <g>{ for people.clone().map(|(index, person)| person_shape(person, index, &placing)) }</g>
-            <g>{ for people.filter_map(|(index, person)| fault_tag(person, index, &placing, size)) }</g>
-            { for bubble }
-        </svg>
+        <>
+            <svg
+                class="figure-drawing"
+                viewBox={view_box(size)}
+                role="img"
+                aria-label={figure.words()}
+                style={format!("font-size: {}px", px(font_size))}
+            >
+                <g>{ for headings }</g>
+                <g class="figure-lines">{ for lines }</g>
+                <g>{ for walls }</g>
+                <FigureMessages
+                    {figure}
+                    placing={&placing}
+                    {link_curves}
+                    {bubble_box}
+                    animation={props.animation.clone()}
+                    is_motion_reduced={props.is_motion_reduced}
+                />
+                <g>{ for people.clone().map(|(index, person)| person_shape(person, index, &placing)) }</g>
+                <g>{ for people.filter_map(|(index, person)| fault_tag(person, index, &placing, size)) }</g>
+                { for bubble }
+            </svg>
+            { for buttons }
+        </>
     }
 }
 
@@ -295,14 +310,17 @@ fn person_shape(person: &Person, index: usize, placing: &Placing) -> Html {
     }
 }
 
-/// The tag with a person's faults: below them if there is room, or else above. In a crowded column it is on their left.
+/// The tag with a person's faults or remark: below them if there is room, or else above. In a crowded column it is on their left.
 fn fault_tag(
     person: &Person,
     index: usize,
     placing: &Placing,
     picture_size @ (_, picture_height): Size,
 ) -> Option<Html> {
-    let text = person.fault.as_ref()?;
+    let (class, text) = match person.remark {
+        Some(remark) => ("figure-remark", remark),
+        None => ("figure-fault", person.fault.as_deref()?),
+    };
     let spot = placing.spot(index);
     let font_size = placing.font;
     let offset = person_half_height(placing, index) + (0.45 + TAG_HEIGHT_EM / 2.0) * font_size;
@@ -329,13 +347,13 @@ fn fault_tag(
         && !(0..placing.sizes.len())
             .any(|other| placing.touches(other, beside, tag_size(text, font_size)))
     {
-        return Some(tag("figure-fault", text, beside, font_size));
+        return Some(tag(class, text, beside, font_size));
     }
 
     let is_below = !has_book && spot.y + offset + font_size < picture_height;
     let centre = Spot::at(spot.x, spot.y + if is_below { offset } else { -offset });
     Some(tag(
-        "figure-fault",
+        class,
         text,
         clamp_tag_centre(centre, text, font_size, picture_size),
         font_size,

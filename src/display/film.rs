@@ -2,30 +2,35 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::book_trace::{BookTrace, Fate};
-use super::geometry::{Size, Spot, distance, on_circle, px, segment};
+use super::book_trace::BookTrace;
+use super::geometry::{Size, Spot, on_circle, px, segment};
 use super::layout::rings::Rings;
 use super::svg::Shape;
 use crate::base::time::{SimTime, Span};
 use crate::journal::EventKind;
 use crate::message::{Liveness, NodeId};
-use crate::simulation::Simulation;
+use crate::simulation::{Simulation, Status};
+use journeys::{Journey, Kind};
+
+mod journeys;
 
 /// The size of the picture, in pixels.
 pub(crate) const SIZE: Size = (380.0, 330.0);
-/// The most messages without news that are drawn at once.
+/// The most messages in flight that have a dot.
 const MOVING_MAX: usize = 300;
-/// The distance of a cross from its sender, in pixels.
-const NEAR_PX: f64 = 15.0;
+/// The time for which the line of a message stays after its end, unless it stays for good.
+const AFTERGLOW: Span = Span::from_millis(400);
+/// The radius of a round picture, in pixels.
+const RADIUS_PX: f64 = 144.0;
 
-/// The arrangement of the nodes.
+/// The arrangement of the nodes. None depends on who hears the book.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Seats {
     AroundOwner,
     /// In rings by their distance from the book's owner. The links are drawn.
     ByLinks,
-    /// In rings by the hops that the book took to them, and outside if it never came.
-    ByHops,
+    /// Evenly on a disc around the book's owner.
+    Crowd,
     /// In two circles, with a wall between them.
     Halves {
         healed_at: SimTime,
@@ -37,6 +42,8 @@ pub(crate) enum Seats {
 pub(crate) enum Mark {
     /// It has the book, or thinks that the crashed node is dead.
     Heard,
+    /// It has the book, and no longer tells it.
+    Stopped,
     /// It runs, but some node suspects it.
     Suspected,
     /// It runs, but some node has declared it dead. The mark stays, as it does in the count.
@@ -53,16 +60,6 @@ struct Spell {
     until: SimTime,
 }
 
-/// A message with the book, from its sender to the place at which it ended.
-#[derive(Clone, Copy, Debug)]
-struct Journey {
-    from: Spot,
-    to: Spot,
-    sent_at: SimTime,
-    ended_at: SimTime,
-    fate: Fate,
-}
-
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Film {
     pub from: SimTime,
@@ -70,44 +67,73 @@ pub(crate) struct Film {
     /// The end of the split, if there is one.
     pub healed_at: Option<SimTime>,
     places: Vec<Spot>,
+    /// The radius of a node, in pixels.
+    radius: f64,
     /// The path data of the links.
     links: String,
     spells: Vec<Spell>,
     journeys: Vec<Journey>,
+    /// The ways of the book and the crosses stay. Between random nodes they would soon cover the picture.
+    keeps_ways: bool,
 }
 
 impl Film {
     /// Returns the spread of the first node's book.
     pub(crate) fn of_book(run: &Simulation, trace: &BookTrace, seats: Seats) -> Self {
+        let mut film = Self::seated(run, seats);
+        film.from = trace.began_at().unwrap_or_default();
+        for (node, id) in run.members().ids().iter().enumerate() {
+            let heard = trace.nodes[id]
+                .holdings
+                .iter()
+                .map(|it| (Mark::Heard, it.from, it.until));
+            let deaths = trace.nodes[id]
+                .statuses
+                .iter()
+                .filter(|(_, status)| *status == Status::Dead);
+            let crashed = deaths.map(|(at, _)| (Mark::Crashed, *at, SimTime::MAX));
+            film.spells
+                .extend(heard.chain(crashed).map(|(mark, from, until)| Spell {
+                    node,
+                    mark,
+                    from,
+                    until,
+                }));
+        }
+
+        film.journeys = journeys::of_book(run, trace);
+        if film.keeps_ways {
+            // Only a loss that mattered has a cross.
+            let has_heard = |node: usize| {
+                trace.nodes[&run.members().ids()[node]]
+                    .first_heard_at()
+                    .is_some()
+            };
+            film.journeys
+                .retain(|journey| journey.kind != Kind::Lost || !has_heard(journey.to));
+        }
+        let last_end = film.journeys.iter().map(|journey| journey.ended_at).max();
+        film.until = last_end.unwrap_or(film.from) + AFTERGLOW;
+        film
+    }
+
+    fn seated(run: &Simulation, seats: Seats) -> Self {
         let members = run.members();
         let count = members.len();
         let mut film = Self {
-            from: trace.began_at().unwrap_or_default(),
+            radius: (46.0 / (count as f64).sqrt()).clamp(2.0, 7.0),
+            keeps_ways: matches!(seats, Seats::AroundOwner | Seats::ByLinks),
             ..Self::default()
         };
-        let mut ways = Vec::new();
-        for (node, id) in members.ids().iter().enumerate() {
-            for holding in &trace.nodes[id].holdings {
-                film.spells.push(Spell {
-                    node,
-                    mark: Mark::Heard,
-                    from: holding.from,
-                    until: holding.until,
-                });
-                ways.extend(
-                    holding
-                        .teller
-                        .and_then(|teller| Some((members.place(teller)?, node))),
-                );
-            }
-        }
-
         match seats {
-            Seats::ByHops => film.places = in_rings(count, ways),
+            Seats::Crowd => {
+                film.places = on_disc(count);
+                film.radius = (66.0 / (count as f64).sqrt()).min(9.0);
+            }
             Seats::AroundOwner => {
                 film.places = [centre()]
                     .into_iter()
-                    .chain(in_circle(count - 1, centre(), 150.0))
+                    .chain(in_circle(count - 1, centre(), RADIUS_PX))
                     .collect();
             }
             Seats::ByLinks => {
@@ -121,9 +147,12 @@ impl Film {
                             .filter_map(|peer| Some((node, members.place(*peer)?))),
                     );
                 }
-                film.places = in_rings(count, links.clone());
-                film.links = links
-                    .iter()
+                let seating = Rings::along(0, count, links.iter().copied())
+                    .seated(SIZE, 0.5)
+                    .seating;
+                film.places = seating.seats.iter().map(|seat| seat.place).collect();
+                let once = links.iter().filter(|(a, b)| a < b);
+                film.links = once
                     .map(|&(a, b)| line(film.places[a], film.places[b]))
                     .collect();
             }
@@ -134,42 +163,23 @@ impl Film {
                 film.healed_at = Some(healed_at);
             }
         }
-
-        for carrier in &trace.carriers {
-            let place = |id| Some(film.places[members.place(id)?]);
-            let Some((from, to)) = carrier
-                .transit
-                .from
-                .and_then(place)
-                .zip(place(carrier.transit.to))
-            else {
-                continue;
-            };
-            let ended_at = carrier.transit.arrives_at;
-            film.until = film.until.max(ended_at);
-            let share = match carrier.fate {
-                Fate::Lost(_) if film.healed_at.is_some() => {
-                    (centre().x - from.x) / (to.x - from.x)
-                }
-                // Such a message may go right across the picture, so its cross stays near its sender. Only a loss that mattered has one.
-                Fate::Lost(_) if seats == Seats::ByHops => {
-                    if trace.nodes[&carrier.transit.to].first_heard_at().is_some() {
-                        continue;
-                    }
-                    (NEAR_PX / distance(from, to)).min(0.6)
-                }
-                Fate::Lost(_) => 0.6,
-                Fate::News | Fate::NoNews => 1.0,
-            };
-            film.journeys.push(Journey {
-                from,
-                to: from.towards(to, share),
-                sent_at: carrier.transit.sent_at,
-                ended_at,
-                fate: carrier.fate,
-            });
-        }
         film
+    }
+
+    /// Marks each node from the end of its last message with the book. That suits a run in which all have stopped telling.
+    pub(crate) fn mark_last_calls(&mut self) {
+        let ends = self
+            .journeys
+            .iter()
+            .filter(|journey| journey.kind != Kind::Call);
+        let last_ends = BTreeMap::from_iter(ends.map(|journey| (journey.from, journey.ended_at)));
+        let spell = |(node, from)| Spell {
+            node,
+            mark: Mark::Stopped,
+            from,
+            until: SimTime::MAX,
+        };
+        self.spells.extend(last_ends.into_iter().map(spell));
     }
 
     /// Returns what the nodes think of each other, in a run in which the first of them crashes.
@@ -223,15 +233,14 @@ impl Film {
         }
 
         spells.retain(|spell| spell.from < spell.until);
-        let places = [centre()]
-            .into_iter()
-            .chain(in_circle(members.len() - 1, centre(), 140.0))
-            .collect();
         Self {
             until,
-            places,
             spells,
-            ..Self::default()
+            journeys: journeys::calls(run)
+                .filter(|journey| journey.ended_at + AFTERGLOW <= until)
+                .collect(),
+            keeps_ways: false,
+            ..Self::seated(run, Seats::AroundOwner)
         }
     }
 
@@ -242,6 +251,15 @@ impl Film {
             .filter(|spell| spell.mark == mark)
             .map(|spell| spell.from)
             .min()
+    }
+
+    /// Returns the latest time up to an instant at which a node got a mark.
+    pub(crate) fn latest(&self, mark: Mark, now: SimTime) -> Option<SimTime> {
+        let spells = self
+            .spells
+            .iter()
+            .filter(|spell| spell.mark == mark && spell.from <= now);
+        spells.map(|spell| spell.from).max()
     }
 
     /// Returns the number of nodes that have had a mark by an instant.
@@ -263,13 +281,12 @@ impl Film {
 
     /// Returns the picture at an instant. Each kind of mark is one path.
     pub(crate) fn shapes(&self, now: SimTime) -> Vec<Shape> {
-        let radius = (46.0 / (self.places.len() as f64).sqrt()).clamp(2.0, 7.0);
         let dots = |nodes: &mut dyn Iterator<Item = usize>, extra: f64| -> String {
             nodes
                 .map(|node| {
                     disc(
                         self.places[node],
-                        radius + extra + if node == 0 { 3.0 } else { 0.0 },
+                        self.radius + extra + if node == 0 { 3.0 } else { 0.0 },
                     )
                 })
                 .collect()
@@ -283,6 +300,7 @@ impl Film {
             BTreeSet::from_iter(spells.map(|spell| spell.node))
         };
         let heard = marked(Mark::Heard);
+        let stopped = marked(Mark::Stopped);
         let unheard = dots(
             &mut (0..self.places.len()).filter(|node| !heard.contains(node)),
             0.0,
@@ -301,7 +319,7 @@ impl Film {
             Shape::path("film-link", self.links.clone()),
             Shape::path("film-wall", wall.unwrap_or_default()),
         ];
-        shapes.extend(self.messages(now, radius));
+        shapes.extend(self.messages(now));
         shapes.extend([
             Shape::path(
                 "film-suspected",
@@ -320,7 +338,11 @@ impl Film {
                 unheard,
             ),
             Shape::path("film-old", dots(&mut late.map(|spell| spell.node), 3.0)),
-            Shape::path("film-heard", dots(&mut heard.into_iter(), 0.0)),
+            Shape::path(
+                "film-heard",
+                dots(&mut heard.difference(&stopped).copied(), 0.0),
+            ),
+            Shape::path("film-stopped", dots(&mut stopped.into_iter(), 0.0)),
             Shape::path(
                 "film-crashed",
                 marked(Mark::Crashed)
@@ -332,36 +354,46 @@ impl Film {
         shapes
     }
 
-    /// Returns the ways that the news has taken, the messages in flight, and the crosses of those that were lost.
-    fn messages(&self, now: SimTime, radius: f64) -> [Shape; 3] {
-        let mut ways = String::new();
+    /// Returns the lines of the messages by their kind, the dots of those in flight, and the crosses of those that were lost.
+    fn messages(&self, now: SimTime) -> [Shape; 5] {
+        let [mut calls, mut repeats, mut ways, mut crosses] = [const { String::new() }; 4];
         let mut moving = Vec::new();
-        let mut crosses = String::new();
         for journey in self
             .journeys
             .iter()
             .filter(|journey| journey.sent_at <= now)
         {
-            let share = now.since(journey.sent_at).as_secs_f64()
-                / journey.ended_at.since(journey.sent_at).as_secs_f64();
-            let place = journey.from.towards(journey.to, share.min(1.0));
-            // A wall stops messages in every round, so those crosses do not stay.
-            let is_past = self
-                .healed_at
-                .is_some_and(|at| now >= at.min(journey.ended_at + Span::from_secs(1)));
-            match journey.fate {
-                Fate::News => ways += &line(journey.from, place),
-                _ if share < 1.0 => moving.push(place),
-                Fate::Lost(_) if !is_past => crosses += &cross(place, 3.5),
-                Fate::Lost(_) | Fate::NoNews => {}
+            let stays = self.keeps_ways && matches!(journey.kind, Kind::News | Kind::Lost);
+            if !stays && now >= journey.ended_at + AFTERGLOW {
+                continue;
             }
+
+            let (from, to) = (self.places[journey.from], self.places[journey.to]);
+            let reach = match journey.kind {
+                Kind::Lost if self.healed_at.is_some() => (centre().x - from.x) / (to.x - from.x),
+                Kind::Lost => 0.6,
+                _ => 1.0,
+            };
+            let flight = journey.ended_at.since(journey.sent_at).as_secs_f64();
+            let share = (now.since(journey.sent_at).as_secs_f64() / flight).min(1.0);
+            let place = from.towards(to, reach * share);
+            match journey.kind {
+                Kind::News => ways += &line(from, place),
+                Kind::Repeat => repeats += &line(from, place),
+                Kind::Call => calls += &line(from, place),
+                Kind::Lost if share >= 1.0 => crosses += &cross(place, 3.5),
+                Kind::Lost => {}
+            }
+            moving.extend((share < 1.0).then_some(place));
         }
 
         let moving = moving
             .into_iter()
             .take(MOVING_MAX)
-            .map(|place| disc(place, radius.min(4.0) / 2.0));
+            .map(|place| disc(place, self.radius.min(4.0) / 2.0));
         [
+            Shape::path("film-call", calls),
+            Shape::path("film-repeat", repeats),
             Shape::path("film-way", ways),
             Shape::path("film-moving", moving.collect()),
             Shape::path("film-lost", crosses),
@@ -372,8 +404,8 @@ impl Film {
 /// Returns the path data of a mark for the legend, in a square of 16 pixels.
 pub(crate) fn sample(class: &str) -> &'static str {
     match class {
-        "film-way" => "M0 8H16",
-        "film-lost" => "M4 4l8 8m0-8l-8 8",
+        "film-way" | "film-repeat" | "film-call" | "film-link" => "M0 8H16",
+        "film-lost" | "film-crashed" => "M4 4l8 8m0-8l-8 8",
         _ => "M3 8a5 5 0 1 0 10 0a5 5 0 1 0-10 0",
     }
 }
@@ -389,19 +421,21 @@ fn in_circle(count: usize, centre: Spot, radius: f64) -> impl Iterator<Item = Sp
     })
 }
 
-/// Returns the places of nodes in rings around the first. Two long chains are a ring of nodes, and sit in a circle.
-fn in_rings(count: usize, ways: Vec<(usize, usize)>) -> Vec<Spot> {
-    let rings = Rings::along(0, count, ways.into_iter());
-    if !rings.are_readable() && !rings.has_unlinked {
-        return in_circle(count, centre(), 150.0).collect();
-    }
-    rings
-        .seated(SIZE, 0.5)
-        .seating
-        .seats
-        .iter()
-        .map(|seat| seat.place)
-        .collect()
+/// Returns places like the seeds of a sunflower, the first in the middle.
+fn on_disc(count: usize) -> Vec<Spot> {
+    /// The golden angle, as a part of a turn.
+    const TURN: f64 = 0.381_966;
+    let place = |index: usize| {
+        // The first node is larger than the others.
+        let area = if index == 0 {
+            0.0
+        } else {
+            (index as f64 + 0.5) / count as f64
+        };
+        let (x, y) = on_circle((index as f64 * TURN).fract(), RADIUS_PX * area.sqrt());
+        Spot::at(centre().x + x, centre().y + y)
+    };
+    (0..count).map(place).collect()
 }
 
 fn line(from: Spot, to: Spot) -> String {

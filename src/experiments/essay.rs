@@ -8,13 +8,14 @@ use crate::base::rng::Seed;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::base::time_slice::WORK_PER_LOOK;
-use crate::command::{Statement, parse, statements};
+use crate::command::{Command, Statement, parse, statements};
 use crate::display::book_trace::{BookTrace, NodeTrace};
 use crate::display::film::{Film, Mark, Seats};
 use crate::message::NodeId;
 use crate::simulation::{Ran, Simulation};
-pub(crate) use rooms::{FAULT_AT, Setup, Topic};
+pub(crate) use rooms::{FAULT_AT, SETTLED_AT, Setup, Topic, room};
 
+pub(crate) mod race;
 mod rooms;
 
 /// The number of runs in a series. They have the seeds from 1 on.
@@ -57,25 +58,29 @@ pub(crate) struct Trial {
 
 impl Trial {
     pub(crate) fn begin(setup: Setup, seed: u64) -> Self {
-        let mut timetable = setup.timetable();
-        timetable.reverse();
-        let mut run = Simulation::new(Seed(seed));
+        let mut trial = Self::with_log(setup, seed);
         if setup.topic == Topic::Swim {
             // Opinions are logged all the same.
-            run.measure_only();
+            trial.run.measure_only();
         }
+        trial
+    }
+
+    fn with_log(setup: Setup, seed: u64) -> Self {
+        let mut timetable = setup.timetable();
+        timetable.reverse();
         Self {
             topic: setup.topic,
-            run,
+            run: Simulation::new(Seed(seed)),
             last_command_at: timetable[0].0,
             timetable,
             trace: None,
         }
     }
 
-    /// Returns a whole run.
+    /// Returns a whole run, with all its messages.
     pub(crate) fn finished(setup: Setup, seed: u64) -> Self {
-        let mut trial = Self::begin(setup, seed);
+        let mut trial = Self::with_log(setup, seed);
         while !trial.advance() {}
         trial
     }
@@ -86,13 +91,14 @@ impl Trial {
         let until = next_command_at.min(self.run.now() + STEP);
         if self.run.run_until(until, WORK_PER_LOOK) == Ran::ToTheEnd
             && let Some((_, lines)) = self.timetable.pop_if(|(at, _)| *at == until)
+            && let Some(trace) = give(&mut self.run, &lines)
         {
-            self.give(&lines);
+            self.trace = Some(trace);
         }
 
         let now = self.run.now();
         let Some(trace) = &mut self.trace else {
-            return now >= WATCHED_UNTIL;
+            return self.timetable.is_empty() && now >= WATCHED_UNTIL;
         };
         trace.read(&self.run);
         let has_stopped = if self.topic.repairs() {
@@ -101,25 +107,10 @@ impl Trial {
             now > trace
                 .carriers
                 .last()
-                .map_or(SimTime::ZERO, |carrier| carrier.at)
+                .map_or(self.last_command_at, |carrier| carrier.at)
                 + SILENCE
         };
         has_stopped || now >= RUN_MAX
-    }
-
-    fn give(&mut self, lines: &str) {
-        for line in statements(lines) {
-            let parsed = parse(line.text).ok().flatten();
-            let Some(Statement::Do(command)) = parsed.map(|parsed| parsed.line.statement) else {
-                panic!("BUG: a figure has only commands");
-            };
-            self.run
-                .apply(&command)
-                .expect("BUG: a figure's room takes its commands");
-            if let Some(news) = News::changed_by(&self.run, &command) {
-                self.trace = Some(BookTrace::begin(&self.run.anew(), news));
-            }
-        }
     }
 
     pub(crate) fn film(&self) -> Film {
@@ -128,13 +119,17 @@ impl Trial {
         };
         let seats = match self.topic {
             Topic::Mail => Seats::AroundOwner,
-            Topic::Tree => Seats::ByLinks,
+            Topic::Tree | Topic::Flooding | Topic::Size => Seats::ByLinks,
             Topic::Split => Seats::Halves {
                 healed_at: self.last_command_at,
             },
-            _ => Seats::ByHops,
+            Topic::Fanout | Topic::Rumor | Topic::AntiEntropy | Topic::Swim => Seats::Crowd,
         };
-        Film::of_book(&self.run, trace, seats)
+        let mut film = Film::of_book(&self.run, trace, seats);
+        if matches!(self.topic, Topic::Fanout | Topic::Rumor) {
+            film.mark_last_calls();
+        }
+        film
     }
 
     pub(crate) fn outcome(&self) -> Outcome {
@@ -164,6 +159,24 @@ impl Trial {
             wrongly_dead: 0,
         }
     }
+}
+
+/// Gives the commands of a figure. If one of them picks a book, returns the beginning of its trace.
+pub(crate) fn give(run: &mut Simulation, lines: &str) -> Option<BookTrace> {
+    let mut trace = None;
+    for line in statements(lines) {
+        let parsed = parse(line.text).ok().flatten();
+        let Some(Statement::Do(command)) = parsed.map(|parsed| parsed.line.statement) else {
+            panic!("BUG: a figure has only commands");
+        };
+        let before = matches!(command, Command::Book { .. }).then(|| run.clone());
+        run.apply(&command)
+            .expect("BUG: a figure's room takes its commands");
+        if let Some((before, news)) = before.zip(News::changed_by(run, &command)) {
+            trace = Some(BookTrace::begin(&before, news));
+        }
+    }
+    trace
 }
 
 /// The runs of one room, as far as they are done.

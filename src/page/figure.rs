@@ -16,7 +16,7 @@ use crate::teaching::lesson::presentation::PictureOptions;
 use crate::teaching::lesson::{Count, Lesson, find_node};
 
 pub(crate) use links::{Link, Stroke};
-pub(crate) use states::Tone;
+pub(crate) use states::{Tone, opinion};
 
 mod abbreviations;
 mod card;
@@ -47,6 +47,15 @@ pub(crate) struct Person {
     pub book: Option<String>,
     /// This person's faults, if few have any.
     pub fault: Option<String>,
+    /// What has just happened here. It takes the place of the faults.
+    pub remark: Option<&'static str>,
+}
+
+/// A person or a link that can be pressed, by the indexes of the people.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Target {
+    Person(usize),
+    Link(usize, usize),
 }
 
 /// The facts about one person beside the picture.
@@ -68,6 +77,8 @@ pub(crate) struct Figure {
     pub about: Option<usize>,
     /// Rumors are left out, except those of that person.
     pub is_only_about: bool,
+    /// Every message has its title, whatever that covers, and a line back to its sender.
+    pub is_close_up: bool,
     /// Past messages that stay, with their titles.
     pub traces: Vec<(Dot, String)>,
     /// The receiver and the content of a message that was just delivered by hand.
@@ -143,6 +154,7 @@ impl Figure {
             is_marked: marked.contains(&at),
             book: state.book.as_deref().map(short),
             fault,
+            remark: None,
         });
         let tellers: Vec<Option<usize>> = states.iter().map(|state| state.teller).collect();
         let arranged = plan::of(subject, about, &tellers, before);
@@ -159,6 +171,7 @@ impl Figure {
             plan: arranged,
             about,
             is_only_about,
+            is_close_up: false,
             traces: Vec::new(),
             delivered,
             card: card.map(|person| PersonCard {
@@ -190,7 +203,7 @@ impl Figure {
     }
 
     /// Returns a key for each kind of person, link and message on the screen.
-    fn legend(&self, dots: &[Dot]) -> Vec<(&'static str, String)> {
+    pub(crate) fn legend(&self, dots: &[Dot]) -> Vec<(&'static str, String)> {
         let people = self.people.iter().filter(|it| !it.state.is_empty());
         let mut states: Vec<(Tone, &str)> = people.map(|it| (it.tone, &*it.state)).collect();
         sort::sort(&mut states);

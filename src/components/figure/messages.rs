@@ -70,7 +70,12 @@ pub(super) fn FigureMessages(props: &FigureMessagesProps) -> Html {
         let track = Track::of(props, dot);
         let position = track.position();
         if is_detailed {
-            let tail_end = track.point_behind(TAIL_LENGTH_EM * font_size);
+            let tail_px = if figure.is_close_up {
+                track.length
+            } else {
+                TAIL_LENGTH_EM * font_size
+            };
+            let tail_end = track.point_behind(tail_px);
             tails += &segment((tail_end.x, tail_end.y), (position.x, position.y));
             // Only at a wall does it matter which news was lost.
             if let Some(title) = title.filter(|_| !dot.is_lost || figure.has_walls) {
@@ -128,6 +133,8 @@ struct TitleTags<'a> {
     placing: &'a Placing,
     tags: Vec<Html>,
     titles: Vec<&'a str>,
+    /// No title is left out.
+    takes_all: bool,
     /// The centres and sizes of these tags, of those below people, of the speech bubble and of crosses.
     occupied_boxes: Vec<(Spot, Size)>,
 }
@@ -138,19 +145,15 @@ impl<'a> TitleTags<'a> {
             placing,
             tags: Vec::new(),
             titles: Vec::new(),
+            takes_all: figure.is_close_up,
             occupied_boxes: book_tag_boxes(figure, placing),
         }
     }
 
     /// Adds the title of a message with this radius, unless it is there often enough, or would cover a person, a cross or a tag.
     fn add_if_fits(&mut self, title: &'a str, dot: &Dot, track: &Track, radius: f64) {
-        if self
-            .titles
-            .iter()
-            .filter(|earlier| **earlier == title)
-            .count()
-            >= SAME_TITLE_MAX
-        {
+        let same_titles = self.titles.iter().filter(|earlier| **earlier == title);
+        if !self.takes_all && same_titles.count() >= SAME_TITLE_MAX {
             return;
         }
         let font_size = self.placing.font;
@@ -169,9 +172,9 @@ impl<'a> TitleTags<'a> {
                 && (other_centre.y - centre.y).abs() * 2.0 < other_height + height
         };
         let covers_person = |index| self.placing.touches(index, centre, size);
-        if self.occupied_boxes.iter().any(overlaps)
-            || (0..self.placing.sizes.len()).any(covers_person)
-        {
+        let is_in_the_way = self.occupied_boxes.iter().any(overlaps)
+            || (0..self.placing.sizes.len()).any(covers_person);
+        if is_in_the_way && !self.takes_all {
             return;
         }
         let class = if dot.is_lost {

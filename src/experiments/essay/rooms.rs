@@ -3,12 +3,14 @@
 use serde::{Deserialize, Serialize};
 
 use crate::base::time::{SimTime, Span};
-use crate::command::statements;
 
 /// The time of a split or a crash. By then the nodes know each other and their books.
 pub(crate) const FAULT_AT: SimTime = SimTime::from_micros(8_000_000);
 
-/// A figure. Each has one control.
+/// The time by which the first favourites have spread, and are no longer told as rumors.
+pub(crate) const SETTLED_AT: SimTime = SimTime::from_micros(60_000_000);
+
+/// A figure of a crowd. Each has one control.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Topic {
     Fanout,
@@ -39,14 +41,14 @@ impl Topic {
     /// Returns the values of its control.
     pub(crate) fn values(self) -> &'static [u32] {
         match self {
-            Self::Fanout | Self::Rumor => &[1, 2, 3, 4, 5],
+            Self::Rumor => &[1, 2, 3, 4, 5],
             Self::Mail | Self::Tree | Self::Flooding => &[
                 0, 5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60, 65, 70, 75, 80, 85, 90, 95, 100,
             ],
             Self::Size => &[10, 30, 100, 300, 1_000],
             Self::AntiEntropy => &[0, 1, 2],
             Self::Split => &[5, 10, 20, 40, 60],
-            Self::Swim => &[1, 2, 3, 4, 5, 6, 7, 8],
+            Self::Fanout | Self::Swim => &[1, 2, 3, 4, 5, 6, 7, 8],
         }
     }
 
@@ -65,21 +67,14 @@ pub(crate) struct Setup {
 
 impl Setup {
     /// Returns its lines of commands, in order of time.
-    pub(super) fn timetable(self) -> Vec<(SimTime, String)> {
+    pub(crate) fn timetable(self) -> Vec<(SimTime, String)> {
         let value = self.value;
         let argument = match self.topic {
-            Topic::Fanout if value == 1 => "ring".to_owned(),
-            Topic::Fanout => format!("regular {}", value + 1),
             Topic::AntiEntropy => ["push", "pull", "push-pull"][value as usize].to_owned(),
             _ => value.to_string(),
         };
         let (_, name) = Topic::ALL[self.topic as usize];
-        let below_name = include_str!("rooms.txt")
-            .lines()
-            .skip_while(|line| *line != name)
-            .skip(1);
-        let lines = Vec::from_iter(below_name.take_while(|line| !line.is_empty()));
-        let beginning = lines.join("; ").replace("{}", &argument);
+        let beginning = room(name).replace("{}", &argument);
 
         let mut timetable = vec![(SimTime::ZERO, beginning)];
         if self.topic == Topic::Split {
@@ -90,23 +85,18 @@ impl Setup {
             timetable.push((FAULT_AT + Span::from_secs(value.into()), "heal".to_owned()));
         } else if self.topic == Topic::Swim {
             timetable.push((FAULT_AT, "kill 8001".to_owned()));
+        } else if self.topic == Topic::Rumor {
+            timetable.push((SETTLED_AT, "book 8001 Emma".to_owned()));
         }
         timetable
     }
+}
 
-    /// Returns the scenario of one run, as the playground reads it from an address.
-    pub(crate) fn scenario(self, seed: u64) -> String {
-        let mut lines = vec![format!("seed {seed}")];
-        for (at, commands) in self.timetable() {
-            let when = if at == SimTime::ZERO {
-                String::new()
-            } else {
-                format!("at {} ", at.since(SimTime::ZERO))
-            };
-            lines.extend(
-                statements(&commands).map(|command| format!("{when}{}", command.text.trim())),
-            );
-        }
-        lines.join("; ")
-    }
+/// Returns the commands below a name in rooms.txt, as one line.
+pub(crate) fn room(name: &str) -> String {
+    let below_name = include_str!("rooms.txt")
+        .lines()
+        .skip_while(|line| *line != name)
+        .skip(1);
+    Vec::from_iter(below_name.take_while(|line| !line.is_empty())).join("; ")
 }

@@ -40,9 +40,26 @@ const WRONGLY_DEAD: Measure = Measure {
 };
 
 /// A mark of the picture by its CSS class, and its meaning.
-type Key = (&'static str, &'static str);
+pub(crate) type Key = (&'static str, &'static str);
 const HAS_HEARD: Key = ("film-heard", "has heard");
 const HAS_NOT: Key = ("film-unheard", "has not");
+const TELLS: Key = ("film-heard", "tells");
+const HAS_STOPPED: Key = ("film-stopped", "has stopped");
+const HAS_NOT_HEARD: Key = ("film-unheard", "has not heard");
+const NEWS: Key = ("film-way", "news");
+const REPEAT: Key = ("film-repeat", "repeat");
+const CALL: Key = ("film-call", "call without Emma");
+const LINK: Key = ("film-link", "link");
+const OF_TELLERS: &[Key] = &[TELLS, HAS_STOPPED, HAS_NOT_HEARD, NEWS, REPEAT];
+pub(crate) const OF_RACE: &[Key] = &[
+    HAS_HEARD,
+    HAS_NOT,
+    ("film-crashed", "crashed"),
+    NEWS,
+    REPEAT,
+    CALL,
+    ("film-lost", "lost"),
+];
 
 #[derive(Clone, Copy)]
 pub(crate) struct Design {
@@ -63,13 +80,13 @@ impl Design {
             control: "Loss",
             first_position: 2,
             speed: 0.7,
-            legend: &[HAS_HEARD, HAS_NOT, ("film-way", "who told whom")],
+            legend: &[HAS_HEARD, HAS_NOT, LINK, NEWS, REPEAT],
             measures: &[HEARD],
             curves_until: None,
         };
         let rounds = Self {
             first_position: 0,
-            speed: 2.0,
+            speed: 1.2,
             ..wave
         };
         let after = |seconds| Some(SimTime::ZERO + Span::from_secs(seconds));
@@ -78,7 +95,7 @@ impl Design {
             Topic::Fanout => Self {
                 control: "Fanout",
                 first_position: 1,
-                measures: &[TIME],
+                legend: OF_TELLERS,
                 ..wave
             },
             Topic::Mail | Topic::Tree => Self {
@@ -90,6 +107,9 @@ impl Design {
                 legend: &[
                     HAS_HEARD,
                     HAS_NOT,
+                    LINK,
+                    NEWS,
+                    REPEAT,
                     ("film-lost", "loss that left a node out"),
                 ],
                 ..wave
@@ -103,20 +123,27 @@ impl Design {
             },
             Topic::Rumor => Self {
                 control: "Patience",
+                legend: OF_TELLERS,
                 measures: &[LEFT_OUT, COST],
                 ..rounds
             },
             Topic::AntiEntropy => Self {
                 control: "Direction",
+                legend: &[HAS_HEARD, HAS_NOT, NEWS, REPEAT, CALL],
                 measures: &[Measure { most: 15.0, ..TIME }],
                 curves_until: after(13),
                 ..rounds
             },
             Topic::Split => Self {
                 control: "Length of the split",
+                first_position: 2,
+                speed: 2.0,
                 legend: &[
                     ("film-heard", "believes Emma"),
                     ("film-old", "had the old book during the split"),
+                    NEWS,
+                    REPEAT,
+                    CALL,
                 ],
                 measures: &[Measure {
                     title: "Seconds from the repair until all agree",
@@ -134,6 +161,8 @@ impl Design {
                     ("film-unheard", "does not"),
                     ("film-suspected", "suspected"),
                     ("film-condemned", "once declared dead"),
+                    ("film-call", "ping"),
+                    ("film-lost", "lost"),
                 ],
                 measures: &[
                     Measure {
@@ -163,10 +192,10 @@ pub(super) fn first_seed(topic: Topic) -> u64 {
     match topic {
         Topic::AntiEntropy | Topic::Size => 2,
         Topic::Split => 3,
-        Topic::Fanout => 6,
         Topic::Swim => 8,
         Topic::Mail => 10,
-        Topic::Rumor => 16,
+        Topic::Fanout => 14,
+        Topic::Rumor => 18,
         Topic::Flooding => 19,
         Topic::Tree => 20,
     }
@@ -186,7 +215,7 @@ pub(super) fn tick(Setup { topic, value }: Setup) -> String {
 pub(crate) fn setting(setup @ Setup { topic, value }: Setup) -> String {
     let tick = tick(setup);
     match topic {
-        Topic::Fanout => format!("Each passes it on to {}", counted(value.into(), "other")),
+        Topic::Fanout => format!("Each tells {} at random", counted(value.into(), "other")),
         Topic::Mail | Topic::Tree | Topic::Flooding => format!("{tick} of the messages get lost"),
         Topic::Size => format!("{tick} nodes"),
         Topic::Rumor if value == 1 => "Stop at the first “I knew that”".to_owned(),

@@ -64,7 +64,7 @@ fn state(tone: Tone, words: impl Into<String>) -> State {
 }
 
 /// Returns what one person thinks of another.
-pub(super) fn opinion(run: &Simulation, of: usize, about: usize) -> Option<Liveness> {
+pub(crate) fn opinion(run: &Simulation, of: usize, about: usize) -> Option<Liveness> {
     let ids = run.members().ids();
     let view = run.members().get(ids[of])?.node.membership().members()?;
     Some(view.get(ids[about])?.said.is)

@@ -1,23 +1,25 @@
 //! Tests that each figure of docs/gossip.md opens its very run in the playground.
 
 use super::open;
-use crate::base::time::SimTime;
 use crate::experiments::essay::{Topic, Trial};
-use crate::page::essay::Figure;
+use crate::page::essay::close_up::{CloseUp, Method};
+use crate::page::essay::crowd::CrowdFigure;
+use crate::page::figure::Target;
 
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn each_figure_opens_the_run_that_it_plays() {
     for (topic, name) in Topic::ALL {
-        let mut figure = Figure::new(topic);
+        let mut figure = CrowdFigure::new(topic);
         figure.take_another_seed();
+        figure.work(&|| true);
         let mut trial = Trial::finished(figure.setup(), figure.seed);
         let outcome = trial.outcome();
         let end = trial.run.now();
         trial.run.run_until(end, u64::MAX);
 
-        let mut tab = open(figure.address().trim_start_matches("./"));
-        tab.give(&format!("run {}", end.since(SimTime::ZERO)));
+        let mut tab = open(figure.address.trim_start_matches("./"));
+        tab.give(&format!("run {}", end.since(tab.model.session.run().now())));
         assert_eq!(
             tab.model.session.run().network().tally(),
             trial.run.network().tally(),
@@ -37,4 +39,26 @@ fn each_figure_opens_the_run_that_it_plays() {
             );
         }
     }
+}
+
+#[test]
+fn a_close_up_opens_with_the_readers_faults() {
+    let mut close_up = CloseUp::new(Method::Flooding);
+    close_up.press(Target::Link(0, 1));
+    close_up.play(500.0);
+    close_up.press(Target::Person(2));
+    close_up.play(60_000.0);
+    assert_eq!(close_up.count()[0], "1 of 6");
+
+    let mut tab = open(close_up.address.trim_start_matches("./"));
+    tab.give("run 20s");
+    let audience = &tab
+        .model
+        .story
+        .room
+        .followed_news
+        .as_ref()
+        .expect("Emma")
+        .audience;
+    assert_eq!((audience.heard, audience.alive), (1, 6));
 }

@@ -1,0 +1,246 @@
+//! A close-up: a few nodes, slowly, with the words on every message. The reader moves its time, kills nodes and cuts links.
+
+use super::{address, passed};
+use crate::analysis::news::{Audience, News};
+use crate::base::english::capital;
+use crate::base::rng::Seed;
+use crate::base::time::{SimTime, Span};
+use crate::experiments::essay::{SETTLED_AT, give, room};
+use crate::experiments::what_if::is_quiet;
+use crate::message::{Liveness, NodeId};
+use crate::page::figure::{Target, opinion};
+use crate::simulation::{Simulation, Status};
+pub(crate) use scenes::{Method, Scene};
+
+mod picture;
+mod scenes;
+#[cfg(test)]
+mod tests;
+
+/// The time between two looks at whether the story is over, and the most that it lasts after the last fault.
+const STEP: Span = Span::from_millis(100);
+const LENGTH_MAX: Span = Span::from_secs(12);
+/// The time that it goes on after the last fault, and after its end.
+const LENGTH_MIN: Span = Span::from_secs(3);
+const EPILOGUE: Span = Span::from_millis(700);
+/// It plays that many times as fast while no message is in flight.
+const HURRY: f64 = 3.0;
+/// The person who crashes under SWIM, unless the reader takes that back.
+const VICTIM: Target = Target::Person(2);
+
+pub(crate) struct CloseUp {
+    pub method: Method,
+    pub scene: Scene,
+    /// The address of the story in the playground.
+    pub address: String,
+    /// The run at the start of the story, and at the instant that is shown.
+    start: Simulation,
+    run: Simulation,
+    /// In order of time.
+    faults: Vec<(SimTime, Target)>,
+    until: SimTime,
+    pub is_paused: bool,
+}
+
+impl CloseUp {
+    pub(crate) fn new(method: Method) -> Self {
+        let scene = method.scene();
+        let room = room(scene.room).replace("{}", &room("people"));
+        let (event, faults) = match method {
+            Method::Flooding => ("book ada Emma; gossip ada", Vec::new()),
+            Method::Rumor | Method::Push | Method::Pull => ("book ada Emma", Vec::new()),
+            Method::Swim => ("", vec![(SETTLED_AT, VICTIM)]),
+        };
+        let mut start = Simulation::new(Seed(scene.seed));
+        give(&mut start, &room);
+        start.run_until(SETTLED_AT, u64::MAX);
+        give(&mut start, event);
+
+        let mut close_up = Self {
+            method,
+            scene,
+            address: String::new(),
+            run: start.clone(),
+            start,
+            faults,
+            until: SETTLED_AT,
+            is_paused: false,
+        };
+        close_up.replay_to(SETTLED_AT);
+        close_up
+    }
+
+    pub(crate) fn is_playing(&self) -> bool {
+        !self.is_paused && !self.is_over()
+    }
+
+    pub(crate) fn is_over(&self) -> bool {
+        self.run.now() >= self.until
+    }
+
+    /// Returns the time since the start, and the length of the story.
+    pub(crate) fn progress(&self) -> (Span, Span) {
+        (
+            self.run.now().since(SETTLED_AT),
+            self.until.since(SETTLED_AT),
+        )
+    }
+
+    /// Lets it play for some real time.
+    pub(crate) fn play(&mut self, elapsed_ms: f64) {
+        let haste = if self.run.network().in_flight() == 0 {
+            HURRY
+        } else {
+            1.0
+        };
+        let now = self.run.now() + passed(elapsed_ms, self.scene.speed * haste);
+        advance(&mut self.run, &self.faults, now.min(self.until));
+    }
+
+    /// Pauses or goes on. At the end it plays again.
+    pub(crate) fn pause_or_play(&mut self) {
+        self.is_paused = self.is_playing();
+        if self.is_over() {
+            self.replay_to(SETTLED_AT);
+        }
+    }
+
+    /// Pauses at a time since the start.
+    pub(crate) fn seek(&mut self, time: Span) {
+        self.is_paused = true;
+        self.replay_to(SETTLED_AT + time);
+    }
+
+    /// Kills a node or cuts a link, or takes that back. At the end there would be nothing to see, so the story begins again.
+    pub(crate) fn press(&mut self, target: Target) {
+        let was_over = self.is_over();
+        let now = self.run.now();
+        let is_in_force = self
+            .faults
+            .iter()
+            .any(|(at, other)| *other == target && *at <= now);
+        let now = if was_over { SETTLED_AT } else { now };
+
+        self.faults.retain(|(_, other)| *other != target);
+        if !is_in_force {
+            self.faults.insert(
+                self.faults.partition_point(|(at, _)| *at <= now),
+                (now, target),
+            );
+        }
+        self.is_paused &= !was_over;
+        self.replay_to(now);
+    }
+
+    /// Computes the story with the present faults, and shows an instant of it.
+    fn replay_to(&mut self, now: SimTime) {
+        let mut run = self.start.clone();
+        for (_, target) in self.faults.iter().filter(|(at, _)| *at == SETTLED_AT) {
+            give(&mut run, &command(*target));
+        }
+        self.run = run.clone();
+
+        let last_fault_at = self.faults.last().map_or(SETTLED_AT, |(at, _)| *at);
+        advance(&mut run, &self.faults, last_fault_at + LENGTH_MIN);
+        while !self.has_ended(&run) && run.now() < last_fault_at + LENGTH_MAX {
+            run.run_until(run.now() + STEP, u64::MAX);
+        }
+        self.until = run.now() + EPILOGUE;
+        self.address = address(&run, SETTLED_AT);
+        advance(&mut self.run, &self.faults, now.min(self.until));
+    }
+
+    fn has_ended(&self, run: &Simulation) -> bool {
+        match self.method {
+            Method::Flooding | Method::Rumor => is_quiet(run),
+            Method::Push | Method::Pull => self
+                .audience(run)
+                .is_none_or(|audience| audience.is_complete()),
+            Method::Swim => {
+                let dead = indexes(run, Status::Dead);
+                // Without a crash, each node gets the time to ping all others.
+                let all_know =
+                    |dead: &usize| believers(run, *dead) == indexes(run, Status::Up).len();
+                (!dead.is_empty() || run.now() >= SETTLED_AT + LENGTH_MIN + LENGTH_MIN)
+                    && dead.iter().all(all_know)
+            }
+        }
+    }
+
+    fn news(&self) -> Option<News> {
+        News::last_changed(&self.start)
+    }
+
+    fn audience(&self, run: &Simulation) -> Option<Audience> {
+        Audience::of(run, self.news()?)
+    }
+
+    /// Returns the node that has died last.
+    fn victim(&self) -> Option<usize> {
+        self.faults_so_far().rev().find_map(|target| match target {
+            Target::Person(index) => Some(index),
+            Target::Link(..) => None,
+        })
+    }
+
+    fn faults_so_far(&self) -> impl DoubleEndedIterator<Item = Target> {
+        let given = self.faults.iter().filter(|(at, _)| *at <= self.run.now());
+        given.map(|(_, target)| *target)
+    }
+
+    /// Returns the count below the picture: the strong part, and the rest.
+    pub(crate) fn count(&self) -> [String; 2] {
+        let running = indexes(&self.run, Status::Up).len();
+        match (self.audience(&self.run), self.victim()) {
+            (Some(audience), _) => [
+                format!("{} of {}", audience.heard, audience.alive),
+                "heard".to_owned(),
+            ],
+            (None, Some(victim)) => {
+                let name = capital(&self.run.directory().label(id(victim)));
+                [
+                    format!("{} of {running}", believers(&self.run, victim)),
+                    format!("think {name} is dead"),
+                ]
+            }
+            (None, None) => [format!("All {running}"), "are running".to_owned()],
+        }
+    }
+}
+
+/// Runs on to an instant, and gives the faults that come after the present one.
+fn advance(run: &mut Simulation, faults: &[(SimTime, Target)], until: SimTime) {
+    let since = run.now();
+    for (at, target) in faults.iter().filter(|(at, _)| since < *at && *at <= until) {
+        run.run_until(*at, u64::MAX);
+        give(run, &command(*target));
+    }
+    run.run_until(until, u64::MAX);
+}
+
+/// Returns the node at an index. Ports are given in order.
+fn id(index: usize) -> NodeId {
+    NodeId(8001 + index as u32)
+}
+
+fn command(target: Target) -> String {
+    match target {
+        Target::Person(index) => format!("kill {}", id(index).0),
+        Target::Link(a, b) => format!("cut {} <-> {}", id(a).0, id(b).0),
+    }
+}
+
+fn indexes(run: &Simulation, status: Status) -> Vec<usize> {
+    let members = run.members().values().enumerate();
+    members
+        .filter_map(|(index, member)| (member.status == status).then_some(index))
+        .collect()
+}
+
+/// Returns the number of running nodes that think a node is dead.
+fn believers(run: &Simulation, dead: usize) -> usize {
+    let running = indexes(run, Status::Up).into_iter();
+    running
+        .filter(|index| opinion(run, *index, dead) == Some(Liveness::Dead))
+        .count()
+}

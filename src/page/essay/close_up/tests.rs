@@ -1,0 +1,172 @@
+//! Tests that each close-up shows its rule, and obeys the reader.
+
+use std::collections::BTreeSet;
+
+use super::*;
+use crate::page::figure::{Stroke, Tone};
+
+const ALL: [Method; 5] = [
+    Method::Flooding,
+    Method::Rumor,
+    Method::Push,
+    Method::Pull,
+    Method::Swim,
+];
+
+/// Plays a close-up to its end. Returns all the words that its messages and nodes have shown.
+fn watch(close_up: &mut CloseUp) -> BTreeSet<String> {
+    let mut words = BTreeSet::new();
+    while close_up.is_playing() {
+        close_up.play(100.0);
+        words.extend(words_now(close_up));
+    }
+    words
+}
+
+fn words_now(close_up: &CloseUp) -> Vec<String> {
+    let (frame, titles) = close_up.messages();
+    assert_eq!(
+        frame.dots.iter().filter(|dot| !dot.is_lost).count(),
+        titles.len(),
+        "every message has its words"
+    );
+    let remarks = close_up
+        .figure()
+        .people
+        .into_iter()
+        .filter_map(|person| person.remark);
+    titles
+        .into_iter()
+        .map(|(_, title)| title)
+        .chain(remarks.map(str::to_owned))
+        .collect()
+}
+
+#[test]
+fn each_story_shows_every_case_of_its_rule() {
+    let stories: [(Method, &[&str], &str); 5] = [
+        (
+            Method::Flooding,
+            &["Emma", "seen before: ignores it"],
+            "7 of 7 heard",
+        ),
+        (
+            Method::Rumor,
+            &["Emma", "I knew that", "that was new"],
+            "7 of 8 heard",
+        ),
+        (
+            Method::Push,
+            &["old books", "old books + Emma"],
+            "6 of 6 heard",
+        ),
+        (
+            Method::Pull,
+            &["old books", "old books + Emma", "what do you know?"],
+            "6 of 6 heard",
+        ),
+        (
+            Method::Swim,
+            &["ping", "ack", "ping-req edsger", "ping + edsger suspect"],
+            "5 of 5 think Edsger is dead",
+        ),
+    ];
+    for (method, expected, end) in stories {
+        let mut close_up = CloseUp::new(method);
+        let words = watch(&mut close_up);
+        assert!(expected.iter().all(|it| words.contains(*it)), "{words:?}");
+        assert!(
+            method == Method::Swim || words.len() == expected.len(),
+            "no other book is told: {words:?}"
+        );
+        assert_eq!(close_up.count().join(" "), end);
+
+        close_up.seek(close_up.scene.telling_moment);
+        assert!(words_now(&close_up).len() >= 2, "{method:?}");
+    }
+}
+
+#[test]
+fn dragging_the_time_shows_the_run_that_playing_does() {
+    for method in ALL {
+        let mut close_up = CloseUp::new(method);
+        (0..30).for_each(|_| close_up.play(100.0));
+        close_up.press(Target::Link(0, 1));
+        (0..20).for_each(|_| close_up.play(100.0));
+        close_up.press(Target::Person(3));
+        watch(&mut close_up);
+        let played = close_up.run.network().tally();
+
+        close_up.seek(Span::ZERO);
+        assert!(
+            close_up
+                .figure()
+                .links
+                .iter()
+                .all(|link| link.stroke != Stroke::Cut)
+                && !close_up.is_playing()
+        );
+        close_up.seek(Span::from_secs(999));
+        assert_eq!(close_up.run.network().tally(), played, "{method:?}");
+    }
+}
+
+#[test]
+fn a_fault_at_the_end_begins_the_story_again_and_a_second_press_takes_it_back() {
+    let mut close_up = CloseUp::new(Method::Flooding);
+    let mut count_after = |target| {
+        close_up.seek(Span::from_secs(999));
+        close_up.press(target);
+        assert!(close_up.is_playing() && close_up.progress().0 == Span::ZERO);
+        watch(&mut close_up);
+        close_up.count().join(" ")
+    };
+    assert_eq!(count_after(Target::Person(1)), "6 of 6 heard");
+    assert_eq!(count_after(Target::Link(0, 2)), "1 of 6 heard");
+    assert_eq!(count_after(Target::Person(1)), "7 of 7 heard");
+}
+
+#[test]
+fn a_fault_in_a_pause_keeps_the_instant() {
+    let mut close_up = CloseUp::new(Method::Flooding);
+    close_up.seek(Span::from_millis(500));
+    close_up.press(Target::Person(1));
+    assert!(!close_up.is_playing() && close_up.progress().0 == Span::from_millis(500));
+    assert_eq!(close_up.figure().people[1].tone, Tone::Dead);
+
+    close_up.pause_or_play();
+    assert!(watch(&mut close_up).contains("dead: the message is lost"));
+}
+
+#[test]
+fn a_helper_gets_around_a_cut_link() {
+    let mut close_up = CloseUp::new(Method::Swim);
+    close_up.press(VICTIM);
+    close_up.press(Target::Link(0, 1));
+    let words = watch(&mut close_up);
+    assert!(
+        words.iter().any(|it| it.starts_with("ping-req"))
+            && !words.iter().any(|it| it.contains("suspect")),
+        "{words:?}"
+    );
+    assert_eq!(close_up.count().join(" "), "All 6 are running");
+}
+
+#[test]
+fn the_reader_may_break_everything() {
+    for method in ALL {
+        let mut close_up = CloseUp::new(method);
+        let figure = close_up.figure();
+        let links = figure
+            .links
+            .iter()
+            .map(|link| Target::Link(link.ends.0, link.ends.1));
+        for target in (0..figure.people.len()).map(Target::Person).chain(links) {
+            close_up.press(target);
+            close_up.play(300.0);
+            words_now(&close_up);
+        }
+        watch(&mut close_up);
+        assert!(!close_up.count()[0].is_empty());
+    }
+}
