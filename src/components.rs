@@ -1,6 +1,10 @@
 //! The page's components, by subject. Each is a function of its properties.
 //!
 //! Components read snapshots and send [`Action`](crate::page::action::Action)s; none holds simulation state or reads it directly.
+//!
+//! Begin with a node's card, `src/components/room/card.rs`, and its table of books, `card/table.rs` beside it. A card shows a
+//! [node](crate::node), which gets [messages](crate::message) from the [network](crate::network). What the node does with them is in
+//! `src/protocol/flooding.rs`, and as a short script in `protocols/flooding.rhai`.
 
 pub(crate) mod chart_context;
 pub(crate) mod charts;

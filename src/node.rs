@@ -15,6 +15,9 @@
 //! 4. Grace hands the packet to the protocol that it belongs to. Flooding, for example, ignores a uuid that it has seen. Otherwise it
 //!    updates her table and, while the TTL lasts, passes the message on.
 //!
+//! The [message](crate::message) is in `src/message.rs`. Flooding is in `src/protocol/flooding.rs`, and as a short script in
+//! `protocols/flooding.rhai`. Grace's card is drawn by `src/components/room/card.rs`, and her table by `card/table.rs` beside it.
+//!
 //! # Modules
 //!
 //! | module | job |
