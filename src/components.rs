@@ -7,15 +7,18 @@
 //! `src/protocol/flooding.rs`, and as a short script in `protocols/flooding.rhai`.
 
 pub(crate) mod chart_context;
-pub(crate) mod charts;
 pub(crate) mod check;
 pub(crate) mod essay;
 pub(crate) mod experiments;
 mod figure;
 pub mod inspector;
+pub(crate) mod knowledge;
+pub(crate) mod messages;
 pub(crate) mod page_header;
 pub(crate) mod room;
 pub(crate) mod share;
+mod side_view;
+pub(crate) mod spread;
 pub mod stage;
 pub(crate) mod teaching;
 pub(crate) mod time;

@@ -4,25 +4,22 @@
 //! shapes, their positions.
 
 pub(crate) mod animation;
-pub(crate) mod band;
 pub(crate) mod bodies;
-pub(crate) mod book_curve;
 pub(crate) mod book_trace;
 pub(crate) mod caption;
 pub(crate) mod chart;
 pub(crate) mod crowd;
-pub(crate) mod curves;
 pub(crate) mod exchange;
 pub(crate) mod film;
 pub(crate) mod geometry;
 pub(crate) mod highlight;
-pub(crate) mod infection_tree;
+pub(crate) mod knowledge;
 pub(crate) mod labels;
-pub(crate) mod lanes;
 pub(crate) mod layout;
-pub(crate) mod matrix;
+pub(crate) mod messages;
 pub(crate) mod people;
 pub(crate) mod question;
 pub(crate) mod raster;
 pub(crate) mod snapshot;
+pub(crate) mod spread;
 pub(crate) mod svg;

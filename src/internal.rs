@@ -55,23 +55,18 @@ pub mod command {
 
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 pub mod components {
-    pub mod charts {
-        pub mod curves {
-            pub use crate::compat::charts::{CurvesView, rumor_select as rumor_choice};
-            pub use crate::components::charts::curves::CurvesViewProps;
-            pub use crate::page::panels::SeedRunsStatus;
-        }
-        pub mod infection_tree {
-            pub use crate::compat::charts::TreeView;
-            pub use crate::components::charts::infection_tree::TreeViewProps;
-        }
-        pub mod lanes {
-            pub use crate::compat::charts::LanesView;
-            pub use crate::components::charts::lanes::LanesViewProps;
-        }
-        pub mod matrix {
-            pub use crate::components::charts::matrix::{MatrixView, MatrixViewProps};
-        }
+    pub mod knowledge {
+        pub use crate::components::knowledge::{MatrixView, MatrixViewProps};
+    }
+    pub mod messages {
+        pub use crate::compat::charts::{LanesView, TreeView};
+        pub use crate::components::messages::LanesViewProps;
+        pub use crate::components::messages::tree::TreeViewProps;
+    }
+    pub mod spread {
+        pub use crate::compat::charts::{CurvesView, rumor_select as rumor_choice};
+        pub use crate::components::spread::CurvesViewProps;
+        pub use crate::page::panels::SeedRunsStatus;
     }
     pub mod inspector {
         pub mod history {
@@ -114,20 +109,11 @@ pub mod display {
     pub mod animation {
         pub use crate::display::animation::Animation;
     }
-    pub mod band {
-        pub use crate::display::band::CoverageCurve;
-    }
     pub mod caption {
         pub use crate::display::caption::{YOU, paused_caption};
     }
     pub mod chart {
         pub use crate::display::chart::Chart;
-        pub mod tree {
-            pub use crate::display::chart::tree::Across;
-        }
-    }
-    pub mod curves {
-        pub use crate::display::curves::{ChartInputs, Curves};
     }
     pub mod geometry {
         pub use crate::display::geometry::Density;
@@ -135,26 +121,29 @@ pub mod display {
     pub mod highlight {
         pub use crate::display::highlight::Highlights;
     }
-    pub mod infection_tree {
-        pub use crate::display::infection_tree::Tree;
-    }
-    pub mod lanes {
-        pub use crate::display::lanes::{
-            Arrangement, Aspect, EventStep, LINES_MAX, LaneLog, LaneOptions, LaneSeat, Lanes,
-            MessageOutcome, REPEATS_MAX, TOLD_MAX, Zoom, followed, lanes,
-        };
+    pub mod knowledge {
+        pub use crate::display::knowledge::{RowOrder, Topic, matrix};
     }
     pub mod layout {
         pub use crate::display::layout::Layout;
     }
-    pub mod matrix {
-        pub use crate::display::matrix::{RowOrder, Topic, matrix};
+    pub mod messages {
+        pub use crate::display::messages::tree::Tree;
+        pub use crate::display::messages::tree::drawing::Across;
+        pub use crate::display::messages::{
+            Arrangement, Aspect, EventStep, LINES_MAX, LaneLog, LaneOptions, LaneSeat, Lanes,
+            MessageOutcome, REPEATS_MAX, TOLD_MAX, Zoom, followed, lanes,
+        };
     }
     pub mod snapshot {
         pub use crate::display::snapshot::{
             LogFilter, NodeView, ScheduleView, Snapshot, Snapshotter, flights, happened, log,
             preview, seconds,
         };
+    }
+    pub mod spread {
+        pub use crate::display::spread::band::CoverageCurve;
+        pub use crate::display::spread::{ChartInputs, Curves};
     }
 }
 

@@ -34,6 +34,7 @@ pub(crate) mod route;
 pub(crate) mod scenario_groups;
 pub(crate) mod screens;
 pub(crate) mod sliders;
+pub(crate) mod spread;
 pub(crate) mod subject;
 pub(crate) mod things;
 pub(crate) mod what_if;

@@ -19,35 +19,35 @@ use watercooler::components::inspector::Inspector;
 use watercooler::components::stage::{Charts, ComparisonData, Scene, stage};
 use watercooler::internal::analysis::prediction::predict;
 use watercooler::internal::analysis::spread::{Rumors, Spread};
-use watercooler::internal::components::charts::curves::{
-    CurvesView, CurvesViewProps, SeedRunsStatus, rumor_choice,
-};
-use watercooler::internal::components::charts::infection_tree::{TreeView, TreeViewProps};
-use watercooler::internal::components::charts::lanes::{LanesView, LanesViewProps};
-use watercooler::internal::components::charts::matrix::{MatrixView, MatrixViewProps};
 use watercooler::internal::components::inspector::history::history_panel;
 use watercooler::internal::components::inspector::panel::{
     InspectorProps, MessageDraft, PanelData,
 };
 use watercooler::internal::components::inspector::run::run_panel;
+use watercooler::internal::components::knowledge::{MatrixView, MatrixViewProps};
+use watercooler::internal::components::messages::{LanesView, LanesViewProps};
+use watercooler::internal::components::messages::{TreeView, TreeViewProps};
 use watercooler::internal::components::room::card::{Card, CardProps};
 use watercooler::internal::components::room::command_bar::{CommandBar, CommandBarProps, Echo};
 use watercooler::internal::components::room::picture::Picture;
 use watercooler::internal::components::share::{ShareData, share_dialog};
+use watercooler::internal::components::spread::{
+    CurvesView, CurvesViewProps, SeedRunsStatus, rumor_choice,
+};
 use watercooler::internal::components::time::comparison::{CompareView, CompareViewProps};
 use watercooler::internal::components::time::playback::{Transport, TransportProps};
 use watercooler::internal::display::animation::Animation;
-use watercooler::internal::display::band::CoverageCurve;
 use watercooler::internal::display::chart::Chart;
-use watercooler::internal::display::chart::tree::Across;
-use watercooler::internal::display::curves::{ChartInputs, Curves};
 use watercooler::internal::display::geometry::Density;
 use watercooler::internal::display::highlight::Highlights;
-use watercooler::internal::display::infection_tree::Tree;
-use watercooler::internal::display::lanes::{self, EventStep, LaneSeat, MessageOutcome, Zoom};
+use watercooler::internal::display::knowledge::{RowOrder, Topic, matrix};
 use watercooler::internal::display::layout::Layout;
-use watercooler::internal::display::matrix::{RowOrder, Topic, matrix};
+use watercooler::internal::display::messages::Across;
+use watercooler::internal::display::messages::Tree;
+use watercooler::internal::display::messages::{self, EventStep, LaneSeat, MessageOutcome, Zoom};
 use watercooler::internal::display::snapshot::{self, LogFilter, Snapshot, Snapshotter};
+use watercooler::internal::display::spread::CoverageCurve;
+use watercooler::internal::display::spread::{ChartInputs, Curves};
 use watercooler::internal::history::comparison::Comparison;
 use watercooler::internal::history::playback::REAL_TIME;
 use watercooler::internal::history::runs::{Mark, MarkKind, RunId};
@@ -882,7 +882,7 @@ async fn lanes_are_named_and_a_rumor_can_be_followed() {
     assert_eq!(bench.text(".selected .lane-name"), "tod");
     assert_eq!(
         Some(bench.text(".view-note")),
-        lanes::followed(&lanes, rumor)
+        messages::followed(&lanes, rumor)
     );
     bench.click(".lane-name").await;
     // The actions on the selected node's lane and on the visible part.
@@ -905,9 +905,9 @@ async fn lanes_are_named_and_a_rumor_can_be_followed() {
     );
 }
 
-fn looked(run: &Simulation) -> lanes::Lanes {
-    let arrangement = lanes::Arrangement::default();
-    let look = lanes::LaneOptions {
+fn looked(run: &Simulation) -> messages::Lanes {
+    let arrangement = messages::Arrangement::default();
+    let look = messages::LaneOptions {
         window: (SimTime::ZERO, run.now()),
         arrangement: &arrangement,
         selected: None,
@@ -916,7 +916,7 @@ fn looked(run: &Simulation) -> lanes::Lanes {
         event: None,
         wants_words: true,
     };
-    lanes::lanes(run, run, &lanes::LaneLog::of(run.journal()), &look)
+    messages::lanes(run, run, &messages::LaneLog::of(run.journal()), &look)
 }
 
 #[wasm_bindgen_test]
@@ -924,9 +924,9 @@ async fn the_lanes_are_a_table_too() {
     let bench = Bench::new();
     let run = pair();
     let lanes = Rc::new(looked(&run));
-    let aspect = lanes::Aspect {
+    let aspect = messages::Aspect {
         is_table: true,
-        ..lanes::Aspect::default()
+        ..messages::Aspect::default()
     };
     let first = lanes.told[0].clone();
     let props = LanesViewProps {

@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use crate::components::charts::curves::{self, CurvesViewProps};
-use crate::components::charts::infection_tree::{self, TreeViewProps};
-use crate::components::charts::lanes::{self, LanesViewProps};
+use crate::components::messages::tree::{self, TreeViewProps};
+use crate::components::messages::{self, LanesViewProps};
+use crate::components::spread::{self, CurvesViewProps};
 use crate::components::widgets::controls::labelled_select;
 use crate::components::widgets::handlers::store_on_click;
 use crate::page::action::Action;
@@ -27,7 +27,7 @@ pub fn LanesView(props: &LanesViewProps) -> Html {
         lit: props.lit.clone(),
         ..*props
     };
-    html! { <div class="side-view">{ select }<lanes::LanesView ..view /></div> }
+    html! { <div class="side-view">{ select }<messages::LanesView ..view /></div> }
 }
 
 /// The Spread view.
@@ -52,7 +52,7 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
         lit: props.lit.clone(),
         ..*props
     };
-    html! { <div class="side-view">{ select }<curves::CurvesView ..view /></div> }
+    html! { <div class="side-view">{ select }<spread::CurvesView ..view /></div> }
 }
 
 /// The Tree view.
@@ -67,7 +67,7 @@ pub fn TreeView(props: &TreeViewProps) -> Html {
         lit: props.lit.clone(),
         ..*props
     };
-    html! { <div class="side-view">{ select }<infection_tree::TreeView ..view /></div> }
+    html! { <div class="side-view">{ select }<tree::TreeView ..view /></div> }
 }
 
 /// The select for the rumor on display. The `fixed_options` come first, then the `rumors`, as id and label. If `followed_rumor` is not

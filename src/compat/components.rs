@@ -50,9 +50,7 @@ pub mod crowd_dialog {
 }
 pub mod curves_view {
     pub use crate::compat::charts::{CurvesView, rumor_select as rumor_choice};
-    pub use crate::components::charts::curves::{
-        CurvesViewProps, replay_progress as retelling_part,
-    };
+    pub use crate::components::spread::{CurvesViewProps, replay_progress as retelling_part};
     pub use crate::page::panels::SeedRunsStatus as Seeds;
 }
 pub mod dialogs {
@@ -82,7 +80,7 @@ pub mod history_panel {
 }
 pub mod lanes_view {
     pub use crate::compat::charts::LanesView;
-    pub use crate::components::charts::lanes::LanesViewProps;
+    pub use crate::components::messages::LanesViewProps;
 }
 pub mod lesson_panel {
     pub use crate::compat::texts::{
@@ -137,13 +135,13 @@ pub mod mark {
     }
 }
 pub mod matrix_view {
-    pub use crate::components::charts::matrix::{MatrixView, MatrixViewProps};
+    pub use crate::components::knowledge::{MatrixView, MatrixViewProps};
 }
 pub mod measure {
     pub use crate::components::widgets::size::use_size;
 }
 pub mod measure_table {
-    pub use crate::components::charts::measure_table::measure_table;
+    pub use crate::components::spread::measure_table::measure_table;
 }
 pub mod menu {
     pub use crate::compat::node_menu::{NodeMenu, NodeMenuProps};
@@ -213,7 +211,7 @@ pub mod transport {
 }
 pub mod tree_view {
     pub use crate::compat::charts::TreeView;
-    pub use crate::components::charts::infection_tree::TreeViewProps;
+    pub use crate::components::messages::tree::TreeViewProps;
 }
 pub mod verbs {
     pub use self::frequent as at_hand;

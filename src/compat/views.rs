@@ -1,7 +1,7 @@
 //! The released module `views`.
 
 pub mod band {
-    pub use crate::display::band::{
+    pub use crate::display::spread::band::{
         Band, CoverageCurve as Course, ResilienceCurve as Aftermath, ResiliencePoint as Left,
     };
 }
@@ -23,7 +23,7 @@ pub mod chart {
         pub use crate::display::chart::sweep::{SweepPoint as Tried, sweep, up_to};
     }
     pub mod tree {
-        pub use crate::display::chart::tree::{Across, Drawn, hops, sheet};
+        pub use crate::display::messages::tree::drawing::{Across, Drawn, hops, sheet};
     }
     pub mod views {
         pub use crate::display::chart::overlay::{aftermath_table, costs_table};
@@ -39,7 +39,7 @@ pub mod crowd {
     pub use crate::display::crowd::{CHART, Crowd, curves};
 }
 pub mod curves {
-    pub use crate::display::curves::{
+    pub use crate::display::spread::{
         BARS_MAX, Bar, Bin, ChartInputs as Wanted, Cost, Curves, FalseAlarms as Alarms, LOADS_MAX,
         NodeCount, Ranking, Readout, bars, costs, nice, stretch,
     };
@@ -65,7 +65,7 @@ pub mod ink {
     pub use crate::display::raster::{Colour, MarkStyle as Look, Raster as Ink, colour};
 }
 pub mod lanes {
-    pub use crate::display::lanes::{
+    pub use crate::display::messages::{
         Arrangement, Aspect, Event, EventStep, INVOLVED_MAX, Idle, LANES_MAX, LINES_MAX, Lane,
         LaneLog, LaneOptions as Look, LaneOrder, LaneSeat, Lanes, MessageLine,
         MessageOutcome as Outcome, Plan, REPEATS_MAX, RUMORS_MAX, Range, SPANS, TOLD_MAX, Tint,
@@ -80,7 +80,7 @@ pub mod layout {
     };
 }
 pub mod matrix {
-    pub use crate::display::matrix::{
+    pub use crate::display::knowledge::{
         Cell, Column, Matrix, MatrixRow, RowOrder, SHEET_MAX, Topic, matrix, said, sheet,
     };
 }
@@ -163,7 +163,7 @@ pub mod theory {
     };
 }
 pub mod tree {
-    pub use crate::display::infection_tree::{
+    pub use crate::display::messages::tree::{
         DRAWN_MAX, FERTILE, Heard, NAMED_MAX, Numbers, REPEATS_MAX, Tree, TreeLayout, TreeSeat,
     };
 }

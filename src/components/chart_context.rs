@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use yew::Callback;
 
-use crate::display::book_curve::{Bill, BookCurve};
-use crate::display::infection_tree::Tree;
-use crate::display::lanes::RumorColours;
-use crate::display::lanes::labels::Annotations;
+use crate::display::messages::RumorColours;
+use crate::display::messages::labels::Annotations;
+use crate::display::messages::tree::Tree;
 use crate::display::people::Colours;
 use crate::message::NodeId;
 use crate::page::action::PageAction;
+use crate::page::spread::book_curve::{Bill, BookCurve};
 
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct ChartContext {

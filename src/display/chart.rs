@@ -7,16 +7,15 @@ use crate::analysis::prediction::TheoryKind;
 use crate::base::english::percent;
 use crate::base::time::SimTime;
 use crate::base::time::tick_label;
-use crate::display::band::CoverageCurve;
-use crate::display::curves::{Curves, LOADS_MAX, Ranking, nice};
 use crate::display::geometry::{px, segment, width_of};
-use crate::display::lanes::ticks;
+use crate::display::messages::ticks;
+use crate::display::spread::band::CoverageCurve;
+use crate::display::spread::{Curves, LOADS_MAX, Ranking, nice};
 use crate::display::svg::Shape;
 pub use kinds::{Caption, Chart, Counted, caption, counted, csv, drawn, keys, sheet};
 
 mod kinds;
 
-pub(crate) mod book;
 pub(crate) mod detection;
 pub(crate) mod overlay;
 pub(crate) mod pauses;
@@ -24,7 +23,6 @@ pub(crate) mod protocol_comparison;
 pub(crate) mod race;
 pub(crate) mod runs;
 pub(crate) mod sweep;
-pub(crate) mod tree;
 
 /// The width left of a chart for the labels of its vertical axis, in pixels.
 const LEFT_PX: f64 = 44.0;
@@ -44,7 +42,7 @@ const NAMED_PX: f64 = 15.0;
 const NAMES_PX: f64 = 84.0;
 
 /// Estimates the width of a label, in pixels.
-fn label_width(text: &str) -> f64 {
+pub(crate) fn label_width(text: &str) -> f64 {
     const FONT_PX: f64 = 12.0;
     width_of(text) * FONT_PX
 }
@@ -92,11 +90,11 @@ impl Plot {
         }
     }
 
-    fn right(&self) -> f64 {
+    pub(crate) fn right(&self) -> f64 {
         self.left + self.width
     }
 
-    fn bottom(&self) -> f64 {
+    pub(crate) fn bottom(&self) -> f64 {
         self.top + self.height
     }
 
@@ -136,7 +134,7 @@ impl Plot {
     }
 
     /// Draws a grid line at a share of the height, with its label.
-    fn row(&self, share: f64, label: String, shapes: &mut Vec<Shape>) {
+    pub(crate) fn row(&self, share: f64, label: String, shapes: &mut Vec<Shape>) {
         let y = self.y(share);
         shapes.push(Shape::line("grid", (self.left, y), (self.right(), y)));
         let at = (self.left - 6.0, y + 4.0);
@@ -175,7 +173,7 @@ impl Plot {
     }
 
     /// Draws the time axis.
-    fn times(&self, shapes: &mut Vec<Shape>) {
+    pub(crate) fn times(&self, shapes: &mut Vec<Shape>) {
         let (right, bottom) = (self.right(), self.bottom());
         for at in ticks(self.from, self.until, (self.width / TIME_PX) as u64) {
             let x = self.x(at);
@@ -186,7 +184,7 @@ impl Plot {
     }
 
     /// Returns the path of a step function: each value holds from its instant on, the last one up to `end`.
-    fn steps(&self, values: &[(SimTime, f64)], end: SimTime) -> String {
+    pub(crate) fn steps(&self, values: &[(SimTime, f64)], end: SimTime) -> String {
         let mut d = String::new();
         let mut last = None;
         let first = values
@@ -245,7 +243,7 @@ pub fn share(curves: &Curves, plot: &Plot) -> Vec<Shape> {
 }
 
 /// Returns the band of other seeds and their median. Each point has the 5th, 50th and 95th percentile, as shares of the plot's height.
-fn other_seeds(points: &[(SimTime, [f64; 3])], plot: &Plot) -> Vec<Shape> {
+pub(crate) fn other_seeds(points: &[(SimTime, [f64; 3])], plot: &Plot) -> Vec<Shape> {
     if points.is_empty() {
         return Vec::new();
     }
@@ -265,7 +263,7 @@ fn other_seeds(points: &[(SimTime, [f64; 3])], plot: &Plot) -> Vec<Shape> {
 }
 
 /// Returns Serf's estimate, and the lines one standard deviation from the theory.
-fn beside_theory(curves: &Curves, plot: &Plot) -> Vec<Shape> {
+pub(crate) fn beside_theory(curves: &Curves, plot: &Plot) -> Vec<Shape> {
     let mut shapes = Vec::new();
     let mut path = |class, d| shapes.push(Shape::path(class, d));
     if let Some(prediction) = &curves.prediction {
@@ -282,7 +280,7 @@ fn beside_theory(curves: &Curves, plot: &Plot) -> Vec<Shape> {
 }
 
 /// Returns the curve that theory predicts.
-fn theory(curves: &Curves, plot: &Plot) -> Option<Shape> {
+pub(crate) fn theory(curves: &Curves, plot: &Plot) -> Option<Shape> {
     let prediction = curves.prediction.as_ref()?;
     let theory = match prediction.kind {
         TheoryKind::Distances => plot.steps(&prediction.curve, plot.until),

@@ -6,7 +6,7 @@
 use crate::base::sort;
 use crate::base::time::Span;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
-use crate::display::band::{ResilienceCurve, ResiliencePoint};
+use crate::display::spread::band::{ResilienceCurve, ResiliencePoint};
 use crate::experiments::lab::kill_percent;
 use crate::message::NodeId;
 use crate::simulation::{Ran, Simulation, Status};

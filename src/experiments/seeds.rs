@@ -13,7 +13,7 @@ use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::base::{sort, stats};
 use crate::command::Command;
-use crate::display::band::Band;
+use crate::display::spread::band::Band;
 use crate::experiments::job::JobSpec;
 use crate::history::runs::RunId;
 use crate::message::{BookId, Message, NodeId};

@@ -4,13 +4,13 @@
 
 use crate::base::time::SimTime;
 use crate::check::safety::{Fault, Question};
-use crate::display::chart::tree::Across;
 use crate::display::exchange::Target;
 use crate::display::geometry::Density;
 use crate::display::highlight::Pointed;
-use crate::display::lanes::{self, EventStep, LaneSeat, Zoom};
+use crate::display::knowledge::{RowOrder, Topic};
 use crate::display::layout::Layout;
-use crate::display::matrix::{RowOrder, Topic};
+use crate::display::messages::tree::drawing::Across;
+use crate::display::messages::{self, EventStep, LaneSeat, Zoom};
 use crate::experiments::crowd::CrowdConditions;
 use crate::experiments::sweep::Gauge;
 use crate::history::runs::RunId;
@@ -44,7 +44,7 @@ pub enum LanesAction {
     /// Undoes one such move.
     TakeBack(LaneSeat),
     /// Orders the lanes.
-    Order(lanes::LaneOrder),
+    Order(messages::LaneOrder),
     /// Zooms or scrolls.
     Zoom(Zoom),
     /// Goes to another event of the selected node, or of all nodes if none is selected.

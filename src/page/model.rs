@@ -64,7 +64,7 @@ mod views;
 mod what_if;
 mod writing;
 
-/// The span of time that the space-time diagram shows at first, as an index of [`SPANS`](crate::display::lanes::SPANS).
+/// The span of time that the space-time diagram shows at first, as an index of [`SPANS`](crate::display::messages::SPANS).
 const FIRST_LANE_SPAN: usize = 2;
 
 /// Something that has happened to the page.

@@ -5,8 +5,8 @@ use super::plan::Plan;
 use super::replay::Replay;
 use super::report::Bug;
 use crate::base::time::SimTime;
-use crate::display::lanes::drawing::sheet_with_story;
-use crate::display::lanes::{Arrangement, LaneLog, LaneOptions, Lanes, lanes};
+use crate::display::messages::drawing::sheet_with_story;
+use crate::display::messages::{Arrangement, LaneLog, LaneOptions, Lanes, lanes};
 use crate::scenario::file::ScenarioFile;
 use crate::simulation::Simulation;
 

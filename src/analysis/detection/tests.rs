@@ -1,5 +1,5 @@
 use super::*;
-use crate::display::curves::FalseAlarms;
+use crate::display::spread::FalseAlarms;
 use crate::journal::EventKind;
 use crate::message::Liveness;
 use crate::test_support::played;

@@ -4,7 +4,7 @@ use super::{Caption, Plot, nice, patterned, stacked};
 use crate::analysis::detection::{Stage, by_when, span};
 use crate::base::csv;
 use crate::base::time::{SimTime, Span, seconds};
-use crate::display::curves::Curves;
+use crate::display::spread::Curves;
 use crate::display::svg::Shape;
 
 /// Returns the texts of the chart of detection times.

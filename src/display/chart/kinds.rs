@@ -2,7 +2,7 @@
 
 use super::{Plot, STYLE, detection, label_width, messages, overlay, patterned, ranking, share};
 use crate::base::time::SimTime;
-use crate::display::curves::{Curves, LOADS_MAX, Ranking};
+use crate::display::spread::{Curves, LOADS_MAX, Ranking};
 use crate::display::svg::{Shape, Svg};
 
 /// A chart that can be saved as a picture.

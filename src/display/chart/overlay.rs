@@ -4,7 +4,7 @@ use super::{Caption, Plot};
 use crate::base::csv;
 use crate::base::english::percent;
 use crate::base::time::{SimTime, Span, seconds};
-use crate::display::curves::Curves;
+use crate::display::spread::Curves;
 use crate::display::svg::Shape;
 
 use super::detection::Table;

@@ -1,9 +1,9 @@
 use super::*;
 use crate::analysis::prediction::Prediction;
-use crate::display::band::{Band, ResilienceCurve, ResiliencePoint};
-use crate::display::chart::tree::{Across, Drawn, hops};
-use crate::display::curves::{Bar, NodeCount};
-use crate::display::infection_tree::{Heard, Numbers, Tree};
+use crate::display::messages::tree::drawing::{Across, Drawn, hops};
+use crate::display::messages::tree::{Heard, Numbers, Tree};
+use crate::display::spread::band::{Band, ResilienceCurve, ResiliencePoint};
+use crate::display::spread::{Bar, NodeCount};
 use crate::message::NodeId;
 use crate::test_support::{at, paths, rects, texts};
 use std::rc::Rc;

@@ -11,8 +11,8 @@ use crate::base::time::SimTime;
 use crate::command::Until;
 use crate::display::geometry::Density;
 use crate::display::highlight::Pointed;
-use crate::display::lanes::SPANS;
-use crate::display::matrix::{RowOrder, Topic};
+use crate::display::knowledge::{RowOrder, Topic};
+use crate::display::messages::SPANS;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
 use crate::page::action::{

@@ -13,10 +13,10 @@ use crate::analysis::spread::Spread;
 use crate::base::english::capital;
 use crate::base::time::{SimTime, Span};
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
-use crate::display::band::{Band, ResilienceCurve};
-use crate::display::chart::tree::Across;
-use crate::display::curves::{ChartInputs, Curves, FalseAlarms, costs, stretch};
-use crate::display::infection_tree::Tree;
+use crate::display::messages::tree::Tree;
+use crate::display::messages::tree::drawing::Across;
+use crate::display::spread::band::{Band, ResilienceCurve};
+use crate::display::spread::{ChartInputs, Curves, FalseAlarms, costs, stretch};
 
 use crate::display::snapshot::keep_if_equal;
 use crate::experiments::job::Job;

@@ -17,9 +17,9 @@ use crate::base::time::tenths;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::command::{Command, Moment, Statement, parse, statements};
 use crate::display::animation::Animation;
-use crate::display::band::CoverageCurve;
 use crate::display::question::QuestionView;
 use crate::display::snapshot::{Snapshot, Snapshotter, keep_if_equal};
+use crate::display::spread::band::CoverageCurve;
 use crate::history::comparison::{
     Comparison, Follower, current_difference, first_difference, runs, what_differs,
 };

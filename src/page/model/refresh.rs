@@ -9,7 +9,7 @@ use crate::analysis::why::{why, why_alive};
 use crate::base::time::{SimTime, Span};
 use crate::display::geometry::{Density, FULL_CARDS_MAX};
 use crate::display::highlight::{Highlights, Pointed};
-use crate::display::matrix::{Matrix, Topic, matrix};
+use crate::display::knowledge::{Matrix, Topic, matrix};
 use crate::display::snapshot::cards::{LogFocus, TABLE_ROWS_MAX, Viewer};
 use crate::display::snapshot::{self, Frame, keep_if_equal};
 use crate::history::timeline;

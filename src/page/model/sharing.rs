@@ -5,8 +5,8 @@ use super::echo::Echo;
 use super::overlays::Modal;
 use crate::command::Sweep;
 use crate::display::chart;
-use crate::display::lanes;
-use crate::display::matrix;
+use crate::display::knowledge;
+use crate::display::messages;
 use crate::display::snapshot::story;
 use crate::display::svg::Svg;
 use crate::experiments::sweep::SweepJob;
@@ -212,7 +212,11 @@ impl Model {
         let charts = &self.charts;
         match figure {
             Figure::Chart(chart) => Ok(chart::sheet(&charts.curves, chart, title)),
-            Figure::Tree => Ok(chart::tree::sheet(&charts.tree, charts.across, title)),
+            Figure::Tree => Ok(messages::tree::drawing::sheet(
+                &charts.tree,
+                charts.across,
+                title,
+            )),
             Figure::Lanes => {
                 let book = self
                     .book
@@ -221,13 +225,13 @@ impl Model {
                     .map(|trace| self.session.run().directory().title(trace.news.book));
                 let title =
                     book.map_or_else(|| title.to_string(), |book| format!("{title}: {book}"));
-                Ok(lanes::sheet(
+                Ok(messages::sheet(
                     &self.lanes.seen,
                     &title,
                     self.lanes.emphasized,
                 ))
             }
-            Figure::Matrix => matrix::sheet(&self.matrix(), title, self.session.run().now()),
+            Figure::Matrix => knowledge::sheet(&self.matrix(), title, self.session.run().now()),
         }
     }
 

@@ -9,9 +9,9 @@ use crate::base::time::{SimTime, Span, tenths};
 use crate::display::book_trace::BookTrace;
 use crate::display::exchange::Exchange;
 use crate::display::highlight::Pointed;
-use crate::display::lanes::labels::Annotations;
-use crate::display::lanes::subject::{SUBJECT, Subject, carrier_event, carriers_in};
-use crate::display::lanes::{
+use crate::display::messages::labels::Annotations;
+use crate::display::messages::subject::{SUBJECT, Subject, carrier_event, carriers_in};
+use crate::display::messages::{
     self, EventStep, LaneLog, LaneOptions, Range, RumorColours, SPANS, is_of, lanes, step, window,
     zoomed,
 };
@@ -141,7 +141,7 @@ impl Model {
         self.changed(Change::Run);
     }
 
-    fn aspect(&mut self) -> &mut lanes::Aspect {
+    fn aspect(&mut self) -> &mut messages::Aspect {
         Rc::make_mut(&mut self.lanes.aspect)
     }
 
@@ -158,7 +158,7 @@ impl Model {
         let selected = self.selection.node;
         let wanted = |entry: &crate::journal::Entry| match selected {
             Some(id) => is_of(entry, id),
-            None => arrangement.seat(entry.node) != Some(lanes::LaneSeat::Hidden),
+            None => arrangement.seat(entry.node) != Some(messages::LaneSeat::Hidden),
         };
         let live = history.current().live();
         let now = self.session.run().now();
@@ -166,7 +166,7 @@ impl Model {
         let event = match self.lanes_subject().as_ref().and_then(Subject::sole_book) {
             Some(trace) => self.step_in_book(trace, within, way),
             None => step(live, within, &wanted, here, now, way)
-                .and_then(|number| lanes::event(live, number)),
+                .and_then(|number| messages::event(live, number)),
         };
         let Some(event) = event else {
             let said = match way {
@@ -193,7 +193,7 @@ impl Model {
         trace: &BookTrace,
         within: Range,
         way: EventStep,
-    ) -> Option<lanes::Event> {
+    ) -> Option<messages::Event> {
         let here = self.lanes.seen.event.as_ref().map(|event| event.number);
         let mut carriers = carriers_in(trace, within).filter(|carrier| {
             self.selection

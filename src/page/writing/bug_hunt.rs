@@ -6,7 +6,7 @@ use crate::base::english::{capital, counted};
 use crate::base::rng::Seed;
 use crate::base::time::SimTime;
 use crate::command::Moment;
-use crate::display::lanes::Lanes;
+use crate::display::messages::Lanes;
 use crate::experiments::job::Job;
 use crate::protocol::Question;
 use crate::scenario::file::ScenarioFile;

@@ -5,15 +5,16 @@ use std::rc::Rc;
 use super::browser::Tab;
 use super::open;
 use crate::base::time::SimTime;
-use crate::display::band::Band;
-use crate::display::book_curve::BookCurve;
 use crate::display::book_trace::Fate;
-use crate::display::lanes::subject::SUBJECT;
-use crate::display::lanes::{EventStep, MessageOutcome, Plan, Zoom};
+use crate::display::messages::subject::SUBJECT;
+use crate::display::messages::{EventStep, MessageOutcome, Plan, Zoom};
+use crate::display::spread::band::Band;
 use crate::display::svg::Shape;
 use crate::page::action::{Action, LanesAction, PageAction, RoomAction, View};
 use crate::page::race::Runner;
 use crate::page::room::prospect::Prospects;
+use crate::page::spread::book_chart;
+use crate::page::spread::book_curve::BookCurve;
 
 fn show(tab: &mut Tab, view: View) {
     tab.act(Action::View(view));
@@ -409,7 +410,7 @@ fn the_curve_says_who_has_lost_the_book_and_when_fewer_are_alive() {
             .contains("At 21.0 s leslie no longer has it.")
     );
 
-    let (_, shapes) = crate::display::chart::book::drawn(curve, None, (800.0, 400.0));
+    let (_, shapes) = book_chart::drawn(curve, None, (800.0, 400.0));
     assert!(
         shapes
             .iter()

@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use watercooler::base::time::{SimTime, Span};
 use watercooler::internal::analysis::spread::{Rumors, Spread, in_flight};
 use watercooler::internal::base::english::{grouped, percent};
-use watercooler::internal::display::band::CoverageCurve;
-use watercooler::internal::display::curves::{ChartInputs, Curves};
-use watercooler::internal::display::infection_tree::Tree;
-use watercooler::internal::display::lanes::{
+use watercooler::internal::display::messages::Tree;
+use watercooler::internal::display::messages::{
     Arrangement, LINES_MAX, LaneLog, LaneOptions, Lanes, MessageOutcome, REPEATS_MAX, TOLD_MAX,
     followed, lanes,
 };
 use watercooler::internal::display::snapshot::seconds;
+use watercooler::internal::display::spread::CoverageCurve;
+use watercooler::internal::display::spread::{ChartInputs, Curves};
 use watercooler::journal::{Entry, EventKind, Intervention, NOBODY, Transit};
 use watercooler::message::{Message, NodeId, Packet};
 use watercooler::node::Verdict;

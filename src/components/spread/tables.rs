@@ -8,7 +8,7 @@ use crate::components::widgets::controls::{number_row, paragraph, table_head};
 use crate::display::chart::detection::{Table, alarms_table, detection_table, doubt_table};
 use crate::display::chart::overlay::{aftermath_table, costs_table};
 use crate::display::chart::{self, Chart};
-use crate::display::curves::{Curves, Ranking};
+use crate::display::spread::{Curves, Ranking};
 
 /// The number of intervals into which the table of coverage divides the time.
 const COVERAGE_INTERVALS: u64 = 20;

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use super::band::Band;
-use super::book_trace::{BookTrace, Count};
 use crate::analysis::news::Audience;
 use crate::base::english::{counted, grouped, listed};
 use crate::base::sort;
 use crate::base::time::{SimTime, tenths};
 use crate::command::{Command, NodeRef, Setting};
+use crate::display::book_trace::{BookTrace, Count};
+use crate::display::spread::band::Band;
 use crate::message::NodeId;
 use crate::settings::RETRY_JOIN;
 use crate::simulation::{BookOutcomes, Simulation, Status};

@@ -1,4 +1,4 @@
-//! The knowledge matrix: each node's knowledge of every favourite, its opinion of other nodes, or its view of them.
+//! The Knowledge view, a matrix: each node's knowledge of every favourite, its opinion of other nodes, or its view of them.
 
 use std::rc::Rc;
 

@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-use super::frame::panel;
 use crate::base::english::{counted, grouped, plural};
+use crate::components::side_view::panel;
 use crate::components::widgets::controls::paragraph;
-use crate::display::book_curve::Bill;
 use crate::display::highlight::Pointed;
 use crate::display::people::Colours;
+use crate::page::spread::book_curve::Bill;
 
 pub(super) fn bill_panel(bill: Option<&Bill>, colours: &Colours) -> Html {
     let content = match bill {

@@ -8,7 +8,7 @@ use crate::components::widgets::controls::{
     button, checkbox, index_or_zero, labelled_select, paragraph, save_picture_buttons,
     send_on_click, toggle_button,
 };
-use crate::display::lanes::{EventStep, LaneOrder, LaneSeat, SPANS, Zoom};
+use crate::display::messages::{EventStep, LaneOrder, LaneSeat, SPANS, Zoom};
 use crate::page::action::{Action, Figure, LanesAction, PageAction};
 
 pub(super) fn menu(props: &LanesViewProps, context: &ChartContext) -> Html {

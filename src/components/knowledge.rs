@@ -4,14 +4,14 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::frame::{foot, panel};
+use super::side_view::{foot, panel};
 use crate::components::chart_context::ChartContext;
 use crate::components::question::{answer_table, use_question};
 use crate::components::widgets::controls::{paragraph, save_picture_buttons, toggle_button};
 use crate::components::widgets::handlers::{consume_event, has_shortcut_modifier, store_on_click};
 use crate::components::widgets::size::use_chart_size;
 use crate::display::highlight::{Highlights, Pointed};
-use crate::display::matrix::{Cell, Matrix, RowOrder, TITLED_MAX, Topic};
+use crate::display::knowledge::{Cell, Matrix, RowOrder, TITLED_MAX, Topic};
 use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, Figure};
 use crate::protocol::Question;

@@ -1,4 +1,4 @@
-//! The space-time diagram: a lane for every node, time from left to right, a slanted line for every message.
+//! The Messages view as a space-time diagram: a lane for every node, time from left to right, a slanted line for every message.
 //!
 //! The past is read from the run at the current instant. In a replay, the future is read from the run at its live edge. Everything comes
 //! from the journal, so the diagram agrees with the log and covers the same time.
@@ -22,17 +22,18 @@ pub use self::drawing::{Plan, Tint, sheet};
 pub use self::events::{Event, EventStep, TOLD_MAX, event, is_of, step};
 pub use self::reading::LaneLog;
 pub use self::window::{Range, SPANS, Zoom, ticks, window, zoomed};
-pub use messages::followed;
-use messages::{claims, distance_covered, ended, in_flight};
+pub use lines::followed;
+use lines::{claims, distance_covered, ended, in_flight};
 
 mod arrangement;
 mod colours;
 pub(crate) mod drawing;
 mod events;
 pub(crate) mod labels;
-mod messages;
+mod lines;
 mod reading;
 pub(crate) mod subject;
+pub(crate) mod tree;
 mod window;
 
 /// The most lines of messages that brought news or were not delivered, and of those in flight; if there are more, only every n-th is

@@ -1,7 +1,7 @@
 //! The diagram of what the room follows: the messages of one book, or those of one exchange.
 
 use super::labels::{Annotations, Label, Tone};
-use super::messages::{claims, distance_covered, in_flight};
+use super::lines::{claims, distance_covered, in_flight};
 use super::reading::{LatestRumors, StatusChange};
 use super::{
     Arrangement, Event, LINES_MAX, LaneLog, LaneOptions, LaneOrder, LanePlace, LaneUse, Lanes,

@@ -15,7 +15,7 @@ use crate::components::widgets::icons::status_word;
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::size::use_size;
 use crate::display::highlight::Pointed;
-use crate::display::matrix::{Cell, Matrix, Topic};
+use crate::display::knowledge::{Cell, Matrix, Topic};
 use crate::display::snapshot::Status;
 use crate::message::NodeId;
 use crate::page::action::Action;

@@ -6,7 +6,7 @@ use super::ranking::Ranking;
 use super::{Bar, Curves, bars, periods, stretch};
 use crate::analysis::spread::{Spread, SpreadEvent};
 use crate::base::time::{SimTime, Span};
-use crate::display::band::Band;
+use crate::display::spread::band::Band;
 use crate::metrics::{Point, coverage_steps};
 use crate::simulation::Simulation;
 

@@ -6,13 +6,13 @@ use yew::prelude::*;
 
 use super::{CellIndex, MatrixViewProps, TopicTexts, on_matrix_key};
 use crate::components::chart_context::ChartContext;
-use crate::components::charts::frame::pill;
+use crate::components::side_view::pill;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::state_setter;
 use crate::components::widgets::icons::status_word;
 use crate::components::widgets::keys::key_of;
 use crate::display::highlight::Pointed;
-use crate::display::matrix::{Cell, Column, MatrixRow, Topic};
+use crate::display::knowledge::{Cell, Column, MatrixRow, Topic};
 use crate::display::people::shortened;
 use crate::message::NodeId;
 use crate::page::action::Action;

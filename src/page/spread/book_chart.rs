@@ -1,13 +1,13 @@
 //! The chart of how many have heard of a book, with their names and the visitor's actions.
 
-use super::{Plot, beside_theory, label_width, other_seeds, theory};
+use super::book_curve::BookCurve;
 use crate::base::english::grouped;
 use crate::base::time::{SimTime, elapsed, tenths};
-use crate::display::book_curve::BookCurve;
-use crate::display::curves::{Curves, nice};
+use crate::display::chart::{Plot, beside_theory, label_width, other_seeds, theory};
 use crate::display::geometry::{Area, Size, Spot, px};
 use crate::display::labels::{Placer, moved_into};
 use crate::display::people::{name_in_picture, shortened};
+use crate::display::spread::{Curves, nice};
 use crate::display::svg::Shape;
 
 /// The height of a name's pill, and of a line of text, in pixels.

@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 
-use super::frame::{REPLAYING, foot, panel, pill, ways_to_look};
+use super::side_view::{REPLAYING, foot, panel, pill, ways_to_look};
 use crate::base::english::counted;
 use crate::base::time::tenths;
 use crate::components::chart_context::ChartContext;
@@ -19,8 +19,8 @@ use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::{type_scale, use_size};
 use crate::display::geometry::px;
 use crate::display::highlight::{Highlights, Pointed};
-use crate::display::lanes::subject::SUBJECT;
-use crate::display::lanes::{
+use crate::display::messages::subject::SUBJECT;
+use crate::display::messages::{
     Aspect, EventStep, Lanes, MessageLine, MessageOutcome, Plan, Range, TOLD_MAX, Zoom, followed,
 };
 use crate::display::people::colour_class;
@@ -30,6 +30,7 @@ use crate::message::NodeId;
 use crate::page::action::{Action, LanesAction, TimeAction, View};
 
 mod tools;
+pub(crate) mod tree;
 
 /// The smallest height of a lane, and of one whose name is a button, in CSS pixels. The diagram's arrow keys select any lane.
 const LANE_HEIGHT_MIN_PX: f64 = 14.0;
@@ -52,7 +53,7 @@ pub struct LanesViewProps {
     pub dispatch: Callback<Action>,
     /// The diagram.
     pub lanes: Rc<Lanes>,
-    /// The duration on display, as an index into [`SPANS`](crate::display::lanes::SPANS), unless a range is selected.
+    /// The duration on display, as an index into [`SPANS`](crate::display::messages::SPANS), unless a range is selected.
     pub span: usize,
     /// The selected range of the run.
     pub range: Option<Range>,

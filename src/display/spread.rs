@@ -1,4 +1,4 @@
-//! The data of the charts: coverage by a rumor or by all news, messages by outcome, load per node; with theory and other seeds.
+//! The Spread view's data: coverage by a rumor or by all news, messages by outcome, load per node; with theory and other seeds.
 //!
 //! Plain values, from which [`chart`](crate::display::chart) draws.
 
@@ -11,14 +11,15 @@ use crate::analysis::spread::{RumorCost, Rumors};
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, Span};
 use crate::base::{csv, sort};
-use crate::display::band::{Band, ResilienceCurve};
 use crate::display::snapshot::seconds;
+use crate::display::spread::band::{Band, ResilienceCurve};
 use crate::message::NodeId;
 use crate::metrics::Point;
 use crate::simulation::Simulation;
 pub use inputs::ChartInputs;
 pub use ranking::{Bin, NodeCount, Ranking};
 
+pub(crate) mod band;
 mod inputs;
 mod ranking;
 

@@ -9,11 +9,11 @@ use crate::base::time::{SimTime, seconds, tenths};
 use crate::components::widgets::handlers::state_setter;
 use crate::components::widgets::shapes::{shape_elements, view_box};
 use crate::components::widgets::size::use_chart_size;
-use crate::display::book_curve::BookCurve;
-use crate::display::chart;
-use crate::display::curves::Curves;
 use crate::display::geometry::px;
+use crate::display::spread::Curves;
 use crate::page::action::{Action, TimeAction};
+use crate::page::spread::book_chart;
+use crate::page::spread::book_curve::BookCurve;
 
 /// The height of the line of actions below a low chart, in pixels.
 const ACTIONS_PX: f64 = 18.0;
@@ -33,7 +33,7 @@ pub(super) fn BookChart(props: &BookChartProps) -> Html {
     let curve = &props.curve;
     let container = use_node_ref();
     let ((width, whole_height), scale) = use_chart_size(&container);
-    let lists_actions = !chart::book::has_room_for_actions(curve, whole_height);
+    let lists_actions = !book_chart::has_room_for_actions(curve, whole_height);
     let height = (whole_height - if lists_actions { ACTIONS_PX } else { 0.0 }).max(1.0);
     let size = (width, height);
     let actions = Vec::from_iter(
@@ -47,7 +47,7 @@ pub(super) fn BookChart(props: &BookChartProps) -> Html {
     let drawn = use_memo(
         (Rc::clone(curve), props.comparisons.clone(), size),
         |(curve, comparisons, size)| {
-            let (plot, shapes) = chart::book::drawn(curve, comparisons.as_deref(), *size);
+            let (plot, shapes) = book_chart::drawn(curve, comparisons.as_deref(), *size);
             (
                 plot,
                 shape_elements(&shapes),
@@ -59,7 +59,7 @@ pub(super) fn BookChart(props: &BookChartProps) -> Html {
 
     let mut cursors = props
         .now
-        .map(|now| chart::book::future(&plot, now))
+        .map(|now| book_chart::future(&plot, now))
         .unwrap_or_default();
     cursors.extend(crosshair.and_then(|time| plot.cursor("cursor cross", time)));
     let time_at = move |event: &MouseEvent| plot.instant(f64::from(event.offset_x()) / scale);

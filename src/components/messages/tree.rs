@@ -6,11 +6,13 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
-use super::curves::replay_progress;
-use super::frame::{REPLAYING, foot, menu_switch, panel, table_region, ways_to_look};
 use crate::base::english::counted;
 use crate::base::time::tenths;
 use crate::components::chart_context::ChartContext;
+use crate::components::side_view::{
+    REPLAYING, foot, menu_switch, panel, table_region, ways_to_look,
+};
+use crate::components::spread::replay_progress;
 use crate::components::widgets::controls::{
     button, index_or_zero, paragraph, save_picture_buttons, table_head, table_row, toggle_button,
 };
@@ -18,10 +20,10 @@ use crate::components::widgets::handlers::{consume_event, store_on_click};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::{use_chart_size, use_size};
-use crate::display::chart::tree::{Across, Drawn, hops};
 use crate::display::geometry::px;
 use crate::display::highlight::{Highlights, Pointed};
-use crate::display::infection_tree::{DRAWN_MAX, Heard, NAMED_MAX, Tree, TreeLayout};
+use crate::display::messages::tree::drawing::{Across, Drawn, hops};
+use crate::display::messages::tree::{DRAWN_MAX, Heard, NAMED_MAX, Tree, TreeLayout};
 use crate::display::people::Colours;
 use crate::message::NodeId;
 use crate::page::action::{Action, Figure, FileKind, View};

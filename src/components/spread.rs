@@ -5,9 +5,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::bill::bill_panel;
-use super::frame::{REPLAYING, foot, menu_switch, panel, table_region};
-use super::measure_table::measure_table;
+use super::side_view::{REPLAYING, foot, menu_switch, panel, table_region};
 use crate::base::time::{SimTime, Span};
 use crate::components::chart_context::ChartContext;
 use crate::components::question::NumericAnswers;
@@ -18,20 +16,24 @@ use crate::components::widgets::handlers::{consume_event, send_if_some, state_se
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::{shape_elements, view_box};
 use crate::components::widgets::size::use_chart_size;
-use crate::display::book_curve::BookCurve;
 use crate::display::chart::{self, Chart};
-use crate::display::curves::Curves;
 use crate::display::geometry::px;
 use crate::display::highlight::{Highlights, Pointed};
+use crate::display::spread::Curves;
 use crate::display::svg::Shape;
 use crate::experiments::seeds::RUNS;
 use crate::message::NodeId;
 use crate::page::action::{Action, Figure, FileKind, TimeAction};
 use crate::page::panels::SeedRunsStatus;
+use crate::page::spread::book_curve::BookCurve;
+use bill::bill_panel;
 use book::BookChart;
+use measure_table::measure_table;
 use tables::chart_table;
 
+mod bill;
 mod book;
+pub(crate) mod measure_table;
 mod tables;
 
 /// The heights of the charts, in CSS pixels.
