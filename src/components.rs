@@ -6,7 +6,6 @@
 //! [node](crate::node), which gets [messages](crate::message) from the [network](crate::network). What the node does with them is in
 //! `src/protocol/flooding.rs`, and as a short script in `protocols/flooding.rhai`.
 
-pub(crate) mod chart_context;
 pub(crate) mod check;
 pub(crate) mod essay;
 pub(crate) mod experiments;

@@ -56,16 +56,16 @@ pub mod command {
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 pub mod components {
     pub mod knowledge {
-        pub use crate::components::knowledge::{MatrixView, MatrixViewProps};
+        pub use crate::compat::charts::{MatrixView, MatrixViewProps};
     }
     pub mod messages {
+        pub use crate::compat::charts::LanesViewProps;
+        pub use crate::compat::charts::TreeViewProps;
         pub use crate::compat::charts::{LanesView, TreeView};
-        pub use crate::components::messages::LanesViewProps;
-        pub use crate::components::messages::tree::TreeViewProps;
     }
     pub mod spread {
+        pub use crate::compat::charts::CurvesViewProps;
         pub use crate::compat::charts::{CurvesView, rumor_select as rumor_choice};
-        pub use crate::components::spread::CurvesViewProps;
         pub use crate::page::panels::SeedRunsStatus;
     }
     pub mod inspector {

@@ -33,6 +33,7 @@ pub(crate) mod room_view;
 pub(crate) mod route;
 pub(crate) mod scenario_groups;
 pub(crate) mod screens;
+pub(crate) mod side_views;
 pub(crate) mod sliders;
 pub(crate) mod spread;
 pub(crate) mod subject;

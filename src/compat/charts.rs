@@ -1,13 +1,86 @@
-//! The released views beside the room. Each has a select for its rumor, where the page has the room's menu.
+//! The released views beside the room. They have a select for the rumor, where the page has the room's menu.
+
+use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::components::messages::tree::{self, TreeViewProps};
-use crate::components::messages::{self, LanesViewProps};
-use crate::components::spread::{self, CurvesViewProps};
+use crate::base::time::SimTime;
+use crate::components::knowledge::Knowledge;
+use crate::components::messages::Messages;
+use crate::components::messages::tree::MessageTree;
+use crate::components::spread::Spread;
 use crate::components::widgets::controls::labelled_select;
 use crate::components::widgets::handlers::store_on_click;
+use crate::display::highlight::Highlights;
+use crate::display::knowledge::{Matrix, RowOrder};
+use crate::display::messages::tree::Tree;
+use crate::display::messages::tree::drawing::Across;
+use crate::display::messages::{Aspect, Lanes, Range};
+use crate::display::spread::Curves;
+use crate::message::NodeId;
 use crate::page::action::Action;
+use crate::page::panels::SeedRunsStatus;
+use crate::page::side_views::{BookFacts, DiagramFacts, RoomFacts};
+
+/// Properties of [`MatrixView`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct MatrixViewProps {
+    /// The action callback.
+    pub dispatch: Callback<Action>,
+    /// The matrix.
+    pub matrix: Rc<Matrix>,
+    /// The order of the rows.
+    pub order: RowOrder,
+    /// The selected node.
+    pub selected: Option<NodeId>,
+    /// The cell that "Why?" was asked about: the node that knows, and the node that it knows about.
+    pub asked: Option<(NodeId, NodeId)>,
+    /// The highlighted nodes and messages.
+    pub lit: Rc<Highlights>,
+    /// The dark theme is on; a drawing reads its colours again when this changes.
+    pub is_dark: bool,
+    /// Projector mode is on.
+    pub is_presenting: bool,
+}
+
+/// The Knowledge view.
+#[component]
+pub fn MatrixView(props: &MatrixViewProps) -> Html {
+    html! {
+        <Knowledge
+            dispatch={&props.dispatch}
+            matrix={&props.matrix}
+            order={props.order}
+            selected={props.selected}
+            asked={props.asked}
+            lit={&props.lit}
+            is_dark={props.is_dark}
+            is_presenting={props.is_presenting}
+            room={RoomFacts::default()}
+        />
+    }
+}
+
+/// Properties of [`LanesView`].
+#[derive(PartialEq, Properties)]
+pub struct LanesViewProps {
+    /// The action callback.
+    pub dispatch: Callback<Action>,
+    /// The diagram.
+    pub lanes: Rc<Lanes>,
+    /// The duration on display, as an index into [`SPANS`](crate::display::messages::SPANS), unless a range is selected.
+    pub span: usize,
+    /// The selected range of the run.
+    pub range: Option<Range>,
+    /// The user's arrangement of the diagram.
+    pub aspect: Rc<Aspect>,
+    /// The id of the rumor that the user follows; all others fade.
+    pub following: Option<u64>,
+    /// The selected node.
+    pub selected: Option<NodeId>,
+    /// The highlighted nodes and messages.
+    pub lit: Rc<Highlights>,
+}
 
 /// The Messages view.
 #[component]
@@ -20,14 +93,46 @@ pub fn LanesView(props: &LanesViewProps) -> Html {
         &props.lanes.rumors,
         props.following,
     );
-    let view = LanesViewProps {
-        dispatch: props.dispatch.clone(),
-        lanes: props.lanes.clone(),
-        aspect: props.aspect.clone(),
-        lit: props.lit.clone(),
-        ..*props
-    };
-    html! { <div class="side-view">{ select }<messages::LanesView ..view /></div> }
+    html! {
+        <div class="side-view">
+            { select }
+            <Messages
+                dispatch={&props.dispatch}
+                act={Callback::noop()}
+                lanes={&props.lanes}
+                span={props.span}
+                range={props.range}
+                aspect={&props.aspect}
+                following={props.following}
+                selected={props.selected}
+                lit={&props.lit}
+                room={RoomFacts::default()}
+                diagram={DiagramFacts::default()}
+                is_replaying=false
+            />
+        </div>
+    }
+}
+
+/// Properties of [`CurvesView`].
+#[derive(PartialEq, Properties)]
+pub struct CurvesViewProps {
+    /// The action callback.
+    pub dispatch: Callback<Action>,
+    /// The charts' data.
+    pub curves: Rc<Curves>,
+    /// The status of the runs with other seeds.
+    pub seeds: SeedRunsStatus,
+    /// The progress, in percent, of replaying the run to find the rumor's beginning; `None` if no replay is needed.
+    pub retold: Option<u64>,
+    /// The id of the rumor that the user follows.
+    pub following: Option<u64>,
+    /// The current instant.
+    pub now: SimTime,
+    /// The selected node.
+    pub selected: Option<NodeId>,
+    /// The highlighted nodes and messages.
+    pub lit: Rc<Highlights>,
 }
 
 /// The Spread view.
@@ -45,14 +150,45 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
         &props.curves.rumors,
         props.following,
     );
-    let view = CurvesViewProps {
-        dispatch: props.dispatch.clone(),
-        curves: props.curves.clone(),
-        seeds: props.seeds.clone(),
-        lit: props.lit.clone(),
-        ..*props
-    };
-    html! { <div class="side-view">{ select }<spread::CurvesView ..view /></div> }
+    html! {
+        <div class="side-view">
+            { select }
+            <Spread
+                dispatch={&props.dispatch}
+                curves={&props.curves}
+                seeds={props.seeds.clone()}
+                replay_percent={props.retold}
+                now={props.now}
+                selected={props.selected}
+                lit={&props.lit}
+                room={RoomFacts::default()}
+                book={BookFacts::default()}
+            />
+        </div>
+    }
+}
+
+/// Properties of [`TreeView`].
+#[derive(PartialEq, Properties)]
+pub struct TreeViewProps {
+    /// The action callback.
+    pub dispatch: Callback<Action>,
+    /// The tree.
+    pub tree: Rc<Tree>,
+    /// The rumors to choose from, latest first.
+    pub rumors: Rc<Vec<(u64, String)>>,
+    /// The id of the rumor that the user follows.
+    pub following: Option<u64>,
+    /// What the horizontal axis shows: hops or time.
+    pub across: Across,
+    /// The progress, in percent, of replaying the run to find the rumor's beginning; `None` if that is not needed.
+    pub retold: Option<u64>,
+    /// The number of nodes that have heard it by now; the others are drawn hollow.
+    pub heard: usize,
+    /// The selected node.
+    pub selected: Option<NodeId>,
+    /// The highlighted nodes and messages.
+    pub lit: Rc<Highlights>,
 }
 
 /// The Tree view.
@@ -60,14 +196,22 @@ pub fn CurvesView(props: &CurvesViewProps) -> Html {
 pub fn TreeView(props: &TreeViewProps) -> Html {
     let latest = [("the rumor that spread last", Action::Follow(None))];
     let select = rumor_select(&props.dispatch, &latest, 0, &props.rumors, props.following);
-    let view = TreeViewProps {
-        dispatch: props.dispatch.clone(),
-        tree: props.tree.clone(),
-        rumors: props.rumors.clone(),
-        lit: props.lit.clone(),
-        ..*props
-    };
-    html! { <div class="side-view">{ select }<tree::TreeView ..view /></div> }
+    html! {
+        <div class="side-view">
+            { select }
+            <MessageTree
+                dispatch={&props.dispatch}
+                tree={&props.tree}
+                heard_count={props.heard}
+                across={props.across}
+                replay_percent={props.retold}
+                selected={props.selected}
+                lit={&props.lit}
+                room={RoomFacts::default()}
+                book={BookFacts::default()}
+            />
+        </div>
+    }
 }
 
 /// The select for the rumor on display. The `fixed_options` come first, then the `rumors`, as id and label. If `followed_rumor` is not

@@ -49,8 +49,8 @@ pub mod crowd_dialog {
     pub use crate::page::panels::CrowdPageState as CrowdWindow;
 }
 pub mod curves_view {
-    pub use crate::compat::charts::{CurvesView, rumor_select as rumor_choice};
-    pub use crate::components::spread::{CurvesViewProps, replay_progress as retelling_part};
+    pub use crate::compat::charts::{CurvesView, CurvesViewProps, rumor_select as rumor_choice};
+    pub use crate::components::spread::replay_progress as retelling_part;
     pub use crate::page::panels::SeedRunsStatus as Seeds;
 }
 pub mod dialogs {
@@ -80,7 +80,7 @@ pub mod history_panel {
 }
 pub mod lanes_view {
     pub use crate::compat::charts::LanesView;
-    pub use crate::components::messages::LanesViewProps;
+    pub use crate::compat::charts::LanesViewProps;
 }
 pub mod lesson_panel {
     pub use crate::compat::texts::{
@@ -135,7 +135,7 @@ pub mod mark {
     }
 }
 pub mod matrix_view {
-    pub use crate::components::knowledge::{MatrixView, MatrixViewProps};
+    pub use crate::compat::charts::{MatrixView, MatrixViewProps};
 }
 pub mod measure {
     pub use crate::components::widgets::size::use_size;
@@ -211,7 +211,7 @@ pub mod transport {
 }
 pub mod tree_view {
     pub use crate::compat::charts::TreeView;
-    pub use crate::components::messages::tree::TreeViewProps;
+    pub use crate::compat::charts::TreeViewProps;
 }
 pub mod verbs {
     pub use self::frequent as at_hand;

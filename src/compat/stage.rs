@@ -14,6 +14,7 @@ use crate::display::messages::{Aspect, Lanes, Range};
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::action::{Action, View};
+use crate::page::side_views::{RoomFacts, SideViews};
 
 /// The data of all views on the stage.
 pub struct Scene<'a> {
@@ -85,7 +86,13 @@ pub fn stage(dispatch: &Callback<Action>, scene: &Scene<'_>) -> Html {
         following: scene.following,
         charts: Charts { ..scene.charts },
         beside: ComparisonData { ..scene.beside },
-        playground: PlaygroundData::default(),
+        playground: PlaygroundData {
+            side_views: SideViews {
+                room: RoomFacts::of_snapshot(scene.snapshot),
+                ..SideViews::default()
+            },
+            ..PlaygroundData::default()
+        },
     };
     html! { <>{ stage.view(dispatch) }{ stage.follow_menu(dispatch) }</> }
 }

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::side_view::{foot, panel};
-use crate::components::chart_context::ChartContext;
 use crate::components::question::{answer_table, use_question};
 use crate::components::widgets::controls::{paragraph, save_picture_buttons, toggle_button};
 use crate::components::widgets::handlers::{consume_event, has_shortcut_modifier, store_on_click};
@@ -14,6 +13,7 @@ use crate::display::highlight::{Highlights, Pointed};
 use crate::display::knowledge::{Cell, Matrix, RowOrder, TITLED_MAX, Topic};
 use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, Figure};
+use crate::page::side_views::RoomFacts;
 use crate::protocol::Question;
 use drawing::MatrixDrawing;
 use table::{Detail, MatrixTable, cell_words};
@@ -33,25 +33,19 @@ const SIZES_PX: [(Detail, (f64, f64), f64); 5] = [
     (Detail::Signs, (17.0, 0.0), 100.0),
 ];
 
-/// Properties of [`MatrixView`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct MatrixViewProps {
-    /// The action callback.
+pub(crate) struct KnowledgeProps {
     pub dispatch: Callback<Action>,
-    /// The matrix.
     pub matrix: Rc<Matrix>,
-    /// The order of the rows.
     pub order: RowOrder,
-    /// The selected node.
     pub selected: Option<NodeId>,
     /// The cell that "Why?" was asked about: the node that knows, and the node that it knows about.
     pub asked: Option<(NodeId, NodeId)>,
-    /// The highlighted nodes and messages.
     pub lit: Rc<Highlights>,
-    /// The dark theme is on; a drawing reads its colours again when this changes.
+    /// A drawing reads its colours again when this changes.
     pub is_dark: bool,
-    /// Projector mode is on.
     pub is_presenting: bool,
+    pub room: RoomFacts,
 }
 
 /// The texts for a topic, which the table and the drawing share.
@@ -151,7 +145,7 @@ impl TopicTexts {
 /// The Knowledge view. If the protocol computes an answer, such as an average, a switch chooses between the nodes' answers and the
 /// matrix. If it detects failures, the matrix opens on who is alive.
 #[component]
-pub fn MatrixView(props: &MatrixViewProps) -> Html {
+pub(crate) fn Knowledge(props: &KnowledgeProps) -> Html {
     let question_view = use_question();
     let shows_matrix = use_state_eq(|| false);
     let question = question_view
@@ -202,7 +196,7 @@ pub fn MatrixView(props: &MatrixViewProps) -> Html {
 
 #[derive(PartialEq, Properties)]
 struct MatrixPanelProps {
-    view: MatrixViewProps,
+    view: KnowledgeProps,
     /// The switch between the answers and the matrix, and the answers while they are shown.
     switch: Html,
     answers: Option<Html>,
@@ -221,8 +215,7 @@ fn MatrixPanel(
     let container = use_node_ref();
     let (size, _) = use_chart_size(&container);
     let detail = fitting_detail(view, size);
-    let has_followed_book =
-        use_context::<ChartContext>().is_some_and(|context| context.owner.is_some());
+    let has_followed_book = view.room.owner.is_some();
     let classes = use_memo(Rc::clone(matrix), |matrix| matrix.classes());
 
     let controls = html! { <>if matrix.has_views && answers.is_none() { { topic_switch(view) } }{ switch.clone() }</> };
@@ -251,7 +244,7 @@ fn MatrixPanel(
 }
 
 /// Returns the most that the cells of a table have room for; `None` if only a raster fits.
-fn fitting_detail(view: &MatrixViewProps, (width, height): (f64, f64)) -> Option<Detail> {
+fn fitting_detail(view: &KnowledgeProps, (width, height): (f64, f64)) -> Option<Detail> {
     let node_count = view.matrix.rows.len();
     if node_count
         > if view.is_presenting {
@@ -273,7 +266,7 @@ fn fitting_detail(view: &MatrixViewProps, (width, height): (f64, f64)) -> Option
     fitting.map(|(detail, ..)| detail)
 }
 
-fn topic_switch(view: &MatrixViewProps) -> Html {
+fn topic_switch(view: &KnowledgeProps) -> Html {
     let mut topics = vec![
         (Topic::Favourites, "Favourites"),
         (Topic::Views, "Membership"),
@@ -326,7 +319,7 @@ fn legend(topic: Topic, detail: Option<Detail>, classes: &[&str], has_followed_b
     }
 }
 
-fn menu(view: &MatrixViewProps) -> Html {
+fn menu(view: &KnowledgeProps) -> Html {
     let ranking_label = format!("{} first", TopicTexts::of(view.matrix.topic).ranking_title);
     let orders = [
         (RowOrder::Created, "By creation".to_owned()),

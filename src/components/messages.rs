@@ -10,7 +10,6 @@ use yew::prelude::*;
 use super::side_view::{REPLAYING, foot, panel, pill, ways_to_look};
 use crate::base::english::counted;
 use crate::base::time::tenths;
-use crate::components::chart_context::ChartContext;
 use crate::components::inspector::log::range_chip;
 use crate::components::widgets::controls::{named_table_head, send_on_click};
 use crate::components::widgets::handlers::{has_shortcut_modifier, send_on_key, state_setter};
@@ -27,7 +26,8 @@ use crate::display::people::colour_class;
 use crate::display::snapshot::seconds;
 use crate::display::svg::Shape;
 use crate::message::NodeId;
-use crate::page::action::{Action, LanesAction, TimeAction, View};
+use crate::page::action::{Action, LanesAction, PageAction, TimeAction, View};
+use crate::page::side_views::{DiagramFacts, RoomFacts};
 
 mod tools;
 pub(crate) mod tree;
@@ -46,72 +46,59 @@ const HIT_DISTANCE_PX: f64 = 9.0;
 /// The distance that turns a click into a drag, in CSS pixels.
 const DRAG_THRESHOLD_PX: f64 = 4.0;
 
-/// Properties of `LanesView`.
-#[derive(PartialEq, Properties)]
-pub struct LanesViewProps {
-    /// The action callback.
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct MessagesProps {
     pub dispatch: Callback<Action>,
-    /// The diagram.
+    pub act: Callback<PageAction>,
     pub lanes: Rc<Lanes>,
     /// The duration on display, as an index into [`SPANS`](crate::display::messages::SPANS), unless a range is selected.
     pub span: usize,
-    /// The selected range of the run.
     pub range: Option<Range>,
     /// The user's arrangement of the diagram.
     pub aspect: Rc<Aspect>,
     /// The id of the rumor that the user follows; all others fade.
     pub following: Option<u64>,
-    /// The selected node.
     pub selected: Option<NodeId>,
-    /// The highlighted nodes and messages.
     pub lit: Rc<Highlights>,
+    pub room: RoomFacts,
+    pub diagram: DiagramFacts,
+    /// A part of the followed book's spread is still being read from a replay.
+    pub is_replaying: bool,
 }
 
 /// The Messages view.
 #[component]
-pub(crate) fn LanesView(props: &LanesViewProps) -> Html {
+pub(crate) fn Messages(props: &MessagesProps) -> Html {
     let dispatch = &props.dispatch;
     let lanes = &props.lanes;
     let highlights = &props.lit;
-    let context = use_context::<ChartContext>().unwrap_or_default();
     let controls = html! {
         <>
             <p id="lane-event" title={lanes.event.as_ref().map(|event| event.timed.clone())}>
                 { for lanes.event.iter().map(|event| format!("{}: {}", tenths(event.at), event.sentence)) }
             </p>
             { for props.range.map(|range| range_chip(dispatch, range)) }
-            if !context.lacks_books { { ways_to_look(dispatch, View::Lanes) } }
+            if !props.room.lacks_books { { ways_to_look(dispatch, View::Lanes) } }
         </>
     };
-    let note = diagram_note(props, &context);
+    let note = diagram_note(props);
     let body = html! {
         <>
-            if props.aspect.is_table {
-                { events_table(dispatch, lanes, highlights) }
-            } else {
-                <Diagram {dispatch} {lanes} followed_rumor={props.following} selected={props.selected} {highlights} />
-            }
-            if !note.is_empty() {
-                <p class="view-note" role="note">{ note }</p>
-            }
+            if props.aspect.is_table { { events_table(dispatch, lanes, highlights) } } else { <Diagram ..props.clone() /> }
+            if !note.is_empty() { <p class="view-note" role="note">{ note }</p> }
         </>
     };
 
     let class = (props.following == Some(SUBJECT)).then_some("of-subject");
-    html! {
-        <>
-            { panel(class, "Who told whom, and when", controls, body) }
-            { foot(legend(props, &context), tools::menu(props, &context)) }
-        </>
-    }
+    html! { <>{ panel(class, "Who told whom, and when", controls, body) }{ foot(legend(props), tools::menu(props)) }</> }
 }
 
 /// Returns the progress of a followed wave or the meaning of the colours, and what is not drawn.
-fn diagram_note(props: &LanesViewProps, context: &ChartContext) -> String {
+fn diagram_note(props: &MessagesProps) -> String {
     let lanes = &props.lanes;
-    let omissions = &context.annotations.omissions;
+    let omissions = &props.diagram.annotations.omissions;
     let lead = match props.following {
-        Some(SUBJECT) if context.is_replaying => REPLAYING.to_owned(),
+        Some(SUBJECT) if props.is_replaying => REPLAYING.to_owned(),
         Some(SUBJECT) => omissions.clone(),
         Some(rumor) => followed(lanes, rumor).unwrap_or_default(),
         None if lanes.lines.iter().any(|line| line.rumor.is_some()) => {
@@ -123,13 +110,13 @@ fn diagram_note(props: &LanesViewProps, context: &ChartContext) -> String {
 }
 
 /// The legend of the marks on the screen. Those that come and go are first, where they do not move the others.
-fn legend(props: &LanesViewProps, context: &ChartContext) -> Html {
+fn legend(props: &MessagesProps) -> Html {
     let is_faded = |line: &&MessageLine| props.following.is_some() && line.rumor != props.following;
     let lines = || props.lanes.lines.iter().filter(|line| !is_faded(line));
     let of_fate = |fate: MessageOutcome, meaning| {
         (fate.name(), meaning, lines().any(|line| line.fate == fate))
     };
-    let other = if context.is_about_answers || props.following.is_some() {
+    let other = if props.room.is_about_answers || props.following.is_some() {
         "arrived"
     } else {
         "without a book"
@@ -150,7 +137,7 @@ fn legend(props: &LanesViewProps, context: &ChartContext) -> Html {
         of_fate(MessageOutcome::Other, other),
         of_fate(MessageOutcome::Repeat, "no news"),
         of_fate(MessageOutcome::News, "news"),
-        ("has-it", "has it", context.annotations.has_holdings()),
+        ("has-it", "has it", props.diagram.annotations.has_holdings()),
     ];
 
     let present = keys
@@ -201,33 +188,23 @@ fn events_table(dispatch: &Callback<Action>, lanes: &Lanes, highlights: &Highlig
     }
 }
 
-#[derive(PartialEq, Properties)]
-struct DiagramProps {
-    dispatch: Callback<Action>,
-    lanes: Rc<Lanes>,
-    followed_rumor: Option<u64>,
-    selected: Option<NodeId>,
-    highlights: Rc<Highlights>,
-}
-
 /// The lanes and the lines. Each kind of line is a single path, so thousands of lines need a handful of elements.
 #[component]
-fn Diagram(props: &DiagramProps) -> Html {
+fn Diagram(props: &MessagesProps) -> Html {
     let dispatch = &props.dispatch;
     let lanes = &props.lanes;
-    let highlights = &props.highlights;
-    let followed_rumor = props.followed_rumor;
+    let highlights = &props.lit;
+    let followed_rumor = props.following;
     let selected = props.selected;
     let drawing_area = use_node_ref();
     let scroll_area = use_node_ref();
     let (width, _) = use_size(&drawing_area);
     let (_, height) = use_size(&scroll_area);
-    let context = use_context::<ChartContext>().unwrap_or_default();
-    let ChartContext {
+    let DiagramFacts {
         rumor_colours,
         annotations,
         ..
-    } = &context;
+    } = &props.diagram;
     let text = type_scale().unwrap_or(1.0);
     let fitting_height = (height - AXIS_HEIGHT_PX - 2.0).max(1.0) / lanes.lanes.len().max(1) as f64;
     let geometry = Plan {
@@ -300,7 +277,7 @@ fn Diagram(props: &DiagramProps) -> Html {
     let onpointermove = dispatch.reform(move |event: PointerEvent| {
         Action::Point(line_at_pointer(&event).map(|line| Pointed::Message(line.number)))
     });
-    let names = lane_names(props, geometry.lane, &context);
+    let names = lane_names(props, geometry.lane);
     let marks = geometry.marks(lanes, &|number| highlights.has_message(number));
     html! {
         <div class="lanes-scroll" ref={scroll_area}>
@@ -338,8 +315,8 @@ fn Diagram(props: &DiagramProps) -> Html {
 }
 
 /// The names beside the lanes. A click on one selects its node.
-fn lane_names(props: &DiagramProps, lane_height: f64, context: &ChartContext) -> Html {
-    if context.annotations.is_crowd {
+fn lane_names(props: &MessagesProps, lane_height: f64) -> Html {
+    if props.diagram.annotations.is_crowd {
         let nodes = counted(props.lanes.lanes.len() as u64, "node");
         return html! {
             <div class="crowd-axis">
@@ -358,11 +335,11 @@ fn lane_names(props: &DiagramProps, lane_height: f64, context: &ChartContext) ->
             };
         };
         let is_selected = props.selected == Some(id);
-let is_button = lane_height >= TOUCH_TARGET_PX;
+        let is_button = lane_height >= TOUCH_TARGET_PX;
         let class = classes!(
-            context.colours.class(id),
+            props.room.colours.class(id),
             is_selected.then_some("selected"),
-            props.highlights.has_node(id).then_some("lit"),
+            props.lit.has_node(id).then_some("lit"),
         );
         html! {
             <li key={key_of(lane.id)} {style} {class} data-point={Pointed::Node(id).to_string()}>
@@ -373,7 +350,7 @@ let is_button = lane_height >= TOUCH_TARGET_PX;
                     aria-pressed={is_button.then(|| is_selected.to_string())}
                     onclick={send_on_click(&props.dispatch, Action::Select(Some(id)))}
                 >
-                    { pill(&lane.name, lane.status, context.hearers.contains(&id)) }
+                    { pill(&lane.name, lane.status, props.room.hearers.contains(&id)) }
                     if lane.is_pinned {
                         <span class="pinned" title="pinned on top">
                             { "↑" }
@@ -381,7 +358,7 @@ let is_button = lane_height >= TOUCH_TARGET_PX;
                         </span>
                     }
                 </@>
-                <span class="unseen">{ context.annotations.description(lane, index) }</span>
+                <span class="unseen">{ props.diagram.annotations.description(lane, index) }</span>
             </li>
         }
     });

@@ -5,14 +5,13 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::base::time::clock_label;
-use crate::components::chart_context::ChartContext;
 use crate::components::widgets::context::PageContext;
 use crate::components::widgets::controls::{send_on_click, table_head};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::view_box;
 use crate::components::widgets::size::{type_scale, use_size};
 use crate::display::geometry::{px, segment};
-use crate::display::people::{Colours, initial};
+use crate::display::people::initial;
 use crate::display::question::plot::{At, MARKER_RADIUS, Plot, Trace};
 use crate::display::question::script::{Item, ItemState, Items};
 use crate::display::question::{AnswerView, Answers, QuestionView};
@@ -187,7 +186,6 @@ pub(crate) fn AnswerChart(props: &ChartProps) -> Html {
     let view = use_question();
     let (width, height) = use_size(&container);
     let size = (width / props.text, height / props.text);
-    let colours = use_context::<ChartContext>().unwrap_or_default().colours;
     let drawing = view
         .as_ref()
         .filter(|_| width > 0.0 && height > 0.0)
@@ -198,7 +196,6 @@ pub(crate) fn AnswerChart(props: &ChartProps) -> Html {
                 answers,
                 &Plot::of(&answers.history, size)?,
                 size,
-                &colours,
             ))
         });
     html! { <div class="answer-chart" ref={container}>{ for drawing }</div> }
@@ -210,7 +207,6 @@ fn answers_svg(
     answers: &Answers,
     plot: &Plot,
     (width, height): (f64, f64),
-    colours: &Colours,
 ) -> Html {
     let [left, right] = plot.edges;
     let grid = plot.grid.iter().map(|(number, y)| {
@@ -228,7 +224,7 @@ fn answers_svg(
             .find(|answer| answer.node == trace.node)
             .map(|answer| initial(&answer.name));
         html! {
-            <g class={classes!("answer-marker", colours.class(trace.node))}>
+            <g class={classes!("answer-marker", answers.colours.class(trace.node))}>
                 <circle cx={px(x)} cy={px(y)} r={px(MARKER_RADIUS)} />
                 <text x={px(x)} y={px(y + 4.0)} text-anchor="middle">{ for node_initial }</text>
             </g>
@@ -236,7 +232,7 @@ fn answers_svg(
     };
     let trace_line = |trace: &Trace| {
         html! {
-            <g class={classes!("answer-trace", colours.class(trace.node))}>
+            <g class={classes!("answer-trace", answers.colours.class(trace.node))}>
                 <path d={trace.path.clone()} />
                 <circle cx={px(trace.last.0)} cy={px(trace.last.1)} r="4" />
             </g>

@@ -7,7 +7,6 @@ use yew::prelude::*;
 
 use super::side_view::{REPLAYING, foot, menu_switch, panel, table_region};
 use crate::base::time::{SimTime, Span};
-use crate::components::chart_context::ChartContext;
 use crate::components::question::NumericAnswers;
 use crate::components::widgets::controls::{
     button, paragraph, save_picture_buttons, send_on_click,
@@ -25,6 +24,7 @@ use crate::experiments::seeds::RUNS;
 use crate::message::NodeId;
 use crate::page::action::{Action, Figure, FileKind, TimeAction};
 use crate::page::panels::SeedRunsStatus;
+use crate::page::side_views::{BookFacts, RoomFacts};
 use crate::page::spread::book_curve::BookCurve;
 use bill::bill_panel;
 use book::BookChart;
@@ -44,47 +44,42 @@ const SHORT_CHART_PX: f64 = 104.0;
 const ARROW_KEY_STEPS: u64 = 100;
 /// The number of steps in which Page Up and Page Down do.
 const PAGE_KEY_STEPS: u64 = 10;
-/// Properties of `CurvesView`.
+
 #[derive(PartialEq, Properties)]
-pub struct CurvesViewProps {
-    /// The action callback.
+pub(crate) struct SpreadProps {
     pub dispatch: Callback<Action>,
-    /// The charts' data.
     pub curves: Rc<Curves>,
-    /// The status of the runs with other seeds.
     pub seeds: SeedRunsStatus,
-    /// The progress, in percent, of replaying the run to find the rumor's beginning; `None` if no replay is needed.
-    pub retold: Option<u64>,
-    /// The id of the rumor that the user follows.
-    pub following: Option<u64>,
-    /// The current instant.
+    /// The progress of the replay that finds the rumor's beginning, if one is needed.
+    pub replay_percent: Option<u64>,
     pub now: SimTime,
-    /// The selected node.
     pub selected: Option<NodeId>,
-    /// The highlighted nodes and messages.
     pub lit: Rc<Highlights>,
+    pub room: RoomFacts,
+    pub book: BookFacts,
 }
 
 /// The Spread view.
 #[component]
-pub(crate) fn CurvesView(props: &CurvesViewProps) -> Html {
-    let curves = &props.curves;
-    let context = use_context::<ChartContext>().unwrap_or_default();
+pub(crate) fn Spread(props: &SpreadProps) -> Html {
+    let SpreadProps {
+        curves, room, book, ..
+    } = props;
     let crosshair = use_state_eq(|| None::<SimTime>);
     let shows_tables = use_state_eq(|| false);
     let shows_all_charts = use_state_eq(|| false);
 
     // Until a book's first rumor has been found, `curves` is about all news.
-    let is_awaited = context.curve.is_some() && curves.rumor.is_none();
+    let is_awaited = book.curve.is_some() && curves.rumor.is_none();
     let charts = if is_awaited {
         Vec::new()
     } else {
-        available_charts(curves, &context)
+        available_charts(curves, room)
     };
     let controls = html! {
         <>
-            if !context.is_replaying { { replay_progress(props.retold) } }
-            if !context.lacks_books && !is_awaited { { seeds_controls(&props.dispatch, &props.seeds) } }
+            if !book.is_replaying { { replay_progress(props.replay_percent) } }
+            if !room.lacks_books && !is_awaited { { seeds_controls(&props.dispatch, &props.seeds) } }
         </>
     };
     let menu = html! {
@@ -92,14 +87,14 @@ pub(crate) fn CurvesView(props: &CurvesViewProps) -> Html {
             if is_awaited {
                 { paragraph("group", "Tables and exports follow once the book's first message has been found.") }
             } else {
-                if context.curve.is_some() { { menu_switch("All charts", &shows_all_charts) } }
+                if book.curve.is_some() { { menu_switch("All charts", &shows_all_charts) } }
                 { menu_switch("As tables", &shows_tables) }
             }
             { for charts.iter().map(|chart| export_row(props, *chart)) }
         </>
     };
 
-    if let Some(curve) = context
+    if let Some(curve) = book
         .curve
         .as_ref()
         .filter(|_| is_awaited || !*shows_all_charts && !*shows_tables)
@@ -118,25 +113,20 @@ pub(crate) fn CurvesView(props: &CurvesViewProps) -> Html {
         return html! {
             <>
                 <div class="view-pair">
-                    { panel("", title, controls, book_chart(props, &context, curve, comparisons)) }
-                    { bill_panel(context.bill.as_deref(), &context.colours) }
+                    { panel("", title, controls, book_chart(props, curve, comparisons)) }
+                    { bill_panel(book.bill.as_deref(), &room.colours) }
                 </div>
                 { foot(legend(&keys.unwrap_or_default()), menu) }
             </>
         };
     }
 
-    let body = all_charts(props, &context, &charts, &crosshair, *shows_tables);
+    let body = all_charts(props, &charts, &crosshair, *shows_tables);
     html! { <>{ panel("", "How fast, and at what cost", controls, body) }{ foot(Html::default(), menu) }</> }
 }
 
 /// The curve of the followed book, with the notes below it.
-fn book_chart(
-    props: &CurvesViewProps,
-    context: &ChartContext,
-    curve: &Rc<BookCurve>,
-    comparisons: Option<Rc<Curves>>,
-) -> Html {
+fn book_chart(props: &SpreadProps, curve: &Rc<BookCurve>, comparisons: Option<Rc<Curves>>) -> Html {
     let band = comparisons.as_ref().and_then(|curves| curves.band.as_ref());
     let seeds_note = band
         .filter(|band| !band.notes.is_empty())
@@ -155,7 +145,7 @@ fn book_chart(
             />
             <p class="view-note">
                 { for luck }
-                { if context.is_replaying { REPLAYING } else { &context.missing } }
+                { if props.book.is_replaying { REPLAYING } else { &props.book.missing } }
                 { " " }
                 { for seeds_note }
             </p>
@@ -176,15 +166,15 @@ fn theory_note(curves: &Curves) -> Html {
 }
 
 /// Returns the charts that have data, in their order on the page. Failure detection comes first; only some protocols have it.
-fn available_charts(curves: &Curves, context: &ChartContext) -> Vec<Chart> {
+fn available_charts(curves: &Curves, room: &RoomFacts) -> Vec<Chart> {
     let all = [
         (Chart::Detection, curves.detection.is_some()),
         (Chart::Doubt, curves.doubt.is_some()),
         (Chart::Alarms, curves.alarms.is_some()),
         (Chart::Aftermath, curves.aftermath.is_some()),
-        (Chart::Share, !context.lacks_books),
+        (Chart::Share, !room.lacks_books),
         // That chart sorts messages by their books.
-        (Chart::Messages, !context.is_about_answers),
+        (Chart::Messages, !room.is_about_answers),
         (Chart::Costs, !curves.costs.is_empty()),
         (Chart::Accusers, !curves.accusers.nodes.is_empty()),
         (Chart::InDegree, !curves.known_by.nodes.is_empty()),
@@ -197,14 +187,17 @@ fn available_charts(curves: &Curves, context: &ChartContext) -> Vec<Chart> {
 
 /// The charts over time, and beside them those by node.
 fn all_charts(
-    props: &CurvesViewProps,
-    context: &ChartContext,
+    props: &SpreadProps,
     charts: &[Chart],
     crosshair: &UseStateHandle<Option<SimTime>>,
     shows_tables: bool,
 ) -> Html {
-    let CurvesViewProps {
-        dispatch, curves, ..
+    let SpreadProps {
+        dispatch,
+        curves,
+        room,
+        book,
+        ..
     } = props;
     let on_crosshair = state_setter(crosshair);
     let time = crosshair
@@ -212,7 +205,7 @@ fn all_charts(
         .clamp(curves.from, curves.until.max(curves.from));
     let is_by_node = |chart: &&Chart| chart::counted(curves, **chart).is_some();
     let is_aside =
-        |chart: &&Chart| is_by_node(chart) && !(context.is_about_answers && **chart == Chart::Load);
+        |chart: &&Chart| is_by_node(chart) && !(room.is_about_answers && **chart == Chart::Load);
     let figure = |&chart: &Chart| {
         let height = match chart {
             Chart::Detection | Chart::Aftermath | Chart::Share => TALL_CHART_PX,
@@ -247,12 +240,12 @@ fn all_charts(
             if curves.rumor.is_some() {
                 <p class="view-note">
                     <strong>
-                        { if context.curve.is_some() { "Only the waves that brought news." } else { "Only one wave." } }
+                        { if book.curve.is_some() { "Only the waves that brought news." } else { "Only one wave." } }
                     </strong>
                     { " Unlike the meter, these charts count a node from its first copy on, even an old or altered one." }
                 </p>
             }
-            if !context.lacks_books {
+            if !room.lacks_books {
                 { crosshair_slider(dispatch, (curves.from, curves.until), time, curves.reading(time), &on_crosshair) }
             }
             <div class="charts">
@@ -260,7 +253,7 @@ fn all_charts(
                 <div class="charts-side">
                     { theory_note(curves) }
                     <>{ for charts.iter().filter(is_aside).map(figure) }</>
-                    if let Some(measures) = curves.measures.filter(|_| !context.lacks_books) {
+                    if let Some(measures) = curves.measures.filter(|_| !room.lacks_books) {
                         <figure class="chart">
                             <figcaption><h3>{ "Measures" }</h3></figcaption>
                             { measure_table(&["This run".to_owned()], &[measures]) }
@@ -273,7 +266,7 @@ fn all_charts(
 }
 
 /// The buttons that save a chart's data or its picture.
-fn export_row(props: &CurvesViewProps, chart: Chart) -> Html {
+fn export_row(props: &SpreadProps, chart: Chart) -> Html {
     let title = chart::caption(&props.curves, chart).title;
     html! {
         <div class="view-exports" role="group" aria-label={title}>

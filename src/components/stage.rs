@@ -4,16 +4,15 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::chart_context::ChartContext;
-use super::knowledge::MatrixView;
-use super::messages::LanesView;
-use super::messages::tree::TreeView;
+use super::knowledge::Knowledge;
+use super::messages::Messages;
+use super::messages::tree::MessageTree;
 use super::question::AnswerChart;
 use super::room::cards::Cards;
 use super::room::follow_menu::{Waves, follow_menu};
 use super::room::picture::{PictureFrame, PictureProps};
 use super::room::rules::WithRules;
-use super::spread::CurvesView;
+use super::spread::Spread;
 use super::time::comparison::CompareView;
 use super::time::what_if::WhatIf;
 use super::widgets::controls::button;
@@ -26,18 +25,17 @@ use crate::display::layout::Layout;
 use crate::display::messages::tree::Tree;
 use crate::display::messages::tree::drawing::Across;
 use crate::display::messages::{Aspect, Lanes, Range};
-use crate::display::people::Colours;
 use crate::display::snapshot::Snapshot;
 use crate::display::snapshot::cards::CardViews;
 use crate::display::spread::Curves;
 use crate::history::comparison::Comparison;
 use crate::message::NodeId;
-use crate::page::action::{Action, View};
+use crate::page::action::{Action, PageAction, View};
 use crate::page::panels::{PanelData, SeedRunsStatus};
 use crate::page::room::node_form::NodeFormView;
 use crate::page::room::rounds::RoundBars;
-use crate::page::room::shade::Shade;
 use crate::page::room_view::{RoomView, TypedTitles};
+use crate::page::side_views::SideViews;
 use crate::page::what_if::WhatIfView;
 use crate::protocol::Question;
 
@@ -104,7 +102,8 @@ pub(crate) struct PlaygroundData {
     /// The view has its question in place of two runs that were chosen by hand.
     pub asks_what_if: bool,
     pub what_if: Option<Rc<WhatIfView>>,
-    pub charts: ChartContext,
+    pub act: Callback<PageAction>,
+    pub side_views: SideViews,
 }
 
 /// The comparison of two runs.
@@ -167,43 +166,17 @@ impl Stage<'_> {
             _ => classes!("stage", "matrix-stage", "side-view"),
         };
         let content = match view {
-            View::Matrix => self.matrix_view(dispatch),
-            View::Curves => self.curves_view(dispatch),
+            View::Matrix => self.knowledge_view(dispatch),
+            View::Curves => self.spread_view(dispatch),
             View::Tree => self.tree_view(dispatch),
             View::Compare if self.playground.asks_what_if => self.what_if_view(dispatch),
             View::Compare => self.compare_view(dispatch),
-            View::Lanes => self.lanes_view(dispatch),
+            View::Lanes => self.messages_view(dispatch),
             View::Both | View::Cards | View::Picture => self.room_view(dispatch),
         };
-        let colours = Colours::of(snapshot.nodes.iter().map(|node| (node.id, node.port)));
-        let mut context = ChartContext {
-            colours,
-            ..self.playground.charts.clone()
-        };
-        let mut style = None;
-        let is_side_view = !matches!(view.kind(), View::Both | View::Compare);
-        if is_side_view && !context.follows_wave {
-            let room = &self.playground.room;
-            let hearers = snapshot
-                .nodes
-                .iter()
-                .enumerate()
-                .filter(|(index, _)| room.shade(*index) == Shade::Heard(true));
-            context.hearers = hearers.map(|(_, node)| node.id).collect();
-            context.owner = room
-                .followed_news
-                .as_ref()
-                .map(|followed| followed.audience.news.origin);
-            style = room
-                .news_colour()
-                .map(|colour| format!("--rumor: var(--person-{colour})"));
-        }
-
-        html! {
-            <div {class} {style}>
-                <ContextProvider<ChartContext> {context}>{ content }</ContextProvider<ChartContext>>
-            </div>
-        }
+        let news_colour = self.playground.side_views.room.news_colour;
+        let style = news_colour.map(|colour| format!("--rumor: var(--person-{colour})"));
+        html! { <div {class} {style}>{ content }</div> }
     }
 
     /// The menu of what is followed, for the last row of the page. Only the views of one book's messages offer its waves.
@@ -211,7 +184,7 @@ impl Stage<'_> {
         let has_waves = matches!(self.view, View::Lanes | View::Curves | View::Tree);
         let waves = Waves {
             offered: if has_waves { self.charts.offered } else { &[] },
-            is_followed: has_waves && self.playground.charts.follows_wave,
+            is_followed: has_waves && self.playground.side_views.room.follows_wave,
             rumor: self.following,
         };
         let room = &self.playground.room;
@@ -244,19 +217,9 @@ impl Stage<'_> {
 
     fn what_if_view(&self, dispatch: &Callback<Action>) -> Html {
         let PlaygroundData {
-            charts,
-            what_if,
-            runs,
-            ..
+            act, what_if, runs, ..
         } = &self.playground;
-        html! {
-            <WhatIf
-                act={&charts.act}
-                view={what_if.clone()}
-                picture_props={self.picture_props(dispatch)}
-                runs={runs.clone()}
-            />
-        }
+        html! { <WhatIf {act} view={what_if.clone()} picture_props={self.picture_props(dispatch)} runs={runs.clone()} /> }
     }
 
     /// The picture, the cards, or both.
@@ -301,7 +264,7 @@ impl Stage<'_> {
             html! { <PictureFrame {picture_props} room_view={room} /> }
         };
         let with_rules = |content: Html| {
-            html! { <WithRules {dispatch} act={&self.playground.charts.act} {room} {text}>{ content }</WithRules> }
+            html! { <WithRules {dispatch} act={&self.playground.act} {room} {text}>{ content }</WithRules> }
         };
 
         match view {
@@ -322,7 +285,7 @@ impl Stage<'_> {
                 .is_some_and(|view| !view.is_of_script && view.question == Question::Average)
     }
 
-    fn matrix_view(&self, dispatch: &Callback<Action>) -> Html {
+    fn knowledge_view(&self, dispatch: &Callback<Action>) -> Html {
         let Self {
             matrix,
             order,
@@ -333,52 +296,43 @@ impl Stage<'_> {
             is_presenting,
             ..
         } = *self;
-        html! { <MatrixView {dispatch} {matrix} {order} {selected} {asked} {lit} {is_dark} {is_presenting} /> }
+        let room = self.playground.side_views.room.clone();
+        html! { <Knowledge {dispatch} {matrix} {order} {selected} {asked} {lit} {is_dark} {is_presenting} {room} /> }
     }
 
-    fn curves_view(&self, dispatch: &Callback<Action>) -> Html {
-        let Self {
-            following,
-            selected,
-            lit,
-            ..
-        } = *self;
-        let Charts {
-            curves,
-            seeds,
-            retold,
-            ..
-        } = self.charts;
+    fn spread_view(&self, dispatch: &Callback<Action>) -> Html {
+        let SideViews { room, book, .. } = &self.playground.side_views;
         html! {
-            <CurvesView
+            <Spread
                 {dispatch}
-                {curves}
-                seeds={seeds.clone()}
-                {retold}
-                {following}
+                curves={self.charts.curves}
+                seeds={self.charts.seeds.clone()}
+                replay_percent={self.charts.retold}
                 now={self.snapshot.now}
-                {selected}
-                {lit}
+                selected={self.selected}
+                lit={self.lit}
+                room={room.clone()}
+                book={book.clone()}
             />
         }
     }
 
     fn tree_view(&self, dispatch: &Callback<Action>) -> Html {
-        let Self {
-            following,
-            selected,
-            lit,
-            ..
-        } = *self;
-        let Charts {
-            tree,
-            offered: rumors,
-            across,
-            retold,
-            ..
-        } = self.charts;
-        let heard = tree.heard_by(self.snapshot.now);
-        html! { <TreeView {dispatch} {tree} {rumors} {following} {across} {retold} {heard} {selected} {lit} /> }
+        let SideViews { room, book, .. } = &self.playground.side_views;
+        let tree = self.charts.tree;
+        html! {
+            <MessageTree
+                {dispatch}
+                {tree}
+                heard_count={tree.heard_by(self.snapshot.now)}
+                across={self.charts.across}
+                replay_percent={self.charts.retold}
+                selected={self.selected}
+                lit={self.lit}
+                room={room.clone()}
+                book={book.clone()}
+            />
+        }
     }
 
     fn compare_view(&self, dispatch: &Callback<Action>) -> Html {
@@ -403,7 +357,7 @@ impl Stage<'_> {
                 {dispatch}
                 room={&self.playground.room}
                 runs={self.playground.runs.clone()}
-                act={&self.playground.charts.act}
+                act={&self.playground.act}
                 {comparison}
                 refused={refused.clone()}
                 {current}
@@ -418,18 +372,28 @@ impl Stage<'_> {
         }
     }
 
-    fn lanes_view(&self, dispatch: &Callback<Action>) -> Html {
-        let Self {
-            lanes,
-            lanes_aspect: aspect,
-            lane_span: span,
-            range,
-            following,
-            selected,
-            lit,
-            ..
-        } = *self;
-        html! { <LanesView {dispatch} {lanes} {aspect} {span} {range} {following} {selected} {lit} /> }
+    fn messages_view(&self, dispatch: &Callback<Action>) -> Html {
+        let SideViews {
+            room,
+            book,
+            diagram,
+        } = &self.playground.side_views;
+        html! {
+            <Messages
+                {dispatch}
+                act={&self.playground.act}
+                lanes={self.lanes}
+                aspect={self.lanes_aspect}
+                span={self.lane_span}
+                range={self.range}
+                following={self.following}
+                selected={self.selected}
+                lit={self.lit}
+                room={room.clone()}
+                diagram={diagram.clone()}
+                is_replaying={book.is_replaying}
+            />
+        }
     }
 }
 

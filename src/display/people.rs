@@ -8,6 +8,7 @@ use super::geometry::width_of;
 use super::layout::LARGE_TEXT;
 use crate::base::sort;
 use crate::message::NodeId;
+use crate::simulation::Simulation;
 
 /// The number of colours. The style sheet has `--person-0` and the following ones.
 pub(crate) const COLOURS: usize = 12;
@@ -54,6 +55,11 @@ impl Colours {
         }
         let colours = colours(nodes.clone().map(|(_, port)| port));
         Self(nodes.map(|(id, _)| id).zip(colours).collect())
+    }
+
+    pub(crate) fn of_run(run: &Simulation) -> Self {
+        let ids = run.members().ids().iter();
+        Self::of(ids.map(|id| (*id, id.port().unwrap_or_default())))
     }
 
     /// Returns the CSS class of a node's colour.

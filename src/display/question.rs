@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use crate::base::english::{capital, counted, grouped, listed};
 use crate::base::text::printable;
+use crate::display::people::Colours;
 use crate::message::{BookId, Liveness, Mass, NodeId};
 use crate::protocol::script::values::brief;
 use crate::protocol::{Answer, Dissemination, Question};
@@ -82,6 +83,7 @@ pub(crate) struct Answers {
     pub history: Vec<Rc<Sample>>,
     /// The verdict on each node, in order of creation; `None` for one that is not asked.
     pub verdicts: Vec<Option<Verdict>>,
+    pub colours: Colours,
 }
 
 /// A node's answer as the picture shows it.
@@ -151,6 +153,7 @@ impl Answers {
             unlisted: poll.replies.len().saturating_sub(LISTED_MAX),
             history: run.answer_history().iter().cloned().chain([now]).collect(),
             verdicts: Verdict::of_all(run, poll),
+            colours: Colours::of_run(run),
         }
     }
 }

@@ -675,13 +675,7 @@ fn components_get_their_data_as_properties() {
         providers.extend(contexts.map(|rest| format!("{} in {}", identifier(rest), source.path)));
     }
     providers.sort();
-    assert_eq!(
-        providers,
-        [
-            "ChartContext in components/stage.rs",
-            "PageContext in app/markup.rs"
-        ]
-    );
+    assert_eq!(providers, ["PageContext in app/markup.rs"]);
 }
 
 #[test]

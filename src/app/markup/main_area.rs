@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use super::layout::PageLayout;
 use crate::app::Page;
-use crate::components::chart_context::ChartContext;
 use crate::components::room::caption;
 use crate::components::room::node_menu::NodeMenu;
 use crate::components::room::path::PathCaption;
@@ -111,26 +110,8 @@ fn playground(
         runs: Some(model.inspector.panel.clone()),
         asks_what_if: model.asks_what_if(),
         what_if: model.what_if.view.clone(),
-        charts: ChartContext {
-            act: act.clone(),
-            follows_wave: model.selection.follows_wave() && model.stage.view != View::Matrix,
-            missing: Rc::clone(&model.book.missing),
-            curve: model.book.curve.clone(),
-            tree: model
-                .book
-                .tree
-                .as_ref()
-                .map(|tree| (Rc::clone(tree), tree.heard_by(model.snapshot.now))),
-            bill: model.book.bill.clone(),
-            is_replaying: model.book.is_replaying(),
-            rumor_colours: Rc::clone(&model.lanes.colours),
-            annotations: Rc::clone(&model.lanes.annotations),
-            has_other_talk: model.lanes.has_other_talk,
-            fits_subject: model.lanes.emphasized.map(|_| !model.lanes.is_span_chosen),
-            lacks_books: !room.has_books,
-            is_about_answers: room.is_about_answers(),
-            ..ChartContext::default()
-        },
+        act: act.clone(),
+        side_views: model.side_views(room),
     }
 }
 

@@ -6,9 +6,8 @@ use wasm_bindgen::{Clamped, JsCast};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 use yew::prelude::*;
 
-use super::{CellIndex, MatrixViewProps, TopicTexts, cell_nodes, on_matrix_key};
+use super::{CellIndex, KnowledgeProps, TopicTexts, cell_nodes, on_matrix_key};
 use crate::base::sort;
-use crate::components::chart_context::ChartContext;
 use crate::components::widgets::controls::{number_row, paragraph};
 use crate::components::widgets::handlers::{send_if_some, state_setter};
 use crate::components::widgets::icons::status_word;
@@ -35,7 +34,7 @@ const TICK_SPACING_MIN_PX: f64 = 44.0;
 /// The matrix as coloured squares, for rooms in which numbers would be too small. A lens shows the cells around the pointer or the
 /// keyboard's cell, a sentence describes the one in the middle, and the nodes with the highest numbers are listed.
 #[component]
-pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
+pub(super) fn MatrixDrawing(props: &KnowledgeProps) -> Html {
     let matrix = &props.matrix;
     let container = use_node_ref();
     let canvas = use_node_ref();
@@ -43,8 +42,10 @@ pub(super) fn MatrixDrawing(props: &MatrixViewProps) -> Html {
     let cursor = use_state_eq(CellIndex::default);
     use_painted_cells(&canvas, matrix, props.is_dark);
 
-    let owner = use_context::<ChartContext>().and_then(|context| context.owner);
-    let owner = owner.filter(|_| matrix.topic == Topic::Favourites);
+    let owner = props
+        .room
+        .owner
+        .filter(|_| matrix.topic == Topic::Favourites);
     let followed_column = matrix
         .columns
         .iter()
@@ -126,7 +127,7 @@ fn use_painted_cells(canvas: &NodeRef, matrix: &Rc<Matrix>, is_dark: bool) {
 
 /// Returns a handler that moves the cursor to the cell under the pointer, and reports that cell to the page.
 fn follow_pointer(
-    props: &MatrixViewProps,
+    props: &KnowledgeProps,
     cell_px: f64,
     on_move: Callback<CellIndex>,
 ) -> Callback<PointerEvent> {
@@ -153,7 +154,7 @@ fn cell_at_pointer(matrix: &Matrix, cell_px: f64, event: &MouseEvent) -> CellInd
 /// Returns a click handler that asks "Why?" about the cell at the cursor, which the text describes.
 ///
 /// It ignores the position of the click, because a pixel may hold several cells, and a click rounds differently.
-fn ask_on_click(props: &MatrixViewProps, cursor: CellIndex) -> Callback<MouseEvent> {
+fn ask_on_click(props: &KnowledgeProps, cursor: CellIndex) -> Callback<MouseEvent> {
     let why_action =
         cell_nodes(&props.matrix, cursor).map(|(node, origin)| Action::Ask(node, origin));
     send_if_some(&props.dispatch, move |_: MouseEvent| why_action.clone())
@@ -161,7 +162,7 @@ fn ask_on_click(props: &MatrixViewProps, cursor: CellIndex) -> Callback<MouseEve
 
 /// The layer above the canvas that takes the keys. It has the cell at the cursor for screen readers, and the frames around cells.
 fn keyboard_grid(
-    props: &MatrixViewProps,
+    props: &KnowledgeProps,
     cursor: CellIndex,
     cell_description: &str,
     cell_px: f64,

@@ -4,8 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::{CellIndex, MatrixViewProps, TopicTexts, on_matrix_key};
-use crate::components::chart_context::ChartContext;
+use super::{CellIndex, KnowledgeProps, TopicTexts, on_matrix_key};
 use crate::components::side_view::pill;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::state_setter;
@@ -34,20 +33,20 @@ pub(super) enum Detail {
 
 #[derive(PartialEq, Properties)]
 pub(super) struct MatrixTableProps {
-    pub view: MatrixViewProps,
+    pub view: KnowledgeProps,
     pub detail: Detail,
 }
 
 /// The table, with a cursor that the arrow keys move.
 #[component]
 pub(super) fn MatrixTable(MatrixTableProps { view, detail }: &MatrixTableProps) -> Html {
-    let MatrixViewProps {
+    let KnowledgeProps {
         dispatch,
         matrix,
         lit,
+        room,
         ..
     } = view;
-    let context = use_context::<ChartContext>().unwrap_or_default();
     // The keyboard's cell: the whole grid is one Tab stop.
     let cursor = use_state_eq(CellIndex::default);
     let texts = TopicTexts::of(matrix.topic);
@@ -56,7 +55,7 @@ pub(super) fn MatrixTable(MatrixTableProps { view, detail }: &MatrixTableProps) 
 
     let column_headers = matrix.columns.iter().map(|column| {
         let title = format!("{}: {} (version {})", column.name, column.title, column.version);
-        let class = classes!(context.colours.class(column.id), lit.has_node(column.id).then_some("lit"));
+        let class = classes!(room.colours.class(column.id), lit.has_node(column.id).then_some("lit"));
         html! {
             <th key={key_of(column.id)} scope="col" {title} {class} data-point={Pointed::Node(column.id).to_string()}>
                 <span class="who" translate="no">{ &*column.name }</span>
@@ -69,7 +68,7 @@ pub(super) fn MatrixTable(MatrixTableProps { view, detail }: &MatrixTableProps) 
         let highlighted_cells = lit.cells.iter().filter(|(node, _)| *node == row.id);
         let class = classes!(
             status_word(row.status),
-            context.colours.class(row.id),
+            room.colours.class(row.id),
             (view.selected == Some(row.id)).then_some("selected"),
             lit.has_node(row.id).then_some("lit-row")
         );
@@ -82,7 +81,7 @@ pub(super) fn MatrixTable(MatrixTableProps { view, detail }: &MatrixTableProps) 
                 detail={*detail}
                 row={Rc::clone(row)}
                 columns={Rc::clone(&matrix.columns)}
-                heard_origin={context.owner.filter(|_| is_about_books && context.hearers.contains(&row.id))}
+                heard_origin={room.owner.filter(|_| is_about_books && room.hearers.contains(&row.id))}
                 {asked_origin}
                 cursor_column={(cursor.row == index).then_some(cursor.column)}
                 highlighted_origins={highlighted_cells.map(|(_, origin)| *origin).collect::<Vec<_>>()}

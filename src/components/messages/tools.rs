@@ -2,8 +2,7 @@
 
 use yew::prelude::*;
 
-use super::LanesViewProps;
-use crate::components::chart_context::ChartContext;
+use super::MessagesProps;
 use crate::components::widgets::controls::{
     button, checkbox, index_or_zero, labelled_select, paragraph, save_picture_buttons,
     send_on_click, toggle_button,
@@ -11,14 +10,14 @@ use crate::components::widgets::controls::{
 use crate::display::messages::{EventStep, LaneOrder, LaneSeat, SPANS, Zoom};
 use crate::page::action::{Action, Figure, LanesAction, PageAction};
 
-pub(super) fn menu(props: &LanesViewProps, context: &ChartContext) -> Html {
+pub(super) fn menu(props: &MessagesProps) -> Html {
     html! {
         <>
             <div data-stays="">
-                if context.fits_subject.is_some() {
-                    { checkbox("other-talk", "Show other talk too", context.has_other_talk, context.act.reform(PageAction::OtherTalk)) }
+                if props.diagram.fits_subject.is_some() {
+                    { checkbox("other-talk", "Show other talk too", props.diagram.has_other_talk, props.act.reform(PageAction::OtherTalk)) }
                 }
-                { time_tools(props, context) }
+                { time_tools(props) }
                 { event_tools(props) }
                 { lane_tools(props) }
             </div>
@@ -28,20 +27,25 @@ pub(super) fn menu(props: &LanesViewProps, context: &ChartContext) -> Html {
 }
 
 /// The tools that choose the time on display.
-fn time_tools(props: &LanesViewProps, context: &ChartContext) -> Html {
+fn time_tools(props: &MessagesProps) -> Html {
     let dispatch = &props.dispatch;
     let mut span_labels: Vec<AttrValue> = SPANS.map(|(_, label)| label.into()).to_vec();
-    span_labels.extend(context.fits_subject.map(|_| "what is followed".into()));
+    span_labels.extend(
+        props
+            .diagram
+            .fits_subject
+            .map(|_| "what is followed".into()),
+    );
     span_labels.extend(props.range.map(|_| "a selected range".into()));
-    let selected_index = if props.range.is_some() || context.fits_subject == Some(true) {
+    let selected_index = if props.range.is_some() || props.diagram.fits_subject == Some(true) {
         span_labels.len() - 1
     } else {
         props.span
     };
     let on_span = {
         let dispatch = dispatch.clone();
-        let act = context.act.clone();
-        let subject_index = context.fits_subject.map(|_| SPANS.len());
+        let act = props.act.clone();
+        let subject_index = props.diagram.fits_subject.map(|_| SPANS.len());
         Callback::from(move |index| {
             if Some(index) == subject_index {
                 act.emit(PageAction::FitSubject);
@@ -69,7 +73,7 @@ fn time_tools(props: &LanesViewProps, context: &ChartContext) -> Html {
 }
 
 /// The tools that step through the events of the selected node, or of all nodes.
-fn event_tools(props: &LanesViewProps) -> Html {
+fn event_tools(props: &MessagesProps) -> Html {
     let dispatch = &props.dispatch;
     let is_synced = props.aspect.leads;
     let steps = [
@@ -91,7 +95,7 @@ fn event_tools(props: &LanesViewProps) -> Html {
 }
 
 /// The tools that order the lanes, and move that of the selected node.
-fn lane_tools(props: &LanesViewProps) -> Html {
+fn lane_tools(props: &MessagesProps) -> Html {
     let dispatch = &props.dispatch;
     let arrangement = &props.aspect.arrangement;
     let order_labels = LaneOrder::ALL.map(|order| order.label().into()).to_vec();
@@ -141,7 +145,7 @@ fn lane_tools(props: &LanesViewProps) -> Html {
 }
 
 /// The buttons that show the diagram as a table, and save it as a file.
-fn export_tools(props: &LanesViewProps) -> Html {
+fn export_tools(props: &MessagesProps) -> Html {
     let dispatch = &props.dispatch;
     let is_table = props.aspect.is_table;
     html! {

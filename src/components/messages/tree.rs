@@ -8,7 +8,6 @@ use yew::prelude::*;
 
 use crate::base::english::counted;
 use crate::base::time::tenths;
-use crate::components::chart_context::ChartContext;
 use crate::components::side_view::{
     REPLAYING, foot, menu_switch, panel, table_region, ways_to_look,
 };
@@ -27,6 +26,7 @@ use crate::display::messages::tree::{DRAWN_MAX, Heard, NAMED_MAX, Tree, TreeLayo
 use crate::display::people::Colours;
 use crate::message::NodeId;
 use crate::page::action::{Action, Figure, FileKind, View};
+use crate::page::side_views::{BookFacts, RoomFacts};
 
 const TITLE: &str = "Who first told whom";
 /// The height of a bar in the chart of hops, in CSS pixels.
@@ -38,47 +38,39 @@ const XHTML_NAMESPACE: &str = "http://www.w3.org/1999/xhtml";
 /// The most rows of the table.
 const TABLE_ROWS_MAX: usize = 400;
 
-/// Properties of `TreeView`.
 #[derive(PartialEq, Properties)]
-pub struct TreeViewProps {
-    /// The action callback.
+pub(crate) struct MessageTreeProps {
     pub dispatch: Callback<Action>,
-    /// The tree.
+    /// The tree of the waves that brought news, and the number of its nodes that have heard by now. The others are drawn hollow.
     pub tree: Rc<Tree>,
-    /// The rumors to choose from, latest first.
-    pub rumors: Rc<Vec<(u64, String)>>,
-    /// The id of the rumor that the user follows.
-    pub following: Option<u64>,
-    /// What the horizontal axis shows: hops or time.
+    pub heard_count: usize,
     pub across: Across,
-    /// The progress, in percent, of replaying the run to find the rumor's beginning; `None` if that is not needed.
-    pub retold: Option<u64>,
-    /// The number of nodes that have heard it by now; the others are drawn hollow.
-    pub heard: usize,
-    /// The selected node.
+    /// The progress of the replay that finds the rumor's beginning, if one is needed.
+    pub replay_percent: Option<u64>,
     pub selected: Option<NodeId>,
-    /// The highlighted nodes and messages.
     pub lit: Rc<Highlights>,
+    pub room: RoomFacts,
+    pub book: BookFacts,
 }
 
 /// The state that holds the rumor, and the node whose subtree is shown alone.
 type SubtreeChoice = UseStateHandle<Option<(u64, NodeId)>>;
 
-/// The Tree view.
 #[component]
-pub(crate) fn TreeView(props: &TreeViewProps) -> Html {
+pub(crate) fn MessageTree(props: &MessageTreeProps) -> Html {
     let dispatch = &props.dispatch;
-    let context = use_context::<ChartContext>().unwrap_or_default();
+    let MessageTreeProps { room, book, .. } = props;
     let shows_table = use_state_eq(|| false);
     let shows_measures = use_state_eq(|| false);
     // The measures, the table and the exports are those of the waves that brought news, with their repeats.
     let is_measured = !props.tree.nodes.is_empty();
-    let of_book = context
+    let of_book = book
         .tree
         .as_ref()
         .filter(|_| !(is_measured && (*shows_table || *shows_measures)));
-    let (tree, heard_count) =
-        of_book.map_or((&props.tree, props.heard), |(tree, count)| (tree, *count));
+    let (tree, heard_count) = of_book.map_or((&props.tree, props.heard_count), |(tree, count)| {
+        (tree, *count)
+    });
     let subtree_choice: SubtreeChoice = use_state_eq(|| None);
     let subtree_root_index = subtree_choice
         .filter(|(rumor, _)| tree.rumor == Some(*rumor))
@@ -86,13 +78,13 @@ pub(crate) fn TreeView(props: &TreeViewProps) -> Html {
 
     let controls = html! {
         <>
-            if context.owner.is_none() && !context.follows_wave && !tree.nodes.is_empty() {
+            if room.owner.is_none() && !room.follows_wave && !tree.nodes.is_empty() {
                 { paragraph("note", "No book is followed, so this is the latest rumor.") }
             }
-            if context.is_replaying {
+            if book.is_replaying {
                 { paragraph("note", REPLAYING) }
             } else {
-                { replay_progress(props.retold) }
+                { replay_progress(props.replay_percent) }
             }
             if let Some(index) = subtree_root_index {
                 <span>
@@ -106,7 +98,7 @@ pub(crate) fn TreeView(props: &TreeViewProps) -> Html {
         </>
     };
     if tree.nodes.is_empty() {
-        let note = if context.owner.is_some() {
+        let note = if room.owner.is_some() {
             "Nobody has been told of it yet.".to_owned()
         } else {
             tree.in_words()
@@ -115,7 +107,7 @@ pub(crate) fn TreeView(props: &TreeViewProps) -> Html {
             "",
             TITLE,
             controls,
-            html! { if props.retold.is_none() && !context.is_replaying { { paragraph("view-note", note) } } },
+            html! { if props.replay_percent.is_none() && !book.is_replaying { { paragraph("view-note", note) } } },
         );
     }
 
@@ -136,14 +128,14 @@ pub(crate) fn TreeView(props: &TreeViewProps) -> Html {
                         {heard_count}
                         selected={props.selected}
                         highlights={&props.lit}
-                        colours={context.colours.clone()}
+                        colours={room.colours.clone()}
                     />
                 } else {
                     { subtree_list(tree, &subtree_choice) }
                 }
                 if has_measures { { side_panel(&props.tree) } }
             </div>
-            <p class="view-note" id="tree-numbers">{ summary(&props.tree, &context) }</p>
+            <p class="view-note" id="tree-numbers">{ summary(&props.tree, room, book) }</p>
         </>
     };
     let legend = html! {
@@ -163,7 +155,7 @@ pub(crate) fn TreeView(props: &TreeViewProps) -> Html {
 }
 
 fn menu(
-    props: &TreeViewProps,
+    props: &MessageTreeProps,
     shows_measures: &UseStateHandle<bool>,
     shows_table: &UseStateHandle<bool>,
 ) -> Html {
@@ -190,7 +182,7 @@ fn menu(
 }
 
 /// The button that chooses what the horizontal axis shows.
-fn axis_toggle(props: &TreeViewProps, label: &'static str, axis: Across) -> Html {
+fn axis_toggle(props: &MessageTreeProps, label: &'static str, axis: Across) -> Html {
     let action = Some(Action::Across(axis));
     toggle_button(
         &props.dispatch,
@@ -259,21 +251,21 @@ fn side_panel(tree: &Rc<Tree>) -> Html {
 }
 
 /// Returns the cost of the followed book as the meter counts it, or else the measures of the tree's waves.
-fn summary(tree: &Tree, context: &ChartContext) -> String {
+fn summary(tree: &Tree, room: &RoomFacts, book: &BookFacts) -> String {
     let warning = if tree.is_whole {
         ""
     } else {
         " The log no longer has its beginning."
     };
-    match &context.bill {
+    match &book.bill {
         Some(bill) => format!(
             "{} {}. {}",
             counted(bill.messages, "message"),
             bill.scope(),
-            context.missing
+            book.missing
         ),
-        None if context.tree.is_some() => context.missing.to_string(),
-        None if context.owner.is_some() => format!(
+        None if book.tree.is_some() => book.missing.to_string(),
+        None if room.owner.is_some() => format!(
             "{}, in the waves that brought news: {}.{warning}",
             tree.words,
             tree.numbers_in_words()

@@ -6,6 +6,7 @@ use super::script::{self, ITEMS_MAX, Item, ItemState, Items};
 use super::{AnswerView, Answers, LISTED_MAX, Phrase, QuestionView, VALUE_CHARS};
 use crate::base::english::{counted, whole};
 use crate::base::text::printable;
+use crate::display::people::Colours;
 use crate::protocol::Answer;
 use crate::protocol::script::values::brief;
 use crate::simulation::Simulation;
@@ -40,6 +41,7 @@ impl QuestionView {
             unlisted: poll.replies.len().saturating_sub(LISTED_MAX),
             history: Vec::new(),
             verdicts: vec![None; run.members().len()],
+            colours: Colours::of_run(run),
         };
         let answer_count = poll.replies.iter().filter(|it| it.answer.is_some()).count();
 

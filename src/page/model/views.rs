@@ -11,6 +11,7 @@ use crate::display::exchange::Exchange;
 use crate::display::highlight::Pointed;
 use crate::display::messages::labels::Annotations;
 use crate::display::messages::subject::{SUBJECT, Subject, carrier_event, carriers_in};
+use crate::display::messages::tree::Tree;
 use crate::display::messages::{
     self, EventStep, LaneLog, LaneOptions, Range, RumorColours, SPANS, is_of, lanes, step, window,
     zoomed,
@@ -18,6 +19,8 @@ use crate::display::messages::{
 use crate::display::snapshot::keep_if_equal;
 use crate::page::action::{LanesAction, View};
 use crate::page::caption::Notice;
+use crate::page::room_view::RoomView;
+use crate::page::side_views::{BookFacts, DiagramFacts, RoomFacts, SideViews};
 
 impl LaneState {
     /// Drops the log that it has read.
@@ -28,6 +31,33 @@ impl LaneState {
 }
 
 impl Model {
+    /// Returns what Knowledge, Messages and Spread need of the page; nothing while another view is open.
+    pub(crate) fn side_views(&self, room: &RoomView) -> SideViews {
+        let view = self.stage.view;
+        if matches!(view.kind(), View::Both | View::Compare) {
+            return SideViews::default();
+        }
+
+        let follows_wave = self.selection.follows_wave() && view != View::Matrix;
+        let with_heard = |tree: &Rc<Tree>| (Rc::clone(tree), tree.heard_by(self.snapshot.now));
+        SideViews {
+            room: RoomFacts::of(&self.snapshot, room, follows_wave),
+            book: BookFacts {
+                missing: Rc::clone(&self.book.missing),
+                curve: self.book.curve.clone(),
+                tree: self.book.tree.as_ref().map(with_heard),
+                bill: self.book.bill.clone(),
+                is_replaying: self.book.is_replaying(),
+            },
+            diagram: DiagramFacts {
+                rumor_colours: Rc::clone(&self.lanes.colours),
+                annotations: Rc::clone(&self.lanes.annotations),
+                has_other_talk: self.lanes.has_other_talk,
+                fits_subject: self.lanes.emphasized.map(|_| !self.lanes.is_span_chosen),
+            },
+        }
+    }
+
     /// Switches to a view.
     pub(super) fn show_view(&mut self, view: View) {
         self.stage.view = view;
