@@ -66,11 +66,11 @@ impl Protocol for State {
             )
         },
         rules: &[
-            "Each round, send your favourite to all your peers.",
-            "A new message? Pass it on to all your other peers.",
-            "Ignore a message that you have seen before.",
-            "Each hop lowers the TTL by one. At 0 it stops.",
-            "Keep the book with the higher version.",
+            "Each round, tell your peers your book.",
+            "Pass on what you hear.",
+            "Ignore a message seen before.",
+            "Stop a message after some hops.",
+            "Keep the newer book.",
         ],
         arrows: &["{}"],
         never_rests: true,

@@ -86,7 +86,7 @@ fn news_replaces_a_row_and_is_passed_on() {
     );
     assert_eq!(
         view.rules,
-        ["Rule 2: A new message? Pass it on to all your other peers."]
+        ["Rule 2: Pass on what you hear."]
     );
 }
 
@@ -121,7 +121,7 @@ fn a_second_copy_names_the_first() {
     );
     assert_eq!(
         view.rules,
-        ["Rule 3: Ignore a message that you have seen before."]
+        ["Rule 3: Ignore a message seen before."]
     );
 }
 

@@ -5,7 +5,7 @@ use crate::command::{Command, Setting};
 use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::page::room::acting_rules::LIT_MICROS;
-use crate::protocol::{Forwarding, Verdict};
+use crate::protocol::{FLOODING_RULES, Forwarding, Verdict};
 use crate::recording::TimedCommand;
 use crate::settings::{
     DEDUP, EXPIRE, FORWARD, GOSSIP, PEERS, REFUTE, RETRY_JOIN, SettingId, VERSIONS,
@@ -56,11 +56,9 @@ impl Rule {
     /// Returns its words, without a full stop.
     pub(crate) fn label(self) -> &'static str {
         match self {
-            Self::Rounds => "Each round, tell peers your book",
-            Self::Forward => "Pass on what you hear",
-            Self::Uuid => "Ignore a message seen before",
-            Self::Ttl => "Stop a message after some hops",
-            Self::Version => "Keep the newer book",
+            Self::Rounds | Self::Forward | Self::Uuid | Self::Ttl | Self::Version => {
+                FLOODING_RULES[self as usize].trim_end_matches('.')
+            }
             Self::Refute => "Correct lies about yourself",
             Self::Peers => "Add peers that you hear of",
             Self::RetryJoin => "Ask the introducer again",

@@ -46,7 +46,7 @@ impl Method {
         match self {
             Self::Flooding => Scene {
                 room: "close-flooding",
-                rule: "Pass on what is new. Ignore what you have seen.",
+                rule: "Pass on what you hear. Ignore a message seen before.",
                 invitation: "Click a node to kill it, or a link to cut it. Can you stop the news?",
                 seed: 1,
                 speed: 0.4,
@@ -58,7 +58,7 @@ impl Method {
                 invitation: "Click a node to kill it, or a link to cut it. Who is left out?",
                 seed: 8,
                 speed: 0.2,
-                telling_moment: Span::from_millis(2_350),
+                telling_moment: Span::from_millis(1_900),
             },
             Self::Push => Scene {
                 room: "close-push",

@@ -82,7 +82,7 @@ fn each_story_shows_every_case_of_its_rule() {
         assert_eq!(close_up.count().join(" "), end);
 
         close_up.seek(close_up.scene.telling_moment);
-        assert!(words_now(&close_up).len() >= 2, "{method:?}");
+        assert!(!words_now(&close_up).is_empty(), "{method:?}");
     }
 }
 

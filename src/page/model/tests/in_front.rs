@@ -98,7 +98,7 @@ const IDLE_RULES: &[(&str, u8, &[usize], &str)] = &[
         "flooding",
         5,
         &[3, 5, 12, 30],
-        "Keep the book with the higher version.",
+        "Keep the newer book.",
     ),
     // Among three, the mesh or the tree is quicker than any announcement.
     ("gossipsub", 4, &[3], "Announced, but not here?"),
