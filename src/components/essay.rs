@@ -222,5 +222,5 @@ fn film_buttons(
 }
 
 fn playground_link(address: &str) -> Html {
-    html! { <a href={address.to_owned()} target="_blank" rel="noopener">{ "Open it with its cards" }</a> }
+    html! { <a href={address.to_owned()} target="_blank" rel="noopener">{ "Open in the playground" }</a> }
 }

@@ -149,6 +149,7 @@ pub(super) fn FigureDrawing(props: &FigureDrawingProps) -> Html {
                 <FigureMessages
                     {figure}
                     placing={&placing}
+                    picture_size={size}
                     {link_curves}
                     {bubble_box}
                     animation={props.animation.clone()}
@@ -317,7 +318,7 @@ fn fault_tag(
     placing: &Placing,
     picture_size @ (_, picture_height): Size,
 ) -> Option<Html> {
-    let (class, text) = match person.remark {
+    let (class, text) = match person.remark.as_deref() {
         Some(remark) => ("figure-remark", remark),
         None => ("figure-fault", person.fault.as_deref()?),
     };

@@ -48,7 +48,7 @@ pub(crate) struct Person {
     /// This person's faults, if few have any.
     pub fault: Option<String>,
     /// What has just happened here. It takes the place of the faults.
-    pub remark: Option<&'static str>,
+    pub remark: Option<String>,
 }
 
 /// A person or a link that can be pressed, by the indexes of the people.

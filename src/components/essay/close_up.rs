@@ -25,11 +25,25 @@ pub(super) enum Action {
     PauseOrPlay,
     Seek(Span),
     Press(Target),
-    /// Starts afresh, with this method.
-    Begin(Method),
+    /// Plays another method under the same faults.
+    Choose(Method),
+    StartAfresh,
 }
 
 impl LiveCloseUp {
+    fn of(mut close_up: CloseUp) -> Self {
+        if prefers_stillness() {
+            close_up.seek(close_up.scene.telling_moment);
+        }
+        let mut live = Self {
+            close_up,
+            figure: Rc::default(),
+            animation: Animation::default(),
+        };
+        live.refresh();
+        live
+    }
+
     fn refresh(&mut self) {
         let (frame, titles) = self.close_up.messages();
         self.figure = Rc::new(self.close_up.figure());
@@ -43,17 +57,7 @@ impl Exhibit for LiveCloseUp {
     type Action = Action;
 
     fn new(method: Method) -> Self {
-        let mut close_up = CloseUp::new(method);
-        if prefers_stillness() {
-            close_up.seek(close_up.scene.telling_moment);
-        }
-        let mut live = Self {
-            close_up,
-            figure: Rc::default(),
-            animation: Animation::default(),
-        };
-        live.refresh();
-        live
+        Self::of(CloseUp::new(method))
     }
 
     fn act(&mut self, action: Action) {
@@ -61,7 +65,8 @@ impl Exhibit for LiveCloseUp {
             Action::PauseOrPlay => self.close_up.pause_or_play(),
             Action::Seek(time) => self.close_up.seek(time),
             Action::Press(target) => self.close_up.press(target),
-            Action::Begin(method) => *self = Self::new(method),
+            Action::Choose(method) => *self = Self::of(self.close_up.under(method)),
+Action::StartAfresh => *self = Self::new(self.close_up.method),
         }
         self.refresh();
     }
@@ -93,7 +98,7 @@ impl Exhibit for LiveCloseUp {
                 <button
                     type="button"
                     aria-pressed={(choice == method).to_string()}
-                    onclick={act.reform(move |_| Action::Begin(choice))}
+                    onclick={act.reform(move |_| Action::Choose(choice))}
                 >
                     { label }
                 </button>
@@ -141,7 +146,7 @@ impl Exhibit for LiveCloseUp {
                         { " " }
                         { rest }
                     </p>
-                    <button type="button" class="quiet" onclick={act.reform(move |_| Action::Begin(method))}>
+                    <button type="button" class="quiet" onclick={act.reform(|_| Action::StartAfresh)}>
                         { "Start afresh" }
                     </button>
                     { playground_link(&close_up.address) }

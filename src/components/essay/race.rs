@@ -17,7 +17,9 @@ const LOSS_PERCENT_MAX: u64 = 80;
 const CRASHES_MAX: u64 = 40;
 
 pub(super) enum Action {
-    Choose(Conditions),
+    Loss(u64),
+    Crashes(u64),
+    AnotherRun,
     SkipOrReplay,
 }
 
@@ -30,8 +32,11 @@ impl Exhibit for Race {
     }
 
     fn act(&mut self, action: Action) {
+        let chosen = self.conditions;
         match action {
-            Action::Choose(conditions) => *self = Self::under(conditions),
+            Action::Loss(loss_percent) => *self = Self::under(Conditions { loss_percent, ..chosen }),
+            Action::Crashes(crashes) => *self = Self::under(Conditions { crashes, ..chosen }),
+            Action::AnotherRun => *self = Self::under(Conditions { seed: chosen.seed + 1, ..chosen }),
             Action::SkipOrReplay if self.is_playing() => self.skip_to_end(),
             Action::SkipOrReplay => self.rewind(),
         }
@@ -60,24 +65,10 @@ impl Exhibit for Race {
     }
 
     fn view(&self, act: &Callback<Action>, politeness: &'static str) -> Html {
-        let chosen @ Conditions {
-            loss_percent,
-            crashes,
-            seed,
-        } = self.conditions;
-        let loss = act.reform(move |loss_percent| {
-            Action::Choose(Conditions {
-                loss_percent,
-                ..chosen
-            })
-        });
-        let crash = act.reform(move |crashes| Action::Choose(Conditions { crashes, ..chosen }));
-        let another_run = act.reform(move |_| {
-            Action::Choose(Conditions {
-                seed: seed + 1,
-                ..chosen
-            })
-        });
+        let Conditions { loss_percent, crashes, .. } = self.conditions;
+        let loss = act.reform(Action::Loss);
+        let crash = act.reform(Action::Crashes);
+        let another_run = act.reform(|_| Action::AnotherRun);
 
         html! {
             <div class="race-figure">

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::{book_offset, tag, tag_size};
+use super::{book_offset, clamp_tag_centre, tag, tag_size};
 use crate::display::animation::Animation;
 use crate::display::geometry::{Size, Spot, distance, put_place, px, segment};
 use crate::display::layout::figure::{Placing, Way};
@@ -27,6 +27,7 @@ const SAME_TITLE_MAX: usize = 4;
 pub(super) struct FigureMessagesProps {
     pub figure: Rc<Figure>,
     pub placing: Rc<Placing>,
+    pub picture_size: Size,
     pub link_curves: Rc<LinkCurves>,
     /// The centre and the size of the speech bubble.
     pub bubble_box: Option<(Spot, Size)>,
@@ -55,7 +56,7 @@ pub(super) fn FigureMessages(props: &FigureMessagesProps) -> Html {
     let radius = font_size * if is_detailed { 0.36 } else { 0.22 };
     let mut paths_by_kind = MESSAGES.map(|_| String::new());
     let mut tails = String::new();
-    let mut title_tags = TitleTags::new(figure, placing);
+    let mut title_tags = TitleTags::new(figure, placing, props.picture_size);
     title_tags.occupied_boxes.extend(props.bubble_box);
     // Without a wall, a title right beside a cross would be taken for that of the lost message.
     let cross_size = radius * if figure.has_walls { 2.0 } else { 8.0 };
@@ -131,18 +132,20 @@ fn messages_to_draw<'a>(
 /// The tags with book titles that fit into the picture.
 struct TitleTags<'a> {
     placing: &'a Placing,
+    picture_size: Size,
     tags: Vec<Html>,
     titles: Vec<&'a str>,
-    /// No title is left out.
+    /// No title is left out: one that is in the way steps aside.
     takes_all: bool,
     /// The centres and sizes of these tags, of those below people, of the speech bubble and of crosses.
     occupied_boxes: Vec<(Spot, Size)>,
 }
 
 impl<'a> TitleTags<'a> {
-    fn new(figure: &Figure, placing: &'a Placing) -> Self {
+    fn new(figure: &Figure, placing: &'a Placing, picture_size: Size) -> Self {
         Self {
             placing,
+picture_size,
             tags: Vec::new(),
             titles: Vec::new(),
             takes_all: figure.is_close_up,
@@ -164,6 +167,10 @@ impl<'a> TitleTags<'a> {
             let horizontal_share =
                 (track.point_behind(font_size).x - track.position().x).abs() / font_size;
             track.point_behind((height + (width - height) * horizontal_share) / 2.0 + radius * 2.0)
+        } else if self.takes_all {
+            let inside = clamp_tag_centre(track.position(), title, font_size, self.picture_size);
+            let others = self.occupied_boxes.iter();
+            others.fold(inside, |centre, other| stepped_aside((centre, size), *other))
         } else {
             track.position()
         };
@@ -188,6 +195,16 @@ impl<'a> TitleTags<'a> {
         self.occupied_boxes.push((centre, size));
         self.titles.push(title);
     }
+}
+
+/// Returns the centre of a tag that has moved up or down, out of the way of another. It begins to yield before they touch, so that it
+/// glides.
+fn stepped_aside((centre, (width, height)): (Spot, Size), (other, (other_width, other_height)): (Spot, Size)) -> Spot {
+    let gap_beside = (centre.x - other.x).abs() - width.midpoint(other_width);
+    let nearness = (1.0 - gap_beside / height).clamp(0.0, 1.0);
+    let below = centre.y - other.y;
+    let overlap = (height.midpoint(other_height) - below.abs()).max(0.0);
+    Spot::at(centre.x, centre.y + (nearness * overlap).copysign(below))
 }
 
 /// Returns the centres and sizes of the book tags below people.

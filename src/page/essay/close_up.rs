@@ -44,17 +44,24 @@ pub(crate) struct CloseUp {
 
 impl CloseUp {
     pub(crate) fn new(method: Method) -> Self {
+        let crash = (method == Method::Swim).then_some((SETTLED_AT, VICTIM));
+        Self::with_faults(method, Vec::from_iter(crash))
+    }
+
+    /// Returns the story of another method in the same room, with the reader's faults.
+    pub(crate) fn under(&self, method: Method) -> Self {
+        Self::with_faults(method, self.faults.clone())
+    }
+
+    fn with_faults(method: Method, faults: Vec<(SimTime, Target)>) -> Self {
         let scene = method.scene();
         let room = room(scene.room).replace("{}", &room("people"));
-        let (event, faults) = match method {
-            Method::Flooding => ("book ada Emma; gossip ada", Vec::new()),
-            Method::Rumor | Method::Push | Method::Pull => ("book ada Emma", Vec::new()),
-            Method::Swim => ("", vec![(SETTLED_AT, VICTIM)]),
-        };
         let mut start = Simulation::new(Seed(scene.seed));
         give(&mut start, &room);
         start.run_until(SETTLED_AT, u64::MAX);
-        give(&mut start, event);
+        if method != Method::Swim {
+            give(&mut start, "book ada Emma");
+        }
 
         let mut close_up = Self {
             method,
@@ -138,6 +145,10 @@ impl CloseUp {
         for (_, target) in self.faults.iter().filter(|(at, _)| *at == SETTLED_AT) {
             give(&mut run, &command(*target));
         }
+        // The flood has no rounds. It begins after these faults, so that a dead Ada tells nobody.
+        if self.method == Method::Flooding && indexes(&run, Status::Up).contains(&0) {
+            give(&mut run, "gossip ada");
+        }
         self.run = run.clone();
 
         let last_fault_at = self.faults.last().map_or(SETTLED_AT, |(at, _)| *at);
@@ -203,7 +214,11 @@ impl CloseUp {
                     format!("think {name} is dead"),
                 ]
             }
-            (None, None) => [format!("All {running}"), "are running".to_owned()],
+            (None, None) => {
+                let is_condemned = |index: &usize| believers(&self.run, *index) > 0;
+                let condemned = (0..running).filter(is_condemned).count();
+                [format!("{condemned} of {running}"), "wrongly thought dead".to_owned()]
+            }
         }
     }
 }

@@ -17,6 +17,8 @@ mod tests;
 /// A film plays that many times as fast while no node changes within [`QUIET`].
 const HURRY: f64 = 6.0;
 const QUIET: Span = Span::from_secs(2);
+/// The space between two charts, in pixels.
+const CHART_GAP_PX: f64 = 10.0;
 
 pub(crate) struct CrowdFigure {
     pub topic: Topic,
@@ -181,7 +183,8 @@ impl CrowdFigure {
     pub(crate) fn charts(&self, (width, height): Size) -> Vec<Shape> {
         let design = &self.design;
         let count = design.measures.len() + usize::from(design.curves_until.is_some());
-        let size = (width, height / count as f64);
+        let step = (height + CHART_GAP_PX) / count as f64;
+let size = (width, step - CHART_GAP_PX);
         let series = || {
             self.topic.values().iter().map(|&value| {
                 (
@@ -229,7 +232,7 @@ impl CrowdFigure {
         let placed = charts.into_iter().enumerate();
         placed
             .map(|(index, shapes)| Shape::Group {
-                at: (0.0, index as f64 * size.1),
+                at: (0.0, index as f64 * step),
                 shapes,
             })
             .collect()

@@ -2,7 +2,7 @@
 
 use super::passed;
 use crate::base::english::counted;
-use crate::base::time::{SimTime, tenths};
+use crate::base::time::{SimTime, Span, tenths};
 use crate::display::film::Mark;
 use crate::display::svg::Shape;
 use crate::experiments::essay::SETTLED_AT;
@@ -10,6 +10,8 @@ use crate::experiments::essay::race::{Conditions, LENGTH, Lane, METHODS, NODES};
 
 /// The simulated seconds that play in a real one.
 const SPEED: f64 = 1.5;
+/// A method that has sent nothing for that long has ended.
+const ROUND: Span = Span::from_secs(1);
 
 pub(crate) struct Race {
     pub conditions: Conditions,
@@ -87,6 +89,8 @@ impl Race {
                 .film
                 .latest(Mark::Heard, self.now)
                 .filter(|_| heard > 1);
+            let sent = lane.messages(self.now);
+            let goes_on = !self.is_playing() && sent > lane.messages(self.now - ROUND);
             Standing {
                 method,
                 picture: lane.film.shapes(self.now),
@@ -94,7 +98,7 @@ impl Race {
                 time: last.map_or("only the first".to_owned(), |at| {
                     format!("the last at {}", since_start(at))
                 }),
-                messages: counted(lane.messages(self.now), "message"),
+                messages: counted(sent, "message") + if goes_on { " so far" } else { "" },
             }
         };
         METHODS.iter().zip(&self.lanes).map(standing).collect()
@@ -138,7 +142,7 @@ mod tests {
                 "Tree: 63 of 63 heard, the last at 1.0 s, 62 messages",
                 "Flooding: 63 of 63 heard, the last at 1.0 s, 190 messages",
                 "Rumor: 60 of 63 heard, the last at 8.4 s, 374 messages",
-                "Anti-entropy: 63 of 63 heard, the last at 4.0 s, 1,890 messages"
+                "Anti-entropy: 63 of 63 heard, the last at 4.0 s, 1,890 messages so far"
             ]
         );
     }
@@ -152,10 +156,21 @@ mod tests {
                 "Mail: 48 of 58 heard, the last at 0.2 s, 62 messages",
                 "Tree: 26 of 58 heard, the last at 1.0 s, 30 messages",
                 "Flooding: 57 of 58 heard, the last at 1.2 s, 172 messages",
-                "Rumor: 57 of 58 heard, the last at 14.0 s, 445 messages",
-                "Anti-entropy: 58 of 58 heard, the last at 5.2 s, 1,509 messages"
+                "Rumor: 57 of 58 heard, the last at 14.0 s, 445 messages so far",
+                "Anti-entropy: 58 of 58 heard, the last at 5.2 s, 1,509 messages so far"
             ]
         );
+    }
+
+    #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
+    fn under_heavy_loss_the_methods_that_try_again_beat_the_flood() {
+        let heard_in_ten_runs = |method| {
+            let lanes = (1..=10).map(|seed| Lane::of(method, Conditions { loss_percent: 60, crashes: 5, seed }));
+            lanes.map(|lane| lane.film.count_so_far(Mark::Heard, SimTime::MAX)).sum::<usize>()
+        };
+        let [flood, rumor, anti_entropy] = ["race-flooding", "race-rumor", "race-anti-entropy"].map(heard_in_ten_runs);
+        assert!(2 * flood < rumor.min(anti_entropy), "{flood}, {rumor}, {anti_entropy}");
     }
 
     #[test]

@@ -29,7 +29,7 @@ const LEFT_OUT: Measure = Measure {
     most: 15.0,
 };
 const COST: Measure = Measure {
-    title: "Messages for each node",
+    title: "Calls for each node",
     of: |outcome| Some(outcome.messages as f64 / outcome.nodes as f64),
     most: 10.0,
 };
@@ -140,7 +140,7 @@ impl Design {
                 speed: 2.0,
                 legend: &[
                     ("film-heard", "believes Emma"),
-                    ("film-old", "had the old book during the split"),
+                    ("film-old", "believes the old book"),
                     NEWS,
                     REPEAT,
                     CALL,
@@ -162,7 +162,7 @@ impl Design {
                     ("film-suspected", "suspected"),
                     ("film-condemned", "once declared dead"),
                     ("film-call", "ping"),
-                    ("film-lost", "lost"),
+                    ("film-lost", "lost, one in five"),
                 ],
                 measures: &[
                     Measure {
@@ -180,7 +180,7 @@ impl Design {
     /// Returns how to read the charts.
     pub(crate) fn chart_note(&self) -> &'static str {
         if self.curves_until.is_some() {
-            "Each dot is a run, each grey curve their median."
+            "Each dot is a run. Above, each grey curve is their median."
         } else {
             "Each dot is one run."
         }
@@ -276,10 +276,11 @@ pub(super) fn headline(topic: Topic, film: &Film, outcome: &Outcome, now: SimTim
             format!("{count} have heard,"),
             format!("{} into the split", since(film.from)),
         ],
-        None if now < film.until => [
-            format!("{count} heard"),
-            format!("after {}", since(film.from)),
-        ],
+        None if now < film.until => {
+            // Not the clock, which would pass the time of the result while the last repeats arrive.
+            let latest = film.latest(Mark::Heard, now).unwrap_or(film.from);
+            [format!("{count} heard"), format!("in {}", tenths(SimTime::ZERO + latest.since(film.from)))]
+        }
         None if topic.repairs() => [format!("{count} heard"), format!("in {time}")],
         None if heard == 1 => [
             "Nobody else heard".to_owned(),

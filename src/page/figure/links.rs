@@ -38,7 +38,7 @@ impl Stroke {
         }
     }
 
-    pub(super) fn words(self) -> &'static str {
+    pub(crate) fn words(self) -> &'static str {
         match self {
             Self::Spare => "dropped line",
             Self::Cut => "cut",

@@ -10,10 +10,10 @@ use crate::display::snapshot::titles::{Titles, title_of};
 use crate::display::snapshot::{Frame, Snapshotter, frame};
 use crate::experiments::essay::SETTLED_AT;
 use crate::journal::EventKind;
-use crate::message::Packet;
+use crate::message::{Liveness, Packet};
 use crate::page::essay::passed;
-use crate::page::figure::{Figure, Link, Stroke, Subject, Target, Theme};
-use crate::protocol::{PacketMark, Verdict, kind};
+use crate::page::figure::{Figure, Link, Stroke, Subject, Target, Theme, Tone};
+use crate::protocol::{PacketMark, Reason, Verdict, kind};
 use crate::teaching::lesson::Count;
 use crate::teaching::lesson::presentation::PictureOptions;
 
@@ -74,9 +74,41 @@ impl CloseUp {
             person.colour = 0;
             person.is_marked = false;
             person.remark = self.remark(index);
+            if self.method == Method::Swim && person.tone != Tone::Dead {
+                // A colour says only what a node has found out about the crash. What the others think of the node is below it.
+                if about.is_none() || person.tone == Tone::Full {
+                    person.tone = Tone::Plain;
+                }
+                person.fault = false_accusation(subject.snapshot.doubts.get(index));
+            }
         }
-        figure.keys = figure.legend(&[]);
+        figure.keys = self.legend(name.as_deref());
         figure
+    }
+
+    /// Returns the legend, which holds still while the story plays. `about` is the name of its person.
+    fn legend(&self, about: Option<&str>) -> Vec<(&'static str, String)> {
+        let key = |class, words: &str| (class, words.to_owned());
+        let mut keys = match (self.method, about) {
+            (Method::Swim, None) => Vec::new(),
+            (Method::Swim, Some(name)) => vec![
+                (Tone::Plain.class(), format!("thinks {name} is alive")),
+                (Tone::Suspected.class(), format!("suspects {name}")),
+                (Tone::Condemned.class(), format!("thinks {name} is dead")),
+            ],
+            (Method::Rumor, _) => vec![
+                key(Tone::Full.class(), "tells"),
+                key(Tone::Pale.class(), "has stopped telling"),
+                key(Tone::Plain.class(), "has not heard"),
+            ],
+            _ => vec![key(Tone::Full.class(), "has heard"), key(Tone::Plain.class(), "has not heard")],
+        };
+
+        let has_cut = self.faults.iter().any(|(_, target)| matches!(target, Target::Link(..)));
+        let strokes = [(Stroke::Known, true), (Stroke::Told, self.method != Method::Swim), (Stroke::Cut, has_cut)];
+        let used = strokes.into_iter().filter(|(_, is_used)| *is_used);
+        keys.extend(used.map(|(stroke, _)| key(stroke.class(), stroke.words())));
+        keys
     }
 
     /// Returns the links of the start, which a node may since have given up. Those in `told` keep their look until they are cut.
@@ -109,28 +141,33 @@ impl CloseUp {
     }
 
     /// Returns what has just happened at a node, if the picture would not show it.
-    fn remark(&self, index: usize) -> Option<&'static str> {
+    fn remark(&self, index: usize) -> Option<String> {
         let since = (self.run.now() - self.remark_span()).max(SETTLED_AT);
         let entries = self.run.journal().latest_first().map(|(_, entry)| entry);
-        entries
-            .take_while(|entry| entry.at > since)
-            .find_map(|entry| match &entry.what {
-                EventKind::Dead(transit, _) if transit.to == id(index) => {
-                    Some("dead: the message is lost")
-                }
-                EventKind::Heard {
-                    verdict: Verdict::Duplicate,
-                    ..
-                } if entry.node == id(index) && self.method == Method::Flooding => {
-                    Some("seen before: ignores it")
-                }
-                _ => None,
-            })
+        let name = |node| self.run.directory().label(node);
+        let mut recent = entries.take_while(|entry| entry.at > since);
+        recent.find_map(|entry| match &entry.what {
+            EventKind::Dead(transit, _) if transit.to == id(index) => Some("dead: the message is lost".to_owned()),
+            _ if entry.node != id(index) => None,
+            EventKind::Heard { verdict: Verdict::Duplicate, .. } if self.method == Method::Flooding => {
+                Some("seen before: ignores it".to_owned())
+            }
+            EventKind::Believes { about, is, because: Reason::Silence } => match is {
+                Liveness::Suspect => Some(format!("no ack: suspects {}", name(*about))),
+                Liveness::Dead => Some(format!("no objection: {} is dead", name(*about))),
+                Liveness::Alive => None,
+            },
+            _ => None,
+        })
     }
 
     /// Returns the messages, and their words.
     pub(crate) fn messages(&self) -> (Frame, Titles) {
         let run = &self.run;
+        // Some protocols never rest, and their last messages would hang in the air.
+        if self.is_over() {
+            return (Frame::default(), Titles::new());
+        }
         let mut frame = frame(run, run.now() - self.remark_span());
         frame.stop_at_cuts(run);
 
@@ -158,5 +195,14 @@ impl CloseUp {
             Method::Push | Method::Pull if is_table => "old books".to_owned(),
             _ => title_of(&self.run, packet),
         }
+    }
+}
+
+/// Returns what is said of a running node, given the numbers of those that suspect it and of those that think it is dead.
+fn false_accusation(doubts: Option<&[u32; 2]>) -> Option<String> {
+    match doubts? {
+        [0, 0] => None,
+        [suspicious, 0] => Some(format!("suspected by {suspicious}")),
+        [_, convinced] => Some(format!("thought dead by {convinced}")),
     }
 }

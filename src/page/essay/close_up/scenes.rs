@@ -47,7 +47,7 @@ impl Method {
             Self::Flooding => Scene {
                 room: "close-flooding",
                 rule: "Pass on what you hear. Ignore a message seen before.",
-                invitation: "Click a node to kill it, or a link to cut it. Can you stop the news?",
+                invitation: "The news is a book, Emma. Click a node to kill it, or a link to cut it. Can you stop it?",
                 seed: 1,
                 speed: 0.4,
                 telling_moment: Span::from_millis(2_600),
@@ -78,7 +78,7 @@ impl Method {
             },
             Self::Swim => Scene {
                 room: "close-swim",
-                rule: "Ping one node in each round. No answer? Ask a helper, and then spread a suspicion.",
+                rule: "Ping one node a round. No ack? Ask a helper, then suspect it. No objection? It is dead.",
                 invitation: "Click a node to kill it, or a link to cut it. Does a cut link get anyone declared dead?",
                 seed: 20,
                 speed: 0.1,

@@ -38,7 +38,7 @@ fn words_now(close_up: &CloseUp) -> Vec<String> {
     titles
         .into_iter()
         .map(|(_, title)| title)
-        .chain(remarks.map(str::to_owned))
+        .chain(remarks)
         .collect()
 }
 
@@ -67,7 +67,7 @@ fn each_story_shows_every_case_of_its_rule() {
         ),
         (
             Method::Swim,
-            &["ping", "ack", "ping-req edsger", "ping + edsger suspect"],
+            &["ping", "ack", "ping-req edsger", "no ack: suspects edsger", "ping + edsger suspect", "no objection: edsger is dead"],
             "5 of 5 think Edsger is dead",
         ),
     ];
@@ -149,7 +149,60 @@ fn a_helper_gets_around_a_cut_link() {
             && !words.iter().any(|it| it.contains("suspect")),
         "{words:?}"
     );
-    assert_eq!(close_up.count().join(" "), "All 6 are running");
+    assert_eq!(close_up.count().join(" "), "0 of 6 wrongly thought dead");
+}
+
+#[test]
+fn a_false_verdict_is_shown_below_its_node_and_changes_no_colour() {
+    for is_victim_dead in [true, false] {
+        let mut close_up = CloseUp::new(Method::Swim);
+        if !is_victim_dead {
+            close_up.press(VICTIM);
+        }
+        (1..6).for_each(|other| close_up.press(Target::Link(0, other)));
+        watch(&mut close_up);
+        let people = close_up.figure().people;
+        let said_of_ada = people[0].fault.clone().unwrap();
+        assert!(said_of_ada.starts_with("thought dead by"), "{said_of_ada}");
+        if !is_victim_dead {
+            assert!(people.iter().all(|person| person.tone == Tone::Plain));
+            assert_ne!(close_up.count()[0], "0 of 6");
+        }
+    }
+}
+
+#[test]
+fn a_node_that_is_dead_from_the_start_tells_nobody() {
+    for method in [Method::Flooding, Method::Rumor, Method::Push, Method::Pull] {
+        let mut close_up = CloseUp::new(method);
+        close_up.press(Target::Person(0));
+        let words = watch(&mut close_up);
+        assert!(!words.iter().any(|it| it.contains("Emma")), "{words:?}");
+        assert!(close_up.count()[0].starts_with("0 of"), "{method:?}");
+    }
+}
+
+#[test]
+fn pull_meets_the_faults_that_push_did() {
+    let mut push = CloseUp::new(Method::Push);
+    push.press(Target::Person(1));
+    assert_eq!(push.under(Method::Pull).figure().people[1].tone, Tone::Dead);
+}
+
+#[test]
+fn the_legend_holds_still_and_no_message_is_left_in_the_air() {
+    for method in ALL {
+        let mut close_up = CloseUp::new(method);
+        let first_keys = close_up.figure().keys;
+        while close_up.is_playing() {
+            close_up.play(500.0);
+            let figure = close_up.figure();
+            assert_eq!(figure.keys, first_keys);
+            let has_key = |tone: Tone| tone == Tone::Dead || first_keys.iter().any(|(class, _)| *class == tone.class());
+            assert!(figure.people.iter().all(|person| has_key(person.tone)), "{method:?}");
+        }
+        assert!(close_up.messages().0.dots.is_empty());
+    }
 }
 
 #[test]
