@@ -66,7 +66,7 @@ impl Exhibit for LiveCloseUp {
             Action::Seek(time) => self.close_up.seek(time),
             Action::Press(target) => self.close_up.press(target),
             Action::Choose(method) => *self = Self::of(self.close_up.under(method)),
-Action::StartAfresh => *self = Self::new(self.close_up.method),
+            Action::StartAfresh => *self = Self::new(self.close_up.method),
         }
         self.refresh();
     }

@@ -34,9 +34,19 @@ impl Exhibit for Race {
     fn act(&mut self, action: Action) {
         let chosen = self.conditions;
         match action {
-            Action::Loss(loss_percent) => *self = Self::under(Conditions { loss_percent, ..chosen }),
+            Action::Loss(loss_percent) => {
+                *self = Self::under(Conditions {
+                    loss_percent,
+                    ..chosen
+                })
+            }
             Action::Crashes(crashes) => *self = Self::under(Conditions { crashes, ..chosen }),
-            Action::AnotherRun => *self = Self::under(Conditions { seed: chosen.seed + 1, ..chosen }),
+            Action::AnotherRun => {
+                *self = Self::under(Conditions {
+                    seed: chosen.seed + 1,
+                    ..chosen
+                })
+            }
             Action::SkipOrReplay if self.is_playing() => self.skip_to_end(),
             Action::SkipOrReplay => self.rewind(),
         }
@@ -65,7 +75,11 @@ impl Exhibit for Race {
     }
 
     fn view(&self, act: &Callback<Action>, politeness: &'static str) -> Html {
-        let Conditions { loss_percent, crashes, .. } = self.conditions;
+        let Conditions {
+            loss_percent,
+            crashes,
+            ..
+        } = self.conditions;
         let loss = act.reform(Action::Loss);
         let crash = act.reform(Action::Crashes);
         let another_run = act.reform(|_| Action::AnotherRun);

@@ -145,7 +145,7 @@ impl<'a> TitleTags<'a> {
     fn new(figure: &Figure, placing: &'a Placing, picture_size: Size) -> Self {
         Self {
             placing,
-picture_size,
+            picture_size,
             tags: Vec::new(),
             titles: Vec::new(),
             takes_all: figure.is_close_up,
@@ -170,7 +170,9 @@ picture_size,
         } else if self.takes_all {
             let inside = clamp_tag_centre(track.position(), title, font_size, self.picture_size);
             let others = self.occupied_boxes.iter();
-            others.fold(inside, |centre, other| stepped_aside((centre, size), *other))
+            others.fold(inside, |centre, other| {
+                stepped_aside((centre, size), *other)
+            })
         } else {
             track.position()
         };
@@ -199,7 +201,10 @@ picture_size,
 
 /// Returns the centre of a tag that has moved up or down, out of the way of another. It begins to yield before they touch, so that it
 /// glides.
-fn stepped_aside((centre, (width, height)): (Spot, Size), (other, (other_width, other_height)): (Spot, Size)) -> Spot {
+fn stepped_aside(
+    (centre, (width, height)): (Spot, Size),
+    (other, (other_width, other_height)): (Spot, Size),
+) -> Spot {
     let gap_beside = (centre.x - other.x).abs() - width.midpoint(other_width);
     let nearness = (1.0 - gap_beside / height).clamp(0.0, 1.0);
     let below = centre.y - other.y;

@@ -217,7 +217,10 @@ impl CloseUp {
             (None, None) => {
                 let is_condemned = |index: &usize| believers(&self.run, *index) > 0;
                 let condemned = (0..running).filter(is_condemned).count();
-                [format!("{condemned} of {running}"), "wrongly thought dead".to_owned()]
+                [
+                    format!("{condemned} of {running}"),
+                    "wrongly thought dead".to_owned(),
+                ]
             }
         }
     }

@@ -184,7 +184,7 @@ impl CrowdFigure {
         let design = &self.design;
         let count = design.measures.len() + usize::from(design.curves_until.is_some());
         let step = (height + CHART_GAP_PX) / count as f64;
-let size = (width, step - CHART_GAP_PX);
+        let size = (width, step - CHART_GAP_PX);
         let series = || {
             self.topic.values().iter().map(|&value| {
                 (

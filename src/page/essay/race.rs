@@ -166,11 +166,26 @@ mod tests {
     #[cfg_attr(feature = "quick-tests", ignore)]
     fn under_heavy_loss_the_methods_that_try_again_beat_the_flood() {
         let heard_in_ten_runs = |method| {
-            let lanes = (1..=10).map(|seed| Lane::of(method, Conditions { loss_percent: 60, crashes: 5, seed }));
-            lanes.map(|lane| lane.film.count_so_far(Mark::Heard, SimTime::MAX)).sum::<usize>()
+            let lanes = (1..=10).map(|seed| {
+                Lane::of(
+                    method,
+                    Conditions {
+                        loss_percent: 60,
+                        crashes: 5,
+                        seed,
+                    },
+                )
+            });
+            lanes
+                .map(|lane| lane.film.count_so_far(Mark::Heard, SimTime::MAX))
+                .sum::<usize>()
         };
-        let [flood, rumor, anti_entropy] = ["race-flooding", "race-rumor", "race-anti-entropy"].map(heard_in_ten_runs);
-        assert!(2 * flood < rumor.min(anti_entropy), "{flood}, {rumor}, {anti_entropy}");
+        let [flood, rumor, anti_entropy] =
+            ["race-flooding", "race-rumor", "race-anti-entropy"].map(heard_in_ten_runs);
+        assert!(
+            2 * flood < rumor.min(anti_entropy),
+            "{flood}, {rumor}, {anti_entropy}"
+        );
     }
 
     #[test]

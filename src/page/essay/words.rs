@@ -279,7 +279,10 @@ pub(super) fn headline(topic: Topic, film: &Film, outcome: &Outcome, now: SimTim
         None if now < film.until => {
             // Not the clock, which would pass the time of the result while the last repeats arrive.
             let latest = film.latest(Mark::Heard, now).unwrap_or(film.from);
-            [format!("{count} heard"), format!("in {}", tenths(SimTime::ZERO + latest.since(film.from)))]
+            [
+                format!("{count} heard"),
+                format!("in {}", tenths(SimTime::ZERO + latest.since(film.from))),
+            ]
         }
         None if topic.repairs() => [format!("{count} heard"), format!("in {time}")],
         None if heard == 1 => [

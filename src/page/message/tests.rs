@@ -84,10 +84,7 @@ fn news_replaces_a_row_and_is_passed_on() {
             "Nothing goes back to Ada, who has it already."
         ]
     );
-    assert_eq!(
-        view.rules,
-        ["Rule 2: Pass on what you hear."]
-    );
+    assert_eq!(view.rules, ["Rule 2: Pass on what you hear."]);
 }
 
 #[test]
@@ -119,10 +116,7 @@ fn a_second_copy_names_the_first() {
         view.sentences[0],
         "Bob ignored this duplicate, because it had seen the uuid before."
     );
-    assert_eq!(
-        view.rules,
-        ["Rule 3: Ignore a message seen before."]
-    );
+    assert_eq!(view.rules, ["Rule 3: Ignore a message seen before."]);
 }
 
 #[test]

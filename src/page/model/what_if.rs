@@ -6,8 +6,9 @@ use super::Model;
 use super::changes::Change;
 use crate::base::english::{capital, counted};
 use crate::base::sort;
-use crate::base::time::{SimTime, tenths};
+use crate::base::time::{SimTime, elapsed, tenths};
 use crate::base::time_slice::in_slices;
+use crate::display::question::Phrase;
 use crate::experiments::job::{Job, JobSpec};
 use crate::experiments::what_if::{Reading, SeedSeries, Trial};
 use crate::history::runs::RunId;
@@ -59,14 +60,15 @@ struct Inquiry {
     questions: Vec<Question>,
     /// The indexes of the question and of its variant.
     asked: (usize, usize),
-    remarks: Vec<String>,
+    /// What else differs between the two rooms, a sentence each.
+    differences: Vec<String>,
     sides: Sides,
     /// The variants in the chart.
     columns: Vec<usize>,
     series: Job<SeedSeries>,
     is_stopped: bool,
-    /// The run of a dot that is to be opened.
-    opening: Option<Trial>,
+    /// The run of a dot that is to be opened, and the name of its variant.
+    opening: Option<(Trial, String)>,
 }
 
 impl Inquiry {
@@ -92,7 +94,7 @@ impl Inquiry {
             .unwrap_or_else(|| Job::of(SeedSeries::of(column_plans)));
         series.is_running = !series.is_over();
         Self {
-            remarks: [vec![premise.remark.clone()], remarks].concat(),
+            differences: remarks,
             sides: Sides::of(plans, sides),
             premise,
             questions,
@@ -190,7 +192,7 @@ impl Inquiry {
                 asked: self.asked.1,
                 own: question.variants[question.own].words.clone(),
             }),
-            remarks: self.remarks.clone(),
+            remarks: [vec![self.premise.remark.clone()], self.differences.clone()].concat(),
             rooms,
             can_replay: self.sides.can_replay(),
             chart: pair.map(|pair| self.runs(&pair).chart(&labels, axis)),
@@ -220,7 +222,14 @@ impl Inquiry {
         if snapshot.nodes.len() == node_count && !has_own_shape {
             Rc::make_mut(&mut room).seats = playground.seats.clone();
         }
-        let (result, cost) = answer::figures(side.plan.focus, reading);
+        let (mut result, cost) = answer::figures(side.plan.focus, reading);
+        // The result would contradict a picture that is not there yet.
+        if let Some(time) = side.replay_time() {
+            result = Phrase {
+                strong: elapsed(time),
+                rest: "into the replay".to_owned(),
+            };
+        }
         ShownRoom {
             title,
             snapshot,
@@ -376,11 +385,11 @@ impl Model {
         let Some(inquiry) = &mut self.what_if.inquiry else {
             return true;
         };
-        if let Some(trial) = &mut inquiry.opening {
+        if let Some((trial, _)) = &mut inquiry.opening {
             let is_over =
                 in_slices(is_late, || trial.advance(SimTime::MAX).then_some(())).is_some();
-            if let Some(trial) = inquiry.opening.take_if(|_| is_over) {
-                self.open_dot(&trial);
+            if let Some((trial, name)) = inquiry.opening.take_if(|_| is_over) {
+                self.open_dot(&trial, &name);
             }
             return is_over;
         }
@@ -447,7 +456,9 @@ impl Model {
             (WhatIfAction::Run(is_running), Some(inquiry)) => inquiry.is_stopped = !is_running,
             (WhatIfAction::Replay, Some(inquiry)) => inquiry.sides.begin_replay(),
             (WhatIfAction::OpenDot(piece), Some(inquiry)) => {
-                inquiry.opening = Some(inquiry.series.work.begin(piece));
+                let variant = inquiry.columns[piece as usize % inquiry.columns.len()];
+                let name = inquiry.question().variants[variant].name.clone();
+                inquiry.opening = Some((inquiry.series.work.begin(piece), name));
             }
             (WhatIfAction::Keep, _) => return self.keep_change(),
             (WhatIfAction::Sweep, Some(inquiry)) => {
@@ -469,7 +480,10 @@ impl Model {
             return;
         };
         let condition = inquiry.question().variants[inquiry.asked.1].condition();
-        let story = format!("{condition}, and everything else as it was.");
+        let story = match &inquiry.differences[..] {
+            [] => format!("{condition}, and everything else as it was."),
+            _ => format!("{condition}, and the same people and actions."),
+        };
         let recording = inquiry.sides.sides[1].recording();
         let now = self.session.run().now();
         self.what_if.wanted = None;
@@ -477,9 +491,12 @@ impl Model {
     }
 
     /// Opens a run with another seed, at its event.
-    fn open_dot(&mut self, trial: &Trial) {
+    fn open_dot(&mut self, trial: &Trial, name: &str) {
         let recording = trial.run.recording();
-        let story = format!("One of the runs of What if, with seed {}.", recording.seed);
+        let story = format!(
+            "One of the runs of What if: {name}, with seed {}.",
+            recording.seed
+        );
         self.begin_recorded(
             "Another seed",
             story,

@@ -171,6 +171,10 @@ fn round(run: &Simulation) -> RuleNumber {
 pub(crate) fn span_in_words(span: Span) -> String {
     match span.as_micros() {
         micros if micros.is_multiple_of(1_000_000) => format!("{} s", micros / 1_000_000),
+        // In tenths of a second, it would look like another value.
+        micros if micros > 100_000 && !micros.is_multiple_of(100_000) => {
+            format!("{} ms", grouped(micros / 1_000))
+        }
         _ => elapsed(span),
     }
 }

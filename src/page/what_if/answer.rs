@@ -2,7 +2,7 @@
 
 use crate::analysis::measures::own::{Focus, Overlay};
 use crate::base::english::{counted, grouped};
-use crate::base::time::elapsed;
+use crate::base::time::{Span, elapsed};
 use crate::display::question::Phrase;
 use crate::display::snapshot::bytes;
 use crate::experiments::what_if::{Cost, Finding, ROUNDS_MAX, Reading};
@@ -30,6 +30,8 @@ pub(crate) fn headline(condition: &str, focus: Focus, readings: &[Reading; 2]) -
         ", as in your room".to_owned()
     } else if is_complete(ours) == is_complete(theirs)
         && figure(focus, ours) != figure(focus, theirs)
+        && !agrees_already(focus, ours)
+        && !agrees_already(focus, theirs)
     {
         format!(", instead of {}", figure(focus, ours))
     } else {
@@ -41,6 +43,8 @@ pub(crate) fn headline(condition: &str, focus: Focus, readings: &[Reading; 2]) -
         String::new()
     };
 
+    // After a sentence about the visitor's room, "it" would be that room.
+    let it = if rest.is_empty() { "It" } else { "The other" };
     let verdicts = (ours.false_verdicts.max(theirs.false_verdicts) > 0
         && matches!(focus, Focus::Crash(_)))
     .then(|| {
@@ -54,12 +58,12 @@ pub(crate) fn headline(condition: &str, focus: Focus, readings: &[Reading; 2]) -
             false_verdicts(theirs.false_verdicts)
         )
     });
-    let traffic = price(focus, our_cost, their_cost);
+    let traffic = price(focus, our_cost, their_cost).map(|price| format!("{it} {price}"));
     let is_same_traffic = traffic.is_none();
     rest.extend(traffic);
     match verdicts {
         Some(verdicts) => rest.insert(0, verdicts),
-        None if is_same_traffic => rest.push("It sends about as much.".to_owned()),
+        None if is_same_traffic => rest.push(format!("{it} sends about as much.")),
         None => {}
     }
     Phrase {
@@ -70,6 +74,10 @@ pub(crate) fn headline(condition: &str, focus: Focus, readings: &[Reading; 2]) -
 
 fn is_complete(finding: &Finding) -> bool {
     finding.missing() == 0
+}
+
+fn agrees_already(focus: Focus, finding: &Finding) -> bool {
+    focus == Focus::Agreement && finding.time == Some(Span::ZERO)
 }
 
 fn outcome(focus: Focus, reading: &Reading) -> String {
@@ -100,6 +108,7 @@ fn clause(focus: Focus, finding: &Finding) -> String {
         (Focus::Book(_), true) => format!("all {all} hear within {figure}"),
         (Focus::Book(_), false) if finding.is_final => format!("{figure} never hear{s}"),
         (Focus::Book(_), false) => format!("{figure} {has} not heard {in_time}"),
+        _ if agrees_already(focus, finding) => format!("all {all} agree before the count begins"),
         (Focus::Agreement, true) => format!("all {all} agree after {figure}"),
         (Focus::Agreement, false) => format!("{figure} {has} not caught up {in_time}"),
         (Focus::Crash(_), true) => format!("all notice the failure within {figure}"),
@@ -170,7 +179,7 @@ fn false_verdicts(count: u64) -> String {
     }
 }
 
-/// Says how the traffic differs; `None` if it is about the same.
+/// Says how the traffic of the changed room differs, from the verb on; `None` if it is about the same.
 fn price(focus: Focus, ours: &Cost, theirs: &Cost) -> Option<String> {
     let ratio = |a: f64, b: f64| a.max(1e-9) / b.max(1e-9);
     let differ = |a: f64, b: f64| ratio(a, b).max(ratio(b, a)) >= ALIKE;
@@ -185,22 +194,22 @@ fn price(focus: Focus, ours: &Cost, theirs: &Cost) -> Option<String> {
 
     match [ours, theirs].map(|cost| cost.per_second(cost.messages)) {
         [None, None] if theirs.messages < ours.messages => Some(format!(
-            "It saves {}.",
+            "saves {}.",
             counted(ours.messages - theirs.messages, "message")
         )),
         [None, None] => (theirs.messages > ours.messages).then(|| {
             format!(
-                "It costs {}.",
+                "costs {}.",
                 counted(theirs.messages - ours.messages, "more message")
             )
         }),
         [Some(own), None] => Some(format!(
-            "It stops after {}{for_one}; your room keeps sending {} a second{for_all}.",
+            "stops after {}{for_one}; your room keeps sending {} a second{for_all}.",
             counted(theirs.messages, "message"),
             rate(own)
         )),
         [None, Some(other)] => Some(format!(
-            "It keeps sending {} messages a second{for_all}; your room stops after {}{for_one}.",
+            "keeps sending {} messages a second{for_all}; your room stops after {}{for_one}.",
             rate(other),
             grouped(ours.messages)
         )),
@@ -209,7 +218,7 @@ fn price(focus: Focus, ours: &Cost, theirs: &Cost) -> Option<String> {
             let [own_size, other_size] =
                 [own_bytes, other_bytes].map(|rate| bytes(rate.round() as u64));
             let messages = format!(
-                "It sends {} messages a second instead of {}",
+                "sends {} messages a second instead of {}",
                 rate(other),
                 rate(own)
             );
@@ -222,7 +231,7 @@ fn price(focus: Focus, ours: &Cost, theirs: &Cost) -> Option<String> {
                 )),
                 (true, false) => Some(format!("{messages}.")),
                 (false, _) => differ(own_bytes, other_bytes)
-                    .then(|| format!("It sends {other_size} a second instead of {own_size}.")),
+                    .then(|| format!("sends {other_size} a second instead of {own_size}.")),
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use super::answer::{error, rate};
 use crate::analysis::measures::own::Focus;
-use crate::base::english::{counted, grouped};
+use crate::base::english::{capital, counted, grouped};
 use crate::base::sort;
 use crate::base::time::{Span, elapsed};
 use crate::display::snapshot::bytes;
@@ -12,8 +12,10 @@ use crate::experiments::what_if::{Cost, Finding, Reading, SEEDS, SeedSeries};
 const CLEAR_SHARE: f64 = 0.68;
 /// A pair of runs is unusual if its difference is that many times the typical one, or that many times less.
 const UNUSUAL_RATIO: f64 = 2.0;
-/// The difference between the numbers of seeds that leave nodes out, from which it is mentioned.
-const SHORTFALLS_MIN: usize = 3;
+/// The difference between the numbers of seeds that leave nodes out, from which it is mentioned, and from which it matters more than the
+/// time. It also does if half the seeds of either room leave nodes out.
+const SHORTFALLS_MENTIONED: usize = 3;
+const SHORTFALLS_DECISIVE: usize = 6;
 
 /// What the height of a dot stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -267,20 +269,88 @@ impl Runs<'_> {
         }
 
         let pair = [scale.value(&self.pair[0])?, scale.value(&self.pair[1])?];
-        let sentences = [
-            Some(self.luck(scale, pair, &series)),
-            self.shortfalls(scale),
-            self.false_verdicts(),
-        ];
-        Some(Vec::from_iter(sentences.into_iter().flatten()).join(" "))
+        let mut sentences = match scale.axis {
+            Axis::Spread => self.overlays(&series),
+            _ => self.results(scale, pair, series),
+        };
+        sentences.extend(self.false_verdicts());
+        Some(sentences.join(" "))
+    }
+
+    /// Sets the pair among the other seeds. Runs that never end have no time, so they are counted apart.
+    fn results(&self, scale: Scale, pair: [f64; 2], series: [Vec<f64>; 2]) -> Vec<String> {
+        let endless = series
+            .each_ref()
+            .map(|values| values.iter().filter(|value| value.is_infinite()).count());
+        let ended = series
+            .map(|values| Vec::from_iter(values.into_iter().filter(|value| value.is_finite())));
+        let gap = endless[0].abs_diff(endless[1]);
+        let is_often_endless = endless.iter().any(|count| 2 * *count as u64 >= SEEDS);
+        if gap < SHORTFALLS_DECISIVE && !is_often_endless {
+            let luck = self.luck(scale, pair, &ended);
+            let shortfalls =
+                (gap >= SHORTFALLS_MENTIONED).then(|| capital(&self.shortfalls(endless, "them")));
+            return [luck].into_iter().chain(shortfalls).collect();
+        }
+
+        let is_worse_and_slower = gap >= SHORTFALLS_DECISIVE
+            && pair[0] != pair[1]
+            && (endless[1] > endless[0]) == (pair[1] > pair[0]);
+        let lead = if is_worse_and_slower {
+            "The difference is often larger"
+        } else {
+            "This pair of runs misleads"
+        };
+        let mut sentences = vec![format!(
+            "{lead}: {}",
+            self.shortfalls(endless, &counted(SEEDS, "other seed"))
+        )];
+        if ended.iter().all(|times| !times.is_empty()) {
+            let [own, other] = ended.map(|times| scale.write(median(&times)));
+            sentences.push(format!("The rest typically take {other}, against {own}."));
+        }
+        sentences
+    }
+
+    /// Says in how many of the `seeds` the two rooms do not get there.
+    fn shortfalls(&self, [own, other]: [usize; 2], seeds: &str) -> String {
+        let what = match self.focus {
+            Focus::Book(_) | Focus::Agreement => "somebody is left out",
+            Focus::Crash(_) => "somebody misses the failure",
+            Focus::Guesses => "a guess stays more than 1% off",
+            Focus::Peers => "the room falls apart",
+        };
+        format!("with the change, {what} in {other} of {seeds}; without it, in {own}.")
+    }
+
+    /// Says whether overlays hold together with other seeds too, and whether their degrees are as even.
+    fn overlays(&self, spreads: &[Vec<f64>; 2]) -> Vec<String> {
+        let is_split = |(_, reading): &(u64, &Reading)| matches!(reading, Reading::Measured(finding, _) if finding.missing() > 0);
+        let splits = self
+            .columns
+            .map(|column| self.series.readings(column).filter(is_split).count());
+        let seeds = counted(SEEDS, "other seed");
+        let mut sentences = vec![match splits {
+            [0, 0] => format!("Both rooms stay connected with {seeds} too."),
+            _ => capital(&self.shortfalls(splits, &seeds)),
+        }];
+
+        let wins = share_of_wins(&spreads[1], &spreads[0]);
+        if is_clear(wins) {
+            let way = if wins > 0.5 { "less" } else { "more" };
+            sentences.push(format!(
+                "With the change, the nodes are known {way} evenly."
+            ));
+        }
+        sentences
     }
 
     fn luck(&self, scale: Scale, pair: [f64; 2], series: &[Vec<f64>; 2]) -> String {
         let medians = series.each_ref().map(|values| median(values));
         let [own, other] = medians.map(|median| scale.write(median));
         let typical = match scale.axis {
+            Axis::Reached if self.focus == Focus::Peers => format!("a largest group of {other}"),
             Axis::Reached => format!("{other} {}", scale.axis.label(self.focus).to_lowercase()),
-            Axis::Spread => format!("a spread of {other}"),
             _ => other.clone(),
         };
         let seeds = counted(SEEDS, "other seed");
@@ -321,15 +391,6 @@ impl Runs<'_> {
         }
     }
 
-    /// Says how many seeds leave nodes out. A typical time would hide them.
-    fn shortfalls(&self, scale: Scale) -> Option<String> {
-        let [own, other] = self
-            .values(scale)
-            .map(|times| times.iter().filter(|time| time.is_infinite()).count());
-        (own.abs_diff(other) >= SHORTFALLS_MIN)
-            .then(|| format!("In {other} of them not all get there, against {own}."))
-    }
-
     fn false_verdicts(&self) -> Option<String> {
         let scale = self.scale(Axis::FalseVerdicts);
         let series = self.values(scale);
@@ -337,7 +398,9 @@ impl Runs<'_> {
         let is_news = matches!(self.focus, Focus::Crash(_))
             && own != other
             && is_clear(share_of_wins(&series[1], &series[0]));
-        is_news.then(|| format!("Their false verdicts go from {own} to {other}."))
+        is_news.then(|| {
+            format!("Their typical number of false verdicts is {other}, instead of {own}.")
+        })
     }
 }
 

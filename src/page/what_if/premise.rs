@@ -196,7 +196,9 @@ fn counted_from(room: &Simulation, focus: Focus, at: SimTime) -> String {
         ),
         Focus::Crash(node) => format!("Counted from {}'s failure at {time}.", name_of(room, node)),
         _ if at == SimTime::ZERO => "Counted from the start.".to_owned(),
-        _ => format!("Counted from your last change, at {time}."),
+        _ => format!(
+            "Counted from the room's last command, at {time}; the time before that does not count."
+        ),
     }
 }
 

@@ -375,18 +375,17 @@ fn latency(room: &Simulation) -> Option<Question> {
             }
             other => other.to_string(),
         };
+        let short = if matches!(latency, Latency::Constant(_)) {
+            words.clone()
+        } else {
+            "yours".to_owned()
+        };
         let variant = Variant::new(
             words.clone(),
             format!("latency {words}"),
             on_all_links(LinkSetting::Latency(Some(latency))),
         );
-        (
-            most.as_micros(),
-            Variant {
-                short: span_in_words(most),
-                ..variant
-            },
-        )
+        (most.as_micros(), Variant { short, ..variant })
     };
     let own = sized(room.links_by_hand().latency().clone());
     let own_micros = own.0;

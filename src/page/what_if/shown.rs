@@ -81,6 +81,12 @@ impl Side {
         Span::from_micros(time.as_micros() + last_flight.as_micros())
     }
 
+    /// Returns the time since the event, during a replay.
+    pub(crate) fn replay_time(&self) -> Option<Span> {
+        let trial = self.replayed.as_ref()?;
+        Some(trial.run.now().since(trial.since()?))
+    }
+
     /// Returns the state of the room, and what its picture is about.
     pub(crate) fn picture(&mut self) -> (Rc<Snapshot>, Rc<RoomView>) {
         let trial = self.replayed.as_ref().unwrap_or(&self.trial);

@@ -286,11 +286,16 @@ fn a_sweep_is_offered_for_numbers_that_it_can_measure() {
 
 /// Returns the verdict on a pair of times, among series that begin at some times and rise by a tenth of a second.
 fn verdict(pair: [u64; 2], lowest: [u64; 2]) -> Option<String> {
-    let reading = |tenths: u64| {
+    verdict_with_endless(pair, lowest, [0, 0])
+}
+
+/// Returns the same, if some of the first seeds of each series never end.
+fn verdict_with_endless(pair: [u64; 2], lowest: [u64; 2], endless: [u64; 2]) -> Option<String> {
+    let reading = |tenths: Option<u64>| {
         let finding = Finding {
             reached: 8,
             of: 8,
-            time: Some(Span::from_millis(100 * tenths)),
+            time: tenths.map(|tenths| Span::from_millis(100 * tenths)),
             is_final: false,
             false_verdicts: 0,
             error_ppm: None,
@@ -307,7 +312,7 @@ fn verdict(pair: [u64; 2], lowest: [u64; 2]) -> Option<String> {
         )
     };
     let mut series = SeedSeries::of(vec![premise(CROWD, None).plan; 2]);
-    let pair = pair.map(reading);
+    let pair = pair.map(Some).map(reading);
     for seed in 0..SEEDS {
         assert_eq!(
             Runs {
@@ -319,9 +324,11 @@ fn verdict(pair: [u64; 2], lowest: [u64; 2]) -> Option<String> {
             .verdict(),
             None
         );
-        lowest
-            .iter()
-            .for_each(|lowest| series.take(reading(lowest + seed)));
+        for side in 0..2 {
+            series.take(reading(
+                (seed >= endless[side]).then_some(lowest[side] + seed),
+            ));
+        }
     }
     Runs {
         focus: Focus::Agreement,
@@ -366,6 +373,78 @@ fn other_seeds_tell_luck_from_a_real_difference() {
     );
 }
 
+#[test]
+fn seeds_that_never_end_count_more_than_the_time_of_the_others() {
+    let verdict = |pair, endless| verdict_with_endless(pair, [30, 10], endless).unwrap();
+    assert_eq!(
+        verdict([44, 29], [1, 12]),
+        "This pair of runs misleads: with the change, somebody is left out in 12 of 20 other seeds; without it, in 1. The rest \
+         typically take 2.6 s, against 4.0 s."
+    );
+    assert!(verdict([44, 29], [6, 0]).starts_with(
+        "The difference is often larger: with the change, somebody is left out in 0 of"
+    ));
+    assert!(verdict([44, 29], [20, 20]).ends_with("misleads: with the change, somebody is left out in 20 of 20 other seeds; without it, in 20."));
+    assert!(verdict([44, 29], [0, 5]).ends_with(
+        "instead of 4.0 s. With the change, somebody is left out in 5 of them; without it, in 0."
+    ));
+    assert!(verdict([44, 29], [0, 2]).ends_with("instead of 4.0 s."));
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn other_seeds_of_an_overlay_say_whether_it_holds_together() {
+    let verdict = |subject, value| verdict_of(&of_showcase("cyclon"), subject, value);
+    assert_eq!(
+        [verdict("“View size”", "5"), verdict("the loss", "30%")],
+        [
+            "Both rooms stay connected with 20 other seeds too.",
+            "That is no luck: 20 other seeds typically give a largest group of 8 instead of 12."
+        ]
+    );
+}
+
+#[test]
+fn a_room_that_agrees_before_the_count_has_no_time() {
+    let healed = premise(
+        "latency 100ms\nprotocol anti-entropy over everyone\nset gossip 1s\nnew 4\nat 10s partition 8001,8002 | 8003,8004\n\
+         at 10s book 8001 Dune\nat 40s heal\nat 40s protocol scuttlebutt over everyone",
+        None,
+    );
+    let answer = answer(&healed, "the room had not split", "without");
+    assert!(answer.starts_with("If the room had not split, all 4 agree before the count begins. In your room, all 4 agree after "), "{answer}");
+    assert!(answer.contains(". The other sends "), "{answer}");
+}
+
+#[test]
+fn a_race_names_its_round_and_says_if_its_links_are_only_the_start() {
+    let remarks = |peers| {
+        let room = premise(
+            &format!("set gossip 10s\nset peers {peers}\nprotocol rumor over everyone\nnew 5"),
+            None,
+        );
+        pair(&room, "the protocol", "Flooding").1.remarks.join(" ")
+    };
+    assert_eq!(
+        [remarks(0), remarks(8)],
+        [
+            "Both have rounds of 10 s. Flooding gets a ring of links.",
+            "Both have rounds of 10 s. Flooding begins with a ring of links, and finds more peers."
+        ]
+    );
+}
+
+#[test]
+fn no_two_latencies_have_the_same_label() {
+    for (latency, own) in [("150ms", "150 ms"), ("uniform 700ms..1100ms", "yours")] {
+        let question = question(
+            &premise(&format!("latency {latency}\nnew 4"), None),
+            "the latency",
+        );
+        assert_eq!(question.variants[question.own].short, own);
+    }
+}
+
 fn verdict_of(premise: &Premise, subject: &str, value: &str) -> String {
     let plans = pair(premise, subject, value).1.plans;
     let pair = plans.each_ref().map(reading);
@@ -385,12 +464,12 @@ fn verdict_of(premise: &Premise, subject: &str, value: &str) -> String {
 fn other_seeds_tell_what_the_typical_time_hides() {
     let left_out = verdict_of(&of_showcase("infect-and-die"), "the fanout", "8");
     assert!(
-        left_out.contains("In 0 of them not all get there, against "),
+        left_out.contains("the change, somebody is left out in 0 of "),
         "{left_out}"
     );
     let accused = verdict_of(&of_showcase("heartbeat"), "“Dead after”", "2");
     assert!(
-        accused.contains("Their false verdicts go from 0 to "),
+        accused.contains("false verdicts is ") && accused.ends_with("instead of 0."),
         "{accused}"
     );
 }
@@ -534,6 +613,7 @@ fn assert_every_question_is_answered(premise: &Premise, room: &str) {
             let said = headline(&variant.condition(), focus, &readings).strong;
             if let Reading::Measured(finding, _) = readings[1] {
                 let figure = match (finding.time, focus) {
+                    (Some(Span::ZERO), Focus::Agreement) => "before the count".to_owned(),
                     (Some(time), _) => elapsed(time),
                     (None, Focus::Guesses | Focus::Peers) => String::new(),
                     (None, _) => format!("{} of {}", finding.missing(), finding.of),

@@ -53,14 +53,17 @@ impl Pair {
 
 /// Says that a shape does not last, if the nodes add links of their own.
 fn shape_remark(premise: &Premise, change: &Change) -> Option<String> {
-    let room = &premise.room;
-    let membership = room.choice().about_membership();
-    let adds_links = membership.learns_peers && room.settings()[PEERS] > 0
-        || membership.keeps_watch
-        || membership.has_partial_views();
-    (matches!(change, Change::Shape { .. }) && adds_links).then(|| {
+    (matches!(change, Change::Shape { .. }) && adds_links(&premise.room)).then(|| {
         "The shape is only the start: these nodes find more peers as they gossip.".to_owned()
     })
+}
+
+/// Returns whether the nodes add links of their own.
+fn adds_links(room: &Simulation) -> bool {
+    let membership = room.choice().about_membership();
+    membership.learns_peers && room.settings()[PEERS] > 0
+        || membership.keeps_watch
+        || membership.has_partial_views()
 }
 
 /// Returns a plan with a change other than that of the protocol.
@@ -138,13 +141,10 @@ fn race(premise: &Premise, rival: Entry) -> Pair {
     let mut ours = premise.plan.clone();
     let round = common_round(room, &config, fit.round);
     let set_round = Command::Set(Setting::Number(GOSSIP, round.map_or(0, Span::as_micros)));
-    if let Some(round) = round.filter(|round| Some(*round) != room.settings().gossip()) {
+    if round.is_some() && round != room.settings().gossip() {
         set(&mut ours.room.commands, set_round.clone());
-        remarks.push(format!(
-            "Both have rounds of {}, which suit both.",
-            span_in_words(round)
-        ));
     }
+    remarks.extend(round.map(|round| format!("Both have rounds of {}.", span_in_words(round))));
 
     let mut theirs = ours.clone();
     let commands = &mut theirs.room.commands;
@@ -178,7 +178,11 @@ fn race(premise: &Premise, rival: Entry) -> Pair {
         } else {
             links
         };
-        remarks.push(format!("{title} gets {links}."));
+        remarks.push(if adds_links(&rehearsal.run) && !is_dense {
+            format!("{title} begins with {links}, and finds more peers.")
+        } else {
+            format!("{title} gets {links}.")
+        });
     }
     if let Some(ttl) = rehearsal.lacking_ttl().filter(|_| rival.about.floods) {
         set(

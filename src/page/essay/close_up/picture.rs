@@ -101,11 +101,21 @@ impl CloseUp {
                 key(Tone::Pale.class(), "has stopped telling"),
                 key(Tone::Plain.class(), "has not heard"),
             ],
-            _ => vec![key(Tone::Full.class(), "has heard"), key(Tone::Plain.class(), "has not heard")],
+            _ => vec![
+                key(Tone::Full.class(), "has heard"),
+                key(Tone::Plain.class(), "has not heard"),
+            ],
         };
 
-        let has_cut = self.faults.iter().any(|(_, target)| matches!(target, Target::Link(..)));
-        let strokes = [(Stroke::Known, true), (Stroke::Told, self.method != Method::Swim), (Stroke::Cut, has_cut)];
+        let has_cut = self
+            .faults
+            .iter()
+            .any(|(_, target)| matches!(target, Target::Link(..)));
+        let strokes = [
+            (Stroke::Known, true),
+            (Stroke::Told, self.method != Method::Swim),
+            (Stroke::Cut, has_cut),
+        ];
         let used = strokes.into_iter().filter(|(_, is_used)| *is_used);
         keys.extend(used.map(|(stroke, _)| key(stroke.class(), stroke.words())));
         keys
@@ -147,12 +157,19 @@ impl CloseUp {
         let name = |node| self.run.directory().label(node);
         let mut recent = entries.take_while(|entry| entry.at > since);
         recent.find_map(|entry| match &entry.what {
-            EventKind::Dead(transit, _) if transit.to == id(index) => Some("dead: the message is lost".to_owned()),
-            _ if entry.node != id(index) => None,
-            EventKind::Heard { verdict: Verdict::Duplicate, .. } if self.method == Method::Flooding => {
-                Some("seen before: ignores it".to_owned())
+            EventKind::Dead(transit, _) if transit.to == id(index) => {
+                Some("dead: the message is lost".to_owned())
             }
-            EventKind::Believes { about, is, because: Reason::Silence } => match is {
+            _ if entry.node != id(index) => None,
+            EventKind::Heard {
+                verdict: Verdict::Duplicate,
+                ..
+            } if self.method == Method::Flooding => Some("seen before: ignores it".to_owned()),
+            EventKind::Believes {
+                about,
+                is,
+                because: Reason::Silence,
+            } => match is {
                 Liveness::Suspect => Some(format!("no ack: suspects {}", name(*about))),
                 Liveness::Dead => Some(format!("no objection: {} is dead", name(*about))),
                 Liveness::Alive => None,

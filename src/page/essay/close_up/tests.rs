@@ -67,7 +67,14 @@ fn each_story_shows_every_case_of_its_rule() {
         ),
         (
             Method::Swim,
-            &["ping", "ack", "ping-req edsger", "no ack: suspects edsger", "ping + edsger suspect", "no objection: edsger is dead"],
+            &[
+                "ping",
+                "ack",
+                "ping-req edsger",
+                "no ack: suspects edsger",
+                "ping + edsger suspect",
+                "no objection: edsger is dead",
+            ],
             "5 of 5 think Edsger is dead",
         ),
     ];
@@ -198,8 +205,13 @@ fn the_legend_holds_still_and_no_message_is_left_in_the_air() {
             close_up.play(500.0);
             let figure = close_up.figure();
             assert_eq!(figure.keys, first_keys);
-            let has_key = |tone: Tone| tone == Tone::Dead || first_keys.iter().any(|(class, _)| *class == tone.class());
-            assert!(figure.people.iter().all(|person| has_key(person.tone)), "{method:?}");
+            let has_key = |tone: Tone| {
+                tone == Tone::Dead || first_keys.iter().any(|(class, _)| *class == tone.class())
+            };
+            assert!(
+                figure.people.iter().all(|person| has_key(person.tone)),
+                "{method:?}"
+            );
         }
         assert!(close_up.messages().0.dots.is_empty());
     }

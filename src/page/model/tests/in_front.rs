@@ -94,12 +94,7 @@ fn set(tab: &mut Tab, label: &str, words: &str) {
 /// The rules that do not act in the routine: the protocol, the rule, the sizes of the room, and the words that tell the visitor so.
 const IDLE_RULES: &[(&str, u8, &[usize], &str)] = &[
     // Only an older book that comes late cites it. Its switch also lights up when a newer book replaces another.
-    (
-        "flooding",
-        5,
-        &[3, 5, 12, 30],
-        "Keep the newer book.",
-    ),
+    ("flooding", 5, &[3, 5, 12, 30], "Keep the newer book."),
     // Among three, the mesh or the tree is quicker than any announcement.
     ("gossipsub", 4, &[3], "Announced, but not here?"),
     ("gossipsub", 5, &[3], "When asked"),
