@@ -164,7 +164,10 @@ impl BandJob {
             version: Some(version),
             from,
             window: until.since(from),
-            patience: subject.patience + subject.from.since(from),
+            // Under pull, a book leaves its owner only when somebody asks.
+            patience: until
+                .since(from)
+                .max(subject.patience + subject.from.since(from)),
             ..*subject
         };
         self

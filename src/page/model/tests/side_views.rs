@@ -259,6 +259,25 @@ fn the_views_follow_a_book_until_a_wave_or_everything_is_chosen() {
 }
 
 #[test]
+fn the_views_mark_the_hearers_of_the_book_unless_they_show_one_wave() {
+    let mut tab = after_a_loss_and_a_freeze();
+    let marks_in = |tab: &mut Tab, view| {
+        show(tab, view);
+        let room = tab.model.side_views(&tab.model.story.room).room;
+        (room.owner.map(|id| id.0), room.hearers.len())
+    };
+    assert_eq!(marks_in(&mut tab, View::Both), (None, 0));
+    let of_book = marks_in(&mut tab, View::Lanes);
+    let followed = tab.model.story.room.followed_news.clone().unwrap();
+    assert_eq!(of_book, (Some(8001), followed.audience.heard));
+
+    let (wave, _) = tab.model.charts.offered[0];
+    tab.act(Action::Follow(Some(wave)));
+    assert_eq!(marks_in(&mut tab, View::Lanes), (None, 0));
+    assert_eq!(marks_in(&mut tab, View::Matrix), of_book);
+}
+
+#[test]
 fn the_arrows_of_an_exchange_have_their_words() {
     let mut tab = open("?scenario=ping-ask-suspect");
     tab.give("run 6s");
@@ -315,6 +334,15 @@ fn other_seeds_are_shown_from_the_pick_until_all_have_heard() {
     assert_eq!(curve.from, picked_at);
     let bill = tab.model.book.bill.as_ref().unwrap();
     assert!(bill.scope().ends_with("all had heard"));
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn other_seeds_wait_until_somebody_pulls_the_book() {
+    let mut tab = open("?explore");
+    tab.give("latency 50ms; set gossip 1s; protocol anti-entropy pull over everyone; run 20s; loss 50%; book ada Kim; run 40s");
+    let (_, band) = with_other_seeds(&mut tab);
+    assert_eq!((band.runs, &*band.notes), (200, ""));
 }
 
 /// Returns the curve of Spread with the band of other seeds.
@@ -390,7 +418,9 @@ fn the_table_of_messages_stays_within_its_range() {
     let mut tab = open("?explore");
     tab.give("run 20s; protocol anti-entropy; book ada Kim; run 30s");
     show(&mut tab, View::Lanes);
+    assert!(tab.model.lanes.seen.told.is_empty());
     tab.act(Action::Lanes(LanesAction::Table(true)));
+    assert!(tab.model.lanes.seen.told.len() >= 4);
     for _ in 0..4 {
         let lanes = &tab.model.lanes.seen;
         assert!(lanes.told.iter().all(|event| event.at <= lanes.until));
