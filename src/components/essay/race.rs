@@ -32,24 +32,15 @@ impl Exhibit for Race {
     }
 
     fn act(&mut self, action: Action) {
-        let chosen = self.conditions;
+        let mut conditions = self.conditions;
         match action {
-            Action::Loss(loss_percent) => {
-                *self = Self::under(Conditions {
-                    loss_percent,
-                    ..chosen
-                })
-            }
-            Action::Crashes(crashes) => *self = Self::under(Conditions { crashes, ..chosen }),
-            Action::AnotherRun => {
-                *self = Self::under(Conditions {
-                    seed: chosen.seed + 1,
-                    ..chosen
-                })
-            }
-            Action::SkipOrReplay if self.is_playing() => self.skip_to_end(),
-            Action::SkipOrReplay => self.rewind(),
+            Action::Loss(percent) => conditions.loss_percent = percent,
+            Action::Crashes(count) => conditions.crashes = count,
+            Action::AnotherRun => conditions.seed += 1,
+            Action::SkipOrReplay if self.is_playing() => return self.skip_to_end(),
+            Action::SkipOrReplay => return self.rewind(),
         }
+        *self = Self::under(conditions);
     }
 
     fn is_playing(&self) -> bool {

@@ -174,6 +174,7 @@ impl CloseUp {
                     |dead: &usize| believers(run, *dead) == indexes(run, Status::Up).len();
                 (!dead.is_empty() || run.now() >= SETTLED_AT + LENGTH_MIN + LENGTH_MIN)
                     && dead.iter().all(all_know)
+                    && !has_open_suspicion(run)
             }
         }
     }
@@ -201,28 +202,21 @@ impl CloseUp {
 
     /// Returns the count below the picture: the strong part, and the rest.
     pub(crate) fn count(&self) -> [String; 2] {
-        let running = indexes(&self.run, Status::Up).len();
-        match (self.audience(&self.run), self.victim()) {
-            (Some(audience), _) => [
-                format!("{} of {}", audience.heard, audience.alive),
-                "heard".to_owned(),
-            ],
-            (None, Some(victim)) => {
+        let running = indexes(&self.run, Status::Up);
+        let is_condemned = |index: &&usize| believers(&self.run, **index) > 0;
+        let condemned = running.iter().filter(is_condemned).count();
+        let (count, rest) = match (self.audience(&self.run), self.victim()) {
+            (Some(audience), _) => (audience.heard, "heard".to_owned()),
+            (None, Some(victim)) if condemned == 0 => {
                 let name = capital(&self.run.directory().label(id(victim)));
-                [
-                    format!("{} of {running}", believers(&self.run, victim)),
+                (
+                    believers(&self.run, victim),
                     format!("think {name} is dead"),
-                ]
+                )
             }
-            (None, None) => {
-                let is_condemned = |index: &usize| believers(&self.run, *index) > 0;
-                let condemned = (0..running).filter(is_condemned).count();
-                [
-                    format!("{condemned} of {running}"),
-                    "wrongly thought dead".to_owned(),
-                ]
-            }
-        }
+            (None, _) => (condemned, "wrongly thought dead".to_owned()),
+        };
+        [format!("{count} of {}", running.len()), rest]
     }
 }
 
@@ -261,4 +255,15 @@ fn believers(run: &Simulation, dead: usize) -> usize {
     running
         .filter(|index| opinion(run, *index, dead) == Some(Liveness::Dead))
         .count()
+}
+
+/// Returns whether a running node suspects another, so that a verdict or an objection is still to come.
+fn has_open_suspicion(run: &Simulation) -> bool {
+    let running = indexes(run, Status::Up);
+    let suspects_another = |of: &usize| {
+        running
+            .iter()
+            .any(|about| opinion(run, *of, *about) == Some(Liveness::Suspect))
+    };
+    running.iter().any(suspects_another)
 }

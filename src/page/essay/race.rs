@@ -1,7 +1,7 @@
 //! The race of five methods, on one clock.
 
 use super::passed;
-use crate::base::english::counted;
+use crate::base::english::{counted, grouped};
 use crate::base::time::{SimTime, Span, tenths};
 use crate::display::film::Mark;
 use crate::display::svg::Shape;
@@ -98,7 +98,11 @@ impl Race {
                 time: last.map_or("only the first".to_owned(), |at| {
                     format!("the last at {}", since_start(at))
                 }),
-                messages: counted(sent, "message") + if goes_on { " so far" } else { "" },
+                messages: if goes_on {
+                    format!("{} sent so far", grouped(sent))
+                } else {
+                    counted(sent, "message")
+                },
             }
         };
         METHODS.iter().zip(&self.lanes).map(standing).collect()
@@ -142,7 +146,7 @@ mod tests {
                 "Tree: 63 of 63 heard, the last at 1.0 s, 62 messages",
                 "Flooding: 63 of 63 heard, the last at 1.0 s, 190 messages",
                 "Rumor: 60 of 63 heard, the last at 8.4 s, 374 messages",
-                "Anti-entropy: 63 of 63 heard, the last at 4.0 s, 1,890 messages so far"
+                "Anti-entropy: 63 of 63 heard, the last at 4.0 s, 1,890 sent so far"
             ]
         );
     }
@@ -156,8 +160,8 @@ mod tests {
                 "Mail: 48 of 58 heard, the last at 0.2 s, 62 messages",
                 "Tree: 26 of 58 heard, the last at 1.0 s, 30 messages",
                 "Flooding: 57 of 58 heard, the last at 1.2 s, 172 messages",
-                "Rumor: 57 of 58 heard, the last at 14.0 s, 445 messages so far",
-                "Anti-entropy: 58 of 58 heard, the last at 5.2 s, 1,509 messages so far"
+                "Rumor: 57 of 58 heard, the last at 14.0 s, 445 sent so far",
+                "Anti-entropy: 58 of 58 heard, the last at 5.2 s, 1,509 sent so far"
             ]
         );
     }

@@ -140,7 +140,7 @@ impl Design {
                 speed: 2.0,
                 legend: &[
                     ("film-heard", "believes Emma"),
-                    ("film-old", "believes the old book"),
+                    ("film-old", "old book, now or until the repair"),
                     NEWS,
                     REPEAT,
                     CALL,

@@ -76,9 +76,11 @@ impl CloseUp {
             person.remark = self.remark(index);
             if self.method == Method::Swim && person.tone != Tone::Dead {
                 // A colour says only what a node has found out about the crash. What the others think of the node is below it.
-                if about.is_none() || person.tone == Tone::Full {
-                    person.tone = Tone::Plain;
-                }
+                person.tone = match (about, person.tone) {
+                    (Some(_), Tone::Condemned) => Tone::Full,
+                    (Some(_), Tone::Suspected) => Tone::Suspected,
+                    _ => Tone::Plain,
+                };
                 person.fault = false_accusation(subject.snapshot.doubts.get(index));
             }
         }
@@ -94,7 +96,7 @@ impl CloseUp {
             (Method::Swim, Some(name)) => vec![
                 (Tone::Plain.class(), format!("thinks {name} is alive")),
                 (Tone::Suspected.class(), format!("suspects {name}")),
-                (Tone::Condemned.class(), format!("thinks {name} is dead")),
+                (Tone::Full.class(), format!("thinks {name} is dead")),
             ],
             (Method::Rumor, _) => vec![
                 key(Tone::Full.class(), "tells"),
@@ -158,7 +160,7 @@ impl CloseUp {
         let mut recent = entries.take_while(|entry| entry.at > since);
         recent.find_map(|entry| match &entry.what {
             EventKind::Dead(transit, _) if transit.to == id(index) => {
-                Some("dead: the message is lost".to_owned())
+                Some("dead: it is lost".to_owned())
             }
             _ if entry.node != id(index) => None,
             EventKind::Heard {
@@ -171,7 +173,7 @@ impl CloseUp {
                 because: Reason::Silence,
             } => match is {
                 Liveness::Suspect => Some(format!("no ack: suspects {}", name(*about))),
-                Liveness::Dead => Some(format!("no objection: {} is dead", name(*about))),
+                Liveness::Dead => Some(format!("declares {} dead", name(*about))),
                 Liveness::Alive => None,
             },
             _ => None,

@@ -79,7 +79,7 @@ impl Method {
             Self::Swim => Scene {
                 room: "close-swim",
                 rule: "Ping one node a round. No ack? Ask a helper, then suspect it. No objection? It is dead.",
-                invitation: "Click a node to kill it, or a link to cut it. Does a cut link get anyone declared dead?",
+                invitation: "Click a node to kill or revive it, or a link to cut it. Can you cause a false verdict?",
                 seed: 20,
                 speed: 0.1,
                 telling_moment: Span::from_millis(1_300),

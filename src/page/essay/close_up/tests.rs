@@ -73,7 +73,7 @@ fn each_story_shows_every_case_of_its_rule() {
                 "ping-req edsger",
                 "no ack: suspects edsger",
                 "ping + edsger suspect",
-                "no objection: edsger is dead",
+                "declares edsger dead",
             ],
             "5 of 5 think Edsger is dead",
         ),
@@ -142,21 +142,33 @@ fn a_fault_in_a_pause_keeps_the_instant() {
     assert_eq!(close_up.figure().people[1].tone, Tone::Dead);
 
     close_up.pause_or_play();
-    assert!(watch(&mut close_up).contains("dead: the message is lost"));
+    assert!(watch(&mut close_up).contains("dead: it is lost"));
 }
 
 #[test]
-fn a_helper_gets_around_a_cut_link() {
-    let mut close_up = CloseUp::new(Method::Swim);
-    close_up.press(VICTIM);
-    close_up.press(Target::Link(0, 1));
-    let words = watch(&mut close_up);
-    assert!(
-        words.iter().any(|it| it.starts_with("ping-req"))
-            && !words.iter().any(|it| it.contains("suspect")),
-        "{words:?}"
-    );
-    assert_eq!(close_up.count().join(" "), "0 of 6 wrongly thought dead");
+fn a_helper_gets_around_a_cut_link_unless_it_is_dead() {
+    let with_cut = |(a, b), is_victim_dead: bool| {
+        let mut close_up = CloseUp::new(Method::Swim);
+        if !is_victim_dead {
+            close_up.press(VICTIM);
+        }
+        close_up.press(Target::Link(a, b));
+        let words = watch(&mut close_up);
+        (close_up, words)
+    };
+    for link in [(0, 1), (1, 4), (3, 5)] {
+        let (close_up, words) = with_cut(link, false);
+        let has_said = |word| words.iter().any(|it| it.contains(word));
+        assert!(has_said("ping-req") && !has_said("suspect"), "{words:?}");
+        assert_eq!(close_up.count().join(" "), "0 of 6 wrongly thought dead");
+    }
+
+    let (mut close_up, words) = with_cut((1, 3), true);
+    let is_about_the_living = |it: &String| it.starts_with("no ack") && !it.ends_with("edsger");
+    assert!(words.iter().any(is_about_the_living), "{words:?}");
+    let (_, length) = close_up.progress();
+    close_up.seek(Span::from_micros(length.as_micros() - EPILOGUE.as_micros()));
+    assert!(length > LENGTH_MAX || !has_open_suspicion(&close_up.run));
 }
 
 #[test]
@@ -171,10 +183,9 @@ fn a_false_verdict_is_shown_below_its_node_and_changes_no_colour() {
         let people = close_up.figure().people;
         let said_of_ada = people[0].fault.clone().unwrap();
         assert!(said_of_ada.starts_with("thought dead by"), "{said_of_ada}");
-        if !is_victim_dead {
-            assert!(people.iter().all(|person| person.tone == Tone::Plain));
-            assert_ne!(close_up.count()[0], "0 of 6");
-        }
+        assert!(is_victim_dead || people.iter().all(|person| person.tone == Tone::Plain));
+        let [count, rest] = close_up.count();
+        assert!(!count.starts_with('0') && rest == "wrongly thought dead");
     }
 }
 
@@ -187,6 +198,22 @@ fn a_node_that_is_dead_from_the_start_tells_nobody() {
         assert!(!words.iter().any(|it| it.contains("Emma")), "{words:?}");
         assert!(close_up.count()[0].starts_with("0 of"), "{method:?}");
     }
+}
+
+#[test]
+fn one_link_has_brought_the_news_to_each_node() {
+    let mut close_up = CloseUp::new(Method::Flooding);
+    let told = |close_up: &CloseUp| {
+        close_up
+            .figure()
+            .links
+            .iter()
+            .filter(|link| link.stroke == Stroke::Told)
+            .count()
+    };
+    assert_eq!(told(&close_up), 0);
+    watch(&mut close_up);
+    assert_eq!(told(&close_up), 6);
 }
 
 #[test]

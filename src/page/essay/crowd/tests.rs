@@ -259,6 +259,7 @@ fn the_fanout_has_to_grow_with_the_logarithm_of_the_size() {
     };
     assert_medians(&figure, 0, &[(2, 80.0)], 4.0);
     assert_eq!([2, 4, 6].map(complete), [0, 6, 16]);
+    assert!((8..=12).contains(&complete(5)));
 
     let complete_among = |nodes: u32, fanout: u32| {
         let runs = variations(
