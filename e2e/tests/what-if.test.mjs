@@ -22,6 +22,7 @@ test.inBothBuilds(
     assert.deepEqual((await axe(page)).violations, []);
 
     await button(page, "Keep this change").click();
+    await button(page, "Infect and die: the rules").click();
     await becomes(() => page.getByRole("combobox", { name: "Fanout" }).inputValue(), "8");
     await button(page, "Undo").click();
     await becomes(() => page.getByRole("combobox", { name: "Fanout" }).inputValue(), "4");

@@ -244,22 +244,17 @@ pub fn share(curves: &Curves, plot: &Plot) -> Vec<Shape> {
 
 /// Returns the band of other seeds and their median. Each point has the 5th, 50th and 95th percentile, as shares of the plot's height.
 pub(crate) fn other_seeds(points: &[(SimTime, [f64; 3])], plot: &Plot) -> Vec<Shape> {
-    if points.is_empty() {
-        return Vec::new();
-    }
     let of = |index: usize| points.iter().map(move |(at, shares)| (*at, shares[index]));
     let high = plot.line(of(2));
     let low = plot.line(of(0).rev());
-
-    let mut shapes = Vec::new();
-    if !high.is_empty() {
-        shapes.push(Shape::path(
-            "seeds",
-            format!("{high}L{}Z", low.trim_start_matches('M')),
-        ));
+    if high.is_empty() {
+        return Vec::new();
     }
-    shapes.push(Shape::path("seeds-median", plot.line(of(1))));
-    shapes
+
+    vec![
+        Shape::path("seeds", format!("{high}L{}Z", low.trim_start_matches('M'))),
+        Shape::path("seeds-median", plot.line(of(1))),
+    ]
 }
 
 /// Returns Serf's estimate, and the lines one standard deviation from the theory.

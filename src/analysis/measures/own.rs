@@ -23,9 +23,6 @@ pub(crate) enum Focus {
 
 /// Returns the distance of the worst guess from the true average, in millionths of that average; `None` unless nodes guess one.
 pub(crate) fn guess_error_ppm(run: &Simulation) -> Option<u64> {
-    if run.news_question() != Question::Average {
-        return None;
-    }
     let poll = run.poll(Question::Average);
     let truth = poll.truth.as_ref().and_then(Answer::number)?;
     let [lowest, highest] = poll.range()?;

@@ -306,3 +306,14 @@ fn hops_are_bars() {
     let wide: Vec<f64> = rects(&shapes).map(|(.., size)| size.0).collect();
     assert_eq!(wide, [100.0, 200.0, 100.0]);
 }
+
+#[test]
+fn other_seeds_are_a_band_and_its_median_or_nothing() {
+    let at = |seconds: u64| SimTime::from_micros(seconds * 1_000_000);
+    let plot = Plot::new((400.0, 200.0), 0.0, at(0), at(2));
+    assert_eq!(other_seeds(&[], &plot), []);
+    let shapes = other_seeds(&[(at(0), [0.0; 3]), (at(2), [0.2, 0.5, 1.0])], &plot);
+    assert!(
+        matches!(&shapes[..], [Shape::Path { class: "seeds", d }, Shape::Path { class: "seeds-median", .. }] if d.ends_with('Z'))
+    );
+}

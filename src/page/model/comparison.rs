@@ -399,9 +399,6 @@ impl Model {
                 Some(Err(why)) => comparison.sentences.insert(0, why),
                 None => {}
             }
-            if self.story.room.race.is_none() {
-                other.books = Default::default();
-            }
             comparison.measures = other.measures(history);
             if let Some((_, Difference::At { at, .. })) = other.difference {
                 comparison.parted_at = Some(at);

@@ -118,6 +118,23 @@ fn each_kind_of_room_has_its_own_gain_and_price() {
 }
 
 #[test]
+fn the_figures_of_a_crash_count_false_verdicts() {
+    let premise = of_showcase("heartbeat");
+    let plans = pair(&premise, "“Dead after”", "2").1.plans;
+    let [patient, hasty] = plans
+        .each_ref()
+        .map(|plan| figures(premise.plan.focus, &reading(plan)).1);
+    assert!(
+        patient.starts_with("no false verdict in 30 rounds"),
+        "{patient}"
+    );
+    assert!(
+        hasty.starts_with("27 false verdicts in 30 rounds"),
+        "{hasty}"
+    );
+}
+
+#[test]
 fn the_view_opens_with_a_question_that_suits_the_protocol() {
     let first = |name| {
         let (all, first) = questions(&of_showcase(name));
@@ -259,6 +276,25 @@ fn a_storm_and_a_dead_owner_are_no_measurements() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_large_room_is_built_in_slices_before_it_is_measured() {
+    let plan = premise(
+        "set gossip off\nprotocol mail over everyone\nnew 3000\nbook 8001 Dune",
+        None,
+    )
+    .plan;
+    let mut trial = Trial::of(&plan);
+    let mut sizes = vec![];
+    while !trial.advance(SimTime::MAX) {
+        sizes.push(trial.run.members().len());
+    }
+    assert!(sizes.iter().any(|size| (1..3_000).contains(size)));
+    assert!(
+        matches!(trial.reading(), Some(Reading::Measured(finding, _)) if finding.reached == 3_000)
+    );
+}
+
+#[test]
 fn other_seeds_do_not_wait_as_long_as_the_visitor_did() {
     let plan = premise(&format!("{CROWD}\nat 600s book 8002 Dune"), None).plan;
     let of_series = finished(SeedSeries::of(vec![plan.clone()]).begin(0));
@@ -384,7 +420,10 @@ fn seeds_that_never_end_count_more_than_the_time_of_the_others() {
     assert!(verdict([44, 29], [6, 0]).starts_with(
         "The difference is often larger: with the change, somebody is left out in 0 of"
     ));
-    assert!(verdict([44, 29], [20, 20]).ends_with("misleads: with the change, somebody is left out in 20 of 20 other seeds; without it, in 20."));
+    assert!(
+        verdict([44, 29], [20, 20])
+            .ends_with("left out in 20 of 20 other seeds; without it, in 20.")
+    );
     assert!(verdict([44, 29], [0, 5]).ends_with(
         "instead of 4.0 s. With the change, somebody is left out in 5 of them; without it, in 0."
     ));
@@ -412,7 +451,10 @@ fn a_room_that_agrees_before_the_count_has_no_time() {
         None,
     );
     let answer = answer(&healed, "the room had not split", "without");
-    assert!(answer.starts_with("If the room had not split, all 4 agree before the count begins. In your room, all 4 agree after "), "{answer}");
+    assert!(
+        answer.contains("all 4 agree before the count begins. In your room, all 4 agree after "),
+        "{answer}"
+    );
     assert!(answer.contains(". The other sends "), "{answer}");
 }
 

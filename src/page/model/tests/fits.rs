@@ -242,13 +242,14 @@ fn a_number_for_news_starts_afresh_and_one_for_members_changes_the_running_room(
             panic!("{numbers:?}")
         };
 
+        assert_ne!(number.current, number.values[0].value);
         tab.act(number.values[0].action.clone());
         let RulePiece::Number(changed) = &tab.model.story.room.numbers.rules[0].1[1] else {
             panic!()
         };
         assert_eq!(
             (changed.current, &*tab.model.snapshot.now.to_string()),
-            (1, seconds),
+            (number.values[0].value, seconds),
             "{name}"
         );
     }
@@ -256,11 +257,10 @@ fn a_number_for_news_starts_afresh_and_one_for_members_changes_the_running_room(
 
 #[test]
 fn a_very_large_room_switches_while_it_runs() {
-    let mut tab = open(&format!(
-        "?explore#set gossip off; new {}; run 1s",
-        FITTED_MAX + 1
-    ));
+    let mut tab = open("?explore");
+    tab.give(&format!("set gossip off; new {FITTED_MAX}; run 1s"));
     let now = tab.model.snapshot.now;
+    assert!(tab.model.snapshot.nodes.len() > FITTED_MAX && now.as_micros() > 0);
     choose(&mut tab, named("mail"));
     assert_eq!(
         (

@@ -91,6 +91,14 @@ fn set(tab: &mut Tab, label: &str, words: &str) {
     );
 }
 
+#[test]
+fn a_row_says_that_its_node_has_been_pinged() {
+    for name in ["swim", "memberlist"] {
+        let seen = states_within(&mut settled(named(name)), 3);
+        assert!(seen.contains("pinged"), "{name}: {seen:?}");
+    }
+}
+
 /// The rules that do not act in the routine: the protocol, the rule, the sizes of the room, and the words that tell the visitor so.
 const IDLE_RULES: &[(&str, u8, &[usize], &str)] = &[
     // Only an older book that comes late cites it. Its switch also lights up when a newer book replaces another.
