@@ -126,7 +126,7 @@ pub(super) struct FaultChipsProps {
     pub faults: Rc<Vec<LastingFault>>,
 }
 
-/// A chip for each lasting fault. A press ends that fault.
+/// A chip for each lasting fault. A press gives the command that ends it.
 #[component]
 pub(super) fn FaultChips(FaultChipsProps { dispatch, faults }: &FaultChipsProps) -> Html {
     let act = use_context::<PageContext>()
@@ -134,6 +134,11 @@ pub(super) fn FaultChips(FaultChipsProps { dispatch, faults }: &FaultChipsProps)
         .unwrap_or_default();
     let chip = |LastingFault { label, end }: &LastingFault| {
         let onclick = send_on_click(dispatch, Action::Command(end.clone()));
+        let side_effect = if end == "heal" {
+            ", which ends every split, isolation and cut"
+        } else {
+            ""
+        };
         renewed_with(
             label,
             html! {
@@ -141,7 +146,7 @@ pub(super) fn FaultChips(FaultChipsProps { dispatch, faults }: &FaultChipsProps)
                     type="button"
                     class="chip"
                     aria-label={format!("End: {label}")}
-                    title={format!("{label}. To end it: {end}")}
+                    title={format!("{label}. To end it: {end}{side_effect}")}
                     {onclick}
                 >
                     <span>{ label }</span>

@@ -15,7 +15,7 @@ use crate::display::animation::Animation;
 use crate::display::exchange::view::ExchangeView;
 use crate::page::action::{Action, PageAction, Place};
 use crate::page::lesson::thumbnail::still;
-use crate::page::room::fit::fitted_config;
+use crate::page::room::fit::{FITTED_MAX, fitted_config};
 use crate::page::room_view::RoomView;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::{Entry, Purpose, entries};
@@ -52,7 +52,7 @@ pub(crate) fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
                         { button(dispatch, "quiet", "Write a protocol…", Action::Go(Place::Write)) }
                     </div>
                 </Toolbar>
-                { protocol_details(dispatch, *selection) }
+                { protocol_details(props, *selection) }
             </div>
             { buttons(props, *selection) }
         </ModalDialog>
@@ -78,7 +78,13 @@ fn purpose_group(
 }
 
 /// The chosen protocol: its idea, its picture and its paper.
-fn protocol_details(dispatch: &Callback<Action>, entry: Entry) -> Html {
+fn protocol_details(props: &ProtocolDialogProps, entry: Entry) -> Html {
+    let dispatch = &props.dispatch;
+    let in_your_room = if props.node_count > FITTED_MAX {
+        "A room as large as yours switches to it while it runs, and keeps its links and timing."
+    } else {
+        "In your room it begins a new run, with the same people, favourites and lasting faults."
+    };
     let showcase = Showcase::of(&entry);
     html! {
         <section class="protocol-details" aria-label={entry.guide.title}>
@@ -87,7 +93,7 @@ fn protocol_details(dispatch: &Callback<Action>, entry: Entry) -> Html {
             { renewed_with(entry.about.name, html! { <ProtocolPreview {entry} /> }) }
             { paragraph("note", entry.about.paper) }
             { read_the_code(dispatch, &entry, "Read and change the code") }
-            { paragraph("note", "In your room it begins a new run, with the same people, favourites and lasting faults.") }
+            { paragraph("note", in_your_room) }
         </section>
     }
 }

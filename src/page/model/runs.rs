@@ -101,7 +101,7 @@ impl Model {
         }
 
         let flooding =
-            FloodingRoom::of(self.session.run(), &self.snapshot).or(self.flooding_room.take());
+            FloodingRoom::of(&self.session.history, &self.snapshot).or(self.flooding_room.take());
         let fitted = fitted(
             &self.session.history,
             &self.snapshot,
@@ -115,7 +115,7 @@ impl Model {
 
     /// Opens a protocol's scenario, or only its room if the visitor has chosen other options, of which its story would be false.
     pub(super) fn show_protocol(&mut self, entry: Entry) {
-        let Some(fitted) = showcase_with_own_options(self.session.run(), entry) else {
+        let Some(fitted) = showcase_with_own_options(&self.session.history, entry) else {
             return self.choose_scenario(Showcase::of(&entry).index);
         };
         self.overlays.dialog = None;

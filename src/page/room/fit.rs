@@ -4,8 +4,9 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::ratio::ClockDrift;
 use crate::base::time::Span;
-use crate::command::{Command, Scope, command_of};
+use crate::command::{Command, NodeFault, NodeRef, Scope, Target, command_of};
 use crate::display::snapshot::{NodeView, Snapshot, Status};
 use crate::history::runs::History;
 use crate::message::BookId;
@@ -34,21 +35,22 @@ pub(crate) struct Fitted {
 /// What a room had when it last flooded.
 #[derive(Clone, Debug)]
 pub(crate) struct FloodingRoom {
-    /// Its settings, its latency and its partner.
+    /// Its settings and its partner.
     commands: Vec<Command>,
+    /// The command for the room's own latency. One that the visitor has chosen is a lasting fault instead.
+    latency: String,
     ports: BTreeSet<u16>,
     links: Vec<(u16, u16)>,
 }
 
 impl FloodingRoom {
     /// Returns `None` if the room is about another protocol.
-    pub(crate) fn of(run: &Simulation, snapshot: &Snapshot) -> Option<Self> {
+    pub(crate) fn of(history: &History, snapshot: &Snapshot) -> Option<Self> {
+        let run = history.simulation();
         let is_about_flooding = run.choice().about().floods
             && chosen_protocol(run).is_none_or(|entry| entry.about.floods);
-        let is_kept = |command: &&Command| {
-            matches!(command, Command::Set(_) | Command::Protocol(_)) || sets_latency(command)
-        };
-        let port = |index: usize| snapshot.nodes[index].port;
+        let is_kept =
+            |command: &&Command| matches!(command, Command::Set(_) | Command::Protocol(_));
 
         is_about_flooding.then(|| Self {
             commands: run
@@ -58,14 +60,26 @@ impl FloodingRoom {
                 .filter(is_kept)
                 .cloned()
                 .collect(),
+            latency: chosen_latency(history)
+                .map_or_else(|| latency_command(run), |chosen| chosen.end),
             ports: snapshot.nodes.iter().map(|node| node.port).collect(),
-            links: snapshot
-                .links
-                .iter()
-                .map(|&(a, b, _)| (port(a), port(b)))
-                .collect(),
+            links: present_links(snapshot),
         })
     }
+}
+
+/// Returns the links of a room, by ports.
+fn present_links(snapshot: &Snapshot) -> Vec<(u16, u16)> {
+    let port = |index: usize| snapshot.nodes[index].port;
+    snapshot
+        .links
+        .iter()
+        .map(|&(a, b, _)| (port(a), port(b)))
+        .collect()
+}
+
+fn latency_command(run: &Simulation) -> String {
+    format!("latency {}", run.links_by_hand().latency())
 }
 
 /// Returns the configuration that a protocol gets in a room of so many nodes.
@@ -93,23 +107,33 @@ pub(crate) fn fitted(
     let ports = Vec::from_iter(snapshot.nodes.iter().map(|node| node.port));
     let mut room = Rehearsal::of(&Simulation::new(run.seed()));
 
+    let latency_chosen_in = chosen_latency(history).map(|_| run);
+
     let links = if let Some(flooding) = flooding {
         flooding
             .commands
             .iter()
             .for_each(|command| room.give(&command.to_string()));
+        room.give(&flooding.latency);
+        room.give(&latency_chosen_in.map(latency_command).unwrap_or_default());
         remembered_links(flooding, &ports)
     } else {
         for command in protocol_commands(entry, config) {
             room.give_command(&command);
         }
-        set_timing(
-            &mut room,
-            &fit,
-            chosen_latency(history).is_some().then_some(run),
-        );
+        set_timing(&mut room, &fit, latency_chosen_in);
+
+        // With other options of the same protocol, nothing else may differ.
+        let is_same_protocol = chosen_protocol(run) == Some(entry);
+        if is_same_protocol {
+            repeat_settings(&mut room, run);
+        }
+        let membership = config.about_membership();
+        let has_lasting_links = !membership.keeps_watch && !membership.has_partial_views();
         if config.knows_everybody() {
             Vec::new()
+        } else if is_same_protocol && has_lasting_links && !run.choice().knows_everybody() {
+            present_links(snapshot)
         } else {
             wired(fit.wiring, &ports)
         }
@@ -119,7 +143,9 @@ pub(crate) fn fitted(
         room.give_command(&creation(run, node));
     }
     link(&mut room, &ports, &links);
-    if let Some(ttl) = room.lacking_ttl().filter(|_| flooding.is_none()) {
+    let is_as_it_was =
+        flooding.is_some_and(|flooding| ports.iter().all(|port| flooding.ports.contains(port)));
+    if let Some(ttl) = room.lacking_ttl().filter(|_| !is_as_it_was) {
         room.give(&format!("set ttl {ttl}"));
     }
     repeat_faults(&mut room, run, snapshot);
@@ -140,7 +166,8 @@ pub(crate) fn fitted(
 }
 
 /// Returns the room of a protocol's scenario with the options that it has in a run; `None` unless the visitor has changed them there.
-pub(crate) fn showcase_with_own_options(run: &Simulation, entry: Entry) -> Option<Fitted> {
+pub(crate) fn showcase_with_own_options(history: &History, entry: Entry) -> Option<Fitted> {
+    let run = history.simulation();
     let with_own_options = |config: ProtocolConfig| {
         (0..entry.about.options.len()).fold(config, |config, index| {
             let (word, number) = run.choice().option(entry.layer, index);
@@ -148,7 +175,7 @@ pub(crate) fn showcase_with_own_options(run: &Simulation, entry: Entry) -> Optio
         })
     };
     chosen_protocol(run).filter(|chosen| *chosen == entry)?;
-    let usual = fitted_config(entry, run.members().len());
+    let usual = fitted_config(entry, history.beginning().members().len());
     if with_own_options(usual) == usual {
         return None;
     }
@@ -216,6 +243,14 @@ fn set_timing(room: &mut Rehearsal, fit: &Fit, chosen_in: Option<&Simulation>) {
         round = round.max(round_for(latency));
     }
     room.give(&format!("set gossip {round}"));
+}
+
+/// Gives the new room the settings of the old one, where they differ.
+fn repeat_settings(room: &mut Rehearsal, old: &Simulation) {
+    let commands = old.commands().iter().map(|given| &given.command);
+    for command in commands.filter(|command| matches!(command, Command::Set(_))) {
+        room.set(&command.to_string());
+    }
 }
 
 /// Returns the shortest round, in whole seconds, that leaves time for answers.
@@ -318,10 +353,7 @@ fn repeat_faults(room: &mut Rehearsal, old: &Simulation, snapshot: &Snapshot) {
 
     // These replace each other, so giving them all again has the same result.
     let is_setting = |command: &&Command| {
-        matches!(
-            command,
-            Command::Links(..) | Command::Fault(..) | Command::Place { .. }
-        ) && !sets_latency(command)
+        matches!(command, Command::Links(..) | Command::Place { .. }) && !sets_latency(command)
     };
     lines.extend(
         old.commands()
@@ -330,6 +362,8 @@ fn repeat_faults(room: &mut Rehearsal, old: &Simulation, snapshot: &Snapshot) {
             .filter(is_setting)
             .map(Command::to_string),
     );
+
+    lines.extend(snapshot.nodes.iter().flat_map(|node| faults_of(old, node)));
 
     // A schedule ends its own faults, in the new run too.
     for node in snapshot
@@ -353,6 +387,21 @@ fn repeat_faults(room: &mut Rehearsal, old: &Simulation, snapshot: &Snapshot) {
     for line in lines {
         room.give(&line);
     }
+}
+
+/// Returns the commands for the faults that a node has been given by hand.
+fn faults_of(run: &Simulation, node: &NodeView) -> Vec<String> {
+    let member = run.members().get(node.id);
+    let set = member
+        .map(|member| member.health.manual_faults())
+        .unwrap_or_default();
+    let faults = [
+        (set.slow > Span::ZERO).then_some(NodeFault::Slow(set.slow)),
+        (set.drift != ClockDrift::default()).then_some(NodeFault::Drift(set.drift)),
+        set.lie.map(|lie| NodeFault::Lie(Some(lie))),
+    ];
+    let command = |fault| Command::Fault(Target::Node(NodeRef::Port(node.port)), fault).to_string();
+    faults.into_iter().flatten().map(command).collect()
 }
 
 /// Says why another option needs a new run; `None` unless the old run has the same protocol with other options.

@@ -71,16 +71,13 @@ pub(super) fn chosen_latency(history: &History) -> Option<LastingFault> {
         .iter()
         .filter_map(|edit| edit.only_command());
     let mut chosen = Vec::from_iter(alone.filter(sets_latency));
-    // A fitted room has the visitor's latency after the protocol's own.
-    if chosen_protocol(history.simulation()).is_some() {
-        chosen.extend(
-            history
-                .beginning()
-                .commands()
-                .iter()
-                .filter(sets_latency)
-                .skip(1),
-        );
+    // A fitted room has the visitor's latency right after its own. Under flooding, only that shows it to be a fitted one.
+    let beginning = history.beginning().commands();
+    let has_two_in_a_row = beginning
+        .windows(2)
+        .any(|pair| pair.iter().all(|given| sets_latency(&given)));
+    if has_two_in_a_row || chosen_protocol(history.simulation()).is_some() {
+        chosen.extend(beginning.iter().filter(sets_latency).skip(1));
     }
     if chosen.is_empty() {
         return None;

@@ -86,8 +86,12 @@ impl Rehearsal {
         if !self.run.network().links.cuts.is_empty() {
             self.give("heal");
         }
-        for fault in self.snapshot().faults.iter() {
-            self.give(&fault.undo);
+        // A snapshot lists only the first faults.
+        let mut ended = Rc::default();
+        let mut faults = Rc::clone(&self.snapshot().faults);
+        while faults != ended {
+            faults.iter().for_each(|fault| self.give(&fault.undo));
+            ended = std::mem::replace(&mut faults, Rc::clone(&self.snapshot().faults));
         }
 
         for (status, line) in [(Status::Dead, "restart all"), (Status::Frozen, "thaw all")] {

@@ -7,6 +7,7 @@ use crate::display::snapshot::Status;
 use crate::page::action::{Action, PageAction, TimeAction};
 use crate::page::joining::add_node_command;
 use crate::page::room::fit::{FITTED_MAX, fitted_config};
+use crate::page::room::lasting_faults::repair_commands;
 use crate::page::room::rule_numbers::RulePiece;
 use crate::protocol::guide::{Entry, entries};
 use crate::scenario::showcase::Timing;
@@ -269,4 +270,90 @@ fn a_very_large_room_switches_while_it_runs() {
         ),
         ("mail", now)
     );
+}
+
+#[test]
+fn another_option_changes_nothing_else() {
+    let mut tab = open("?explore");
+    tab.give("new 5");
+    choose(&mut tab, named("plumtree"));
+    tab.give("set gossip 10s; set cache 77; unlink ada grace; run 1s");
+    let room = |tab: &Tab| {
+        let settings = tab
+            .model
+            .snapshot
+            .settings
+            .iter()
+            .filter(|(name, _)| *name != "protocol");
+        (Vec::from_iter(settings.cloned()), links(tab))
+    };
+    let before = room(&tab);
+    choose(&mut tab, named("plumtree"));
+    assert_eq!(
+        (tab.model.snapshot.now.as_micros(), room(&tab)),
+        (0, before)
+    );
+}
+
+#[test]
+fn flooding_reaches_those_who_have_come_under_another_protocol() {
+    let mut tab = open("?explore");
+    choose(&mut tab, named("rumor"));
+    tab.give("new 12");
+    choose(&mut tab, named("flooding"));
+    tab.give("set peers 0; book ada Kim; run 60s");
+    assert_eq!(lacking(&tab, 0), 0);
+}
+
+#[test]
+fn a_chosen_latency_keeps_its_chip_under_flooding_and_ends_for_good() {
+    let mut tab = open("?explore");
+    let latency = |tab: &Tab| tab.model.session.run().links_by_hand().latency().clone();
+    let own = latency(&tab);
+    click(&mut tab, "latency 2s");
+    let chosen = chips(&tab);
+    for name in ["swim", "flooding", "rumor"] {
+        choose(&mut tab, named(name));
+        assert_eq!(
+            (chips(&tab), latency(&tab).to_string()),
+            (chosen.clone(), "2s".to_owned()),
+            "{name}"
+        );
+    }
+
+    let end = tab.model.story.room.faults[0].end.clone();
+    click(&mut tab, &end);
+    choose(&mut tab, named("flooding"));
+    assert_eq!((chips(&tab).len(), latency(&tab)), (0, own));
+}
+
+#[test]
+fn a_newcomer_does_not_inherit_a_fault_that_all_had_before_it() {
+    let mut tab = open("?explore");
+    tab.give("slow all 1s; lie ada version; drift grace +10%; new jimmy:81");
+    let faults = |tab: &Tab| {
+        let members = tab.model.session.run().members().values();
+        Vec::from_iter(members.map(|member| member.health.manual_faults()))
+    };
+    let before = faults(&tab);
+    choose(&mut tab, named("rumor"));
+    assert_eq!(faults(&tab), before);
+}
+
+#[test]
+fn a_room_that_has_grown_has_no_numbers_of_its_own_to_show() {
+    let mut tab = open("?explore");
+    choose(&mut tab, named("infect-and-die"));
+    tab.give("new 3");
+    tab.act(PageAction::ShowMe(named("infect-and-die")));
+    assert!(tab.model.showcase().is_some());
+}
+
+#[test]
+fn repair_everything_ends_more_faults_than_are_listed() {
+    let mut tab = open("?explore");
+    tab.give("new 45; hold 8001 -> 8002..8050; loss 30%");
+    let commands = repair_commands(&tab.model.session.history);
+    tab.give(&commands.join("; "));
+    assert_eq!(chips(&tab).len(), 0);
 }
