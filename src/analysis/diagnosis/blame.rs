@@ -229,10 +229,16 @@ impl Trials<'_> {
         }
 
         causes.extend(left.into_iter().map(|node| {
-            (
-                self.cause_beside_faults(&after_all_faults, node),
-                vec![node],
-            )
+            // On very slow links, it may be under way for longer than a trial lasts.
+            let is_in_flight = after_all_faults
+                .of(node)
+                .is_some_and(|it| it.cause == Cause::OnItsWay);
+            let cause = if is_in_flight {
+                finding.cause.clone()
+            } else {
+                self.cause_beside_faults(&after_all_faults, node)
+            };
+            (cause, vec![node])
         }));
         causes
     }

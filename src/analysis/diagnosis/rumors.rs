@@ -395,7 +395,8 @@ impl<'a> Rumor<'a> {
                 .and_then(|at| flood.distances[at]);
             links.is_some_and(|links| links < u32::from(run.settings().ttl()))
         };
-        log.recent_expiries.iter().copied().find(has_shorter_way)
+        let mut expiries = log.recent_expiries.iter().copied();
+        expiries.find(|node| log.recent_duplicates.contains(node) && has_shorter_way(node))
     }
 
     /// Returns whether the origin's first round with it may be still to come, or the first messages are under way.
@@ -442,6 +443,8 @@ struct Log {
     expired_at: Option<NodeId>,
     /// All such nodes of the last rounds. Long ago, the links or the TTL may have been other ones.
     recent_expiries: Vec<NodeId>,
+    /// The nodes that have had a duplicate in the last rounds.
+    recent_duplicates: BTreeSet<NodeId>,
     /// The last node that lost interest.
     last_stop: Option<(NodeId, SimTime)>,
     /// The times at which its origin has sent it, latest first, each with the ID.
@@ -498,6 +501,9 @@ impl Log {
                             *arrival = Some(Cause::Forgotten(Forgetting::Rumor(entry.at)));
                         }
                         _ => *arrival = arrival.take().or(refused(transit.from)),
+                    }
+                    if *verdict == Verdict::Duplicate && !is_long_ago(run, entry.at) {
+                        log.recent_duplicates.insert(entry.node);
                     }
                     if joins.contains(&transit.parent) {
                         has_by_protocol[at] &= !matches!(verdict, Verdict::New { .. });

@@ -111,8 +111,11 @@ impl<'a> Wording<'a> {
                     "depend"
                 };
                 // Where every node could tell every other, only the random choices have made it so.
-                let is_chance =
-                    self.run.choice().knows_everybody() && self.run.network().links.is_whole();
+                let network = self.run.network();
+                let is_all_open = network.links.is_whole()
+                    && network.holds().is_empty()
+                    && self.run.closed_by_loss().next().is_none();
+                let is_chance = self.run.choice().knows_everybody() && is_all_open;
                 let chance = if is_chance { "by chance, " } else { "" };
                 format!("{chance}{who} {depend} on {} {cause}", self.names(down))
             }

@@ -3,12 +3,13 @@
 use super::facts::Facts;
 use super::parts::{Button, Headline, Kind, Line, Look};
 use super::{books, buttons, causes, first_minute};
-use crate::analysis::diagnosis::Remedy;
+use crate::analysis::diagnosis::{Cause, Outlook, Remedy};
 use crate::analysis::news::Audience;
 use crate::message::NodeId;
 use crate::page::action::{Action, LessonAction, RoomAction};
 use crate::page::first_minute::Step;
 use crate::page::subject::dare::Dare;
+use crate::protocol::Source;
 use crate::simulation::Status;
 
 const MEANS: &str =
@@ -19,9 +20,14 @@ pub(super) fn lost(facts: &Facts<'_>) -> Option<Headline> {
     let (dare, audience) = secret(facts)?;
     let hearing = audience.hearings[facts.run.members().place(dare.outsider)?]?;
     let name = facts.name(dare.outsider);
-    let teller = hearing.teller.map_or("you".to_owned(), |index| {
-        facts.name(facts.snapshot.nodes[index].id)
-    });
+    let row = facts
+        .run
+        .remembered_row(dare.outsider, audience.news.origin);
+    let teller = match hearing.teller {
+        Some(index) => facts.name(facts.snapshot.nodes[index].id),
+        None if row.is_some_and(|row| row.source == Source::Hand) => "you".to_owned(),
+        None => "somebody who has left".to_owned(),
+    };
     let count = format!("{} heard.", books::count(&audience, "has", "have"));
     let is_over = audience.is_complete() || facts.stop(&audience).is_some();
 
@@ -122,6 +128,11 @@ pub(super) fn briefing(facts: &Facts<'_>) -> Option<Headline> {
 pub(super) fn won(facts: &Facts<'_>) -> Option<Headline> {
     let (dare, audience) = secret(facts)?;
     let stop = facts.stop(&audience)?;
+    // After bad luck, or on a slow link, the secret may still arrive.
+    let finding = stop.diagnosis.of(dare.outsider)?;
+    if matches!(finding.cause, Cause::Lost(_)) && finding.outlook == Outlook::Open {
+        return None;
+    }
     let next_step = facts.path().map(|_| first_minute::next(Step::Grow));
     let mut reason = causes::of_stop(facts, &stop, audience.news.origin);
     // In the first minute, the way on comes before a remedy.

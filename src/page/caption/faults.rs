@@ -205,10 +205,13 @@ fn next_book(
     };
     let is_repair = *change == Change::Repair;
 
-    // A link's settings put up no wall, so an earlier fault has.
+    // Of a link's settings, only a total loss puts up a wall. Any other wall is that of an earlier fault.
     let is_earlier = |cause: &Cause| {
         matches!(command, Command::Links(..))
-            && !matches!(cause, Cause::Lost(_))
+            && !matches!(
+                cause,
+                Cause::Lost(_) | Cause::CutOff(Barrier::Loss(_)) | Cause::NoReply(Barrier::Loss(_))
+            )
             && !lasting_faults(facts).is_empty()
     };
 

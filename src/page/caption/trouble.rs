@@ -18,7 +18,7 @@ use crate::page::notices::of_late_answers;
 use crate::protocol::{Forwarding, ProtocolConfig};
 use crate::scenario::showcase::Timing;
 use crate::settings::{DEDUP, Settings};
-use crate::simulation::Simulation;
+use crate::simulation::{Simulation, Status};
 
 /// The latest entries of the log in which a message that went round is looked for.
 const RECENT_ENTRIES: usize = 500;
@@ -133,7 +133,12 @@ pub(super) fn loners(facts: &Facts<'_>) -> Option<Headline> {
 pub(super) fn silent_script(facts: &Facts<'_>) -> Option<Headline> {
     let run = facts.run;
     let is_for_books = run.choice().about().is_custom && run.script_question().is_none();
+    let has_rounds = run.settings().gossip().is_some()
+        && !run
+            .ids_where(|member| member.status == Status::Up)
+            .is_empty();
     if !is_for_books
+        || !has_rounds
         || facts.page.is_beside_editor
         || !has_no_schedule(facts)
         || !is_script_silent(run)?

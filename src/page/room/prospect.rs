@@ -304,7 +304,14 @@ fn examine(run: &Simulation, audience: &Audience, before: Option<Rc<Stop>>) -> O
         }
         cause => *cause == Cause::OnItsWay,
     };
-    let is_stalled = !is_on_its_way && is_quiet(run, audience.last_heard_at());
+    // Nodes that are down do not stop a book that is on its way to the others.
+    let mut of_running = diagnosis
+        .findings
+        .iter()
+        .filter(|it| !matches!(it.cause, Cause::Frozen | Cause::Dead));
+    let has_no_other_obstacle = matches!([of_running.next(), of_running.next()], [Some(only), None] if only.cause == Cause::OnItsWay);
+    let is_stalled =
+        !is_on_its_way && !has_no_other_obstacle && is_quiet(run, audience.last_heard_at());
     if !is_final && !is_stalled {
         return None;
     }

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::analysis::news::News;
 use crate::message::NodeId;
+use crate::settings::{EXPIRE, FORWARD};
 use crate::simulation::{Simulation, Status};
 
 /// A dare that the user has accepted.
@@ -38,14 +39,32 @@ impl Dare {
         let mut reached: Vec<NodeId> = unreached
             .extract_if(.., |id| *id == self.before.origin)
             .collect();
-        let mut next = 0;
-        while let Some(&teller) = reached.get(next) {
-            reached.extend(unreached.extract_if(.., |id| is_open(teller, *id)));
-            next += 1;
+        // The last hop is the one to the outsider.
+        for _ in 1..hops_max(run) {
+            let next = Vec::from_iter(
+                unreached.extract_if(.., |id| reached.iter().any(|teller| is_open(*teller, *id))),
+            );
+            if next.is_empty() {
+                break;
+            }
+            reached.extend(next);
         }
 
         let ids = run.members().ids().iter().copied();
         ids.filter(|id| is_open(*id, self.outsider) && reached.contains(id))
             .collect()
+    }
+}
+
+/// Returns the most links that a book can cross.
+fn hops_max(run: &Simulation) -> usize {
+    if !run.choice().about().floods {
+        usize::MAX
+    } else if run.is_switched_off(FORWARD) {
+        1
+    } else if run.is_switched_off(EXPIRE) {
+        usize::MAX
+    } else {
+        run.settings().ttl().into()
     }
 }

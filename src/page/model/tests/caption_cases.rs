@@ -6,7 +6,7 @@ use super::caption_rules::take;
 use super::{open, printed};
 use crate::analysis::why::why;
 use crate::message::NodeId;
-use crate::page::action::{Action, TimeAction};
+use crate::page::action::{Action, RoomAction, TimeAction};
 use crate::scenario::link::Extent;
 use crate::test_support::played;
 
@@ -516,4 +516,104 @@ fn a_case_that_faults_would_hide_offers_their_end_first() {
         "play 15",
     ]);
     assert_says(&tab, &["peers have heard"], &[]);
+}
+
+#[test]
+fn a_frozen_node_does_not_hide_one_that_still_waits() {
+    let tab = typed(
+        "set topology complete; new 7; run 5s; freeze 8007; latency 60s to 8006\nbook 8001 Kim; run 15s",
+    );
+    assert_says(&tab, &["5 of 7"], &["Every running node"]);
+}
+
+#[test]
+fn a_lost_copy_is_not_called_a_duplicate() {
+    let tab = typed(
+        "new ada; new bob; new cy; new dee; link ada bob,cy; link cy bob; link bob dee\n\
+         set peers 0; set ttl 2; loss 99% ada -> bob\nbook ada Kim; run 10s",
+    );
+    assert_says(&tab, &["Kim"], &["duplicate"]);
+}
+
+#[test]
+fn a_wall_is_blamed_even_if_the_way_behind_it_is_very_slow() {
+    let tab = typed(
+        "set topology complete; new 3; latency 5m to 8003; isolate 8003\nbook 8001 Kim; run 10s",
+    );
+    assert_says(&tab, &["cut off"], &["even if all faults"]);
+}
+
+#[test]
+fn a_held_link_is_no_chance() {
+    let tab = typed(
+        "new ada; new grace; new tod; protocol flooding over everyone; hold ada -> tod; freeze grace\nbook ada Kim; run 10s",
+    );
+    assert_says(&tab, &["Kim"], &["y chance"]);
+}
+
+#[test]
+fn a_script_is_not_called_silent_before_it_has_had_a_round() {
+    for pause in ["set gossip off", "freeze all"] {
+        let tab = in_ring(&[pause, "script quiet \"fn on_timer() { }\"", "run 10s"]);
+        assert_says(&tab, &[], &["has sent nothing"]);
+    }
+}
+
+#[test]
+fn a_total_loss_is_not_blamed_on_an_earlier_fault() {
+    assert_says(
+        &in_ring(&["freeze grace", "loss 100%"]),
+        &[],
+        &["still cannot"],
+    );
+}
+
+fn dared(steps: &[&str]) -> Tab {
+    dared_in(in_ring(&[]), steps)
+}
+
+fn dared_in(mut tab: Tab, steps: &[&str]) -> Tab {
+    tab.act(Action::Room(RoomAction::Dare {
+        origin: NodeId(8001),
+        outsider: NodeId(8004),
+    }));
+    steps
+        .iter()
+        .for_each(|step| take(&mut tab, step, &mut |_| {}));
+    tab
+}
+
+#[test]
+fn a_dare_is_not_won_while_the_secret_is_under_way() {
+    let with = |fault| dared(&["freeze edsger", fault, "book ada Kim", "run 30s"]);
+    assert_says(&with("latency 60s leslie -> barbara"), &[], &["You kept"]);
+    assert_says(
+        &with("cut leslie -> barbara"),
+        &["You kept Kim from Barbara"],
+        &[],
+    );
+}
+
+#[test]
+fn a_dare_knows_how_far_a_flood_goes() {
+    assert_says(&dared(&["set ttl 1"]), &["Nobody can pass"], &[]);
+    assert_says(
+        &dared_in(in_ring(&["set forward off"]), &["freeze grace"]),
+        &["Nobody can pass"],
+        &[],
+    );
+    assert_says(
+        &dared(&["set ttl 2"]),
+        &["can still hear it from Leslie."],
+        &[],
+    );
+}
+
+#[test]
+fn a_teller_that_has_left_is_not_the_visitor() {
+    assert_says(
+        &dared(&["freeze edsger", "book ada Kim", "run 12s", "remove leslie"]),
+        &[],
+        &["from you"],
+    );
 }
