@@ -97,8 +97,8 @@ impl Protocol for State {
         cx.tell(&to, message, 1);
     }
 
-    /// Stores a rumor if it is newer, and forwards it at its first arrival if its TTL allows. The rumor's origin may become a peer. A
-    /// rumor about the node itself is never forwarded.
+    /// Ignores a message whose UUID the node has seen. Otherwise it stores the book if that is newer, and forwards the message if its TTL
+    /// allows. The message's origin may become a peer. A message about the node itself is never forwarded.
     fn receive(&mut self, from: Option<NodeId>, packet: &Packet, cx: &mut Context<'_>) {
         let Some(&message) = packet.rumor() else {
             return;

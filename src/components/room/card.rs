@@ -1,4 +1,4 @@
-//! A node as a card, in four sizes.
+//! A node as a card, in four sizes. `body` puts the parts of a full card together: the `table` of books, the peers and the `log`.
 
 use std::rc::Rc;
 

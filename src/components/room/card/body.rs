@@ -178,7 +178,7 @@ struct ShortenedTableProps {
     has_marks: bool,
 }
 
-/// The table of books. If it does not fit, its last line says how the other rows stand, and unfolds the tables of all cards.
+/// The rows of the table that fit. If there are more, its last line says how those stand, and unfolds the tables of all cards.
 #[component]
 fn ShortenedTable(props: &ShortenedTableProps) -> Html {
     let is_unfolded = props.is_unfolded;
