@@ -73,11 +73,23 @@ async function tourFirstMinute(page, look) {
 async function tourViews(page, look) {
   await playAfter(page, "run 4s; freeze 8002; kill 8003; book 8001 Middlemarch; run 3s");
   await playButton(page).click();
-  for (const name of ["Cards", "Picture", "Knowledge", "Messages", "Spread", "Tree", "What if"]) {
+  for (const name of ["Cards", "Picture", "Knowledge", "Messages", "Spread", "Tree"]) {
     await view(page, name);
     await settle(page);
     await look(name);
   }
+
+  // Under the held clock, a frame does so little work that the other seeds would take minutes.
+  await view(page, "What if");
+  await passUntil(page, async () => {
+    await pass(page, 20);
+    assert.ok(await button(page, "Keep this change").isVisible());
+  });
+  await pass(page, 80);
+  if (await button(page, "Stop").isVisible()) await button(page, "Stop").click();
+  await page.evaluate(() => scrollTo(0, 0));
+  await settle(page);
+  await look("What if");
 
   await button(page, "Type a change").click();
   await page.locator("#under-other").fill("loss 40%");
