@@ -128,8 +128,8 @@ pub mod display {
         pub use crate::display::layout::Layout;
     }
     pub mod messages {
+        pub use crate::display::chart::tree::Across;
         pub use crate::display::messages::tree::Tree;
-        pub use crate::display::messages::tree::drawing::Across;
         pub use crate::display::messages::{
             Arrangement, Aspect, EventStep, LINES_MAX, LaneLog, LaneOptions, LaneSeat, Lanes,
             MessageOutcome, REPEATS_MAX, TOLD_MAX, Zoom, followed, lanes,

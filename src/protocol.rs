@@ -51,8 +51,6 @@ mod seen;
 pub(crate) const REPAIR_PROTOCOL: &str = "anti-entropy";
 /// The name of the membership protocol that is offered where another keeps dropping links.
 pub(crate) const FULL_MEMBERSHIP_PROTOCOL: &str = "everyone";
-/// The words of flooding's rules, which its switches have too.
-pub(crate) const FLOODING_RULES: &[&str] = flooding::State::GUIDE.rules;
 
 /// The description of a protocol: its texts, its options and the properties that other modules depend on.
 #[derive(Debug)]

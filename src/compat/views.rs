@@ -23,7 +23,7 @@ pub mod chart {
         pub use crate::display::chart::sweep::{SweepPoint as Tried, sweep, up_to};
     }
     pub mod tree {
-        pub use crate::display::messages::tree::drawing::{Across, Drawn, hops, sheet};
+        pub use crate::display::chart::tree::{Across, Drawn, hops, sheet};
     }
     pub mod views {
         pub use crate::display::chart::overlay::{aftermath_table, costs_table};

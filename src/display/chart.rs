@@ -23,6 +23,7 @@ pub(crate) mod protocol_comparison;
 pub(crate) mod race;
 pub(crate) mod runs;
 pub(crate) mod sweep;
+pub(crate) mod tree;
 
 /// The width left of a chart for the labels of its vertical axis, in pixels.
 const LEFT_PX: f64 = 44.0;

@@ -4,19 +4,18 @@
 
 use crate::base::time::SimTime;
 use crate::check::safety::{Fault, Question};
+use crate::display::chart::tree::Across;
 use crate::display::exchange::Target;
 use crate::display::geometry::Density;
 use crate::display::highlight::Pointed;
 use crate::display::knowledge::{RowOrder, Topic};
 use crate::display::layout::Layout;
-use crate::display::messages::tree::drawing::Across;
 use crate::display::messages::{self, EventStep, LaneSeat, Zoom};
 use crate::experiments::crowd::CrowdConditions;
 use crate::experiments::sweep::Gauge;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
 pub use crate::page::place::Place;
-use crate::page::what_if::luck::Axis;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
 pub use choices::{
@@ -607,6 +606,18 @@ pub(crate) enum PageAction {
     /// Gives the commands in a message from the page around a frame.
     FrameCommands(String),
     WhatIf(WhatIfAction),
+}
+
+/// What the height of a dot in *What if* stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Axis {
+    Reached,
+    Error,
+    Time,
+    FalseVerdicts,
+    Spread,
+    Messages,
+    Bytes,
 }
 
 /// An action of the view *What if*.

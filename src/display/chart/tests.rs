@@ -1,6 +1,6 @@
 use super::*;
 use crate::analysis::prediction::Prediction;
-use crate::display::messages::tree::drawing::{self, Across, Drawn, hops};
+use crate::display::chart::tree::{Across, Drawn, hops};
 use crate::display::messages::tree::{Heard, Numbers, Tree};
 use crate::display::spread::band::{Band, ResilienceCurve, ResiliencePoint};
 use crate::display::spread::{Bar, NodeCount};
@@ -295,7 +295,7 @@ fn a_trees_horizontal_axis_is_hops_or_time() {
     let time = Drawn::new(&tree, &layout, Across::Time, (312.0, 98.0), 0.0);
     let across: Vec<f64> = time.places.iter().map(|(x, _)| *x).collect();
     assert_eq!(across, [16.0, 66.0, 166.0, 216.0]);
-    let svg = drawing::sheet(&tree, Across::Hops, "A room").svg();
+    let svg = super::tree::sheet(&tree, Across::Hops, "A room").svg();
     let is_branch = |line: &&str| line.starts_with("<path") && line.contains('C');
     assert_eq!(svg.lines().filter(is_branch).count(), 3);
 }

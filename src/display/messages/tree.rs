@@ -18,8 +18,6 @@ use crate::display::snapshot::seconds;
 use crate::message::{BookId, Message, NodeId};
 use crate::simulation::{Simulation, Status};
 
-pub(crate) mod drawing;
-
 /// The most nodes with a name in the drawing.
 pub const NAMED_MAX: usize = 60;
 /// The most nodes in a drawing; for larger trees the page shows the counts by hop and the nodes with the most children.

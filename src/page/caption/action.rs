@@ -1,7 +1,7 @@
 //! The sentence about the last action: "You froze Edsger."
 
 use super::facts::Facts;
-use super::parts::word_count;
+use super::parts::{ACTION_WORDS_MAX, word_count};
 use super::switch;
 use crate::base::english::{capital, counted};
 use crate::command::{Command, Memory, Nemesis, NodeRef, Target};
@@ -11,9 +11,6 @@ use crate::page::room::forecast::Change;
 use crate::page::room::switches::Rule;
 use crate::page::subject::showcase::Progress;
 use crate::simulation::Status;
-
-/// The most words for what was done, so that a headline has space left for the state of the room.
-pub(super) const ACTION_WORDS_MAX: usize = 9;
 
 impl Facts<'_> {
     /// Returns the last action as a sentence; `None` if there has been none since the subject was chosen.

@@ -6,6 +6,8 @@ use crate::message::NodeId;
 use crate::page::action::{Action, PageAction, RoomAction};
 use crate::page::first_minute::Step;
 
+/// The most words for what was done, so that a headline has space left for the state of the room.
+pub(super) const ACTION_WORDS_MAX: usize = 9;
 /// The most words of a headline, and of a second line. The texts of scenarios and lectures may have more.
 pub(crate) const HEADLINE_WORDS_MAX: usize = 16;
 pub(crate) const LINE_WORDS_MAX: usize = 22;

@@ -1,8 +1,7 @@
 //! The words for a switch: to another protocol, to a script, or of one of flooding's rules.
 
-use super::action::ACTION_WORDS_MAX;
 use super::facts::Facts;
-use super::parts::{Headline, Line, word_count};
+use super::parts::{ACTION_WORDS_MAX, Headline, Line, word_count};
 use crate::analysis::news::News;
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;

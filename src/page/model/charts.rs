@@ -13,8 +13,8 @@ use crate::analysis::spread::Spread;
 use crate::base::english::capital;
 use crate::base::time::{SimTime, Span};
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
+use crate::display::chart::tree::Across;
 use crate::display::messages::tree::Tree;
-use crate::display::messages::tree::drawing::Across;
 use crate::display::spread::band::{Band, ResilienceCurve};
 use crate::display::spread::{ChartInputs, Curves, FalseAlarms, costs, stretch};
 

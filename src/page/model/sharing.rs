@@ -212,11 +212,7 @@ impl Model {
         let charts = &self.charts;
         match figure {
             Figure::Chart(chart) => Ok(chart::sheet(&charts.curves, chart, title)),
-            Figure::Tree => Ok(messages::tree::drawing::sheet(
-                &charts.tree,
-                charts.across,
-                title,
-            )),
+            Figure::Tree => Ok(chart::tree::sheet(&charts.tree, charts.across, title)),
             Figure::Lanes => {
                 let book = self
                     .book

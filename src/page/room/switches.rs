@@ -5,7 +5,8 @@ use crate::command::{Command, Setting};
 use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::page::room::acting_rules::LIT_MICROS;
-use crate::protocol::{FLOODING_RULES, Forwarding, Verdict};
+use crate::protocol::guide::entries;
+use crate::protocol::{Forwarding, Verdict};
 use crate::recording::TimedCommand;
 use crate::settings::{
     DEDUP, EXPIRE, FORWARD, GOSSIP, PEERS, REFUTE, RETRY_JOIN, SettingId, VERSIONS,
@@ -57,7 +58,9 @@ impl Rule {
     pub(crate) fn label(self) -> &'static str {
         match self {
             Self::Rounds | Self::Forward | Self::Uuid | Self::Ttl | Self::Version => {
-                FLOODING_RULES[self as usize].trim_end_matches('.')
+                let flooding = entries().find(|entry| entry.about.floods);
+                let rules = flooding.expect("flooding is built in").guide.rules;
+                rules[self as usize].trim_end_matches('.')
             }
             Self::Refute => "Correct lies about yourself",
             Self::Peers => "Add peers that you hear of",

@@ -7,6 +7,7 @@ use crate::base::sort;
 use crate::base::time::{Span, elapsed};
 use crate::display::snapshot::bytes;
 use crate::experiments::what_if::{Cost, Finding, Reading, SEEDS, SeedSeries};
+use crate::page::action::Axis;
 
 /// Between two series of twenty, one wins this share of all pairs of runs by chance only once in twenty times (Mann-Whitney).
 const CLEAR_SHARE: f64 = 0.68;
@@ -16,18 +17,6 @@ const UNUSUAL_RATIO: f64 = 2.0;
 /// time. It also does if half the seeds of either room leave nodes out.
 const SHORTFALLS_MENTIONED: usize = 3;
 const SHORTFALLS_DECISIVE: usize = 6;
-
-/// What the height of a dot stands for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Axis {
-    Reached,
-    Error,
-    Time,
-    FalseVerdicts,
-    Spread,
-    Messages,
-    Bytes,
-}
 
 impl Axis {
     fn all(focus: Focus) -> &'static [Self] {

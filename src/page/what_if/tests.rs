@@ -1,7 +1,7 @@
 //! Tests of the questions and their answers, in the rooms of all protocols and in generated ones.
 
 use super::answer::{figures, headline};
-use super::luck::{Axis, Runs};
+use super::luck::Runs;
 use super::premise::Premise;
 use super::questions::{Question, questions};
 use super::sweep::sweep_over;
@@ -13,6 +13,7 @@ use crate::command::Command;
 use crate::experiments::job::JobSpec;
 use crate::experiments::what_if::{Cost, Finding, Plan, Reading, SEEDS, SeedSeries, Trial};
 use crate::message::NodeId;
+use crate::page::action::Axis;
 use crate::protocol::guide::{Entry, entries};
 use crate::scenario::showcase::Showcase;
 use crate::simulation::Simulation;

@@ -1,11 +1,11 @@
 //! The infection tree as shapes.
 
-use super::{NAMED_MAX, Tree, TreeLayout, TreeSeat};
 use crate::base::time::SimTime;
 use crate::base::time::tick_label;
 use crate::display::chart::STYLE;
 use crate::display::geometry::{px, segment, width_of};
 use crate::display::messages::ticks;
+use crate::display::messages::tree::{NAMED_MAX, Tree, TreeLayout, TreeSeat};
 use crate::display::svg::{Shape, Svg};
 
 /// The smallest height of a row with a name, and of one without, in pixels.
