@@ -147,17 +147,17 @@ impl Sides {
     pub(crate) fn of([ours, theirs]: [Plan; 2], earlier: Option<Self>) -> Self {
         let earlier = earlier.map(
             |Self {
-                 sides: [own, _], ..
+                 sides: [left, _], ..
              }| Side {
                 replayed: None,
                 picture: None,
-                ..own
+                ..left
             },
         );
         Self {
             sides: [
                 earlier
-                    .filter(|own| own.plan == ours)
+                    .filter(|side| side.plan == ours)
                     .unwrap_or_else(|| Side::of(ours)),
                 Side::of(theirs),
             ],
