@@ -195,10 +195,9 @@ fn plain_rule(act: &Callback<PageAction>, room: &RoomView, number: u8, text: &'s
 /// The partner, and the options that no rule holds. The tooltip explains each.
 fn other_options(act: &Callback<PageAction>, options: &[OtherOption]) -> Html {
     let row = |option: &OtherOption| {
-        let fields = option
-            .fields
-            .iter()
-            .map(|number| html! { <NumberField {act} number={number.clone()} /> });
+        let fields = option.fields.iter().map(
+            |number| html! { <NumberField {act} number={number.clone()} has_question=false /> },
+        );
         html! { <li title={option.is}><span>{ option.label }</span>{ for fields }</li> }
     };
     html! { if !options.is_empty() { <ul class="other-options">{ for options.iter().map(row) }</ul> } }
@@ -271,11 +270,20 @@ fn switch_row(
 struct NumberFieldProps {
     act: Callback<PageAction>,
     number: RuleNumber,
+    /// Its label names one question of *What if*, to which the last choice leads.
+    #[prop_or(true)]
+    has_question: bool,
 }
 
-/// A number in a rule, with its values to choose from. The last choice leads to *What if*.
+/// A number in a rule, with its values to choose from.
 #[component]
-fn NumberField(NumberFieldProps { act, number }: &NumberFieldProps) -> Html {
+fn NumberField(
+    NumberFieldProps {
+        act,
+        number,
+        has_question,
+    }: &NumberFieldProps,
+) -> Html {
     let select = use_select_synced_to(number.current.to_string(), true);
     let options = number.values.iter().map(|it| {
         html! {
@@ -297,7 +305,7 @@ fn NumberField(NumberFieldProps { act, number }: &NumberFieldProps) -> Html {
     html! {
         <select class="rule-value" ref={select} aria-label={number.label} {onchange}>
             { for options }
-            <option value="what-if">{ "What if…" }</option>
+            if *has_question { <option value="what-if">{ "What if…" }</option> }
         </select>
     }
 }

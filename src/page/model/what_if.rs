@@ -60,6 +60,8 @@ struct Inquiry {
     questions: Vec<Question>,
     /// The indexes of the question and of its variant.
     asked: (usize, usize),
+    /// From which event on the two rooms are measured, as a sentence.
+    counted: String,
     /// What else differs between the two rooms, a sentence each.
     differences: Vec<String>,
     sides: Sides,
@@ -80,7 +82,11 @@ impl Inquiry {
         earlier: Option<(Sides, Job<SeedSeries>)>,
     ) -> Self {
         let question = &questions[asked.0];
-        let Pair { plans, remarks } = Pair::of(&premise, &question.variants[asked.1].change);
+        let Pair {
+            plans,
+            counted,
+            remarks,
+        } = Pair::of(&premise, &question.variants[asked.1].change);
         let columns = columns(question, asked.1);
         let column_plans = Vec::from_iter(columns.iter().map(|&variant| match variant {
             _ if variant == question.own => plans[0].clone(),
@@ -94,6 +100,7 @@ impl Inquiry {
             .unwrap_or_else(|| Job::of(SeedSeries::of(column_plans)));
         series.is_running = !series.is_over();
         Self {
+            counted,
             differences: remarks,
             sides: Sides::of(plans, sides),
             premise,
@@ -192,7 +199,7 @@ impl Inquiry {
                 asked: self.asked.1,
                 own: question.variants[question.own].words.clone(),
             }),
-            remarks: [vec![self.premise.remark.clone()], self.differences.clone()].concat(),
+            remarks: [vec![self.counted.clone()], self.differences.clone()].concat(),
             rooms,
             can_replay: self.sides.can_replay(),
             chart: pair.map(|pair| self.runs(&pair).chart(&labels, axis)),

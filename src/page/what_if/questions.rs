@@ -143,16 +143,12 @@ pub(crate) fn questions(premise: &Premise) -> (Vec<Question>, usize) {
             RulePiece::Number(number) => Some(number),
             RulePiece::Words(_) => None,
         });
-    // Where books only come along, their fanout and TTL have no say in the measure.
     let is_about_news = !matches!(premise.plan.focus, Focus::Crash(_) | Focus::Peers);
-    let of_news = [&numbers.fanout, &numbers.ttl]
-        .into_iter()
-        .flatten()
-        .filter(|_| is_about_news);
+    let of_news = [&numbers.fanout, &numbers.ttl].into_iter().flatten();
 
     let mut all = Vec::from_iter(
         in_rules
-            .chain(of_news)
+            .chain(of_news.clone().filter(|_| is_about_news))
             .filter_map(|number| of_number(RULES, number.label, number)),
     );
     if let Some(ttl) = all
@@ -183,6 +179,9 @@ pub(crate) fn questions(premise: &Premise) -> (Vec<Question>, usize) {
     all.extend(size_and_shape(premise).into_iter().flatten());
     if is_about_news {
         all.extend(switches(room));
+    } else {
+        // Where books only come along, their fanout and TTL change little but the cost.
+        all.extend(of_news.filter_map(|number| of_number(MORE, number.label, number)));
     }
     for mut question in other_options(room, &numbers) {
         // A rule may hold the number of an option whose word is still to choose.

@@ -196,6 +196,12 @@ fn only_what_can_be_varied_is_offered() {
         values(&of_showcase("swim"), "the protocol"),
         ["SWIM", "Heartbeats", "Phi accrual", "memberlist"]
     );
+    // Each number under the rules leads to its question.
+    let flooding_over_swim = premise(
+        "protocol flooding over swim\nnew 5",
+        of_showcase("swim").entry,
+    );
+    assert_eq!(question(&flooding_over_swim, "the TTL").group, "More rules");
     // Without its crash there would be nothing to notice.
     assert!(!subjects(&of_showcase("heartbeat")).contains(&"Edsger had not died".to_owned()));
 }
@@ -446,17 +452,77 @@ fn other_seeds_of_an_overlay_say_whether_it_holds_together() {
 
 #[test]
 fn a_room_that_agrees_before_the_count_has_no_time() {
-    let healed = premise(
-        "latency 100ms\nprotocol anti-entropy over everyone\nset gossip 1s\nnew 4\nat 10s partition 8001,8002 | 8003,8004\n\
-         at 10s book 8001 Dune\nat 40s heal\nat 40s protocol scuttlebutt over everyone",
+    let lossy = premise(
+        "latency 100ms\nloss 100%\nprotocol anti-entropy over everyone\nset gossip 1s\nnew 4\n\
+         at 20s link 8001 8002\nat 20s protocol scuttlebutt over everyone",
         None,
     );
-    let answer = answer(&healed, "the room had not split", "without");
+    let answer = answer(&lossy, "the loss", "0%");
     assert!(
-        answer.contains("all 4 agree before the count begins. In your room, all 4 agree after "),
+        answer.contains("all 4 agree before the count begins. In your room, 4 of 4 have not "),
         "{answer}"
     );
     assert!(answer.contains(". The other sends "), "{answer}");
+}
+
+/// Returns a room that is split from 10 s to 25 s, with news at a time, and whose last command comes long after that.
+fn once_split(news_at: u64) -> Premise {
+    let mut lines = [
+        "at 10s partition 8001,8002 | 8003,8004".to_owned(),
+        format!("at {news_at}s book 8001 Dune"),
+    ];
+    if news_at < 10 {
+        lines.reverse();
+    }
+    premise(
+        &format!(
+            "latency 100ms\nprotocol anti-entropy over everyone\nset gossip 1s\nnew 4\n{}\n\
+             at 25s heal\nat 35s protocol scuttlebutt over everyone",
+            lines.join("\n")
+        ),
+        None,
+    )
+}
+
+#[test]
+fn a_fault_that_is_over_is_counted_from_when_it_could_matter() {
+    for (news_at, start) in [(10, 10), (18, 18), (9, 10)] {
+        let room = once_split(news_at);
+        let (_, pair) = pair(&room, "the room had not split", "without");
+        assert_eq!(
+            pair.counted,
+            format!("Counted from {start}.0 s, when the fault could first matter.")
+        );
+
+        let [with, without] = pair.plans.each_ref().map(|plan| match reading(plan) {
+            Reading::Measured(finding, _) => finding.time.unwrap(),
+            other => panic!("{other:?}"),
+        });
+        let until_healed = Span::from_secs(25 - start);
+        assert!(without < until_healed, "{without:?}");
+        assert!(with > until_healed || news_at < start, "{with:?}");
+    }
+}
+
+#[test]
+fn other_questions_and_measures_keep_their_event() {
+    let split = once_split(10);
+    let with_book = premise(
+        &format!("{CROWD}\nat 3s kill 8004\nat 9s book 8002 Dune"),
+        None,
+    );
+    let fault = questions(&with_book)
+        .0
+        .into_iter()
+        .find(Question::is_about_fault);
+    for (room, subject, value) in [
+        (&split, "the loss".to_owned(), "30%"),
+        (&with_book, fault.unwrap().subject, "without"),
+    ] {
+        let (_, pair) = pair(room, &subject, value);
+        assert_eq!(pair.plans.map(|plan| plan.since), [room.plan.since; 2]);
+        assert_eq!(pair.counted, room.remark);
+    }
 }
 
 #[test]

@@ -1,7 +1,8 @@
 //! The visitor's room with one change. A race of protocols also adapts the round and the links, and says so.
 
 use super::premise::Premise;
-use crate::base::time::Span;
+use crate::analysis::measures::own::Focus;
+use crate::base::time::{SimTime, Span, tenths};
 use crate::command::{Command, Moment, Setting, command_of};
 use crate::experiments::what_if::Plan;
 use crate::page::room::fit::{fitted_config, link, protocol_commands, round_for, wired};
@@ -35,20 +36,58 @@ pub(crate) enum Change {
 /// The two rooms of a question.
 pub(crate) struct Pair {
     pub plans: [Plan; 2],
+    /// From which event on they are measured, as a sentence.
+    pub counted: String,
     /// What else differs from the visitor's room, a sentence each.
     pub remarks: Vec<String>,
 }
 
 impl Pair {
     pub(crate) fn of(premise: &Premise, change: &Change) -> Self {
-        match change {
-            Change::Protocol(rival) => race(premise, *rival),
-            _ => Self {
-                plans: [premise.plan.clone(), changed(&premise.plan, change)],
-                remarks: Vec::from_iter(shape_remark(premise, change)),
-            },
+        let mut ours = premise.plan.clone();
+        let mut counted = premise.remark.clone();
+        match *change {
+            Change::Protocol(rival) => return race(premise, rival),
+            Change::Without(index) if let Some(at) = earlier_start(&ours, index) => {
+                ours.since = at;
+                counted = format!(
+                    "Counted from {}, when the fault could first matter.",
+                    tenths(at)
+                );
+            }
+            _ => {}
+        }
+
+        let theirs = changed(&ours, change);
+        Self {
+            plans: [ours, theirs],
+            counted,
+            remarks: Vec::from_iter(shape_remark(premise, change)),
         }
     }
+}
+
+/// Returns the time from which a fault can delay agreement, if the plan begins to count only later. The fault may be over by then, and
+/// look cheap.
+fn earlier_start(plan: &Plan, fault_index: usize) -> Option<SimTime> {
+    let commands = &plan.room.commands;
+    let fault_at = commands[fault_index].moment.at;
+    let news = commands
+        .iter()
+        .find(|given| given.moment.at >= fault_at && brings_news(&given.command));
+    let start = news.map_or(fault_at, |news| news.moment.at);
+    (matches!(plan.focus, Focus::Agreement | Focus::Guesses) && start < plan.since).then_some(start)
+}
+
+fn brings_news(command: &Command) -> bool {
+    command.adds_nodes()
+        || matches!(
+            command,
+            Command::Book { .. }
+                | Command::Delete(_)
+                | Command::Send { .. }
+                | Command::Request { .. }
+        )
 }
 
 /// Says that a shape does not last, if the nodes add links of their own.
@@ -194,6 +233,7 @@ fn race(premise: &Premise, rival: Entry) -> Pair {
     remarks.extend(partner_remark(own, &config, rival));
     Pair {
         plans: [ours, theirs],
+        counted: premise.remark.clone(),
         remarks,
     }
 }
