@@ -12,6 +12,7 @@ use crate::message::{HOME, NodeId, WireMessage};
 use crate::protocol::ProtocolConfig;
 
 pub use self::faults::Fault;
+pub(crate) use self::faults::TOLD_MAX as FAULTS_TOLD_MAX;
 pub(crate) use self::flight::flight_row;
 pub use self::flight::{FLIGHT_ROWS_MAX, FlightDetail, FlightRow, flights, progress};
 pub use self::frame::{Dot, Frame, frame};

@@ -15,7 +15,7 @@ use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::snapshot::{Snapshot, Status};
 use crate::page::action::{Action, PageAction};
-use crate::page::room::lasting_faults::LastingFault;
+use crate::page::room::lasting_faults::{LastingFault, open_end};
 
 /// The most chips. One more counts the other faults.
 const CHIPS_MAX: usize = 3;
@@ -42,7 +42,11 @@ pub(super) fn FaultsMenu(
         <>
             { "Faults" }
             if *fault_count > 0 {
-                <span class="fault-count"><span class="unseen">{ ", lasting: " }</span>{ fault_count }</span>
+                <span class="fault-count">
+                    <span class="unseen">{ ", lasting: " }</span>
+                    { fault_count }
+                    { open_end(*fault_count) }
+                </span>
             }
         </>
     };
@@ -105,7 +109,7 @@ fn FaultRows(
     }
 }
 
-/// The dialog with the faults of single links and nodes, the schedules, and the list of all that last.
+/// The dialog with the faults of single links and nodes, the schedules, and the list of those that last.
 pub(crate) fn faults_dialog(
     dispatch: &Callback<Action>,
     snapshot: &Rc<Snapshot>,
@@ -166,7 +170,7 @@ pub(super) fn FaultChips(FaultChipsProps { dispatch, faults }: &FaultChipsProps)
             <>{ for faults[..shown_count].iter().map(chip) }</>
             if shown_count < faults.len() {
                 <button type="button" class="chip other-faults" onclick={act.reform(|_| PageAction::MoreFaults)}>
-                    { format!("{} more…", faults.len() - shown_count) }
+                    { format!("{}{} more…", faults.len() - shown_count, open_end(faults.len())) }
                 </button>
             }
         </Toolbar>

@@ -5,7 +5,7 @@ use crate::network::{LinkSelector, LinkSetting, Links};
 use crate::simulation::Simulation;
 
 /// The most faults in the list.
-const TOLD_MAX: usize = 40;
+pub(crate) const TOLD_MAX: usize = 40;
 
 /// A network fault that the user has caused.
 #[derive(Clone, Debug, PartialEq, Eq)]

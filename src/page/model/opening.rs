@@ -332,6 +332,7 @@ impl Model {
         let sweep = opened.sweep.clone();
         let echo = format!("{what}: {}", opened.title);
         self.overlays.dialog = None;
+        self.flooding_room = None;
         let left = self.begin(Session::opened(opened));
         if stored_at.is_none() {
             self.keep_as_previous(Some(&interrupted.unwrap_or(left)));

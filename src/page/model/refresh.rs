@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::Model;
 use super::changes::Change;
 use super::state::LOG_ROWS_MAX;
+use super::state::ParkedRun;
 use crate::analysis::why::{why, why_alive};
 use crate::base::time::{SimTime, Span};
 use crate::display::geometry::{Density, FULL_CARDS_MAX};
@@ -52,8 +53,10 @@ impl Model {
         let history = &self.session.history;
         let mut strip = timeline::strip_without_points(history);
         strip.before = self.stored_runs.before().map(str::to_owned);
-        strip.can_undo = history.next_to_undo().is_some()
-            || strip.before.is_none() && self.restarts.can_go_back();
+        // *Undo* is named after the stored run before this one only if it leads there.
+        let is_unnamed = |run: &ParkedRun| strip.before.is_none() || run.stored_at.is_none();
+        strip.can_undo =
+            history.next_to_undo().is_some() || self.restarts.latest().is_some_and(is_unnamed);
         strip.can_redo = history.can_redo_edit() || !self.restarts.undone.is_empty();
         keep_if_equal(&mut self.strip, strip);
     }

@@ -13,10 +13,10 @@ use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
 use crate::scenario::showcase::Showcase;
 
-/// The most runs that wait in memory behind *Start afresh*. Earlier ones come back from the storage, without their forks.
+/// The most runs that wait in memory behind a restart. Earlier ones come back from the storage, without their forks.
 const RESTARTS_MAX: usize = 3;
 
-/// The runs on both sides of *Start afresh* or of a new seed, the nearest last.
+/// The runs on both sides of a restart, the nearest last. *Start afresh*, a new seed and a fitted room are restarts.
 #[derive(Default)]
 pub(super) struct Restarts {
     replaced: Vec<ParkedRun>,
@@ -24,8 +24,9 @@ pub(super) struct Restarts {
 }
 
 impl Restarts {
-    pub(super) fn can_go_back(&self) -> bool {
-        !self.replaced.is_empty()
+    /// Returns the run to which *Undo* goes back.
+    pub(super) fn latest(&self) -> Option<&ParkedRun> {
+        self.replaced.last()
     }
 
     /// Keeps *Undo* and *Redo* from bringing back a first minute that the visitor has closed.
@@ -42,6 +43,7 @@ impl Model {
         match Session::scenario(scenario, seed) {
             Ok(session) => {
                 self.texts.notes.clear();
+                self.flooding_room = None;
                 let left = self.begin(session);
                 self.say_how_to_get_back();
                 Some(left)
@@ -110,7 +112,17 @@ impl Model {
             flooding.as_ref(),
         );
         self.flooding_room = flooding;
+
+        let is_other_number = self.story.room.chosen_protocol == Some(entry);
+        let view = self.stage.view;
+        let wants_rules = self.story.wants_rules;
         self.begin_fitted(fitted);
+        // The visitor is still at the rules, to try the next value.
+        if is_other_number {
+            self.show_view(view);
+            self.story.wants_rules = wants_rules;
+            self.changed(Change::Run);
+        }
     }
 
     /// Opens a protocol's scenario, or only its room if the visitor has chosen other options, of which its story would be false.
@@ -144,6 +156,7 @@ impl Model {
         self.texts.notes.clear();
         let earlier = std::mem::take(&mut self.restarts.replaced);
         let left = self.begin(session);
+        self.say_how_to_get_back();
         self.keep_as_previous(Some(&left));
         self.park_for_undo(earlier, Some(left));
         self.bar.last_line = Some(format!("protocol {}", self.session.run().choice()));
@@ -180,11 +193,7 @@ impl Model {
         let mut restarts = std::mem::take(&mut self.restarts);
         let (ahead, behind, done) = match way {
             Travel::Back => (&mut restarts.replaced, &mut restarts.undone, "went back to"),
-            Travel::On => (
-                &mut restarts.undone,
-                &mut restarts.replaced,
-                "started afresh again",
-            ),
+            Travel::On => (&mut restarts.undone, &mut restarts.replaced, "went on to"),
         };
         let Some(parked) = ahead.pop() else {
             self.restarts = restarts;

@@ -2,7 +2,7 @@
 
 use crate::base::english::capital;
 use crate::command::{Command, Scope};
-use crate::display::snapshot::{Fault, Snapshot};
+use crate::display::snapshot::{FAULTS_TOLD_MAX, Fault, Snapshot};
 use crate::history::runs::History;
 use crate::network::LinkSetting;
 use crate::page::chosen::chosen_protocol;
@@ -35,10 +35,18 @@ pub(crate) fn lasting_faults(history: &History, snapshot: &Snapshot) -> Vec<Last
         label: schedule.line.clone(),
         end: format!("calm {}", schedule.number),
     });
-    of_links
-        .chain(chosen_latency(history))
-        .chain(schedules)
-        .collect()
+    // Only the first chips are shown. The dialog lists all faults but the latency.
+    let latency = chosen_latency(history).into_iter();
+    latency.chain(of_links).chain(schedules).collect()
+}
+
+/// Returns a plus if a list of so many faults may have been cut short.
+pub(crate) fn open_end(fault_count: usize) -> &'static str {
+    if fault_count >= FAULTS_TOLD_MAX {
+        "+"
+    } else {
+        ""
+    }
 }
 
 /// Returns the commands of *Repair everything*. They also bring back the dead and the frozen.

@@ -4,12 +4,15 @@ use std::collections::BTreeSet;
 
 use super::{Tab, UNDO, caption, open};
 use crate::display::snapshot::Status;
-use crate::page::action::{Action, PageAction, TimeAction};
+use crate::page::action::{Action, PageAction, RoomAction, TimeAction, View};
 use crate::page::joining::add_node_command;
+use crate::page::model::Event;
 use crate::page::room::fit::{FITTED_MAX, fitted_config};
-use crate::page::room::lasting_faults::repair_commands;
+use crate::page::room::lasting_faults::{open_end, repair_commands};
 use crate::page::room::rule_numbers::RulePiece;
+use crate::page::room_view::RulesFold;
 use crate::protocol::guide::{Entry, entries};
+use crate::scenario::link::Extent;
 use crate::scenario::showcase::Timing;
 
 pub(super) fn named(name: &str) -> Entry {
@@ -353,7 +356,70 @@ fn a_room_that_has_grown_has_no_numbers_of_its_own_to_show() {
 fn repair_everything_ends_more_faults_than_are_listed() {
     let mut tab = open("?explore");
     tab.give("new 45; hold 8001 -> 8002..8050; loss 30%");
+    assert_eq!(open_end(chips(&tab).len()), "+");
     let commands = repair_commands(&tab.model.session.history);
     tab.give(&commands.join("; "));
-    assert_eq!(chips(&tab).len(), 0);
+    assert_eq!((chips(&tab).len(), open_end(0)), (0, ""));
+}
+
+#[test]
+fn another_number_leaves_the_view_and_the_rules_as_they_are() {
+    let mut tab = open("?explore");
+    choose(&mut tab, named("gossipsub"));
+    tab.act(Action::View(View::Picture));
+    tab.act(Action::Room(RoomAction::ShowRules(true)));
+    let RulePiece::Number(number) = tab.model.story.room.numbers.rules[0].1[1].clone() else {
+        panic!()
+    };
+
+    tab.act(number.values[0].action.clone());
+    let look = |tab: &Tab| (tab.model.stage.view, tab.model.story.room.rules_fold);
+    assert_eq!(look(&tab), (View::Picture, RulesFold::Open));
+    choose(&mut tab, named("swim"));
+    assert_eq!(look(&tab), (View::Both, RulesFold::OpenIfTheyFit));
+}
+
+#[test]
+fn flooding_does_not_get_the_settings_of_another_room() {
+    let link = open("?scenario=tell-a-few")
+        .model
+        .session
+        .link(Extent::Moment, None);
+    let other_rooms = [
+        Event::Act(super::scenario("tell-a-few").into()),
+        Event::Address(format!("#{link}")),
+    ];
+    for other_room in other_rooms {
+        let mut tab = open("?explore");
+        tab.give("set ttl 1");
+        choose(&mut tab, named("swim"));
+        tab.send(other_room);
+        assert_eq!(tab.model.snapshot.nodes.len(), 16);
+
+        choose(&mut tab, named("flooding"));
+        assert!(tab.model.session.run().settings().ttl() > 1);
+    }
+}
+
+#[test]
+fn a_fit_says_how_to_get_back_and_undo_names_no_other_run() {
+    let mut tab = open("?explore");
+    tab.give("kill grace");
+    choose(&mut tab, named("swim"));
+    let echo = tab.model.bar.echo.text().to_string();
+    assert!(echo.contains("Undo brings back the previous run"), "{echo}");
+
+    // An untouched scenario is not stored, so the stored run before is not the one that Undo brings back.
+    tab.act(super::scenario("tell-a-few"));
+    choose(&mut tab, named("swim"));
+    assert!(tab.model.strip.can_undo && tab.model.strip.before.is_some());
+}
+
+#[test]
+fn a_chosen_latency_has_the_first_chip() {
+    let mut tab = open("?explore");
+    for line in ["loss 20%", "isolate ada", "latency 1s"] {
+        click(&mut tab, line);
+    }
+    assert_eq!(tab.model.story.room.faults[0].label, "Latency 1s");
 }
