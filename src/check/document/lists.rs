@@ -77,7 +77,9 @@ fn assigned(code: &Tokens<'_>, name: usize) -> Option<usize> {
 }
 
 fn end_of_statement(code: &Tokens<'_>, at: usize) -> usize {
-    let mut rest = code.onward(code.get(at).next).take(TOKENS_MAX);
+    // Beyond the end of the text, a place has no next one.
+    let second = code.get(at).next.max(at + 1);
+    let mut rest = code.onward(second).take(TOKENS_MAX);
     let next = rest.find(|it| code.is(*it, ";") || code.begins_statement(*it));
     next.unwrap_or(code.inside(code.get(at).parent).end)
 }

@@ -84,13 +84,16 @@ pub(crate) fn may_repeat(code: &str, method: &str) -> bool {
 }
 
 /// Returns the other mentions of the named function around a place.
-pub(super) fn callers(code: &Tokens<'_>, at: usize) -> Vec<usize> {
+fn callers(code: &Tokens<'_>, at: usize) -> Vec<usize> {
     // A function that creates the node makes a new one with each call.
     let keeps_node = |block: &usize| !code.inside(*block).any(|it| code.is(it, "Create"));
     let mut blocks = blocks_around(code, at).into_iter().take_while(keeps_node);
-    let Some(name) = blocks.find_map(|it| function_name(code, it)) else {
-        return Vec::new();
-    };
+    let name = blocks.find_map(|it| function_name(code, it));
+    name.map_or_else(Vec::new, |name| other_mentions(code, name))
+}
+
+/// Returns the other places of a function's name.
+pub(super) fn other_mentions(code: &Tokens<'_>, name: usize) -> Vec<usize> {
     let mentions = code
         .inside(0)
         .filter(|it| *it != name && code.text(*it) == code.text(name));
@@ -798,6 +801,12 @@ mod tests {
         ] {
             assert!(!is_plain(&format!("for range t.C {{¶{body}¶}}")), "{body}");
         }
+    }
+
+    #[test]
+    fn a_program_may_end_amid_an_assignment() {
+        let text = "for range time.Tick(d) {\nlist.Join(seeds)\nseeds =";
+        assert_eq!(plain_loops(text, "Join"), [2]);
     }
 
     #[test]

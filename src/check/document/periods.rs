@@ -1,8 +1,8 @@
 //! Tells which ticker or pause of a program in Go sets the time between two calls in a plain loop.
 
 use super::loops::{
-    blocks_around, callers, case_of, function_name, head, is_at_shutdown, keyword, only_pause,
-    repeated_calls,
+    blocks_around, case_of, function_name, head, is_at_shutdown, keyword, only_pause,
+    other_mentions, repeated_calls,
 };
 use super::tokens::Tokens;
 
@@ -76,14 +76,33 @@ fn waits_beyond_tick(code: &Tokens<'_>, call: usize, body: usize) -> bool {
             .filter(|block| *block > body);
         inner.any(|block| keyword(code, block).is_some_and(|start| code.is(start - 1, "go")))
     };
+    let is_pause = |at: usize| {
+        let is_after = code.is(at, "After") && code.owner(at) == Some("time");
+        code.is(at, "Sleep") || is_after && !is_timeout(code, at, body)
+    };
     let sleeps = code
         .inside(body)
-        .any(|at| code.is(at, "Sleep") && !is_at_shutdown(code, at) && !is_in_goroutine(at));
+        .any(|at| is_pause(at) && !is_at_shutdown(code, at) && !is_in_goroutine(at));
 
     let is_inner_loop = |block: &usize| *block > body && head(code, *block).first() == Some(&"for");
     let mut inner_loops = blocks_around(code, call).into_iter().filter(is_inner_loop);
     let is_receive = |at: usize| code.is(at, "<") && code.is(at + 1, "-");
     sleeps || inner_loops.any(|block| code.inside(block).any(is_receive))
+}
+
+/// Returns whether a `time.After` only limits the wait for something else: another case of its `select` is no shutdown.
+fn is_timeout(code: &Tokens<'_>, after: usize, body: usize) -> bool {
+    let innermost = blocks_around(code, after).into_iter().next();
+    let Some(select) = innermost.filter(|it| *it > body && head(code, *it) == ["select"]) else {
+        return false;
+    };
+    let colon_after = |at: usize| code.onward(at).find(|it| code.is(*it, ":"));
+    let starts = code
+        .onward(select + 1)
+        .filter(|at| code.is(*at, "case default"));
+    let cases = starts.filter_map(|case| Some(case..colon_after(case)?));
+    let (own, others): (Vec<_>, Vec<_>) = cases.partition(|case| case.contains(&after));
+    !own.is_empty() && others.iter().any(|case| !is_at_shutdown(code, case.end))
 }
 
 /// Returns whether the period of a ticker or pause is a parameter that hides a constant: some caller passes another value for it.
@@ -111,9 +130,10 @@ fn has_period_from_caller(code: &Tokens<'_>, timer: usize) -> bool {
         .filter(is_parameter)
         .filter(is_constant);
     hidden.any(|name| {
-        callers(code, timer)
-            .into_iter()
-            .any(|caller| code.is(caller + 1, "(") && !mentions(caller + 1, name))
+        let is_name = |at: usize| code.text(at) == name && code.is(at + 1, ", )");
+        let passes_other =
+            |caller: usize| code.is(caller + 1, "(") && !code.items(caller + 1).any(is_name);
+        other_mentions(code, function).into_iter().any(passes_other)
     })
 }
 
@@ -137,6 +157,11 @@ mod tests {
             "go func() { for range time.Tick(d) { report() } }()¶for range time.Tick(long) { JOIN }",
             "a := time.NewTicker(d)¶b := time.NewTicker(long)¶for {¶select {¶case <-a.C:¶report()¶case <-b.C:¶JOIN¶}¶}",
             "func rejoin(every time.Duration) { for range time.Tick(every) { JOIN } }¶const every = 5¶func main() { rejoin(long) }",
+            "func rejoin(every time.Duration) { for range time.Tick(every) { JOIN } }¶const every = 5¶func main() { rejoin(9 * every) }",
+            "func run(every time.Duration) { memberlist.Create(c); for range time.Tick(every) { JOIN } }¶const every = 5¶run(long)",
+            "for range time.Tick(d) {¶JOIN¶<-time.After(long)¶}",
+            "for range time.Tick(d) {¶JOIN¶select {¶case <-time.After(long):¶case <-ctx.Done():¶return¶}¶}",
+            "t := time.NewTicker(d)¶for {¶select {¶case <-t.C:¶JOIN¶<-time.After(long)¶case <-other:¶}¶}",
         ] {
             assert_eq!(misleading(text), [1], "{text}");
         }
@@ -146,6 +171,7 @@ mod tests {
     fn the_ticker_that_a_loop_waits_for_does_not() {
         for text in [
             "for range time.Tick(d) { JOIN }",
+            "t := time.NewTicker(d)¶for {¶select {¶case <-t.C:¶JOIN¶case <-time.After(long):¶warn()¶}¶}",
             "t := time.NewTicker(d)¶for {¶<-t.C¶for _, s := range seeds { list.Join([]string{s}) }¶}",
             "for range time.Tick(d) {¶go func() {¶time.Sleep(jitter)¶JOIN¶}()¶}",
             "go rejoin(time.NewTicker(d))¶func rejoin(t *time.Ticker) { for range t.C { JOIN } }",
