@@ -336,7 +336,7 @@ impl DotReader<'_> {
 
 /// Returns a label as plain text, without line breaks, tags and ports; empty if it is a placeholder such
 /// as `\N`.
-fn plain(label: &str) -> String {
+pub(super) fn plain(label: &str) -> String {
     let mut text = String::new();
     let mut rest = label;
     while let Some(c) = rest.chars().next() {

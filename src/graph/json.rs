@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use serde_json::{Map, Value};
 
 use super::builder::{GraphBuilder, Location, Read, Refusal, refusal, refuse, too_many};
-use super::{heading, json_doubts, list, literal, members};
+use super::{dot, heading, json_doubts, list, literal, members};
 use crate::base::english::counted;
 
 /// The most commas of a text, which has at most one value more.
@@ -274,6 +274,10 @@ fn read_graphviz(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
         let id = object.get("_gvid").and_then(scalar).ok_or_else(unknown)?;
         let node = builder.node(&id, Location::File)?;
         builder.call(node, object["name"].as_str().unwrap_or_default());
+        builder.call(
+            node,
+            &dot::plain(object["label"].as_str().unwrap_or_default()),
+        );
     }
 
     for (at, link) in list_of(map, LINKS).into_iter().flatten().enumerate() {
@@ -282,6 +286,15 @@ fn read_graphviz(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
             return no_link(at, "no tail and head among the objects");
         };
         builder.edge(tail, head, Location::File)?;
+        if let Some(fields) = link.as_object() {
+            // Graphviz adds its own fields, which only tell how to draw the link.
+            let is_data = |key: &&String| {
+                !key.starts_with('_') && !["tail", "head", "pos"].contains(&key.as_str())
+            };
+            for key in fields.keys().filter(is_data) {
+                builder.skip_field(key);
+            }
+        }
     }
     Ok(())
 }

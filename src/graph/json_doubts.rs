@@ -1,5 +1,7 @@
 //! Notices JSON that reads as one kind of graph, but may be meant as another. The reading stays, and gets a note.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Map, Value};
 
 const LINK_FORM: &str = r#"write each link as {"source": "a", "target": "b"}"#;
@@ -68,15 +70,14 @@ pub(super) fn of_matrix(rows: &[Value]) -> Option<String> {
 
 /// Returns whether each row has the indexes of other rows that have its own index too.
 pub(super) fn are_neighbours(rows: &[Value]) -> bool {
-    let names_back = |at: usize, neighbour: &Value| {
-        let index = neighbour.as_u64().and_then(|it| usize::try_from(it).ok());
-        let row = index.filter(|it| *it != at).and_then(|it| rows.get(it));
-        // The rows of a real list of links are short, and those of a hostile one must not take long.
-        row.is_some_and(|row| cells(row).take(100).any(|it| *it == at))
+    let pairs = (0..)
+        .zip(rows)
+        .flat_map(|(at, row)| cells(row).map(move |neighbour| Some((at, neighbour.as_u64()?))));
+    let Some(pairs) = pairs.collect::<Option<BTreeSet<(u64, u64)>>>() else {
+        return false;
     };
-    let mut numbered = rows.iter().enumerate();
-    rows.iter().all(Value::is_array)
-        && numbered.all(|(at, row)| cells(row).all(|it| names_back(at, it)))
+    let is_mutual = |&(a, b): &(u64, u64)| a != b && pairs.contains(&(b, a));
+    rows.iter().all(Value::is_array) && pairs.iter().all(is_mutual)
 }
 
 /// Returns three or more rows that have only zeros and ones, also in quotes. An empty cell is a zero. Some row is longer than a link.
@@ -227,6 +228,26 @@ mod tests {
         );
         assert_eq!(graph.labels, ["ada", "bob", "lonely"]);
         assert_eq!(graph.links, [(0, 1)]);
+    }
+
+    #[test]
+    fn the_json_of_graphviz_has_labels_like_its_dot_and_names_what_is_left_out() {
+        let graph = read(
+            r#"{"_subgraph_cnt":0,"objects":[{"_gvid":0,"name":"n1","label":"Ada"},{"_gvid":1,"name":"bob","label":"\\N"}],
+            "edges":[{"_gvid":0,"tail":0,"head":1,"weight":"5"}]}"#,
+        );
+        assert_eq!(graph.labels, ["Ada", "bob"]);
+        assert!(graph.notes.concat().contains("weight"), "{:?}", graph.notes);
+    }
+
+    #[test]
+    fn a_node_may_list_any_number_of_neighbours() {
+        let mut rows = vec![vec![0]; 121];
+        rows[0] = Vec::from_iter(1..=120);
+        assert_eq!(
+            read(&format!(r#"{{"adjacency":{rows:?}}}"#)).links.len(),
+            120
+        );
     }
 
     #[test]
