@@ -180,6 +180,10 @@ impl Simulation {
     /// Changes the protocols of all nodes, and forgets the requests and polls so far. Dead nodes adopt the protocols on restart. The
     /// length of a round follows the protocols, unless it was set explicitly.
     fn run_protocols(&mut self, choice: ProtocolConfig) {
+        // Another membership protocol counts its incarnations afresh.
+        if choice.about_membership().name != self.choice.about_membership().name {
+            self.noted_objections.clear();
+        }
         self.choice = choice;
         self.requests = Rc::default();
         self.begin_watch();

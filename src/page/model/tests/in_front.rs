@@ -7,6 +7,7 @@ use super::{Tab, UNDO, caption, open};
 use crate::base::time::SimTime;
 use crate::display::geometry::table::TableColumns;
 use crate::display::snapshot::cards::CardView;
+use crate::journal::note::Note;
 use crate::page::action::{Action, PageAction, View};
 use crate::page::caption::Button;
 use crate::page::joining::add_node_command;
@@ -220,6 +221,20 @@ fn a_state_ends_when_the_node_stops_or_dies() {
     let mut tab = settled(named("cyclon"));
     click(&mut tab, "kill all");
     assert_eq!(states(&tab), BTreeSet::new());
+}
+
+#[test]
+fn an_objection_is_in_the_log_again_after_another_membership_protocol() {
+    let mut tab = settled(named("swim"));
+    let config = tab.model.snapshot.choice;
+    let objection = "freeze grace; run 6s; thaw grace; run 30s";
+    tab.give(&format!(
+        "{objection}; protocol flooding over fixed; protocol {config}; run 30s; {objection}"
+    ));
+
+    let journal = tab.model.session.run().journal();
+    let is_objection = |number: &u64| journal.note(*number) == Some(Note::Objection(1));
+    assert_eq!((0..journal.length()).filter(is_objection).count(), 2);
 }
 
 #[test]
