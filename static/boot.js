@@ -88,8 +88,9 @@ function showProgress(share) {
 async function styles() {
   await window.lateStyles;
   areStylesLate = false;
-  // static/styles/base.css sets it.
-  if (getComputedStyle(document.documentElement).getPropertyValue("--bg")) return;
+  const style = getComputedStyle(document.documentElement);
+  // static/styles/base.css sets the property. In a hidden frame, Firefox computes no style at all.
+  if (style.getPropertyValue("--bg") || style.length === 0) return;
   throw await window.watercooler.faultOfStyles(styleSheet.href);
 }
 

@@ -7,6 +7,18 @@ function showNote(text) {
   for (const note of document.querySelectorAll(".figure-note")) if (note.textContent !== text) note.textContent = text;
 }
 
+/**
+ * Says why the figures cannot start.
+ * @param {Error & { isUnanswered?: boolean }} fault
+ * @returns {string}
+ */
+function reasonFor(fault) {
+  if (!window.watercooler) return "The simulator's loader is missing.";
+  if (fault.isUnanswered && location.protocol === "file:") return "To move, it needs a web server, and not a file.";
+  if (fault.isUnanswered && self.origin === "null") return "This frame is sandboxed; open the page on its own.";
+  return fault.message;
+}
+
 /** @param {DOMStringMap} files The addresses of the program and of its JavaScript, its size, and whether the site is released. */
 async function startFigures({ js, wasm, size, released }) {
   const onProgress = (share) => showNote(`Loading the simulator${share > 0 ? `: ${Math.floor(share * 100)}%` : "…"}`);
@@ -17,7 +29,7 @@ async function startFigures({ js, wasm, size, released }) {
     keepOffline();
   } catch (fault) {
     console.error(fault);
-    const reason = window.watercooler ? fault.message : "The simulator's loader is missing.";
+    const reason = reasonFor(fault);
     const isUpdatePossible = fault.isMissing || !window.watercooler;
     showNote(
       `This is a still picture. ${reason}${isUpdatePossible ? " If the site has just been updated, reload the page." : ""}`,

@@ -46,10 +46,15 @@
       return fault(`${sentence} ${advice}`, { cause, mayPass: false });
     }
 
-    const encoding = firstAnswer?.headers.get("content-encoding");
+    return (await blockedByPolicy(path, cause)) ?? interrupted(path, firstAnswer, cause);
+  }
+
+  /** Returns the fault of a file that has not arrived whole. `response` is undefined if not even its headers have. */
+  function interrupted(path, response, cause) {
+    const encoding = response?.headers.get("content-encoding");
     const lack = `${nameOf(path)} did not arrive. Please check your connection.`;
     const doubt = encoding ? ` If that works, the host may be wrong to call the file ${encoding}.` : "";
-    return (await blockedByPolicy(path, cause)) ?? fault(lack + doubt, { cause, isUnanswered: true });
+    return fault(lack + doubt, { cause, isUnanswered: !response });
   }
 
   /** Returns a fault if a security policy has blocked the latest request for a file. */
@@ -130,7 +135,7 @@
   /** Reads a program to its end, and returns its chunks. */
   async function readProgram(path, response, size, onBytes) {
     const reader = response.body.getReader();
-    const read = () => reader.read().catch(async (cause) => Promise.reject(await unanswered(path, cause)));
+    const read = () => reader.read().catch((cause) => Promise.reject(interrupted(path, response, cause)));
     const chunks = [];
     let received = 0;
     for (let chunk = await read(); !chunk.done; chunk = await read()) {
