@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { brotliCompressSync, constants } from "node:zlib";
 import { nameByContent } from "./names.mjs";
-import { pictureTags } from "./preview.mjs";
+import { addPreviewPictures } from "./preview.mjs";
 
 const site = process.env.TRUNK_STAGING_DIR;
 const page = join(site, "index.html");
@@ -67,7 +67,7 @@ async function finishRelease() {
   joinStyles(folder);
   nameByContent(folder);
   addBrotliCopy();
-  replaceInPage("</head>", `${pictureTags(process.env.SITE_URL, readdirSync(site))}</head>`);
+  addPreviewPictures(process.env.SITE_URL, site);
 
   // Browsers look for updates of a service worker at its old address.
   copyFileSync("static/offline.js", join(site, "offline.js"));

@@ -13,7 +13,6 @@ import { fileURLToPath } from "node:url";
 import { buildSync } from "../../editor/node_modules/esbuild/lib/main.js";
 import { Marked, Renderer } from "../../editor/node_modules/marked/lib/marked.esm.js";
 import { APP, documents, groups, plain, read, releasedAnchors, ROOT, target } from "./documents.mjs";
-import { pictureTags } from "./preview.mjs";
 
 const START = "manual.html";
 /** The address of the manual in 0.3.0. */
@@ -81,7 +80,6 @@ function withProgram(document) {
     `<meta name="description" content="${description}">`,
     `<meta property="og:title" content="${escape(document.title)}">`,
     `<meta property="og:description" content="${description}">`,
-    pictureTags(process.env.SITE_URL, [...files.keys()], "picture-gossip-close-flooding"),
   ];
   return {
     policy: /content="(default-src[^"]+)"/.exec(app)[1],
