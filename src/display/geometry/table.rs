@@ -21,8 +21,6 @@ const GAP: f64 = 0.4;
 /// The widths of a usual version, and of a failure detector's usual opinion.
 const VERSION: f64 = 1.7;
 const OPINION: f64 = 4.0;
-/// The smallest letters of a title.
-const SCALE_MIN: f64 = 0.7;
 
 /// The widest content of the tables in a room.
 #[derive(Clone, Copy, Debug, Default)]
@@ -137,7 +135,7 @@ impl TableColumns {
     /// Returns the smaller size of letters that keeps a title whole beside a note; `None` if it fits, or is long enough to be cut.
     pub(crate) fn title_scale(self, title: &str, note: &str) -> Option<f64> {
         let shrinks = !self.fits(title, note) && title.chars().count() <= WHOLE_TITLE_LETTERS;
-        shrinks.then(|| (self.beside(note) / width_of(title)).max(SCALE_MIN))
+        shrinks.then(|| self.beside(note) / width_of(title))
     }
 }
 

@@ -91,7 +91,8 @@ fn book_row(props: &BooksTableProps, row: &TableRow) -> Html {
     let title = shown_title(row);
 
     let mut columns = props.columns.with_name(&origin.name);
-    if is_own {
+    let is_editable = is_own && props.can_edit;
+    if is_editable {
         columns = columns.of_own_row();
     }
 
@@ -121,7 +122,7 @@ fn book_row(props: &BooksTableProps, row: &TableRow) -> Html {
         <tr key={key_of(origin.id)} {style} {class}>
             <th scope="row" class="origin who" translate="no" title={origin_name.clone()}>{ origin_name }</th>
             <td class="port" translate="no">{ for origin.port }</td>
-            if is_own && props.can_edit {
+            if is_editable {
                 <OwnFavourite
                     dispatch={&props.dispatch}
                     holder={props.holder}
