@@ -541,6 +541,12 @@ mod tests {
     }
 
     #[test]
+    fn cards_that_scroll_on_a_projector_keep_their_log() {
+        let grid = projector((660.0, 400.0)).grid(24, needs_of(24));
+        assert!(grid.scrolls && grid.lines.log > 1, "{grid:?}");
+    }
+
+    #[test]
     fn tables_unfold_on_request_unless_they_are_whole_anyway() {
         let unfolded = |count| {
             let needs = CardNeeds {

@@ -102,6 +102,7 @@ fn nodes_that_talk_beyond_their_graph_get_a_note() {
         "protocol mail over memberlist; set peers 0; new a; new b; new c; link a b; link b c";
     for lines in [
         "open hub.csv\nrun 1m",
+        "open hub.csv\nset peers 8\nrun 1m",
         &hub_with_cuts(),
         &format!("{three}; link c a; run 1m"),
         &format!("{three}; link a b,c; run 1m"),

@@ -154,3 +154,20 @@ fn a_doubtful_judge_gets_a_row_of_its_own() {
             .contains("never \"up\"")
     );
 }
+
+#[test]
+fn a_search_of_the_playgrounds_protocol_is_forgotten_when_its_page_opens_again() {
+    let mut tab = open("?experiments=bugs");
+    let is_searching = |tab: &mut Tab| {
+        let hunt = tab.model.screens.write.hunt(&tab.model.route);
+        hunt.expect("the page has a search").is_running()
+    };
+    tab.send(Event::Act(
+        Action::Write(WriteAction::Bugs(BugAction::Search)).into(),
+    ));
+    assert!(is_searching(&mut tab));
+
+    tab.act(Action::Go(Place::Playground));
+    tab.back();
+    assert!(!is_searching(&mut tab));
+}
