@@ -1,4 +1,4 @@
-//! The live figures of *How gossip works*. Each computes and plays only while it is in sight.
+//! The live figures of *How gossip works*. Each plays only while it is in sight.
 
 use gloo_events::EventListener;
 use gloo_render::{AnimationFrame, request_animation_frame};

@@ -112,7 +112,7 @@ pub struct ComparisonData<'a> {
     pub comparison: &'a Rc<Comparison>,
     /// The other run, if there is one.
     pub other: Option<(&'a Rc<Snapshot>, &'a Animation)>,
-    /// The error in the setting that was typed into Compare; empty if there is none.
+    /// The error in the setting that was typed into *What if*; empty if there is none.
     pub refused: &'a AttrValue,
 }
 

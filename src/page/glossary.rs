@@ -294,7 +294,7 @@ pub const GLOSSARY: &[GlossaryEntry] = &[
     },
     GlossaryEntry {
         word: "Meter",
-        meaning: "The meter at the bottom right says how far the room has come, such as \"72% known\". What it counts depends on \
+        meaning: "The meter in the last row says how far the room has come, such as \"72% known\". What it counts depends on \
             the protocol: known favourites, right answers, or nodes that agree.",
         slug: None,
     },

@@ -212,7 +212,7 @@ fn the_page_of_protocols_is_current() {
     });
     let text = format!(
         "# Built-in protocols\n\nEach protocol with its rules, its paper, its options and a scenario that shows it. \
-         In the page, *Protocol* in the toolbar lists them too, and *Show me* plays the scenario.\n\n\
+         In the page, the protocol's name in the toolbar opens their list, and *Show me* plays the scenario.\n\n\
          A node runs two protocols: one spreads news, and one, after `over`, keeps track of the other nodes. Options follow the name \
          of their protocol: `protocol rumor pull counter 3 over swim helpers 2`. A profile changes the defaults of other options. \
          [References](references.md) lists the papers.\n\n\

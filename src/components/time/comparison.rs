@@ -1,4 +1,4 @@
-//! The Compare view: two runs at the same instant, their agreement in one chart, and their differences in words.
+//! *What if* with a typed change: two runs at the same instant, their agreement in one chart, and their differences in words.
 
 use std::rc::Rc;
 

@@ -162,7 +162,7 @@ impl Design {
                     ("film-suspected", "suspected"),
                     ("film-condemned", "once declared dead"),
                     ("film-call", "ping"),
-                    ("film-lost", "lost, one in five"),
+                    ("film-lost", "lost (one in five), or to the dead"),
                 ],
                 measures: &[
                     Measure {

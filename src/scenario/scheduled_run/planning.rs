@@ -291,8 +291,8 @@ impl ScheduledRun {
     }
 }
 
-/// Returns whether a command only brings about a state, and fails because that holds already or its node has left. If any other command
-/// is skipped, such as a split or a new book, the scenario no longer shows what its text says.
+/// Returns whether a command only brings about a state, so that it fails if that holds already, or if the visitor has taken its node
+/// out of play. If any other command is skipped, such as a split or a new book, the scenario no longer shows what its text says.
 fn fails_only_if_needless(command: &Command) -> bool {
     matches!(
         command,

@@ -88,7 +88,7 @@ impl CloseUp {
         figure
     }
 
-    /// Returns the legend, which holds still while the story plays. `about` is the name of its person.
+    /// Returns the legend. `about` is the name of its person.
     fn legend(&self, about: Option<&str>) -> Vec<(&'static str, String)> {
         let key = |class, words: &str| (class, words.to_owned());
         let mut keys = match (self.method, about) {
