@@ -965,3 +965,14 @@ fn a_command_in_the_middle_of_a_recording_keeps_the_rest_of_it() {
     run_to(&mut again, 6_000);
     assert_eq!(timetable(&again)[4..].len(), 2);
 }
+
+#[test]
+fn before_the_first_instant_the_room_is_empty() {
+    let history = lossy();
+    let count = |instant| history.checkpoint_before(instant).members().len();
+    assert_eq!(count(SimTime::ZERO), 0);
+    assert_eq!(
+        count(SimTime::from_micros(1)),
+        history.simulation().members().len()
+    );
+}

@@ -87,9 +87,6 @@ pub(super) fn chosen_latency(history: &History) -> Option<LastingFault> {
     if has_two_in_a_row || chosen_protocol(history.simulation()).is_some() {
         chosen.extend(beginning.iter().filter(sets_latency).skip(1));
     }
-    if chosen.is_empty() {
-        return None;
-    }
 
     // Each choice stands for one command: the room may have an equal one at the same instant.
     let mut is_chosen = |given: &&TimedCommand| {

@@ -358,6 +358,17 @@ mod tests {
     }
 
     #[test]
+    fn a_number_beside_a_word_has_a_label_of_its_own() {
+        let numbers = of("protocol rumor coin 2\nnew 3", Layer::Dissemination);
+        let mut options = numbers.more.iter();
+        let pair = options.find(|option| option.fields.len() == 2).unwrap();
+        assert_eq!(
+            [pair.fields[0].label, pair.fields[1].label],
+            [pair.label, "K"]
+        );
+    }
+
+    #[test]
     fn only_numbers_that_act_are_offered() {
         let labels = |protocol| {
             let numbers = all(of(

@@ -30,3 +30,14 @@ fn islands_are_fast_to_compute_if_all_nodes_know_each_other() {
     let islands = run.islands_among(vec![true; 200], &mut flights);
     assert_eq!((islands.count(), islands.of(199)), (1, Some(0)));
 }
+
+#[test]
+fn a_newcomer_that_asks_again_belongs_to_the_island_of_its_introducer() {
+    let count = |retry| {
+        let join = "protocol mail over swim\nnew a\nloss 100%\nnew b join a\nrun 5m";
+        room(&format!("set gossip 5s\nset retry-join {retry}\n{join}"))
+            .islands()
+            .count()
+    };
+    assert_eq!(["on", "off"].map(count), [1, 2]);
+}

@@ -256,7 +256,7 @@ fn of_check(model: &Model) -> Vec<Action> {
     actions
 }
 
-fn question(text: &str) -> Action {
+pub(super) fn question(text: &str) -> Action {
     Action::Safety(SafetyAction::Begin(Question {
         text: text.to_owned(),
         system: None,

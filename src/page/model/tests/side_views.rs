@@ -24,15 +24,15 @@ fn show(tab: &mut Tab, view: View) {
 }
 
 pub(super) fn words(tab: &Tab) -> Vec<String> {
+    words_within(tab, 1_100.0, 70.0)
+}
+
+/// Returns the words in a diagram of a width, whose lanes have a height.
+fn words_within(tab: &Tab, width: f64, lane: f64) -> Vec<String> {
     let lanes = &tab.model.lanes;
-    let shapes = lanes.annotations.words(
-        &lanes.seen,
-        Plan {
-            width: 1_100.0,
-            lane: 70.0,
-        },
-        1.0,
-    );
+    let shapes = lanes
+        .annotations
+        .words(&lanes.seen, Plan { width, lane }, 1.0);
     shapes
         .into_iter()
         .filter_map(|shape| match shape {
@@ -275,6 +275,34 @@ fn the_views_mark_the_hearers_of_the_book_unless_they_show_one_wave() {
     tab.act(Action::Follow(Some(wave)));
     assert_eq!(marks_in(&mut tab, View::Lanes), (None, 0));
     assert_eq!(marks_in(&mut tab, View::Matrix), of_book);
+}
+
+#[test]
+fn a_tight_diagram_leaves_it_to_the_bars_to_say_who_has_heard() {
+    let mut tab = after_a_loss_and_a_freeze();
+    show(&mut tab, View::Lanes);
+    let says_it = |(width, lane)| {
+        let words = words_within(&tab, width, lane);
+        words
+            .iter()
+            .any(|it| it.contains("hears") || it.contains("has not heard"))
+    };
+    assert_eq!(
+        [(1_100.0, 70.0), (1_100.0, 35.0), (399.0, 70.0)].map(says_it),
+        [true, false, false]
+    );
+}
+
+#[test]
+fn a_book_that_needs_another_round_has_that_on_the_lane_of_its_owner() {
+    let mut tab = open("?explore");
+    tab.give("run 12s; loss 100%; book ada Kim; run 7s; loss 0%; run 9s");
+    show(&mut tab, View::Lanes);
+    assert!(
+        words(&tab).contains(&"next round".to_owned()),
+        "{:?}",
+        words(&tab)
+    );
 }
 
 #[test]

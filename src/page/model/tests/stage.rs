@@ -152,6 +152,19 @@ fn present_gives_the_keys_to_the_stage() {
 }
 
 #[test]
+fn only_the_first_example_of_check_takes_the_focus_to_its_answer() {
+    let mut model = open("?check").model;
+    let mut moves_focus = |text| {
+        model.update(Event::Act(super::offers::question(text).into()));
+        model
+            .take_effects()
+            .contains(&Effect::Focus("check-answer".to_owned()))
+    };
+    assert!(moves_focus("cluster-node-timeout 5000"));
+    assert!(!moves_focus("cluster-node-timeout 9000"));
+}
+
+#[test]
 fn on_the_stage_the_command_bar_closes_after_a_command_that_worked() {
     let mut tab = open("?present=1");
     tab.act(Action::Focus("command-input"));
