@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{Tab, UNDO, caption, open};
+use crate::base::time::Span;
 use crate::display::snapshot::Status;
 use crate::page::action::{Action, PageAction, RoomAction, TimeAction, View};
 use crate::page::joining::add_node_command;
@@ -391,13 +392,13 @@ fn flooding_does_not_get_the_settings_of_another_room() {
     ];
     for other_room in other_rooms {
         let mut tab = open("?explore");
-        tab.give("set ttl 1");
+        tab.give("set gossip 7s");
         choose(&mut tab, named("swim"));
         tab.send(other_room);
         assert_eq!(tab.model.snapshot.nodes.len(), 16);
 
         choose(&mut tab, named("flooding"));
-        assert!(tab.model.session.run().settings().ttl() > 1);
+        assert_ne!(tab.model.session.run().round(), Span::from_secs(7));
     }
 }
 

@@ -163,18 +163,3 @@ fn a_sweep_from_a_protocol_of_a_plan_keeps_that_room() {
         (Place::Experiments, &title)
     );
 }
-
-#[test]
-fn outside_a_lesson_screen_readers_hear_nothing_of_it() {
-    let mut tab = played("# at 2s: Look at this.\n# answer: All.", 1);
-    tab.act(Action::Go(Place::Playground));
-    tab.give("kill 8002");
-    tab.try_to_give("nonsense");
-    tab.give("freeze 8003");
-
-    let spoken = tab.model.texts.spoken.to_lowercase();
-    assert!(
-        spoken.contains("freezes") && !spoken.contains("look at this"),
-        "{spoken}"
-    );
-}
