@@ -97,7 +97,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         Tab::Log | Tab::Node => log_panel(props),
         Tab::Flights => in_flight_panel(props),
         Tab::Send => send_panel(props),
-        // The page has these in the Faults menu and in Compare; programs that use this library can still ask for them here.
+        // The page has these in the Faults menu and in What if; programs that use this library can still ask for them here.
         Tab::Faults => faults_panel(props),
         Tab::History => history_panel(props),
     };

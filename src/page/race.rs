@@ -1,4 +1,4 @@
-//! Compare as a race: one book in two runs, with what each has achieved and what it has cost.
+//! *What if* as a race: one book in two runs, with what each has achieved and what it has cost.
 
 use std::rc::Rc;
 

@@ -53,7 +53,7 @@ pub(crate) struct RoomView {
     pub outsider: Option<NodeId>,
     /// The subject is a node that is down, or that others doubt.
     pub asks_who_is_alive: bool,
-    /// The race in Compare, if a book is followed.
+    /// The race in *What if*, if a book is followed.
     pub race: Option<Rc<Race>>,
     /// The seats of a small room.
     pub seats: Option<Rc<SeatPlan>>,

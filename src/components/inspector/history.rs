@@ -1,4 +1,4 @@
-//! The menu of runs in Compare: those of this session as a tree, and those that the browser has stored.
+//! The menu of runs in *What if*: those of this session as a tree, and those that the browser has stored.
 
 use yew::prelude::*;
 
@@ -83,7 +83,7 @@ fn run_list(dispatch: &Callback<Action>, panel: &PanelData) -> Html {
 
 /// A run of this session, with buttons that open, compare and delete it.
 fn session_run_item(dispatch: &Callback<Action>, run: &RunRow, can_delete: bool) -> Html {
-    // A run that was only compared has not moved itself: Compare works on a copy.
+    // A run that was only compared has not moved itself: What if works on a copy.
     let progress = if run.live_at == SimTime::ZERO && run.sent == 0 {
         "not started".to_owned()
     } else {

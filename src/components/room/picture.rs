@@ -59,7 +59,7 @@ pub(crate) struct PictureProps {
     pub is_still: bool,
     /// The dark theme is on; canvases read their colours again when this changes.
     pub is_dark: bool,
-    /// Its side in Compare, if it is one of two pictures. Neither of the two has tools, and the other run's picture takes no commands.
+    /// Its side in *What if*, if it is one of two pictures. Neither of the two has tools, and the other run's picture takes no commands.
     pub side: Option<Side>,
 }
 

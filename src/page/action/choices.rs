@@ -40,8 +40,7 @@ impl View {
         Self::Compare,
     ];
 
-    /// The kinds of views, in the order of their buttons; [`Both`](Self::Both) stands for the room. Compare has a button only once there
-    /// is a second run.
+    /// The kinds of views, in the order of their buttons; [`Both`](Self::Both) stands for the room.
     pub const KINDS: [Self; 6] = [
         Self::Both,
         Self::Matrix,

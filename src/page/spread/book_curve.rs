@@ -254,7 +254,7 @@ fn short_list(mut names: Vec<String>) -> String {
 pub(crate) struct Bill {
     /// The number that the meter shows.
     pub messages: u64,
-    /// The number that Compare shows once all have heard.
+    /// The number that *What if* shows once all have heard.
     pub until_all_heard: Option<u64>,
     /// All had heard once before. Then a node came, or forgot the book.
     pub had_all_heard_earlier: bool,

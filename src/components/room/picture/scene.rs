@@ -193,7 +193,7 @@ impl NodeLayout {
         } else {
             Layout::automatic(node_count)
         });
-        // In Compare the rows keep their length when the picture changes its size.
+        // In What if the rows keep their length when the picture changes its size.
         let square = picture
             .side
             .map(|_| node_count.saturating_sub(1).isqrt() + 1);

@@ -58,7 +58,7 @@ pub(super) struct SvgRoomProps {
     pub size: (f64, f64),
     /// What the playground draws attention to.
     pub room_view: Rc<RoomView>,
-    /// It leaves the element ids to the other picture in Compare.
+    /// It leaves the element ids to the other picture in *What if*.
     pub omits_element_ids: bool,
 }
 

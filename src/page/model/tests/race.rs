@@ -1,4 +1,4 @@
-//! Tests of Compare as a race, in the playground and in a lesson.
+//! Tests of *What if* as a race, in the playground and in a lesson.
 
 use super::browser::Tab;
 use super::open;
