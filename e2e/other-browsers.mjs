@@ -11,6 +11,7 @@ import { launchWebKit } from "./support/webkit.mjs";
 
 const [name] = process.argv.slice(2);
 const OUT = fileURLToPath(new URL("./out/", import.meta.url));
+const ROOM_MENU = "Cards or picture, layout, zoom and inspector";
 
 const clock = (page) => page.evaluate(() => document.querySelector(".time")?.title);
 const badge = (page) => page.text(".badge");
@@ -40,7 +41,7 @@ const underlines = () =>
 
 async function fingerprint(page) {
   if ((await page.text("#panel")) === undefined) {
-    await page.press("Other actions");
+    await page.press(ROOM_MENU);
     await page.press("Inspector");
   }
   await page.press("Run");
@@ -89,6 +90,7 @@ async function walk(browser, site) {
 
   // A link to this moment.
   await page.press("Share");
+  await page.press("What the link opens");
   await page.press("This moment");
   await becomes(() => page.value("#share-link"), /#w\d+\./);
   const link = await page.value("#share-link");
@@ -101,7 +103,7 @@ async function walk(browser, site) {
 
   // In Safari a click in a menu does not focus its button.
   await other.press("Close the inspector");
-  await other.press("Cards or picture, layout, zoom and inspector");
+  await other.press(ROOM_MENU);
   await other.press("Zoom in");
   await becomes(() => other.evaluate(() => document.querySelectorAll(".picture.enlarged").length), 1);
 
