@@ -976,3 +976,22 @@ fn before_the_first_instant_the_room_is_empty() {
         history.simulation().members().len()
     );
 }
+
+#[test]
+fn a_restart_whose_setting_was_undone_keeps_the_next_command_in_another_restart() {
+    let mut history = history("new 4");
+    run_to(&mut history, 1_000);
+    history.vary(&[(None, command("loss 50%"))]).unwrap();
+    // Without its parent, Undo cannot leave the restart.
+    history.delete(RunId(0)).unwrap();
+    assert!(history.begin_undo_edit().is_some());
+    history.arrive().unwrap();
+
+    give(&mut history, "kill 8001");
+    history.vary(&[(None, command("latency 2ms"))]).unwrap();
+    let lines = timetable(&history).join("\n");
+    assert!(
+        lines.contains("kill 8001") && !lines.contains("loss"),
+        "{lines}"
+    );
+}

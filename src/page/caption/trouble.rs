@@ -260,7 +260,7 @@ pub(super) fn remembering(run: &Simulation) -> Option<Button> {
 /// Says why a book is stuck, if the headline does not: it is about something else than books, or it only counts who has heard.
 pub(super) fn stuck_book(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let is_about_other_things = headline.pace == Pace::Live;
-    if !has_no_schedule(facts) || !is_about_other_things && headline.has_result() {
+    if !is_about_other_things && headline.has_result() {
         return None;
     }
 

@@ -1,7 +1,7 @@
 //! The parts of the playground that keep it calm: lasting faults, the rules' fold, the last command, and the first rumor's pace.
 
 use super::{Tab, UNDO, open};
-use crate::page::action::{Action, BarAction, PageAction, RoomAction, View};
+use crate::page::action::{Action, BarAction, PageAction, RoomAction, TimeAction, View};
 use crate::page::model::echo::Echo;
 use crate::page::room_view::RulesFold;
 
@@ -199,4 +199,30 @@ fn a_loss_is_not_blamed_for_an_earlier_split() {
         tab.model.caption().headline(),
         "You set loss to 20%. Ada's next book still cannot reach everyone."
     );
+}
+
+#[test]
+fn a_playing_room_is_announced_once_and_not_from_behind_what_if() {
+    let announcements = |address: &str| {
+        let mut tab = open(address);
+        tab.give("run 12s; book ada Kim");
+        while tab.model.is_working() {
+            tab.frame();
+        }
+        tab.act(Action::Time(TimeAction::Play));
+        let mut spoken = vec![tab.model.texts.spoken.clone()];
+        for _ in 0..100 {
+            tab.wait(200);
+            spoken.push(tab.model.texts.spoken.clone());
+        }
+        spoken.dedup();
+        spoken.split_off(1)
+    };
+
+    let in_room = announcements("?explore");
+    assert!(
+        matches!(&in_room[..], [only] if only.contains("Everyone has heard")),
+        "{in_room:?}"
+    );
+    assert_eq!(announcements("?explore&view=compare"), []);
 }

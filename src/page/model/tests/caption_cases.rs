@@ -2,7 +2,7 @@
 
 use super::browser::{Browser, Tab};
 use super::caption_laws::{difference_elsewhere, guest_of};
-use super::caption_rules::take;
+use super::caption_rules::{FORGED, take};
 use super::{open, printed};
 use crate::analysis::why::why;
 use crate::message::NodeId;
@@ -616,4 +616,19 @@ fn a_teller_that_has_left_is_not_the_visitor() {
         &[],
         &["from you"],
     );
+}
+
+#[test]
+fn a_corrected_forgery_is_an_aside_while_another_book_is_followed() {
+    let forged = in_ring(&["book ada Emma", "run 20s", FORGED, "run 3s"]);
+    assert_says(&forged, &["Ada heard of the false version 9"], &[]);
+
+    let elsewhere = in_ring(&[
+        "book ada Emma",
+        "run 20s",
+        FORGED,
+        "book grace We",
+        "run 3s",
+    ]);
+    assert_says(&elsewhere, &["Meanwhile, Ada has answered a forgery"], &[]);
 }

@@ -12,7 +12,7 @@ use crate::page::action::{Action, RoomAction, TimeAction, WriteAction};
 use crate::page::first_minute::Step;
 use crate::page::model::Event;
 
-const FORGED: &str = r#"send grace {"uuid":"x","address":"127.0.0.1","port":8001,"version":9,"ttl":4,"payload":"Kim"}"#;
+pub(super) const FORGED: &str = r#"send grace {"uuid":"x","address":"127.0.0.1","port":8001,"version":9,"ttl":4,"payload":"Kim"}"#;
 const SILENT: &str = "script quiet \"fn on_timer() { }\"";
 const FAULTY: &str = "script faulty \"fn on_timer() { [1][2] }\"";
 const MUTE: &str =
