@@ -1,4 +1,5 @@
 // A typical visit in the browser that the argument names, firefox or webkit: the first lesson, a fault, going back, a link and a menu.
+// Its style sheet is late, because browsers differ in which scripts wait for that.
 // Firefox also takes the program in Brotli, and finishes a sweep in a hidden tab.
 
 import assert from "node:assert/strict";
@@ -136,7 +137,7 @@ async function visitOffline(browser, site) {
 }
 
 mkdirSync(OUT, { recursive: true });
-const site = await serve();
+const site = await serve([{ match: /\.css$/, delay: 1_000 }]);
 const browser = await { firefox: launchFirefox, webkit: launchWebKit }[name]();
 let failure;
 try {
