@@ -212,31 +212,32 @@ impl Trials<'_> {
 
         let mut causes = Vec::new();
         let mut left = finding.nodes.clone();
-        let mut after_all_faults = Diagnosis::default();
+        let mut tried = Vec::new();
         for (cause, remedy) in candidates {
             let Some(outcome) = self.try_out(remedy, &left) else {
                 causes.push((Cause::Untried, left));
                 return causes;
             };
             if !outcome.helped.is_empty() {
-                causes.push((cause, outcome.helped));
+                causes.push((cause.clone(), outcome.helped));
             }
             if outcome.left.is_empty() {
                 return causes;
             }
             left = outcome.left;
-            after_all_faults = outcome.diagnosis;
+            tried.push((cause, outcome.diagnosis));
         }
 
+        let (_, after_all_faults) = tried.last().expect("the end of all faults was tried");
         causes.extend(left.into_iter().map(|node| {
             // On very slow links, it may be under way for longer than a trial lasts.
-            let is_in_flight = after_all_faults
-                .of(node)
-                .is_some_and(|it| it.cause == Cause::OnItsWay);
-            let cause = if is_in_flight {
-                finding.cause.clone()
-            } else {
-                self.cause_beside_faults(&after_all_faults, node)
+            let is_in_flight = |diagnosis: &Diagnosis| {
+                let finding = diagnosis.of(node);
+                finding.is_some_and(|it| it.cause == Cause::OnItsWay)
+            };
+            let cause = match tried.iter().find(|(_, after)| is_in_flight(after)) {
+                Some((cause, _)) if is_in_flight(after_all_faults) => cause.clone(),
+                _ => self.cause_beside_faults(after_all_faults, node),
             };
             (cause, vec![node])
         }));

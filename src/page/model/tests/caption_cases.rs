@@ -632,3 +632,17 @@ fn a_corrected_forgery_is_an_aside_while_another_book_is_followed() {
     ]);
     assert_says(&elsewhere, &["Meanwhile, Ada has answered a forgery"], &[]);
 }
+
+#[test]
+fn one_of_two_faults_is_not_blamed_for_a_node_that_is_also_slow() {
+    let tab = typed(
+        "set gossip 1s; latency uniform 50ms..150ms; set topology ring; new 7\nrun 2s; protocol flooding over hyparview\nrun 5s\n\
+         partition 8001..8003 | 8004..8007; set ttl 2; freeze 8005\nrun 13s\nbook 8006 Kim; slow 8001 2s\nrun 2s",
+    );
+    let stop = tab.model.story.subject.pictured().unwrap().stop.as_ref();
+    let findings = &stop.expect("a stop").diagnosis.findings;
+    assert!(
+        findings.iter().all(|finding| !finding.cause.blames_fault()),
+        "{findings:?}"
+    );
+}
