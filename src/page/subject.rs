@@ -214,11 +214,7 @@ impl Subject {
         if let Some(given) = action {
             self.note_action(run, &given.command, attention);
         }
-        if seen != count {
-            self.choices
-                .forget_replaced(count, |index| actions.is_by_visitor(index));
-        }
-        self.follower.choice = self.choices.at(count);
+        self.follower.choice = self.choices.of(run);
         let owner_before = self.followed_owner();
         self.follower.update(run, snapshot, cue);
 

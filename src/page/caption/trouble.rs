@@ -163,9 +163,10 @@ pub(super) fn silent_script(facts: &Facts<'_>) -> Option<Headline> {
         .progress("No book can spread under it.")
         .because(cause.map(|line| line.button(None)))
         .button(back);
+    let pictured = book.filter(|_| !facts.is_about_everything());
     Some(
         headline
-            .about(book.map(|book| book.news))
+            .about(pictured.map(|book| book.news))
             .kind(Kind::Trouble)
             .live(),
     )

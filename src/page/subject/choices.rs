@@ -16,8 +16,17 @@ const REMEMBERED_MAX: usize = 200;
 pub(super) struct Choices {
     /// The latest choice under *Following*. It holds at every time before the next command.
     chosen: Choice,
-    /// The subjects that commands have set since, each with the number of commands from which on it holds.
-    set_by_commands: Vec<(usize, Choice)>,
+    /// The subjects that commands have set since.
+    set_by_commands: Vec<SetByCommand>,
+}
+
+/// The subject that a command has set.
+#[derive(Debug)]
+struct SetByCommand {
+    /// The command's place in the run. After *Undo* or in another run, another command may have that place.
+    index: usize,
+    command: Command,
+    choice: Choice,
 }
 
 /// What the page was doing when a command came.
@@ -30,26 +39,19 @@ pub(super) struct Circumstances {
 }
 
 impl Choices {
-    /// Returns the subject of a run that has had this many commands.
-    pub(super) fn at(&self, command_count: usize) -> Choice {
-        let mut latest_first = self.set_by_commands.iter().rev();
-        let set = latest_first.find(|(since, _)| *since <= command_count);
-        set.map_or(self.chosen, |(_, choice)| *choice)
+    /// Returns the subject of a run, after the commands that it has had.
+    pub(super) fn of(&self, run: &Simulation) -> Choice {
+        let is_in_run = |set: &&SetByCommand| {
+            let given = run.commands().get(set.index);
+            given.is_some_and(|given| given.command == set.command)
+        };
+        let latest = self.set_by_commands.iter().rfind(is_in_run);
+        latest.map_or(self.chosen, |set| set.choice)
     }
 
     pub(super) fn choose(&mut self, choice: Choice) {
         self.chosen = choice;
         self.set_by_commands.clear();
-    }
-
-    /// Forgets the subjects of undone commands whose place in the run a scenario's command has taken.
-    pub(super) fn forget_replaced(
-        &mut self,
-        command_count: usize,
-        is_by_visitor: impl Fn(usize) -> bool,
-    ) {
-        self.set_by_commands
-            .retain(|(since, _)| *since > command_count || is_by_visitor(since - 1));
     }
 
     /// Takes note of the visitor's command, which is the run's last.
@@ -59,11 +61,11 @@ impl Choices {
         command: &Command,
         circumstances: Circumstances,
     ) {
-        let count = run.commands().len();
+        let index = run.commands().len() - 1;
         // Those belong to commands that were undone, or that a fork has left behind.
-        self.set_by_commands.retain(|(since, _)| *since < count);
+        self.set_by_commands.retain(|set| set.index < index);
 
-        let before = match self.at(count) {
+        let before = match self.of(run) {
             // Nobody has chosen to see everything at once, and a large room is too much for that.
             Choice::Everything if self.chosen != Choice::Everything && is_large(run) => {
                 Choice::Automatic
@@ -71,10 +73,14 @@ impl Choices {
             before => before,
         };
         if let Some(choice) = subject_after(run, command, before, circumstances) {
-            self.set_by_commands.push((count, choice));
+            self.set_by_commands.push(SetByCommand {
+                index,
+                command: run.commands()[index].command.clone(),
+                choice,
+            });
         }
         if self.set_by_commands.len() > REMEMBERED_MAX {
-            self.chosen = self.set_by_commands.remove(0).1;
+            self.chosen = self.set_by_commands.remove(0).choice;
         }
     }
 }

@@ -14,7 +14,7 @@ use crate::base::time::SimTime;
 use crate::message::NodeId;
 use crate::page::action::{
     Action, BarAction, Dialog, Display, HomeworkAction, LessonAction, PageAction, PathAction,
-    Place, RoomAction, TimeAction, View,
+    Place, RoomAction, TimeAction, View, WriteAction,
 };
 use crate::test_support::cases;
 
@@ -278,6 +278,23 @@ fn visits_that_once_failed_keep_every_promise() {
                 origin: NodeId(8005),
             })),
             Step::PressPrivate(PageAction::StartAfresh),
+            Press(UNDO),
+        ],
+        vec![
+            Open("?write"),
+            paste("at 20s kill 8002"),
+            Press(Action::Write(WriteAction::Run)),
+            go(Place::Playground),
+            Press(Action::Time(TimeAction::SeekLive)),
+        ],
+        vec![
+            Open(""),
+            Press(Action::Room(RoomAction::Path(PathAction::Step(2)))),
+            to_start(),
+            Reload,
+            Step::Type(Action::Seed("7".to_owned())),
+            Press(UNDO),
+            command("set gossip off"),
             Press(UNDO),
         ],
     ];
