@@ -167,8 +167,14 @@ fn the_values_of_16dc17a_are_kept() {
 }
 
 #[test]
+fn the_values_of_73caa25_are_kept() {
+    check("73caa25");
+}
+
+#[test]
 fn each_correction_belongs_to_one_pinned_command() {
-    let pins = pins("f7b1473") + &pins("ea5b190") + &pins("8b1c917") + &pins("16dc17a");
+    let releases = ["f7b1473", "ea5b190", "8b1c917", "16dc17a", "73caa25"];
+    let pins = releases.map(pins).concat();
     for (arguments, _) in blocks(&corrections()) {
         let count = pins.lines().filter(|line| *line == arguments).count();
         assert_eq!(count, 1, "{arguments}");
