@@ -34,7 +34,7 @@ export TRUNK_SKIP_VERSION_CHECK := true
 .DELETE_ON_ERROR:
 .PHONY: help serve test check format fmt clippy lint lint-benches deny tools test-core test-wasm test-browser doc dist package
 .PHONY: check-format test-packages
-.PHONY: test-ci test-all test-slow test-native test-idioms test-comparisons packages dev-site e2e e2e-dev screens e2e-firefox e2e-webkit looks pictures fuzz bench pin clean
+.PHONY: test-ci test-all test-slow test-native test-idioms test-comparisons packages dev-site e2e e2e-dev screens e2e-firefox e2e-webkit looks pictures fuzz bench clean
 
 DAILY := serve|test|check|format|e2e
 list_targets = grep -hE '^[a-z0-9-]+:.*\#\#' $(MAKEFILE_LIST) | grep $1 '^($(DAILY)):' | awk -F ':.*\#\# ' '{ printf "  make %-16s %s\n", $$1, $$2 }'
@@ -78,7 +78,7 @@ clippy:
 	@$(WITH) checkers wasm32
 	cargo clippy $(LINTERS_DIR) --all-targets -- -D warnings
 	cargo clippy $(LINTERS_DIR) $(WASM) --lib --bins --test browser --test fingerprints \
-		--example released-api --example seek --example throughput -- -D warnings
+		--example seek --example throughput -- -D warnings
 
 lint: clippy ## run Clippy, ESLint and ShellCheck; warnings are errors
 	@$(WITH) shellcheck e2e
@@ -168,15 +168,6 @@ fuzz: ## search for SECONDS (20) for a link, recording or file that causes a fai
 
 bench: dist ## measure speed, memory and download sizes; BENCH="peers series" picks parts of e2e/benchmarks/run.mjs
 	@scripts/bench $(BENCH)
-
-# Rustdoc's JSON is unstable, and that switch rebuilds the dependencies: so it has a folder of its own.
-pin: export RUSTC_BOOTSTRAP := 1
-pin: export RUSTDOCFLAGS := -Z unstable-options --output-format json --document-hidden-items
-pin: ## write what this commit adds to the public API to tests/released/api/, once per release
-	@$(WITH) -- cargo doc --lib --no-deps --target-dir target/pin --no-default-features
-	@$(WITH) wasm32 -- cargo doc --lib --no-deps --target-dir target/pin $(WASM)
-	@$(WITH) node -- node scripts/release/pin-api.mjs target/pin/doc/watercooler.json target/pin/wasm32-unknown-unknown/doc/watercooler.json \
-		tests/released/api/$$(git rev-parse --short=7 HEAD).rs
 
 clean: ## remove the output of builds and tests; the installed tools stay
 	cargo clean

@@ -1,5 +1,5 @@
 //! The paths and names of earlier releases, so that their programs still compile. Only what has no successor is
-//! implemented here, and nothing else in the crate uses these names. `tests/released/api.rs` checks that none is missing.
+//! implemented here, and nothing else in the crate uses these names.
 
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
 mod app;

@@ -74,7 +74,6 @@ pub(crate) mod page {
 }
 
 pub(crate) mod page_first_minute {
-    // Otherwise `make pin` takes this path, the first by the alphabet, for the type's own.
     #[doc(hidden)]
     pub use crate::page::notices::Words;
 }

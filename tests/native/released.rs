@@ -1,6 +1,6 @@
 //! Compatibility tests: the programs and files of releases, unchanged in `tests/released/`, give the same results today.
 //!
-//! The example programs are from commit 556c16f. `tests/released/api.rs` pins the library's API.
+//! The example programs are from commit 556c16f.
 
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
