@@ -22,7 +22,7 @@ impl NoBugExpectation {
     /// Returns the first of a scenario, if it has one.
     ///
     /// # Errors
-    /// One sentence if a line expects no bug, and the rest of it cannot be read.
+    /// One sentence if a line expects no bug, and the rest of it cannot be read; or if it only looks like such a line.
     pub(crate) fn find(scenario: &str) -> Result<Option<Self>, String> {
         let mut first = None;
         for (number, line) in (1..).zip(scenario.lines()) {
@@ -30,6 +30,10 @@ impl NoBugExpectation {
                 let expectation =
                     Self::read(&rest).map_err(|why| format!("line {number}: {why}"))?;
                 first.get_or_insert(expectation);
+            } else if is_near_miss(line) {
+                return Err(format!(
+                    "line {number} looks like an expectation, and is none; write # {KEY}: {NO_BUG} on a line of its own, or reword the comment"
+                ));
             }
         }
         Ok(first)
@@ -55,17 +59,6 @@ impl NoBugExpectation {
                 quoted(time)
             )),
         }
-    }
-
-    /// Returns a warning for each line of a scenario that looks like an expectation, and is none.
-    #[cfg_attr(target_arch = "wasm32", allow(dead_code))]
-    pub(crate) fn near_misses(scenario: &str) -> Vec<String> {
-        let lines = (1..).zip(scenario.lines());
-        let missed = lines.filter(|(_, line)| after_no_bug(line).is_none() && is_near_miss(line));
-
-        missed
-            .map(|(number, _)| format!("line {number} is only a comment; to judge the run, write # {KEY}: {NO_BUG} on a line of its own"))
-            .collect()
     }
 }
 
@@ -113,23 +106,19 @@ impl fmt::Display for NoBugExpectation {
 mod tests {
     use super::*;
 
-    /// Returns what a line means: the expectation as it is written, an error, a warning, or nothing.
+    /// Returns what a line means: the expectation as it is written, an error, a near miss, or nothing.
     fn meaning(line: &str) -> String {
-        let text = format!("new 3\n{line}");
-        match (
-            NoBugExpectation::find(&text),
-            NoBugExpectation::near_misses(&text).len(),
-        ) {
-            (Ok(Some(expectation)), 0) => expectation.to_string(),
-            (Err(why), 0) if why.starts_with("line 2: ") => "error".to_owned(),
-            (Ok(None), 1) => "warning".to_owned(),
-            (Ok(None), 0) => "comment".to_owned(),
+        match NoBugExpectation::find(&format!("new 3\n{line}")) {
+            Ok(Some(expectation)) => expectation.to_string(),
+            Err(why) if why.starts_with("line 2: ") => "error".to_owned(),
+            Err(why) if why.starts_with("line 2 looks like") => "near miss".to_owned(),
+            Ok(None) => "comment".to_owned(),
             other => panic!("{line}: {other:?}"),
         }
     }
 
     #[test]
-    fn a_line_is_read_or_refused_or_warned_of() {
+    fn a_line_is_read_or_refused_or_a_comment() {
         for (lines, expected) in [
             (
                 "# Expect: no bug|#expect:no bug|  # EXPECT :  No\u{a0} Bug . \r",
@@ -145,11 +134,11 @@ mod tests {
             ),
             (
                 "# expect no bug|# expects: no bug|# expct: no bugs|## expect: no bug|# expect：no bug",
-                "warning",
+                "near miss",
             ),
             (
                 "# expect: no-bug|# expect: all hear|run 2s # expect: no bug|# Expected: no bug",
-                "warning",
+                "near miss",
             ),
             (
                 "# Expect a delay.|# We expect no bug here.|#     expect(a, b);|# except: Ada|book ada \"#1\"",

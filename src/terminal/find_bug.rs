@@ -207,21 +207,14 @@ fn report(search: &Search, arguments: &FindBugArguments) -> serde_json::Value {
     })
 }
 
-/// Returns the line by which a source expects no bug, if it is a scenario that has one. Warns of lines that only look like it.
-pub(super) fn expectation(
-    program: &'static str,
-    source: &Source,
-) -> Result<Option<NoBugExpectation>, String> {
+/// Returns the line by which a source expects no bug, if it is a scenario that has one.
+pub(super) fn expectation(source: &Source) -> Result<Option<NoBugExpectation>, String> {
     let Source::File(file) = source else {
         return Ok(None);
     };
     let Ok(read) = file.text() else {
         return Ok(None);
     };
-
-    for warning in NoBugExpectation::near_misses(&read.text) {
-        say(program, &format!("{}: {warning}", source.name()));
-    }
     NoBugExpectation::find(&read.text).map_err(|why| format!("{}: {why}", source.name()))
 }
 

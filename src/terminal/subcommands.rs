@@ -122,7 +122,11 @@ fn finished(
 ) -> Result<(FinishedRun, Option<NoBugExpectation>), String> {
     let changes = arguments.changes()?;
     let source = Source::find(&arguments.source, arguments.graph)?;
-    let expected = expectation(PROGRAM, &source)?.filter(|_| arguments.until.is_none());
+    let expected = if is_for_link || arguments.until.is_some() {
+        None
+    } else {
+        expectation(&source)?
+    };
     if is_for_link
         && let Source::File(file) = &source
         && let Ok(read) = file.text()

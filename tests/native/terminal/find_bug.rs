@@ -66,7 +66,7 @@ fn an_expectation_fails_a_run_however_it_is_spelt() {
     for (comment, status, says) in [
         ("# Expect: no bug.", 1, "this run shows a bug"),
         ("# expect: no bugs", 2, "line 5"),
-        ("# expects: no bug", 0, "line 5"),
+        ("# expects: no bug", 2, "line 5"),
     ] {
         let output = fed(&["run", "-"], &format!("{ROOM}\n{comment}\n"));
 
