@@ -9,9 +9,10 @@ export interface Summary {
   nodes: number;
   up: number;
   frozen: number;
-  /** Messages, by what became of them: sent + duplicated = delivered + lost + cut + dead + dropped + in_flight. */
+  /** Messages, by what became of them: sent + riders + duplicated = delivered + lost + cut + dead + dropped + in_flight. */
   sent: number;
   control: number;
+  riders: number;
   duplicated: number;
   delivered: number;
   lost: number;

@@ -15,7 +15,7 @@
 //!
 //! That caller is `simulation/events.rs`. It sends to many receivers at once, and takes `fast_path` where that has the same effect.
 //!
-//! No message vanishes. At every instant `sent + duplicated = delivered + lost + cut + dead + dropped + in flight`, which
+//! No message vanishes. At every instant `sent + riders + duplicated = delivered + lost + cut + dead + dropped + in flight`, which
 //! [`Network::is_conserved`] checks.
 //!
 //! # Modules

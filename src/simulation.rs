@@ -585,7 +585,7 @@ fn traffic_of(network: &Network<Timer>) -> Traffic {
     let messages = network.tally();
     let bytes = network.tally_of_bytes();
     Traffic {
-        sent: messages.sent + messages.duplicated,
+        sent: messages.begun(),
         delivered: messages.delivered,
         gone: messages.ended() - messages.delivered,
         bytes: bytes.sent + bytes.duplicated,

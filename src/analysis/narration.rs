@@ -40,6 +40,8 @@ pub fn told_apart<T>(items: Vec<(T, String, SimTime)>) -> Vec<(T, String)> {
 pub struct MessageOutcomes {
     /// Messages sent by nodes or delivered by hand.
     pub sent: u64,
+    /// Favourites that rode on them.
+    pub riders: u64,
     /// Second copies of them.
     pub copies: u64,
     /// Messages that brought news.
@@ -68,6 +70,7 @@ impl From<&Summary> for MessageOutcomes {
         let rumors = summary.new + repeats + summary.forged;
         Self {
             sent: summary.sent,
+            riders: summary.riders,
             copies: summary.duplicated,
             news: summary.new,
             repeats,
@@ -86,7 +89,10 @@ impl MessageOutcomes {
     /// Returns the total in words: `43 messages`, `43 messages, 2 of them second copies`.
     #[must_use]
     pub fn all(&self) -> String {
-        let all = counted(self.sent + self.copies, "message");
+        let mut all = counted(self.sent + self.copies, "message");
+        if self.riders > 0 {
+            all += &format!(" and {}", counted(self.riders, "rider"));
+        }
         match self.copies {
             0 => all,
             1 => format!("{all}, 1 of them a second copy"),
@@ -365,6 +371,7 @@ mod tests {
     fn all_outcomes_of_messages_are_named() {
         let some = MessageOutcomes {
             sent: 43,
+            riders: 0,
             copies: 2,
             news: 20,
             repeats: 1,

@@ -73,7 +73,7 @@ impl RumorMetrics {
             redundancy: ratio(usefulness.stale + usefulness.duplicates, usefulness.new),
             busiest: ratio(sent().max().unwrap_or(0) * up.len() as u64, sent().sum()),
             payload: Amount {
-                messages: network.tally().sent - control.messages,
+                messages: network.tally().sent + network.tally().riders - control.messages,
                 bytes: network.tally_of_bytes().sent - control.bytes,
             },
             control,

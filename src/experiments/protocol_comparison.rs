@@ -642,6 +642,8 @@ mod tests {
                 let [least, most] = [1, 0]
                     .map(Span::from_micros)
                     .map(|edge| logged(&piece.run, meter.since + edge..=end - edge));
+                // The log has riders too.
+                let least = least.saturating_sub(piece.run.network().tally().riders);
                 assert!(
                     (least..=most).contains(&cost.messages),
                     "{cost:?}, {least} to {most}: {what}"

@@ -26,6 +26,8 @@ pub struct PortTally {
 pub struct Tally {
     /// Sent by nodes or injected by a person.
     pub sent: u64,
+    /// Favourites that rode on sent messages. Each has an outcome of its own.
+    pub riders: u64,
     /// Duplicates made in transit.
     pub duplicated: u64,
     /// Delivered to the receiver.
@@ -44,9 +46,13 @@ impl Tally {
     /// Returns whether every message is accounted for, given the number in flight.
     #[must_use]
     pub fn is_balanced(self, in_flight: u64) -> bool {
-        let made = self.sent + self.duplicated;
-        let ended = self.ended();
-        made == ended + in_flight
+        self.begun() == self.ended() + in_flight
+    }
+
+    /// Returns the number of all that has set out: messages, riders and duplicates.
+    #[must_use]
+    pub fn begun(self) -> u64 {
+        self.sent + self.riders + self.duplicated
     }
 
     /// Returns the number of messages that are no longer in flight.
@@ -132,7 +138,7 @@ impl<W: Clone> Network<W> {
         let bytes = accounting_info.bytes;
         self.ledger.count_end(bytes, end);
         if end != End::Delivered {
-            self.count_fault(accounting_info, Some(end));
+            self.count_rare(accounting_info, |faults| &mut faults.gone[end as usize]);
         } else if let Some(port) = accounting_info
             .other_link()
             .and_then(|(_, to)| self.ports.get_mut(to))
@@ -141,19 +147,36 @@ impl<W: Clone> Network<W> {
         }
     }
 
+    /// Counts the latest message on a link as a rider instead. Its bytes stay counted.
+    #[inline(never)]
+    pub(crate) fn count_rider(&mut self, from: NodeId, to: NodeId) {
+        self.ledger.count_rider();
+        self.port(from).sent -= 1;
+
+        let sender = self.ports.place(from);
+        let account = sender.and_then(|sender| self.ledger.link(sender, (from, to)));
+        let rider = AccountingInfo {
+            account: account.unwrap_or(NO_ACCOUNT_FLAG | to.0),
+            from: Some(from),
+            bytes: 0,
+        };
+        self.count_rare(rider, |faults| &mut faults.riders);
+    }
+
     /// Counts a duplicate of a message.
     pub(super) fn count_duplicate(&mut self, copy: AccountingInfo) {
         self.ledger.count_duplicate(copy.bytes);
-        self.count_fault(copy, None);
+        self.count_rare(copy, |faults| &mut faults.duplicated);
     }
 
-    /// Counts the end of a message that was not delivered, or else a duplicate.
+    /// Adds a message to one of its link's counters that many links never need.
     #[inline(never)]
-    fn count_fault(&mut self, accounting_info: AccountingInfo, end: Option<End>) {
-        let count = |faults: &mut Faults| match end {
-            Some(end) => faults.gone[end as usize].add(accounting_info.bytes),
-            None => faults.duplicated.add(accounting_info.bytes),
-        };
+    fn count_rare(
+        &mut self,
+        accounting_info: AccountingInfo,
+        counter: impl Fn(&mut Faults) -> &mut Amount,
+    ) {
+        let count = |faults: &mut Faults| counter(faults).add(accounting_info.bytes);
         let Some((from, to)) = accounting_info.other_link() else {
             return count(self.ledger.entry(accounting_info.account).faults());
         };

@@ -81,11 +81,13 @@ impl std::ops::AddAssign for Amount {
 
 /// The outcomes of the messages on one link, or on several links together.
 ///
-/// `sent + duplicated = delivered + lost + cut + dead + dropped + in_flight`, in messages and in bytes.
+/// `sent + riders + duplicated = delivered + lost + cut + dead + dropped + in_flight`, in messages and in bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Account {
     /// Sent.
     pub sent: Amount,
+    /// Favourites that rode on sent messages. Their bytes are among those of `sent`.
+    pub riders: Amount,
     /// Duplicates made in transit.
     pub duplicated: Amount,
     /// Delivered to the receiver.
@@ -107,7 +109,8 @@ impl Account {
     #[must_use]
     #[inline(always)]
     pub fn is_balanced(&self) -> bool {
-        self.sent.plus(self.duplicated) == self.in_flight.plus(self.delivered).plus(self.gone())
+        self.sent.plus(self.riders).plus(self.duplicated)
+            == self.in_flight.plus(self.delivered).plus(self.gone())
     }
 
     /// Returns the messages that ended without being delivered.
@@ -120,6 +123,7 @@ impl Account {
 impl std::ops::AddAssign for Account {
     fn add_assign(&mut self, other: Self) {
         self.sent += other.sent;
+        self.riders += other.riders;
         self.duplicated += other.duplicated;
         self.delivered += other.delivered;
         self.lost += other.lost;
@@ -130,9 +134,10 @@ impl std::ops::AddAssign for Account {
     }
 }
 
-/// The counters of duplicates and of undelivered messages, which many links never need.
+/// The counters of riders, of duplicates and of undelivered messages, which many links never need.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Faults {
+    pub(super) riders: Amount,
     pub(super) duplicated: Amount,
     /// By [`End`].
     pub(super) gone: [Amount; 4],
@@ -141,10 +146,12 @@ pub(super) struct Faults {
 impl Faults {
     fn account(self, in_flight: Amount) -> Account {
         let Self {
+            riders,
             duplicated,
             gone: [lost, cut, dead, dropped],
         } = self;
         Account {
+            riders,
             duplicated,
             lost,
             cut,
@@ -155,14 +162,14 @@ impl Faults {
         }
     }
 
-    /// Returns the whole account, given the messages that were sent and those in flight.
+    /// Returns the whole account, given all that was sent, riders too, and the messages in flight.
     pub(super) fn with_sent(self, sent: Amount, in_flight: Amount) -> Account {
         let account = self.account(in_flight);
         let delivered = sent
             .plus(self.duplicated)
             .minus(account.gone().plus(in_flight));
         Account {
-            sent,
+            sent: sent.minus(self.riders),
             delivered,
             ..account
         }
@@ -173,7 +180,7 @@ impl Faults {
         let account = self.account(in_flight);
         let sent = delivered
             .plus(account.gone().plus(in_flight))
-            .minus(self.duplicated);
+            .minus(self.duplicated.plus(self.riders));
         Account {
             sent,
             delivered,
@@ -285,6 +292,12 @@ impl Ledger {
         self.total.in_flight += sent;
     }
 
+    /// Turns a sent message into a rider, in the totals.
+    pub(super) fn count_rider(&mut self) {
+        self.total.sent.take(0);
+        self.total.riders.add(0);
+    }
+
     /// Counts a duplicate of a message, in the totals.
     pub(super) fn count_duplicate(&mut self, bytes: u32) {
         self.total.duplicated.add(bytes);
@@ -311,6 +324,7 @@ impl Ledger {
         let total = &self.total;
         Tally {
             sent: part(total.sent),
+            riders: part(total.riders),
             duplicated: part(total.duplicated),
             delivered: part(total.delivered),
             lost: part(total.lost),
@@ -396,7 +410,8 @@ mod tests {
     fn an_account_follows_from_its_sent_or_its_delivered_messages() {
         let amount = |messages, bytes| Amount { messages, bytes };
         let expected = Account {
-            sent: amount(5, 40),
+            sent: amount(3, 40),
+            riders: amount(2, 0),
             duplicated: amount(1, 20),
             delivered: amount(1, 10),
             lost: amount(1, 20),
@@ -406,6 +421,7 @@ mod tests {
             in_flight: amount(1, 7),
         };
         let mut faults = Faults::default();
+        faults.riders = amount(2, 0);
         faults.duplicated.add(20);
         for (end, bytes) in [
             (End::Lost, 20),

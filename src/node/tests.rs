@@ -635,7 +635,9 @@ fn a_full_node_drops_a_random_peer_for_its_introducer() {
 fn wakes(out: &[Output]) -> Vec<(Timer, Span)> {
     let wake = |output: &Output| match output {
         Output::Wake { after, timer } => Some((*timer, *after)),
-        Output::Ring { .. } | Output::Send { .. } | Output::Report(_) => None,
+        Output::Ring { .. } | Output::Send { .. } | Output::Rider { .. } | Output::Report(_) => {
+            None
+        }
     };
     out.iter().filter_map(wake).collect()
 }

@@ -67,7 +67,7 @@ pub(crate) fn state_with_question(
             ends.push(format!("{count} {what}"));
         }
     }
-    let messages = counted(summary.sent, "message");
+    let messages = summary.sent_in_words();
     let copies = match summary.duplicated {
         0 => String::new(),
         1 => " and 1 second copy".to_owned(),

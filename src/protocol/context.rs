@@ -304,6 +304,14 @@ impl Context<'_> {
         }
     }
 
+    /// Adds a rumor to a packet that is going to a peer anyway, unless its TTL is spent.
+    pub(super) fn add_rider(&mut self, to: NodeId, message: Message, hops: u32) {
+        if message.ttl > 0 {
+            self.out.tell(&[to], message, hops);
+            self.out.push(Output::Rider { to });
+        }
+    }
+
     /// Stores a rumor in the books table if it is newer than the record there, and returns the result. To a rumor that names the node
     /// itself as the origin, the node responds with a newer version of its true favourite. The papers call this a merge.
     #[inline(always)]

@@ -11,8 +11,8 @@
 //!
 //! # Differences
 //!
-//! - A piggybacked favourite is a separate message, sent at the same moment as the packet that it rides on. So you can see it on its
-//!   own, and it can be lost on its own.
+//! - A piggybacked favourite counts as a rider, which adds bytes and no message. But it travels beside the packet that it rides on, so
+//!   you can see it on its own, and it can be lost on its own.
 //! - Unless you choose `over memberlist news gossip`, a node never sends a packet just to carry news. So in a quiet room, news spreads
 //!   several times more slowly than Serf's events.
 //! - A favourite that does not fit into a packet waits, and smaller favourites overtake it, as in memberlist's queue. A favourite that
@@ -122,6 +122,8 @@ impl Protocol for State {
         let limit = retransmit_limit(cx.me, cx.env.choice);
         sort::sort_by_key(&mut self.news, |(_, sent)| *sent);
         self.is_crowded_out = self.has_news();
+        // A gossip for news alone is one message, which its first favourite stands for.
+        let mut has_carrier = used > 0;
         for (message, sent) in &mut self.news {
             let bytes = cx.wire_bytes(&Packet::Rumor(Kind::RUMOR, *message));
             if bytes > free_bytes {
@@ -142,7 +144,12 @@ impl Protocol for State {
                 cx.report(Report::Gossiped { message, to });
             }
             let hops = cx.me.row(message.origin).map_or(0, |row| row.hops);
-            cx.tell(&[to], *message, hops + 1);
+            if has_carrier {
+                cx.add_rider(to, *message, hops + 1);
+            } else {
+                cx.tell(&[to], *message, hops + 1);
+                has_carrier = message.ttl > 0;
+            }
             *sent += 1;
             if *sent >= limit {
                 cx.rule(rule::RETIRE, "stops sending it")

@@ -100,6 +100,7 @@ impl TestNode {
                     self.timer = Some(timer);
                     continue;
                 }
+                Output::Rider { .. } => continue,
                 Output::Report(report) => match report {
                     Report::Heard {
                         message, verdict, ..

@@ -345,6 +345,7 @@ impl Simulation {
             } => {
                 self.send(id, outputs.receivers(index, to), packet, hops, cause);
             }
+            Output::Rider { to } => self.network.count_rider(id, to),
             Output::Wake { after, timer } => self.network.wake(id, drift.of(after), timer),
             Output::Ring { after, timer } => self.network.set_aligned_timer(id, after, timer),
         }

@@ -270,7 +270,10 @@ impl Simulation {
             match output {
                 Output::Send { packet, .. } => packet.rumors_mut().iter_mut().for_each(falsify),
                 Output::Report(Report::Gossiped { message, .. }) => falsify(message),
-                Output::Report(_) | Output::Wake { .. } | Output::Ring { .. } => {}
+                Output::Report(_)
+                | Output::Rider { .. }
+                | Output::Wake { .. }
+                | Output::Ring { .. } => {}
             }
         }
     }

@@ -3,11 +3,12 @@
 use serde::Serialize;
 
 use super::{Simulation, Status};
+use crate::base::english::counted;
 use crate::base::time::SimTime;
 
 /// The numbers of a run, in the order in which they are printed.
 ///
-/// The following always holds: `sent + duplicated = delivered + lost + cut + dead + dropped + in_flight`.
+/// The following always holds: `sent + riders + duplicated = delivered + lost + cut + dead + dropped + in_flight`.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Summary {
     /// A hash over all events, as 16 hexadecimal digits.
@@ -28,6 +29,8 @@ pub struct Summary {
     pub sent: u64,
     /// Control messages that nodes sent: requests and replies that carried no news.
     pub control: u64,
+    /// Favourites that rode on sent messages. They add bytes and no message, and each is delivered or lost on its own.
+    pub riders: u64,
     /// Duplicates made in transit.
     pub duplicated: u64,
     /// Messages delivered to their receivers.
@@ -70,6 +73,17 @@ pub struct Summary {
     pub violations: Vec<String>,
 }
 
+impl Summary {
+    /// Returns what was sent: `43 messages`, or `43 messages with 12 riders`.
+    pub(crate) fn sent_in_words(&self) -> String {
+        let messages = counted(self.sent, "message");
+        match self.riders {
+            0 => messages,
+            riders => format!("{messages} with {}", counted(riders, "rider")),
+        }
+    }
+}
+
 impl Simulation {
     /// Returns the numbers of the run.
     #[must_use]
@@ -90,6 +104,7 @@ impl Simulation {
             frozen: frozen.count(),
             sent: tally.sent,
             control: self.network.control().messages,
+            riders: tally.riders,
             duplicated: tally.duplicated,
             delivered: tally.delivered,
             lost: tally.lost,

@@ -2,7 +2,7 @@
 
 use super::run::FinishedRun;
 use crate::analysis::diagnosis::{Outlook, goals};
-use crate::base::english::{counted, grouped, percent};
+use crate::base::english::{grouped, percent};
 use crate::base::text::printable;
 use crate::base::time::{SimTime, seconds};
 use crate::display::question::QuestionView;
@@ -42,7 +42,7 @@ pub(super) fn text(ended: &FinishedRun) -> String {
         (summary.dropped, "dropped"),
         (summary.in_flight as u64, "in flight"),
     ]);
-    let sent = counted(summary.sent, "message");
+    let sent = summary.sent_in_words();
     let size = bytes(run.network().tally_of_bytes().sent);
     let mut lines = vec![
         ("time", at(summary.time_us)),

@@ -151,6 +151,7 @@ fn numbers_table(snapshot: &Snapshot) -> Html {
         ),
         ("of-which", "TTL spent", format_count(summary.expired)),
         ("rare", "Questions, answers", format_count(summary.control)),
+        ("rare", "Riders", format_count(summary.riders)),
         ("rare", "Second copies", format_count(summary.duplicated)),
         ("", "Lost on the way", format_count(summary.lost)),
         ("rare", "Cut off", format_count(summary.cut)),

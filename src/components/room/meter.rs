@@ -63,10 +63,9 @@ pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
         (count, " for it", title)
     } else {
         let is_about_one_book = room.heard_count(&props.snapshot).is_some();
-        let riders = if props.snapshot.choice.about().rides_along {
-            ". Each book that rides on another message counts as one"
-        } else {
-            ""
+        let riders = match summary.riders {
+            0 => String::new(),
+            riders => format!(". Books have ridden on them {} times", grouped(riders)),
         };
         let title = format!(
             "All messages since 0 s; {} in flight{riders}",

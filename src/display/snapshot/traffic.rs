@@ -159,6 +159,7 @@ impl TrafficView {
     pub fn ends(&self) -> Vec<(&'static str, Amount)> {
         let Account {
             sent,
+            riders,
             duplicated,
             delivered,
             lost,
@@ -170,6 +171,7 @@ impl TrafficView {
         let all = [
             ("Sent", sent),
             ("Delivered", delivered),
+            ("Riders", riders),
             ("Second copies", duplicated),
             ("Lost", lost),
             ("Cut off", cut),

@@ -189,7 +189,8 @@ impl Trial {
     /// Returns the number of messages with news that nodes have sent.
     fn news_sent(&self) -> u64 {
         let injected = u64::from(self.run.choice().about().floods);
-        self.run.network().tally().sent - injected - self.run.network().control().messages
+        let tally = self.run.network().tally();
+        tally.sent + tally.riders - injected - self.run.network().control().messages
     }
 
     fn holds(&self, identity: Identity, reached: u64) -> bool {

@@ -59,6 +59,11 @@ pub enum Output {
         /// The number of links that the news will have crossed on arrival.
         hops: u32,
     },
+    /// Declares that the packet before it has travelled inside another one. It adds bytes, and no message.
+    Rider {
+        /// Its receiver.
+        to: NodeId,
+    },
     /// Sets a timer on the node's own clock: [`Input::Timer`](crate::node::Input::Timer) arrives after that time.
     Wake {
         /// The delay from now.

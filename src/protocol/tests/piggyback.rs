@@ -49,7 +49,8 @@ fn spreads(options: &str) -> (Vec<u64>, Vec<u64>) {
             "seed {seed}\nlatency 1ms\nprotocol piggyback over memberlist {options}\nset topology complete\nnew 30\nrun 60s\n"
         );
         let mut run = run_script(&room);
-        let copies = |run: &Simulation| run.summary().sent - run.summary().control;
+        let copies =
+            |run: &Simulation| run.summary().sent + run.summary().riders - run.summary().control;
         let start = run.now();
         let before = copies(&run);
         crate::test_support::give(&mut run, "book 8001 \"X\"");

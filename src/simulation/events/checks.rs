@@ -206,7 +206,7 @@ impl Simulation {
     fn check_amount(&mut self, about_to_be_sent: u64) {
         let tally = self.network.tally();
         let nodes = self.members.len() + self.gone.len();
-        let message_count = tally.sent + tally.duplicated + about_to_be_sent;
+        let message_count = tally.begun() + about_to_be_sent;
         let is_explained = self.floods.is_explained(message_count, nodes as u64);
         let now = self.now();
 

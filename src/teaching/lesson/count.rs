@@ -176,7 +176,7 @@ impl Count {
                 .filter(|id| Some(*id) != subject)
                 .count() as u64,
             Self::Messages => summary.sent,
-            Self::Copies => summary.sent - summary.control,
+            Self::Copies => summary.sent + summary.riders - summary.control,
             Self::Lost => summary.lost + summary.cut,
             Self::Notes => summary.control,
             Self::Deaths => run.found_dead(),

@@ -28,6 +28,7 @@ const FIELDS: [&str; 28] = [
     "frozen",
     "sent",
     "control",
+    "riders",
     "duplicated",
     "delivered",
     "lost",

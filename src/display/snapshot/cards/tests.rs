@@ -294,7 +294,12 @@ fn under_every_protocol_the_log_has_what_the_node_sent() {
                 .map(|line| line.messages.len())
                 .sum();
             // Two equal messages to one node at one instant are listed once: joining and piggybacking send such twins.
-            let sent = run.network().port_tally(id).sent as usize;
+            let links = run
+                .network()
+                .accounts()
+                .filter(|(from, ..)| *from == Some(id));
+            let riders: u64 = links.map(|(.., link)| link.riders.messages).sum();
+            let sent = (run.network().port_tally(id).sent + riders) as usize;
             assert!(
                 (sent.saturating_sub(2)..=sent).contains(&listed) || log.len() == ledger::LINES_MAX,
                 "{config}, {id}: {listed} of {sent}"
