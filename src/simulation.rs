@@ -103,6 +103,8 @@ pub struct NodeEntry {
     pub last_entry: Option<u64>,
     /// Its state.
     pub status: Status,
+    /// The time at which it last stopped running.
+    pub down_since: SimTime,
     /// Its other faults.
     pub health: Health,
     /// The schedule that froze or killed it; `None` if a person did, or has changed its state since.

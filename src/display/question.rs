@@ -341,7 +341,8 @@ fn about(run: &Simulation, nodes: &[NodeId], [one, many]: [&str; 2]) -> Option<S
 fn opinions(run: &Simulation, doubt: &Doubt) -> Vec<String> {
     let name = name(run, doubt.about);
     let all = doubt.witnesses.len() + doubt.strangers.len();
-    if !doubt.witnesses.is_empty() && doubt.count(Liveness::Alive) == doubt.witnesses.len() {
+    let is_unaware = |it: &Witness| it.is == Liveness::Alive && !it.has_taken_back;
+    if !doubt.witnesses.is_empty() && doubt.witnesses.iter().all(is_unaware) {
         return vec!["Nobody is told: the others have to find out.".to_owned()];
     }
     if doubt.count(Liveness::Dead) == all
@@ -368,6 +369,7 @@ fn opinions(run: &Simulation, doubt: &Doubt) -> Vec<String> {
     let declared = ["has", "have"].map(|has| format!("{has} declared {name} dead"));
     let forgotten =
         ["has", "have"].map(|has| format!("{has} declared {name} dead, and then forgotten {name}"));
+    let taken_back = format!("forgot {name} too soon, and took {name} back as alive");
     let unconcerned = ["has", "have"].map(|has| format!("{has} no opinion of {name}"));
     let suspects =
         ["suspects", "suspect"].map(|suspect| format!("got no answer, and {suspect} {name}"));
@@ -388,7 +390,11 @@ fn opinions(run: &Simulation, doubt: &Doubt) -> Vec<String> {
             &|it| it.is == Liveness::Suspect && it.noticed_at.is_none(),
             ["has heard the suspicion", "have heard the suspicion"],
         ),
-        group(&|it| it.is == Liveness::Alive, unaware),
+        group(
+            &|it| it.is == Liveness::Alive && it.has_taken_back,
+            [&taken_back; 2].map(String::as_str),
+        ),
+        group(&is_unaware, unaware),
         about(
             run,
             &doubt.strangers,

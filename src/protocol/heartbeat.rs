@@ -66,7 +66,8 @@ impl Protocol for State {
             ProtocolOption::new(&["fail"]).number(1, 10_000, 20).also(&["T_fail"])
                 .is("Rounds without a new heartbeat after which a node counts as dead (T_fail in the paper)"),
             ProtocolOption::new(&["cleanup"]).number(1, 10_000, 40).also(&["T_cleanup"])
-                .is("Rounds after which a dead node is forgotten (T_cleanup in the paper)"),
+                .is("Rounds without a new heartbeat after which a dead node is forgotten, \
+                    counted from the same time as fail (T_cleanup in the paper)"),
             ProtocolOption::new(&["heard", "met"]).labelled("return")
                 .is("Whether a dead node is alive again when any node reports a newer heartbeat (heard), or only after \
                     its own message (met)"),

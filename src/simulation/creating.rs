@@ -6,6 +6,7 @@ use super::pending::{Checked, Refusal, Steps, effect};
 use super::{Cause, Health, NodeEntry, Simulation, Status};
 use crate::base::names::{PEOPLE, SHELF};
 use crate::base::rng::{Purpose, Stream};
+use crate::base::time::SimTime;
 use crate::command::{CROWD_MAX, FIRST_PORT, NAME_CHARS_MAX, NODES_EVER_MAX, NODES_MAX, NodeRef};
 use crate::journal::EventKind;
 use crate::message::{BookId, NodeId};
@@ -183,6 +184,7 @@ impl Simulation {
         let member = NodeEntry {
             node: Rc::new(Node::new(id, book)),
             status: Status::Up,
+            down_since: SimTime::ZERO,
             by: None,
             health: Health::default(),
             accused: (0, 0),

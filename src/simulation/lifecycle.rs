@@ -223,7 +223,11 @@ impl Simulation {
             CommandOrigin::Schedule(number) if status != Status::Up => Some(number),
             _ => None,
         };
+        let now = self.now();
         if let Some(member) = self.members.get_mut(id) {
+            if member.status == Status::Up {
+                member.down_since = now;
+            }
             member.status = status;
             member.by = schedule;
             member.revision += 1;

@@ -2,7 +2,9 @@
 
 use super::Simulation;
 use super::switches::StormCause;
-use crate::base::time::SimTime;
+use crate::base::english::{counted, grouped};
+use crate::base::time::{SimTime, seconds};
+use crate::network::{IN_FLIGHT_MAX, WAITING_MAX};
 
 /// The messages that were dropped at one limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

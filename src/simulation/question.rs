@@ -91,11 +91,19 @@ pub(crate) struct Witness {
     pub noticed_at: Option<SimTime>,
     /// It still lists the node. Otherwise it has declared the node dead, and then forgotten it.
     pub is_listing: bool,
+    /// It has declared the node dead, forgotten it, and listed it again, although the node has been down all the while.
+    pub has_taken_back: bool,
 }
 
 impl Witness {
     /// Returns what a node with that view thinks of another; `None` if it has no opinion.
-    fn of(node: NodeId, view: &MemberView, about: NodeId) -> Option<Self> {
+    fn of(
+        node: NodeId,
+        view: &MemberView,
+        about: NodeId,
+        down_since: Option<SimTime>,
+    ) -> Option<Self> {
+        let relisted_at = view.relisted_at(about);
         let belief = view.get(about);
         let forgotten = view.has_forgotten_dead(about).then_some(Liveness::Dead);
         Some(Self {
@@ -103,6 +111,9 @@ impl Witness {
             is: belief.map(|belief| belief.said.is).or(forgotten)?,
             is_listing: belief.is_some(),
             noticed_at: view.noticed_at(about),
+            has_taken_back: down_since
+                .zip(relisted_at)
+                .is_some_and(|(down, back)| back > down),
         })
     }
 }
@@ -250,6 +261,14 @@ impl Simulation {
         open.into_iter().next().or_else(accused).or_else(settled)
     }
 
+    /// Returns the time since which a node has been dead, frozen or gone.
+    fn down_since(&self, node: NodeId) -> Option<SimTime> {
+        match self.members.get(node) {
+            Some(member) => (member.status != Status::Up).then_some(member.down_since),
+            None => self.gone.get(node).map(|gone| gone.at),
+        }
+    }
+
     fn status(&self, node: NodeId) -> Option<Status> {
         self.members.get(node).map(|member| member.status)
     }
@@ -294,7 +313,7 @@ impl Simulation {
             let Some(view) = member.node.membership().members() else {
                 continue;
             };
-            match Witness::of(node, view, about) {
+            match Witness::of(node, view, about, self.down_since(about)) {
                 Some(witness) => doubt.witnesses.push(witness),
                 None => doubt.strangers.push(node),
             }

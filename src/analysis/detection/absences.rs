@@ -55,6 +55,8 @@ pub struct Absences {
     /// The indexes of those that have not ended.
     pub(super) gone: BTreeMap<NodeId, usize>,
     doubts: BTreeMap<NodeId, Doubters>,
+    /// The first verdict of each observer on each node that is gone. It stays if the observer forgets the node and takes it back.
+    first_verdicts: BTreeMap<NodeId, Doubters>,
     /// False alarms: the time, and the node that raised it by itself.
     pub(super) alarms: Vec<(SimTime, NodeId)>,
     /// The times of those in which a living node was declared dead.
@@ -131,7 +133,15 @@ impl Absences {
                 }
                 let doubters = self.doubts.entry(*about).or_default();
                 if *is == Liveness::Alive {
-                    doubters.remove(&node);
+                    let withdrawn = doubters.remove(&node);
+                    // A verdict from before the failure was a false alarm.
+                    if let Some(held) = withdrawn
+                        && let Some(place) = self.gone.get(about)
+                        && held.dead.is_some_and(|at| at >= self.all[*place].from)
+                    {
+                        let verdicts = self.first_verdicts.entry(*about).or_default();
+                        verdicts.entry(node).or_insert(held);
+                    }
                 } else {
                     let held = Suspicion {
                         doubted: at,
@@ -203,13 +213,14 @@ impl Absences {
                 self.all[place].known = self.known(&self.all[place], watchers);
             }
         }
+        self.first_verdicts.remove(&node);
         self.present_since.insert(node, at);
     }
 
     /// Returns the detection times for a failure, up to the last entry read: those of nodes that watched the failed one and were running
     /// all the time.
     fn known(&self, absence: &Absence, watchers: &[(NodeId, bool)]) -> Vec<Known> {
-        let doubters = self.doubts.get(&absence.node);
+        let opinions = [&self.first_verdicts, &self.doubts].map(|all| all.get(&absence.node));
         let others = watchers.iter().filter(|(id, _)| {
             let since = self.present_since.get(id);
             *id != absence.node
@@ -217,7 +228,10 @@ impl Absences {
                 && !self.gone.contains_key(id)
         });
         let known = others.filter_map(|&(by, watches)| {
-            let held = doubters.and_then(|doubters| doubters.get(&by));
+            let held = opinions
+                .iter()
+                .flatten()
+                .find_map(|doubters| doubters.get(&by));
             let after = |at: SimTime| at.max(absence.from).since(absence.from);
             (watches || held.is_some()).then(|| Known {
                 by,

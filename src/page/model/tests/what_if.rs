@@ -272,7 +272,7 @@ fn a_sweep_opens_on_the_rooms_own_measure() {
         [
             "Nodes that heard the latest book: typically from 31% with fanout 1, to 100% with fanout 8.",
             "Error of the worst guess: typically from 0% with loss 0%, to 6% with loss 30%.",
-            "Time until all have noticed a crash: typically from 3.8 s with fail 3, to 7.0 s with fail 9.",
+            "Time until all have noticed a crash: typically from 2.2 s with fail 3, to 6.8 s with fail 9.",
             "Nodes that stay connected: typically from 42% with loss 30%, to 100% with loss 0%."
         ]
     );
