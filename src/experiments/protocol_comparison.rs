@@ -50,7 +50,7 @@ pub struct Candidate {
     pub choice: ProtocolConfig,
     /// Its figures, once it has run.
     pub figures: Option<RumorMetrics>,
-    /// Whether it was stopped before everyone had heard, because that took too long.
+    /// Whether it was stopped before everyone had heard, because that took too long or too many messages.
     pub was_stopped: bool,
 }
 
@@ -358,6 +358,16 @@ impl JobSpec for ProtocolComparison {
     /// Advances a run by a few events; it ends when the rumor is over or the work exceeds its limit.
     fn go_on(&self, round: &mut CandidateRun) -> Option<(Measured, bool)> {
         let finished = round.advance(&self.room, self.window);
+        if round.run.has_overflowed() {
+            let figures = RumorMetrics::default();
+            return Some((
+                Measured {
+                    figures,
+                    cost: None,
+                },
+                true,
+            ));
+        }
         let mut figures = match (finished, &round.stage) {
             (Some(figures), _) => figures,
             _ if round.run.work() < WORK_MAX => return None,

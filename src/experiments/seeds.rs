@@ -91,6 +91,8 @@ pub struct BandJob {
     without_rumor: u32,
     /// The number of runs in which a command failed.
     with_failures: u32,
+    /// The number of runs that are left out, because the simulator dropped messages at a limit.
+    overflowed: u32,
 }
 
 /// A run in progress.
@@ -108,6 +110,7 @@ pub struct SeedResult {
     curve: Option<Vec<u32>>,
     events: u64,
     has_refused: bool,
+    has_overflowed: bool,
 }
 
 /// Returns the seed of the `nth` background run, drawn from the run's own seed.
@@ -182,6 +185,7 @@ impl BandJob {
             events: 0,
             without_rumor: 0,
             with_failures: 0,
+            overflowed: 0,
         }
     }
 
@@ -197,6 +201,10 @@ impl BandJob {
         for (runs, what) in [
             (self.without_rumor, "it was never sent"),
             (self.with_failures, "a command failed and was skipped"),
+            (
+                self.overflowed,
+                "the simulator reached its limit of messages, so they are left out",
+            ),
         ] {
             notes.extend((runs > 0).then(|| format!("in {} {what}", some(runs.into()))));
         }
@@ -316,6 +324,7 @@ impl JobSpec for BandJob {
             curve: self.curve(background),
             events: background.run.events(),
             has_refused: background.imitation.has_refused,
+            has_overflowed: background.run.has_overflowed(),
         })
     }
 
@@ -324,6 +333,7 @@ impl JobSpec for BandJob {
         self.events += kept.events;
         self.with_failures += u32::from(kept.has_refused);
         match kept.curve {
+            _ if kept.has_overflowed => self.overflowed += 1,
             Some(curve) => self.curves.push(curve),
             None => self.without_rumor += 1,
         }

@@ -395,6 +395,9 @@ impl SweptRun {
                 });
             }
 
+            run.check_no_overflow()
+                .map_err(|sentence| ScenarioError { line: 0, sentence })?;
+
             match done {
                 Ok(false) => return Ok(None),
                 Ok(true) if self.goes_on_after_last_command() => {}

@@ -157,7 +157,7 @@ impl Trial {
             SliceEnd::ReachedTarget | SliceEnd::OutOfWork => None,
         };
         if let Some(failure) = self.first_failure(state_failure) {
-            return Some(Verdict::Failed(failure));
+            return Some(self.unless_overflowed(Verdict::Failed(failure)));
         }
         if self.messages_sent() > RUN_MESSAGES_MAX || self.room.work() > RUN_WORK_MAX {
             return Some(Verdict::Unjudged);
@@ -167,6 +167,23 @@ impl Trial {
         }
         self.round_ends_at = self.round_ends_at + self.span_of_rounds(1);
         self.judge_round()
+            .map(|verdict| self.unless_overflowed(verdict))
+    }
+
+    /// Withdraws a verdict that the simulator's own losses may have caused, or hidden a bug from. A storm is a bug all the same.
+    fn unless_overflowed(&self, verdict: Verdict) -> Verdict {
+        let depends_on_losses = match &verdict {
+            Verdict::Passed => true,
+            Verdict::Failed(failure) => matches!(
+                failure.symptom,
+                Symptom::Disagreement(_) | Symptom::WrongAnswers(_) | Symptom::Late(_)
+            ),
+            Verdict::Unjudged | Verdict::ReachedScriptLimit(_) => false,
+        };
+        if depends_on_losses && self.room.simulation.has_overflowed() {
+            return Verdict::Unjudged;
+        }
+        verdict
     }
 
     /// Lets time pass up to `until`, and looks at the nodes' states after each event.

@@ -11,7 +11,7 @@ use crate::simulation::question::WrongAnswer;
 #[derive(Clone, Debug)]
 pub(super) enum Verdict {
     Passed,
-    /// The nodes need not agree, a fault does not end, a command is refused, or the run takes too much work.
+    /// The nodes need not agree, a fault does not end, a command is refused, or the run takes too much work or too many messages.
     Unjudged,
     /// The room is too large for the limits of scripts, as this sentence says.
     ReachedScriptLimit(String),

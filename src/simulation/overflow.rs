@@ -41,6 +41,42 @@ impl Simulation {
         self.overflows[limit as usize] = Some(overflow);
     }
 
+    /// Returns whether the run has dropped messages at any limit. Its numbers are then no result of its protocol.
+    pub(crate) fn has_overflowed(&self) -> bool {
+        self.overflows.iter().any(Option::is_some)
+    }
+
+    /// Returns a sentence about the messages that were dropped at a limit; `None` if there are none.
+    pub(crate) fn about_overflow(&self, limit: Limit) -> Option<String> {
+        let overflow = self.overflow(limit)?;
+        let (most, which) = match limit {
+            Limit::InFlight => (IN_FLIGHT_MAX, "in flight"),
+            Limit::Waiting => (WAITING_MAX, "that wait at one frozen or slow node"),
+        };
+        Some(format!(
+            "at {} the run reached the simulator's limit of {} messages {which}, and has dropped {} there; \
+             so its results are not those of the protocol alone",
+            seconds(overflow.since),
+            grouped(most as u64),
+            counted(overflow.dropped, "message")
+        ))
+    }
+
+    /// Refuses a run that has dropped messages at a limit.
+    ///
+    /// # Errors
+    /// One sentence with the limit, and what to change.
+    pub(crate) fn check_no_overflow(&self) -> Result<(), String> {
+        let overflow = self
+            .about_overflow(Limit::InFlight)
+            .or_else(|| self.about_overflow(Limit::Waiting));
+        overflow.map_or(Ok(()), |why| {
+            Err(format!(
+                "{why}; try fewer nodes or messages, or a shorter fault"
+            ))
+        })
+    }
+
     /// Returns what was dropped at a limit; `None` if the run has never reached it.
     pub(crate) fn overflow(&self, limit: Limit) -> Option<Overflow> {
         self.overflows[limit as usize]

@@ -51,18 +51,14 @@ impl Trials {
     /// Repeats an experiment on all cores. The result does not depend on the distribution of the work.
     ///
     /// # Errors
-    /// One sentence if the settings do not fit together.
+    /// One sentence if the settings do not fit together, or need more messages than the simulator can hold.
     pub(super) fn computed(
         experiment: &'static Experiment,
         settings: Parameters,
         runs: u64,
     ) -> Result<Self, String> {
         let start = Self::new(experiment, settings.clone());
-        let one = |nth| {
-            start
-                .begin(nth)
-                .map(|mut trial| trial.advance(u64::MAX).expect("a trial ends"))
-        };
+        let one = |nth| start.begin(nth)?.finish();
         let mut series = Self::new(experiment, settings);
         parallel::in_order(
             0..runs,

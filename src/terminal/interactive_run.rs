@@ -7,8 +7,7 @@ use super::input::{is_script, opened, opened_lines, script_line};
 use super::output::{print_notes, say};
 use super::progress::{Progress, WORK_PER_UPDATE};
 use super::run::{
-    about_broken, about_caveat, about_mistake, about_overflow, about_shortcut, about_storm,
-    about_warning,
+    about_broken, about_caveat, about_mistake, about_shortcut, about_storm, about_warning,
 };
 use crate::base::text::{printable, quoted};
 use crate::base::time::SimTime;
@@ -196,8 +195,8 @@ impl InteractiveRun {
         let notes: [fn(&Simulation) -> Option<String>; 4] = [
             about_shortcut,
             about_storm,
-            |run| about_overflow(run, Limit::InFlight),
-            |run| about_overflow(run, Limit::Waiting),
+            |run| run.about_overflow(Limit::InFlight),
+            |run| run.about_overflow(Limit::Waiting),
         ];
         for note_about in notes {
             if let Some(note) = note_about(run)

@@ -11,14 +11,12 @@ use super::puzzle::{PuzzleReport, check_puzzles};
 use crate::analysis::detection::Absences;
 use crate::analysis::diagnosis::joins;
 use crate::analysis::measures::Values;
-use crate::base::english::{counted, grouped};
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, seconds};
 use crate::command::{Command, Moment, Setting, Until, Variation};
 use crate::display::question::script::describe;
 use crate::display::snapshot::Snapshotter;
 use crate::message::NodeId;
-use crate::network::{IN_FLIGHT_MAX, WAITING_MAX};
 use crate::page::notices::{newcomers, of_late_answers};
 use crate::protocol::script::{Diagnostic, Finding};
 use crate::recording::TimedCommand;
@@ -159,8 +157,8 @@ pub(super) fn run_to_mistake(request: &Request) -> Result<FinishedRun, String> {
         .chain(about_loners(&ended.run))
         .chain(about_shortcut(&ended.run))
         .chain(about_storm(&ended.run))
-        .chain(about_overflow(&ended.run, Limit::InFlight))
-        .chain(about_overflow(&ended.run, Limit::Waiting))
+        .chain(ended.run.about_overflow(Limit::InFlight))
+        .chain(ended.run.about_overflow(Limit::Waiting))
     {
         say(request.program, &sentence);
     }
@@ -214,22 +212,6 @@ pub(super) fn about_storm(run: &Simulation) -> Option<String> {
     };
     Some(format!(
         "a storm: {cause}, so copies multiply in the loops of the network; {remedy} that"
-    ))
-}
-
-/// Returns a note if the simulator has dropped messages at one of its own limits.
-pub(super) fn about_overflow(run: &Simulation, limit: Limit) -> Option<String> {
-    let overflow = run.overflow(limit)?;
-    let (most, which) = match limit {
-        Limit::InFlight => (IN_FLIGHT_MAX, "in flight"),
-        Limit::Waiting => (WAITING_MAX, "that wait at one frozen or slow node"),
-    };
-    Some(format!(
-        "at {} the run reached the simulator's limit of {} messages {which}, and has dropped {} there; \
-         so its results are not those of the protocol alone",
-        seconds(overflow.since),
-        grouped(most as u64),
-        counted(overflow.dropped, "message")
     ))
 }
 
@@ -323,7 +305,7 @@ pub(super) fn about_broken(run: &Simulation) -> Vec<String> {
     all.into_iter().flatten().collect()
 }
 
-/// Returns a note if a file sets the topology only after it has created its nodes. The results would still name that topology.
+/// Returns a note if a file sets the topology only after it has created its nodes.
 pub(super) fn late_topology_note(script: &ScenarioFile) -> Option<String> {
     let commands = script.steps.iter().filter_map(|step| match &step.action {
         ScenarioAction::Do(command) => Some(command),

@@ -198,7 +198,7 @@ fn run_source(arguments: RunArguments) -> Result<bool, String> {
         return Ok(false);
     }
     let is_right = ended.run.mistakes() == 0 && super::run::about_broken(&ended.run).is_empty();
-    Ok(ended.skipped.is_empty() && is_right)
+    Ok(ended.skipped.is_empty() && is_right && !ended.run.has_overflowed())
 }
 
 fn link(arguments: LinkArguments) -> Result<bool, String> {
@@ -213,7 +213,7 @@ fn sweep(arguments: &SweepArguments) -> Result<bool, String> {
     let runs = sweeping.runs_of(arguments.part.shard);
     let Some(path) = &arguments.output else {
         if print(&sheet.heading()) {
-            sweeping.run(runs, |grid, row| Ok(print(&sheet.row(grid, row))))?;
+            return sweeping.run(runs, |grid, row| Ok(print(&sheet.row(grid, row))));
         }
         return Ok(true);
     };
@@ -240,9 +240,9 @@ fn sweep(arguments: &SweepArguments) -> Result<bool, String> {
         Ok(is_read)
     });
     progress.clear();
-    computed?;
+    let is_whole = computed?;
     results.close()?;
-    Ok(true)
+    Ok(is_whole)
 }
 
 fn lab(

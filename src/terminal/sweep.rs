@@ -84,7 +84,7 @@ impl SweepTask {
     }
 
     /// Computes runs on all cores and passes on their results in order, each as soon as it is finished. Ends early if `take` returns
-    /// false. Notes on the results as a whole are printed if these are all runs of the sweep.
+    /// false. Notes on the results as a whole are printed if these are all runs of the sweep. Returns whether no command was refused.
     ///
     /// # Errors
     /// The first failure of a run or of `take`.
@@ -92,7 +92,7 @@ impl SweepTask {
         &self,
         runs: impl Iterator<Item = u64> + Send,
         mut take: impl FnMut(&Grid, &RunResult) -> Result<bool, String>,
-    ) -> Result<(), String> {
+    ) -> Result<bool, String> {
         let mut count = 0_u64;
         let mut account = Totals::default();
         let mut effects = Effects::of(&self.grid);
@@ -143,7 +143,7 @@ impl SweepTask {
                 say(self.program, &note);
             }
         }
-        Ok(())
+        Ok(account.refused == 0)
     }
 }
 

@@ -359,7 +359,8 @@ impl RoomRun {
         let stretches = 1 + u64::from(self.fault == Fault::Calm) * rounds / 300;
         let is_too_much =
             self.scheduled.work() / stretches > nodes * (NODE_WORK_MAX + nodes * PAIR_WORK_MAX);
-        self.outcome.is_unfinished = !is_whole || is_too_much && !is_done && !is_over;
+        let has_gaps = !is_whole || self.scheduled.simulation.has_overflowed();
+        self.outcome.is_unfinished = has_gaps || is_too_much && !is_done && !is_over;
         (is_done || is_over || self.outcome.is_unfinished).then(|| self.finish(now))
     }
 

@@ -137,6 +137,17 @@ impl Trial {
         }
     }
 
+    /// Runs the trial to its end.
+    ///
+    /// # Errors
+    /// One sentence if the simulator has dropped messages at one of its limits.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn finish(mut self) -> Result<Outcome, String> {
+        let outcome = self.advance(u64::MAX).expect("a trial ends");
+        self.run.check_no_overflow()?;
+        Ok(outcome)
+    }
+
     // -- a rumor --
 
     /// Returns the origin and the version of the rumor.

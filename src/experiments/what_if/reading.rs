@@ -10,7 +10,7 @@ pub(crate) enum Reading {
     Measured(Finding, Cost),
     /// Duplicates multiplied without end.
     Storm,
-    /// It was stopped, because it took too much work.
+    /// It was stopped, because it took too much work, or more messages than the simulator can hold.
     TooLong,
     /// There is nothing to count: for example, the book's owner was dead when it was to pick the book.
     Void,

@@ -149,7 +149,7 @@ impl Trial {
 
         if self.run.has_storm() {
             self.reading = Some(Reading::Storm);
-        } else if self.is_too_long() {
+        } else if self.is_too_long() || self.run.has_overflowed() {
             self.reading = Some(Reading::TooLong);
         } else if has_arrived && is_beyond {
             return true;
