@@ -427,7 +427,7 @@ fn setting_meaning(setting: Setting) -> String {
     match setting {
         Setting::Number(id, value) => id.info().meaning(value),
         Setting::Topology(topology) => {
-            format!("links nodes that are created together as a {topology} topology")
+            format!("applies to the next new COUNT, whose nodes it links as a {topology} topology")
         }
         Setting::Names(None) => "takes the names of new nodes from the seed of the run".to_owned(),
         Setting::Names(Some(seed)) => {

@@ -147,6 +147,22 @@ impl Simulation {
         self.topology
     }
 
+    /// Returns the topology with which the nodes were made: that of the latest `new COUNT` without `join`, or else the one that was
+    /// set when the first node came. In an empty room it is the present one.
+    pub(crate) fn topology_of_nodes(&self) -> Topology {
+        let mut set = Topology::default();
+        let mut used = None;
+        for given in self.commands() {
+            match given.command {
+                Command::Set(Setting::Topology(topology)) => set = topology,
+                Command::NewMany { join: None, .. } => used = Some(set),
+                Command::New { .. } => used = used.or(Some(set)),
+                _ => {}
+            }
+        }
+        used.unwrap_or(set)
+    }
+
     /// Returns the directory of names, addresses and titles.
     #[must_use]
     pub fn directory(&self) -> &Rc<Directory> {

@@ -93,13 +93,18 @@ pub(super) fn report(ended: &FinishedRun) -> String {
 
 /// Returns the settings of a run with their values: those of the nodes, the topology, the protocol, and those of all links.
 pub(super) fn settings(run: &Simulation) -> Vec<(String, String)> {
+    // The rows of a sweep are continued only under the same list, and those of a file that sets this have it.
+    let sets_retry = |given: &TimedCommand| {
+        matches!(given.command, Command::Set(Setting::Number(RETRY_JOIN, _)))
+    };
+    let named = run.commands().iter().any(sets_retry).then_some(RETRY_JOIN);
     let mut all: Vec<(String, String)> = run
         .settings()
-        .listed()
+        .listed_with(named)
         .into_iter()
         .map(|(name, value)| (name.to_owned(), value))
         .collect();
-    all.push(("topology".to_owned(), run.topology().to_string()));
+    all.push(("topology".to_owned(), run.topology_of_nodes().to_string()));
     all.push(("protocol".to_owned(), run.choice().to_string()));
     for given in run.commands() {
         if let Command::Links(setting, Scope::Everywhere) = &given.command {

@@ -103,7 +103,7 @@ const CASES: &[(&str, &str)] = &[
         in flight are not affected."),
     ("set gossip 1s", "You set gossip to 1s, as before: this makes every node gossip every 1s."),
     ("set gossip off", "You changed gossip from 1s to off: this stops nodes from gossiping by themselves."),
-    ("set topology grid", "You changed topology from random 1 to grid: this links nodes that are created together as a grid topology."),
+    ("set topology grid", "You changed topology from random 1 to grid: this applies to the next new COUNT, whose nodes it links as a grid topology."),
     ("every 10s for 3s isolate ada", "You scheduled every 10s for 3s isolate ada: it is schedule 1, and first acts at 10.000 s."),
     ("churn 6/min down 5s", "You scheduled churn 6/min down 5s: it is schedule 1, and first acts at 1.628 s."),
     ("flap ada up 2s down 1s", "You scheduled flap ada up 2s down 1s: it is schedule 1, and first acts at 2.000 s."),

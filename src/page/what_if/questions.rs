@@ -505,22 +505,27 @@ fn size_and_shape(premise: &Premise) -> [Option<Question>; 2] {
         !is_joining && !room.choice().knows_everybody() && room.members().len() <= FITTED_MAX;
     let change = |shape| Change::Shape { index, shape };
     let shapes = SHAPES.into_iter().filter(|shape| {
-        has_shape && *shape != room.topology() && is_possible(plan, &change(*shape))
+        has_shape && *shape != room.topology_of_nodes() && is_possible(plan, &change(*shape))
     });
-    let variants = [room.topology()].into_iter().chain(shapes).map(|shape| {
-        let words = match shape {
-            Topology::Random(count) => {
-                format!("a ring and {} each", counted(count.into(), "random link"))
+    let variants = [room.topology_of_nodes()]
+        .into_iter()
+        .chain(shapes)
+        .map(|shape| {
+            let words = match shape {
+                Topology::Random(count) => {
+                    format!("a ring and {} each", counted(count.into(), "random link"))
+                }
+                Topology::Regular(count) => {
+                    format!("{} each", counted(count.into(), "random link"))
+                }
+                _ => Setting::Topology(shape).value(),
+            };
+            let name = format!("the shape “{words}”");
+            Variant {
+                short: Setting::Topology(shape).value(),
+                ..Variant::new(words, name, change(shape))
             }
-            Topology::Regular(count) => format!("{} each", counted(count.into(), "random link")),
-            _ => Setting::Topology(shape).value(),
-        };
-        let name = format!("the shape “{words}”");
-        Variant {
-            short: Setting::Topology(shape).value(),
-            ..Variant::new(words, name, change(shape))
-        }
-    });
+        });
     [
         size,
         Question::of_choices(ROOM, "the shape".to_owned(), variants.collect()),
