@@ -414,34 +414,25 @@ impl Simulation {
         Ran::ToTheEnd
     }
 
-    /// Runs to a moment that has not passed yet.
+    /// Runs to a moment of an instant that has not passed yet, or as near to it as the instant's events allow. A saved file counts the
+    /// events of the run that it was saved from, and another seed or default changes their number.
     ///
     /// # Errors
-    /// Returns one sentence if the moment has passed, or its instant has fewer events.
+    /// Returns one sentence if the instant has passed.
     pub fn run_to(&mut self, moment: Moment) -> Result<(), String> {
-        let passed = |now| format!("{moment} has passed: the run has reached {now}");
-        if moment.at < self.now() {
-            return Err(passed(self.now()));
+        let now = self.now();
+        if moment.at < now {
+            return Err(format!("{moment} has passed: the run has reached {now}"));
         }
         let Some(events) = moment.events else {
             self.run_until(moment.at, u64::MAX);
             return Ok(());
         };
-        if moment.at > self.now() {
+        if moment.at > now {
             self.run_until(moment.at - Span::from_micros(1), u64::MAX);
             self.pass_to(moment.at);
         }
-        if self.events_of_instant > events {
-            return Err(passed(self.now()));
-        }
-        while self.events_of_instant < events {
-            if !self.step_until(moment.at) {
-                return Err(format!(
-                    "there is no moment {moment}: that instant has {} events",
-                    self.events_of_instant
-                ));
-            }
-        }
+        while self.events_of_instant < events && self.step_until(moment.at) {}
         Ok(())
     }
 

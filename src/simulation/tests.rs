@@ -1004,18 +1004,18 @@ fn a_moment_includes_the_number_of_events_at_its_instant() {
 }
 
 #[test]
-fn a_past_or_impossible_moment_is_refused() {
+fn a_past_instant_is_refused_and_a_count_of_events_means_the_nearest_moment() {
     let mut run = busy_until(3);
     let now = run.now();
     let moment = |at, events| Moment { at, events };
     let refused = |at, events| run.clone().run_to(moment(at, events)).expect_err("refused");
     let passed = format!("has passed: the run has reached {now}");
-    assert_eq!(refused(now, Some(2)), format!("{now}#2 {passed}"));
     let before = now - Span::from_micros(1);
     assert_eq!(refused(before, None), format!("{before} {passed}"));
-    let missing = format!("there is no moment {now}#9: that instant has 4 events");
-    assert_eq!(refused(now, Some(9)), missing);
-    assert_eq!(run.run_to(moment(now, Some(3))), Ok(()));
+    for (events, reached) in [(2, 3), (3, 3), (9, 4)] {
+        assert_eq!(run.run_to(moment(now, Some(events))), Ok(()));
+        assert_eq!(run.events_at(now), reached);
+    }
     assert_eq!(run.run_to(moment(now, None)), Ok(()));
     assert_eq!(run.summary().delivered, 4);
 }
@@ -1155,16 +1155,8 @@ fn an_impossible_recording_is_refused_with_the_place_of_the_error() {
                 .to_owned()
         )
     );
-    assert_eq!(
-        replay("\"at 1s#4 new 3\"", "1s"),
-        Err("there is no moment 1s#4: that instant has 0 events".to_owned())
-    );
     // Commands after the end are planned.
     assert_eq!(replay(two, "0s"), Ok(()));
-    assert_eq!(
-        replay(two, "1s#7"),
-        Err("there is no moment 1s#7: that instant has 0 events".to_owned())
-    );
 }
 
 #[test]

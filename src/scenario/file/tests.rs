@@ -152,7 +152,12 @@ fn a_line_with_a_time_comes_after_all_events_of_that_instant() {
 
 #[test]
 fn a_line_may_name_a_place_within_an_instant() {
-    for (place, delivered, dead) in [("1s#0", 1, 2), ("1s#1", 2, 1), ("1s#2", 3, 0)] {
+    for (place, delivered, dead) in [
+        ("1s#0", 1, 2),
+        ("1s#1", 2, 1),
+        ("1s#2", 3, 0),
+        ("1s#3", 3, 0),
+    ] {
         let summary = finished(&killed_at(place)).summary();
         assert_eq!(
             (summary.delivered, summary.dead),
@@ -160,10 +165,6 @@ fn a_line_may_name_a_place_within_an_instant() {
             "{place}"
         );
     }
-    assert_eq!(
-        error_of(&killed_at("1s#3")),
-        "line 5: there is no moment 1s#3: that instant has 2 events"
-    );
 }
 
 #[test]
@@ -174,6 +175,7 @@ fn a_run_to_a_moment_ends_there() {
         ("run to 1s#0", "1s#0", 1),
         ("run to 1s#1", "1s#1", 2),
         ("run to 1s", "1s", 3),
+        ("run to 1s#3", "1s", 3),
         ("run 200ms\nrun to 1s#2", "1s", 3),
         ("run to 1s#1\nrun 0s", "1s", 3),
         ("run to 1s#1\nrun to 1s#1", "1s#1", 2),
@@ -184,22 +186,10 @@ fn a_run_to_a_moment_ends_there() {
         let delivered_and_dead = (run.summary().delivered, run.summary().dead);
         assert_eq!(delivered_and_dead, (events, 3 - events), "{end}");
     }
-    for (end, sentence) in [
-        (
-            "run to 1s#3",
-            "line 5: there is no moment 1s#3: that instant has 2 events",
-        ),
-        (
-            "run 2s\nrun to 1s",
-            "line 6: 1s has passed: the run has reached 2s",
-        ),
-        (
-            "run to 1s#2\nrun to 1s#1",
-            "line 6: 1s#1 has passed: the run has reached 1s",
-        ),
-    ] {
-        assert_eq!(error_of(&text(end)), sentence, "{end}");
-    }
+    assert_eq!(
+        error_of(&text("run 2s\nrun to 1s")),
+        "line 6: 1s has passed: the run has reached 2s"
+    );
 }
 
 /// Runs the file up to a moment.
@@ -227,19 +217,16 @@ fn a_moment_comes_after_the_command_that_caused_it() {
         assert_eq!(given(&run)[4..], ["1s thaw ada", "1s kill ada"], "{moment}");
     }
     let asks = &killed_at("1s");
-    for (moment, commands) in [("1s#0", 4), ("1s#1", 4), ("1s#2", 5), ("1s", 5)] {
+    for (moment, commands) in [
+        ("1s#0", 4),
+        ("1s#1", 4),
+        ("1s#2", 5),
+        ("1s#3", 5),
+        ("1s", 5),
+    ] {
         let run = up_to(asks, moment).expect("it comes");
         assert_eq!(given(&run).len(), commands, "{moment}");
     }
-    let why = |text, end| up_to(text, end).expect_err(end).to_string();
-    assert_eq!(
-        why(asks, "1s#3"),
-        "there is no moment 1s#3: that instant has 2 events"
-    );
-    assert_eq!(
-        why("new 2\nrun 2s", "0s#1"),
-        "there is no moment 0s#1: that instant has 0 events"
-    );
 }
 
 #[test]

@@ -222,10 +222,6 @@ fn an_invalid_recording_is_refused_with_its_name_and_the_reason() {
             "x.json: kill 81: there is no node on port 81; there are ",
         ),
         (
-            recording("\"at 0s#1 new 2\""),
-            "x.json: new 2: there is no moment 0s#1: that instant has 0 events",
-        ),
-        (
             recording("\"at 1s new 2\", \"at 0s new 2\""),
             "x.json: command 2 of the recording: it comes before the one above it",
         ),

@@ -273,7 +273,7 @@ impl ScheduledRun {
     /// Runs to a moment that has not passed yet; planned commands are given on the way.
     ///
     /// # Errors
-    /// The first command that fails, and why, or that the moment does not exist.
+    /// The first command that fails, and why, or that the moment has passed.
     pub fn run_to(&mut self, moment: Moment) -> Result<(), ScenarioError> {
         while !self.run_to_in(moment, u64::MAX)? {}
         Ok(())
