@@ -17,6 +17,7 @@ pub use crate::network::{CITIES, CITIES_SOURCE};
 pub use crate::protocol::Memory;
 pub use commands::Command;
 pub(crate) use commands::REQUEST_VALUE_MAX;
+pub(crate) use commands::protocols_after;
 pub use complete::{Completion, Vocabulary, complete};
 pub use lexer::{Piece, first_statement, statements};
 pub use nemesis::{

@@ -106,8 +106,10 @@ pub enum Input<'a> {
     RepickChanged,
     /// Its clock was set ahead by that much.
     ClockAhead(Span),
-    /// The run has changed its protocols.
+    /// The run has changed its protocol for news, and perhaps its membership protocol.
     ProtocolChanged,
+    /// The run has kept its protocol for news, and has chosen a membership protocol.
+    MembershipChanged,
     /// It has one round now. Its timer for rounds stays as it is.
     Round,
 }
@@ -190,6 +192,7 @@ impl Node {
             Input::RepickChanged => self.schedule_first_repick(step),
             Input::ClockAhead(by) => self.set_clock_ahead(by, step),
             Input::ProtocolChanged => self.change_protocols(step),
+            Input::MembershipChanged => self.change_membership(step),
         }
 
         // On any input, membership may have dropped peers, or sent packets that news can ride on.
@@ -327,6 +330,9 @@ impl Node {
     /// Makes it a new incarnation, before [`Input::Start`]: its protocols start anew, and part of its
     /// [state](NodeState) is forgotten.
     pub fn reincarnate(&mut self, memory: Memory) {
+        if memory != Memory::Books {
+            self.dissemination = Layer::dissemination(self.dissemination.number, 0);
+        }
         self.state.reincarnate(memory);
     }
 

@@ -228,6 +228,11 @@ pub trait Protocol: Clone + fmt::Debug + Default {
     /// Handles the start of the protocol: the node has started, or the run has switched to this protocol.
     fn start(&mut self, _: &mut Context<'_>) {}
 
+    /// Dissemination: returns the state with which it starts after a restart that keeps the node's books.
+    fn saved(&self) -> Self {
+        Self::default()
+    }
+
     /// Handles the start of a round, whichever way rounds are timed.
     fn round(&mut self, _: &mut Context<'_>) {}
 
@@ -421,6 +426,11 @@ macro_rules! protocols {
                 pub fn new(number: u8) -> Self {
                     let all: &[fn() -> Self] = &[$(|| Self::$name(Box::default())),+];
                     all[usize::from(number)]()
+                }
+
+                #[allow(dead_code, reason = "only one layer is asked")]
+                pub(crate) fn saved(&self) -> Self {
+                    match self { $(Self::$name(state) => Self::$name(Box::new(state.saved()))),+ }
                 }
 
                 #[inline]

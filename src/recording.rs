@@ -12,8 +12,10 @@ use crate::command::{Command, CommandLine, Moment, Statement, Until, parse, pars
 
 pub use crate::compat::renamed::recording::*;
 
-/// The version of the JSON format.
-pub const FORMAT: u32 = 1;
+pub(crate) mod migration;
+
+/// The version of the JSON format that is written; earlier versions can still be read.
+pub const FORMAT: u32 = 2;
 /// The most commands in a recording.
 pub const COMMANDS_MAX: usize = 20_000;
 /// The largest JSON file, in bytes.
@@ -130,9 +132,9 @@ impl Recording {
             Ok(json) => json,
             Err(e) => return wrong(format!("this is not a recording of Watercooler: {e}")),
         };
-        if json.watercooler != FORMAT {
+        if !(1..=FORMAT).contains(&json.watercooler) {
             return wrong(format!(
-                "the recording has version {}, and this Watercooler reads version {FORMAT}; open it with the one that wrote it",
+                "the recording has version {}, and this Watercooler reads versions up to {FORMAT}; open it with the one that wrote it",
                 json.watercooler
             ));
         }
@@ -165,6 +167,9 @@ impl Recording {
                 return Err(wrong(&"it comes before the one above it"));
             }
             recording.commands.push(TimedCommand { moment, command });
+        }
+        if json.watercooler == 1 {
+            migration::migrate(&[], &mut recording.commands);
         }
         Ok(recording)
     }
@@ -258,8 +263,8 @@ mod tests {
                 .starts_with("this is not a recording of Watercooler: missing field")
         );
         assert_eq!(
-            refused(&with("", 2)),
-            "the recording has version 2, and this Watercooler reads version 1; open it with the one that wrote it"
+            refused(&with("", 3)),
+            "the recording has version 3, and this Watercooler reads versions up to 2; open it with the one that wrote it"
         );
         assert_eq!(
             refused(&with("\"at 1s kil ada\"", 1)),

@@ -231,7 +231,7 @@ pub const SETTINGS: &[SettingInfo] = &[
     SettingInfo {
         name: "retry-join",
         values: Values::Words(&["off", "on"]),
-        usual: 0,
+        usual: 1,
         what: "whether a newcomer asks its introducer again until it has an answer",
         does: &[
             ("off", "lets a newcomer ask its introducer only once"),
@@ -521,8 +521,16 @@ impl Settings {
     /// Returns the names and values of the listed settings as text.
     #[must_use]
     pub fn listed(&self) -> Vec<(&'static str, String)> {
+        self.listed_with(None)
+    }
+
+    /// Like [`listed`](Self::listed), with one more setting even if it has its default.
+    pub(crate) fn listed_with(&self, named: Option<SettingId>) -> Vec<(&'static str, String)> {
+        let named = named.map(|id| id.info().name);
         let all = SETTINGS.iter().zip(self.values);
-        let listed = all.filter(|(setting, value)| setting.is_basic || *value != setting.usual);
+        let listed = all.filter(|(setting, value)| {
+            setting.is_basic || *value != setting.usual || named == Some(setting.name)
+        });
         listed
             .map(|(setting, value)| (setting.name, setting.write(value)))
             .collect()

@@ -23,6 +23,7 @@ use crate::node::{Node, Timer};
 use crate::node_map::NodeMap;
 use crate::protocol::script::{Budget, Diagnostic, Finding, Program, ProtocolStatus};
 use crate::protocol::{CustomProtocol, Outbox, ProtocolConfig};
+use crate::recording::migration::is_former_default;
 use crate::recording::{Recording, RecordingError, TimedCommand};
 use crate::settings::Settings;
 use crate::topology::Topology;
@@ -154,6 +155,8 @@ pub struct Simulation {
     choice: ProtocolConfig,
     /// The protocol of another crate that nodes can run. Each gets a copy.
     custom: Option<Rc<dyn CustomProtocol>>,
+    /// Whether the nodes have not been told to run that yet. It may have the name of the one that they run.
+    is_custom_new: bool,
     /// The latest script.
     script: Option<Rc<Program>>,
     /// What it has used.
@@ -262,6 +265,7 @@ impl Simulation {
             settings: Settings::default(),
             choice: ProtocolConfig::default(),
             custom: None,
+            is_custom_new: false,
             script: None,
             budget: Budget::default(),
             protocol_status: ProtocolStatus::default(),
@@ -333,6 +337,7 @@ impl Simulation {
     #[must_use]
     pub fn with_protocol(mut self, protocol: impl CustomProtocol + 'static) -> Self {
         self.custom = Some(Rc::new(protocol));
+        self.is_custom_new = true;
         self
     }
 
@@ -560,8 +565,8 @@ impl Simulation {
         let command = self.as_recorded(command);
         let text = command.to_string();
         let given = TimedCommand { moment, command };
-        // Names do not affect the fingerprint.
-        if !matches!(given.command, Command::Set(Setting::Names(_))) {
+        // Names do not affect the fingerprint. Nor does the line that gives an earlier recording its default back.
+        if !matches!(given.command, Command::Set(Setting::Names(_))) && !is_former_default(&given) {
             self.fingerprint.add(moment.at.as_micros());
             self.fingerprint.add_text(&text);
         }

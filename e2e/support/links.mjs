@@ -37,6 +37,6 @@ export const link = (scenario, seed, moment = "-", selected = "-", commands = []
 export function linesOf(address) {
   const [version, payload, sum] = address.slice(address.indexOf("#") + 1).split(".");
   const text = Buffer.from(payload, "base64url").toString();
-  assert.deepEqual([version, sum], ["w2", checksum(text, 2n)]);
+  assert.deepEqual([version, sum], ["w3", checksum(text, 3n)]);
   return text.split("\n");
 }

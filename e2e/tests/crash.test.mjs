@@ -128,7 +128,7 @@ test("stopped: an exception thrown through the app is reported", async ({ newPag
 test("stopped: after the second crash in a row the page starts clean", async ({ newPage }) => {
   const page = await open(newPage, STOPS);
   await run(page, "9s");
-  await becomes(async () => /^#w2/.test(new URL(page.url()).hash), true);
+  await becomes(async () => /^#w3/.test(new URL(page.url()).hash), true);
   await stop(page);
   assert.doesNotMatch(await dialog(page).innerText(), /second time/);
   await press(page, "Reload with this run");
@@ -136,7 +136,7 @@ test("stopped: after the second crash in a row the page starts clean", async ({ 
   await becomes(() => clock(page), "9.000 s");
   await stop(page);
   assert.match(await dialog(page).innerText(), /This is the second time in a row, so the next start will be clean\./);
-  assert.match(await runLink(page), /#w2\./, "the run is not lost");
+  assert.match(await runLink(page), /#w3\./, "the run is not lost");
   await page.reload();
   await page.locator("#app > .app").waitFor();
   await becomes(() => clock(page), "0.000 s");

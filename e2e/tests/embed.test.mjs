@@ -59,7 +59,7 @@ test("embed: it stores nothing, and reports a wrong option", async ({ newPage })
   assert.equal(await page.getByRole("button", { name: /^Go on with/ }).count(), 0);
   await step(page, "Step one round");
   await becomes(() => clock(page), "6.000 s");
-  await eventually(() => assert.match(new URL(page.url()).hash, /^#w2\./));
+  await eventually(() => assert.match(new URL(page.url()).hash, /^#w3\./));
   assert.equal(await page.evaluate(() => localStorage.getItem("watercooler.run")), kept);
 });
 

@@ -105,8 +105,7 @@ test("first screen: the line of the exercise works as typed, at once", async ({ 
   const said = await must(page, 'watercooler new jimmy:81 book "gatsby" join 8001');
   assert.equal(
     said,
-    'watercooler new jimmy:81 book "gatsby" join 8001: creates node jimmy on port 81, favourite book gatsby, joining through 8001' +
-      "; with set retry-join on",
+    'watercooler new jimmy:81 book "gatsby" join 8001: creates node jimmy on port 81, favourite book gatsby, joining through 8001',
   );
   await becomes(() => cards(page).count(), 6);
   assert.match(await card(page, "jimmy").innerText(), /jimmy[\s\S]*gatsby/);

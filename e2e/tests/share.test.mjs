@@ -302,7 +302,7 @@ test("share: saved recordings and scenarios open as the same run", async ({ newP
   const script = await download(page, "Download scenario");
   assert.match(recording.name, /^first-rumor\b.*\.json$/);
   assert.match(script.name, /^first-rumor\b.*\.txt$/);
-  assert.equal(JSON.parse(recording.text).watercooler, 1);
+  assert.equal(JSON.parse(recording.text).watercooler, 2);
   assert.match(script.text, /^# First rumor\n/);
 
   for (const [bring, { name, text }] of [

@@ -10,10 +10,10 @@ use crate::analysis::theory::{BIRTH_NODES_MAX, BirthProcess, flood};
 use crate::base::ratio::ClockDrift;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
-use crate::command::{Command, Setting};
+use crate::command::Command;
 use crate::message::NodeId;
 use crate::network::{Latency, LinkSetting, Loss, Ratio};
-use crate::settings::{RETRY_JOIN, SWITCHES};
+use crate::settings::SWITCHES;
 use crate::simulation::{FaultSet, NodeEntry, Simulation, Status};
 
 mod calls;
@@ -145,8 +145,6 @@ fn conditions(
     let disturbing = later.find(|given| {
         given.moment.at <= last
             && !matches!(given.command, Command::Send { .. } | Command::Book { .. })
-            // The page gives this along with a join, which is the change to name.
-            && !matches!(given.command, Command::Set(Setting::Number(RETRY_JOIN, _)))
     });
     if let Some(given) = disturbing {
         let command = &given.command;

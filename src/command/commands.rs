@@ -312,6 +312,17 @@ impl Command {
     }
 }
 
+/// Returns the protocols that a room runs after some commands, if it ran `first` before them.
+pub(crate) fn protocols_after<'a>(
+    first: ProtocolConfig,
+    commands: impl Iterator<Item = &'a Command>,
+) -> ProtocolConfig {
+    commands.fold(first, |before, command| match command {
+        Command::Protocol(config) => config.after(&before),
+        _ => before,
+    })
+}
+
 /// Names the nodes of a target: `ada`, or `every node`.
 fn who(target: &Target) -> String {
     match target {

@@ -9,6 +9,7 @@ use crate::analysis::rumor_metrics::{RumorMetrics, RumorTracker};
 use crate::base::english::{counted, grouped};
 use crate::base::time::{SimTime, Span, elapsed, tenths};
 use crate::base::time_slice::WORK_PER_LOOK;
+use crate::command::protocols_after;
 use crate::command::{Command, NodeRef, Setting, Target};
 use crate::display::snapshot::bytes;
 use crate::experiments::faults::Faults;
@@ -158,12 +159,8 @@ impl ProtocolComparison {
     /// Starts a comparison in a recorded room: first the room's own protocol, then all others that gossip favourites.
     #[must_use]
     pub(crate) fn of(room: Recording) -> Self {
-        let mut commands = room.commands.iter().rev();
-        let in_room = commands.find_map(|given| match given.command {
-            Command::Protocol(choice) => Some(choice),
-            _ => None,
-        });
-        let in_room = in_room.unwrap_or_default();
+        let commands = room.commands.iter().map(|given| &given.command);
+        let in_room = protocols_after(ProtocolConfig::default(), commands);
         let (spreads, _) = in_room.numbers();
         let others = (0..).zip(Dissemination::ALL);
         // Without failure detection there are no messages to piggyback on.

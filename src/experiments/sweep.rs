@@ -378,7 +378,7 @@ impl SweptRun {
     /// Advances the run by about `work_max` work, at most [`ENTRIES_MAX`](crate::journal::ENTRIES_MAX); returns its result once it is over.
     ///
     /// # Errors
-    /// The first line that cannot be done, and why; or an error of the file's script, whose results would mislead.
+    /// The first line that cannot be done, and why; an error of the file's script; or a limit of the simulator.
     pub fn advance(&mut self, work_max: u64) -> Result<Option<RunResult>, ScenarioError> {
         loop {
             let refused = self.scheduled.refused().len();

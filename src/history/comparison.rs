@@ -8,6 +8,7 @@ use crate::base::english::{counted, percent, whole};
 use crate::base::sort;
 use crate::base::time::{SimTime, tenths, tick_label};
 use crate::command::Command;
+use crate::command::protocols_after;
 use crate::display::snapshot::{Snapshot, Status};
 use crate::display::spread::band::CoverageCurve;
 use crate::history::runs::{Difference, History, Run, RunId};
@@ -217,7 +218,6 @@ pub(crate) fn what_differs(names: [&str; 2], a: &Run, b: &Run) -> String {
     let only_in = own_commands(a, b, |command| Some(command.past_tense()));
     let mut text = describe_differences(names, &only_in, "you");
 
-    // A protocol without `over` also replaces the membership protocol.
     let [of_a, of_b] = [a, b].map(last_membership);
     if of_a != of_b {
         let [a, b] = names;
@@ -228,13 +228,8 @@ pub(crate) fn what_differs(names: [&str; 2], a: &Run, b: &Run) -> String {
 
 /// Returns the name of the membership protocol at the end of a run's timetable.
 fn last_membership(run: &Run) -> &'static str {
-    let mut latest_first = run.to_come().into_iter().rev();
-    let planned = latest_first.find_map(|(_, command)| match command {
-        Command::Protocol(config) => Some(config),
-        _ => None,
-    });
-    planned
-        .unwrap_or(run.live().choice())
+    let planned = run.to_come().into_iter().map(|(_, command)| command);
+    protocols_after(*run.live().choice(), planned)
         .about_membership()
         .name
 }

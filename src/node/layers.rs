@@ -95,13 +95,35 @@ impl Node {
         hook(&mut self.membership.protocol, &mut cx);
     }
 
-    /// Replaces both protocols with those of the run, not yet started.
+    /// Replaces both protocols with those of the run, not yet started. The protocol for news gets what it has saved to disk.
     pub(super) fn reset_protocols(&mut self, step: &Step<'_>) {
         let (dissemination, membership) = step.env.choice.numbers();
         let start_count = self.state.begin_protocols(step.now);
 
-        self.dissemination = Layer::dissemination(dissemination, start_count);
+        self.dissemination = if dissemination == self.dissemination.number {
+            Layer {
+                protocol: self.dissemination.protocol.saved(),
+                number: dissemination,
+                start_count,
+            }
+        } else {
+            Layer::dissemination(dissemination, start_count)
+        };
         self.membership = Layer::membership(membership, start_count);
+    }
+
+    /// Switches to the run's membership protocol. One that stays the same keeps its state and its timers.
+    #[inline(never)]
+    pub(super) fn change_membership(&mut self, step: &Step<'_>) {
+        let (_, membership) = step.env.choice.numbers();
+        if !self.runs_membership(membership) {
+            let start_count = self.state.begin_protocols(step.now);
+            self.membership = Layer::membership(membership, start_count);
+        }
+    }
+
+    fn runs_membership(&self, index: u8) -> bool {
+        self.membership.number == Membership::FIRST + index
     }
 
     /// Switches to the run's protocols, and keeps everything else but a script's table of books. Dissemination is started by a timer,
@@ -113,8 +135,7 @@ impl Node {
         let (dissemination, membership) = step.env.choice.numbers();
         let start_count = self.state.begin_protocols(step.now);
         self.dissemination = Layer::dissemination(dissemination, start_count);
-        // A membership protocol that stays the same keeps its state and its timers.
-        if Membership::FIRST + membership != self.membership.number {
+        if !self.runs_membership(membership) {
             self.membership = Layer::membership(membership, start_count);
         }
 

@@ -1,13 +1,12 @@
-//! The commands that bring newcomers into a room: into its largest group, onto their introducer's side, and in spite of lost messages.
+//! The commands that bring newcomers into a room: into its largest group, and onto their introducer's side.
 
-use crate::command::{Command, Moment, Nemesis, NodeRef, Setting};
+use crate::command::{Command, NodeRef};
 use crate::display::snapshot::{NodeView, Snapshot, Status};
 use crate::message::NodeId;
 use crate::page::chosen::chosen_protocol;
 use crate::page::drawing::partition;
 use crate::protocol::guide::Wiring;
 use crate::protocol::{Membership, ProtocolConfig};
-use crate::settings::RETRY_JOIN;
 use crate::simulation::Simulation;
 
 /// A room in several groups with no link between them.
@@ -109,31 +108,6 @@ fn is_join_one_way(config: &ProtocolConfig) -> bool {
     Membership::new(membership).is_idle(config)
         && !is_join_answered(config)
         && !config.knows_everybody()
-}
-
-/// Returns the command that turns `retry-join` on before a visitor's join; `None` for other commands, and once the run or an earlier
-/// plan has named that setting.
-pub(crate) fn retry_before(
-    run: &Simulation,
-    plans: &[(Moment, &Command)],
-    command: &Command,
-) -> Option<Command> {
-    let given = run.commands().iter().map(|given| &given.command);
-    let mut earlier = given.chain(plans.iter().map(|(_, planned)| *planned));
-    let is_needed = is_join(run, command)
-        && is_join_answered(run.choice())
-        && !earlier.any(|earlier| matches!(earlier, Command::Set(Setting::Number(RETRY_JOIN, _))));
-    is_needed.then_some(Command::Set(Setting::Number(RETRY_JOIN, 1)))
-}
-
-/// Returns whether a command lets a node ask an introducer.
-fn is_join(run: &Simulation, command: &Command) -> bool {
-    match command {
-        Command::Join { .. } | Command::New { join: Some(_), .. } => true,
-        Command::NewMany { .. } => !run.members().is_empty(),
-        Command::Nemesis(Nemesis::Every { command, .. }) => is_join(run, command),
-        _ => false,
-    }
 }
 
 /// Returns the lines that add the same nodes as a command, and also put them on their introducer's side of a split, or link it back to

@@ -16,7 +16,7 @@ use crate::page::mode::Mode;
 use crate::page::route::{Address, Route, without_viewpoint};
 use crate::page::screens::Screens;
 use crate::page::subject::viewpoint::Viewpoint;
-use crate::scenario::link::Extent;
+use crate::scenario::link::{Extent, Link};
 use crate::teaching::lesson::link::is_link_to_lessons;
 
 use state::{
@@ -217,7 +217,11 @@ impl Model {
 
         let mut query = self.env.location().query;
         if let Some(seen) = &address.seen {
-            self.navigation.viewpoint_of_link = Viewpoint::decode(seen);
+            let mut viewpoint = Viewpoint::decode(seen);
+            if Link::gains_command(&hash) {
+                viewpoint = viewpoint.map(Viewpoint::with_longer_set_up);
+            }
+            self.navigation.viewpoint_of_link = viewpoint;
             query = without_viewpoint(&query);
             self.effects.push(Effect::ReplaceQuery(query.clone()));
         }

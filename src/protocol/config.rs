@@ -131,6 +131,9 @@ pub struct ProtocolConfig {
     /// The versions with which the run was made. Every run uses the current versions; these only serve to
     /// [note](Self::corrected) a difference.
     made_with: [u8; 2],
+    /// Whether it comes from a line without `over`, which keeps the room's membership. Until [`after`](Self::after) has filled that
+    /// in, the default stands in its place.
+    keeps_membership: bool,
 }
 
 impl PartialEq for ProtocolConfig {
@@ -138,6 +141,7 @@ impl PartialEq for ProtocolConfig {
     fn eq(&self, other: &Self) -> bool {
         (self.numbers(), self.options, self.custom)
             == (other.numbers(), other.options, other.custom)
+            && self.keeps_membership == other.keeps_membership
     }
 }
 
@@ -209,6 +213,7 @@ impl ProtocolConfig {
             options: both.map(ProtocolInfo::default_values),
             custom: CustomName::default(),
             made_with: both.map(|about| about.version),
+            keeps_membership: false,
         }
     }
 
@@ -268,6 +273,7 @@ impl ProtocolConfig {
     #[must_use]
     pub fn over(mut self, membership: u8) -> Self {
         self.membership = membership;
+        self.keeps_membership = false;
         self.options[1] = self.about_membership().default_values();
         self.made_with[1] = self.about_membership().version;
         self
@@ -279,7 +285,37 @@ impl ProtocolConfig {
         self.membership = other.membership;
         self.options[1] = other.options[1];
         self.made_with[1] = other.made_with[1];
+        self.keeps_membership = other.keeps_membership;
         self
+    }
+
+    /// Returns what a room runs after this choice, if it ran `before` until then.
+    #[must_use]
+    pub(crate) fn after(self, before: &Self) -> Self {
+        if self.keeps_membership {
+            self.over_that_of(before)
+        } else {
+            self
+        }
+    }
+
+    /// Returns whether it leaves the choice of the membership protocol to the room.
+    pub(crate) fn keeps_membership(&self) -> bool {
+        self.keeps_membership
+    }
+
+    /// Returns whether both have the same protocol for news, with the same options.
+    pub(crate) fn has_news_protocol_of(&self, other: &Self) -> bool {
+        self.over_that_of(other) == *other
+    }
+
+    /// Returns the name of its membership protocol, for a sentence.
+    pub(crate) fn membership_name(&self) -> &'static str {
+        if self.keeps_membership {
+            "the room's membership protocol"
+        } else {
+            self.about_membership().name
+        }
     }
 
     /// Returns the value of an option as it follows its label: `3`, `pull` or `counter 3`.
@@ -355,7 +391,7 @@ impl ProtocolConfig {
             about.name,
             self.custom_name(),
             options(Layer::Dissemination),
-            self.about_membership().name,
+            self.membership_name(),
             options(Layer::Membership),
             round.unwrap_or_default()
         )
@@ -549,6 +585,11 @@ impl fmt::Display for ProtocolConfig {
     /// options are always written, others only if they differ from the default.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let about = self.about();
+        // With a version, a line without `over` would mean the default membership.
+        if self.keeps_membership {
+            write!(f, "{}{}", about.name, self.custom_name())?;
+            return self.write_options(Layer::Dissemination, f);
+        }
         write!(f, "{}@{}{}", about.name, about.version, self.custom_name())?;
         self.write_options(Layer::Dissemination, f)?;
         let members = self.about_membership();

@@ -19,6 +19,8 @@
 //! (g-set), the first event of each node and every deletion (pn-counter), or the newest event of each node for each book
 //! (or-set). A message contains no more than that.
 //!
+//! A replica is on the node's disk: a plain `restart` keeps it, and `blank` or `amnesia` lose it. Acknowledgements are always lost.
+//!
 //! # Differences
 //!
 //! - The paper's operation-based types need a broadcast that loses no message. `op` deliberately has no such broadcast, so that you can
@@ -97,7 +99,7 @@ struct Replica {
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "crdt",
-        version: 3,
+        version: 4,
         is: "Nodes work out which books anybody has read. All end with the same answer, in whatever order messages arrive.",
         paper: "Shapiro et al. 2011, CRDTs; Almeida et al. 2018",
         kinds: &[
@@ -154,9 +156,30 @@ impl Protocol for State {
     const QUESTION: Question = Question::Value;
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        self.kind = cx.word(TYPE);
+        // The run may have chosen another data type while the node was dead.
+        if self.kind != cx.word(TYPE) {
+            *self = Self {
+                kind: cx.word(TYPE),
+                ..Self::default()
+            };
+        }
+        let saved = Vec::from_iter(self.events.iter().map(dot));
+        for event in saved {
+            self.record_change(event, self.removed.contains(&event), cx);
+        }
+
         self.write(cx.me.picked_at().as_micros() / 1_000, cx);
         self.publish(cx);
+    }
+
+    fn saved(&self) -> Self {
+        Self {
+            kind: self.kind,
+            events: self.events.clone(),
+            books: self.books.clone(),
+            removed: self.removed.clone(),
+            ..Self::default()
+        }
     }
 
     fn news(&mut self, cx: &mut Context<'_>) {
@@ -583,7 +606,7 @@ impl State {
         });
         let other = &mut self.others[at];
         if other.epoch < epoch {
-            // It has lost its state.
+            // It may have lost its state.
             other.epoch = epoch;
             other.acked = [0; 2];
         }

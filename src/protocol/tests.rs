@@ -306,7 +306,11 @@ fn the_round_length_is_the_protocols_default_unless_set() {
         ("protocol flooding", "2s"),
         ("protocol mail over swim", "1s"),
         ("protocol gossipsub over fixed", "1s"),
-        ("protocol mail over swim\nprotocol flooding", "2s"),
+        ("protocol mail over swim\nprotocol flooding", "1s"),
+        (
+            "protocol mail over swim\nprotocol flooding over introducer",
+            "2s",
+        ),
         // A setting applies under every protocol, regardless of the order of commands.
         ("set gossip 3s\nprotocol mail over phi", "3s"),
         (

@@ -185,6 +185,16 @@ impl Scenario {
         commands.into_iter()
     }
 
+    /// Returns all of its commands, in the order of their lines.
+    pub(super) fn commands(&self) -> Vec<Command> {
+        let steps = self.script().steps.into_iter();
+        let commands = steps.filter_map(|step| match step.action {
+            ScenarioAction::Do(command) => Some(command),
+            ScenarioAction::Run(_) => None,
+        });
+        commands.collect()
+    }
+
     fn parse_set_up(&self) -> Vec<TimedCommand> {
         let commands = self
             .script()
@@ -324,17 +334,9 @@ impl ScenarioFile {
                     }
                 }
             }
-            Variation::Protocol(word, _) => {
-                let mut is_found = false;
-                for choice in self.protocols_mut() {
-                    *choice = change.of_protocol(*choice)?;
-                    is_found = true;
-                }
-                if !is_found {
-                    return Err(format!(
-                        "{word} is a protocol option: choose a protocol that has it before the sweep; help protocol lists them"
-                    ));
-                }
+            Variation::Protocol(word, _) => self.change_option(word, change)?,
+            Variation::Command(Command::Protocol(choice)) if choice.keeps_membership() => {
+                self.change_news_protocol(*choice);
             }
             Variation::Command(command) => {
                 let same = |step: &Step| matches!(&step.action, ScenarioAction::Do(other) if is_same_thing(command, other));
@@ -344,6 +346,48 @@ impl ScenarioFile {
             }
         }
         Ok(())
+    }
+
+    /// Gives an option its number in every `protocol` line. A line that keeps the membership also keeps that one's options.
+    fn change_option(&mut self, word: &str, change: &Variation) -> Result<(), String> {
+        let mut is_found = false;
+        for choice in self.protocols_mut() {
+            match change.of_protocol(*choice) {
+                Ok(changed) => *choice = changed,
+                Err(_) if is_found && choice.keeps_membership() => {}
+                Err(why) => return Err(why),
+            }
+            is_found = true;
+        }
+        if is_found {
+            return Ok(());
+        }
+        Err(format!(
+            "{word} is a protocol option: choose a protocol that has it before the sweep; help protocol lists them"
+        ))
+    }
+
+    /// Lets one protocol spread the news from the start. The file still chooses the membership protocols.
+    fn change_news_protocol(&mut self, news: ProtocolConfig) {
+        let mut first = news;
+        let mut is_set_up = true;
+        self.steps.retain_mut(|step| {
+            is_set_up &= !matches!(step.action, ScenarioAction::Run(_));
+            let ScenarioAction::Do(Command::Protocol(choice)) = &mut step.action else {
+                return true;
+            };
+            if choice.keeps_membership() {
+                return false;
+            }
+            *choice = news.after(choice);
+            let is_at_start = is_set_up && step.at.is_none_or(|moment| moment.at == SimTime::ZERO);
+            if is_at_start {
+                first = *choice;
+            }
+            !is_at_start
+        });
+        let step = Step::added(ScenarioAction::Do(Command::Protocol(first)));
+        self.steps.insert(0, step);
     }
 
     /// Applies several variations, the protocol before its options. Two options may [conflict](Self::conflict) afterwards.
@@ -385,6 +429,31 @@ impl ScenarioFile {
             },
         };
         written(self.steps.iter().map(line))
+    }
+
+    /// Returns its [lines](Self::lines) with what they leave to defaults, so that two files with the same text have the same results.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn meaning(mut self) -> String {
+        let mut latest = ProtocolConfig::default();
+        let mut has_riders = false;
+        for choice in self.protocols_mut() {
+            *choice = choice.after(&latest);
+            latest = *choice;
+            has_riders |= choice.about().rides_along;
+        }
+        let commands = self.steps.iter().filter_map(|step| match &step.action {
+            ScenarioAction::Do(command) => Some(command),
+            ScenarioAction::Run(_) => None,
+        });
+
+        let mut text = self.lines();
+        if crate::recording::migration::joins_by_default(commands) {
+            text += "set retry-join on\n";
+        }
+        if has_riders {
+            text += "# A rider is no message.\n";
+        }
+        text
     }
 }
 

@@ -1,12 +1,13 @@
 //! Links: a run encoded in an address, so that it can be shared.
 //!
-//! A link is `w2.`, the run as a few lines of text in URL-safe base64, and a checksum. The text contains the built-in scenario and the
+//! A link is `w3.`, the run as a few lines of text in URL-safe base64, and a checksum. The text contains the built-in scenario and the
 //! seed that the run started with, and the commands since; without a scenario, all commands. It also contains the end of the run, and
 //! optionally a moment at which to stop and a selected node. Links are untrusted input: everything is checked before it is used.
 //!
 //! Links stay valid. A link opens if its commands are known, however they are worded. Because a scenario may change, a link names the
 //! edition of its scenario; `w1.` links do not, and mean the editions of that time. After the edition come the versions of the
 //! scenario's protocols that were corrected since the first release, like `rumor@2`; commands contain their own.
+//! The commands of `w1.` and `w2.` links are [migrated](crate::recording::migration).
 //!
 //! People write links by hand as commands: `#new 12; loss 20%`.
 
@@ -22,13 +23,14 @@ use crate::base::text::{printable, quoted};
 use crate::command::{
     CommandLine, Moment, Statement, Sweep, begins_like_a_command, parse, parse_recorded,
 };
+use crate::recording::migration::{is_former_default, migrate};
 use crate::recording::{COMMANDS_MAX, Recording, TimedCommand};
 use crate::scenario::file::{Editions, Scenario};
 use crate::scenario::scheduled_run::ScheduledRun;
 use crate::simulation::Simulation;
 
 /// The version that is written; earlier versions can still be read.
-pub const VERSION: u32 = 2;
+pub const VERSION: u32 = 3;
 /// The most characters of a link.
 pub const CHARS_MAX: usize = 200_000;
 /// The length above which a file is safer, because some programs truncate longer links.
@@ -176,8 +178,9 @@ impl Link {
     /// One sentence if the scenario or a command is invalid.
     pub fn begin(&self) -> Result<ScheduledRun, LinkError> {
         let mut room = set_up_of(self.scenario.as_ref(), &self.versions, self.seed)?;
-        let says_what_comes =
-            self.end.is_some() || self.moment.is_some() || !self.commands.is_empty();
+        let says_what_comes = self.end.is_some()
+            || self.moment.is_some()
+            || !self.commands.iter().all(is_former_default);
         if says_what_comes {
             room.clear_timetable();
         }
@@ -234,6 +237,31 @@ impl Link {
         Self::decode_with(&Editions::BUILT_IN, link)
     }
 
+    /// Returns whether the migration of a link adds a command to its set-up, which moves all later ones by one place.
+    pub(crate) fn gains_command(link: &str) -> bool {
+        let read = Self::read_migrated(&Editions::BUILT_IN, link);
+        read.is_ok_and(|(_, has_gained)| has_gained)
+    }
+
+    /// Returns a link in the current version, and whether it has gained a command on the way.
+    fn read_migrated(editions: &Editions, link: &str) -> Result<(Self, bool), LinkError> {
+        let (version, text) = unsealed(link)?;
+        let mut link = Self::read(editions, version, &text)?;
+        if version > 2 {
+            return Ok((link, false));
+        }
+
+        let scenario = link.scenario.as_ref().map(Scenario::commands);
+        let has_gained = migrate(&scenario.unwrap_or_default(), &mut link.commands);
+        let stops_at_start = link
+            .moment
+            .is_some_and(|moment| moment.at == Moment::START.at);
+        if has_gained && (link.given.is_some() || stops_at_start) {
+            link.given = Some(link.given.unwrap_or(0).saturating_add(1));
+        }
+        Ok((link, has_gained))
+    }
+
     /// Returns whether an unreadable link was written by another version of Watercooler; otherwise it is damaged.
     #[must_use]
     pub fn is_of_another_version(link: &str) -> bool {
@@ -242,8 +270,7 @@ impl Link {
     }
 
     fn decode_with(editions: &Editions, link: &str) -> Result<Self, LinkError> {
-        let (number, text) = unsealed(link)?;
-        let read = Self::read(editions, number, &text)?;
+        let (read, _) = Self::read_migrated(editions, link)?;
         // A link that cannot be written again would lose something when the run is shared.
         let again = Self::read(editions, VERSION, &read.to_text(&canonical));
         if again.as_ref() != Ok(&read) {

@@ -48,6 +48,7 @@ impl Showcase {
         let [Command::Protocol(config)] = &commands(text)[..] else {
             return None;
         };
+        let config = &config.after(&ProtocolConfig::default());
         let [news, members] = Vec::from_iter(entries().filter(|entry| entry.is_in(config)))[..]
         else {
             return None;

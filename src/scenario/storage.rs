@@ -358,7 +358,7 @@ mod tests {
             ),
             (
                 r#"{"version": 1, "link": "top"}"#,
-                "this is not a link to a run; a link has w2. after the #, or commands like new 12",
+                "this is not a link to a run; a link has w3. after the #, or commands like new 12",
             ),
             (
                 &format!(r#"{{"version": 2, "link": "{cut}"}}"#),
@@ -378,7 +378,7 @@ mod tests {
         let unknown = sealed("-\n7\n-\n-\n-\n0s teleport ada");
         for text in [
             r#"{"version": 3, "run": [1, 2]}"#.to_owned(),
-            r#"{"version": 2, "link": "w3.x.y.z"}"#.to_owned(),
+            r#"{"version": 2, "link": "w4.x.y.z"}"#.to_owned(),
             format!(r#"{{"version": 2, "link": "{unknown}"}}"#),
         ] {
             let key = "watercooler.run.1.newer".to_owned();

@@ -50,13 +50,7 @@ impl Simulation {
     /// Checks, records and performs a command for the current `command_origin`. Returns the steps that are still to be done.
     pub(super) fn perform(&mut self, command: &Command) -> Result<Steps, Refusal> {
         let change = self.check(command)?;
-        match command {
-            // The recording names the options that the nodes really use.
-            Command::Protocol(choice) => {
-                self.record(&Command::Protocol(self.with_effective_options(choice)?));
-            }
-            _ => self.record(command),
-        }
+        self.record(command);
         Ok(change(self))
     }
 
@@ -109,8 +103,9 @@ impl Simulation {
         }
     }
 
-    /// Returns protocols with the options that the nodes really use.
+    /// Returns protocols with the membership and the options that the nodes really use.
     fn with_effective_options(&self, choice: &ProtocolConfig) -> Result<ProtocolConfig, Refusal> {
+        let choice = choice.after(&self.choice);
         Ok(choice.with_custom(self.custom.as_deref())?.settled().0)
     }
 
@@ -134,6 +129,7 @@ impl Simulation {
         let protocol = Script::new(Rc::clone(&program));
         let choice = ProtocolConfig::custom(&protocol).over_that_of(&self.choice);
         self.custom = Some(Rc::new(protocol));
+        self.is_custom_new = true;
         self.script = Some(program);
 
         self.budget = Budget::default();
@@ -145,8 +141,12 @@ impl Simulation {
         self.run_protocols(choice);
     }
 
-    /// Returns a command as it is recorded: a range of ports is narrowed to those that have nodes now. A schedule keeps its ranges.
-    pub(super) fn as_recorded(&self, command: &Command) -> Command {
+    /// Returns a command as it is recorded: protocols are named in full, and a range of ports is narrowed to those that have nodes now.
+    /// A schedule keeps its ranges.
+    pub(crate) fn as_recorded(&self, command: &Command) -> Command {
+        if let Command::Protocol(choice) = command {
+            return Command::Protocol(self.with_effective_options(choice).unwrap_or(*choice));
+        }
         let is_schedule = matches!(command, Command::Nemesis(_));
         if is_schedule || !command.nodes().iter().any(|node| node.count() > 1) {
             return command.clone();
@@ -177,23 +177,31 @@ impl Simulation {
         NodeRef::Several(ranges.collect())
     }
 
-    /// Changes the protocols of all nodes, and forgets the requests and polls so far. Dead nodes adopt the protocols on restart. The
-    /// length of a round follows the protocols, unless it was set explicitly.
+    /// Changes the protocols of all nodes. Dead nodes adopt the protocols on restart. The length of a round follows the protocols,
+    /// unless it was set explicitly.
+    ///
+    /// A protocol for news that stays the same keeps its state. Another one starts without the requests and polls so far.
     fn run_protocols(&mut self, choice: ProtocolConfig) {
         // Another membership protocol counts its incarnations afresh.
         if choice.about_membership().name != self.choice.about_membership().name {
             self.noted_objections.clear();
         }
+        let has_new_code = choice.about().is_custom && std::mem::take(&mut self.is_custom_new);
+        let keeps_news = choice.has_news_protocol_of(&self.choice) && !has_new_code;
         self.choice = choice;
-        self.requests = Rc::default();
-        self.begin_watch();
         self.everybody = if choice.knows_everybody() {
             Some(Rc::new(self.members.ids().to_vec()))
         } else {
             None
         };
 
-        self.input_to_living(&Input::ProtocolChanged);
+        if keeps_news {
+            self.input_to_living(&Input::MembershipChanged);
+        } else {
+            self.requests = Rc::default();
+            self.begin_watch();
+            self.input_to_living(&Input::ProtocolChanged);
+        }
         let has_round_changed = self.settings.take_round(choice.round());
         if has_round_changed {
             self.input_to_living(&Input::GossipChanged);

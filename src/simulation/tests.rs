@@ -145,6 +145,7 @@ mod fast_path;
 mod faults;
 mod node_faults;
 mod pending;
+mod protocol_changes;
 mod ranges;
 mod real_faults;
 mod removal;

@@ -10,10 +10,12 @@ use super::puzzle::PuzzleReport;
 use super::rows::{self, Cell, Format};
 use super::run::{FinishedRun, SkippedCommand};
 use crate::base::time::SimTime;
-use crate::command::{Command, Scope};
+use crate::command::{Command, Scope, Setting};
 use crate::display::question::script::describe;
 use crate::display::snapshot::{Amount, TrafficView, bytes};
 use crate::protocol::script::{Diagnostic, Finding};
+use crate::recording::TimedCommand;
+use crate::settings::RETRY_JOIN;
 use crate::simulation::{Simulation, Summary};
 
 /// Returns the summary, the share of nodes that answer the room's question rightly, and the commands

@@ -93,7 +93,7 @@ fn options(arguments: &[String]) -> Result<Options, String> {
             "--print-link" if inline.is_none() => options.print_link = true,
             "--budget" if inline.is_none() => options.budget = true,
             "--no-log" if inline.is_none() => options.no_log = true,
-            "--link" => options.link = Some(value("w2.…")?),
+            "--link" => options.link = Some(value("w3.…")?),
             "--until" => {
                 let text = value("2.5s")?;
                 let moment = Moment::parse(&text).map_err(|e| format!("--until {text}: {e}"))?;

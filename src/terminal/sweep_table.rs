@@ -112,7 +112,7 @@ impl SweepTable {
             varied.unwrap_or(first).to_string()
         };
         // Comments, the seed and commands that the sweep replaces are not in these lines.
-        let scenario = |point| Ok(fingerprint(&grid.script(point)?.lines()));
+        let scenario = |point| Ok(fingerprint(&grid.script(point)?.meaning()));
         let scenarios: Result<_, String> = (0..grid.sweep().points()).map(scenario).collect();
         Ok(Self {
             format,

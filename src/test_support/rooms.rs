@@ -87,7 +87,7 @@ impl Room {
             }
         }
         if dice.0.is_multiple_of(2) {
-            room.give("set retry-join on");
+            room.give("set retry-join off");
         }
         if !room.give(&format!("new {nodes}")) {
             room.give("set topology line");

@@ -10,6 +10,7 @@ use watercooler::base::rng::{Purpose, Seed, Stream};
 
 use crate::cases;
 
+mod defaults;
 mod find_bug;
 mod grade;
 mod headless;

@@ -259,7 +259,7 @@ fn a_stuck_wait_soon_names_the_obstacle_and_a_remedy_that_works() {
             "protocol anti-entropy over everyone",
         ),
         (
-            "seed 8; protocol rumor over everyone; new 3; new zed join 8001; run 16s; protocol anti-entropy",
+            "seed 8; protocol rumor over everyone; new 3; new zed join 8001; run 16s; protocol anti-entropy over introducer",
             "converged",
             "no chain of peers",
             "link theodore zed",

@@ -42,7 +42,7 @@ fn a_point_overrides_the_settings_of_the_file() {
     assert_eq!(
         script.lines(),
         "set topology star\nloss 20%\nset peers 0\nset gossip 1s\nnew 3\nat 2s kill 8001\n\
-         protocol rumor@1 push feedback counter 1 fanout 2\nrun 5s\n"
+         protocol rumor push feedback counter 1 fanout 2\nrun 5s\n"
     );
 }
 

@@ -286,7 +286,7 @@ fn a_failing_variation_changes_nothing() {
 
 #[test]
 fn a_protocol_that_also_replaces_the_membership_is_not_the_only_difference() {
-    for (protocol, is_named) in [("mail", true), ("mail over everyone", false)] {
+    for (protocol, is_named) in [("mail over introducer", true), ("mail", false)] {
         let room = played("protocol rumor over everyone\nnew 3");
         let mut history = History::new(ScheduledRun::of(room));
         let other = vary_aside(&mut history, &[&format!("protocol {protocol}")]);

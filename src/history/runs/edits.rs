@@ -126,7 +126,10 @@ impl History {
         let here = self.simulation();
         let given = TimedCommand {
             moment: moment.unwrap_or(here.moment()),
-            command: command.clone(),
+            command: match moment {
+                None => here.as_recorded(command),
+                Some(_) => command.clone(),
+            },
         };
         let live = &self.current().live;
         let (rank, dropped) = match moment {

@@ -5,6 +5,7 @@ use super::parts::{ACTION_WORDS_MAX, Headline, Line, word_count};
 use crate::analysis::news::News;
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
+use crate::command::protocols_after;
 use crate::page::room::switches::Rule;
 use crate::protocol::guide::{Entry, running};
 use crate::protocol::{Layer, ProtocolConfig};
@@ -138,12 +139,11 @@ fn changed_options(
 
 /// Returns the configuration that the room had before the command with an index.
 fn config_before(facts: &Facts<'_>, index: usize) -> ProtocolConfig {
-    let mut earlier = facts.run.commands()[..index].iter().rev();
-    let before = earlier.find_map(|given| match given.command {
-        Command::Protocol(config) => Some(config),
-        _ => None,
-    });
-    before.unwrap_or_default()
+    let earlier = facts.run.commands()[..index].iter();
+    protocols_after(
+        ProtocolConfig::default(),
+        earlier.map(|given| &given.command),
+    )
 }
 
 /// Returns the name of the present protocol, with that of its membership protocol if the command with an index has changed that.

@@ -20,7 +20,7 @@ use crate::display::snapshot;
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::Action;
 use crate::page::env::Effect;
-use crate::page::joining::{called, introducer, join_of_newest, retry_before};
+use crate::page::joining::{called, introducer, join_of_newest};
 use crate::page::keys::TimeWord;
 use crate::page::room::lasting_faults::repair_commands;
 use crate::page::room::rehearsal::{Growth, growth};
@@ -342,6 +342,7 @@ impl Model {
     fn give_command_now(&mut self, command: &Command) -> Result<String, String> {
         let node_count = self.session.run().members().len();
 
+        let recorded = self.session.run().as_recorded(command);
         let remarks = self.give(command, None)?;
         // A long command, such as `new 5000`, gets one short time slice now. Later frames finish it.
         if self.session.run().is_amid_command() {
@@ -349,53 +350,26 @@ impl Model {
         }
 
         self.bring_card_into_view(command, node_count);
-        Ok(describe_effect(command) + &remarks)
+        Ok(describe_effect(&recorded) + &remarks)
     }
 
-    /// Gives or plans a command, after the one that the page adds to a visitor's first join. Returns what else the command bar has to
-    /// say, as clauses that each begin with a semicolon.
+    /// Gives or plans a command. Returns what else the command bar has to say, as a clause that begins with a semicolon.
     fn give(&mut self, command: &Command, moment: Option<Moment>) -> Result<String, String> {
-        let run = self.session.run();
-        let given_at = clock_label(run.now());
-        let is_task = self
-            .showcase()
-            .is_some_and(|showcase| showcase.task().contains(command));
-        let is_free_play =
-            self.bar.input.author == Author::Visitor && !self.route.has_lesson() && !is_task;
-        // A refused command must change nothing.
-        let is_accepted = || {
-            moment.map_or_else(
-                || run.why_not(command).is_none(),
-                |moment| moment.at >= run.now(),
-            )
-        };
-        let mut earlier_plans = self.session.history.current().to_come();
-        earlier_plans.retain(|(planned, _)| moment.is_some_and(|moment| planned.at <= moment.at));
-        let retry =
-            retry_before(run, &earlier_plans, command).filter(|_| is_free_play && is_accepted());
+        let given_at = clock_label(self.session.run().now());
         let label = self.bar.input.label_with(command, moment);
+        let edit = self.session.history.edit_for(&label, command, moment);
+        let fork_name = match moment {
+            None => self.session.apply(command)?,
+            Some(moment) => self.session.schedule(moment, command.clone())?,
+        };
+        let is_same_action = std::mem::replace(&mut self.bar.input.is_listed, true);
+        self.session.history.note_edit(edit, is_same_action);
+        self.bar.input.label = label;
+        self.restarts.undone.clear();
 
-        let mut remarks = retry
-            .as_ref()
-            .map(|retry| format!("; with {retry}"))
-            .unwrap_or_default();
-        for command in retry.iter().chain([command]) {
-            let edit = self.session.history.edit_for(&label, command, moment);
-            let fork_name = match moment {
-                None => self.session.apply(command)?,
-                Some(moment) => self.session.schedule(moment, command.clone())?,
-            };
-            let is_same_action = std::mem::replace(&mut self.bar.input.is_listed, true);
-            self.session.history.note_edit(edit, is_same_action);
-            self.bar.input.label.clone_from(&label);
-            self.restarts.undone.clear();
-
-            if let Some(name) = fork_name {
-                remarks +=
-                    &format!("; this starts run {name} at {given_at}, and the old run is kept");
-            }
-        }
-        Ok(remarks)
+        Ok(fork_name.map_or_else(String::new, |name| {
+            format!("; this starts run {name} at {given_at}, and the old run is kept")
+        }))
     }
 
     /// Plans a command for a moment of the run. Returns a description of its effect, or the reason for its refusal.
@@ -602,7 +576,7 @@ fn describe_effect(command: &Command) -> String {
     match command {
         Command::Protocol(config) if !config.about().is_custom => {
             let news = config.about().name;
-            let members = config.about_membership().name;
+            let members = config.membership_name();
             let round = config
                 .round()
                 .map(|round| format!(", in rounds of {round} unless the room has its own"));

@@ -464,12 +464,7 @@ impl Model {
         self.comparison.refused = Rc::default();
         let before = self.session.history.current().id;
         let history = &mut self.session.history;
-        // A lesson's race names both protocols of its rival, or means the usual membership.
-        let kept = if self.route.has_lesson() {
-            ProtocolConfig::default()
-        } else {
-            *history.current().live().choice()
-        };
+        let kept = *history.current().live().choice();
         let added = read(lines, &kept).map(|added| history.upheld(&added));
         let varied = added.and_then(|added| match side {
             Side::Current => history.begin_variation(&added).map(|name| (name, before)),
@@ -532,14 +527,8 @@ fn read(lines: &str, kept: &ProtocolConfig) -> Result<Vec<(Option<Moment>, Comma
                     .to_owned(),
             );
         };
-        let names_membership = piece
-            .text
-            .split_whitespace()
-            .any(|word| word.eq_ignore_ascii_case("over"));
         let command = match command {
-            Command::Protocol(config) if !names_membership => {
-                Command::Protocol(config.over_that_of(kept))
-            }
+            Command::Protocol(config) => Command::Protocol(config.after(kept)),
             command => command,
         };
         added.push((parsed.line.at, command));

@@ -15,7 +15,7 @@ use crate::page::action::{Place, View};
 use crate::page::first_minute::Path;
 use crate::page::room::following::Choice;
 use crate::page::subject::viewpoint::Viewpoint;
-use crate::scenario::link::Extent;
+use crate::scenario::link::{Extent, Link};
 use crate::scenario::storage::backend::Storage;
 
 /// The key in the tab's storage, with the version of the format.
@@ -53,6 +53,18 @@ pub(super) struct RunNote {
     viewpoint: Option<Box<Viewpoint>>,
 }
 
+impl RunNote {
+    /// Returns it with the places that the commands have once its link is migrated.
+    fn migrated(mut self) -> Self {
+        if Link::gains_command(&self.link) {
+            self.set_up += 1;
+            self.batch = self.batch.map(|(until, count)| (until + 1, count));
+            self.viewpoint = self.viewpoint.map(|it| Box::new(it.with_longer_set_up()));
+        }
+        self
+    }
+}
+
 /// The notes of a tab, the latest first.
 #[derive(Clone, Default)]
 pub(super) struct RunNotes(Vec<RunNote>);
@@ -86,12 +98,14 @@ impl RunNotes {
     }
 
     pub(super) fn of_link(&self, link: &str) -> Option<RunNote> {
-        self.0.iter().find(|note| note.link == link).cloned()
+        let note = self.0.iter().find(|note| note.link == link);
+        note.cloned().map(RunNote::migrated)
     }
 
     /// Returns the note on the run that a room had last.
     pub(super) fn of_room(&self, room: u32) -> Option<RunNote> {
-        self.0.iter().find(|note| note.room == room).cloned()
+        let note = self.0.iter().find(|note| note.room == room);
+        note.cloned().map(RunNote::migrated)
     }
 
     pub(super) fn forget_paths(&mut self) {
@@ -167,9 +181,10 @@ impl Model {
     /// Recalls the room's run, if that is the scenario as it begins, and so has no link to be opened.
     pub(super) fn recall_fresh_run(&mut self) {
         let note = self.run_notes.of_room(self.navigation.room);
-        if let Some(note) =
-            note.filter(|note| note.link.is_empty() || note.link == self.address_link)
-        {
+        // The note's link may have an earlier version.
+        let is_fresh =
+            |link: &str| Link::decode(link).is_ok_and(|it| it.encode() == self.address_link);
+        if let Some(note) = note.filter(|note| note.link.is_empty() || is_fresh(&note.link)) {
             self.set_stored_at(note.stored_at.clone());
             self.recall_run(note);
         }

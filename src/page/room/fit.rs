@@ -88,7 +88,7 @@ pub(crate) fn fitted_config(entry: Entry, node_count: usize) -> ProtocolConfig {
         "protocol {}",
         (entry.guide.fit)(node_count).protocols
     )) {
-        Some(Command::Protocol(config)) => config,
+        Some(Command::Protocol(config)) => config.after(&ProtocolConfig::default()),
         _ => unreachable!("a test reads the fit of every protocol"),
     }
 }

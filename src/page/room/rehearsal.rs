@@ -7,7 +7,7 @@ use crate::base::time::Span;
 use crate::command::{Command, Setting, command_of, statements};
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::message::NodeId;
-use crate::page::joining::{retry_before, welcome};
+use crate::page::joining::welcome;
 use crate::protocol::ProtocolConfig;
 use crate::settings::EXPIRE;
 use crate::simulation::{Simulation, Status, Tellers, Ways};
@@ -35,10 +35,6 @@ impl Rehearsal {
             let Some(command) = command_of(piece.text) else {
                 continue;
             };
-            // The page would add this command, and the first minute counts commands.
-            if let Some(retry) = retry_before(&self.run, &[], &command) {
-                self.give(&retry.to_string());
-            }
             if self.run.apply(&command).is_ok() {
                 self.lines.push(piece.text.trim().to_owned());
             }

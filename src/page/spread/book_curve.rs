@@ -6,11 +6,10 @@ use crate::analysis::news::Audience;
 use crate::base::english::{counted, grouped, listed};
 use crate::base::sort;
 use crate::base::time::{SimTime, tenths};
-use crate::command::{Command, NodeRef, Setting};
+use crate::command::{Command, NodeRef};
 use crate::display::book_trace::{BookTrace, Count};
 use crate::display::spread::band::Band;
 use crate::message::NodeId;
-use crate::settings::RETRY_JOIN;
 use crate::simulation::{BookOutcomes, Simulation, Status};
 
 /// The most nodes whose names are on the curve.
@@ -61,11 +60,7 @@ impl BookCurve {
             let at = given.moment.at;
             let is_beginning = at == SimTime::ZERO
                 || Some(at) == trace.began_at() && matches!(given.command, Command::Book { .. });
-            // The page gives this one by itself, with the first join.
-            let is_by_page = matches!(given.command, Command::Set(Setting::Number(RETRY_JOIN, _)));
-            (trace.began_at().unwrap_or(from).min(from)..=until).contains(&at)
-                && !is_beginning
-                && !is_by_page
+            (trace.began_at().unwrap_or(from).min(from)..=until).contains(&at) && !is_beginning
         });
         let unlisted = commands
             .clone()

@@ -37,6 +37,15 @@ impl Authorship {
         }
     }
 
+    /// Moves all indexes by one command at the start of the run.
+    pub(super) fn lengthen_set_up(&mut self) {
+        let ranges = self.own.iter_mut().chain(&mut self.shared);
+        let ends = ranges.flat_map(|(start, end)| [start, end]);
+        for index in ends.chain([&mut self.count, &mut self.set_up]) {
+            *index = index.saturating_add(1);
+        }
+    }
+
     pub(super) fn has_visitors(&self) -> bool {
         !self.own.is_empty() || !self.shared.is_empty()
     }

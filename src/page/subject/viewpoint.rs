@@ -106,6 +106,21 @@ impl Viewpoint {
         }
     }
 
+    /// Returns the same for a run whose set-up has gained a command.
+    pub(crate) fn with_longer_set_up(mut self) -> Self {
+        self.authors.lengthen_set_up();
+        let later = (self.after > 0).then_some(&mut self.after);
+        let first_of_case = self.case.as_mut().map(|case| &mut case.first);
+        for index in later
+            .into_iter()
+            .chain(first_of_case)
+            .chain(&mut self.prepared)
+        {
+            *index = index.saturating_add(1);
+        }
+        self
+    }
+
     /// Returns whether a run opens with this viewpoint anyway.
     pub(crate) fn is_plain(&self) -> bool {
         let plain = Self {

@@ -133,9 +133,9 @@ pub fn words_after(words: &[&str]) -> Vec<&'static str> {
 impl ProtocolConfig {
     /// Parses the arguments of `protocol`: `rumor push feedback counter 2 over everyone`.
     ///
-    /// A dissemination protocol with a version comes from a recording. There, a membership protocol without a version
-    /// means its [first version](ProtocolInfo::unsaid_version). The first release accepted numbers that conflict with
-    /// each other, so this function does too; [`corrected`](Self::corrected) reports the numbers used instead.
+    /// Without `over`, the room keeps its membership protocol. But a dissemination protocol with a version comes from a recording,
+    /// which leaves out the default membership, and the [first version](ProtocolInfo::unsaid_version) of any other.
+    /// Numbers may [conflict](Self::conflict) with each other.
     ///
     /// # Errors
     /// Returns the first invalid word with the possible ones.
@@ -218,6 +218,7 @@ impl ProtocolConfig {
         if version.is_some() {
             return Ok(choice);
         }
+        choice.keeps_membership = !has_members;
         Ok(choice.adapt_defaults(written))
     }
 

@@ -5,7 +5,11 @@ use super::*;
 
 fn read(line: &str) -> Result<String, ConfigError> {
     let words: Vec<&str> = line.split(' ').collect();
-    ProtocolConfig::read(&words).map(|choice| choice.to_string())
+    ProtocolConfig::read(&words).map(|choice| in_new_room(choice).to_string())
+}
+
+fn in_new_room(choice: ProtocolConfig) -> ProtocolConfig {
+    choice.after(&ProtocolConfig::default())
 }
 
 #[test]
@@ -26,7 +30,11 @@ fn a_run_of_an_earlier_version_uses_the_current_one_and_a_note_says_so() {
         let words: Vec<&str> = line.split(' ').collect();
         let choice = ProtocolConfig::read(&words).expect(line);
         let today = line.replace("@1", "");
-        assert_eq!(choice.to_string(), read(&today).expect(&today), "{line}");
+        assert_eq!(
+            in_new_room(choice).to_string(),
+            read(&today).expect(&today),
+            "{line}"
+        );
         choice.corrected().collect()
     };
     let sentence = "this run was made with version 1 of swim, which has been corrected since; it may go differently now";
@@ -176,7 +184,7 @@ fn conflicting_numbers_are_adapted_with_a_note() {
                 chosen.meaning()
             );
             let (settled, notes) = chosen.settled();
-            assert_eq!(Ok(settled.to_string()), read(taken));
+            assert_eq!(Ok(in_new_room(settled).to_string()), read(taken));
             assert!(notes.iter().any(|found| found == note), "{notes:?}");
             assert_eq!(settled.settled(), (settled, Vec::new()));
         }

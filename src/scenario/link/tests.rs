@@ -108,7 +108,7 @@ fn a_text_that_is_no_link_is_refused_with_the_reason() {
     let good = Link::to(&recording("new 3\nrun 1s"), Extent::Moment, None).encode();
     assert_eq!(
         refused(""),
-        "this is not a link to a run; a link has w2. after the #, or commands like new 12"
+        "this is not a link to a run; a link has w3. after the #, or commands like new 12"
     );
     assert_eq!(refused("hello"), refused(""));
     assert_eq!(refused("w1"), refused(""));

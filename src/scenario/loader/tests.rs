@@ -159,7 +159,7 @@ fn a_link_to_an_own_run_is_titled_as_a_link() {
 #[test]
 fn an_invalid_link_is_refused_with_the_reason() {
     let link = |text: &str| Link::decode(text).map(|_| ()).map_err(|e| e.0);
-    for text in ["", "hello", "w1.x", "w3.LQox.00000000", "w1.LQox.00000000"] {
+    for text in ["", "hello", "w1.x", "w4.LQox.00000000", "w1.LQox.00000000"] {
         let why = LoadedRun::link(text).map(|_| ());
         assert!(why.is_err(), "{text} was opened");
         assert_eq!(why, link(text));

@@ -109,8 +109,6 @@ impl ScheduledRun {
     /// Takes a command out of those that wait. Of equal ones at one instant, it prefers the user's, and then the nearest rank.
     pub(crate) fn take_out(&mut self, slot: &Slot) -> Option<Slot> {
         let at = slot.given.moment.at;
-        // The names in a plan get the room's spelling when its time comes.
-        let words = |given: &TimedCommand| given.command.to_string().to_lowercase();
         let later = self
             .waiting
             .iter()
@@ -118,7 +116,8 @@ impl ScheduledRun {
             .skip(self.waiting_before(at));
         let of_instant = later.take_while(|(_, (_, other))| other.moment.at == at);
         let ranked = (given_at(&self.simulation, at)..).zip(of_instant);
-        let equal = ranked.filter(|(_, (_, (_, other)))| words(other) == words(&slot.given));
+        let equal =
+            ranked.filter(|(_, (_, (_, other)))| is_same_plan(&slot.given.command, &other.command));
         let (rank, (index, _)) =
             equal.min_by_key(|(rank, (_, (line, _)))| (*line > 0, rank.abs_diff(slot.rank)))?;
 
@@ -172,6 +171,15 @@ impl ScheduledRun {
     fn waiting_before(&self, at: SimTime) -> usize {
         self.waiting
             .partition_point(|(_, other)| other.moment.at < at)
+    }
+}
+
+/// Returns whether a command of a timetable is a plan, as it was made or as the run has recorded it when its time came.
+fn is_same_plan(plan: &Command, other: &Command) -> bool {
+    match (plan, other) {
+        (Command::Protocol(plan), Command::Protocol(other)) => plan.after(other) == *other,
+        // Names get the room's spelling.
+        _ => plan.to_string().to_lowercase() == other.to_string().to_lowercase(),
     }
 }
 

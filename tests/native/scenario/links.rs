@@ -313,10 +313,9 @@ fn links_to_scenarios_lead_to_the_current_ones() {
         let scenario = SCENARIOS.iter().find(|scenario| scenario.slug == name);
         // The released link to the empty room names no scenario, and so keeps its fast network.
         let with_set_up = scenario.filter(|scenario| scenario.slug != "empty-room");
-        assert_eq!(
-            (link.scenario.as_ref(), link.commands),
-            (with_set_up, Vec::new()),
-            "{name}"
-        );
+        assert_eq!(link.scenario.as_ref(), with_set_up, "{name}");
+        // The migration gives a scenario with a join its former default.
+        let mut commands = link.commands.iter().map(|given| given.command.to_string());
+        assert!(commands.all(|line| line == "set retry-join off"), "{name}");
     }
 }

@@ -18,7 +18,7 @@ use crate::terminal::{arguments, object, text};
 
 mod check;
 
-const FIELDS: [&str; 28] = [
+const FIELDS: [&str; 29] = [
     "fingerprint",
     "seed",
     "time_us",

@@ -27,6 +27,13 @@ fn a_newcomer_gets_in_after_a_long_outage_only_if_it_asks_again() {
 }
 
 #[test]
+fn by_default_a_newcomer_whose_request_is_lost_gets_in() {
+    assert!(
+        played(&format!("set peers 2\n{ROOM}\n{LOST_JOIN}\nrun 20s")).is_reached(Goal::Agreement)
+    );
+}
+
+#[test]
 fn a_request_that_is_answered_in_time_is_not_repeated() {
     for membership in ["introducer", "swim", "memberlist"] {
         let sent = |setting| {
@@ -41,15 +48,13 @@ fn a_request_that_is_answered_in_time_is_not_repeated() {
 
 #[test]
 fn a_newcomer_that_the_user_has_unlinked_stops_asking() {
-    let run = played(&format!(
-        "set retry-join on\n{ROOM}\n{LOST_JOIN}\nunlink jimmy ada\nrun 20s"
-    ));
+    let run = played(&format!("{ROOM}\n{LOST_JOIN}\nunlink jimmy ada\nrun 20s"));
     assert_eq!(run.members().values().last().unwrap().node.peers(), []);
 }
 
 #[test]
 fn a_lost_request_is_named_with_the_setting_that_mends_it() {
-    let lines = format!("set peers 2\n{ROOM}\n{LOST_JOIN}\nrun 20s");
+    let lines = format!("set peers 2\nset retry-join off\n{ROOM}\n{LOST_JOIN}\nrun 20s");
     let sentence = "jimmy wants to join through ada, but the request or its answer was lost, and retry-join is off; \
                     set retry-join on lets newcomers ask again";
 

@@ -77,30 +77,10 @@ fn newcomers_get_in_whatever_was_lost_or_broken_when_they_came() {
 }
 
 #[test]
-fn only_a_visitors_first_join_turns_the_repeats_on_and_undo_takes_both_back() {
+fn a_join_brings_no_other_command_along() {
     let mut tab = settled();
-    assert!(tab.try_to_give("new ada join grace").is_some());
-    tab.give("new jimmy");
-    tab.give("join jimmy ada");
-    tab.give("new 1");
-    assert_eq!(
-        own_commands(&tab),
-        ["new jimmy", "set retry-join on", "join jimmy ada", "new 1"]
-    );
-    tab.act(UNDO);
-    tab.act(UNDO);
-    assert_eq!(own_commands(&tab), ["new jimmy"]);
-
-    tab.act(PageAction::FrameCommands("new 1".to_owned()));
-    tab.give("set retry-join off");
-    tab.give("new 1");
-    assert_eq!(
-        own_commands(&tab),
-        ["new jimmy", "new 1", "set retry-join off", "new 1"]
-    );
-
-    let linked = open("#new ada; new bob join ada");
-    assert!(!linked.model.session.run().settings().retries_join());
+    tab.give("new jimmy join ada");
+    assert_eq!(own_commands(&tab), ["new jimmy join ada"]);
 }
 
 #[test]

@@ -318,18 +318,16 @@ fn a_reload_does_not_turn_commands_into_plans() {
 }
 
 #[test]
-fn a_planned_join_respects_an_earlier_plan_for_its_setting() {
-    let tab = after(&["at 5s set retry-join off", "at 10s new jimmy join ada"]);
-    assert_eq!(recording(&tab).len(), 2);
+fn undo_takes_back_a_protocol_that_has_kept_the_membership() {
+    for line in ["protocol rumor", "at 3s protocol rumor"] {
+        let mut tab = after(&["protocol mail over swim", line]);
+        tab.give("run 5s");
+        tab.act(UNDO);
 
-    let tab = after(&[
-        "at 5s new jimmy join ada",
-        "at 9s new tod join ada",
-        "at 2s new kim join ada",
-    ]);
-    let mut added = recording(&tab);
-    added.retain(|line| line.contains("retry-join"));
-    assert_eq!(added, ["2s set retry-join on", "5s set retry-join on"]);
+        let protocols = *tab.model.session.run().choice();
+        assert_eq!(protocols.about().name, "mail", "{line}");
+        assert_eq!(recording(&tab).len(), 1, "{line}");
+    }
 }
 
 #[test]
