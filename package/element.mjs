@@ -2,6 +2,17 @@
 
 /** The attributes that become parameters of the frame's address (docs/embed.md). */
 const PARAMETERS = ["view", "controls", "lesson", "theme", "autoplay", "remote"];
+/** This module's URL. Under a name, bundlers do not take the site's folder for a file to bundle. In some bundles it is undefined. */
+const MODULE_URL = import.meta.url;
+
+/** Returns the URL of the site beside this package's files. */
+function defaultSite() {
+  // webpack puts the path of the source file there, which a page from a server cannot read.
+  if (!MODULE_URL || (MODULE_URL.startsWith("file:") && location.protocol !== "file:")) {
+    throw new Error('A bundle does not know where the site is. Name it: <water-cooler src="/watercooler/">.');
+  }
+  return new URL("../dist/", MODULE_URL);
+}
 
 class WaterCooler extends HTMLElement {
   static observedAttributes = ["src", "scenario", ...PARAMETERS];
@@ -49,7 +60,7 @@ class WaterCooler extends HTMLElement {
 
   #load() {
     this.#unload();
-    const address = new URL(this.getAttribute("src") ?? new URL("../dist/", import.meta.url), document.baseURI);
+    const address = new URL(this.getAttribute("src") ?? defaultSite(), document.baseURI);
     address.searchParams.set("embed", "1");
     address.searchParams.set("host", location.origin);
     for (const name of PARAMETERS)

@@ -7,5 +7,5 @@ for package in Cargo.toml benches/*/Cargo.toml tests/comparisons/Cargo.toml; do 
 grep -rl --include '*.rs' 'html!' src tests/browser* |
   xargs yew-fmt --edition 2024 --config 'yew.html_width=120,yew.use_small_heuristics="Max"' "$@"
 e2e/node_modules/.bin/prettier --log-level warn "${1:---write}" \
-  '*.mjs' '{benches,e2e,editor,package,scripts,static}/**/*.{js,mjs,ts,css}'
+  '*.mjs' '{benches,e2e,editor,package,scripts,static}/**/*.{js,mjs,mts,css}'
 node scripts/long-lines.mjs

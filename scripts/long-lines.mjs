@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 const CHARACTERS_MAX = 140;
-const CODE = /\.(rs|m?js|ts|css|sh)$/;
+const CODE = /\.(rs|m?js|mts|css|sh)$/;
 /** Folders of generated files, and of released ones, which are never edited. */
 const LEFT_OUT = /^(\..*|target|dist|out|node_modules|released)$/;
 const ROW_IN_A_COMMENT = /^\s*\/\/[/!]? \|/;

@@ -2,7 +2,9 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { axe, shot, test } from "../support/harness.mjs";
+import { pathToFileURL } from "node:url";
+import { run as runModule } from "../../package/run.mjs";
+import { axe, DIST, shot, test } from "../support/harness.mjs";
 import { inspector } from "../support/accessibility.mjs";
 import { link } from "../support/links.mjs";
 import {
@@ -112,6 +114,12 @@ test("embed: the module runs a room from a site that is given by its path", asyn
     }, path);
     assert.equal(nodes, 12, path);
   }
+});
+
+test("embed: in Node.js, simultaneous calls of the module each return their own run", async () => {
+  const runs = [3, 5, 8].map((count) => runModule(`new ${count}\nrun 1s`, { site: pathToFileURL(DIST) }));
+  const counts = (await Promise.all(runs)).map(({ nodes }) => nodes);
+  assert.deepEqual(counts, [3, 5, 8]);
 });
 
 test("embed: a host page hears of the run and gives commands", async ({ newPage, serve }) => {

@@ -40,27 +40,8 @@ export interface Summary {
 
 export interface Options {
   /** The URL or the path of the built site, or of a file at its top, if it is not beside this package's files. */
-  site?: string | URL;
+  site?: string | { readonly href: string };
 }
 
 /** Carries out commands, like those of a scenario file. Rejects with the line and the reason if one fails. */
 export function run(commands: string, options?: Options): Promise<Summary>;
-
-/** The detail of the events `moment` and `finished` of `<water-cooler>`: time in seconds, and the share of favourites that are known. */
-export interface Moment {
-  time: number;
-  agreement: number;
-  messages: number;
-}
-
-/** The element `<water-cooler>`, defined by `import "watercooler/element"`. */
-export interface WaterCooler extends HTMLElement {
-  /** Gives commands, like `heal`; before the frame is ready they wait. */
-  tell(commands: string): void;
-}
-
-declare global {
-  interface HTMLElementTagNameMap {
-    "water-cooler": WaterCooler;
-  }
-}
