@@ -22,7 +22,7 @@ mod gml;
 mod headed;
 mod heading;
 mod json;
-mod json_doubts;
+mod json_shapes;
 mod list;
 mod literal;
 mod matrix;

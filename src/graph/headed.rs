@@ -6,7 +6,7 @@ use super::adjacency;
 use super::builder::{GraphBuilder, Read, refuse};
 use super::fields::{is_data, is_number, is_whole};
 use super::heading::{self, Ends};
-use super::remarks::{apart, heading_of, is_shared, note_half};
+use super::remarks::{apart, half_link, heading_of, is_shared};
 use super::separator::Separator;
 use super::table::{Record, Table};
 
@@ -88,7 +88,7 @@ impl ListHeading {
         let from = usize::from(self.is_row);
         let mut empty = 0;
         let mut again = 0;
-        let mut half = Vec::new();
+        let mut has_name_above = false;
         let parted = match self.ends.names {
             None => adjacency::parted(table, from, (a, b)),
             Some(_) => None,
@@ -119,9 +119,10 @@ impl ListHeading {
             let to = end(b, self.ends.names.map(|(_, b)| b))?;
             // If one side is empty, the other is a node without a link.
             empty += u64::from(from.is_empty() && to.is_empty());
-            if let ([], [to, ..]) = (&from[..], &to[..]) {
-                half.push((row.number, *to));
+            if from.is_empty() && !to.is_empty() && has_name_above {
+                return Err(half_link(&row, a));
             }
+            has_name_above |= !from.is_empty();
             for &from in &from {
                 for &to in &to {
                     builder.edge(from, to, row.place(b))?;
@@ -138,7 +139,6 @@ impl ListHeading {
             let note = format!("the columns {a} and {b} read as the two ends of each link");
             builder.note(note);
         }
-        note_half(&half, builder);
         builder.note_count(empty, "line", "{} without a name left out");
         builder.note_count(again, "line", "the repeated heading left out of {}");
         let note = "several names in one field read as several links";
@@ -223,13 +223,15 @@ fn has_row_names(table: &Table<'_>, end: Option<usize>) -> bool {
         && end.is_none_or(|end| !is_weight(end + 1))
 }
 
-/// Returns whether two columns could be the ends of links: both hold names, or whole numbers of which
-/// some appear in both.
+/// Returns whether two columns could be the ends of links: both hold names or whole numbers, of which some appear in both.
+/// Otherwise the second may be an attribute of the first, like the zone of a host.
 fn could_be_ends(table: &Table<'_>, (a, b): (usize, usize)) -> bool {
     let is_of_data = |at: usize| table.column(at, 1).all(is_data);
     let is_measured = |cell: &str| is_number(cell) && !is_whole(cell);
     match (is_of_data(a), is_of_data(b)) {
-        (false, false) => true,
+        (false, false) => {
+            is_shared(table, 1, (a, b)) || adjacency::parted(table, 1, (a, b)).is_some()
+        }
         (true, true) => {
             let mut cells = table.column(a, 1).chain(table.column(b, 1));
             !cells.any(is_measured) && is_shared(table, 1, (a, b))

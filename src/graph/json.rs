@@ -6,7 +6,8 @@ use std::collections::BTreeSet;
 use serde_json::{Map, Value};
 
 use super::builder::{GraphBuilder, Location, Read, Refusal, refusal, refuse, too_many};
-use super::{dot, heading, json_doubts, list, literal, members};
+use super::json_shapes::{self, Rows, cells, is_square};
+use super::{dot, heading, list, literal, members};
 use crate::base::english::counted;
 
 /// The most commas of a text, which has at most one value more.
@@ -223,19 +224,14 @@ fn read_object(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
     };
     skip_fields(map, &[NODES, LINKS, MATRICES, KINDS], builder);
     let is_array = nodes.is_some_and(Value::is_array);
+    let is_node = |cell: &Value| {
+        index(cell, builder).is_some() || spellings(cell).any(|it| builder.found(&it).is_some())
+    };
     if let Some(Value::Array(lists)) = map.get("adjacency").filter(|_| is_array)
-        && !(is_matrix(lists)
-            && lists.len() == listed.len()
-            && json_doubts::is_surely_matrix(lists.iter()))
+        && !(lists.len() == listed.len() && json_shapes::is_adjacency_matrix(lists, is_node)?)
     {
         let items = lists.iter().filter_map(Value::as_array).flatten();
         let naming = Naming::of(&Vec::from_iter(items.map(id_of)), true, builder);
-        if is_matrix(lists) && lists.len() == listed.len() {
-            builder.note_if(
-                json_doubts::has_repeat(lists.iter()),
-                json_doubts::OF_ADJACENCY,
-            );
-        }
         for (at, list) in lists.iter().enumerate().take(listed.len()) {
             for item in list.as_array().ok_or_else(unknown)? {
                 let b = end(id_of(item), at, naming, builder)?;
@@ -251,7 +247,7 @@ fn read_object(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read {
         return Ok(());
     }
     if let Some(matrix) = list_of(map, MATRICES).filter(|_| is_array)
-        && is_matrix(matrix)
+        && is_square(matrix)
         && matrix.len() == listed.len()
     {
         return read_matrix(matrix, builder);
@@ -589,8 +585,36 @@ fn read_neighbours(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read
     if !map.values().all(is_list) {
         return Err(unknown());
     }
+    // pandas writes a table with a key for each row, or for each column.
+    let is_link = |row: &Value| {
+        let has = |keys| {
+            inside(row)
+                .and_then(|row| get(row, keys))
+                .and_then(scalar)
+                .is_some()
+        };
+        has(SOURCES)
+            && has(TARGETS)
+            && row
+                .as_object()
+                .is_some_and(|row| !row.keys().any(|key| map.contains_key(key)))
+    };
+    if map.values().all(is_link) {
+        return read_links(map.values(), false, builder);
+    }
+    if let Some((a, b)) = json_shapes::columns(map)? {
+        skip_fields(map, &[&[a, b]], builder);
+        return read_pairs(cells(&map[a]).zip(cells(&map[b])), builder);
+    }
+
     for id in map.keys() {
         builder.node(id, Location::File)?;
+    }
+    if json_shapes::is_named_matrix(map)? {
+        let rows = map
+            .values()
+            .map(|row| Value::from_iter(cells(row).cloned()));
+        return read_matrix(&Vec::from_iter(rows), builder);
     }
     if read_lists(&map.values().collect::<Vec<_>>(), builder)? {
         for node in map.values().filter_map(Value::as_object) {
@@ -605,17 +629,16 @@ fn read_neighbours(map: &Map<String, Value>, builder: &mut GraphBuilder) -> Read
         read_list(a, list, builder)?;
     }
     builder.note("read as an adjacency list: each key is linked to the names in its list");
-    if let Some(doubt) = json_doubts::of_neighbours(map) {
-        builder.note(doubt);
-    }
     Ok(())
 }
 
-/// Returns whether a list is a square matrix of numbers.
-fn is_matrix(items: &[Value]) -> bool {
-    let is_cell = |cell: &Value| cell.is_number() || cell.is_boolean();
-    let is_row = |row: &Vec<Value>| row.len() == items.len() && row.iter().all(is_cell);
-    items.len() > 2 && items.iter().all(|item| item.as_array().is_some_and(is_row))
+/// Reads links that are given by their two ends.
+fn read_pairs<'a>(
+    pairs: impl Iterator<Item = (&'a Value, &'a Value)>,
+    builder: &mut GraphBuilder,
+) -> Read {
+    let links = pairs.map(|(a, b)| Value::from_iter([a.clone(), b.clone()]));
+    read_links(&Vec::from_iter(links), false, builder)
 }
 
 fn read_matrix(items: &[Value], builder: &mut GraphBuilder) -> Read {
@@ -629,7 +652,7 @@ fn read_matrix(items: &[Value], builder: &mut GraphBuilder) -> Read {
 
 /// Reads the rows under the key of a matrix, in a file without a list of nodes.
 fn read_adjacency(rows: &[Value], builder: &mut GraphBuilder) -> Read {
-    if let Some(matrix) = json_doubts::as_zeros_and_ones(rows) {
+    if let Some(matrix) = json_shapes::as_zeros_and_ones(rows) {
         let Some(at) = matrix.iter().position(|row| row.len() != rows.len()) else {
             return read_array(
                 &Vec::from_iter(matrix.into_iter().map(Value::from)),
@@ -646,37 +669,53 @@ fn read_adjacency(rows: &[Value], builder: &mut GraphBuilder) -> Read {
             ),
         );
     }
-    if is_matrix(rows) || !json_doubts::are_neighbours(rows) {
-        return read_array(rows, builder);
+    if is_square(rows) {
+        return read_rows(rows, &Rows::Matrix, builder);
     }
-
-    for at in 0..rows.len() {
-        builder.node(&at.to_string(), Location::File)?;
+    match json_shapes::first_number(rows) {
+        Some(first) => read_rows(rows, &Rows::Neighbours(first), builder),
+        None => read_array(rows, builder),
     }
-    for (at, row) in rows.iter().enumerate() {
-        read_list(at, row, builder)?;
-    }
-    builder.note("each row is read as the neighbours of a node, and the nodes are numbered from 0");
-    Ok(())
 }
 
-/// Reads a list of pairs, links or elements, or a matrix.
+/// Reads a list of rows, links or elements.
 fn read_array(items: &[Value], builder: &mut GraphBuilder) -> Read {
-    if is_matrix(items) {
-        builder.numbered(items.len(), Location::File)?;
-        let nodes = counted(items.len() as u64, "node");
-        builder.note(format!("its {nodes} are numbered from 1"));
-        read_matrix(items, builder)?;
-        if let Some(doubt) = json_doubts::of_matrix(items) {
-            builder.note(doubt);
+    if items.iter().all(Value::is_array) {
+        read_rows(items, &json_shapes::of_rows(items)?, builder)
+    } else {
+        read_elements(items, builder)
+    }
+}
+
+/// Reads a list of lists whose meaning is known.
+fn read_rows(rows: &[Value], meaning: &Rows, builder: &mut GraphBuilder) -> Read {
+    match *meaning {
+        Rows::Matrix => {
+            builder.numbered(rows.len(), Location::File)?;
+            let nodes = counted(rows.len() as u64, "node");
+            builder.note(format!("its {nodes} are numbered from 1"));
+            read_matrix(rows, builder)
         }
-        return Ok(());
+        Rows::Neighbours(first) => {
+            for number in (first..).take(rows.len()) {
+                builder.node(&number.to_string(), Location::File)?;
+            }
+            for (at, row) in rows.iter().enumerate() {
+                read_list(at, row, builder)?;
+            }
+            builder.note(format!("each row is read as the neighbours of a node, and the nodes are numbered from {first}"));
+            Ok(())
+        }
+        Rows::Links => read_links(rows, false, builder),
+        Rows::Table(a, b) => {
+            builder.note("row 1 read as a heading");
+            let others = cells(&rows[0])
+                .enumerate()
+                .filter(|(at, _)| ![a, b].contains(at));
+            for (_, name) in others {
+                builder.skip_field(name.as_str().unwrap_or_default());
+            }
+            read_pairs(rows[1..].iter().map(|row| (&row[a], &row[b])), builder)
+        }
     }
-    if !items.iter().all(Value::is_array) {
-        return read_elements(items, builder);
-    }
-    if let Some(doubt) = json_doubts::of_links(items) {
-        builder.note(doubt);
-    }
-    read_links(items, false, builder)
 }

@@ -10,7 +10,7 @@ use super::cleaning::cleaned;
 use super::fields::{is_data, is_number, is_whole};
 use super::headed::ListHeading;
 use super::heading;
-use super::remarks::{apart, heading_of, is_shared, note_half};
+use super::remarks::{apart, half_link, heading_of, is_shared};
 use super::separator::Separator;
 use super::table::{Record, Table, check_length};
 use super::trim::trim;
@@ -60,14 +60,12 @@ pub(super) fn read(text: &str, builder: &mut GraphBuilder) -> Read {
     if let Some(heading) = ListHeading::of(&table)? {
         return heading.read(&table, builder);
     }
-    without_heading(&table, builder)?;
     if is_alone(&table) {
-        let line = table.row(0).number;
-        builder.note(format!(
-            "line {line} has a single name, read as a node without links; if it is a title, delete it"
-        ));
+        let why = "this name appears in no link, so it may be a title or a node; \
+            put a # before a title, and move a node without links to the end";
+        return refuse(table.row(0).line(), why);
     }
-    Ok(())
+    without_heading(&table, builder)
 }
 
 /// Reads an adjacency list.
@@ -269,6 +267,17 @@ fn without_heading(table: &Table<'_>, builder: &mut GraphBuilder) -> Read {
                 nodes; open the table of links, or write source,target above it";
             return refuse(first.line(), why);
         }
+        if may_be_heading(table) {
+            let heading = match table.separator {
+                Separator::Char(sign @ (',' | ';' | '|')) => format!("source{sign}target"),
+                Separator::Char('\t') => "source and target, with a tab between them,".to_owned(),
+                _ => "source target".to_owned(),
+            };
+            let what =
+                "these two names appear in no other line, so they may be a heading or a link";
+            let advice = format!("write {heading} in place of a heading, or above a link");
+            return refuse(first.line(), format!("{what}; {advice}"));
+        }
         return pairs(table, 0, (0, 1), builder);
     }
     let least = table.rows().map(|row| row.len()).min().unwrap_or(0);
@@ -323,6 +332,11 @@ fn without_heading(table: &Table<'_>, builder: &mut GraphBuilder) -> Read {
         let why = format!("{what} {advice}; if it is the first, call the file .adjlist");
         return refuse(first.line(), why);
     }
+    if is_even && may_be_heading(table) {
+        let why = "these names appear in no other line, so they may be a heading or a node with its neighbours; \
+            in a heading name two columns source and target, or else call the file .adjlist";
+        return refuse(first.line(), why);
+    }
     adjacency(table, 0, builder)
 }
 
@@ -341,16 +355,27 @@ fn is_alone(table: &Table<'_>) -> bool {
     table.len() > 2 && table.row(0).len() == 1 && !is_data(name) && !table.below().any(is_like)
 }
 
-/// Returns whether the two names of the first row appear nowhere else, while the others are connected.
-fn is_apart(table: &Table<'_>, (a, b): (usize, usize), nodes: usize) -> bool {
-    let headings = [table.row(0).raw(a), table.row(0).raw(b)];
-    let mut cells = table.column(a, 1).chain(table.column(b, 1));
+/// Returns whether the first row may be a heading in words that we do not know: they appear nowhere else, and are unlike the names below.
+fn may_be_heading(table: &Table<'_>) -> bool {
+    let stem = |name: &str| {
+        name.trim_end_matches(|c: char| c.is_ascii_digit())
+            .to_owned()
+    };
+    let first = table.row(0);
+    let stems: BTreeSet<String> = first.all().map(stem).collect();
+    let is_letter = |name: &str| name.len() == 1;
+    let below = || table.below().flat_map(Record::all);
+    // `n1` over `n2` is a name, but `host` over `host1` is not.
+    let is_numbered = first.all().all(|name| stem(name) != name);
+    let is_like = |cell: &str| {
+        first.all().any(|name| name == cell) || is_numbered && stems.contains(&stem(cell))
+    };
     table.len() > 2
-        && nodes < 2 * table.len()
-        && headings
-            .iter()
-            .all(|name| !name.is_empty() && !is_data(name))
-        && !cells.any(|cell| headings.contains(&cell))
+        && first.len() > 1
+        && heading::find(&table.commented).is_none()
+        && !first.all().any(is_data)
+        && !first.all().chain(below()).all(is_letter)
+        && !below().any(is_like)
 }
 
 fn pairs(
@@ -360,25 +385,22 @@ fn pairs(
     builder: &mut GraphBuilder,
 ) -> Read {
     let mut more = 0;
-    let mut half = Vec::new();
+    let mut has_name_above = false;
     for row in table.rows().skip(from) {
         if row.raw(a).is_empty() && row.len() > b {
-            half.push((row.number, row.node(b, builder)?));
+            if has_name_above {
+                return Err(half_link(&row, a));
+            }
+            row.node(b, builder)?;
             continue;
         }
+        has_name_above = true;
         let from = row.node(a, builder)?;
         if row.len() > b {
             let to = row.node(b, builder)?;
             builder.edge(from, to, row.place(b))?;
         }
         more += u64::from(row.len() > b + 1);
-    }
-    note_half(&half, builder);
-    if from == 0 && is_apart(table, (a, b), builder.labels.len()) {
-        let line = table.row(0).number;
-        builder.note(format!(
-            "the two names in line {line} appear in no other line; if it is a heading, delete it"
-        ));
     }
     let note = "extra columns in {}, such as a weight, left out";
     builder.note_count(more, "line", note);

@@ -2,8 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::builder::{GraphBuilder, Refusal, refusal};
-use super::naming::first_of;
+use super::builder::{Refusal, refusal};
 use super::table::{Record, Table};
 
 /// Returns the note that the first row was read as a heading.
@@ -11,24 +10,13 @@ pub(super) fn heading_of(table: &Table<'_>) -> String {
     format!("line {} read as a heading", table.row(0).number)
 }
 
-/// Notes the lines, each with its only node, whose first name is missing: merged cells of a spreadsheet look like that.
-pub(super) fn note_half(half: &[(usize, usize)], builder: &mut GraphBuilder) {
-    let what = match half {
-        [] => return,
-        [(line, node)] => {
-            let alone = match builder.degrees[*node] {
-                0 => ", who is linked to nobody",
-                _ => "",
-            };
-            format!("line {line} names only {}{alone}", builder.labels[*node])
-        }
-        _ => {
-            let lines: Vec<usize> = half.iter().map(|(line, _)| *line).collect();
-            format!("lines {} name only one node each", first_of(&lines))
-        }
-    };
-    let advice = "if the blank means the name above, fill it in";
-    builder.note(format!("{what}; {advice}"));
+/// Refuses a line whose first name is missing below one that has it: merged cells of a spreadsheet look like that.
+pub(super) fn half_link(row: &Record<'_>, at: usize) -> Refusal {
+    let advice = "if the blank means the name above, fill it in; for a node without links, move its name into this column";
+    refusal(
+        row.place(at),
+        format!("this link has only its second end; {advice}"),
+    )
 }
 
 /// Refuses a line with more words than the others when spaces are the separator.

@@ -126,7 +126,6 @@ fn graphml_is_read_with_its_namespaces_and_nested_graphs() {
     <node id="n1"><graph edgedefault="directed"><node id="n1::a"/></graph></node>
     <node id="a &amp; b"/>
     <edge source="n1" target="n1::a" directed="true"/>
-    <hyperedge><endpoint node="n0"/></hyperedge>
   </graph>
 </graphml>"#;
     let graph = graph(GraphForm::Xml, text);
@@ -135,7 +134,6 @@ fn graphml_is_read_with_its_namespaces_and_nested_graphs() {
     assert_eq!(
         graph.notes,
         [
-            "edges with more than two ends left out",
             "nested graphs flattened",
             "the field color left out",
             "edge directions left out: links go both ways here",

@@ -158,7 +158,6 @@ fn graph(root: Node<'_, '_>, is_gexf: bool, builder: &mut GraphBuilder) -> Read 
         ("edgedefault", ("directed", "true"))
     };
     let mut graphs = 0;
-    let mut has_hyperedges = false;
     // An edge may come before its nodes.
     let mut edges = Vec::new();
     for element in elements() {
@@ -180,7 +179,10 @@ fn graph(root: Node<'_, '_>, is_gexf: bool, builder: &mut GraphBuilder) -> Read 
                 builder.call(node, label.unwrap_or_default());
             }
             "edge" => edges.push(element),
-            "hyperedge" => has_hyperedges |= !is_gexf,
+            "hyperedge" if !is_gexf => {
+                let why = "a hyperedge may join any number of nodes, and a link joins two; write an edge for each pair that is linked";
+                return refuse(place(&element), why);
+            }
             _ => {}
         }
     }
@@ -193,7 +195,6 @@ fn graph(root: Node<'_, '_>, is_gexf: bool, builder: &mut GraphBuilder) -> Read 
         let b = builder.end("target", edge.attribute("target"), place(&edge))?;
         builder.edge(a, b, place(&edge))?;
     }
-    builder.note_if(has_hyperedges, "edges with more than two ends left out");
     builder.note_if(graphs > 1, "nested graphs flattened");
     if is_gexf {
         skip_gexf_fields(root, builder);

@@ -80,6 +80,11 @@ fn ambiguous_unsupported_and_invalid_files_are_refused_with_the_reason() {
 }
 
 #[test]
+fn a_file_with_two_readings_is_refused_and_those_close_to_it_are_read() {
+    check("graph/readings.txt");
+}
+
+#[test]
 fn input_that_would_take_too_long_is_refused() {
     let attributes: String = (0..200_000).map(|i| format!(" a{i}=\"\"")).collect();
     assert_refused(
@@ -205,6 +210,13 @@ impl RandomGraph {
         Ok(())
     }
 
+    /// Returns whether the first link shares no node with another, so that it may be taken for a heading.
+    fn begins_apart(&self) -> bool {
+        let mut links = self.links.iter().map(|&(a, b)| [a, b]);
+        let first = links.next().expect("a link");
+        self.pairs().len() > 2 && !links.flatten().any(|end| first.contains(&end))
+    }
+
     /// Returns all links, and the nodes without links.
     fn pairs(&self) -> Vec<(&str, Option<&str>)> {
         let joined: BTreeSet<usize> = self.links.iter().flat_map(|&(a, b)| [a, b]).collect();
@@ -297,6 +309,7 @@ proptest! {
             }
             text.push('\n');
         }
+        prop_assume!(!graph.begins_apart());
         graph.is("a.edges", &dressed(&text, end, has_mark, has_comment))?;
     }
 
@@ -313,6 +326,7 @@ proptest! {
         }
         // A tab takes precedence over spaces as the separator of a single line.
         prop_assume!(blank != "\t" && blank != " \t" || data.is_empty());
+        prop_assume!(!graph.begins_apart());
         graph.is("a.edgelist", &dressed(&text, end, has_mark, has_comment))?;
     }
 
