@@ -429,7 +429,7 @@ pub const VERSION_MAX: u64 = (1 << 53) - 1;
 pub struct WireMessage {
     /// Any text of 1 to [`NAME_CHARS_MAX`] characters, not necessarily an RFC 4122 uuid.
     pub uuid: String,
-    /// The origin's address: 1 to [`NAME_CHARS_MAX`] characters without spaces.
+    /// The origin's address: 1 to [`NAME_CHARS_MAX`] characters without spaces; [`HOME`] if it is missing.
     pub address: String,
     /// The origin's port, 1 to 65,535. It is written as a string, and read as a string or a number.
     #[serde(serialize_with = "port_as_text")]
@@ -600,6 +600,75 @@ mod tests {
         let lines = read(json).over_lines();
         assert_eq!(lines.lines().count(), 8, "{lines}");
         assert_eq!(read(&lines).to_string(), json);
+    }
+
+    /// Returns a message of the exercise whose origin is these fields.
+    fn from(origin: &str) -> String {
+        format!(r#"{{"uuid": "a1", {origin}, "version": 3, "ttl": 4, "payload": "Emma"}}"#)
+    }
+
+    #[test]
+    fn a_port_alone_names_a_node_of_the_room() {
+        let whole = read(&from(r#""address": "127.0.0.1", "port": 8002"#));
+        for origin in [
+            r#""port": 8002"#,
+            r#""originating_port": "8002""#,
+            r#""originatingPort": 8002"#,
+            r#""originator": 8002"#,
+            r#""origin": {"port": 8002}"#,
+            r#""port": 8002, "originating_port": "8002""#,
+            r#""port": 8002, "from": 8002"#,
+            r#""port": 8002, "sender_port": 8001"#,
+            r#""port": 8002, "id": 7"#,
+            r#""port": 8002, "name": "tod""#,
+            r#""port": 8002, "sent": "12:30", "client": "1.2.3", "note": "see you:1""#,
+            r#""port": 8002, "from": "localhost""#,
+        ] {
+            assert_eq!(read(&from(origin)), whole, "{origin}");
+        }
+        let five = WireMessage::read(&from(r#""port": 8002"#)).expect("five fields");
+        assert_eq!(five.notes, [] as [&str; 0]);
+    }
+
+    #[test]
+    #[rustfmt::skip]
+    fn a_message_with_two_readings_is_refused() {
+        for (origin, words) in [
+            (r#""adress": "far", "port": 80"#, r#"perhaps "adress" is meant"#),
+            (r#""peer_addr": "far", "port": 80"#, r#"perhaps "peer_addr" is meant"#),
+            (r#""server": "196.18.1.0", "port": 80"#, r#"perhaps "server" is meant"#),
+            (r#""url": "http://far:80", "port": 80"#, r#"perhaps "url" is meant"#),
+            (r#""origin": {"server": "196.18.1.0", "port": 80}"#, r#"perhaps "server" is meant"#),
+            (r#""sender": "ada", "port": 8001"#, r#""sender" may name a node or a computer"#),
+            (r#""port": 8001, "originating_port": 8002"#, "the port is there twice, as 8001 and as 8002"),
+            (r#""origin_port": 8001, "sender_port": 8002"#, "the port is there twice"),
+            (r#""port": 8001, "from": 8002"#, "the port is there twice"),
+            (r#""port": 81, "origin": {"address": "far", "port": 80}"#, "the port is there twice"),
+            (r#""port": 81, "address": ["far", 80]"#, "the port is there twice"),
+            (r#""ip": "196.18.1.0", "host": "far", "port": 80"#, "the address is there twice"),
+        ] {
+            let why = refused(&from(origin));
+            assert!(why.contains(words), "{origin}: {why}");
+        }
+        let one = from(r#""port": 8002"#);
+        assert!(refused(&format!(r#"{{"a": {one}, "b": {one}}}"#)).starts_with("a second message begins here"));
+        let titles = one.replace(r#""Emma""#, r#"{"book": "Emma", "title": "Dr"}"#);
+        assert!(refused(&titles).starts_with("the payload is an object"));
+    }
+
+    #[test]
+    fn a_computer_is_named_in_many_ways() {
+        let whole = read(&from(r#""address": "far.org", "port": 80"#));
+        for origin in [
+            r#""sender": "far.org", "port": 80"#,
+            r#""sender": "far.org:80""#,
+            r#""sender": "ada", "host": "far.org", "port": 80"#,
+            r#""originating_address": "far.org", "originating_port": 80"#,
+            r#""address": ["far.org", 80], "port": "80""#,
+            r#""address": "far.org", "port": 80, "server": "196.18.1.0""#,
+        ] {
+            assert_eq!(read(&from(origin)), whole, "{origin}");
+        }
     }
 
     #[test]

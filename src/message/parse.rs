@@ -84,6 +84,8 @@ const FIELDS_MIN: usize = 3;
 
 const NO_OBJECT: &str = "a message is a JSON object: {\"uuid\": …, \"address\": …, \"port\": …, \"ttl\": …, \"payload\": …}";
 
+const SECOND_MESSAGE: &str = "a second message begins here; send them one at a time";
+
 const NO_MESSAGE: &str = "there is no message here; write one like {\"uuid\": \"a1\", \"address\": \"196.18.1.0\", \
     \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}";
 
@@ -96,7 +98,7 @@ pub(crate) fn read_message(text: &str, is_exact: bool) -> ParseResult<ReadMessag
     }
     let mut notes = Vec::new();
     let (mut fields, mut deviations) = fields(text, is_exact, &mut notes)?;
-    while let Some((name, inner)) = wrapped(&fields) {
+    while let Some((name, inner)) = wrapped(&fields)? {
         let name = quoted(name);
         notes.push(format!("the content of {name} was taken for the message"));
         fields = inner;
@@ -116,22 +118,27 @@ pub(crate) fn read_message(text: &str, is_exact: bool) -> ParseResult<ReadMessag
 }
 
 /// Returns the name and the fields of a nested message, because programs often wrap one in another object.
-fn wrapped(fields: &[WrittenField]) -> Option<(&str, Vec<WrittenField>)> {
+fn wrapped(fields: &[WrittenField]) -> ParseResult<Option<(&str, Vec<WrittenField>)>> {
     let known = |fields: &[WrittenField]| {
         let known = fields.iter().filter(|field| role(&field.name).is_some());
         known.count()
     };
     let known_fields = known(fields);
     let is_alone = fields.len() == 1;
-    fields.iter().find_map(|field| match &field.node.value {
+    let mut messages = fields.iter().filter_map(|field| match &field.node.value {
         Value::Object(inner)
             if known_fields == 0 && is_alone
                 || known_fields < FIELDS_MIN && known(inner) >= FIELDS_MIN =>
         {
-            Some((&*field.name, inner.clone()))
+            Some((field, inner))
         }
         _ => None,
-    })
+    });
+    let first = messages.next();
+    if let Some((second, _)) = messages.next() {
+        return fail(second.start, second.node.end, SECOND_MESSAGE);
+    }
+    Ok(first.map(|(field, inner)| (&*field.name, inner.clone())))
 }
 
 /// The fields of a message, and the deviations from JSON around them.
@@ -254,8 +261,7 @@ fn braces_at(
     let after = cursor.rest().trim();
     if let Some(second) = after.find('{') {
         let start = cursor.at + second;
-        let why = "a second message begins here; send them one at a time";
-        return fail(start, start + 1, why);
+        return fail(start, start + 1, SECOND_MESSAGE);
     }
     let after = after.trim_matches(['\'', '"', '`', ';', ')', ',', ' ', '\n']);
     left_out("after", after);

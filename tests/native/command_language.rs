@@ -223,7 +223,7 @@ fn notations_of_other_tools_are_read_or_explained() {
         ("send ada '{\"uuid\": \"a1\", \"address\": \"x\", \"port\": 80, \"version\": 3, \"ttl\": 4, \"payload\": \"b\"}'",
             "send ada {\"uuid\":\"a1\",\"address\":\"x\",\"port\":\"80\",\"version\":3,\"ttl\":4,\"payload\":\"b\"} \
              (single quotes were taken for double ones; the message was taken out of its quotes)"),
-        ("send ada '{\"uuid\": \"a1\"}'", "no: the message has no address; add \"address\": \"196.18.1.0\" (column 10)"),
+        ("send ada '{\"uuid\": \"a1\"}'", "no: the message has no port; add \"port\": \"80\" (column 10)"),
         ("> kill ada", "kill ada (the > at the beginning was left out)"),
         ("./watercooler kill ada;", "kill ada"),
         ("Watercooler KILL ada", "kill ada (KILL was taken for kill)"),
@@ -313,7 +313,7 @@ fn notations_of_other_tools_are_read_or_explained() {
         ("send ada hello", "no: this should be a message in braces, like {\"uuid\": \"a1\", …} (column 10)"),
         ("curl -d '{", "no: there is no command curl; send does that: send WHOM {JSON} (column 1)"),
         ("a b", "no: there is no command a; try help (column 1)"),
-        ("send अर्जुन {\"uuid\": \"☕\", \"port\": x, }", "no: the message has no address; add \"address\": \"196.18.1.0\" (column 13)"),
+        ("send अर्जुन {\"uuid\": \"☕\", \"port\": x, }", "no: the port is x, but must be a whole number from 1 to 65535 (column 35)"),
         ("send ada {uuid: '☕☕', port: }", "no: \"port\" has no value; write one after the colon (column 23)"),
     ] {
         assert_eq!(said(line), answer, "{line}");
@@ -349,11 +349,7 @@ fn expressions_of_programs_are_read_as_values_or_refused() {
         ("'a'", "'address': ('x', 80)", "a x:80"),
         ("'a'", "'address': [\"x\", 80]", "a x:80"),
         ("'a'", "'originator': ('x', 80)", "a x:80"),
-        (
-            "'a'",
-            "'originator': '80'",
-            "the message has no address; add \"address\": \"196.18.1.0\"",
-        ),
+        ("'a'", "'originator': '80'", "a 127.0.0.1:80"),
     ] {
         assert_eq!(with(uuid, address), answer, "{uuid} {address}");
     }

@@ -1,5 +1,7 @@
 //! Turns written fields into a message, whatever the fields are called.
 
+use std::net::IpAddr;
+
 use super::cursor::{Value, WrittenField, WrittenValue};
 use super::roles::{ORIGINATOR, ROLES, Role, normalized, role};
 use super::{ParseResult, fail};
@@ -10,8 +12,8 @@ use crate::message::{HOME, NAME_CHARS_MAX, PAYLOAD_CHARS_MAX, VERSION_MAX, WireM
 pub(super) struct TakenFields {
     found: [Option<WrittenValue>; 6],
     end: usize,
-    /// The names of unknown fields, which may be misspelt names of missing ones.
-    unknown: Vec<String>,
+    /// The unknown fields, which may be missing ones under another name.
+    unknown: Vec<WrittenField>,
     pub(super) has_bare_texts: bool,
     pub(super) notes: Vec<String>,
 }
@@ -48,17 +50,32 @@ impl TakenFields {
                 other => others.push((field, other)),
             }
         }
+        let is_exact = taken.found.each_ref().map(Option::is_some);
+        let mut rest = Vec::new();
         for (field, role) in others {
+            match role {
+                Some((role, _)) if taken.of(role).is_none() => {
+                    renamed.push((field.name, role.name()));
+                    taken.put(role, field.node);
+                }
+                // An `id` beside a `uuid` is something else, but the origin has only one port.
+                Some((role, _))
+                    if !is_exact[role as usize]
+                        || normalized(&field.name).starts_with("origin") =>
+                {
+                    taken.put_same(role, &field.node)?;
+                }
+                _ => rest.push(field),
+            }
+        }
+        for field in rest {
             let name = quoted(&field.name);
-            if let Some((role, _)) = role.filter(|(role, _)| taken.of(*role).is_none()) {
-                renamed.push((field.name, role.name()));
-                taken.put(role, field.node);
-            } else if let Some(what) = taken.take_originator(&field) {
+            if let Some(what) = taken.take_originator(&field)? {
                 taken.notes.push(format!("{name} was taken for {what}"));
             } else {
                 let note = format!("the field {name} is not part of a message and was left out");
                 taken.notes.push(note);
-                taken.unknown.push(field.name);
+                taken.unknown.push(field);
             }
         }
         if !renamed.is_empty() {
@@ -83,30 +100,52 @@ impl TakenFields {
         self.found[role as usize] = Some(node);
     }
 
+    /// Takes a value that the message may have already. Refuses it if the two differ.
+    fn put_same(&mut self, role: Role, node: &WrittenValue) -> ParseResult<()> {
+        let known = self.found[role as usize].get_or_insert_with(|| node.clone());
+        if is_same(&known.value, &node.value) {
+            return Ok(());
+        }
+        let name = role.name();
+        let first = value_text(&known.value);
+        let second = value_text(&node.value);
+        let why = format!("the {name} is there twice, as {first} and as {second}; keep one");
+        fail(node.start, node.end, why)
+    }
+
     /// Extracts address and port from a field for the origin. Returns what it was taken for, if it is one.
-    fn take_originator(&mut self, field: &WrittenField) -> Option<&'static str> {
+    fn take_originator(&mut self, field: &WrittenField) -> ParseResult<Option<&'static str>> {
         if !ORIGINATOR.contains(&normalized(&field.name).as_str())
             || self.of(Role::Address).is_some()
         {
-            return None;
+            return Ok(None);
         }
         match &field.node.value {
-            value if parse_integer(value).is_some() && self.of(Role::Port).is_none() => {
-                self.put(Role::Port, field.node.clone());
-                return Some("the port");
-            }
+            value if parse_integer(value).is_some() => self.put_same(Role::Port, &field.node)?,
             Value::Object(inner) => {
                 for inner in inner {
-                    if let Some((role @ (Role::Address | Role::Port), _)) = role(&inner.name)
-                        && self.of(role).is_none()
-                    {
-                        self.put(role, inner.node.clone());
+                    if let Some((role @ (Role::Address | Role::Port), _)) = role(&inner.name) {
+                        self.put_same(role, &inner.node)?;
+                    } else {
+                        self.unknown.push(inner.clone());
                     }
                 }
             }
+            Value::Text(word) | Value::Bare(word)
+                if !word.contains(['.', ':']) && !is_localhost(word) =>
+            {
+                let name = quoted(&field.name);
+                let why = format!(
+                    "{name} may name a node or a computer; for a node give only its \"port\", and for a computer its \"address\" too"
+                );
+                return fail(field.start, field.node.end, why);
+            }
             _ => self.put(Role::Address, field.node.clone()),
         }
-        self.of(Role::Address).map(|_| "address and port")
+        Ok(match self.of(Role::Address) {
+            Some(_) => Some("address and port"),
+            None => self.of(Role::Port).map(|_| "the port"),
+        })
     }
 
     pub(super) fn message(&mut self, is_exact: bool) -> ParseResult<WireMessage> {
@@ -133,14 +172,22 @@ impl TakenFields {
         })
     }
 
+    /// Returns the name of an unknown field that may be meant for a missing one.
+    fn meant_for(&self, role: Role) -> Option<&str> {
+        let is_meant = |field: &&WrittenField| {
+            let name = field.name.to_lowercase();
+            strsim::damerau_levenshtein(&name, role.name()) <= 2
+                || role == Role::Address && (name.contains("addr") || is_address(&field.node.value))
+        };
+        Some(&self.unknown.iter().find(is_meant)?.name)
+    }
+
     fn get(&self, role: Role) -> ParseResult<WrittenValue> {
         if let Some(node) = self.of(role) {
             return Ok(node.clone());
         }
         let (_, name, example, _) = ROLES[role as usize];
-        let is_near =
-            |unknown: &&String| strsim::damerau_levenshtein(&unknown.to_lowercase(), name) <= 2;
-        let near = self.unknown.iter().find(is_near);
+        let near = self.meant_for(role);
         let near = near.map_or(String::new(), |near| {
             format!(" (perhaps {} is meant for it)", quoted(near))
         });
@@ -202,7 +249,12 @@ impl TakenFields {
     }
 
     fn address_and_port(&mut self, is_exact: bool) -> ParseResult<(String, u16)> {
-        self.split_address();
+        // The exercise also has messages of five fields, in which the port alone names a node of the room.
+        if self.of(Role::Address).is_none() && self.meant_for(Role::Address).is_none() {
+            let port = self.number(Role::Port, 1, u16::MAX.into())?;
+            return Ok((HOME.to_owned(), u16::try_from(port).unwrap_or_default()));
+        }
+        self.split_address()?;
         let given = self.text(Role::Address, NAME_CHARS_MAX)?;
         let WrittenValue { start, end, .. } = self.get(Role::Address)?;
         let (address, port) = if is_exact {
@@ -246,7 +298,7 @@ impl TakenFields {
     }
 
     /// Splits a list of address and port, as a Python tuple has them.
-    fn split_address(&mut self) {
+    fn split_address(&mut self) -> ParseResult<()> {
         if let Some(node) = self.of(Role::Address)
             && let Value::List(both) = &node.value
             && let [address, port, ..] = &both[..]
@@ -257,8 +309,9 @@ impl TakenFields {
             self.notes
                 .push("the address was taken for address and port".to_owned());
             self.put(Role::Address, address);
-            self.found[Role::Port as usize].get_or_insert(port);
+            self.put_same(Role::Port, &port)?;
         }
+        Ok(())
     }
 
     /// Extracts the title from a payload that is an object, if it is unambiguous.
@@ -269,9 +322,11 @@ impl TakenFields {
         let is_title =
             |field: &&WrittenField| matches!(role(&field.name), Some((Role::Payload, _)));
         let is_name = |field: &&WrittenField| normalized(&field.name) == "name";
-        let one = match &fields[..] {
-            [one] => Some(one),
-            _ => (fields.iter().find(is_title)).or_else(|| fields.iter().find(is_name)),
+        let titles: Vec<&WrittenField> = fields.iter().filter(is_title).collect();
+        let one = match (&fields[..], &titles[..]) {
+            ([one], _) | (_, &[one]) => Some(one),
+            (_, []) => fields.iter().find(is_name),
+            _ => None,
         };
         if let Some(field) = one
             && let Value::Text(_) | Value::Bare(_) = field.node.value
@@ -305,6 +360,22 @@ const BOOLEAN_WORDS: [&str; 4] = ["true", "false", "True", "False"];
 
 fn is_null(value: &Value) -> bool {
     matches!(value, Value::Bare(word) if NULL_WORDS.contains(&word.as_str()))
+}
+
+/// Returns whether two values are the same text or number, with or without quotes.
+fn is_same(a: &Value, b: &Value) -> bool {
+    matches!((a, b), (Value::Text(a) | Value::Bare(a), Value::Text(b) | Value::Bare(b)) if a == b)
+}
+
+/// Returns whether a value is an IP address or has a port, as only the address of a computer does.
+fn is_address(value: &Value) -> bool {
+    let (Value::Text(word) | Value::Bare(word)) = value else {
+        return false;
+    };
+    let (host, port) = host_and_port(word);
+    // A time of day has a colon too.
+    let is_host_name = host.starts_with(char::is_alphabetic) && !host.contains(' ');
+    host.parse::<IpAddr>().is_ok() || port.is_some() && is_host_name
 }
 
 /// Parses a whole number in any notation: `4`, `"4"`, `+4`, `4.0`.

@@ -23,8 +23,9 @@ pub(super) const ROLES: [(Role, &str, &str, &str); 6] = [
         favourite favorite favouritebook favoritebook"),
 ];
 
-/// Names for the origin of a message.
-pub(super) const ORIGINATOR: [&str; 5] = ["originator", "origin", "sender", "source", "from"];
+/// Names for the origin of a message. A name comes before those with which it begins.
+#[rustfmt::skip]
+pub(super) const ORIGINATOR: [&str; 6] = ["originator", "originating", "origin", "sender", "source", "from"];
 
 impl Role {
     /// Returns the exercise's name of the field.
