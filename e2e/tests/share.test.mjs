@@ -341,9 +341,10 @@ test("share: dropped graphs are decoded, with notes on changes, up to a maximum 
   assert.equal(await card(page, "Ada_Lovelace").count(), 1, "the current run is unchanged");
   await drop(page, "latin1.csv", await graph("latin1.csv"));
   await becomes(() => card(page, "Ana").count(), 1);
-  assert.match((await notes()).join(), /was read as Windows-1252/);
+  assert.match((await notes()).join(), /was read as windows-1252/);
   await drop(page, "wide.csv", Buffer.from("\ufeffAda,José\r\n", "utf16le"));
-  await becomes(notes, ["It is in UTF-16."]);
+  await becomes(() => card(page, "Ada").count(), 1);
+  await becomes(notes, []);
   assert.equal(await card(page, "José").count(), 1);
 
   // The page checks the size of a file before it reads the file.

@@ -1,31 +1,44 @@
 //! Decoding of a file's bytes to text, the same in the page and in the terminal.
 //!
-//! Every file is read here: as UTF-8, as UTF-16 with a byte order mark, or else as Windows-1252. That last one is a guess, which could
-//! change names, so it comes with a note.
+//! Every file is read here. `chardetng` finds its encoding, and `encoding_rs` decodes it.
 
-use std::borrow::Cow;
+use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
+use encoding_rs::{Encoding, UTF_8};
 
-use super::text::printable;
+/// The domain from which the detector is told that a file comes. Without a Western one it takes short files for Baltic or Central European
+/// ones, and Anaïs becomes Anaļs. A name picks the room of a homework, so that would cost marks.
+const WESTERN_DOMAIN: &[u8] = b"fr";
 
 /// The text of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Text {
     /// The text, without a byte order mark and with `\n` line endings.
     pub text: String,
-    /// Notes on the encoding and on what was removed, a sentence without a full stop each; empty for plain UTF-8.
+    /// The name of the encoding if that is a guess: the file is not UTF-8, and has no byte order mark.
+    pub guessed: Option<&'static str>,
+    /// Notes on what was removed, a sentence without a full stop each.
     pub notes: Vec<String>,
 }
 
 impl Text {
     /// Removes what is not part of the text: the byte order mark, `\r`, terminal colours and a Markdown fence.
-    fn new(text: &str, note: Option<String>) -> Self {
+    fn new(text: &str, guessed: Option<&'static str>) -> Self {
         let mut text = Self {
             text: normalised(text),
-            notes: note.into_iter().collect(),
+            guessed,
+            notes: Vec::new(),
         };
         text.remove_colours();
         text.remove_fence();
         text
+    }
+
+    /// Returns the sentence that names a guessed encoding, without a full stop.
+    pub(crate) fn guess_note(&self) -> Option<String> {
+        let name = self.guessed?;
+        Some(format!(
+            "it is not in UTF-8, and was read as {name}; if letters look wrong, save it again as UTF-8"
+        ))
     }
 
     fn remove_colours(&mut self) {
@@ -102,113 +115,36 @@ const BINARY: &[(&[u8], &str)] = &[
     ),
 ];
 
-/// The characters of the bytes 80 to 9F in Windows-1252, the encoding that files declared as ISO-8859-1 really use.
-const WINDOWS_1252: [char; 32] = [
-    '€', '\u{81}', '‚', 'ƒ', '„', '…', '†', '‡', 'ˆ', '‰', 'Š', '‹', 'Œ', '\u{8d}', 'Ž', '\u{8f}',
-    '\u{90}', '‘', '’', '“', '”', '•', '–', '—', '˜', '™', 'š', '›', 'œ', '\u{9d}', 'ž', 'Ÿ',
-];
-
 /// Decodes the bytes of a file.
 ///
 /// # Errors
-/// One sentence if they are not text, or in an unknown encoding.
+/// One sentence if they are not text.
 pub fn text(bytes: &[u8]) -> Result<Text, String> {
     if let Some((_, why)) = BINARY.iter().find(|(mark, _)| bytes.starts_with(mark)) {
         return Err((*why).to_owned());
     }
-    match bytes {
-        [0xff, 0xfe, rest @ ..] => return utf_16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => return utf_16(rest, u16::from_be_bytes),
-        _ => {}
+
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(bytes, true);
+    let detected = detector.guess(Some(WESTERN_DOMAIN), Utf8Detection::Allow);
+    // A byte order mark overrules the detector.
+    let (text, encoding, is_malformed) = detected.decode(bytes);
+    let name = encoding.name();
+    let is_guess = encoding != UTF_8 && Encoding::for_bom(bytes).is_none();
+
+    // Any bytes are a text in some encoding, but no such text has these characters.
+    if is_guess && text.contains(|c| matches!(c, '\0'..='\u{8}' | '\u{e}'..='\u{19}')) {
+        return Err("this is not a text; save it again as plain text in UTF-8".to_owned());
     }
-    if let Some(name) = declared(bytes).filter(|name| is_latin(name)) {
-        let text: String = bytes.iter().map(|&byte| latin(byte)).collect();
-        return Ok(Text::new(
-            &text,
-            Some(format!("it is in {name}, as it says")),
+    if is_malformed {
+        return Err(format!(
+            "this begins like {name} but is not; save it again as UTF-8"
         ));
     }
-    let (text, note) = match std::str::from_utf8(bytes) {
-        Ok(text) => (Cow::Borrowed(text), None),
-        Err(error) => {
-            let before = &bytes[..error.valid_up_to()];
-            let line = 1 + before.iter().filter(|&&byte| byte == b'\n').count();
-            let is_binary = |byte: &u8| matches!(byte, 0..=8 | 0x0e..=0x19);
-            if bytes.iter().any(is_binary) {
-                return Err("this is not a text; save it again as plain text in UTF-8".to_owned());
-            }
-            if let Some(name) = declared(bytes).filter(|name| !name.eq_ignore_ascii_case("utf-8")) {
-                let name = printable(name);
-                return Err(format!(
-                    "line {line}: the encoding {name} cannot be read; save it again as UTF-8"
-                ));
-            }
-            let note = format!(
-                "line {line} is not UTF-8, and was read as Windows-1252; if letters look wrong, save it again as UTF-8"
-            );
-            (Cow::Owned(utf_8_or_latin(bytes)), Some(note))
-        }
-    };
     if text.contains('\0') {
-        let why = "this text contains zero bytes; save it again as UTF-8";
-        return Err(why.to_owned());
+        return Err("this text contains zero bytes; save it again as UTF-8".to_owned());
     }
-    Ok(Text::new(&text, note))
-}
-
-/// Decodes as Windows-1252 what is not UTF-8. A file that went through two editors has both.
-fn utf_8_or_latin(bytes: &[u8]) -> String {
-    let mut text = String::with_capacity(bytes.len());
-    for chunk in bytes.utf8_chunks() {
-        text.push_str(chunk.valid());
-        text.extend(chunk.invalid().iter().map(|&byte| latin(byte)));
-    }
-    text
-}
-
-fn utf_16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<Text, String> {
-    let (pairs, rest) = bytes.as_chunks::<2>();
-    let units = pairs.iter().map(|&pair| unit(pair));
-    let text: Result<String, _> = char::decode_utf16(units).collect();
-    match text {
-        Ok(text) if rest.is_empty() && !text.contains('\0') => {
-            Ok(Text::new(&text, Some("it is in UTF-16".to_owned())))
-        }
-        _ => Err("this begins like UTF-16 but is not; save it again as UTF-8".to_owned()),
-    }
-}
-
-/// Returns the encoding that an XML file declares.
-fn declared(bytes: &[u8]) -> Option<&str> {
-    let begin = &bytes[..bytes.len().min(200)];
-    let begin = begin.trim_ascii_start().strip_prefix(b"<?xml")?;
-    let end = begin.iter().position(|&byte| byte == b'>')?;
-    let (_, value) = std::str::from_utf8(&begin[..end])
-        .ok()?
-        .split_once("encoding")?;
-    let value = value.trim_start().strip_prefix('=')?.trim_start();
-    value.get(1..)?.split(['"', '\'']).next()
-}
-
-fn is_latin(name: &str) -> bool {
-    let name = name.to_ascii_lowercase();
-    matches!(
-        &*name,
-        "iso-8859-1"
-            | "iso8859-1"
-            | "iso_8859-1"
-            | "latin1"
-            | "latin-1"
-            | "windows-1252"
-            | "cp1252"
-    )
-}
-
-fn latin(byte: u8) -> char {
-    match byte {
-        0x80..0xa0 => WINDOWS_1252[usize::from(byte) - 0x80],
-        _ => char::from(byte),
-    }
+    Ok(Text::new(&text, is_guess.then_some(name)))
 }
 
 /// Removes the byte order mark and normalises the line endings.
@@ -229,6 +165,7 @@ mod tests {
     fn read(bytes: &[u8]) -> (String, Option<String>) {
         let read = text(bytes).expect("a text");
         assert!(read.notes.len() < 2, "{:?}", read.notes);
+        assert_eq!(read.guessed, None);
         (read.text, read.notes.into_iter().next())
     }
 
@@ -248,37 +185,55 @@ mod tests {
             assert_eq!(read(lines.as_bytes()), (plain.to_owned(), None));
             let marked = format!("\u{feff}{lines}");
             assert_eq!(read(marked.as_bytes()), (plain.to_owned(), None));
-            let note = Some("it is in UTF-16".to_owned());
             let little = wide(&lines, [0xff, 0xfe], u16::to_le_bytes);
-            assert_eq!(read(&little), (plain.to_owned(), note.clone()));
+            assert_eq!(read(&little), (plain.to_owned(), None));
             let big = wide(&lines, [0xfe, 0xff], u16::to_be_bytes);
-            assert_eq!(read(&big), (plain.to_owned(), note));
+            assert_eq!(read(&big), (plain.to_owned(), None));
         }
         assert_eq!(read(b""), (String::new(), None));
     }
 
-    #[test]
-    fn the_declared_encoding_of_an_xml_file_is_used() {
-        for name in ["ISO-8859-1", "windows-1252", "latin1"] {
-            let bytes = [
-                format!("<?xml version='1.0' encoding='{name}'?>").as_bytes(),
-                b"<a>Jos\xe9 \x80 \xc3\xa9</a>",
-            ]
-            .concat();
-            let (text, note) = read(&bytes);
-            assert!(text.ends_with("<a>José € Ã©</a>"), "{text}");
-            assert_eq!(note, Some(format!("it is in {name}, as it says")));
-        }
-        let utf_8 = "<?xml version=\"1.0\" encoding=\"utf-8\"?><a>é</a>";
-        assert_eq!(read(utf_8.as_bytes()), (utf_8.to_owned(), None));
+    #[track_caller]
+    fn assert_guessed(plain: &str, name: &str) {
+        let encoding = Encoding::for_label(name.as_bytes()).expect(name);
+        let read = text(&encoding.encode(plain).0).expect(plain);
+        assert_eq!((&*read.text, read.guessed), (plain, Some(name)));
+        assert!(read.guess_note().is_some_and(|note| note.contains(name)));
     }
 
     #[test]
-    fn bytes_that_are_not_utf_8_are_read_as_windows_1252_with_a_note() {
-        let (text, note) = read(b"// Zo\xc3\xab\r\n// J\xfcrgen \x96 5 \x80\r\n");
-        assert_eq!(text, "// Zoë\n// Jürgen – 5 €\n");
-        let says = "line 2 is not UTF-8, and was read as Windows-1252;";
-        assert!(note.is_some_and(|note| note.starts_with(says)));
+    fn a_file_from_windows_is_read_in_any_script_and_names_the_guess() {
+        for (plain, name) in [
+            ("Ольга,Борис\nБорис,Пётр\n", "windows-1251"),
+            ("Γιώργος,Ελένη\nΕλένη,Δημήτρης\n", "windows-1253"),
+            ("王小明,李小红\n李小红,张伟\n张伟,刘洋\n", "GBK"),
+            ("さくら,たろう\nたろう,はなこ\n", "Shift_JIS"),
+            ("김민준,이서연\n이서연,박지훈\n", "EUC-KR"),
+            ("// Jürgen – 5 €\n", "windows-1252"),
+            ("// Jürgen\n\u{a0}fn on_timer() { }", "windows-1252"),
+        ] {
+            assert_guessed(plain, name);
+        }
+    }
+
+    #[test]
+    fn a_single_western_name_keeps_its_letters() {
+        for name in [
+            "Anaïs",
+            "Zoë",
+            "José",
+            "Søren",
+            "Åsa",
+            "François",
+            "Iñaki",
+            "João",
+            "Þór",
+            "Hélène",
+            "Jürgen",
+            "Niccolò",
+        ] {
+            assert_guessed(&format!("name: {name}\n"), "windows-1252");
+        }
     }
 
     #[test]
@@ -330,8 +285,8 @@ mod tests {
                 "this is rich text (RTF); save it again as plain text",
             ),
             (
-                b"<?xml version='1.0' encoding='Shift_JIS'?>\n<a>\x83</a>",
-                "line 2: the encoding Shift_JIS cannot be read; save it again as UTF-8",
+                b"\xef\xbb\xbfZo\xc3\xab,J\xfcrgen",
+                "this begins like UTF-8 but is not; save it again as UTF-8",
             ),
             (
                 b"PK\x03\x04rest",
@@ -343,11 +298,11 @@ mod tests {
             ),
             (
                 &odd,
-                "this begins like UTF-16 but is not; save it again as UTF-8",
+                "this begins like UTF-16LE but is not; save it again as UTF-8",
             ),
             (
                 &half,
-                "this begins like UTF-16 but is not; save it again as UTF-8",
+                "this begins like UTF-16BE but is not; save it again as UTF-8",
             ),
             (
                 &no_mark,

@@ -2,7 +2,7 @@
 //!
 //! Input is untrusted: it is checked before anything changes. The run starts paused, with all of its commands still to come.
 
-use crate::base::encoding;
+use crate::base::encoding::{self, Text};
 use crate::base::text::{is_blank, is_name, printable};
 pub use crate::base::time_slice::WORK_PER_LOOK;
 use crate::base::time_slice::in_slices;
@@ -62,8 +62,13 @@ impl Content {
     /// # Errors
     /// One sentence if the file is invalid.
     pub fn of_bytes(name: &str, bytes: &[u8], is_graph: bool) -> Result<Self, String> {
-        check_size(name, bytes.len() as u64)?;
-        let read = encoding::text(bytes).map_err(|why| format!("{name}: {why}"))?;
+        let mut read = decoded(name, bytes)?;
+        read.notes.extend(read.guess_note());
+        Self::of_decoded(name, read, is_graph)
+    }
+
+    /// Reads a file that is decoded already. The caller names a guessed encoding.
+    pub(crate) fn of_decoded(name: &str, read: Text, is_graph: bool) -> Result<Self, String> {
         if read.text.trim().is_empty() {
             return Err(format!(
                 "{name}: this file is empty; write commands in it, like new 12"
@@ -105,6 +110,15 @@ impl Content {
         let reading = reading.map_err(|e| in_file(e.to_string()))?;
         Ok(Self::Script(reading, notes))
     }
+}
+
+/// Decodes a file.
+///
+/// # Errors
+/// One sentence that begins with its name, if it is too large or no text.
+pub(crate) fn decoded(name: &str, bytes: &[u8]) -> Result<Text, String> {
+    check_size(name, bytes.len() as u64)?;
+    encoding::text(bytes).map_err(|why| format!("{name}: {why}"))
 }
 
 /// Returns whether a file's name is that of a script. Some browsers and editors add `.txt` to it.
@@ -225,7 +239,15 @@ impl Loader {
     /// # Errors
     /// One sentence if the file is invalid.
     pub fn bytes(name: &str, bytes: &[u8]) -> Result<Self, String> {
-        Self::content(name, Content::of_bytes(name, bytes, false)?)
+        Self::decoded(name, decoded(name, bytes)?)
+    }
+
+    /// Starts opening a file that is decoded already.
+    pub(crate) fn decoded(name: &str, read: Text) -> Result<Self, String> {
+        let guess = read.guess_note();
+        let mut opening = Self::content(name, Content::of_decoded(name, read, false)?)?;
+        opening.opened.notes.extend(guess);
+        Ok(opening)
     }
 
     /// Starts opening a file, given as text: a recording if it is JSON, a graph if its name or text looks like one, or else the command

@@ -42,7 +42,9 @@ pub(super) fn one(
     arguments: &ExerciseArguments,
     json: bool,
 ) -> Result<bool, String> {
-    let code = submissions::read(Path::new(path)).map_err(|why| format!("{path}: {why}"))?;
+    let read = submissions::decoded(Path::new(path)).map_err(|why| format!("{path}: {why}"))?;
+    input::name_guess(path, &read);
+    let code = read.text;
     let default = match intended_challenge(&code).filter(|_| arguments.exercise.is_none()) {
         None => BUILT_IN_EXERCISE,
         Some(Ok(challenge)) => {

@@ -1,9 +1,10 @@
 //! The files that the commands read.
 
-use std::io::Read;
+use std::io::{ErrorKind, Read};
 use std::path::Path;
 
-use crate::base::encoding;
+use super::output::say;
+use crate::base::encoding::Text;
 use crate::base::text::{nearest, quoted};
 use crate::command::{Command, Piece, statements};
 use crate::graph::{self, Graph, GraphForm};
@@ -11,10 +12,12 @@ use crate::protocol::ProtocolConfig;
 use crate::protocol::script::Program;
 use crate::scenario::file::{FILE_BYTES_MAX, SCENARIOS, STEPS_MAX, ScenarioParser};
 use crate::scenario::link;
-use crate::scenario::loader::{Content, check_size};
+use crate::scenario::loader::{Content, check_size, decoded};
 use crate::teaching::exercise::PROTOCOL_NAME;
 
 pub(super) use crate::scenario::loader::is_script_name as is_script;
+
+mod links;
 
 /// Something to run.
 #[derive(Clone, Debug)]
@@ -30,8 +33,8 @@ pub(super) enum Source {
 pub(super) struct File {
     /// Its name in messages.
     pub(super) name: String,
-    /// Its content.
-    bytes: Vec<u8>,
+    /// Its text, or why it has none.
+    read: Result<Text, String>,
     /// Whether it is a graph, whatever its name.
     pub(super) is_graph: bool,
     /// The scenario, and notes on it, if it opens graphs in other files: with their nodes and links in place of those lines.
@@ -40,6 +43,8 @@ pub(super) struct File {
 
 /// The file name that stands for standard input.
 const INPUT: &str = "-";
+/// The longest name of a file on the usual systems.
+const NAME_BYTES_MAX: usize = 255;
 
 impl Source {
     /// Returns the name in messages.
@@ -67,15 +72,18 @@ impl Source {
                 .and_then(|text| text.split('.').next());
             text.contains('.') && number.is_some_and(|number| number.parse::<u32>().is_ok())
         };
+        if let Some(why) = links::without_run(word) {
+            return Err(why);
+        }
         if word.contains('#') || word.contains("://") || is_version(word) {
             return Ok(match link::commands(word) {
-                Some(text) => Self::File(File::new("the link", text.into_bytes())),
+                Some(text) => Self::File(File::new("the link", text.as_bytes())),
                 None => Self::Link(word.to_owned()),
             });
         }
         let slugs = || SCENARIOS.iter().map(|scenario| scenario.slug);
         if let Some(scenario) = SCENARIOS.iter().find(|scenario| scenario.slug == word) {
-            return Ok(Self::File(File::new(word, scenario.text.into())));
+            return Ok(Self::File(File::new(word, scenario.text.as_bytes())));
         }
         match nearest(word, slugs()) {
             Some(near) => Err(format!(
@@ -89,10 +97,20 @@ impl Source {
 }
 
 impl File {
-    fn new(name: &str, bytes: Vec<u8>) -> Self {
+    /// Decodes a file. A guessed encoding is named here, so that no command can forget it.
+    fn new(name: &str, bytes: &[u8]) -> Self {
+        let read = decoded(name, bytes).and_then(|read| {
+            if links::is_code(read.text.trim()) {
+                return Err(format!(
+                    "{name} contains only a link; open that link in the page"
+                ));
+            }
+            name_guess(name, &read);
+            Ok(read)
+        });
         Self {
             name: name.to_owned(),
-            bytes,
+            read,
             is_graph: false,
             with_graphs: None,
         }
@@ -100,12 +118,12 @@ impl File {
 
     /// Reads a file, but none that it opens.
     fn read(path: &str) -> Result<Self, String> {
-        let cannot = |e: std::io::Error| format!("{path} cannot be read: {e}; check its name");
+        let cannot = |e| unreadable(path, &e);
         check_size(path, std::fs::metadata(path).map_err(cannot)?.len())?;
         let bytes = std::fs::File::open(path).and_then(read_bounded);
         let bytes = bytes.map_err(cannot)?;
         check_size(path, bytes.len() as u64)?;
-        Ok(Self::new(path, bytes))
+        Ok(Self::new(path, &bytes))
     }
 
     /// Returns its content, of which a scenario is not parsed yet.
@@ -119,16 +137,16 @@ impl File {
                     ScenarioParser::new(text.clone()).map_err(|e| format!("{}: {e}", self.name))?;
                 Ok(Content::Script(reading, notes.clone()))
             }
-            None => Content::of_bytes(&self.name, &self.bytes, self.is_graph),
+            None => Content::of_decoded(&self.name, self.text()?, self.is_graph),
         }
     }
 
-    /// Returns its text and notes on the encoding.
+    /// Returns its text.
     ///
     /// # Errors
     /// One sentence if it is not text.
-    pub(super) fn text(&self) -> Result<encoding::Text, String> {
-        encoding::text(&self.bytes).map_err(|why| format!("{}: {why}", self.name))
+    pub(super) fn text(&self) -> Result<Text, String> {
+        self.read.clone()
     }
 
     /// Returns the graph in it.
@@ -144,7 +162,7 @@ impl File {
     /// Reads the graphs and scripts that a scenario opens.
     fn open_graphs(&mut self, folder: &Path) -> Result<(), String> {
         // Text that cannot be decoded has an error of its own later.
-        let Ok(read) = encoding::text(&self.bytes) else {
+        let Ok(read) = self.text() else {
             return Ok(());
         };
         let text = read.text;
@@ -192,14 +210,33 @@ pub(super) fn read_alone(path: &str) -> Result<File, String> {
     if path == INPUT {
         let bytes = read_bounded(std::io::stdin());
         let bytes = bytes.map_err(|e| format!("standard input cannot be read: {e}"))?;
-        let file = File::new("standard input", bytes);
-        check_size(&file.name, file.bytes.len() as u64)?;
-        return Ok(file);
+        let name = "standard input";
+        check_size(name, bytes.len() as u64)?;
+        return Ok(File::new(name, &bytes));
     }
     if Path::new(path).is_dir() {
         return Err(format!("{path} is a folder; name a file in it"));
     }
     File::read(path)
+}
+
+/// Names the encoding of a file on standard error, if that is a guess.
+pub(super) fn name_guess(name: &str, read: &Text) {
+    if let Some(guess) = read.guess_note() {
+        say(env!("CARGO_PKG_NAME"), &format!("{name}: {guess}"));
+    }
+}
+
+/// Returns the sentence for a path that cannot be read. It may be a link in place of a file.
+fn unreadable(path: &str, error: &std::io::Error) -> String {
+    if let Some(why) = links::in_place_of_file(path) {
+        why
+    } else if path.len() > NAME_BYTES_MAX && error.kind() == ErrorKind::InvalidFilename {
+        // It is not repeated, because it may be the content of a file, with secrets in it.
+        "this is too long for the name of a file; save a text as a file, and open a link in the page".to_owned()
+    } else {
+        format!("{path} cannot be read: {error}; check its name")
+    }
 }
 
 /// Reads up to just above the size limit: the length of a pipe or a device is unknown.

@@ -14,6 +14,7 @@ mod defaults;
 mod find_bug;
 mod grade;
 mod headless;
+mod input;
 mod installed;
 mod lab;
 mod notes;

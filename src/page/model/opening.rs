@@ -8,7 +8,6 @@ use super::run_notes::RunNote;
 use super::state::StoredAt;
 use super::story::Recalled;
 use super::texts::short;
-use crate::base::encoding::{self, Text};
 use crate::base::english::{capital, counted};
 use crate::check::safety::{LINK as CHECK, Question};
 use crate::display::snapshot::seconds;
@@ -18,7 +17,9 @@ use crate::page::caption::Notice;
 use crate::page::caption::Work;
 use crate::page::env::{Stopwatch, Visit};
 use crate::page::route::{Address, part_in};
-use crate::scenario::loader::{LoadProgress, LoadedRun, Loader, is_script, is_script_name};
+use crate::scenario::loader::{
+    LoadProgress, LoadedRun, Loader, decoded, is_script, is_script_name,
+};
 use crate::scenario::storage::SavedRun;
 use crate::teaching::homework::hand_in::HandIn;
 use crate::teaching::lesson::link::open_link_body;
@@ -89,32 +90,42 @@ impl Model {
 
     /// Opens a file as a lesson, an exercise, a configuration, a script or a run, whichever it is.
     pub(super) fn open_file(&mut self, name: &str, bytes: &Result<Vec<u8>, String>) {
-        if let Some(Text { text, .. }) = bytes
-            .as_ref()
-            .ok()
-            .and_then(|bytes| encoding::text(bytes).ok())
-        {
-            if HandIn::read(&text).is_ok() {
-                return self.refuse(format!("{name} is a student's homework; open the homework's link, and drop the file there"));
-            }
-            // A configuration in Rust has functions too.
-            if !is_script_name(name)
-                && (self.open_lesson_file(name, &text, 0) || self.check_file(&text))
-            {
-                return;
-            }
-            if is_script(name, &text) {
-                return self
-                    .with_screens(|screens, cx| screens.write.open_protocol(name, &text, cx))
-                    .unwrap_or_else(|why| self.refuse(why));
-            }
-        }
-        let opening = match bytes {
-            Ok(bytes) => Loader::bytes(name, bytes),
+        let read = match bytes {
+            Ok(bytes) => decoded(name, bytes),
             Err(why) => Err(format!("{name} cannot be read: {why}")),
         };
+        if let Ok(read) = &read
+            && self.open_on_its_screen(name, &read.text)
+        {
+            if let Some(guess) = read.guess_note() {
+                self.add_note(&format!("{name}: {guess}"));
+            }
+            return;
+        }
+        let opening = read.and_then(|read| Loader::decoded(name, read));
         let written = self.address_link.clone();
         self.begin_opening(opening, OpenedFrom::File(name.to_owned()), written);
+    }
+
+    /// Opens or refuses a file that is no run. Returns whether it is such a file.
+    fn open_on_its_screen(&mut self, name: &str, text: &str) -> bool {
+        if HandIn::read(text).is_ok() {
+            self.refuse(format!(
+                "{name} is a student's homework; open the homework's link, and drop the file there"
+            ));
+            return true;
+        }
+        // A configuration in Rust has functions too.
+        if !is_script_name(name) && (self.open_lesson_file(name, text, 0) || self.check_file(text))
+        {
+            return true;
+        }
+        if !is_script(name, text) {
+            return false;
+        }
+        self.with_screens(|screens, cx| screens.write.open_protocol(name, text, cx))
+            .unwrap_or_else(|why| self.refuse(why));
+        true
     }
 
     /// Starts to open something, and finishes at once if that is quick.

@@ -15,6 +15,7 @@ pub(crate) mod caption_rules;
 mod captions;
 mod counts;
 mod figures;
+mod files;
 mod first_minute;
 mod fits;
 mod free_play;

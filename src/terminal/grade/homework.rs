@@ -8,10 +8,12 @@ use unicode_width::UnicodeWidthStr as _;
 
 use super::submissions::{Entry, bytes_of, entries};
 use super::{check_output, csv_file};
+use crate::base::encoding;
 use crate::teaching::homework::Homework;
 use crate::teaching::homework::files::{is_system_folder, unpacked};
 use crate::teaching::homework::marks::Marks;
 use crate::terminal::arguments::GradeArguments;
+use crate::terminal::input::name_guess;
 use crate::terminal::output::print;
 
 /// Prints the marks. Returns whether every file has full points, and none needs a look.
@@ -45,6 +47,9 @@ pub(super) fn mark(link: &str, arguments: &GradeArguments) -> Result<bool, Strin
     let mut marks = Marks::new(homework);
     for file in &files {
         for given in unpacked(&file.name, bytes_of(file)) {
+            if let Ok(Ok(read)) = given.content.as_deref().map(encoding::text) {
+                name_guess(&given.name, &read);
+            }
             marks.add(given);
         }
     }

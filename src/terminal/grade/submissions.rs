@@ -15,6 +15,7 @@ use crate::teaching::homework::files::{
     SizeLimit, bytes_to_read, is_archive, is_system_file, is_system_folder, receipt_stem,
     unpacked_with,
 };
+use crate::terminal::input::name_guess;
 
 /// The endings of files that a teacher or a learning platform keeps beside the submissions.
 const BOOKKEEPING: [&str; 8] = ["csv", "tsv", "xlsx", "ods", "json", "log", "ini", "db"];
@@ -290,9 +291,13 @@ impl Source {
     }
 
     fn text(&self) -> Result<String, String> {
+        Ok(self.decoded()?.text)
+    }
+
+    fn decoded(&self) -> Result<encoding::Text, String> {
         match self {
-            Self::Disk(path) => read(path),
-            Self::Bytes(bytes) => Ok(encoding::text(bytes)?.text),
+            Self::Disk(path) => decoded(path),
+            Self::Bytes(bytes) => encoding::text(bytes),
             Self::Unpacked(_) => Err("this is a folder".to_owned()),
             Self::Missing(why) | Self::Unreadable(why) => Err(why.clone()),
         }
@@ -537,7 +542,9 @@ impl Submission {
 
     /// Returns its code, or why it has none.
     pub(super) fn code(&self) -> Result<String, String> {
-        self.source.text()
+        let read = self.source.decoded()?;
+        name_guess(&self.name, &read);
+        Ok(read.text)
     }
 }
 
@@ -546,6 +553,11 @@ impl Submission {
 /// # Errors
 /// One sentence, without the file's name.
 pub(super) fn read(path: &Path) -> Result<String, String> {
+    Ok(decoded(path)?.text)
+}
+
+/// Reads a file as [`read`] does, and tells its encoding too.
+pub(super) fn decoded(path: &Path) -> Result<encoding::Text, String> {
     let mut bytes = Vec::new();
     fs::File::open(path)
         .and_then(|file| {
@@ -556,5 +568,5 @@ pub(super) fn read(path: &Path) -> Result<String, String> {
     if bytes.len() > LIMIT.bytes_max {
         return Err(format!("this file {}", LIMIT.refusal));
     }
-    Ok(encoding::text(&bytes)?.text)
+    encoding::text(&bytes)
 }

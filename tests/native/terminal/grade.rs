@@ -86,7 +86,8 @@ fn a_folder_gives_a_row_for_each_submission() {
     assert_eq!(
         text(&output.stderr),
         format!(
-            "watercooler: left out {count} files without .rhai: {link}dee.pdf and students.csv\n"
+            "watercooler: left out {count} files without .rhai: {link}dee.pdf and students.csv\n\
+             watercooler: rene.rhai.txt: it is not in UTF-8, and was read as windows-1252; if letters look wrong, save it again as UTF-8\n"
         )
     );
     let table = "Step 1: Answer

@@ -306,7 +306,7 @@ fn the_error_for_an_unreadable_file_names_it() {
     let binary = file("binary.txt", [0xff, 0xfe, 0x00]);
     assert_eq!(
         refused(&[&binary]),
-        format!("{binary}: this begins like UTF-16 but is not; save it again as UTF-8")
+        format!("{binary}: this begins like UTF-16LE but is not; save it again as UTF-8")
     );
 }
 
@@ -557,7 +557,6 @@ fn imported_graphs_have_the_right_size_and_notes() {
         ("labels.graphml", "2 nodes and 1 link", 1),
         ("labels.dot", "2 nodes and 1 link", 1),
         ("doctype.graphml", "2 nodes and 1 link", 0),
-        ("latin1.csv", "2 nodes and 1 link", 2),
     ] {
         let path = format!("{}/tests/data/graphs/{name}", env!("CARGO_MANIFEST_DIR"));
         let (summary, noted) = noted(&[&path], 0);
