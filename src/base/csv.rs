@@ -2,6 +2,8 @@
 
 use super::text::printable;
 
+/// The beginning of a file for a spreadsheet. Without it, Excel garbles accents.
+pub(crate) const BYTE_ORDER_MARK: &str = "\u{feff}";
 /// The characters with which a formula begins, also in their wide forms.
 const FORMULA_SIGNS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
 

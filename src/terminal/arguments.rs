@@ -167,7 +167,7 @@ pub(super) struct GradeArguments {
     /// Mark the puzzles of a homework instead of protocols; put its link in quotes
     #[arg(long, value_name = "LINK", conflicts_with_all = ["exercise", "rooms", "json", "page"])]
     pub(super) homework: Option<String>,
-    /// Also write the CSV to a file
+    /// Also write the CSV to a file; only earlier grades with the same columns are replaced
     #[arg(long, short, value_name = "FILE")]
     pub(super) output: Option<String>,
     /// Print CSV instead of the table: the points, the first hint, and a link to the first run that failed

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::Write as _;
-use std::path::{Path, PathBuf};
+use std::io::{self, Read as _, Write as _};
+use std::path::Path;
 
 use super::arguments::{ExerciseArguments, GradeArguments};
 use super::output::{print, say};
 use super::progress::{Progress, WORK_PER_UPDATE};
 use super::{input, parallel};
+use crate::base::csv::BYTE_ORDER_MARK;
 use crate::base::english::counted;
 use crate::base::text::{joined, printable};
 use crate::protocol::script::{Program, Tokens};
@@ -16,7 +17,7 @@ use crate::scenario::loader::is_script;
 use crate::teaching::exercise::challenges::{CHALLENGES, Challenge};
 use crate::teaching::exercise::grading::{Grading, Outcome, Scope};
 use crate::teaching::exercise::{BUILT_IN_EXERCISE, Exercise, PROTOCOL_NAME};
-use report::{Grade, Sheet, is_grades};
+use report::{Grade, Sheet};
 
 pub(super) use crate::scenario::loader::is_script_name as is_protocol;
 
@@ -105,14 +106,8 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
     let (exercise, scope) = exercise(program, &arguments.exercise, BUILT_IN_EXERCISE)?;
     let found = submissions::find(&arguments.folders)?;
     let sheet = Sheet::new(&exercise, scope, arguments.page.as_deref());
-    if let Some(output) = &arguments.output {
-        let exercise = arguments.exercise.exercise.as_deref().map(Path::new);
-        check_output(
-            output,
-            found.paths.iter().map(PathBuf::as_path).chain(exercise),
-        )?;
-    }
-    let mut output = arguments.output.as_deref().map(csv_file).transpose()?;
+    let open = |path| csv_file(path, &sheet.csv_heading());
+    let mut output = arguments.output.as_deref().map(open).transpose()?;
     let mut save = |text: &str| output.as_mut().map_or(Ok(()), |write| write(text));
     if let Some(note) = found.note() {
         say(program, &note);
@@ -279,41 +274,41 @@ fn exercise(
     Ok((exercise, Scope::Rooms))
 }
 
-/// Refuses an output file that is one of the inputs, under whatever name, or a protocol. Earlier grades may be replaced.
-fn check_output<'a>(
-    output: &str,
-    mut inputs: impl Iterator<Item = &'a Path>,
-) -> Result<(), String> {
-    let path = Path::new(output);
-    let has_grades =
-        || submissions::read(path).is_ok_and(|text| text.is_empty() || is_grades(&text));
-    let replaced = if is_protocol(output) {
-        "a protocol"
-    } else if path.is_file() && inputs.any(|input| is_same_file(input, path)) && !has_grades() {
-        "an input"
-    } else {
-        return Ok(());
-    };
-    Err(format!(
-        "--output {output} would replace {replaced}; name a file like grades.csv"
-    ))
+/// Creates a CSV file, and returns the function that adds to it. Only a file that begins with the same `heading` is replaced.
+fn csv_file(
+    path: &str,
+    heading: &str,
+) -> Result<impl FnMut(&str) -> Result<(), String> + use<>, String> {
+    if is_protocol(path) {
+        return Err(format!(
+            "--output {path} is the name of a protocol; name a file like grades.csv"
+        ));
+    }
+
+    let name = path.to_owned();
+    let cannot = move |e| format!("{name} cannot be written: {e}");
+    // A pipe or a device has nothing to lose, and reading it would wait for ever.
+    if Path::new(path).is_file() && !is_replaceable(path, heading).map_err(&cannot)? {
+        return Err(format!(
+            "--output {path} would replace a file with other columns than these grades have; name a new file"
+        ));
+    }
+
+    let mut file = fs::File::create(path).map_err(&cannot)?;
+    file.write_all(BYTE_ORDER_MARK.as_bytes())
+        .map_err(&cannot)?;
+    Ok(move |text: &str| file.write_all(text.as_bytes()).map_err(&cannot))
 }
 
-/// Returns whether two paths lead to one file, also through links.
-fn is_same_file(one: &Path, other: &Path) -> bool {
-    #[cfg(unix)]
-    let identity = |path| {
-        use std::os::unix::fs::MetadataExt as _;
-        fs::metadata(path).ok().map(|file| (file.dev(), file.ino()))
-    };
-    #[cfg(not(unix))]
-    let identity = |path| fs::canonicalize(path).ok();
-    identity(one).is_some_and(|one| identity(other) == Some(one))
-}
+/// Returns whether a file is empty, or has exactly this heading. Any other may hold a teacher's own marks or remarks.
+fn is_replaceable(path: &str, heading: &str) -> io::Result<bool> {
+    let mut bytes = Vec::new();
+    let length = BYTE_ORDER_MARK.len() + heading.len() + "\r".len();
+    fs::File::open(path)?
+        .take(length as u64)
+        .read_to_end(&mut bytes)?;
 
-/// Creates a CSV file, and returns the function that adds to it.
-fn csv_file(path: &str) -> Result<impl FnMut(&str) -> Result<(), String>, String> {
-    let cannot = move |e| format!("{path} cannot be written: {e}");
-    let mut file = fs::File::create(path).map_err(cannot)?;
-    Ok(move |text: &str| file.write_all(text.as_bytes()).map_err(cannot))
+    let text = String::from_utf8_lossy(&bytes);
+    let first_line = text.trim_start_matches(BYTE_ORDER_MARK).lines().next();
+    Ok(first_line.is_none() || first_line == heading.lines().next())
 }

@@ -295,9 +295,9 @@ impl Marks {
         )
     }
 
-    /// Returns the CSV with a byte order mark, without which Excel garbles names.
+    /// Returns the CSV as a file for a spreadsheet.
     pub(crate) fn csv_file(&self) -> String {
-        format!("\u{feff}{}", self.csv())
+        csv::BYTE_ORDER_MARK.to_owned() + &self.csv()
     }
 }
 

@@ -6,8 +6,8 @@ use std::path::PathBuf;
 
 use unicode_width::UnicodeWidthStr as _;
 
+use super::csv_file;
 use super::submissions::{Entry, bytes_of, entries};
-use super::{check_output, csv_file};
 use crate::base::encoding;
 use crate::teaching::homework::Homework;
 use crate::teaching::homework::files::{is_system_folder, unpacked};
@@ -54,15 +54,11 @@ pub(super) fn mark(link: &str, arguments: &GradeArguments) -> Result<bool, Strin
         }
     }
 
+    let csv = marks.csv();
     if let Some(output) = &arguments.output {
-        check_output(output, files.iter().map(|file| file.path.as_path()))?;
-        csv_file(output)?(&marks.csv_file())?;
+        csv_file(output, csv.split_inclusive('\n').next().unwrap_or_default())?(&csv)?;
     }
-    print(&if arguments.csv {
-        marks.csv()
-    } else {
-        table(&marks)
-    });
+    print(&if arguments.csv { csv } else { table(&marks) });
 
     let has_students = marks.rows().next().is_some();
     Ok(has_students

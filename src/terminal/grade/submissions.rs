@@ -41,8 +41,6 @@ pub(super) struct Submission {
 pub(super) struct Found {
     /// The submissions, by name within each folder.
     pub(super) submissions: Vec<Submission>,
-    /// The paths of all files, with those that are no submissions.
-    pub(super) paths: Vec<PathBuf>,
     /// The names of the files without a row.
     others: Vec<String>,
     /// The folders that are being searched, so that a symbolic link cannot lead in a circle.
@@ -59,7 +57,7 @@ pub(super) fn find(paths: &[PathBuf]) -> Result<Found, String> {
         let name = path.to_string_lossy();
         let cannot = |e| format!("{name} cannot be read: {e}; check its name");
         let is_folder = fs::metadata(path).map_err(cannot)?.is_dir();
-        let source = found.source_of(Entry {
+        let source = Source::of(Entry {
             name: name.to_string(),
             path: path.clone(),
         });
@@ -247,6 +245,14 @@ fn only_quotes_code(text: &str) -> bool {
 }
 
 impl Source {
+    fn of(entry: Entry) -> Self {
+        if is_archive(&entry.name) && !entry.path.is_dir() {
+            Self::of_archive(&entry)
+        } else {
+            Self::Disk(entry.path)
+        }
+    }
+
     /// Unpacks an archive.
     fn of_archive(entry: &Entry) -> Self {
         let mut archive = Self::Unpacked(BTreeMap::new());
@@ -351,19 +357,6 @@ impl Found {
         matches!(folder, Source::Disk(path) if fs::canonicalize(path).is_ok_and(|real| self.above.contains(&real)))
     }
 
-    fn source_of(&mut self, entry: Entry) -> Source {
-        if entry.path.is_dir() {
-            return Source::Disk(entry.path);
-        }
-
-        self.paths.push(entry.path.clone());
-        if is_archive(&entry.name) {
-            Source::of_archive(&entry)
-        } else {
-            Source::Disk(entry.path)
-        }
-    }
-
     /// Adds the files in a folder or an archive, with `prefix` before their names. In that of a whole class, each name is a student's.
     fn search(&mut self, folder: Source, prefix: &str, is_of_class: bool) -> Result<(), String> {
         let cannot = |e| format!("this folder cannot be read: {e}");
@@ -374,7 +367,7 @@ impl Found {
                 self.above.insert(real.clone());
                 let items = entries
                     .into_iter()
-                    .map(|entry| (entry.name.clone(), self.source_of(entry)))
+                    .map(|entry| (entry.name.clone(), Source::of(entry)))
                     .collect();
                 self.add_all(items, prefix, is_of_class);
                 self.above.remove(&real);

@@ -118,7 +118,7 @@ Full points: 3 of 9.
     assert!(details.contains("\n         Tell everyone.\n"), "{details}");
 
     let csv = fs::read_to_string(Path::new(env!("CARGO_TARGET_TMPDIR")).join("class.csv"));
-    let csv = csv.expect("the file");
+    let csv = csv.expect("the file").replacen('\u{feff}', "", 1);
     let rows: Vec<&str> = csv.lines().collect();
     assert_eq!(
         [rows[0], rows[2], rows[3]],
@@ -448,9 +448,8 @@ fn a_csv_keeps_zeros_and_accents_and_the_manual_says_how_to_import_it() {
 
     folder("accents", &[("Søren.rhai", RIGHT.as_bytes())]);
     graded("grade accents --exercise accents.txt --output accents.csv");
-    // Programs read this file, so it has no byte order mark.
     let grades = csv("accents.csv").expect("the grades");
-    assert!(grades.starts_with("submission,"), "{grades}");
+    assert!(grades.starts_with("\u{feff}submission,"), "{grades}");
     assert!(grades.contains("\nSøren.rhai,2,2,"), "{grades}");
 
     let file = "Watercooler homework, version 1\nhomework: week-3\nname: 0012345\nend";
@@ -500,15 +499,15 @@ fn what_cannot_be_graded_is_refused() {
         ),
         (
             "grade odd --output odd/a.rhai",
-            "--output odd/a.rhai would replace a protocol; name a file like grades.csv",
+            "--output odd/a.rhai is the name of a protocol; name a file like grades.csv",
         ),
         (
             "grade odd --output odd/none/../b.txt",
-            "--output odd/none/../b.txt would replace an input; name a file like grades.csv",
+            "--output odd/none/../b.txt would replace a file with other columns than these grades have; name a new file",
         ),
         (
             "grade odd --exercise odd.txt --output ./odd.txt",
-            "--output ./odd.txt would replace an input; name a file like grades.csv",
+            "--output ./odd.txt would replace a file with other columns than these grades have; name a new file",
         ),
         (
             "run first-rumor --rooms",
@@ -708,5 +707,51 @@ fn a_doubtful_judge_is_named_once_beside_the_points() {
             1,
             "{all}"
         );
+    }
+}
+
+#[test]
+fn only_a_file_with_exactly_the_heading_of_the_grades_is_replaced() {
+    let homework = b"Watercooler homework, version 1\nhomework: week-3\nname: s1042\nend";
+    folder("book", &[("a.rhai", RIGHT.as_bytes()), ("b.txt", homework)]);
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("book.csv");
+
+    for options in [
+        "--exercise book.txt",
+        "--homework ?lesson=bridge&homework=week-3",
+    ] {
+        let (_, csv) = graded(&format!("grade book {options} --csv"));
+        let heading = csv.lines().next().expect("a heading");
+        let line = format!("grade book {options} --output book.csv");
+
+        for other in [
+            b"name,week 1,week 2\nada,3,4\n".to_vec(),
+            b"PK\x03\x04\xff".to_vec(),
+            format!("{heading},remark\n").into(),
+            format!("\u{feff}{heading},\r\n").into(),
+            format!("term,{heading}\n").into(),
+            format!("\n{heading}\n").into(),
+            heading.replace(',', ";").into(),
+            heading.rsplit_once(',').expect("columns").0.into(),
+        ] {
+            fs::write(&path, &other).expect("a writable folder");
+            assert!(refused(&arguments(&line), "").contains("name a new file"));
+            assert_eq!(fs::read(&path).expect("the file"), other);
+        }
+
+        for earlier in [
+            String::new(),
+            heading.to_owned(),
+            csv.clone() + "zoe,1\n",
+            format!("\u{feff}{csv}"),
+            format!("\u{feff}{}", csv.replace('\n', "\r\n")),
+        ] {
+            fs::write(&path, &earlier).expect("a writable folder");
+            assert_ne!(graded(&line).0, Some(2), "{earlier}");
+            assert_eq!(
+                fs::read_to_string(&path).expect("the file"),
+                format!("\u{feff}{csv}")
+            );
+        }
     }
 }
