@@ -21,7 +21,7 @@ use budget::InvariantState;
 pub(crate) use budget::{Budget, ProtocolStatus};
 pub(crate) use engine::{
     Binding, CallTrace, ClosedMap, ConditionResult, Construct, Fact, JudgeProgram, Objection,
-    Ruling, STATUS_WORDS, StatementStart, TraceEvent, Write, tagged_answer,
+    Ruling, STATUS_WORDS, StatementStart, TraceEvent, Unordered, Write,
 };
 pub use engine::{CODE_BYTES_MAX, Call, CallState, Program, UncheckedMessage, UnmetExpectation};
 use engine::{IdSource, TimerRequest};

@@ -78,9 +78,9 @@ pub(super) fn one(
     } else {
         sheet.details(&grading)
     });
-    if grading.exercise_error().is_some() {
+    if grading.reason_not_graded().is_some() {
         return Err(format!(
-            "{path} is not graded, because the exercise has an error"
+            "{path} is not graded, because a room has no result"
         ));
     }
     if grade.passes && exercise.bug_search_text.is_some() && !json {
@@ -156,7 +156,7 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
         }
         let row = sheet.csv_row(&grade);
         save(&row)?;
-        spoiled += u64::from(grade.has_exercise_error);
+        spoiled += u64::from(grade.has_room_without_result);
         done += 1;
         passed += usize::from(grade.passes);
         let is_read = print(&if arguments.csv {
@@ -186,7 +186,7 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
     if spoiled > 0 {
         let count = counted(spoiled, "submission");
         return Err(format!(
-            "an error in the exercise has left {count} without a grade; see the hints"
+            "a room without a result has left {count} without a grade; see the hints"
         ));
     }
     Ok(passed == all.len())

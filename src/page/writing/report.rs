@@ -190,7 +190,7 @@ fn row(item: &GradedItem, items: &[GradedItem], step: usize) -> Row {
         } else {
             format!("Step {}: {}", item.step_index + 1, item.title)
         },
-        passes: (item.outcome != Outcome::Waiting && item.exercise_error().is_none())
+        passes: (item.outcome != Outcome::Waiting && item.reason_not_graded().is_none())
             .then(|| item.passes()),
         progress: seeds.map(|seeds| format!("worked in {} of {} rooms", seeds.passed, seeds.total)),
         hint: report.map(|report| report.explanation.clone()),

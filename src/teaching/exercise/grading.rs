@@ -75,8 +75,8 @@ pub(crate) struct FailureReport {
     pub(crate) mistake: Option<Diagnostic>,
     /// The run of a room; `None` for a check, and if the room could not start.
     pub(crate) run: Option<FailedRun>,
-    /// The error of the exercise's judge or commands, if that has ended the room. Then the script is not graded.
-    pub(crate) exercise_error: Option<String>,
+    /// Why the room has no result, such as an error of the exercise's judge. Then the script is not graded.
+    pub(crate) reason_not_graded: Option<String>,
 }
 
 /// A run that shows a failure.
@@ -102,8 +102,6 @@ pub(crate) struct Grading {
     code: String,
     items: Vec<GradedItem>,
     warnings: Vec<Diagnostic>,
-    /// The first warning about the exercise's judge.
-    judge_warning: Option<String>,
     /// Whether the script has sent messages in the rooms so far.
     sending: Sending,
     /// Why the code does not compile, if it does not.
@@ -182,7 +180,6 @@ impl Grading {
             code: code.to_owned(),
             items: Vec::new(),
             warnings: Vec::new(),
-            judge_warning: None,
             sending: Sending::Needless,
             compile_error: program.err(),
             waiting_rooms: Vec::new(),
@@ -315,9 +312,6 @@ impl Grading {
                 warnings = attempt.warnings();
                 item.cost = attempt.request_cost();
                 self.sending = self.sending.max(attempt.sending());
-                if self.judge_warning.is_none() {
-                    self.judge_warning = attempt.judge_warning();
-                }
                 if let Err(failure) = &result {
                     let scenario = self.exercise.scenario_text(room, &self.code, seed);
                     let facts = FailureReport::from_description(failure.description(), &warnings);
@@ -421,9 +415,9 @@ impl Grading {
         self.reason_nothing_runs.as_ref()
     }
 
-    /// Returns the first error of the exercise. With one, the script gets no points, not even 0.
-    pub(crate) fn exercise_error(&self) -> Option<&str> {
-        self.items.iter().find_map(GradedItem::exercise_error)
+    /// Returns why the first room without a result has none. The script then gets no points, not even 0.
+    pub(crate) fn reason_not_graded(&self) -> Option<&str> {
+        self.items.iter().find_map(GradedItem::reason_not_graded)
     }
 
     /// Returns whether no room and no search waits.
@@ -458,10 +452,9 @@ impl Grading {
         &self.warnings
     }
 
-    /// Returns the first warning about the exercise's judge. It changes no result.
-    pub(crate) fn judge_warning(&self) -> Option<&str> {
-        let of_silence = self.has_passed_in_silence().then_some(SILENT_PASS);
-        self.judge_warning.as_deref().or(of_silence)
+    /// Returns a warning for the exercise's author if its rooms may be too easy. It changes no result.
+    pub(crate) fn judge_warning(&self) -> Option<&'static str> {
+        self.has_passed_in_silence().then_some(SILENT_PASS)
     }
 
     /// Returns whether the script has passed every room without sending a message.
@@ -511,9 +504,9 @@ impl GradedItem {
         self.outcome == Outcome::Passed
     }
 
-    /// Returns why it has no result, if the exercise has an error.
-    pub(crate) fn exercise_error(&self) -> Option<&str> {
-        self.failure_report()?.exercise_error.as_deref()
+    /// Returns why it has ended without a result, if it has.
+    pub(crate) fn reason_not_graded(&self) -> Option<&str> {
+        self.failure_report()?.reason_not_graded.as_deref()
     }
 
     /// Returns why it has failed, if it has.
@@ -573,7 +566,7 @@ impl FailureReport {
             more: Vec::new(),
             mistake,
             run: None,
-            exercise_error: None,
+            reason_not_graded: None,
         }
     }
 
@@ -583,7 +576,7 @@ impl FailureReport {
             more: Vec::new(),
             mistake: Some(mistake),
             run: None,
-            exercise_error: None,
+            reason_not_graded: None,
         }
     }
 
@@ -593,13 +586,13 @@ impl FailureReport {
         let cause = match failure.kind {
             FailureKind::Mistake(mistake) => return Self::from_mistake(mistake),
             FailureKind::BrokenRule => return Self::from_description(description, warnings),
-            FailureKind::ExerciseError => {
+            FailureKind::NoResult => {
                 let report = Self::from_description(
                     whole(&format!("not graded: {}", failure.sentence)),
                     &[],
                 );
                 return Self {
-                    exercise_error: Some(failure.sentence),
+                    reason_not_graded: Some(failure.sentence),
                     ..report
                 };
             }
@@ -637,7 +630,7 @@ impl FailedRun {
                 FailureKind::Mistake(_)
                 | FailureKind::BrokenRule
                 | FailureKind::Rejected
-                | FailureKind::ExerciseError
+                | FailureKind::NoResult
                 | FailureKind::ForbiddenAnswer { .. }
                 | FailureKind::LateAnswer { .. } => None,
             },

@@ -6,7 +6,7 @@ use super::scene::{Scene, SeenNode, compile_judge, room_value};
 use crate::base::english::whole;
 use crate::base::time::{SimTime, tenths};
 use crate::message::NodeId;
-use crate::protocol::script::{Diagnostic, JudgeProgram, Ruling};
+use crate::protocol::script::{Diagnostic, JudgeProgram, Ruling, Unordered};
 use crate::simulation::{Simulation, Status};
 
 /// The steps of a judge that take as long as a unit of a run's work.
@@ -53,23 +53,6 @@ impl OwnJudge {
     /// Returns its work so far, in the units of a run's.
     pub(super) fn work(&self) -> u64 {
         self.poll_count + self.program.steps() / STEPS_PER_WORK
-    }
-
-    /// Returns the warning about a comparison in it whose sides can never be equal, if it has run one.
-    pub(super) fn warning(&self) -> Option<String> {
-        const PLACEHOLDER: &str = "an answer that is no number has passed the judge's test of a range, because the judge also looks for \
-            that value; if it should fail, test type_of(node.answer) first";
-
-        let Some(comparison) = self.program.idle_comparison() else {
-            return self
-                .program
-                .has_passed_placeholder
-                .then(|| PLACEHOLDER.to_owned());
-        };
-        Some(format!(
-            "the judge may grade wrongly, because the two sides of a comparison in line {} of the exercise can never be equal: {}",
-            comparison.place.line, comparison.sentence
-        ))
     }
 
     /// Returns its ruling. The function runs only if something that it reads may have changed.
@@ -122,7 +105,7 @@ impl OwnJudge {
         Ok(self.ruling.clone())
     }
 
-    /// Describes an error, with the answer that brings it about: the call is repeated with each node alone.
+    /// Describes an error, with the answer that brings it about.
     fn describe(
         &mut self,
         error: &Diagnostic,
@@ -130,32 +113,69 @@ impl OwnJudge {
         nodes: &[SeenNode],
         is_over: bool,
     ) -> String {
-        let fails_alike = |alone: &&[SeenNode]| {
-            let room = room_value(run, alone, is_over);
-            self.program.has_steps_left()
-                && self
-                    .program
-                    .call(room, &mut self.state.clone(), run.seed(), run.now())
-                    .as_ref()
-                    == Err(error)
-        };
-        let shown = nodes.chunks(1).find(fails_alike).unwrap_or(nodes);
-
-        let mut clauses = Vec::from_iter(shown.iter().map(|it| it.answer_clause(run)));
-        if clauses.len() > SHOWN_ANSWERS_MAX {
-            clauses.splice(SHOWN_ANSWERS_MAX.., ["and so on".to_owned()]);
-        } else if clauses.is_empty() {
-            clauses.push("the room was empty".to_owned());
-        }
-
-        let line = error.place.line;
-        let at = tenths(run.now());
+        let shown = self.culprits(run, nodes, is_over, |result| result.as_ref() == Err(error));
         format!(
-            "the judge has an error in line {line} of the exercise. {} At {at}, {}",
+            "the judge has an error in line {} of the exercise. {} {}",
+            error.place.line,
             whole(&error.sentence),
-            clauses.join(", ")
+            answers(run, shown)
         )
     }
+
+    /// Says why a room that ends with its latest call has no result, and which test the judge lacks.
+    pub(super) fn describe_undecided(
+        &mut self,
+        comparison: &Unordered,
+        run: &Simulation,
+        is_over: bool,
+    ) -> String {
+        // The room is over, so the judge needs its scene no more.
+        let nodes = std::mem::take(&mut self.scene.nodes);
+        let shown = self.culprits(run, &nodes, is_over, |result| {
+            matches!(result, Ok(Ruling::Undecided { comparison: it, .. }) if it == comparison)
+        });
+
+        let Unordered {
+            line,
+            text,
+            types: [first, second],
+        } = comparison;
+        let has_first_type = matches!(shown, [node] if node.answer_value().type_name() == *first);
+        let wanted = if has_first_type { second } else { first };
+        format!(
+            "the room ends while the judge orders values of different kinds, {text}, in line {line} of the exercise. {}. \
+             Either the script or the judge is wrong, so let the judge test type_of(node.answer) == \"{wanted}\" first",
+            answers(run, shown)
+        )
+    }
+
+    /// Repeats the call with each node alone. Returns the first node with which the result `is_same`, or else all.
+    fn culprits<'a>(
+        &mut self,
+        run: &Simulation,
+        nodes: &'a [SeenNode],
+        is_over: bool,
+        is_same: impl Fn(&Result<Ruling, Diagnostic>) -> bool,
+    ) -> &'a [SeenNode] {
+        let is_enough = |alone: &&[SeenNode]| {
+            let room = room_value(run, alone, is_over);
+            let mut state = self.state.clone();
+            self.program.has_steps_left()
+                && is_same(&self.program.call(room, &mut state, run.seed(), run.now()))
+        };
+        nodes.chunks(1).find(is_enough).unwrap_or(nodes)
+    }
+}
+
+/// Returns `At 2.0 s, ada answered 7`.
+fn answers(run: &Simulation, nodes: &[SeenNode]) -> String {
+    let mut clauses = Vec::from_iter(nodes.iter().map(|it| it.answer_clause(run)));
+    if clauses.len() > SHOWN_ANSWERS_MAX {
+        clauses.splice(SHOWN_ANSWERS_MAX.., ["and so on".to_owned()]);
+    } else if clauses.is_empty() {
+        clauses.push("the room was empty".to_owned());
+    }
+    format!("At {}, {}", tenths(run.now()), clauses.join(", "))
 }
 
 #[cfg(test)]

@@ -11,12 +11,14 @@ use crate::base::time::{SimTime, Span, seconds, tenths};
 use crate::command::{Command, Moment};
 use crate::journal::EventKind;
 use crate::message::NodeId;
+use crate::network::{IN_FLIGHT_MAX, WAITING_MAX};
 use crate::protocol::Question;
 use crate::protocol::script::Diagnostic;
 use crate::recording::Recording;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::{ScenarioAction, ScheduledRun};
 use crate::simulation::Goal;
+use crate::simulation::overflow::Limit;
 use judge::Judge;
 pub(crate) use judge::RequestCost;
 
@@ -88,8 +90,8 @@ pub(super) enum FailureKind {
     BrokenRule,
     /// The exercise's own judge does not accept the answers.
     Rejected,
-    /// That judge or a command has an error, so the room has no result.
-    ExerciseError,
+    /// The room says nothing about the script, for example because that judge or a command has an error.
+    NoResult,
     /// A node has given an answer that it may never give.
     ForbiddenAnswer { hint: String },
     /// A node's answer was not right in time, for that `cause` if it is known.
@@ -184,10 +186,10 @@ impl RoomAttempt {
         }
     }
 
-    /// Starts to look for the line behind a failure, unless that says itself what the script has done.
+    /// Starts to look for the line behind a failure, unless that says itself what the script has done, or does not blame it.
     pub(super) fn inquire(&self, failure: &RoomFailure, scenario: String) -> Option<Inquiry> {
         match failure.kind {
-            FailureKind::Mistake(_) | FailureKind::BrokenRule => None,
+            FailureKind::Mistake(_) | FailureKind::BrokenRule | FailureKind::NoResult => None,
             // The search knows only the built-in truth.
             _ if self.own_judge().is_some() => None,
             _ => Inquiry::start(scenario, &self.scheduled_run.simulation),
@@ -197,11 +199,6 @@ impl RoomAttempt {
     /// Returns what the requests have cost, if the room counts their messages, once every node is right.
     pub(super) fn request_cost(&self) -> Option<RequestCost> {
         self.judge.as_ref()?.cost
-    }
-
-    /// Returns the warning about the exercise's judge so far.
-    pub(super) fn judge_warning(&self) -> Option<String> {
-        self.judge.as_ref()?.own.as_ref()?.warning()
     }
 
     /// Returns whether the script has sent messages so far.
@@ -248,7 +245,7 @@ impl RoomAttempt {
                 (FailureKind::BrokenRule, "the room cannot go on")
             } else {
                 (
-                    FailureKind::ExerciseError,
+                    FailureKind::NoResult,
                     "a command of the exercise fails in this room",
                 )
             };
@@ -259,6 +256,7 @@ impl RoomAttempt {
                 at: None,
             }
         })?;
+        self.check_premises()?;
         self.check_rules()?;
         self.check_message_limits()?;
         self.check_bytes()?;
@@ -283,6 +281,32 @@ impl RoomAttempt {
             node: Some(node),
             at: None,
         })
+    }
+
+    /// Ends the room without a result if it no longer shows what the script does.
+    fn check_premises(&self) -> Result<(), RoomFailure> {
+        let run = &self.scheduled_run.simulation;
+        let why = if run.overflow(Limit::InFlight).is_some() {
+            format!(
+                "the simulator dropped a message at its limit of {} in flight, which a network would have delivered. \
+                 Is each message passed on only once? A line # room budget: in the exercise fails such a script in time",
+                grouped(IN_FLIGHT_MAX as u64)
+            )
+        } else if run.overflow(Limit::Waiting).is_some() {
+            format!(
+                "the simulator dropped a message at its limit of {} that wait at one frozen or slow node. \
+                 Let the script send fewer, or the exercise freeze or slow that node for less time",
+                grouped(WAITING_MAX as u64)
+            )
+        } else if run.script().is_some() && !run.choice().about().is_custom {
+            "a protocol command of the exercise replaced the script. Move it from the room to the top of the file".to_owned()
+        } else {
+            return Ok(());
+        };
+        Err(RoomFailure::without_result(format!(
+            "at {}, {why}",
+            tenths(run.now())
+        )))
     }
 
     /// Fails if the script has made a mistake at any node.
@@ -432,6 +456,16 @@ impl RoomFailure {
             sentence,
             kind: FailureKind::BrokenRule,
             node,
+            at: None,
+        }
+    }
+
+    /// Returns the end of a room that gives no mark.
+    fn without_result(sentence: String) -> Self {
+        Self {
+            sentence,
+            kind: FailureKind::NoResult,
+            node: None,
             at: None,
         }
     }

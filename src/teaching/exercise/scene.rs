@@ -6,9 +6,7 @@ use crate::base::time::SimTime;
 use crate::message::NodeId;
 use crate::protocol::Answer;
 use crate::protocol::script::values::{brief, from_json, integer, to_json};
-use crate::protocol::script::{
-    ClosedMap, Diagnostic, Fact, JudgeProgram, STATUS_WORDS, tagged_answer,
-};
+use crate::protocol::script::{ClosedMap, Diagnostic, Fact, JudgeProgram, STATUS_WORDS};
 use crate::simulation::{Simulation, Status};
 
 const ROOM: ClosedMap = ClosedMap {
@@ -175,16 +173,14 @@ fn status_word(status: Status) -> &'static str {
 }
 
 impl SeenNode {
-    fn answer_value(&self) -> Dynamic {
+    pub(super) fn answer_value(&self) -> Dynamic {
         match &self.answer {
             Some(Answer::Ports(ports)) => ports.iter().copied().map(port_text).collect(),
             Some(Answer::Values(values)) => values.iter().copied().collect(),
             Some(Answer::Sum(number) | Answer::Max(number)) => (*number).into(),
             Some(Answer::Guess(number)) => (*number).into(),
             Some(Answer::Leader(Some(port))) => port_text(*port),
-            Some(Answer::Any(json)) => {
-                tagged_answer(from_json(json), self.id.port().unwrap_or_default())
-            }
+            Some(Answer::Any(json)) => from_json(json),
             _ => Dynamic::UNIT,
         }
     }

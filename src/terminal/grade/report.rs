@@ -38,7 +38,7 @@ pub(super) struct Grade {
     /// Whether each part has passed; empty if it could not be graded.
     parts: Vec<bool>,
     pub(super) passes: bool,
-    pub(super) has_exercise_error: bool,
+    pub(super) has_room_without_result: bool,
     pub(super) judge_warning: Option<String>,
     status: Status,
     /// The title of the first check or room that failed; empty if none ran and failed.
@@ -58,7 +58,7 @@ enum Status {
     Graded,
     /// It has no points, because nothing could run.
     DoesNotCompile,
-    /// It could not be read, or the exercise has an error.
+    /// It could not be read, or a room has no result.
     NotGraded,
 }
 
@@ -131,8 +131,8 @@ impl<'a> Sheet<'a> {
         ungraded_beside: &[String],
         grading: Result<&Grading, &str>,
     ) -> Grade {
-        let has_exercise_error = grading.is_ok_and(|it| it.exercise_error().is_some());
-        let grading = grading.and_then(|it| it.exercise_error().map_or(Ok(it), Err));
+        let has_room_without_result = grading.is_ok_and(|it| it.reason_not_graded().is_some());
+        let grading = grading.and_then(|it| it.reason_not_graded().map_or(Ok(it), Err));
         let parts = grading.map_or_else(|_| Vec::new(), |grading| self.passed(grading));
         let items = grading.map_or(&[][..], Grading::items);
         let first = grading.ok().and_then(Grading::first_failure);
@@ -190,7 +190,7 @@ impl<'a> Sheet<'a> {
                 .unwrap_or_default(),
             hint,
             link: run.map(|run| self.link(run)).unwrap_or_default(),
-            has_exercise_error,
+            has_room_without_result,
             judge_warning,
             link_caveat: run.and_then(|run| run.caveat),
             json: rows::json(&json) + "\n",
@@ -264,7 +264,7 @@ impl<'a> Sheet<'a> {
                 .run
                 .as_ref()
                 .map(|run| format!(" (seed {})", run.seed));
-            let result = item.exercise_error().map_or("not yet", |_| "error  ");
+            let result = item.reason_not_graded().map_or("not yet", |_| "error  ");
             let _ = writeln!(
                 text,
                 "{result}  {title}{}: {explanation}",
@@ -281,7 +281,7 @@ impl<'a> Sheet<'a> {
         if let Some(warning) = grading.judge_warning() {
             let _ = writeln!(text, "Warning: {}.", printable(warning));
         }
-        if grading.exercise_error().is_some() {
+        if grading.reason_not_graded().is_some() {
             return text + "Not graded.\n";
         }
 

@@ -131,7 +131,7 @@ fn a_comparison_of_answers_counts_no_books_and_has_no_verdict_under_a_judge() {
 }
 
 #[test]
-fn a_doubtful_judge_gets_a_row_of_its_own() {
+fn a_judge_that_tests_for_an_impossible_value_gives_no_result() {
     let mut tab =
         judged("let status = room.nodes[0].status; if status == \"up\" { wrong(\"No.\") } right()");
     tab.act(Action::Write(WriteAction::Try));
@@ -145,12 +145,12 @@ fn a_doubtful_judge_gets_a_row_of_its_own() {
         .expect("the editor")
         .report()
         .rows;
-    assert_eq!(rows[0].passes, Some(true));
+    assert_eq!(rows[0].passes, None);
     assert!(
-        rows[1]
+        rows[0]
             .hint
             .as_ref()
-            .expect("a warning")
+            .expect("a reason")
             .contains("never \"up\"")
     );
 }

@@ -15,6 +15,7 @@ use crate::protocol::context::Draws;
 use crate::protocol::script::tokens::Tokens;
 use crate::protocol::script::tutor;
 use crate::protocol::script::values::port_of;
+use comparisons::Unordered;
 
 pub(super) mod comparisons;
 
@@ -32,6 +33,11 @@ pub(crate) enum Ruling {
     Right,
     NotYet(Objection),
     Wrong(Objection),
+    /// It has ordered values of different kinds, so what it has said may only follow from that. `is_final` if it has said "wrong".
+    Undecided {
+        comparison: Unordered,
+        is_final: bool,
+    },
 }
 
 /// Why a judge does not accept the answers.
@@ -42,25 +48,19 @@ pub(crate) struct Objection {
     pub port: Option<u16>,
 }
 
-impl Objection {
-    fn with_note(self, note: &str) -> Self {
-        let sentence = format!("{}; also, {note}", self.sentence.trim_end_matches('.'));
-        Self { sentence, ..self }
-    }
-}
-
 /// A compiled judge, and the steps that it has taken.
 #[derive(Debug)]
 pub(crate) struct JudgeProgram {
     program: Program,
     /// The first ruling of the current call.
     ruling: Rc<RefCell<Option<Ruling>>>,
-    undecided: Rc<RefCell<comparisons::Undecided>>,
+    /// The first comparison of the current call between values without an order.
+    unordered: Rc<RefCell<Option<Unordered>>>,
+    /// Its first test for a type that does not exist. Every call fails with it.
+    unknown_type: Option<Diagnostic>,
     steps: u64,
     /// Whether its text asks for a time, so that its ruling can change in a quiet room.
     pub(crate) reads_time: bool,
-    /// Whether it has said `right()` after ordering a placeholder that it expects.
-    pub(crate) has_passed_placeholder: bool,
 }
 
 impl JudgeProgram {
@@ -71,9 +71,7 @@ impl JudgeProgram {
         let tokens = Tokens::new(program.source());
         check_text(&tokens, &program)?;
         comparisons::check_picked_nodes(&tokens)?;
-        if let Some(comparison) = comparisons::unknown_type(&tokens) {
-            program.meter.idle_comparison.get_or_init(|| comparison);
-        }
+        let unknown_type = comparisons::unknown_type(&tokens);
         let reads_time = tokens
             .all
             .iter()
@@ -90,8 +88,8 @@ impl JudgeProgram {
 
         let ruling = Rc::default();
         register_rulings(&mut program.engine, &ruling);
-        let undecided = Rc::default();
-        comparisons::watch_ordering(&mut program, &undecided);
+        let unordered = Rc::default();
+        comparisons::watch_ordering(&mut program, &unordered);
 
         // It goes through a whole room, so only the meter limits a call.
         program.engine.set_max_operations(0);
@@ -100,9 +98,9 @@ impl JudgeProgram {
         Ok(Self {
             program,
             ruling,
-            undecided,
+            unordered,
+            unknown_type,
             steps: 0,
-            has_passed_placeholder: false,
             reads_time,
         })
     }
@@ -120,11 +118,6 @@ impl JudgeProgram {
         self.steps <= ROOM_STEPS_MAX
     }
 
-    /// Returns its first comparison so far that can never be true, and has not stopped it.
-    pub(crate) fn idle_comparison(&self) -> Option<&Diagnostic> {
-        self.program.meter.idle_comparison.get()
-    }
-
     /// Calls it. A warning counts as an error, because a comparison with `()` would pass wrong answers.
     pub(crate) fn call(
         &mut self,
@@ -133,6 +126,10 @@ impl JudgeProgram {
         seed: Seed,
         now: SimTime,
     ) -> Result<Ruling, Diagnostic> {
+        if let Some(mistake) = &self.unknown_type {
+            return Err(mistake.clone());
+        }
+
         let program = &self.program;
         let error = |sentence: &str| Diagnostic::new(program.function_place(FUNCTION), sentence);
 
@@ -145,22 +142,13 @@ impl JudgeProgram {
             ..CallState::default()
         };
         let (effects, result) = program.call_metered(FUNCTION, vec![room], state, call_state);
-        let expected = program.meter.expectations.take_met();
-        let all_undecided = self.undecided.take();
-        let has_ordered_placeholder = !all_undecided.is_empty();
-        let undecided = all_undecided.first_unexpected(&expected);
-        let ruling = match (self.ruling.take(), undecided) {
-            (Some(Ruling::Right), Some(sentence)) => Some(Ruling::NotYet(Objection {
-                sentence,
-                port: None,
-            })),
-            // The judge's own objection may only be a consequence of that comparison.
-            (Some(Ruling::NotYet(it)), Some(note)) => Some(Ruling::NotYet(it.with_note(&note))),
-            (Some(Ruling::Wrong(it)), Some(note)) => Some(Ruling::Wrong(it.with_note(&note))),
+        let ruling = match (self.ruling.take(), self.unordered.take()) {
+            (Some(ruling), Some(comparison)) => Some(Ruling::Undecided {
+                comparison,
+                is_final: matches!(ruling, Ruling::Wrong(_)),
+            }),
             (ruling, _) => ruling,
         };
-        self.has_passed_placeholder |=
-            has_ordered_placeholder && matches!(ruling, Some(Ruling::Right));
 
         let state_bytes = program.bytes_of(state).map_err(|why| error(&why))?;
         self.steps += effects.work / STEP_WORK + (room_bytes + state_bytes) / BYTES_PER_STEP;

@@ -8,7 +8,6 @@ use std::rc::Rc;
 
 use rhai::{Array, Blob, Dynamic, EvalAltResult, FnPtr, ImmutableString, Map, Position};
 
-use super::placeholders::Expectations;
 use super::{Diagnostic, LIST_ITEMS_MAX, RhaiResult, STEP_WORK, TEXT_BYTES_MAX, to_place};
 use crate::base::english::grouped;
 use crate::protocol::script::books::PendingBookWrites;
@@ -195,10 +194,6 @@ pub(super) struct Meter {
     pub(super) built_in_function_names: OnceCell<Rc<BTreeSet<String>>>,
     /// Only a judge has any.
     pub(super) closed_maps: Cell<&'static [ClosedMap]>,
-    /// A judge's first comparison that can never be true, and is no error. It outlasts the call.
-    pub(super) idle_comparison: OnceCell<Diagnostic>,
-    /// Only a judge has any.
-    pub(super) expectations: Expectations,
 }
 
 impl Meter {

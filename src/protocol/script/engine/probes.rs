@@ -32,7 +32,7 @@ use crate::base::text::joined;
 use crate::protocol::script::tokens::Tokens;
 use crate::protocol::script::tutor::MissingValue;
 use crate::protocol::script::values::whole_number;
-use comparison::{Comparison, Side};
+use comparison::Comparison;
 use events::{Recorder, TraceProbe};
 use path::{Path, PathEnd};
 use reach::Reach;
@@ -162,8 +162,6 @@ struct Probe {
     position: Position,
     /// The operand that it watches for `()`.
     watched_operand: Option<Box<WatchedOperand>>,
-    /// The other side, if a judge tests the result that it sees for equality.
-    equated_with: Option<Box<Side>>,
     shortcut: Option<Shortcut>,
     books_write: Option<BooksWrite>,
     /// Whether it refuses an assignment to a read-only copy. Rhai would let such a map get new fields.
@@ -267,11 +265,6 @@ impl Probe {
                     .unwrap_or_default();
                 self.warn_and_note_row_key(Some(&value), environment);
                 meter.charge_copies(&value, 1)?;
-                if let Some(side) = &self.equated_with {
-                    side.look(variables, context, |other| {
-                        meter.expectations.note_test(&value, other);
-                    });
-                }
                 // No failure: this ends the loop around the probe, with the value as its result.
                 Err(EvalAltResult::LoopBreak(true, value, self.position).into())
             }
@@ -279,15 +272,9 @@ impl Probe {
                 return search_container(container, item, meter, context);
             }
             ProbeAction::CheckComparison(comparison) => {
-                comparison.note_values(&meter.expectations, variables, context);
                 let closed_maps = meter.closed_maps.get();
                 if let Some(sentence) = comparison.why_never_equal(closed_maps, context) {
-                    let diagnostic = Diagnostic::new(to_place(self.position), &sentence);
-                    if comparison.is_error(closed_maps, context) {
-                        meter.warn(diagnostic);
-                    } else {
-                        meter.idle_comparison.get_or_init(|| diagnostic);
-                    }
+                    meter.warn(Diagnostic::new(to_place(self.position), &sentence));
                 }
                 // The judge's budget is for its own work.
                 meter.refund_steps(self.overhead_steps);

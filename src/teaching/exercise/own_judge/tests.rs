@@ -180,14 +180,13 @@ fn an_error_gives_no_grade_and_shows_the_answer() {
             LOG,
             u64::MAX,
         );
-        let error = grading.exercise_error().expect(body);
+        let error = grading.reason_not_graded().expect(body);
         assert!(error.contains(words) && !grading.passes_step(0), "{error}");
     }
 }
 
-/// 1.2.0 ran these judges, and one that has such a comparison may still grade rightly.
 #[test]
-fn a_comparison_that_is_never_true_gets_a_warning_and_changes_no_grade() {
+fn a_comparison_that_is_never_true_gives_no_grade() {
     for (test, words) in [
         ("[8001, 8002].contains(node.port)", "are strings"),
         ("node.side == \"majority\"", "side is a number"),
@@ -198,6 +197,7 @@ fn a_comparison_that_is_never_true_gets_a_warning_and_changes_no_grade() {
             "node.status in [\"frozen\", \"paused\"]",
             "never \"paused\"",
         ),
+        ("status in [\"running\", \"up\"]", "never \"up\""),
         ("port == 8001", "are strings"),
         ("node.port == 1", "are strings"),
         ("node.status == 1", "never 1"),
@@ -207,23 +207,25 @@ fn a_comparison_that_is_never_true_gets_a_warning_and_changes_no_grade() {
              if {test} {{ wrong(\"no\") }} }} }} right()"
         );
         let grading = graded(&file(&body, "at 1s request 8002 7"), LOG, u64::MAX);
-        let warning = grading.judge_warning().expect(test);
-        assert!(
-            warning.contains("line 6") && warning.contains(words),
-            "{warning}"
-        );
-        assert!(grading.passes_step(0), "{test}");
+        let why = grading.reason_not_graded().expect(test);
+        assert!(why.contains("line 6") && why.contains(words), "{why}");
     }
 }
 
 #[test]
-fn a_placeholder_for_a_port_or_a_status_gets_no_warning() {
+fn a_placeholder_for_a_port_or_a_status_is_no_impossible_value() {
     for body in [
         "let first = 0; for node in room.nodes { if first == 0 { first = node.port; } } right()",
         "let old = this.old ?? \"none\"; if old == \"none\" { } this.old = room.nodes[0].status; right()",
+        "for node in room.nodes { let p = if node.port == \"8003\" { 0 } else { node.port }; if p == 0 { } } right()",
+        "for node in room.nodes { let p = if room.is_over { -1 } else { node.port }; if p == -1 { } } right()",
+        "for node in room.nodes { let s = if node.side > 0 { node.status } else { \"off\" }; if s in [\"off\"] { } } right()",
+        "for node in room.nodes { let status = node.status; if status == \"dead\" { wrong(\"no\") } } right()",
+        "for node in room.nodes { if node.port in [8009, \"8009\"] { wrong(\"no\") } } right()",
     ] {
         let grading = graded(&file(body, "at 1s request 8002 7"), LOG, u64::MAX);
-        assert_eq!(grading.judge_warning(), None, "{body}");
+        assert_eq!(grading.reason_not_graded(), None, "{body}");
+        assert!(grading.passes_step(0), "{body}");
     }
 }
 
@@ -266,7 +268,7 @@ fn a_judge_has_a_budget() {
         ),
     ] {
         let grading = graded(&file(body, "requests 20/s for 9s"), LOG, u64::MAX);
-        let error = grading.exercise_error().expect(body);
+        let error = grading.reason_not_graded().expect(body);
         assert!(error.contains(words), "{error}");
     }
 }
@@ -432,102 +434,125 @@ fn a_value_without_an_order_is_in_no_range() {
     }
     for value in ["[]", "#{}", "\"4\"", "true"] {
         let hint = hint_of(value);
-        assert!(
-            hint.contains(&format!("cannot tell whether {value} < 3")),
-            "{hint}"
-        );
-    }
-}
-
-/// Returns the hint of a judge that tests whether each answer `a` is above 4, and then objects if a condition holds.
-fn hint_after_range(condition: &str, answer: &str) -> String {
-    let body = format!(
-        "let none = {answer}; let first = room.nodes[0].answer; for node in room.nodes {{ let a = node.answer; \
-         if a > 4 {{ wrong(\"high\") }} if {condition} {{ not_yet(\"other\") }} }} this.old = first; right()"
-    );
-    let head = format!("const NONE = {answer}; fn wanted(node) {{ {answer} }} fn judge");
-    hint(
-        &file(&body, "loss 1%").replace("fn judge", &head),
-        &answering(answer),
-    )
-}
-
-const PLACEHOLDERS: [&str; 5] = ["\"none\"", "\"\"", "false", "[]", "#{}"];
-
-#[test]
-#[cfg_attr(feature = "quick-tests", ignore)]
-fn a_placeholder_that_the_judge_expects_needs_no_order() {
-    for answer in PLACEHOLDERS {
-        for condition in [
-            &format!("node.answer != {answer}"),
-            &format!("!(a in [4, {answer}])"),
-            "a != none",
-            "!(none == a)",
-            "a != NONE",
-            "node.answer != wanted(node)",
-            "wanted(node) != a",
+        for part in [
+            "Not graded: the room ends while",
+            &format!("{value} < 3, in line 6"),
+            &format!("answered {value}. Either"),
+            "type_of(node.answer) == \"i64\"",
         ] {
-            assert_eq!(
-                hint_after_range(condition, answer),
-                "",
-                "{answer}: {condition}"
-            );
+            assert!(hint.contains(part), "{hint}");
         }
     }
 }
 
 #[test]
-#[cfg_attr(feature = "quick-tests", ignore)]
-fn a_placeholder_is_not_expected_because_it_equals_an_answer_or_suits_another_node() {
-    for answer in PLACEHOLDERS {
-        for condition in [
-            "a == \"other\"",
-            "a != first",
-            "this.old != () && a != this.old",
-            "node.port == \"8001\" && a != none",
-            "none != wanted(node)",
-        ] {
-            let hint = hint_after_range(condition, answer);
-            assert!(
-                hint.contains("cannot tell whether"),
-                "{answer}: {condition}: {hint}"
-            );
-        }
-    }
-}
-
-#[test]
-fn only_a_placeholder_that_passes_a_range_gets_a_warning() {
-    let is_warned = |body: &str, answer: &str| {
-        let file = file(&format!("let a = room.nodes[0].answer; {body}"), "loss 1%");
-        let mut grading = Grading::new(
-            &Exercise::read(&file).expect(body),
+fn a_room_that_ends_on_a_comparison_without_an_order_gives_no_grade() {
+    let why = |body: &str, rest: &str, answer: &str| {
+        let body = format!("let a = room.nodes[0].answer; {body}");
+        let grading = graded(
+            &(file(&body, "loss 1%") + rest),
             &answering(answer),
-            Scope::All,
+            u64::MAX,
         );
-        while !grading.advance(u64::MAX) {}
-        grading
-            .judge_warning()
-            .is_some_and(|it| it.contains("test of a range"))
+        grading.reason_not_graded().map(str::to_owned)
     };
-    let range_first = r#"if a > 4 { wrong("high") } if a == "none" { right() } right()"#;
-    assert!(is_warned(range_first, "\"none\""));
+    let at_first = "if now() < 5000 { \"none\" } else { 4 }";
+
+    for (body, rest, answer, words) in [
+        (
+            r#"if a > 4 { wrong("high") } if a == "none" { right() } right()"#,
+            "",
+            "\"none\"",
+            "At 9.0 s",
+        ),
+        (
+            r#"if a > 3 { right() } not_yet("low")"#,
+            "",
+            "\"none\"",
+            "At 9.0 s",
+        ),
+        (
+            r#"if a > 3 { right() } wrong("low")"#,
+            "",
+            at_first,
+            "At 0.1 s",
+        ),
+        (
+            "a > 3; right()",
+            "# room deadline: 2 s",
+            at_first,
+            "At 2.2 s",
+        ),
+        (r#"a > "m"; right()"#, "", "4", "== \"string\""),
+    ] {
+        let why = why(body, rest, answer).expect(body);
+        assert!(why.contains(words), "{why}");
+    }
 
     for (body, answer) in [
-        (range_first, "3"),
-        (range_first, "3.5"),
-        (range_first, "\"other\""),
+        ("a > 3; right()", at_first),
+        ("a > 3; right()", "3.5"),
+        (r#"a > "m"; right()"#, "\"none\""),
         (
             r#"if a != "none" && a > 4 { wrong("high") } right()"#,
             "\"none\"",
         ),
         (
-            r#"if a > 4 || a == "none" { wrong("no") } right()"#,
+            r#"if type_of(a) == "i64" && a > 4 { wrong("high") } right()"#,
             "\"none\"",
         ),
+        (
+            r#"if type_of(a) != "i64" { not_yet("no number") } a > 4; right()"#,
+            "[]",
+        ),
     ] {
-        assert!(!is_warned(body, answer), "{answer}: {body}");
+        assert_eq!(why(body, "", answer), None, "{body}");
     }
+}
+
+#[test]
+fn a_room_in_which_the_simulator_drops_a_message_gives_no_grade() {
+    let why = |count: u32, commands: &str| {
+        let code = format!(
+            "{} fn on_timer() {{ if this.port == \"8001\" {{ for i in 0..{count} {{ send(\"8002\", 1); }} }} }} fn on_message(m, from) {{ }}",
+            answering("4")
+        );
+        let file = file("right()", &format!("set gossip 100ms; {commands}"));
+        let grading = graded(&file, &code, u64::MAX);
+        assert_eq!(
+            grading.passes_step(0),
+            grading.reason_not_graded().is_none(),
+            "{:?}",
+            grading.items()
+        );
+        grading.reason_not_graded().map(str::to_owned)
+    };
+
+    let dropped = why(150, "freeze 8002").expect("no grade");
+    assert!(dropped.contains("limit of 10,000"), "{dropped}");
+    for (count, commands) in [
+        (100, "freeze 8002"),
+        (150, "freeze 8002; at 5s thaw 8002"),
+        (150, "freeze 8003"),
+        (150, "kill 8002"),
+        (150, "loss 100%; freeze 8002"),
+    ] {
+        assert_eq!(why(count, commands), None, "{commands}");
+    }
+}
+
+#[test]
+fn a_room_that_replaces_the_script_gives_no_grade() {
+    let file = "# T\nprotocol flooding\nnew 2\n# step: S\n# room: R, within 9 s\n# room seeds: 1";
+    let why = |file: &str| {
+        graded(file, "fn on_timer() { }", u64::MAX)
+            .reason_not_graded()
+            .map(str::to_owned)
+    };
+
+    assert_eq!(why(file), None);
+    let replaced = why(&file.replace("9 s", "9 s -> protocol flooding")).expect("no grade");
+    assert!(replaced.contains("replaced the script"), "{replaced}");
 }
 
 #[test]
@@ -657,7 +682,7 @@ fn it_may_name_the_node_to_select() {
 
 #[test]
 fn the_ports_in_an_answer_are_strings_too() {
-    for (question, answer, test, is_warned) in [
+    for (question, answer, test, is_impossible) in [
         ("members", "[]", "8003 in node.answer", true),
         ("members", "[]", "node.answer.contains(node.name)", true),
         ("leader", "8001", "node.answer == 8003", true),
@@ -694,9 +719,12 @@ fn the_ports_in_an_answer_are_strings_too() {
             &answering(answer).replace("same", question),
             u64::MAX,
         );
-        let warning = grading.judge_warning().unwrap_or_default();
-        assert_eq!(warning.contains("can never be equal"), is_warned, "{test}");
-        assert!(grading.passes_step(0), "{test}");
+        assert_eq!(
+            grading.reason_not_graded().is_some(),
+            is_impossible,
+            "{test}"
+        );
+        assert_eq!(grading.passes_step(0), !is_impossible, "{test}");
     }
 }
 
@@ -710,18 +738,6 @@ fn it_can_count_restarts_that_it_has_not_seen() {
         hint(&file, LOG),
         rejection("When the time is over: [0, 1, 0]")
     );
-}
-
-#[test]
-fn an_objection_does_not_hide_a_comparison_without_an_order() {
-    for ruling in ["not_yet", "wrong"] {
-        let body = format!("if room.nodes[0].port > 0 {{ right() }} {ruling}(\"No.\")");
-        let hint = hint(&file(&body, "loss 1%"), LOG);
-        assert!(
-            hint.contains("No; also, the judge cannot tell whether \"8001\" > 0"),
-            "{hint}"
-        );
-    }
 }
 
 #[test]

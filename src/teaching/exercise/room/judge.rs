@@ -242,11 +242,23 @@ fn ask_own_judge(
     deadline: Option<Span>,
     is_time_up: bool,
 ) -> Result<(), RoomFailure> {
-    let ruling = own.poll(run, is_time_up).map_err(error_of_judge)?;
+    let ruling = own
+        .poll(run, is_time_up)
+        .map_err(RoomFailure::without_result)?;
 
     let at = tenths(run.now());
     let missed = deadline.filter(|it| run.now().since(own.disturbed_at) > *it);
     let (when, objection) = match (ruling, missed) {
+        (
+            Ruling::Undecided {
+                comparison,
+                is_final,
+            },
+            _,
+        ) if is_final || is_time_up || missed.is_some() => {
+            let sentence = own.describe_undecided(&comparison, run, is_time_up);
+            return Err(RoomFailure::without_result(sentence));
+        }
         (Ruling::Wrong(objection) | Ruling::NotYet(objection), _) if is_time_up => {
             ("when the time is over".to_owned(), objection)
         }
@@ -258,28 +270,29 @@ fn ask_own_judge(
                 objection,
             )
         }
-        (Ruling::NotYet(_), None) | (Ruling::Right, _) => return Ok(()),
+        (Ruling::NotYet(_), None) | (Ruling::Right | Ruling::Undecided { .. }, _) => return Ok(()),
     };
     Err(rejection(run, &when, &objection))
 }
 
 /// Fails if a node has just crashed, and the exercise's judge has an error or says "wrong" when it sees that node's last answer.
 fn ask_before_crash(own: &mut OwnJudge, run: &Simulation) -> Result<(), RoomFailure> {
-    match own.poll_before_crash(run).map_err(error_of_judge)? {
+    match own
+        .poll_before_crash(run)
+        .map_err(RoomFailure::without_result)?
+    {
         Some(Ruling::Wrong(objection)) => {
             let when = format!("at {}, just before a crash", tenths(run.now()));
             Err(rejection(run, &when, &objection))
         }
-        Some(Ruling::Right | Ruling::NotYet(_)) | None => Ok(()),
-    }
-}
-
-fn error_of_judge(sentence: String) -> RoomFailure {
-    RoomFailure {
-        sentence,
-        kind: FailureKind::ExerciseError,
-        node: None,
-        at: None,
+        Some(Ruling::Undecided {
+            comparison,
+            is_final: true,
+        }) => {
+            let sentence = own.describe_undecided(&comparison, run, false);
+            Err(RoomFailure::without_result(sentence))
+        }
+        Some(Ruling::Right | Ruling::NotYet(_) | Ruling::Undecided { .. }) | None => Ok(()),
     }
 }
 

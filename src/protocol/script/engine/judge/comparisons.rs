@@ -3,14 +3,13 @@
 
 use std::cell::RefCell;
 use std::cmp::Ordering;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use rhai::{Dynamic, ImmutableString};
+use rhai::{Dynamic, ImmutableString, NativeCallContext};
 
 use crate::base::text::{joined, quoted};
-use crate::protocol::script::engine::placeholders::Placeholder;
-use crate::protocol::script::engine::{Diagnostic, Program, RhaiResult};
+use crate::protocol::script::engine::{Diagnostic, Program, RhaiResult, to_place};
 use crate::protocol::script::tokens::Tokens;
 use crate::protocol::script::tutor::LIKELY_PORT_MIN;
 use crate::protocol::script::values::{brief, compare_numbers, to_json};
@@ -199,47 +198,26 @@ pub(in crate::protocol::script::engine) fn is_ordering(operator: &str) -> bool {
     ORDER_OPERATORS.iter().any(|(sign, _)| *sign == operator)
 }
 
-/// The comparisons of a call between values that have no order.
-#[derive(Debug, Default)]
-pub(super) struct Undecided {
-    /// A sentence about the first comparison of each placeholder, and about the first without one.
-    sentences: Vec<String>,
-    /// The index of each of those sentences.
-    indexes: BTreeMap<Option<Placeholder>, usize>,
-}
-
-impl Undecided {
-    pub(super) fn is_empty(&self) -> bool {
-        self.sentences.is_empty()
-    }
-
-    fn add(&mut self, operands: [&Dynamic; 2], comparison: &str) {
-        // A port or a status never stands for a missing number.
-        let mut candidates = operands.into_iter().filter(|it| Fact::of(it).is_none());
-        let placeholder = candidates.find_map(Placeholder::of);
-        self.indexes.entry(placeholder).or_insert_with(|| {
-            let sentence = format!("the judge cannot tell whether {comparison}, because these are different kinds of values");
-            self.sentences.push(sentence);
-            self.sentences.len() - 1
-        });
-    }
-
-    /// Returns the sentence about the first of them that may have passed a wrong answer. An expected placeholder is not wrong.
-    pub(super) fn first_unexpected(mut self, expected: &BTreeSet<Placeholder>) -> Option<String> {
-        self.indexes
-            .retain(|placeholder, _| placeholder.as_ref().is_none_or(|it| !expected.contains(it)));
-        let first = self.indexes.into_values().min()?;
-        Some(self.sentences.swap_remove(first))
-    }
+/// A comparison between values that have no order, such as `"none" < 4`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Unordered {
+    pub line: usize,
+    /// The comparison, with its values.
+    pub text: String,
+    /// What `type_of` says of those values, a number's first.
+    pub types: [&'static str; 2],
 }
 
 /// Replaces the operators that order values. In Rhai both `[] < 3` and `[] > 5` are false, so a list would pass for a number from 3 to 5.
-/// They stay false, and are added to `undecided`.
-pub(super) fn watch_ordering(program: &mut Program, undecided: &Rc<RefCell<Undecided>>) {
+/// They stay false, and the first is put into `unordered`.
+pub(super) fn watch_ordering(program: &mut Program, unordered: &Rc<RefCell<Option<Unordered>>>) {
     for (sign, holds) in ORDER_OPERATORS {
-        let undecided = Rc::clone(undecided);
+        let unordered = Rc::clone(unordered);
         let meter = Rc::clone(&program.meter);
-        let compare = move |left: Dynamic, right: Dynamic| -> RhaiResult<bool> {
+        let compare = move |context: NativeCallContext<'_>,
+                            left: Dynamic,
+                            right: Dynamic|
+              -> RhaiResult<bool> {
             // The call of a function is a step that the built-in operator does not take.
             meter.refund_steps(1);
             if let Some(order) = order(&left, &right) {
@@ -250,7 +228,16 @@ pub(super) fn watch_ordering(program: &mut Program, undecided: &Rc<RefCell<Undec
             if left.type_id() == right.type_id() && !left.is_float() {
                 return Err(format!("such values have no order: {comparison}").into());
             }
-            undecided.borrow_mut().add([&left, &right], &comparison);
+            let operands = if left.is_int() || left.is_float() {
+                [left, right]
+            } else {
+                [right, left]
+            };
+            unordered.borrow_mut().get_or_insert(Unordered {
+                line: to_place(context.call_position()).line,
+                text: comparison,
+                types: operands.map(|it| it.type_name()),
+            });
             Ok(false)
         };
         program.engine.register_fn(sign, compare);

@@ -5,14 +5,9 @@ use std::cell::Cell;
 use rhai::{Array, Dynamic, EvalContext, Expr, FnCallExpr, Map};
 
 use super::path::{ChainLink, Path, PathEnd, split_chain};
-use crate::protocol::script::engine::judge::comparisons::{Operand, why_never_equal};
+use crate::protocol::script::engine::judge::comparisons::{Operand, STATUS_WORDS, why_never_equal};
 use crate::protocol::script::engine::meter::ClosedMap;
-use crate::protocol::script::engine::placeholders::Expectations;
-use crate::protocol::script::engine::variables::ConstantsAndCaptures;
-use crate::protocol::script::tutor::LIKELY_PORT_MIN;
-
-/// The most items of a searched list among which a placeholder is sought, because nobody is charged for that.
-const SEARCHED_ITEMS_MAX: usize = 16;
+use crate::protocol::script::tokens::Tokens;
 
 /// `a == b`, `a != b`, `item in list` or `list.contains(item)`, where each side is a constant or a path.
 pub(super) struct Comparison {
@@ -20,18 +15,21 @@ pub(super) struct Comparison {
     right: Side,
     /// The left side is a list that is searched for the right one.
     is_search: bool,
-    /// Its sides have been equal. A variable may begin with a placeholder, such as 0 or "none", and hold a port or a status later.
+    /// The judge also uses its constant as a value. A variable may hold that placeholder, such as 0 or "none", in place of a port or a
+    /// status, so only the field of a node is certain to differ from it.
+    tests_placeholder: bool,
+    /// Its sides have been equal, which shows that they can be.
     has_been_equal: Cell<bool>,
 }
 
 /// An operand whose value is known without running it.
-pub(super) enum Side {
+enum Side {
     Constant(Dynamic),
     Path(Path),
 }
 
 impl Comparison {
-    pub(super) fn of(expr: &mut Expr) -> Option<Self> {
+    pub(super) fn of(expr: &mut Expr, tokens: &Tokens<'_>) -> Option<Self> {
         let (root, mut links) = split_chain(expr);
         let (left, right, is_search) = match (root, &mut links[..]) {
             // Rhai reads `item in list` as `contains(list, item)`.
@@ -56,7 +54,11 @@ impl Comparison {
             }
             _ => return None,
         };
+        let mut constants = left.constants().into_iter().chain(right.constants());
+        // The constant of a search is itself one such use.
+        let tests_placeholder = constants.any(|it| uses_as_value(&it, tokens) > is_search.into());
         Some(Self {
+            tests_placeholder,
             left,
             right,
             is_search,
@@ -66,8 +68,12 @@ impl Comparison {
 
     /// Returns whether it tests for a number that its line also has as a string, as a judge does that accepts a port in both forms.
     pub(super) fn is_hedged_in(&self, line: &str) -> bool {
-        let is_also_quoted = |side: &Side| matches!(side, Side::Constant(it) if it.is_int() && line.contains(&format!("\"{it}\"")));
-        is_also_quoted(&self.left) || is_also_quoted(&self.right)
+        let mut constants = self
+            .left
+            .constants()
+            .into_iter()
+            .chain(self.right.constants());
+        constants.any(|it| it.is_int() && line.contains(&format!("\"{it}\"")))
     }
 
     /// Returns why it is false whatever the students answer, if the values of its sides show that.
@@ -76,6 +82,11 @@ impl Comparison {
         closed_maps: &[ClosedMap],
         context: &EvalContext<'_, '_, '_, '_, '_, '_>,
     ) -> Option<String> {
+        let is_field = |side: &Side| matches!(side, Side::Path(it) if it.field_of_closed_map(closed_maps, context).is_some());
+        if self.tests_placeholder && !is_field(&self.left) && !is_field(&self.right) {
+            return None;
+        }
+
         let left = self.left.operand(self.is_search, closed_maps, context)?;
         let right = self.right.operand(false, closed_maps, context)?;
         if let ([one], [other]) = (&left.values[..], &right.values[..])
@@ -89,84 +100,43 @@ impl Comparison {
         }
         why_never_equal(&left, &right)
     }
+}
 
-    /// Shows the values that it tests to the judge's expectations.
-    pub(super) fn note_values(
-        &self,
-        expectations: &Expectations,
-        variables: &ConstantsAndCaptures,
-        context: &EvalContext<'_, '_, '_, '_, '_, '_>,
-    ) {
-        let note = |left: &Dynamic, right: &Dynamic| {
-            if !self.is_search {
-                expectations.note_test(left, right);
-            } else if let Some(list) = left.read_lock::<Array>() {
-                for item in list.iter().take(SEARCHED_ITEMS_MAX) {
-                    expectations.note_test(item, right);
-                }
-            }
-        };
-        self.left.look(variables, context, |left| {
-            self.right
-                .look(variables, context, |right| note(left, right));
-        });
-    }
+/// Returns how often a judge has a constant, other than beside `==` or `!=`. A real status is no placeholder.
+fn uses_as_value(constant: &Dynamic, tokens: &Tokens<'_>) -> usize {
+    let text = constant.to_string();
+    let token = if !constant.is_string() {
+        text.trim_start_matches('-').to_owned()
+    } else if STATUS_WORDS.contains(&&*text) {
+        return 0;
+    } else {
+        format!("\"{text}\"")
+    };
 
-    /// Returns whether it stops the grading if it can never be true. Only forms like `node.status == "up"` and `node.port == 8001` do,
-    /// which every release has refused. Any other form may stand in a released judge that grades rightly, so it only gets a warning.
-    pub(super) fn is_error(
-        &self,
-        closed_maps: &[ClosedMap],
-        context: &EvalContext<'_, '_, '_, '_, '_, '_>,
-    ) -> bool {
-        let (Side::Path(path), Side::Constant(constant)) = (&self.left, &self.right) else {
-            return false;
-        };
-        match path.field_of_closed_map(closed_maps, context) {
-            _ if self.is_search => false,
-            Some(("status", _)) => constant.is_string(),
-            Some(("port", _)) => constant
-                .as_int()
-                .is_ok_and(|it| it >= LIKELY_PORT_MIN.into()),
-            _ => false,
-        }
-    }
+    let is_compared = |index: usize| {
+        let neighbours = [tokens.text_before(index), tokens.text(index + 1)];
+        neighbours.iter().any(|it| ["==", "!="].contains(it))
+    };
+    (0..tokens.all.len())
+        .filter(|index| tokens.text(*index) == token && !is_compared(*index))
+        .count()
 }
 
 impl Side {
-    pub(super) fn of(expr: &mut Expr) -> Option<Self> {
+    fn of(expr: &mut Expr) -> Option<Self> {
         match expr.get_literal_value(None) {
             Some(constant) => Some(Self::Constant(constant)),
             None => Path::from_expr(expr).map(Self::Path),
         }
     }
 
-    /// Calls `visit` with its value, if it has one.
-    pub(super) fn look(
-        &self,
-        variables: &ConstantsAndCaptures,
-        context: &EvalContext<'_, '_, '_, '_, '_, '_>,
-        visit: impl Fn(&Dynamic),
-    ) {
-        let path = match self {
-            Self::Constant(constant) => return visit(constant),
-            Self::Path(path) => path,
-        };
-        let in_scope = path.follow(context, |path_end| {
-            if let PathEnd::Value(value) = path_end {
-                visit(value);
-            }
-        });
-
-        // A constant at the top of the judge is in no function's scope.
-        if in_scope.is_none()
-            && path.is_root()
-            && let Some(constant) = path
-                .variable
-                .as_ref()
-                .and_then(|name| variables.constant(name))
-        {
-            visit(&constant);
+    /// Returns its constant, or the items of that list.
+    fn constants(&self) -> Vec<Dynamic> {
+        match self {
+            Self::Constant(it) => it
+                .read_lock::<Array>()
+                .map_or_else(|| vec![it.clone()], |list| list.clone()),
+            Self::Path(_) => Vec::new(),
         }
     }
 

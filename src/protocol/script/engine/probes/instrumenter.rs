@@ -10,7 +10,7 @@ use rhai::{
     Ident, ImmutableString, Module, OpAssignment, Position, ScriptFuncDef, Stmt, StmtBlock,
 };
 
-use super::comparison::{Comparison, Side};
+use super::comparison::Comparison;
 use super::path::{CHAIN_STACK_LEVELS, ChainLink, Path, field_name, split_chain};
 use super::reach::Reach;
 use super::{
@@ -246,7 +246,6 @@ impl Instrumenter<'_> {
             overhead_steps,
             position,
             watched_operand: None,
-            equated_with: None,
             shortcut: None,
             books_write: None,
             rejects_write_to_read_only: false,
@@ -600,7 +599,7 @@ impl Instrumenter<'_> {
             return None;
         }
 
-        let comparison = Comparison::of(expr)?;
+        let comparison = Comparison::of(expr, self.tokens)?;
         let line = self
             .tokens
             .source()
@@ -613,9 +612,6 @@ impl Instrumenter<'_> {
     fn visit_literal(&mut self, expr: &mut Expr, mut literal_value: Dynamic) -> Option<ProbeId> {
         let mut has_closure = false;
         literal_value.deep_scan(|part| {
-            if self.meter.is_of_judge() {
-                self.meter.expectations.note_literal(part);
-            }
             let closure = part
                 .read_lock::<FnPtr>()
                 .and_then(|pointer| self.closures.get(pointer.fn_name()));
@@ -755,19 +751,10 @@ impl Instrumenter<'_> {
         } else {
             Shortcut::Scalar
         };
-        // A `Comparison` cannot see the result of a call, so the probe after that call gets the other side.
-        let mut sides = Vec::new();
-        if self.meter.is_of_judge() && matches!(operator, "==" | "!=") {
-            sides.extend(call.args.iter_mut().map(Side::of));
-        }
         for operand in &mut call.args {
             let probe_id = self.with_deeper_stack(OPERATOR_STACK_LEVELS, |instrumenter| {
                 instrumenter.visit_operand(operand, operator)
             });
-            let other_side = sides.pop().flatten();
-            if let Some(id) = probe_id {
-                self.probes[id].equated_with = other_side.map(Box::new);
-            }
             self.allow_shortcut(
                 probe_id.filter(|_| COMPARISON_OPERATORS.contains(&operator)),
                 shortcut,
