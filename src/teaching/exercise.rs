@@ -166,12 +166,14 @@ impl Exercise {
     /// One sentence with the line that is wrong, and what it should look like.
     pub fn read(text: &str) -> Result<Self, String> {
         let scenario = ScenarioFile::parse(text).map_err(|error| error.to_string())?;
-        Ok(Self {
+        let exercise = Self {
             title: scenario.title,
             story: scenario.story,
             setup: setup_commands(text, scenario.seed),
             ..reader::read(text)?
-        })
+        };
+        exercise.check_commands()?;
+        Ok(exercise)
     }
 
     /// Returns a sentence about the first check that does not compile, which every learner would fail.

@@ -1,6 +1,5 @@
 //! Grading protocols that people wrote as scripts: one with `run`, and a folder of submissions with `grade`.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, Read as _, Write as _};
 use std::path::Path;
@@ -146,13 +145,11 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
     let mut done = 0;
     let mut passed = 0;
     let mut spoiled = 0;
-    let mut first_name_by_warning = BTreeMap::new();
+    let mut first_warning = None;
     let take = |grade: Grade| {
         progress.clear();
-        if let Some(warning) = &grade.judge_warning {
-            first_name_by_warning
-                .entry(warning.clone())
-                .or_insert_with(|| grade.name.clone());
+        if let Some(warning) = grade.judge_warning {
+            first_warning.get_or_insert_with(|| (warning, grade.name.clone()));
         }
         let row = sheet.csv_row(&grade);
         save(&row)?;
@@ -176,7 +173,7 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
     if is_table {
         print(&format!("\nFull points: {passed} of {}.\n", all.len()));
     }
-    for (warning, name) in first_name_by_warning {
+    if let Some((warning, name)) = first_warning {
         let name = printable(&name);
         say(
             program,

@@ -181,22 +181,30 @@ impl<'a> CommentLine<'a> {
         )
     }
 
-    /// Returns a warning if a remark looks like a limit of a room, such as `deadline: 2 s`. Released files may have such remarks, so it is
-    /// no error.
-    fn warning_of_limit(&self) -> Option<String> {
-        let name = self.name()?;
-        if !self.field?.value.starts_with(|c: char| c.is_ascii_digit()) {
-            return None;
-        }
-
-        let advice = match Key::from_name(&format!("room {name}")) {
-            Some(key) => format!("did you mean {}?", key.line_prefix()),
-            None if name.starts_with("room ") => {
-                format!("an exercise has no line # {}:", printable(&name))
-            }
-            None => return None,
+    /// Refuses a remark that sets a limit, such as `deadline: 2 s`, which would never be tested. `deadline: 12 March` sets none.
+    fn refuse_limit(&self) -> Result<(), String> {
+        let Some((name, field)) = self
+            .name()
+            .zip(self.field)
+            .filter(|(_, it)| is_amount(it.value))
+        else {
+            return Ok(());
         };
-        Some(format!("line {} is only a remark; {advice}", self.number))
+        let advice = match Key::from_name(&format!("room {name}")) {
+            Some(key) => format!(
+                "write {} {} below its room",
+                key.line_prefix(),
+                printable(field.value)
+            ),
+            None if name.starts_with("room ") => {
+                "remove it, or the colon if it is a remark".to_owned()
+            }
+            None => return Ok(()),
+        };
+        Err(format!(
+            "an exercise has no line # {}:, so nothing would test it; {advice}",
+            printable(&name)
+        ))
     }
 
     fn key(&self) -> Option<Key> {
@@ -215,6 +223,24 @@ impl<'a> CommentLine<'a> {
     fn is_surely_code(&self) -> bool {
         self.indent >= CODE_INDENT || self.key().is_none() && looks_like_code(self.text)
     }
+}
+
+/// Returns whether a text begins with a number, alone or with a unit that a limit of a room may have.
+fn is_amount(text: &str) -> bool {
+    const UNITS: &str = "ms millisecond s sec second min minute round b byte kb mb message for per";
+    let rest = text
+        .trim_start_matches(|c: char| c.is_ascii_digit() || c == '.' || c == ',' || is_blank(c));
+    let word = rest
+        .split(|c: char| !c.is_alphabetic())
+        .next()
+        .unwrap_or_default()
+        .to_lowercase();
+    let is_unit = |unit| word == unit || word.strip_suffix('s') == Some(unit);
+
+    // A date such as 12.3.2027 has two points.
+    let is_number = text.starts_with(|c: char| c.is_ascii_digit());
+    let is_bare = rest.is_empty() && text.trim_end_matches('.').matches('.').count() < 2;
+    is_number && (is_bare || UNITS.split(' ').any(is_unit))
 }
 
 fn looks_like_code(text: &str) -> bool {
@@ -675,9 +701,7 @@ impl Reader {
                 key.line_prefix()
             ));
         }
-        if !self.steps.is_empty() {
-            self.line_warnings.extend(line.warning_of_limit());
-        }
+        line.refuse_limit()?;
 
         let Some(LatestKeyedLine { key, .. }) = self
             .latest_keyed_line

@@ -30,6 +30,8 @@ pub(super) struct Sheet<'a> {
     parts: Vec<&'a str>,
     /// The text before each link.
     page: String,
+    /// The warnings about the exercise, which hold for every grade.
+    caveats: Vec<String>,
 }
 
 /// The grade of a submission, in a form that can cross threads.
@@ -39,7 +41,9 @@ pub(super) struct Grade {
     parts: Vec<bool>,
     pub(super) passes: bool,
     pub(super) has_room_without_result: bool,
-    pub(super) judge_warning: Option<String>,
+    pub(super) judge_warning: Option<&'static str>,
+    /// All warnings about the script and the exercise.
+    warnings: Vec<String>,
     status: Status,
     /// The title of the first check or room that failed; empty if none ran and failed.
     first_failure: String,
@@ -108,6 +112,7 @@ impl<'a> Sheet<'a> {
         Self {
             is_by_rooms,
             parts,
+            caveats: exercise.caveats(),
             page: page.map_or_else(String::new, |page| format!("{page}#")),
         }
     }
@@ -163,11 +168,12 @@ impl<'a> Sheet<'a> {
         let titles = self.parts.iter().zip(&parts);
         let titles = titles.map(|(title, passes)| json!({ "title": title, "passes": passes }));
         let judge_warning = grading.ok().and_then(Grading::judge_warning);
-        let judge_warning = judge_warning.map(str::to_owned);
         let script_warnings = grading.map_or(&[][..], Grading::warnings).iter();
-        let warnings = script_warnings
+        let warnings: Vec<String> = script_warnings
             .map(ToString::to_string)
-            .chain(judge_warning.clone());
+            .chain(judge_warning.map(str::to_owned))
+            .chain(self.caveats.iter().cloned())
+            .collect();
         let json = json!({
             "file": name,
             "status": status.name(),
@@ -178,7 +184,7 @@ impl<'a> Sheet<'a> {
             "ungraded_beside": ungraded_beside,
             "parts": titles.collect::<Value>(),
             "checks": items.iter().map(|item| self.json_of(item)).collect::<Value>(),
-            "warnings": warnings.collect::<Value>(),
+            "warnings": warnings,
         });
         Grade {
             name: name.to_owned(),
@@ -192,6 +198,7 @@ impl<'a> Sheet<'a> {
             link: run.map(|run| self.link(run)).unwrap_or_default(),
             has_room_without_result,
             judge_warning,
+            warnings,
             link_caveat: run.and_then(|run| run.caveat),
             json: rows::json(&json) + "\n",
         }
@@ -298,7 +305,9 @@ impl<'a> Sheet<'a> {
     pub(super) fn csv_heading(&self) -> String {
         let parts = (1..=self.parts.len()).map(|number| format!("{}_{number}", self.part()));
         let mut cells = FIRST_COLUMNS.map(str::to_owned).to_vec();
-        cells.extend(parts.chain(["first_failure", "hint", "link", "status"].map(str::to_owned)));
+        cells.extend(
+            parts.chain(["first_failure", "hint", "link", "status", "warnings"].map(str::to_owned)),
+        );
         csv::row(&cells)
     }
 
@@ -309,6 +318,7 @@ impl<'a> Sheet<'a> {
         let hint = grade
             .link_caveat
             .map_or(grade.hint.clone(), |it| format!("{} {it}", grade.hint));
+        let warnings = Vec::from_iter(grade.warnings.iter().map(|it| whole(it))).join(" ");
         let mut cells = vec![&*grade.name, sum.as_deref().unwrap_or_default(), &most];
         cells.extend((0..self.parts.len()).map(|part| grade.point(part).unwrap_or_default()));
         cells.extend([
@@ -316,6 +326,7 @@ impl<'a> Sheet<'a> {
             &hint,
             &grade.link,
             grade.status.name(),
+            &warnings,
         ]);
         csv::row(&cells)
     }

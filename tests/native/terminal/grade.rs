@@ -123,14 +123,14 @@ Full points: 3 of 9.
     assert_eq!(
         [rows[0], rows[2], rows[3]],
         [
-            "submission,points,points_max,step_1,step_2,first_failure,hint,link,status",
-            "Ada Lovelace/week 3/mine.RHAI,2,2,1,1,,,,graded",
-            "cyd/mine.zip,,2,,,,Not graded: this file is a damaged archive; download it again.,,not graded",
+            "submission,points,points_max,step_1,step_2,first_failure,hint,link,status,warnings",
+            "Ada Lovelace/week 3/mine.RHAI,2,2,1,1,,,,graded,",
+            "cyd/mine.zip,,2,,,,Not graded: this file is a damaged archive; download it again.,,not graded,",
         ]
     );
     assert!(rows[1].starts_with("\"'=bob, jr.rhai\",1,2,1,0,\"Quiet, within 3 s\","));
-    assert!(rows[6].starts_with("fay.rhai,0,2,0,0,,") && rows[6].ends_with(",does not compile"));
-    let link = rows[1].rsplit(',').nth(1).expect("a link");
+    assert!(rows[6].starts_with("fay.rhai,0,2,0,0,,") && rows[6].ends_with(",does not compile,"));
+    let link = rows[1].rsplit(',').nth(2).expect("a link");
     assert!(link.starts_with("http://localhost:8080/#w"), "{link}");
     let run = object(&printed(&["run", link, "--json"]));
     assert_eq!(run["time_us"], 3_000_000);
@@ -689,9 +689,14 @@ fn a_doubtful_judge_is_named_once_beside_the_points() {
     write(
         "doubtful.txt",
         "# T\n# script question: same\nnew 2\n\
-         # room judge: fn judge(room) { let status = room.nodes[0].status; if status == \"crashed\" { wrong(\"No.\") } right() }\n\
-         # step: S\n# room: R, within 1 s\n# room seeds: 1\n",
+         # room judge: fn judge(room) { right() }\n\
+         # step: S\n# room: R, within 1 s\n# room seeds: 1\n# room deadline: 2 s\n",
     );
+
+    let (_, csv) = graded("grade doubtful --exercise doubtful.txt --csv");
+    for warning in ["without sending a message", "longer than the room"] {
+        assert_eq!(csv.matches(warning).count(), 2, "{csv}");
+    }
 
     for line in [
         "grade doubtful",
@@ -701,12 +706,7 @@ fn a_doubtful_judge_is_named_once_beside_the_points() {
         let output = fed(&arguments(&format!("{line} --exercise doubtful.txt")), "");
         let all = format!("{}{}", text(&output.stdout), text(&output.stderr));
         assert_eq!(output.status.code(), Some(0), "{all}");
-        assert_eq!(
-            all.matches("line 4 of the exercise can never be equal")
-                .count(),
-            1,
-            "{all}"
-        );
+        assert_eq!(all.matches("without sending a message").count(), 1, "{all}");
     }
 }
 
