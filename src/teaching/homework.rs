@@ -13,6 +13,7 @@ use crate::base::rng::mix;
 use crate::base::text::{composed, is_blank, is_joiner, is_of_name, nearest, quoted};
 use crate::scenario::link::{percent_encoded, query_value};
 
+pub(crate) mod course_site;
 pub(crate) mod files;
 pub(crate) mod hand_in;
 pub(crate) mod marks;

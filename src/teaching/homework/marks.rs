@@ -3,7 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::files::{GivenFile, is_system_file, receipt_stem};
+use super::course_site::{is_index, student_of_path};
+use super::files::{GivenFile, is_archive, is_system_file, receipt_stem};
 use super::hand_in::{HandIn, has_heading};
 use super::{Homework, Student};
 use crate::base::english::counted;
@@ -76,8 +77,22 @@ impl Row {
     }
 }
 
-/// The students by the [plain letters](Student::plain_letters) of their names.
+/// The students of all rows, by the [plain letters](Student::plain_letters) of their names.
 type Spellings<'a> = BTreeMap<String, Vec<&'a Student>>;
+
+/// Where a file comes from. Files share a row if this and the name in them agree.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Submission {
+    /// The course site's id of the student.
+    OnSite(String),
+    Folder(String),
+}
+
+impl Submission {
+    fn of(path: &str) -> Self {
+        student_of_path(path).map_or_else(|| Self::Folder(folder_of(path).to_owned()), Self::OnSite)
+    }
+}
 
 /// A file that was not marked.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -85,12 +100,15 @@ struct Unmarked {
     file: String,
     why: String,
     kind: Kind,
+    submission: Submission,
 }
 
 /// What an unmarked file seems to be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Kind {
-    /// Any file that may be a student's.
+    /// A homework file that cannot be marked, or an archive that may have one.
+    Homework,
+    /// Any other file that may be a student's.
     Wrong,
     /// Blackboard's receipt, or an index page.
     FromSite,
@@ -104,11 +122,11 @@ impl Kind {
         let is_marks =
             csv::begins_with(text, &FIRST_COLUMNS) || csv::begins_with(text, &COLUMNS_OF_SCRIPTS);
 
-        if has_heading(text) {
-            Self::Wrong
+        if has_heading(text) || is_archive(name) && !is_system_file(name) {
+            Self::Homework
         } else if is_marks || is_system_file(name) {
             Self::Clutter
-        } else if name == "index.html" || receipt_stem(name).is_some() {
+        } else if is_index(name) || receipt_stem(name).is_some() {
             Self::FromSite
         } else {
             Self::Wrong
@@ -126,8 +144,10 @@ impl Unmarked {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Marks {
     pub homework: Homework,
-    /// The files of each student, the best first.
-    by_student: BTreeMap<String, Vec<Row>>,
+    /// The files of each student's key and submission, the best first.
+    by_student: BTreeMap<(String, Submission), Vec<Row>>,
+    /// The submissions from a course site that have a row.
+    marked_on_site: BTreeSet<Submission>,
     unmarked: BTreeSet<Unmarked>,
     /// The names of all files that may be a student's.
     names: BTreeSet<String>,
@@ -138,6 +158,7 @@ impl Marks {
         Self {
             homework,
             by_student: BTreeMap::new(),
+            marked_on_site: BTreeSet::new(),
             unmarked: BTreeSet::new(),
             names: BTreeSet::new(),
         }
@@ -148,14 +169,20 @@ impl Marks {
         let file = printable(&given.name).into_owned();
         let text = given.content.and_then(|bytes| text_of(&bytes));
         let kind = Kind::of(&file, text.as_deref().unwrap_or_default());
-        if kind == Kind::Wrong {
+        let submission = Submission::of(&file);
+        if matches!(kind, Kind::Homework | Kind::Wrong) {
             self.names.insert(file.clone());
         }
 
         let mut hand_in = match text.and_then(|text| self.read(&text)) {
             Ok(hand_in) => hand_in,
             Err(why) => {
-                self.unmarked.insert(Unmarked { file, why, kind });
+                self.unmarked.insert(Unmarked {
+                    file,
+                    why,
+                    kind,
+                    submission,
+                });
                 return;
             }
         };
@@ -174,7 +201,13 @@ impl Marks {
             extras: hand_in.moves.into_keys().collect(),
         };
 
-        let rows = self.by_student.entry(row.student.key.clone()).or_default();
+        if let Submission::OnSite(_) = submission {
+            self.marked_on_site.insert(submission.clone());
+        }
+        let rows = self
+            .by_student
+            .entry((row.student.key.clone(), submission))
+            .or_default();
         if !rows.contains(&row) {
             rows.push(row);
             sort::sort_by_key(rows, |row| (Reverse(row.points()), row.file.clone()));
@@ -200,9 +233,11 @@ impl Marks {
             .map(|puzzle| self.rows().filter(|row| row.marks[puzzle].is_won()).count())
     }
 
-    /// Returns whether a file needs no look: it is no student's, and lies beside one that is. Alone, it may be all that a student gave.
+    /// Returns whether a file needs no look: it is no homework, and lies beside a student's. Alone, it may be all that a student gave.
     fn is_left_out(&self, unmarked: &Unmarked) -> bool {
         let beside = match (unmarked.kind, receipt_stem(&unmarked.file)) {
+            (Kind::Homework, _) => return false,
+            _ if self.marked_on_site.contains(&unmarked.submission) => return true,
             (Kind::Wrong, _) => return false,
             (_, Some(stem)) => format!("{stem}_"),
             (_, None) => folder_of(&unmarked.file).to_owned(),
@@ -220,15 +255,15 @@ impl Marks {
         self.wrong_files().count()
     }
 
-    /// Returns a sentence that counts the course site's own files, and their names; `None` if there are none.
+    /// Returns a sentence that counts the files from a course site that need no look, and their names; `None` if there are none.
     pub(crate) fn left_out(&self) -> Option<(String, Vec<&str>)> {
         let all = self
             .unmarked
             .iter()
-            .filter(|it| it.kind == Kind::FromSite && self.is_left_out(it));
+            .filter(|it| it.kind != Kind::Clutter && self.is_left_out(it));
         let names: Vec<&str> = all.map(|it| &*it.file).collect();
         let sentence = format!(
-            "Left out {} from the course site: receipts and index pages.",
+            "Left out {} from the course site: receipts, index pages and further files of marked students.",
             counted(names.len() as u64, "file")
         );
         (!names.is_empty()).then_some((sentence, names))
@@ -250,15 +285,15 @@ impl Marks {
         let spellings = self.spellings();
         let of_students = self
             .by_student
-            .values()
-            .flat_map(|rows| notes_on(rows, &spellings));
+            .iter()
+            .flat_map(|((_, submission), rows)| notes_on(rows, submission, &spellings));
         self.wrong_files()
             .map(Unmarked::note)
             .chain(of_students)
             .collect()
     }
 
-    /// Returns a row for each student, and one for each file that was not marked.
+    /// Returns a row for each student, also if none of the files was marked. A file of an unknown student has its own row.
     pub(crate) fn csv(&self) -> String {
         let slugs: Vec<&str> = self
             .homework
@@ -271,27 +306,47 @@ impl Marks {
             _ => u8::from(mark.is_won()).to_string(),
         };
 
+        let mut unmarked: Vec<Vec<&Unmarked>> = Vec::new();
+        let mut index_of = BTreeMap::new();
+        for wrong in self.wrong_files() {
+            let index = match &wrong.submission {
+                Submission::OnSite(_) => {
+                    *index_of.entry(&wrong.submission).or_insert(unmarked.len())
+                }
+                Submission::Folder(_) => unmarked.len(),
+            };
+            unmarked.resize(unmarked.len().max(index + 1), Vec::new());
+            unmarked[index].push(wrong);
+        }
+
         let spellings = self.spellings();
-        let marked = self.by_student.values().map(|rows| {
+        let mut table = Vec::new();
+        for ((_, submission), rows) in &self.by_student {
             let row = merged(rows);
+            let mut notes = notes_on(rows, submission, &spellings);
+            if let Some(index) = index_of.get(submission) {
+                notes.extend(unmarked[*index].drain(..).map(Unmarked::note));
+            }
+
             let mut cells = vec![
                 row.student.name.clone(),
                 row.points().to_string(),
                 slugs.len().to_string(),
             ];
             cells.extend(row.marks.iter().map(point));
-            cells.extend([row.file.clone(), notes_on(rows, &spellings).join(" ")]);
-            cells
-        });
-        let unmarked = self.wrong_files().map(|wrong| {
+            cells.extend([row.file, notes.join(" ")]);
+            table.push(cells);
+        }
+        for files in unmarked.iter().filter(|files| !files.is_empty()) {
+            let notes = Vec::from_iter(files.iter().map(|it| it.note()));
             let mut cells = vec![String::new(); FIRST_COLUMNS.len() + slugs.len()];
-            cells.extend([wrong.file.clone(), wrong.note()]);
-            cells
-        });
+            cells.extend([files[0].file.clone(), notes.join(" ")]);
+            table.push(cells);
+        }
 
         csv::table(
             &[&FIRST_COLUMNS[..], &slugs, &["file", "note"]].concat(),
-            marked.chain(unmarked),
+            table.into_iter(),
         )
     }
 
@@ -335,33 +390,31 @@ fn merged(rows: &[Row]) -> Row {
 }
 
 /// Returns the sentences about one student's files.
-fn notes_on(rows: &[Row], spellings: &Spellings<'_>) -> Vec<String> {
+fn notes_on(rows: &[Row], submission: &Submission, spellings: &Spellings<'_>) -> Vec<String> {
     let student = &rows[0].student;
-    let alike = spellings[&student.plain_letters()]
-        .iter()
-        .filter(|other| other.key != student.key);
-    let mut notes = Vec::from_iter(alike.map(|other| {
+    let alike = &spellings[&student.plain_letters()];
+    let others = alike.iter().filter(|other| other.key != student.key);
+    let mut notes = Vec::from_iter(others.map(|other| {
         format!(
             "{} may be the same student as {}, who has another row.",
             student.name, other.name
         )
     }));
 
-    if rows.len() > 1 {
+    let row_count = alike.len() - notes.len();
+    if row_count > 1 {
+        notes.push(format!(
+            "{} is the name in {row_count} submissions, which have a row each. Check who handed in {}.",
+            student.name, rows[0].file
+        ));
+    }
+    if rows.len() > 1 && matches!(submission, Submission::Folder(_)) {
         let files: Vec<String> = rows
             .iter()
             .map(|row| format!("{} ({} of {})", row.file, row.points(), row.marks.len()))
             .collect();
-        let is_scattered = rows
-            .iter()
-            .any(|row| folder_of(&row.file) != folder_of(&rows[0].file));
-        let place = if is_scattered {
-            " in different folders"
-        } else {
-            ""
-        };
         notes.push(format!(
-            "{} is the name in {} files{place}: {}. A win in any of them counts. They may come from different people, so check who \
+            "{} is the name in {} files: {}. A win in any of them counts. They may come from different people, so check who \
              handed in each.",
             rows[0].student.name,
             rows.len(),

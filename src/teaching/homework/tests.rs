@@ -498,3 +498,90 @@ fn the_title_stays_as_it_was_written_and_does_not_change_the_name() {
         );
     }
 }
+
+#[test]
+fn files_share_a_row_only_if_the_name_and_the_submission_agree() {
+    let first = file("s1042", 1);
+    let second = file("s1042", 2).replace(first.lines().nth(3).unwrap(), "");
+    let marks_of = |one, other| marked(&[(one, &first), (other, &second)]);
+    let points = |marks: &Marks| Vec::from_iter(marks.rows().map(|row| row.points()));
+
+    for [one, other] in [
+        ["a/week-3.txt", "b/week-3.txt"],
+        ["doejane_101_9001_a.txt", "doejane_102_9002_a.txt"],
+        [
+            "Ada_1_assignsubmission_file_a.txt",
+            "Ada_2_assignsubmission_file_a.txt",
+        ],
+        ["submission_11/a.txt", "submission_12/a.txt"],
+        ["ds_2027_1_week/a/x.txt", "ds_2027_1_week/b/x.txt"],
+    ] {
+        let marks = marks_of(one, other);
+        assert_eq!(points(&marks), [1, 1], "{one}");
+        assert_eq!(marks.csv().matches("in 2 submissions").count(), 2, "{one}");
+    }
+
+    assert_eq!(points(&marks_of("a/1.txt", "a/2.txt")), [2]);
+    for [one, other] in [
+        ["doejane_101_9001_a.txt", "doejane_LATE_101_9002_b.txt"],
+        [
+            "Ada_1_assignsubmission_file/a.txt",
+            "Ada_1_assignsubmission_onlinetext/b.txt",
+        ],
+        ["submission_11/a.txt", "submission_11/phone/a.txt"],
+        [
+            "W_s1_attempt_2026-12-20-10-15-00_a.txt",
+            "W_s1_attempt_2026-12-21-10-15-00_a.txt",
+        ],
+    ] {
+        let marks = marks_of(one, other);
+        assert_eq!((points(&marks), marks.notes()), (vec![2], vec![]), "{one}");
+    }
+}
+
+#[test]
+fn a_student_on_a_course_site_has_one_row_whatever_else_came_with_the_file() {
+    let homework = file("s1042", 1);
+    for [handed_in, other] in [
+        [
+            "doejane_101_9001_week-3.txt",
+            "doejane_LATE_101_9002_report.md",
+        ],
+        ["doejane_101_9001_week-3.txt", "doejane_101_text.html"],
+        [
+            "Ada_1_assignsubmission_file/a.txt",
+            "Ada_1_assignsubmission_onlinetext/onlinetext.html",
+        ],
+        [
+            "Ada_1_assignsubmission_file_a.txt",
+            "Ada_1_assignsubmission_file_report.pdf",
+        ],
+        [
+            "assignment_7_export/submission_11/a.txt",
+            "assignment_7_export/submission_metadata.yml",
+        ],
+    ] {
+        let marks = marked(&[(other, "Hello"), (handed_in, &homework)]);
+        assert_eq!(
+            (marks.csv().lines().count(), marks.notes()),
+            (2, vec![]),
+            "{other}"
+        );
+        assert_eq!(marks.left_out().unwrap().1, [other]);
+    }
+
+    let csv = marked(&[
+        ("doejane_101_9001_a.txt", &homework),
+        ("doejane_101_9002_b.txt", &homework.replace("end\n", "")),
+        ("roebob_102_9003_a.pdf", "%PDF"),
+        ("roebob_LATE_102_9004_b.pdf", "%PDF"),
+    ])
+    .csv();
+    let rows = Vec::from_iter(csv.lines().skip(1));
+    assert_eq!(rows.len(), 2, "{csv}");
+    assert!(
+        rows[0].starts_with("s1042,1,") && rows[0].contains("9002_b.txt is damaged"),
+        "{csv}"
+    );
+    assert_eq!(rows[1].matches("Not marked: roebob").count(), 2, "{csv}");
+}

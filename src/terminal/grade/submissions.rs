@@ -11,6 +11,9 @@ use crate::base::english::{counted, listed};
 use crate::base::text::printable;
 use crate::scenario::loader::{is_script, is_script_name};
 use crate::teaching::exercise::is_exercise;
+use crate::teaching::homework::course_site::{
+    GRADESCOPE_METADATA, canvas_student, is_gradescope_folder, is_index, marked_student,
+};
 use crate::teaching::homework::files::{
     SizeLimit, bytes_to_read, is_archive, is_system_file, is_system_folder, receipt_stem,
     unpacked_with,
@@ -128,6 +131,8 @@ enum Source {
     Unreadable(String),
     /// There is none, for this reason.
     Missing(String),
+    /// The student has handed in different scripts.
+    Ambiguous,
 }
 
 /// What a file in a teacher's folder is.
@@ -244,6 +249,52 @@ fn only_quotes_code(text: &str) -> bool {
     has_prose
 }
 
+/// Joins the rows of a folder that a course site has named after the same student. Their names begin with `prefix`.
+fn one_row_each(rows: Vec<Submission>, prefix: &str, is_gradescope: bool) -> Vec<Submission> {
+    let item_of = |row: &Submission| {
+        row.name[prefix.len()..]
+            .split('/')
+            .next()
+            .unwrap_or_default()
+            .to_owned()
+    };
+
+    // Scripts like `week_3_1042_flood.rhai` only look as if they came from Canvas, and would all be one student's.
+    let scripts = rows
+        .iter()
+        .filter(|row| row.has_file() && is_script_name(&row.name));
+    let script_count = scripts
+        .filter_map(|row| canvas_student(&item_of(row)))
+        .count();
+    let students = BTreeSet::from_iter(rows.iter().filter_map(|row| canvas_student(&item_of(row))));
+    let is_canvas = students.len() > 1 || script_count <= 1;
+
+    let mut groups: Vec<(String, Vec<Submission>)> = Vec::new();
+    let mut index_of = BTreeMap::new();
+    for row in rows {
+        let item = item_of(&row);
+        let student = match marked_student(&item) {
+            Some(student) => Some(student.to_owned()),
+            None if is_gradescope && is_gradescope_folder(&item) => Some(item),
+            None => canvas_student(&item).filter(|_| is_canvas),
+        };
+        let index = student.clone().map_or(groups.len(), |it| {
+            *index_of.entry(it).or_insert(groups.len())
+        });
+        match groups.get_mut(index) {
+            Some((_, group)) => group.push(row),
+            None => groups.push((
+                format!("{prefix}{}", student.unwrap_or_default()),
+                vec![row],
+            )),
+        }
+    }
+    groups
+        .into_iter()
+        .map(|(student, rows)| Submission::joined(student, rows))
+        .collect()
+}
+
 impl Source {
     fn of(entry: Entry) -> Self {
         if is_archive(&entry.name) && !entry.path.is_dir() {
@@ -305,6 +356,9 @@ impl Source {
             Self::Disk(path) => decoded(path),
             Self::Bytes(bytes) => encoding::text(bytes),
             Self::Unpacked(_) => Err("this is a folder".to_owned()),
+            Self::Ambiguous => Err(
+                "this student has handed in different scripts; name the one to grade".to_owned(),
+            ),
             Self::Missing(why) | Self::Unreadable(why) => Err(why.clone()),
         }
     }
@@ -320,7 +374,7 @@ impl Source {
             .iter()
             .any(|known| ending.eq_ignore_ascii_case(known))
             || author(name, &[]).eq_ignore_ascii_case("readme")
-            || name == "index.html";
+            || is_index(name);
 
         match self {
             Self::Disk(path) if path.is_dir() => Kind::Folder,
@@ -377,7 +431,7 @@ impl Found {
                 items.sort_by_cached_key(|(name, _)| name.to_ascii_lowercase());
                 self.add_all(items, prefix, is_of_class);
             }
-            Source::Bytes(_) => {
+            Source::Bytes(_) | Source::Ambiguous => {
                 return Err("this is no folder".to_owned());
             }
             Source::Missing(why) | Source::Unreadable(why) => return Err(why),
@@ -418,9 +472,10 @@ impl Found {
             .count()
             == 1;
 
-        // Moodle and Blackboard name a student's folder like this, so it is no section.
-        let is_of_student = prefix.contains("_assignsubmission_") || prefix.contains("_attempt_20");
+        // A student's folder from a course site is no section.
+        let is_of_student = marked_student(prefix).is_some();
 
+        let first_row = self.submissions.len();
         let mut blanks = Vec::new();
         let mut submitters = BTreeSet::new();
         for ((file, kind), source) in files.iter().zip(sources) {
@@ -481,6 +536,11 @@ impl Found {
                 .extend(blanks.iter().map(|blank| blank.name.clone()));
         }
         self.add_blanks(blanks, may_be_students);
+
+        let is_gradescope = files.iter().any(|(name, _)| name == GRADESCOPE_METADATA);
+        let rows = self.submissions.split_off(first_row);
+        self.submissions
+            .extend(one_row_each(rows, prefix, is_gradescope));
     }
 
     /// Gives each a row if they may be students, and else notes files and empty folders as left out.
@@ -529,8 +589,46 @@ impl Found {
 }
 
 impl Submission {
+    /// Returns the one row for a student's rows: that of the script. Nothing says which of two different scripts counts, so neither does.
+    fn joined(student: String, mut rows: Vec<Self>) -> Self {
+        if rows.len() == 1 {
+            return rows.remove(0);
+        }
+
+        let rank = |row: &Self| match &row.source {
+            Source::Missing(_) => 0,
+            _ if is_script_name(&row.name) => 2,
+            _ => 1,
+        };
+        let highest = rows.iter().map(rank).max();
+        let is_best = |row: &Self| Some(rank(row)) == highest;
+        let first = rows.iter().position(is_best).unwrap_or_default();
+        let code = rows[first].code().ok();
+
+        let mut joined = if rows
+            .iter()
+            .any(|row| is_best(row) && row.code().ok() != code)
+        {
+            Self {
+                name: student,
+                source: Source::Ambiguous,
+                ungraded_beside: Vec::new(),
+            }
+        } else {
+            rows.remove(first)
+        };
+        for row in rows {
+            joined.ungraded_beside.push(row.name);
+            joined.ungraded_beside.extend(row.ungraded_beside);
+        }
+        joined
+    }
+
     fn has_file(&self) -> bool {
-        matches!(self.source, Source::Disk(_) | Source::Bytes(_))
+        matches!(
+            self.source,
+            Source::Disk(_) | Source::Bytes(_) | Source::Ambiguous
+        )
     }
 
     /// Returns its code, or why it has none.

@@ -563,7 +563,7 @@ fn the_zip_of_a_course_site_is_marked_and_its_receipts_change_no_status() {
     assert_eq!(status, Some(0));
     assert!(
         said.contains("s1042      1 of 1")
-            && said.ends_with("Left out 2 files from the course site: receipts and index pages.\n"),
+            && said.ends_with("Left out 2 files from the course site: receipts, index pages and further files of marked students.\n"),
         "{said}"
     );
 }
@@ -753,5 +753,87 @@ fn only_a_file_with_exactly_the_heading_of_the_grades_is_replaced() {
                 format!("\u{feff}{csv}")
             );
         }
+    }
+}
+
+#[test]
+fn a_student_has_one_row_however_the_course_site_names_the_files() {
+    let right = RIGHT.as_bytes();
+    let report = b"# Report\n\n```\nfn answer() { 4 }\n```\n".as_slice();
+    for [script, other] in [
+        [
+            "doejane_101_9001_flood.rhai",
+            "doejane_LATE_101_9002_report.md",
+        ],
+        ["doejane_101_9001_flood.rhai", "doejane_101_text.html"],
+        [
+            "Ada_1_assignsubmission_file/a.rhai",
+            "Ada_1_assignsubmission_onlinetext/onlinetext.html",
+        ],
+        [
+            "Ada_1_assignsubmission_file_a.rhai",
+            "Ada_1_assignsubmission_file_report.pdf",
+        ],
+        [
+            "assignment_7_export/submission_11/a.rhai",
+            "assignment_7_export/submission_metadata.yml",
+        ],
+    ] {
+        for bytes in [report, b"Hello"] {
+            let files = [(script, right), (other, bytes)];
+            folder("site", &files);
+            folder("site-packed", &[("all.zip", &zipped(&files))]);
+            for path in ["site", "site-packed/all.zip"] {
+                assert_eq!(
+                    points(path, "site"),
+                    [(script.to_owned(), Some(2))],
+                    "{other}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn different_scripts_of_one_student_get_no_grade_and_those_of_others_keep_theirs() {
+    let right = RIGHT.as_bytes();
+    folder(
+        "several",
+        &[
+            ("doejane_101_9001_a.rhai", right),
+            ("doejane_101_9002_b.rhai", b""),
+            ("doejane_102_9003_a.rhai", right),
+            ("roebob_103_9004_a.rhai", right),
+            ("roebob_103_9005_copy.rhai", right),
+            ("zed_104_9006_a.pdf", b"%PDF"),
+            ("zed_104_9007_b.pdf", b"%PDF"),
+        ],
+    );
+    let rows = [
+        ("doejane_101", None),
+        ("doejane_102_9003_a.rhai", Some(2)),
+        ("roebob_103_9004_a.rhai", Some(2)),
+        ("zed_104_9006_a.pdf", None),
+    ];
+    assert_eq!(
+        points("several", "several"),
+        rows.map(|(name, points)| (name.to_owned(), points))
+    );
+
+    for [one, other] in [
+        ["week_3_1042_flood.rhai", "week_3_1043_flood.rhai"],
+        ["ada_1.rhai", "ada_2.rhai"],
+        ["lab_2027_01_ada.rhai", "lab_2027_01_bob.rhai"],
+        ["submission_1/ada.rhai", "submission_1/bob.rhai"],
+        [
+            "Ada_1_assignsubmission_file/a.rhai",
+            "Ada_2_assignsubmission_file/a.rhai",
+        ],
+    ] {
+        folder("several", &[(one, right), (other, b"")]);
+        assert_eq!(
+            points("several", "several"),
+            [(one.to_owned(), Some(2)), (other.to_owned(), Some(0))]
+        );
     }
 }
