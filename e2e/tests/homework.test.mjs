@@ -115,6 +115,19 @@ test("homework: without storage the page warns before play, and asks before a wi
   assert.equal(await asks(), false);
 });
 
+test("homework: Safari's seven days are named once there is a win to lose", async ({ newPage }) => {
+  const init = () => Object.defineProperty(Navigator.prototype, "vendor", { value: "Apple Computer, Inc." });
+  const page = await open(newPage, { path: LINK, init });
+  const notice = page.getByText("This browser deletes wins after seven days");
+  await button(page, "Download to hand in").waitFor();
+  assert.equal(await notice.count(), 0);
+
+  await begin(page);
+  await win(page);
+  await button(page, "Back to the list").click();
+  await notice.waitFor();
+});
+
 test("homework: marking has its own view, which takes a zip and leads back", async ({ newPage }) => {
   const page = await open(newPage, { path: LINK });
   assert.equal(await button(page, "Add files…").count(), 0);

@@ -8,6 +8,7 @@ pub(crate) mod plan_end;
 pub(crate) mod plan_menu;
 pub(crate) mod puzzle;
 mod show_of_hands;
+mod storage_expiry;
 mod text;
 mod thumbnail;
 mod worksheet;

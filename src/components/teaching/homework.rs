@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::storage_expiry::storage_expiry;
 use crate::base::english::whole;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::target_value;
@@ -76,6 +77,7 @@ pub(crate) fn HomeworkPage(props: &HomeworkPageProps) -> Html {
     });
     let others: Vec<Html> = others.collect();
     let has_others = !others.is_empty();
+    let expiry = storage_expiry("wins").filter(|_| solved_count > 0 && props.warning.is_none());
 
     html! {
         <>
@@ -104,6 +106,7 @@ pub(crate) fn HomeworkPage(props: &HomeworkPageProps) -> Html {
                     { "This name has no wins. If you have played under another spelling, press it above before you download." }
                 </p>
             }
+            if let Some(expiry) = expiry { <p>{ expiry }{ "Download your file before then." }</p> }
             <div
                 class="homework-total"
             >

@@ -7,6 +7,7 @@ use crate::message::NodeId;
 use crate::page::action::{Action, BugAction, DraftsAction, Place, WriteAction};
 use crate::page::env::{Effect, Env};
 use crate::page::lesson::progress;
+use crate::page::place::is_local;
 use crate::page::writing::Writing;
 use crate::page::writing::assignment::Assignment;
 use crate::page::writing::bug_hunt::BugHunt;
@@ -24,6 +25,17 @@ const EMBEDDED: &str = "an embedded page has no editor; remove embed=1 from the 
 /// The reason why an exercise with its own judge has no search.
 const NO_SEARCH: &str =
     "the search for bugs does not know this exercise's judge; try the rooms instead";
+
+/// Returns the name and the media type with which a page at this address saves a script.
+fn script_download(name: String, address: &str) -> (String, &'static str) {
+    if address.starts_with("http:") && !is_local(address) {
+        // Chromium holds back a download over plain HTTP unless it knows its kind to be harmless.
+        (name + ".txt", "text/plain")
+    } else {
+        // With text/plain some browsers add .txt to the name.
+        (name, "application/octet-stream")
+    }
+}
 
 /// What Write asks of the room beside it.
 pub(crate) enum WriteRequest {
@@ -224,8 +236,7 @@ impl WriteScreen {
             }
             DraftsAction::Download => {
                 let (name, code) = drafts.file();
-                // With text/plain some browsers add .txt to the name.
-                let media_type = "application/octet-stream";
+                let (name, media_type) = script_download(name, &cx.env.location().base);
                 let text = code.to_owned();
                 return cx.effects.push(Effect::Download {
                     name,
@@ -366,4 +377,25 @@ impl WriteScreen {
 
 fn show(writing: Writing, cx: &mut Cx<'_>) {
     cx.ask(WriteRequest::ShowDraft(Box::new(writing)));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::loader::is_script_name;
+
+    #[test]
+    fn a_script_is_saved_as_text_only_over_plain_http_from_another_device() {
+        for (address, expected) in [
+            ("http://192.0.2.7:8080/", "mine.rhai.txt"),
+            ("http://school.example/gossip/", "mine.rhai.txt"),
+            ("https://school.example/", "mine.rhai"),
+            ("http://localhost:8080/", "mine.rhai"),
+            ("http://127.0.0.1:8080/", "mine.rhai"),
+        ] {
+            let (name, _) = script_download("mine.rhai".to_owned(), address);
+            assert_eq!(name, expected);
+            assert!(is_script_name(&name));
+        }
+    }
 }

@@ -570,7 +570,11 @@ impl Drafts {
     /// Returns the name of the open draft as a file, and its code.
     pub(crate) fn file(&self) -> (String, &str) {
         let draft = &self.open.draft;
-        let name = draft.name.to_lowercase().replace(ENDING, "");
+        let name = draft
+            .name
+            .to_lowercase()
+            .replace(".rhai.txt", "")
+            .replace(ENDING, "");
         let words = name.split(|c: char| !c.is_alphanumeric() && c != '_');
         let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
         match words.join("-") {

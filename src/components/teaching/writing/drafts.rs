@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
+use crate::components::teaching::storage_expiry::storage_expiry;
 use crate::components::widgets::controls::{button, labelled_select, paragraph, send_on_click};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
-use crate::components::widgets::size::is_in_frame;
 use crate::page::action::{Action, DraftsAction, WriteAction};
 use crate::page::writing::assignment::Assignment;
 use crate::page::writing::drafts::DraftsView;
@@ -93,15 +93,6 @@ pub(super) fn drafts_controls(dispatch: &Callback<Action>, view: &DraftsView) ->
     }
 }
 
-/// Returns whether the browser deletes a site's storage after seven days without a visit, as Safari and every browser on an iPad do.
-fn browser_deletes_unused_storage() -> bool {
-    let vendor = web_sys::window()
-        .and_then(|window| js_sys::Reflect::get(&window.navigator(), &"vendor".into()).ok());
-    vendor
-        .and_then(|vendor| vendor.as_string())
-        .is_some_and(|vendor| vendor.starts_with("Apple"))
-}
-
 /// The notices on what has just happened to the drafts, and how they could be lost.
 pub(super) fn drafts_notices(dispatch: &Callback<Action>, view: &DraftsView) -> Html {
     let download_button = || {
@@ -112,17 +103,13 @@ pub(super) fn drafts_notices(dispatch: &Callback<Action>, view: &DraftsView) -> 
             drafts_action(DraftsAction::Download),
         )
     };
-    let expiry = if is_in_frame() {
-        "In another site's frame, this browser keeps drafts only until it quits. "
-    } else {
-        "This browser deletes drafts after seven days without a visit. "
-    };
+    let expiry = storage_expiry("drafts").filter(|_| view.is_stored);
 
     html! {
         <div class="drafts-news" aria-live="polite">
             if let Some(warning) = &view.warning {
                 <p class="unsaved">{ warning }</p>
-            } else if view.is_stored && browser_deletes_unused_storage() {
+            } else if let Some(expiry) = expiry {
                 <p>{ expiry }{ download_button() }</p>
             }
             if let Some(notice) = &view.notice {
