@@ -17,7 +17,6 @@ use crate::message::{BookId, CustomPacket, Message, NodeId, Place};
 
 use answers::AnswerState;
 use books::{PendingBookWrites, new_row, read_row};
-use budget::InvariantState;
 pub(crate) use budget::{Budget, ProtocolStatus};
 pub(crate) use engine::{
     Binding, CallTrace, ClosedMap, ConditionResult, Construct, Fact, JudgeProgram, Objection,
@@ -531,10 +530,7 @@ impl Script {
             add_warnings(vec![Diagnostic::new(writes.place, &reason)], cx);
         }
         let status = &cx.out.protocol_status;
-        if self.program.has_invariant()
-            && !status.is_stopped
-            && status.invariant != InvariantState::Failed
-        {
+        if self.program.has_invariant() && !status.is_stopped && !status.has_broken_invariant {
             self.check_invariant(cx);
         }
     }
@@ -549,25 +545,11 @@ impl Script {
             ..CallState::default()
         };
         let (call_state, violation) = self.program.check_invariant(state, call_state);
-        let is_first_check = cx.out.protocol_status.invariant == InvariantState::Untried;
-        cx.out.protocol_status.invariant = if violation.is_some() {
-            InvariantState::Failed
-        } else {
-            InvariantState::Holds
-        };
+        cx.out.protocol_status.has_broken_invariant = violation.is_some();
         let event_report = cx.out.event_report();
         event_report.invariant_work += call_state.work;
-        // A script may be older than invariants, and have a helper of that name.
-        let helper_warning = violation
-            .as_ref()
-            .filter(|_| is_first_check)
-            .and_then(|_| self.program.helper_invariant_warning());
-        if let Some(warning) = helper_warning {
-            event_report.warnings.push(warning);
-        } else {
-            event_report.warnings.extend(call_state.warnings);
-            event_report.invariant_violation = violation;
-        }
+        event_report.warnings.extend(call_state.warnings);
+        event_report.invariant_violation = violation;
     }
 
     /// Calls `on_message` with a rumor, stores the rows that the script has changed, and logs what the node has made of the rumor.

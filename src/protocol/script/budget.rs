@@ -46,7 +46,8 @@ pub(crate) struct Budget {
 pub(crate) struct ProtocolStatus {
     /// Whether the script has exceeded a limit, so that no node calls it any more.
     pub(crate) is_stopped: bool,
-    pub(super) invariant: InvariantState,
+    /// Whether its `fn invariant()` has failed, after which that is not called again.
+    pub(super) has_broken_invariant: bool,
     /// Whether the script has sent a message at any node.
     pub(crate) has_sent: bool,
     /// Whether IDs were dropped from a node's `this.seen`.
@@ -55,18 +56,6 @@ pub(crate) struct ProtocolStatus {
     pub(crate) busy_node: Option<NodeId>,
     /// The latest node whose timer was dropped because its timers kept time from passing, and the time of that.
     pub(crate) latest_dropped_timer: Option<(NodeId, SimTime)>,
-}
-
-/// What the calls of a script's `fn invariant()` have shown.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum InvariantState {
-    /// It has not been called yet.
-    #[default]
-    Untried,
-    /// It has held in every call.
-    Holds,
-    /// It has failed, and is not called again.
-    Failed,
 }
 
 /// Returns the functions whose calls are charged.

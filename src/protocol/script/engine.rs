@@ -623,17 +623,6 @@ impl Program {
         (call_state, violation)
     }
 
-    /// Returns the warning that its `fn invariant()` is taken for a helper, if the script calls that function itself.
-    pub(super) fn helper_invariant_warning(&self) -> Option<Diagnostic> {
-        let tokens = Tokens::new(&self.source);
-        let is_called = tokens
-            .find_all(&[INVARIANT_FUNCTION, "(", ")"])
-            .any(|index| tokens.text_before(index) != "fn");
-        let sentence = "the function invariant is not checked as a rule, because the script calls it and it fails from the start; \
-            if it is a helper, give it another name";
-        is_called.then(|| Diagnostic::new(self.function_place(INVARIANT_FUNCTION), sentence))
-    }
-
     /// Returns what to add to an error about a book from the introducer, if the script shows no sign of expecting that format.
     pub(super) fn introducer_clause(&self, introducer: &str) -> Option<String> {
         tutor::introducer_clause(&Tokens::new(&self.source), introducer)

@@ -44,14 +44,10 @@ fn a_mistake_stops_the_run() {
 }
 
 #[test]
-fn a_helper_called_invariant_is_no_rule() {
+fn an_invariant_is_a_rule_also_if_the_script_calls_it() {
     let script = "fn invariant() { \"I know \" + this.books.len() }\nfn on_timer() { print(this.invariant()); }";
     let (status, _, notes) = run(script, "run 3s", &[]);
-    assert!(
-        status == Some(0) && notes.contains("is not checked as a rule"),
-        "{notes}"
-    );
-    // A rule that has held stays a rule, even if the script calls it too.
+    assert!(status == Some(1) && notes.contains("I know"), "{notes}");
     let rule = "fn invariant() { now() < 1000 }\nfn on_timer() { print(this.invariant()); }";
     assert_eq!(run(rule, "run 5s", &[]).0, Some(1));
 }
