@@ -113,9 +113,11 @@ fn time_after(lines: &[(&str, CommandLine)]) -> Option<SimTime> {
 
 /// Returns why a line that sets a clock has no effect. A failure detector below the script may read that clock.
 fn why_no_clock(lines: &[(&str, CommandLine)], index: usize) -> Option<String> {
-    let is_detector = |(_, line): &(&str, CommandLine)| matches!(command_of(line), Some(Command::Protocol(it)) if it.about_membership().keeps_watch);
+    let mut commands = lines.iter().filter_map(|(_, line)| command_of(line));
+    let has_detector =
+        commands.any(|it| matches!(it, Command::Protocol(it) if it.about_membership().keeps_watch));
     let sets_clock = matches!(command_of(&lines[index].1), Some(Command::Clock { .. }));
-    (sets_clock && !lines.iter().any(is_detector))
+    (sets_clock && !has_detector)
         .then(|| format!("{CLOCK_CAVEAT}; remove it, or use drift for a node whose timers are off"))
 }
 
@@ -259,5 +261,11 @@ mod tests {
         ] {
             assert_eq!(read(&format!("\n# {line}")), read(""), "{line}");
         }
+
+        let with_story =
+            |line| Exercise::read(&format!("# T\n# {line}\n# step: S\n# room: R, within 1 s"));
+        assert!(with_story("deadline: 200 ms").is_err());
+        assert!(with_story("Deadline: 90 minutes").is_ok());
+        assert!(with_story("Room size: 20").is_ok());
     }
 }

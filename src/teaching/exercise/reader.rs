@@ -182,7 +182,7 @@ impl<'a> CommentLine<'a> {
     }
 
     /// Refuses a remark that sets a limit, such as `deadline: 2 s`, which would never be tested. `deadline: 12 March` sets none.
-    fn refuse_limit(&self) -> Result<(), String> {
+    fn refuse_limit(&self, is_in_story: bool) -> Result<(), String> {
         let Some((name, field)) = self
             .name()
             .zip(self.field)
@@ -190,6 +190,11 @@ impl<'a> CommentLine<'a> {
         else {
             return Ok(());
         };
+        // A story may describe its room, or say how long the class has.
+        if is_in_story && (name.starts_with("room ") || field.value.contains("min")) {
+            return Ok(());
+        }
+
         let advice = match Key::from_name(&format!("room {name}")) {
             Some(key) => format!(
                 "write {} {} below its room",
@@ -701,7 +706,7 @@ impl Reader {
                 key.line_prefix()
             ));
         }
-        line.refuse_limit()?;
+        line.refuse_limit(self.steps.is_empty())?;
 
         let Some(LatestKeyedLine { key, .. }) = self
             .latest_keyed_line

@@ -514,7 +514,8 @@ fn a_room_that_ends_on_a_comparison_without_an_order_gives_no_grade() {
 fn a_room_in_which_the_simulator_drops_a_message_gives_no_grade() {
     let why = |count: u32, commands: &str| {
         let code = format!(
-            "{} fn on_timer() {{ if this.port == \"8001\" {{ for i in 0..{count} {{ send(\"8002\", 1); }} }} }} fn on_message(m, from) {{ }}",
+            "{} fn on_timer() {{ if this.port == \"8001\" {{ for i in 0..{count} {{ send(\"8002\", 1); }} }} }} \
+             fn on_message(m, from) {{ }}",
             answering("4")
         );
         let file = file("right()", &format!("set gossip 100ms; {commands}"));
