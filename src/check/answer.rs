@@ -110,11 +110,12 @@ impl Answer {
             .partition(|it| it.sentence == self.reason);
         let mut groups: Vec<(&Doubt, Vec<String>)> = Vec::new();
         for doubt in named.into_iter().chain(others) {
-            let place = doubt.name.as_ref().zip(doubt.line);
+            let place = doubt.line.map(|line| match &doubt.name {
+                Some(name) => format!("{name} (line {line})"),
+                None => format!("line {line}"),
+            });
             match groups.iter_mut().find(|(first, _)| first.is_like(doubt)) {
-                Some((_, places)) => {
-                    places.extend(place.map(|(name, line)| format!("{name} (line {line})")));
-                }
+                Some((_, places)) => places.extend(place),
                 None => groups.push((doubt, Vec::new())),
             }
         }

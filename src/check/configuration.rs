@@ -41,8 +41,8 @@ pub struct Found {
     pub key: &'static Key,
     /// Its name, with its section if it needs one.
     pub name: &'static str,
-    /// Its value as it is written, without control characters and invisible ones.
-    pub written: String,
+    /// Its value as it is written, without control characters and invisible ones. An output takes [`Self::shown`] instead.
+    pub(crate) written: String,
     /// Its line, from 1.
     pub line: usize,
     /// Its name without its sections.
@@ -57,12 +57,19 @@ pub struct Found {
 /// A setting that looks like one about gossip, but is none.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Unknown {
-    /// Its name.
-    pub name: String,
+    /// Its name; `None` if that may be a piece of a value.
+    pub name: Option<String>,
     /// Its line, from 1.
     pub line: usize,
     /// A setting with a similar name.
     pub near: Option<&'static str>,
+}
+
+impl Unknown {
+    /// Returns its name, or the words that stand for it in a sentence.
+    pub(crate) fn label(&self) -> &str {
+        self.name.as_deref().unwrap_or("a setting")
+    }
 }
 
 /// A configuration that has been read.
@@ -74,8 +81,10 @@ pub struct Configuration {
     pub found: Vec<Found>,
     /// The settings that nobody knows.
     pub unknown: Vec<Unknown>,
-    /// The names of the other settings, which do not concern gossip.
+    /// The names of the other settings, which do not concern gossip. None is a piece of a value.
     pub others: Vec<String>,
+    /// The same with the names that were found inside values, which no output may have.
+    all_others: BTreeSet<String>,
     other_code: Vec<OtherCode>,
     /// The [facts] that hold, each with its number if it has one.
     facts: BTreeMap<&'static str, Option<f64>>,
@@ -123,6 +132,7 @@ impl Configuration {
             found: Vec::new(),
             unknown: Vec::new(),
             others: Vec::new(),
+            all_others: BTreeSet::new(),
             other_code: Vec::new(),
             facts: BTreeMap::new(),
             readings: Vec::new(),
@@ -202,19 +212,32 @@ impl Configuration {
             if system.names().any(|it| it.leaf == name) || !seen.insert(name) {
                 continue;
             }
-            let is_harmless = system.is_harmless(name);
-            let name = printable(name).into_owned();
-            if is_harmless {
-                self.others.push(name);
+            let shown = self.is_shown_in_code(name, line).then(|| name.to_owned());
+            if system.is_harmless(name) {
+                self.all_others.insert(name.to_owned());
+                self.others.extend(shown);
             } else {
-                self.others.retain(|other| *other != name);
+                self.all_others.remove(name);
+                self.others.retain(|other| other != name);
                 self.unknown.push(Unknown {
-                    name,
+                    name: shown,
                     line,
                     near: None,
                 });
             }
         }
+    }
+
+    /// Returns whether an output may have a name: it is a key of the document itself, or stands in the tables of the system.
+    fn is_shown(&self, name: &str) -> bool {
+        self.document.has_key(name) || self.system.lists(name)
+    }
+
+    /// Returns the same for a name like `a.b::c` in that line of a program.
+    fn is_shown_in_code(&self, name: &str, line: usize) -> bool {
+        let mut words = name.split(['.', ':']).filter(|word| !word.is_empty());
+        self.is_shown(name)
+            || words.all(|word| self.document.has_identifier(word, line) || self.system.lists(word))
     }
 
     /// Returns both pools of a product as one configuration. The first one leads, unless only the second has settings.
@@ -232,6 +255,7 @@ impl Configuration {
             let entries = other.readings.iter().filter_map(|it| other.entry_of(it));
             let names: BTreeSet<&str> = entries.map(|entry| &*entry.name).collect();
             self.others.retain(|name| !names.contains(&**name));
+            self.all_others.retain(|name| !names.contains(&**name));
             // One agent runs both pools.
             self.facts.append(&mut other.facts);
             other.facts.clone_from(&self.facts);
@@ -296,13 +320,19 @@ impl Configuration {
         let is_statement = is_command
             || matches!(entry.form, Form::Call | Form::Constant) && !is_property
             || entry.value.contains('(') && !is_field;
+        let shown = self.is_shown(&name).then(|| name.clone());
         if !is_harmless.unwrap_or(near.is_none()) {
             let misspelt = near.map(|near| Found::lacking(near, line, Gap::Misspelt));
             self.readings.extend(misspelt);
             let near = near.map(|near| near.leaf);
-            self.unknown.push(Unknown { name, line, near });
+            self.unknown.push(Unknown {
+                name: shown,
+                line,
+                near,
+            });
         } else if !(is_statement || is_field && self.system.ending(&name).is_some()) {
-            self.others.push(name);
+            self.others.extend(shown);
+            self.all_others.insert(name);
         }
     }
 
@@ -474,7 +504,9 @@ impl fmt::Display for Configuration {
                     )?,
                 }
             }
-            for unknown @ Unknown { name, line, .. } in pool.unknown.iter().filter(|_| !is_brief) {
+            for unknown in pool.unknown.iter().filter(|_| !is_brief) {
+                let line = unknown.line;
+                let name = unknown.label();
                 writeln!(
                     f,
                     "  line {line}: {name} is {}",

@@ -3,11 +3,12 @@
 //! Whole files go through the parser of their language. Code, HOCON, directives, shell scripts and fragments go through a tolerant reader
 //! of [statements]. Texts inside a file, such as a command or a file in a ConfigMap, are read in the same way. Reading takes linear time.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 mod comments;
 mod handover;
 mod helper;
+mod keys;
 mod lists;
 mod loops;
 mod periods;
@@ -20,10 +21,11 @@ mod words;
 mod yaml;
 
 pub(crate) use handover::{Handover, OtherCode, Unclear};
+pub(crate) use keys::{HIDDEN, without_values};
 pub(crate) use loops::{are_plain_loops_uncalled, may_repeat, plain_loops};
 pub(crate) use periods::{misleading_tickers, pauses_of_plain_loops};
 pub(crate) use programs::{Call, calls, options, written_names};
-pub(crate) use words::is_variable_name;
+pub(crate) use words::{is_of_name, is_variable_name};
 
 /// The most settings in a configuration, counting those that YAML's aliases repeat. Large Helm charts have a few thousand.
 pub(crate) const ENTRIES_MAX: usize = 50_000;
@@ -54,6 +56,8 @@ pub(crate) struct Entry {
     pub(crate) is_section: bool,
     /// Whether it stands under an `if` of a program or a template.
     pub(crate) is_conditional: bool,
+    /// Whether it stands inside the value of another setting.
+    pub(crate) is_embedded: bool,
 }
 
 /// The way in which a setting is written.
@@ -109,6 +113,7 @@ impl Entry {
             form,
             is_section: false,
             is_conditional: false,
+            is_embedded: false,
         }
     }
 
@@ -163,6 +168,10 @@ pub(crate) struct Document {
     pub(crate) is_code: bool,
     /// Whether the parser of a language has accepted it.
     pub(crate) is_parsed: bool,
+    /// The names that are certainly no piece of a value.
+    keys: BTreeSet<String>,
+    /// The lines of the code without the content of their strings, as far as it is certain where these end.
+    unquoted: Vec<String>,
     /// The entries that were made or copied so far.
     work: usize,
 }
@@ -217,6 +226,7 @@ impl Document {
             document.is_code = is_code;
         }
         document.code = document.without_known_comments(&text);
+        document.find_keys();
         read_idioms(&mut document);
         if document.is_full() {
             return None;
@@ -263,8 +273,12 @@ impl Document {
         if origin.depth > EMBEDDED_MAX || !is_file && !has_any {
             return;
         }
+        let first = self.entries.len();
         if !is_file || !self.parse(text, origin) {
             self.statements(text, origin, false);
+        }
+        for entry in &mut self.entries[first..] {
+            entry.is_embedded = true;
         }
     }
 

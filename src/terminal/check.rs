@@ -104,3 +104,6 @@ fn run(program: &'static str, safety: SafetyCheck) -> Result<SafetyCheck, String
     progress.clear();
     Ok(job.work)
 }
+
+#[cfg(test)]
+mod tests;

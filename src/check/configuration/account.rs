@@ -9,7 +9,7 @@ use super::keys::{Quirk, Role, accepted, ends};
 use super::mistakes::Severity;
 use super::names::{Fit, Name};
 use super::values::Gap;
-use super::{Configuration, Found, Key, System, Unknown};
+use super::{Configuration, Found, Key, System};
 use crate::base::sort;
 use crate::base::text::joined;
 use crate::check::amount::{Amount, write_time};
@@ -48,6 +48,16 @@ impl Doubt {
             name: setting.map(|(name, _)| name.to_owned()),
             line: setting.map(|(_, line)| line),
             sentence: sentence.into(),
+            cause: None,
+        }
+    }
+
+    /// Returns a doubt about a line, with the name in it if an output may have that.
+    fn in_line(name: Option<&str>, line: usize, sentence: String) -> Self {
+        Self {
+            name: name.map(str::to_owned),
+            line: Some(line),
+            sentence,
             cause: None,
         }
     }
@@ -191,7 +201,9 @@ impl Configuration {
         let sentences = system.into_iter().chain(facts);
         let mut all: Vec<Doubt> = sentences.map(|it| Doubt::new(None, it)).collect();
         let unknown = || self.unknown.iter().filter(|it| it.near.is_none());
-        for Unknown { name, line, .. } in unknown() {
+        for setting in unknown() {
+            let name = setting.label();
+            let line = setting.line;
             let advice = if self.document.is_code {
                 "; remove it here to check the rest"
             } else {
@@ -200,7 +212,9 @@ impl Configuration {
             let sentence = format!(
                 "no model here reads {name} in line {line}{advice}, or test it in a real cluster"
             );
-            all.push(Doubt::new(Some((name, *line)), sentence).because(Cause::Unknown));
+            all.push(
+                Doubt::in_line(setting.name.as_deref(), line, sentence).because(Cause::Unknown),
+            );
         }
         // A link does not have the name.
         if self.has(&UNKNOWN_SETTING) && unknown().count() == 0 {
@@ -228,6 +242,8 @@ impl Configuration {
         }
 
         let doubt = |OtherCode { kind, name, line }: &OtherCode| {
+            let shown = self.is_shown_in_code(name, *line).then_some(&**name);
+            let name = shown.unwrap_or("an expression");
             let sentence = match kind {
                 Unclear::Source => format!(
                     "line {line} takes settings from {name}, which the check cannot follow; paste the constructor and the lines \
@@ -245,7 +261,7 @@ impl Configuration {
                     "{name} in line {line} has a second settings object; paste one at a time"
                 ),
             };
-            Doubt::new(Some((name, *line)), sentence).because(Cause::Code(*kind))
+            Doubt::in_line(shown, *line, sentence).because(Cause::Code(*kind))
         };
         // The later kinds mostly follow from the first.
         let first = self

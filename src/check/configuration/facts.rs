@@ -3,8 +3,6 @@
 //! Rules see these facts and never the text. A link names them, so its receiver gets the same answer without the text. The names are part
 //! of the format of links, and cannot change.
 
-use std::collections::BTreeSet;
-
 use super::keys::Role;
 use super::names::before;
 use super::{Configuration, Found, Recognised, System};
@@ -198,7 +196,7 @@ impl Text<'_> {
 
     /// Returns the settings that are not about gossip. They tell a whole file from a fragment, which may leave out the cluster's switch.
     pub(crate) fn others(&self) -> impl Iterator<Item = &Entry> {
-        let names: BTreeSet<&str> = self.config.others.iter().map(String::as_str).collect();
+        let names = &self.config.all_others;
         let entries = self.entries();
         entries.filter(move |it| !it.is_section && names.contains(&*it.name))
     }

@@ -5,9 +5,9 @@ use std::ops::Range;
 use super::keys::Quirk;
 use super::names::Name;
 use super::values::{Gap, Notation};
-use super::{Configuration, Key};
+use super::{Configuration, Found, Key};
 use crate::check::amount::{Amount, write_time};
-use crate::check::document::{Entry, Form};
+use crate::check::document::{Entry, Form, HIDDEN, is_of_name};
 
 pub(crate) use programs::Program;
 
@@ -18,6 +18,8 @@ mod programs;
 const LINE_MAX: usize = 100;
 /// The most places in which one setting is replaced.
 const CHANGES_MAX: usize = 100;
+/// The words of a language that can stand around a setting.
+const SYNTAX: &str = "property prop name key value const export ENV CONFIG SET";
 
 /// A setting to put into a configuration.
 #[derive(Clone, Debug, PartialEq)]
@@ -38,10 +40,13 @@ pub(crate) struct Paste {
 pub(crate) struct Change {
     line: usize,
     /// The text that is replaced; empty for new lines above that one, or at the end if there is none.
-    pub(crate) old: String,
+    old: String,
+    /// The same for an output, which has no piece of a value.
+    pub(crate) shown_old: String,
     /// Which one of several such texts in the line it is, from 0; `None` if there is no other.
     pub(crate) nth: Option<usize>,
     new: String,
+    /// The new text for an output.
     shown: String,
     place: Destination,
 }
@@ -51,11 +56,21 @@ impl Change {
         Self {
             line,
             old: old.to_owned(),
+            shown_old: old.to_owned(),
             nth: None,
             shown: new.clone(),
             new,
             place,
         }
+    }
+
+    /// Returns it with a `stand_in` for a `part` of the configuration in all that an output has.
+    fn hiding(mut self, part: &str, stand_in: &str) -> Self {
+        if !part.is_empty() {
+            self.shown = self.shown.replace(part, stand_in);
+            self.shown_old = self.shown_old.replace(part, stand_in);
+        }
+        self
     }
 
     pub(crate) fn above(line: usize, new: String) -> Self {
@@ -137,10 +152,8 @@ impl Configuration {
         let lines: Vec<&str> = self.document.text.lines().collect();
         let is_replaced = |gap| matches!(gap, None | Some(Gap::Unreadable | Gap::WrongUnit));
         let readings = self.readings_of(key).filter(|it| is_replaced(it.gap()));
-        let entries = readings
-            .filter_map(|it| self.entry_of(it))
-            .take(CHANGES_MAX);
-        let changes = entries.filter_map(|it| self.replacement(&lines, key, it, &value));
+        let changes = readings.take(CHANGES_MAX);
+        let changes = changes.filter_map(|it| self.replacement(&lines, it, &value));
         let mut changes: Vec<Change> = changes.collect();
         let spelling = self.system.vendor.spelling(self, key);
         let whole = self.value_of(key).map(|found| found.name).or(spelling);
@@ -224,8 +237,10 @@ impl Configuration {
         }
     }
 
-    /// Returns the change that gives an entry another value.
-    fn replacement(&self, lines: &[&str], key: &Key, entry: &Entry, value: &str) -> Option<Change> {
+    /// Returns the change that gives a reading another value.
+    fn replacement(&self, lines: &[&str], found: &Found, value: &str) -> Option<Change> {
+        let key = found.key;
+        let entry = self.entry_of(found)?;
         let line = *lines.get(entry.value_line - 1)?;
         let old = &*entry.value;
         let is_none = entry.form == Form::Code && old == "None";
@@ -253,6 +268,8 @@ impl Configuration {
         let is_quoted = line[..start].ends_with(['"', '\'']);
         let quoted = self.quoted(entry.form, &new);
         let new = if is_quoted { new } else { quoted };
+        let is_plain = |text: &str| self.has_only_names(text, entry);
+        let name = name.filter(|at| is_plain(&line[*at..start]));
         let first = name.map_or(start, |at| match entry.form {
             Form::Json => line[..at].trim_end_matches('"').len(),
             _ => line[..at].trim_end_matches(['-', 'D']).len(),
@@ -262,12 +279,32 @@ impl Configuration {
         let has_closer = is_quoted && is_inside
             || entry.form == Form::Call && line[end..].starts_with(')') && name.is_some();
         let last = line.ceil_char_boundary(end + usize::from(has_closer));
-        if names.is_some() || self.is_alone(entry) && line.len() <= LINE_MAX {
+        let is_short = names.is_some() || self.is_alone(entry) && line.len() <= LINE_MAX;
+        if is_short && is_plain(&line[..start]) && is_plain(&line[end..]) {
             let new = [&line[..start], &new, &line[end..]].concat();
             return Some(Change::instead(entry.value_line, line, new));
         }
         let new = [&line[first..start], &new, &line[end..last]].concat();
-        Some(Change::within(entry.value_line, line, first..last, new))
+        let mut change = Change::within(entry.value_line, line, first..last, new);
+        // A time with a wrong unit was still read as a number or a time.
+        if found.shown().is_none() && found.gap() != Some(Gap::WrongUnit) {
+            change.shown_old = [&line[first..start], HIDDEN, &line[end..last]].concat();
+        }
+        Some(change)
+    }
+
+    /// Returns whether a part of the line of an entry has nothing but signs and names: no other value, and no comment.
+    fn has_only_names(&self, part: &str, entry: &Entry) -> bool {
+        let part = part.replace(&entry.name, " ");
+        let mut words = part.split(|c| !is_of_name(c));
+        words.all(|word| {
+            let word = word.trim_start_matches("-D").trim_matches(['-', '.']);
+            let is_code = entry.form.is_code() && self.is_shown_in_code(word, entry.value_line);
+            word.is_empty()
+                || is_code
+                || self.is_shown(word)
+                || SYNTAX.split(' ').any(|it| it == word)
+        })
     }
 
     /// Returns whether no other setting shares the line of an entry.

@@ -79,6 +79,11 @@ impl Found {
         Gap::of(&self.plain)
     }
 
+    /// Returns its value as it is written, if that is a number, a time or a known word. Any other text can be a secret.
+    pub(crate) fn shown(&self) -> Option<&str> {
+        (self.is_understood() && self.plain != NOT_SHARED).then_some(&self.written)
+    }
+
     /// Returns its value as it was understood, like `700ms`, or the reason why it was not, like `a variable`.
     pub(crate) fn understood(&self) -> String {
         match (self.gap(), &self.value, &*self.plain) {

@@ -1,5 +1,6 @@
 //! The interface between the check and the file of a system.
 
+use std::collections::BTreeSet;
 use std::fmt::Debug;
 use std::panic::RefUnwindSafe;
 use std::sync::OnceLock;
@@ -13,7 +14,7 @@ use super::paste::{Change, Program};
 use super::setup::{Ladder, Setup, Values};
 use super::values::Notation;
 use crate::check::amount::Amount;
-use crate::check::document::{Call, Document, Entry, Form, Handover};
+use crate::check::document::{Call, Document, Entry, Form, Handover, is_of_name};
 use crate::check::figure::Bases;
 
 /// The description of a system. A text that lists words separates them by spaces.
@@ -206,6 +207,7 @@ pub struct System {
     pub(crate) info: Info,
     pub(crate) vendor: &'static dyn Vendor,
     names: OnceLock<Vec<Name>>,
+    words: OnceLock<BTreeSet<&'static str>>,
 }
 
 impl System {
@@ -218,6 +220,7 @@ impl System {
             info,
             vendor,
             names: OnceLock::new(),
+            words: OnceLock::new(),
         }
     }
 
@@ -229,6 +232,26 @@ impl System {
         };
         let all = || self.keys.iter().flat_map(of_key).collect();
         self.names.get_or_init(all).iter().copied()
+    }
+
+    /// Returns whether a name stands in its tables.
+    pub(crate) fn lists(&'static self, name: &str) -> bool {
+        let all = || {
+            let info = &self.info;
+            let lists = [
+                info.words,
+                info.marks,
+                info.harmless,
+                info.peers,
+                info.listens,
+                info.files,
+            ];
+            let lists = lists.iter().chain(info.announced).chain(info.required);
+            let words = lists.flat_map(|&list| list.split(|c| !is_of_name(c)));
+            let settings = self.names().flat_map(|name| [name.whole, name.leaf]);
+            words.chain(settings).collect()
+        };
+        self.words.get_or_init(all).contains(name)
     }
 
     /// Returns the setting with that name, that concept, or that end of a name.

@@ -14,7 +14,7 @@ pub(super) struct Words {
     expects_name: bool,
 }
 
-pub(super) fn is_of_name(c: char) -> bool {
+pub(crate) fn is_of_name(c: char) -> bool {
     c.is_alphanumeric() || ['_', '-', '.'].contains(&c)
 }
 

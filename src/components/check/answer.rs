@@ -204,7 +204,7 @@ fn advice_card(
             <div class="check-change">
                 <strong>{ capital(&change.paste.instruction()) }</strong>
                 if let Some(part) = change.paste.replaced() {
-                    <pre translate="no">{ &part.old }</pre>
+                    <pre translate="no">{ &part.shown_old }</pre>
                     <strong>{ "with" }</strong>
                 }
                 <pre

@@ -75,7 +75,7 @@ pub(super) fn mentions(configuration: &Configuration) -> Vec<MentionRow> {
                 is_understood: false,
                 note,
             },
-            name: unknown.name.clone(),
+            name: unknown.label().to_owned(),
             default: String::new(),
             meaning: "",
         }

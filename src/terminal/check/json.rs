@@ -87,7 +87,7 @@ fn evidence_by_figure(safety: &SafetyCheck, point: Option<usize>) -> Map<String,
 fn setting(pool: &Configuration, found: &Found) -> Value {
     json!({
         "name": found.name,
-        "value": found.written,
+        "value": found.shown(),
         "line": found.line,
         "default": pool.default_of(found.key),
         "concept": found.key.concept.map(|concept| concept.name),
@@ -116,7 +116,7 @@ fn advice(advice: &Advice) -> Value {
         "line": advice.line,
         "place": place,
         "place_line": line,
-        "replaces": replaced.map(|it| json!({ "text": printable(&it.old), "occurrence": it.nth.unwrap_or(0) + 1 })),
+        "replaces": replaced.map(|it| json!({ "text": printable(&it.shown_old), "occurrence": it.nth.unwrap_or(0) + 1 })),
         "reason": advice.reason,
     })
 }

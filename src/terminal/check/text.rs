@@ -97,7 +97,7 @@ pub(super) fn verdict(answer: &Answer, screen: Screen) -> String {
 }
 
 fn change(advice: &Advice) -> String {
-    let old = advice.paste.replaced().map(|it| printable(&it.old));
+    let old = advice.paste.replaced().map(|it| printable(&it.shown_old));
     let old = old.map_or(String::new(), |old| format!("    {old}\nwith\n"));
     let lines = advice.line.lines().map(|line| format!("    {line}\n"));
     let instruction = advice.paste.instruction();

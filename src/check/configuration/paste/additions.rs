@@ -4,7 +4,7 @@ use super::{Change, Program, indentation, name_in};
 use crate::check::configuration::Configuration;
 use crate::check::configuration::names::{Name, before};
 use crate::check::configuration::values::Notation;
-use crate::check::document::{Entry, Form};
+use crate::check::document::{Entry, Form, HIDDEN};
 
 impl Configuration {
     pub(super) fn addition(&self, lines: &[&str], name: Name, value: &str) -> Change {
@@ -60,7 +60,12 @@ impl Configuration {
                 let new = nested(if form == Form::Yaml { Form::Json } else { form }, "");
                 let new = new.lines().map(str::trim).collect::<Vec<_>>().join(" ");
                 let quoted = lead.len()..at + anchor.name.len() + at - lead.len();
-                Change::around(anchor.line, line, quoted, [&format!("{new}, "), ""])
+                let change = Change::around(anchor.line, line, quoted, [&format!("{new}, "), ""]);
+                if self.is_shown(&anchor.name) {
+                    change
+                } else {
+                    change.hiding(&anchor.name, HIDDEN)
+                }
             }
         })
     }

@@ -3,7 +3,7 @@
 use super::{Change, indentation};
 use crate::check::configuration::Configuration;
 use crate::check::configuration::names::Name;
-use crate::check::document::{Entry, Form};
+use crate::check::document::{Entry, Form, without_values};
 
 /// A program, and the setting that is added to it.
 pub(crate) struct Program<'a> {
@@ -75,7 +75,8 @@ impl<'a> Program<'a> {
             Vec::from_iter(new.iter().map(|it| format!("{}{it}", indentation(line)))).join("\n");
 
         match start {
-            0 => Change::instead(1, line, format!("{new}\n{line}")),
+            0 => Change::instead(1, line, format!("{new}\n{line}"))
+                .hiding(line, &without_values(line)),
             _ => Change::above(start + 1, new),
         }
     }
@@ -136,11 +137,14 @@ impl<'a> Program<'a> {
         let assignment = self.assigned("settings.");
         if is_continued {
             let declaration = format!("{declaration} // use this in place of the call below");
-            return Some(self.above_statement(at, &[&declaration, &assignment]));
+            let change = self.above_statement(at, &[&declaration, &assignment]);
+            return Some(change.hiding(call, &without_values(call)));
         }
 
         let new = format!("{start}{declaration}\n{start}{assignment}\n{head}settings{rest}");
-        Some(Change::instead(at + 1, line, new))
+        let change = Change::instead(at + 1, line, new);
+        let hide = |change: Change, part: &str| change.hiding(part, &without_values(part));
+        Some([head, call, rest].into_iter().fold(change, hide))
     }
 
     /// Returns the change that writes the setting in the way of another one that `fits`.

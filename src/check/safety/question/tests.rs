@@ -113,7 +113,7 @@ fn answer(question: &Question) -> Option<String> {
         let values: Vec<_> = keys().map(value).collect();
         // The name of an unknown setting is text of the configuration.
         let unknown = || pool.unknown.iter().filter(|it| it.near.is_none());
-        let is_unknown = |doubt: &Doubt| unknown().any(|it| Some(&it.name) == doubt.name.as_ref());
+        let is_unknown = |doubt: &Doubt| unknown().any(|it| it.name == doubt.name);
         let doubted =
             |doubt: Doubt| keys().position(|key| doubt.is_about(key) && !is_unknown(&doubt));
         let doubts: BTreeSet<_> = pool.doubts().into_iter().map(doubted).collect();

@@ -132,7 +132,10 @@ fn a_change_within_a_line_names_the_text_that_it_replaces() {
         let paste = config.paste("suspicion-mult", Amount::Number(12.0));
         assert_eq!(paste.instruction(), format!("in line 1, {instruction}"));
         let changed = config.pasted(&text, &paste);
-        assert_eq!(paste.replaced().expect("a part").old, "\"probe_interval\"");
+        assert_eq!(
+            paste.replaced().expect("a part").shown_old,
+            "\"probe_interval\""
+        );
         let expected = r#""gossip_lan": {"suspicion_mult": 12, "probe_interval": "9s"}"#;
         assert!(changed.contains(expected), "{changed}");
     }
