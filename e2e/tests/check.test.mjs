@@ -131,6 +131,27 @@ test("check: a pasted file is scrolled to its setting, and a doubtful system can
   await becomes(() => verdict(page), /^These are the defaults: .* The timers fit: /);
 });
 
+test("check: memberlist asks for the rejoin, and Apply states it", async ({ newPage }) => {
+  const page = await check(newPage, "list, err := memberlist.Create(memberlist.DefaultLANConfig())\n");
+  await becomes(() => verdict(page), /^Cannot tell\. A split heals only if/);
+  await set(page, "Rejoin", "never");
+  await rest(page);
+  assert.match(await verdict(page), /Not safe\. A long split never heals/);
+  await button(page, "Apply").click();
+  await becomes(() => verdict(page), /The timers fit: .* rejoins as stated/);
+  assert.equal(await page.getByRole("textbox", { name: "Rejoin" }).inputValue(), "30s");
+  await text(page).fill(CONSUL);
+  await becomes(() => page.getByRole("textbox", { name: "Rejoin" }).count(), 0);
+});
+
+test("check: a file that fits only as Loki's asks for its system", async ({ newPage }) => {
+  const file = "target: ingester\nmemberlist:\n  join_members: [ring]\n  rejoin_interval: 30s\n";
+  const page = await check(newPage, file, { "Longest pause": "50" });
+  await becomes(() => verdict(page), /^Cannot tell\. .*choose the system/);
+  await button(page, "Mimir").click();
+  await becomes(() => verdict(page), /^Not safe\. /);
+});
+
 test("check: a dropped file is read, an example does not lose it, and it fits a phone", async ({ newPage }) => {
   const page = await open(newPage, { path: "?check", viewport: { width: 390, height: 844 } });
   const file = "# A comment that is much longer than the screen of a phone is wide.\r\ncluster-node-timeout 5000\r\n";

@@ -16,7 +16,7 @@ use facts::{STATED, Text};
 pub use keys::{CONCEPTS, Concept, Key};
 pub use mistakes::Warning;
 use mistakes::{BadValue, Severity};
-use names::{Fit, Name};
+use names::{Fit, Name, before};
 pub(crate) use paste::Paste;
 use values::{Gap, LEFT_EMPTY, Notation};
 pub use vendor::System;
@@ -161,7 +161,14 @@ impl Configuration {
     /// Sorts the entries into readings, unknown settings and others.
     fn sort_entries(&mut self, entries: &[Entry]) {
         let system = self.system;
-        let matches: Vec<_> = entries.iter().map(|entry| system.matching(entry)).collect();
+        let is_chart = self.document.is_chart || self.document.code.contains(".Values");
+        let placed = |entry: &Entry| match system.matching(entry)? {
+            (name, Fit::Exact) if !is_chart && self.is_too_deep(entry, name) => {
+                Some((name, Fit::Misplaced))
+            }
+            found => Some(found),
+        };
+        let matches: Vec<_> = entries.iter().map(placed).collect();
         let all = || entries.iter().zip(&matches);
         let is_other = |entry: &Entry| !entry.is_section && !system.is_stated(entry);
         // Sections with other settings belong to a whole file, where no section may be left out.
@@ -185,6 +192,22 @@ impl Configuration {
         let mut listed = BTreeSet::new();
         self.others.retain(|name| listed.insert(name.clone()));
         self.account(&matches);
+    }
+
+    /// Returns whether a setting has all its sections, but inside further ones in which the system does not look for it.
+    fn is_too_deep(&self, entry: &Entry, name: Name) -> bool {
+        let system = self.system;
+        let Some(outer) = before(&entry.path, name.whole).filter(|it| it.ends_with('.')) else {
+            return false;
+        };
+        // A program is followed to its library instead.
+        let is_in_file = !entry.is_loose() && !entry.form.is_code() && !system.info.form.is_code();
+        let is_wrapped = self.document.is_deployment && !entry.is_embedded;
+        // A chart has the values of another under the name of that.
+        let first = outer.split('.').next().unwrap_or_default();
+        let is_of_chart =
+            entry.form == Form::Yaml && self.document.is_parsed && system.info.is_called(first);
+        is_in_file && !is_wrapped && !is_of_chart && !system.vendor.reads_inside(name, outer)
     }
 
     /// Finds what is not understood in a program, and sorts the calls that are no known settings into unknown settings and others.

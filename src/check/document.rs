@@ -9,9 +9,6 @@ mod comments;
 mod handover;
 mod helper;
 mod keys;
-mod lists;
-mod loops;
-mod periods;
 mod programs;
 mod statements;
 mod templates;
@@ -22,9 +19,7 @@ mod yaml;
 
 pub(crate) use handover::{Handover, OtherCode, Unclear};
 pub(crate) use keys::{HIDDEN, without_values};
-pub(crate) use loops::{are_plain_loops_uncalled, may_repeat, plain_loops};
-pub(crate) use periods::{misleading_tickers, pauses_of_plain_loops};
-pub(crate) use programs::{Call, calls, options, written_names};
+pub(crate) use programs::{Call, options, written_names};
 pub(crate) use words::{is_of_name, is_variable_name};
 
 /// The most settings in a configuration, counting those that YAML's aliases repeat. Large Helm charts have a few thousand.
@@ -165,6 +160,8 @@ pub(crate) struct Document {
     pub(crate) entries: Vec<Entry>,
     pub(crate) comments: BTreeMap<usize, Vec<String>>,
     pub(crate) is_chart: bool,
+    /// Whether it is a Compose file or a manifest of Kubernetes.
+    pub(crate) is_deployment: bool,
     pub(crate) is_code: bool,
     /// Whether the parser of a language has accepted it.
     pub(crate) is_parsed: bool,
@@ -236,6 +233,8 @@ impl Document {
         }
         document.pair_variables();
         document.resolve_constants();
+        let mut paths = document.entries.iter().map(|it| &*it.path);
+        document.is_deployment = paths.any(|it| ["apiVersion", "kind", "services"].contains(&it));
         document.is_chart = document.has_values_of_chart();
         document.text = text;
         Some(document)
@@ -287,6 +286,22 @@ impl Document {
         if !self.is_full() {
             self.entries.push(entry);
         }
+    }
+
+    /// Forgets some settings, and the lines that have no other. Returns the first line of one.
+    pub(crate) fn forget(&mut self, is_ignored: impl Fn(&Entry) -> bool) -> Option<usize> {
+        let ignored = self
+            .entries
+            .extract_if(.., |it| !it.is_section && is_ignored(it));
+        let mut lines = BTreeSet::from_iter(ignored.map(|it| it.line));
+        let first = *lines.first()?;
+        for entry in self.entries.iter().filter(|it| !it.is_section) {
+            lines.remove(&entry.line);
+        }
+        let all = (1..).zip(self.code.split_inclusive('\n'));
+        let kept = all.map(|(line, text)| if lines.contains(&line) { "\n" } else { text });
+        self.code = kept.collect();
+        Some(first)
     }
 
     fn is_full(&self) -> bool {

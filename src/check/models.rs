@@ -37,6 +37,47 @@ pub struct Conditions {
     pub loss: u32,
     /// The longest pause of a node, such as a garbage collection.
     pub pause: Span,
+    /// How often the program joins its seed nodes again, if that is stated. It counts only for a library that leaves this to its caller.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rejoin: Option<Rejoin>,
+}
+
+/// The time between two calls with which a program joins its seed nodes again; zero if it never does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Rejoin(pub(crate) Span);
+
+impl Rejoin {
+    pub(crate) const NEVER: Self = Self(Span::ZERO);
+
+    /// Reads `30s` or `never`.
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
+        if text.eq_ignore_ascii_case("never") {
+            return Ok(Self::NEVER);
+        }
+        // Zero could mean "never" or "without a pause".
+        let period = Span::parse(text).ok().filter(|it| *it > Span::ZERO);
+        let why = || "write a time above 0, like 30s, or never".to_owned();
+        period.map(Self).ok_or_else(why)
+    }
+
+    pub(crate) fn from_millis(millis: f64) -> Self {
+        Self(Span::from_micros((millis * 1e3).round() as u64))
+    }
+
+    pub(crate) fn millis(self) -> f64 {
+        self.0.as_micros() as f64 / 1e3
+    }
+}
+
+impl std::fmt::Display for Rejoin {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        if *self == Self::NEVER {
+            f.write_str("never")
+        } else {
+            write!(f, "{}", self.0)
+        }
+    }
 }
 
 impl Conditions {
@@ -78,6 +119,7 @@ impl Default for Conditions {
             latency: Span::from_millis(1),
             loss: 0,
             pause: Span::from_secs(2),
+            rejoin: None,
         }
     }
 }

@@ -13,6 +13,7 @@ use crate::check::answer::Evidence;
 use crate::check::configuration::Configuration;
 use crate::check::configuration::setup::Setup;
 use crate::check::figure::{Bases, Basis, Figure};
+pub(crate) use crate::check::models::Rejoin;
 pub use crate::check::models::{Conditions, Fault, SafetyOutcome};
 use crate::check::models::{Model, Run};
 use crate::experiments::job::JobSpec;
@@ -169,7 +170,8 @@ impl SafetyCheck {
         }
         let pools = self.pools.iter();
         let firsts = pools.flat_map(|pool| [pool.yours, pool.resized, pool.default]);
-        let firsts = firsts.flatten().count();
+        let rivals = self.pools.iter().flat_map(|pool| &pool.rivals);
+        let firsts = firsts.chain(rivals.map(|it| it.yours)).flatten().count();
         let next = self.results.len();
         let has_more = |pool: &&PoolPlan| pool.candidates.last() >= Some(&next);
         let mut open = self.pools.iter().filter(has_more);

@@ -38,6 +38,17 @@ pub static SYSTEMS: LazyLock<Vec<System>> = LazyLock::new(|| {
     all.map(System::of).into()
 });
 
+/// Returns the names by which a system can be chosen: that of each, and those of its products.
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+pub(crate) fn choices() -> impl Iterator<Item = &'static str> {
+    let names = |it: &'static System| {
+        [it.name]
+            .into_iter()
+            .chain(it.info.products.iter().copied())
+    };
+    SYSTEMS.iter().flat_map(names)
+}
+
 /// The second system takes the files of the first, so that only its own marks or the comments tell them apart.
 const DERIVED: [&dyn Vendor; 2] = [&cassandra::Cassandra, &scylla::Scylla];
 

@@ -35,6 +35,10 @@ pub(crate) fn check_page(
         .read
         .as_ref()
         .map(|configuration| configuration.system.name);
+    let asks_rejoin = state
+        .read
+        .as_ref()
+        .is_some_and(|it| it.system.asked_rejoin().is_some());
     html! {
         <div class="check">
             <h2 class="unseen">{ "Is my setting safe?" }</h2>
@@ -43,6 +47,7 @@ pub(crate) fn check_page(
                 question={question.clone()}
                 {detection_goal}
                 detected_system={system_name}
+                {asks_rejoin}
                 marks={reading::marks(&mentions)}
             />
             <section class="check-answer" aria-label="Answer">

@@ -9,6 +9,7 @@ use super::sweep::Shard;
 use crate::base::rng::Seed;
 use crate::base::text::{nearest, printable};
 use crate::base::time::{SimTime, Span};
+use crate::check::safety::Rejoin;
 use crate::check::systems::SYSTEMS;
 use crate::command::{GRAMMAR, Moment, Variation, variation};
 use crate::search::{DEFAULT_RUNS, Faults, RUNS_MAX};
@@ -273,6 +274,7 @@ Examples:
   watercooler check consul.hcl --nodes 50 --loss 1%
   watercooler check akka.conf --pause 10s --json
   watercooler check redis.conf --detect-within 10s
+  watercooler check main.go --rejoin 30s
   watercooler check flags.txt --system alertmanager
   watercooler check consul.hcl --link    put the link after the # of the page's address"
 )]
@@ -289,12 +291,15 @@ pub(super) struct CheckArguments {
     /// The time that a message takes on average
     #[arg(long, value_name = "TIME", default_value = "1ms", value_parser = span)]
     pub(super) latency: Span,
-    /// The share of messages that are lost; 1 is 1% too
+    /// The share of messages that are lost, like 0.5%; 1 is 1% too
     #[arg(long, value_name = "PERCENT", default_value = "0%", value_parser = share)]
     pub(super) loss: u32,
     /// The longest pause of a node, such as a garbage collection
     #[arg(long, value_name = "TIME", default_value = "2s", value_parser = span)]
     pub(super) pause: Span,
+    /// For memberlist in Go: how often your program calls Join with its seed nodes again, which decides whether a split heals
+    #[arg(long, value_name = "TIME|never", value_parser = Rejoin::parse)]
+    pub(super) rejoin: Option<Rejoin>,
     /// Also require that nine of ten crashes are noticed within this time, and get advice for it
     #[arg(long, value_name = "TIME", value_parser = span, conflicts_with = "link")]
     pub(super) detect_within: Option<Span>,
@@ -369,6 +374,13 @@ fn span(text: &str) -> Result<Span, String> {
 /// Reads a percentage as parts per million.
 fn share(text: &str) -> Result<u32, String> {
     let number = text.trim_end_matches('%').parse::<f64>().ok();
+    // Our own CSV and JSON write 40% as 0.4.
+    if let Some(bare) = number.filter(|it| 0.0 < *it && *it < 1.0 && !text.ends_with('%')) {
+        let percent = (bare * 1e6).round() / 1e4;
+        return Err(format!(
+            "it can mean two shares; write {bare}% or {percent}%"
+        ));
+    }
     let share = number.filter(|percent| (0.0..=100.0).contains(percent));
     let share = share.map(|percent| (percent * 1e4).round() as u32);
     share.ok_or_else(|| "write it like 1%, from 0% to 100%".to_owned())

@@ -32,12 +32,19 @@ fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool,
         latency: arguments.latency,
         loss: arguments.loss,
         pause: arguments.pause,
+        rejoin: arguments.rejoin,
     };
     arguments.nodes.map_or(given.sized(), |_| given).check()?;
     let file = input::read_alone(&arguments.file)?;
     let text = file.text()?.text;
     let of_file = |why: String| format!("{}: {why}", file.name);
     let configuration = Configuration::read(&text, arguments.system.as_deref()).map_err(of_file)?;
+    if given.rejoin.is_some() && configuration.system.asked_rejoin().is_none() {
+        let system = configuration.system.name;
+        return Err(of_file(format!(
+            "--rejoin is only for memberlist in Go, and this configures {system}; leave it out"
+        )));
+    }
     if arguments.link {
         let system = arguments.system.clone();
         let question = Question {

@@ -9,7 +9,7 @@ use super::keys::{Quirk, Role, accepted, ends};
 use super::mistakes::Severity;
 use super::names::{Fit, Name};
 use super::values::Gap;
-use super::{Configuration, Found, Key, System};
+use super::{Configuration, Found, Key, Recognised, System};
 use crate::base::sort;
 use crate::base::text::joined;
 use crate::check::amount::{Amount, write_time};
@@ -78,6 +78,11 @@ impl Doubt {
         !is_of_code && key.names.iter().any(|it| self.name.as_deref() == Some(it))
     }
 
+    /// Returns a doubt that the question has to settle, and no line of the text.
+    pub(crate) fn of_question(sentence: &str) -> Self {
+        Self::new(None, sentence)
+    }
+
     /// Returns the doubt about a piece of a configuration that leaves out `what`.
     pub(crate) fn left_out(what: &str) -> Self {
         let why = format!("it is only a piece, and a chart or another file may set {what}");
@@ -143,6 +148,41 @@ impl Configuration {
     pub(crate) fn possible_systems(&self) -> impl Iterator<Item = &'static System> {
         let all = [self.system].into_iter().chain(self.rival);
         all.filter(|_| self.has(&DOUBTFUL_SYSTEM))
+    }
+
+    /// Returns the products to choose from, if the text does not tell which one it configures.
+    pub(crate) fn possible_products(&self) -> &'static [&'static str] {
+        let is_open = self.system.vendor.is_product_open(self);
+        if is_open {
+            self.system.info.products
+        } else {
+            &[]
+        }
+    }
+
+    /// Returns it as the configuration of each further product that it can be for, with the name of that.
+    pub(crate) fn as_other_products(&self) -> Vec<(&'static str, Self)> {
+        let read = |name: &&'static str| {
+            let recognised = Recognised {
+                system: self.system,
+                chosen: Some(name),
+                is_doubtful: false,
+                is_mention: false,
+                rival: None,
+            };
+            (*name, Self::of(&self.document, recognised))
+        };
+        // A further doubt shows a section or a target that this product does not have.
+        let doubts = self.doubts_about_whole();
+        let others = self.possible_products().iter().skip(1).map(read);
+        others
+            .filter(|(_, other)| {
+                other
+                    .doubts_about_whole()
+                    .iter()
+                    .all(|it| doubts.contains(it))
+            })
+            .collect()
     }
 
     /// Returns everything in the text that forbids the answer "safe".
@@ -347,12 +387,19 @@ impl Configuration {
                 )
             }
             Gap::Variable => "comes from a variable; put in its value".into(),
-            Gap::Conditional => self
-                .system
-                .vendor
-                .why_conditional(key)
-                .unwrap_or("depends on a condition; keep only the branch that applies")
-                .into(),
+            Gap::Conditional => "depends on a condition; keep only the branch that applies".into(),
+            Gap::Misplaced
+                if sections.is_empty()
+                    || self
+                        .entry_of(found)
+                        .is_some_and(|it| it.path.ends_with(name)) =>
+            {
+                let name = Name::new(key, name, self.system.row(key).section);
+                let path = self.system.vendor.path(self, name).join(".");
+                format!(
+                    "stands inside a section where it is not read; write it as {path}, with no section around that"
+                )
+            }
             Gap::Misplaced => {
                 format!("is outside {sections}; move it there if it is meant for gossip")
             }

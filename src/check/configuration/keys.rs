@@ -92,6 +92,8 @@ pub(crate) enum Role {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Quirk {
     Fixed,
+    /// No text sets it: it is the [`Rejoin`](crate::check::models::Rejoin) of the question.
+    Asked,
     /// A time that is written as a number in the unit of its default.
     Bare,
     /// Such a time that the system reads after its start, or only in some modes. A wrong one proves no refusal.
@@ -165,7 +167,7 @@ impl Row {
             usual: self.default_in(profile),
             concept: CONCEPTS.iter().find(|it| it.name == self.meaning),
             note: self.meaning,
-            is_fixed: self.has(Quirk::Fixed),
+            is_fixed: self.has(Quirk::Fixed) || self.has(Quirk::Asked),
         }
     }
 

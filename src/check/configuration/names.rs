@@ -186,11 +186,12 @@ impl System {
         }
         // A chart fills a section from a value with another name.
         let is_filled = self.in_section(entry) == Some(name.leaf) && !name.sections().contains('.');
+        let is_tail = before(name.sections(), rest.trim_end_matches('.')).is_some();
         let fit = match exact {
             _ if !is_loose && is_misspelt(entry, name) => Fit::Misspelt,
             Some(_) => Fit::Exact,
             None if !is_whole || is_filled => Fit::Exact,
-            None if rest.is_empty() || before(name.sections(), rest).is_some() => Fit::Partial,
+            None if rest.is_empty() || is_tail => Fit::Partial,
             None if name.is_distinct() => Fit::Misplaced,
             None => Fit::Foreign,
         };

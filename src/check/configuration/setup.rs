@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Configuration;
 use crate::check::amount::{Amount, write_time};
-use crate::check::models::{Conditions, Model, Room, Updates};
+use crate::check::models::{Conditions, Model, Rejoin, Room, Updates};
 use crate::check::words::time;
 use crate::protocol::ProtocolConfig;
 
@@ -105,6 +105,9 @@ impl<'a> Values<'a> {
             (Some(amount), _) => amount.clone(),
             (_, Some((Amount::Word(it), key))) => Amount::read(system.row(key).default_in(it)),
             _ if let Some(key) = fixed.filter(|_| self.is_default) => Amount::read(key.usual),
+            _ if fixed.is_some() && fixed == system.asked_rejoin() => {
+                Amount::Time(self.given.rejoin.map_or(0.0, Rejoin::millis))
+            }
             _ if self.is_default => self.config.default_amount(name),
             _ => self.config.amount(name),
         }
@@ -309,12 +312,12 @@ pub(crate) struct Setup {
     pub(crate) method: Vec<String>,
     #[serde(skip)]
     pub(crate) cures: Vec<Cure>,
-    /// Whether the program may already do what the cures advise, in a form that is not read.
+    /// What the question has to state before anything can be said about a split, without a full stop.
     #[serde(skip)]
-    pub(crate) may_be_cured: bool,
+    pub(crate) open_split: Option<&'static str>,
     /// What has to hold for a split to heal, although the text cannot prove it, to follow "if".
     #[serde(skip)]
-    pub(crate) healing_condition: Option<String>,
+    pub(crate) healing_condition: Option<&'static str>,
 }
 
 impl Setup {
@@ -337,7 +340,7 @@ impl Setup {
             notes: Vec::new(),
             method: Vec::new(),
             cures: Vec::new(),
-            may_be_cured: false,
+            open_split: None,
             healing_condition: None,
         }
     }

@@ -7,7 +7,7 @@ use std::sync::OnceLock;
 
 use super::Configuration;
 use super::facts::{Fact, Text};
-use super::keys::{Key, Row};
+use super::keys::{Key, Quirk, Row};
 use super::mistakes::{BadValue, Rule};
 use super::names::Name;
 use super::paste::{Change, Program};
@@ -24,6 +24,8 @@ pub(crate) struct Info {
     pub(crate) name: &'static str,
     /// The words by which `--system` and configurations call it. Pools and profiles of one product share the first.
     pub(crate) words: &'static str,
+    /// The programs that share its settings but not their defaults. The first is taken if the text does not tell.
+    pub(crate) products: &'static [&'static str],
     /// The name of its pool, if one file also configures another pool of the product.
     pub(crate) pool: Option<&'static str>,
     /// The profile whose defaults it has, if the table has several.
@@ -122,9 +124,14 @@ pub(crate) trait Vendor: Debug + Sync + RefUnwindSafe {
         Vec::new()
     }
 
-    /// Returns what is wrong with a setting under a condition, and what to do, if it is not enough to paste one branch.
-    fn why_conditional(&self, _: &Key) -> Option<&'static str> {
-        None
+    /// Returns whether the system reads a setting inside these `outer` sections, each of which ends with a dot.
+    fn reads_inside(&self, _: Name, _outer: &str) -> bool {
+        false
+    }
+
+    /// Returns whether the text leaves open which of its [products](Info::products) it configures.
+    fn is_product_open(&self, _: &Configuration) -> bool {
+        false
     }
 
     /// Returns whether an entry only looks as if it stood in one of its [sections](Info::sections).
@@ -262,6 +269,11 @@ impl System {
             .find(|key| key.names.contains(&name))
             .or_else(|| keys().find(|key| key.concept.is_some_and(|it| it.name == name)))
             .or_else(|| keys().find(|key| key.names.iter().any(ends)))
+    }
+
+    /// Returns the setting that the question has to state, if the library leaves it to its caller to join again.
+    pub(crate) fn asked_rejoin(&self) -> Option<&Key> {
+        self.keys.iter().find(|key| self.row(key).has(Quirk::Asked))
     }
 
     pub(crate) fn row(&self, key: &Key) -> &'static Row {

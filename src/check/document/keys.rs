@@ -66,6 +66,7 @@ impl Document {
         let mut value_indent = None;
         let mut open_lists = 0;
         let mut last_word = "";
+        let mut is_yaml = false;
         for (line, unquoted) in self.code.lines().zip(&self.unquoted) {
             let text = line.trim();
             let indent = line.len() - line.trim_start().len();
@@ -85,7 +86,11 @@ impl Document {
             };
             settings.extend(setting.filter(|_| !is_continued && element == text));
 
-            let is_command = setting.is_none_or(|(_, it, _)| it == Separator::Space);
+            // In YAML, a command is a value.
+            is_yaml |= setting.is_some_and(|(_, it, _)| it == Separator::Colon) || element != text;
+            let is_command = !is_yaml
+                && open_lists == 0
+                && setting.is_none_or(|(_, it, _)| it == Separator::Space);
             for word in unquoted.split_whitespace() {
                 let is_value = last_word.starts_with('-') && !last_word.contains('=');
                 let flag = word.strip_prefix("--").filter(|_| is_command && !is_value);

@@ -54,7 +54,7 @@ pub(super) fn constant(text: &str, is_among_constants: bool) -> Option<(&str, &s
 }
 
 /// Returns the calls with an argument in a line of code: `.mesh_n(3)`, and `set("name", "5")` under the name in it.
-pub(crate) fn calls(text: &str) -> Vec<(&str, &str)> {
+pub(super) fn calls(text: &str) -> Vec<(&str, &str)> {
     let mut found = Vec::new();
     let mut open = Vec::new();
     for (at, mark) in text.match_indices(['(', ')']) {

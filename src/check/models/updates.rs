@@ -261,6 +261,7 @@ mod tests {
             latency: Span::from_micros(1_000),
             loss,
             pause: Span::from_secs(2),
+            rejoin: None,
         };
         Draws::of(given, 0)
     }

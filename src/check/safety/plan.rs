@@ -33,6 +33,11 @@ pub(crate) struct PoolPlan {
     pub(super) yours: Option<usize>,
     /// The user's values in a cluster of another size, if the size is assumed.
     pub(super) resized: Option<usize>,
+    /// The user's values in each further product that the text can be for.
+    pub(super) rivals: Vec<Self>,
+    /// The product whose defaults the figures have, if there are such others.
+    #[serde(skip)]
+    pub(super) product: &'static str,
     /// `None` if they make no difference to the user's values.
     pub(super) default: Option<usize>,
     pub(super) candidates: Vec<usize>,
@@ -133,7 +138,7 @@ impl<'a> Planner<'a> {
             fixes.push(Advice::new(paste, "This mends only the known error."));
         }
         let setup = values.with(&base).setup();
-        let may_be_cured = setup.as_ref().is_ok_and(|it| it.may_be_cured);
+        let may_be_cured = setup.as_ref().is_ok_and(|it| it.open_split.is_some());
         for cure in setup.map(|it| it.cures).unwrap_or_default() {
             let paste = config.paste(cure.name, cure.value);
             base.push((cure.name, paste.amount.clone()));
@@ -190,6 +195,7 @@ impl<'a> Planner<'a> {
     fn findings(&self) -> Findings {
         let config = self.config;
         let doubts = self.config.doubts();
+        let open_split = self.yours.as_ref().ok().and_then(|it| it.open_split);
         let mistakes = config.mistakes().into_iter();
         let cautions = mistakes.filter(|it| it.severity == Severity::Caution);
         Findings {
@@ -200,12 +206,15 @@ impl<'a> Planner<'a> {
             is_bare: config.all_left_out().is_some_and(|it| doubts == [it]),
             times_in_doubt: self.are_times_in_doubt(&doubts),
             split_in_doubt: match self.yours.as_ref().map_or(&[][..], |it| &it.cures) {
+                _ if open_split.is_some() => true,
                 [] => !doubts.is_empty(),
-                _ if self.yours.as_ref().is_ok_and(|it| it.may_be_cured) => true,
                 cures => !cures.iter().all(|cure| is_settled(config, cure.name)),
             },
             fixes: self.fixes.clone(),
-            doubts,
+            doubts: doubts
+                .into_iter()
+                .chain(open_split.map(Doubt::of_question))
+                .collect(),
         }
     }
 
@@ -263,6 +272,14 @@ impl<'a> Planner<'a> {
     }
 }
 
+impl Conditions {
+    /// Returns them without what means nothing for a system. The page keeps its fields when the text changes.
+    pub(super) fn about(self, system: &System) -> Self {
+        let rejoin = self.rejoin.filter(|_| system.asked_rejoin().is_some());
+        Self { rejoin, ..self }
+    }
+}
+
 impl SafetyCheck {
     /// Returns the check of a configuration, even if nothing of it can be modelled. It fails too if crashes are not noticed within
     /// `detect_within`. The number of nodes can be [`Conditions::ANY_SIZE`].
@@ -275,7 +292,7 @@ impl SafetyCheck {
         detect_within: Option<Span>,
     ) -> Result<Self, String> {
         let is_size_assumed = given.nodes == Conditions::ANY_SIZE;
-        let given = given.sized();
+        let given = given.sized().about(config.system);
         given.check()?;
         let within = detect_within.map(Span::as_secs_f64);
         let pool = |system: &System| config.pools().find(|it| std::ptr::eq(it.system, system));
@@ -336,6 +353,7 @@ impl SafetyCheck {
                     .among(planner.other_size())
                     .filter(|_| is_size_assumed),
             );
+            self.add_rivals(pool, planner);
             self.pools[pool].default = self.add(planner.defaults());
             let fixed = planner.with(&Changes::new());
             self.pools[pool].has_fixes = fixed.is_some();
@@ -348,6 +366,24 @@ impl SafetyCheck {
                 let point = self.add(queue.next());
                 self.pools[pool].candidates.extend(point);
             }
+        }
+    }
+
+    fn add_rivals(&mut self, pool: usize, planner: &Planner<'_>) {
+        if planner.yours.is_err() {
+            return;
+        }
+        for (product, config) in planner.config.as_other_products() {
+            let rival = Planner::new(&config, self.given, self.within_secs());
+            let rival = PoolPlan {
+                product,
+                refusal: rival.yours.clone().err(),
+                yours: self.add(rival.among(self.given.nodes)),
+                findings: rival.findings(),
+                ..PoolPlan::default()
+            };
+            self.pools[pool].product = planner.config.possible_products()[0];
+            self.pools[pool].rivals.push(rival);
         }
     }
 

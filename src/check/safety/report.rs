@@ -463,7 +463,9 @@ impl SafetyCheck {
         // Otherwise the verdict says so.
         if let (Split::Stays(why), true) = (
             &yours.setup.split,
-            findings.split_in_doubt && yours.figures.failing.is_some() && !yours.setup.may_be_cured,
+            findings.split_in_doubt
+                && yours.figures.failing.is_some()
+                && yours.setup.open_split.is_none(),
         ) {
             all.push(format!(
                 "With what was read, a long split never heals: {why}."

@@ -12,6 +12,7 @@ mod advice;
 mod cases;
 mod figures;
 mod joins;
+mod places;
 mod timers;
 
 const RESOLVER: &str =
@@ -21,7 +22,16 @@ fn among(nodes: u32, pause: f64) -> Conditions {
     Conditions {
         nodes,
         pause: Span::from_millis((pause * 1e3) as u64),
+        rejoin: Some(Rejoin::NEVER),
         ..Conditions::default()
+    }
+}
+
+fn rejoining(nodes: u32, pause: f64, rejoin: &str) -> Conditions {
+    let rejoin = Rejoin::parse(rejoin).ok();
+    Conditions {
+        rejoin,
+        ..among(nodes, pause)
     }
 }
 

@@ -29,8 +29,30 @@ impl Verdict {
 }
 
 impl SafetyCheck {
-    /// Returns the verdict on a pool. If its size is assumed, that of a cluster of another size has to be the same.
+    /// Returns the verdict on a pool. If the text can be for several products, all have to get the same.
     pub(super) fn judge(&self, plan: &PoolPlan) -> Judgement {
+        let yours = self.judge_product(plan);
+        let rivals = plan.rivals.iter().map(|it| (it, self.judge_product(it)));
+        let differing = rivals.filter(|(_, it)| it.verdict != yours.verdict);
+        let first = differing.min_by_key(|(_, it)| (it.verdict != Running, it.verdict));
+        match first.filter(|_| matches!(yours.verdict, Safe | Unsafe)) {
+            None => yours,
+            Some((_, other)) if other.verdict == Running => other,
+            Some((rival, other)) => {
+                let both = [(plan, &yours), (rival, &other)].map(|(plan, it)| match it.verdict {
+                    Safe => format!("for {} nothing fails", plan.product),
+                    _ => format!("for {}, {}", plan.product, it.why),
+                });
+                Unknown.because(format!(
+                    "the text does not tell its system, and that decides: {}; choose the system",
+                    both.join(", but ")
+                ))
+            }
+        }
+    }
+
+    /// Returns the verdict on a pool of one product. If its size is assumed, that of a cluster of another size has to be the same.
+    fn judge_product(&self, plan: &PoolPlan) -> Judgement {
         let judge = |point| match self.tried(Some(point)) {
             Some(tried) => tried.judge(&plan.findings),
             None if self.is_abandoned() => Unknown.because("other runs were too much work"),
@@ -155,6 +177,13 @@ impl Tried<'_> {
             )
         } else if figures.is_inconclusive {
             INCONCLUSIVE.into()
+        } else if let Model::Deadline(deadline) = &self.setup.model
+            && figures.most_updated > Some(deadline.grace)
+        {
+            format!(
+                "heartbeats travel by gossip, and more than one in ten is so slow that a healthy node may be {dead}; check the \
+                interval, the fanout and the retransmissions of the gossip"
+            )
         } else if self.check.is_about_news && self.check.detect_within.is_some() {
             "these nodes do not watch each other, so no time can be asked for noticing a crash; leave it out".into()
         } else {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::prelude::*;
+use crate::check::configuration::facts::STATED;
 
 const KEYS: &[Row] = keys! {
     ["cluster.failure-detector."]
@@ -54,9 +55,11 @@ const CLUSTER: Fact = fact("has-a-cluster", Holds(has_cluster));
 const DOWNING: Fact = fact("has-a-downing-provider", Holds(has_provider));
 const WRONG_PACKAGE: Fact = fact("provider-is-of-the-other", Holds(has_wrong_package));
 const DOWNS_AT_ONCE: Fact = fact("downs-at-once", Holds(downs_at_once));
+/// The first line whose path repeats the name of the library. [`Akka::read_idioms`] states it.
+const DOUBLED: Fact = fact("doubled-prefix-in-line", Number(&[]));
 #[rustfmt::skip]
 const FACTS: &[Fact] = &[
-    CLUSTER, DOWNING, WRONG_PACKAGE, DOWNS_AT_ONCE,
+    CLUSTER, DOWNING, WRONG_PACKAGE, DOWNS_AT_ONCE, DOUBLED,
     fact("is-for-dotnet", NoCluster(|text| text.has("dot-netty") || text.has(", Akka."), "it configures Akka.NET, \
         which has defaults of its own and no model here; test it in a real cluster")),
     fact("does-not-gossip", NoCluster(lacks_cluster, "nothing in it configures a cluster; paste the file with the section akka.cluster")),
@@ -98,7 +101,13 @@ impl Vendor for Akka {
                 run-coordinated-* app-version log-* jmx debug periodic-tasks-* publish-stats-interval use-dispatcher reduce-gossip-* \
                 configuration-compatibility-check cross-data-center-* quorum-size lease-name acquire-lease-* release-after",
             facts: FACTS,
-            rules: &[wrong_package, lacks_lease, lacks_resolver, hasty_resolver],
+            rules: &[
+                wrong_package,
+                lacks_lease,
+                lacks_resolver,
+                hasty_resolver,
+                doubled_prefix,
+            ],
             announced: &["canonical.hostname netty.tcp.hostname"],
             form: Form::Assigned,
             notation: Notation::Hocon,
@@ -176,6 +185,28 @@ impl Vendor for Akka {
         }
     }
 
+    fn reads_inside(&self, _: Name, outer: &str) -> bool {
+        ["akka.", "pekko."].contains(&outer)
+    }
+
+    /// Leaves out the settings with a doubled prefix, as the libraries do.
+    fn read_idioms(&self, document: &mut Document) {
+        // The values of a chart can have a section with the name of the library around its settings.
+        let is_parsed = document.is_parsed;
+        let is_ignored =
+            |it: &Entry| has_doubled_prefix(it) && !(is_parsed && it.form == Form::Yaml);
+        if let Some(line) = document.forget(is_ignored) {
+            let name = format!("{STATED}{}", DOUBLED.name);
+            document.add(Entry::new(
+                "",
+                &name,
+                &line.to_string(),
+                line,
+                Form::Assigned,
+            ));
+        }
+    }
+
     /// The keys of serializers and loggers are the names of classes.
     fn is_outside(&self, entry: &Entry) -> bool {
         entry.path.contains(char::is_uppercase)
@@ -224,6 +255,35 @@ impl Vendor for Akka {
     }
 }
 
+/// Returns whether a setting has its whole path, although it stands inside a section of the library.
+fn has_doubled_prefix(entry: &Entry) -> bool {
+    let Some((library @ ("akka" | "pekko"), inner)) = entry.path.split_once('.') else {
+        return false;
+    };
+    let starts = |path: &str| {
+        ["cluster.", "actor.", "remote."]
+            .iter()
+            .any(|it| path.starts_with(it))
+    };
+    let repeated = inner.split_once(&format!("{library}."));
+    let is_repeated = |(outer, rest): (&str, &str)| {
+        (outer.is_empty() || starts(outer) && outer.ends_with('.')) && starts(rest)
+    };
+    !Akka.is_outside(entry) && repeated.is_some_and(is_repeated)
+}
+
+fn doubled_prefix(config: &Configuration) -> Option<Mistake> {
+    let line = config.number_of(&DOUBLED)?;
+    let sentence = format!(
+        "line {line} of the file repeats the prefix of its section, as in akka.akka.cluster, and such a setting is not read; \
+        remove the prefix there"
+    );
+    Some(caution(
+        sentence,
+        "github.com/lightbend/config/blob/main/HOCON.md",
+    ))
+}
+
 fn is_pekko(config: &Configuration) -> bool {
     let mut entries = config.document.entries.iter();
     entries.any(|it| it.after("pekko.").is_some())
@@ -244,12 +304,17 @@ fn weigh_patience(stable: f64, setup: &mut Setup) {
             "stable-after {stable} is too short: for {size} nodes the manual recommends at least {least}, or both sides of a split may \
              be downed"
         ));
-        let why =
-            "This mends only a split: the resolver then waits until up to 100 nodes see the same.";
-        setup.cure("stable-after", Amount::Time(20e3), why);
+    } else if nodes >= 1_000 && stable < 30.0 {
+        let flaw = "is too short: for 1,000 nodes the manual recommends at least 30 s, or both sides of a split may be downed";
+        setup.flaw = Some(format!("stable-after {} {flaw}", write_time(stable * 1e3)));
     } else if nodes > 100 && stable < 30.0 {
         let note = "For 1,000 nodes the manual asks for a stable-after of 30 s.";
         setup.notes.push(note.to_owned());
+    }
+    if setup.flaw.is_some() {
+        let why = "This mends only a split: the resolver then waits until all nodes see the same.";
+        let enough = if nodes >= 1_000 { 30e3 } else { 20e3 };
+        setup.cure("stable-after", Amount::Time(enough), why);
     }
 }
 

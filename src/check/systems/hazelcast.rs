@@ -107,6 +107,11 @@ impl Vendor for Hazelcast {
         if has_code { Form::Call } else { in_file }
     }
 
+    /// Spring and the operator have the properties in sections of their own.
+    fn reads_inside(&self, _: Name, outer: &str) -> bool {
+        outer.ends_with("properties.")
+    }
+
     fn path(&self, _: &Configuration, name: Name) -> Vec<&'static str> {
         vec!["hazelcast", "properties", name.whole]
     }

@@ -82,6 +82,10 @@ const PRODUCTS: [(&str, &str); 3] = [
 const OUTERMOST: &str = "server common ingester live_store distributor compactor ruler store_gateway index_gateway query_scheduler \
     metrics_generator querier storage limits_config";
 
+/// The sections that have the timers of the ring that takes the writes.
+const WRITERS_RINGS: &str =
+    "ingester.lifecycler ingester.lifecycler.ring ingester.ring common.ring live_store.ring";
+
 const RELEASE: Release = Release {
     program: "Loki 3.7, like Mimir and Tempo,",
     source: "github.com/grafana/loki/blob/v3.7.6/pkg/util/cfg/files.go",
@@ -123,6 +127,7 @@ impl Vendor for Loki {
         Info {
             name: "Loki, Mimir, Tempo",
             words: "loki mimir tempo",
+            products: &["Loki", "Mimir", "Tempo"],
             protocol: "mail over memberlist",
             marks: "memberlist:, join_members, memberlist.join, kvstore, abort_if_cluster_join_fails, grafana/loki, grafana/mimir, \
                 grafana/tempo, extraMemberlistConfig, ~loki, ~mimir, ~tempo, ~ingester, ~ring",
@@ -165,9 +170,8 @@ impl Vendor for Loki {
         let mut setup = Setup::new(values, model, &format!("marked unhealthy {scope}"));
         setup.flaw = rings::paused_in_unlisted_ring(values);
         setup.doubt = late_handshake(values).or_else(|| ring.doubt(values));
-        if self.title(values.config) == values.config.system.name {
-            setup.assumption =
-                Some("the defaults of Loki (choose the system if it is Mimir or Tempo)".to_owned());
+        if self.is_product_open(values.config) {
+            setup = setup.noting("These figures have the defaults of Loki. Choose the system if it is Mimir or Tempo.");
         }
         if values.config.profile() == "tempo" && !values.config.has(&rings::NAMES_TARGET) {
             setup.assumption =
@@ -246,6 +250,17 @@ impl Vendor for Loki {
         ];
         let found = all.into_iter().find(|(fact, _)| config.has(fact));
         found.map_or("", |(_, profile)| profile)
+    }
+
+    fn is_product_open(&self, config: &Configuration) -> bool {
+        self.title(config) == config.system.name
+    }
+
+    /// The timers of the ring that takes the writes have no section in the table, since each product keeps them elsewhere.
+    fn reads_inside(&self, name: Name, outer: &str) -> bool {
+        let mut sections = WRITERS_RINGS.split(' ');
+        name.whole == name.leaf
+            && sections.any(|it| before(it, outer.trim_end_matches('.')).is_some())
     }
 
     fn title(&self, config: &Configuration) -> &'static str {

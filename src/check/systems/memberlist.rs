@@ -1,10 +1,6 @@
 //! memberlist, the library in Go, with the model and the rules that the programs built on it share.
 
 use super::prelude::*;
-use crate::check::document::{
-    are_plain_loops_uncalled, calls, may_repeat, misleading_tickers, pauses_of_plain_loops,
-    plain_loops,
-};
 use crate::protocol::{Layer, ProtocolConfig};
 
 const KEYS: &[Row] = keys! {
@@ -26,14 +22,12 @@ const KEYS: &[Row] = keys! {
     Harmless "DeadNodeReclaimTime" = "0s", "when the name of a dead node may move to another address";
     Unmodelled("1024..") "HandoffQueueDepth" = "1024", "the length of the receive queue";
     Harmless "Label" = "\"\"", "keeps clusters apart";
-    Modelled "Join" = "0s", "reconnect-interval";
+    Modelled "Join" = "0s", "reconnect-interval", Asked;
 };
 
 /// The constructors, and the profiles that they choose.
 const CONSTRUCTORS: [&str; 3] = ["DefaultLANConfig", "DefaultWANConfig", "DefaultLocalConfig"];
 pub(super) const PROFILES: &str = "lan wan local";
-/// The most lines between a ticker and the call that it repeats.
-const LOOP_MAX: usize = 12;
 /// The mean bytes of a ping or an ack with its IP headers, as measured in `tests/data/agents/`.
 const MESSAGE_BYTES: f64 = 134.0;
 /// The bytes that both sides of an exchange of full lists send beyond two such messages, and those for each member; from the same source.
@@ -56,24 +50,12 @@ const RECONNECT: f64 = 30.0;
 /// The rounds that are allowed for both halves of a split to learn of each other, after a call has connected them.
 const REUNION: f64 = 30.0;
 
-const JOINS: Fact = fact("joins-periodically", Holds(joins_periodically));
-/// Another file of the package may call the function, so this only gets a note.
-const UNCALLED: Fact = fact(
-    "join-loop-is-uncalled",
-    Holds(|text| are_plain_loops_uncalled(text.code(), "Join")),
-);
-const UNPACED: Fact = fact(
-    "join-loop-has-no-period",
-    Doubt(has_loop_without_period, NO_PERIOD),
-);
-const NO_PERIOD: &str = "a loop repeats Join, but the check cannot tell how often, and so whether a split heals; \
-    let a ticker with a fixed period drive the loop, such as time.Tick(30 * time.Second)";
-const UNREAD_LOOP: Fact = fact(
-    "join-loop-is-unread",
-    Obstacle(has_unread_loop, NOT_FOLLOWED),
-);
-const NOT_FOLLOWED: &str = "the program may repeat Join, but the check cannot tell whether it goes on with the other side's addresses, \
-    and so whether a split heals; call list.Join with all seed nodes in a loop like for range time.Tick(30 * time.Second)";
+/// No text shows whether a program keeps calling `Join`: the loop can stand in another file, never start, or end.
+const UNSTATED: &str = "a split heals only if your program keeps calling Join with its seed nodes; state how often it does, with \
+    --rejoin 30s or --rejoin never, or in the page under Rejoin";
+const WITH_LOOP: &str = "This mends only a split: nodes call the lost ones again, so the halves find each other within that time. \
+    With this loop, state a rejoin of 30s.";
+
 const ZEROED: Fact = fact("starts-from-zero", Doubt(starts_from_zero, FROM_ZERO));
 const EMBEDDED: Fact = fact("is-embedded", Doubt(is_embedded, IN_A_LIBRARY));
 const IN_A_LIBRARY: &str = "it configures the memberlist inside another library, which has its own defaults and may call lost nodes; \
@@ -97,7 +79,7 @@ impl Vendor for Memberlist {
                 getters: "EncryptionEnabled IPAllowed IPMustBeChecked",
                 ..Handover::default()
             },
-            facts: &[JOINS, ZEROED, EMBEDDED, UNCALLED, UNPACED, UNREAD_LOOP],
+            facts: &[ZEROED, EMBEDDED],
             rules: &[late_probe],
             form: Form::Code,
             notation: Notation::Go,
@@ -114,19 +96,15 @@ impl Vendor for Memberlist {
 
     fn setup(&self, values: &Values<'_>) -> Result<Setup, String> {
         let mut setup = probing(values)?;
-        // The defaults have no ticker.
-        let is_own = values.is_set("Join") || values.config.found_as("Join").is_none();
-        match values.number("Join") {
-            0.0 if values.config.has(&JOINS) && is_own => {}
-            0.0 => setup.never_calls("Join", 30.0, "no node calls one that it has declared dead"),
-            every => {
-                setup.split = Split::Heals(Some(every));
-                setup.healing_condition = Some(healing_condition(values.config));
-            }
-        }
-        setup.may_be_cured = values.config.has(&UNREAD_LOOP);
-        if values.config.has(&UNCALLED) {
-            setup = setup.noting("Nothing in this text calls the function that repeats Join. Unless other code does, a split never heals.");
+        let every = values.number("Join");
+        if every > 0.0 {
+            setup.split = Split::Heals(Some(every));
+            setup.healing_condition =
+                Some("the program rejoins as stated, with the other side's addresses");
+        } else {
+            setup.split = Split::Stays("no node calls one that it has declared dead".to_owned());
+            setup.cure("Join", Amount::Time(RECONNECT * 1e3), WITH_LOOP);
+            setup.open_split = values.given.rejoin.is_none().then_some(UNSTATED);
         }
         Ok(setup.explaining("An update is a broadcast of your delegate, which also has to put it into its LocalState. memberlist does not \
             pass a broadcast on: unless NotifyMsg queues it again, most nodes wait for exchanges of the full state, which can take \
@@ -146,48 +124,20 @@ impl Vendor for Memberlist {
         patient.into_iter().chain([probes(values)]).collect()
     }
 
-    /// Reads a constructor as the profile, and a ticker or a pause around `Join` as the time between two joins.
+    /// Reads a constructor as the profile.
     fn read_idioms(&self, document: &mut Document) {
-        // One join is not periodic, and a type is no value.
-        let is_idle = |it: &Entry| it.form == Form::Call && ["Join", "Label"].contains(&&*it.name);
+        // A type is no value.
+        let is_idle = |it: &Entry| it.form == Form::Call && it.name == "Label";
         document.entries.retain(|entry| !is_idle(entry));
         document.forget_field("TransmitLimitedQueue", "RetransmitMult");
 
         let code = document.code.clone();
-        let rejoins = plain_loops(&code, "Join");
-        let pauses = pauses_of_plain_loops(&code, "Join");
-        let misleading = misleading_tickers(&code, "Join");
-        let lines: Vec<&str> = code.lines().filter(|_| document.is_code).collect();
-        for (at, line) in lines.iter().enumerate() {
-            let entry = |name, it| Entry::new("", name, it, at + 1, Form::Code);
-            for constructor in CONSTRUCTORS.into_iter().filter(|it| line.contains(it)) {
-                document.add(entry("profile", constructor));
-            }
-            if pauses.contains(&(at + 1))
-                && let Some((_, period)) = calls(line)
-                    .into_iter()
-                    .find(|(name, _)| ["Sleep", "After"].contains(name))
-            {
-                document.add(entry("Join", period));
-            } else if !misleading.contains(&(at + 1))
-                && let Some(period) = period_of_joins(&lines[at..lines.len().min(at + LOOP_MAX)])
-            {
-                // A node that joins only while it is alone never calls the other half of a split.
-                let is_plain = rejoins
-                    .iter()
-                    .any(|line| (at + 1..=at + LOOP_MAX).contains(line));
-                document.add(Entry {
-                    is_conditional: !is_plain,
-                    ..entry("Join", period)
-                });
+        let is_code = document.is_code;
+        for (line, text) in (1..).zip(code.lines()).filter(|_| is_code) {
+            for constructor in CONSTRUCTORS.into_iter().filter(|it| text.contains(it)) {
+                document.add(Entry::new("", "profile", constructor, line, Form::Code));
             }
         }
-    }
-
-    fn why_conditional(&self, key: &Key) -> Option<&'static str> {
-        let why = "has a ticker, but it may skip the call, stop, lose addresses, or call only current members, and then a split \
-            never heals; call list.Join with the seed nodes on every tick until shutdown";
-        (key.names == ["Join"]).then_some(why)
     }
 
     fn read_word(&self, key: &Key, written: &str) -> Option<&'static str> {
@@ -206,55 +156,13 @@ impl Vendor for Memberlist {
         let list = program.variable(&["memberlist.Create("]);
         let list = list.unwrap_or("list");
         let join = format!("for range time.Tick({value}) {{ {list}.Join(peers) }}");
-        let sibling = program.beside_sibling(|it| !["profile", "Join"].contains(&&*it.name));
+        let sibling = program.beside_sibling(|it| it.name != "profile");
         Some(match program.name.leaf {
             "Join" => Change::at_end(format!("go func() {{ {join} }}()")),
             "profile" => Change::above(1, format!("config := memberlist.{value}()")),
             _ => sibling.unwrap_or_else(|| program.assignment(&CONSTRUCTORS)),
         })
     }
-}
-
-/// Returns the period of the ticker in the first of these lines, if the others join a cluster again and again.
-fn period_of_joins<'a>(lines: &[&'a str]) -> Option<&'a str> {
-    let first = lines.first().filter(|line| line.contains("Tick"))?;
-    let mut tickers = calls(first).into_iter();
-    let (_, period) = tickers.find(|(name, _)| ["Tick", "NewTicker"].contains(name))?;
-    let joins = |line: &&str| {
-        let others = ["strings.", "bytes.", "path.", "errors."];
-        let line = line.to_lowercase();
-        let mut calls = line.match_indices("join(");
-        calls.any(|(at, _)| !others.iter().any(|other| line[..at].ends_with(other)))
-    };
-    // A loop that ends with its first success heals nothing.
-    let ends = |line: &&str| line.contains("err == nil") || line.trim() == "break";
-    (lines.iter().any(joins) && !lines.iter().any(ends)).then_some(period)
-}
-
-fn joins_periodically(text: &Text<'_>) -> bool {
-    let join = text.found("Join");
-    join.is_some_and(|it| it.value != Amount::Time(0.0))
-}
-
-fn has_loop_without_period(text: &Text<'_>) -> bool {
-    text.found("Join").is_none() && !plain_loops(text.code(), "Join").is_empty()
-}
-
-fn has_unread_loop(text: &Text<'_>) -> bool {
-    let code = text.code();
-    text.found("Join").is_none() && plain_loops(code, "Join").is_empty() && may_repeat(code, "Join")
-}
-
-/// Returns what the check cannot prove of a loop that it trusts.
-fn healing_condition(config: &Configuration) -> String {
-    let lines = plain_loops(&config.document.code, "Join");
-    let period = config.found_as("Join").map_or(0, |it| it.line);
-    // A link has the period, but not the program.
-    let call = match lines.into_iter().min_by_key(|line| line.abs_diff(period)) {
-        Some(line) => format!("the Join in line {line}"),
-        None => "the repeated Join".to_owned(),
-    };
-    format!("{call} keeps running, with the other side's addresses")
 }
 
 fn is_embedded(text: &Text<'_>) -> bool {

@@ -178,6 +178,7 @@ fn in_manual(system: &System) -> String {
         default.extend(row.quirks.iter().filter_map(|it| match it {
             In(profile, usual) => Some(format!("; {profile}: {usual}")),
             Fixed => Some(" (fixed)".to_owned()),
+            Asked => Some(" (stated with `--rejoin`)".to_owned()),
             _ => None,
         }));
         let (rank, treatment) = match row.role {

@@ -166,7 +166,17 @@ fn system_buttons(
     let names = configuration
         .flat_map(Configuration::possible_systems)
         .map(|system| system.name);
-    let buttons = names.map(|name| {
+    let mut names = Vec::from_iter(names);
+    if names.is_empty() {
+        names.extend(
+            state
+                .read
+                .iter()
+                .flat_map(Configuration::possible_products)
+                .copied(),
+        );
+    }
+    let buttons = names.into_iter().map(|name| {
         let system = Some(name.to_owned());
         let question = Question {
             system,
@@ -224,7 +234,7 @@ fn advice_card(
     let changes = changes.to_vec();
     let onclick = dispatch.reform(move |_| {
         Action::Safety(SafetyAction::Ask(
-            with_advice_applied(&current_question, &changes),
+            current_question.with_advice(&changes),
             detection_goal,
         ))
     });
@@ -236,26 +246,6 @@ fn advice_card(
             </button>
         </div>
     }
-}
-
-/// Returns a question with the advice in its text. A change can move lines, so the text is read again for each; if it can no longer be
-/// read, the remaining changes are left out.
-fn with_advice_applied(current_question: &Question, changes: &[Advice]) -> Question {
-    let mut question = current_question.clone();
-    for paste in changes.iter().flat_map(Advice::pastes) {
-        let Ok(configuration) = Configuration::read(&question.text, question.system.as_deref())
-        else {
-            break;
-        };
-        let mut pools = configuration.pools();
-        let pool = pools
-            .find(|pool| pool.system.setting(&paste.name).is_some())
-            .unwrap_or(&configuration);
-        // The same change, at its place in the text as it is now.
-        let paste = pool.paste(&paste.name, paste.amount.clone());
-        question.text = pool.pasted(&question.text, &paste);
-    }
-    question
 }
 
 #[derive(PartialEq, Properties)]

@@ -11,8 +11,8 @@ use super::reading::LineMark;
 use crate::base::ratio::Ratio;
 use crate::base::text::quoted;
 use crate::base::time::Span;
-use crate::check::safety::{Conditions, Question};
-use crate::check::systems::SYSTEMS;
+use crate::check::safety::{Conditions, Question, Rejoin};
+use crate::check::systems::choices;
 use crate::components::widgets::controls::labelled_select;
 use crate::components::widgets::handlers::{store_on_input, target_value};
 use crate::page::action::{Action, SafetyAction};
@@ -28,6 +28,8 @@ pub(super) struct QuestionFormProps {
     pub(super) detection_goal: Option<Span>,
     /// The system that the text was read as.
     pub(super) detected_system: Option<&'static str>,
+    /// Whether that system leaves it to the program to join again.
+    pub(super) asks_rejoin: bool,
     pub(super) marks: Vec<LineMark>,
 }
 
@@ -78,18 +80,16 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
         Some(name) => format!("{name} (detected)"),
         None => "Detect".to_owned(),
     };
-    let system_names = SYSTEMS.iter().map(|system| AttrValue::from(system.name));
+    let system_names = choices().map(AttrValue::from);
     let option_labels = std::iter::once(detect_label.into())
         .chain(system_names)
         .collect();
-    let system_index = SYSTEMS
-        .iter()
-        .position(|system| Some(system.name) == chosen_name);
+    let system_index = choices().position(|name| Some(name) == chosen_name);
     let selected_option = system_index.map_or(0, |index| index + 1);
     let on_system = props.edit_callback(|form, option: usize| {
         // The first option is to detect the system.
-        let system = option.checked_sub(1).and_then(|index| SYSTEMS.get(index));
-        form.question.system = system.map(|system| system.name.to_owned());
+        let system = option.checked_sub(1).and_then(|index| choices().nth(index));
+        form.question.system = system.map(str::to_owned);
     });
     let oninput =
         props.edit_callback(|form, event: InputEvent| form.question.text = target_value(&event));
@@ -157,6 +157,16 @@ fn condition_fields(props: &QuestionFormProps) -> Html {
         form.detection_goal = (!text.is_empty()).then(|| Span::parse(&text)).transpose()?;
         Ok(())
     });
+    let set_rejoin = props.edit_callback(|form, mut text: String| {
+        // The field shows no unit, since "never" has none.
+        if text.ends_with(|last: char| last.is_ascii_digit()) {
+            text.push('s');
+        }
+        form.question.given.rejoin = (!text.is_empty())
+            .then(|| Rejoin::parse(&text))
+            .transpose()?;
+        Ok(())
+    });
     let node_count = Some(conditions.nodes).filter(|nodes| *nodes != Conditions::ANY_SIZE);
     let seconds = |span: Span| span.as_secs_f64().to_string();
     html! {
@@ -196,6 +206,16 @@ fn condition_fields(props: &QuestionFormProps) -> Html {
                 value={props.detection_goal.map(seconds).unwrap_or_default()}
                 on_commit={set_detection_goal}
             />
+            if props.asks_rejoin {
+                <ConditionField
+                    label="Rejoin"
+                    unit=""
+                    title="How often your program calls Join with its seed nodes again: a time like 30s, or never"
+                    input_mode="text"
+                    value={conditions.rejoin.map(|it| it.to_string()).unwrap_or_default()}
+                    on_commit={set_rejoin}
+                />
+            }
         </div>
     }
 }
@@ -252,6 +272,9 @@ struct ConditionFieldProps {
     /// The unit of a number that is typed without one.
     unit: &'static str,
     title: &'static str,
+    /// The keyboard that a phone shows.
+    #[prop_or("decimal")]
+    input_mode: &'static str,
     value: String,
     /// Takes the typed value with its unit, or refuses it in one sentence.
     on_commit: Callback<String, Result<(), String>>,
@@ -296,7 +319,7 @@ fn ConditionField(props: &ConditionFieldProps) -> Html {
             <label class="check-field" title={props.title}>
                 <span>{ props.label }</span>
                 <input
-                    inputmode="decimal"
+                    inputmode={props.input_mode}
                     autocomplete="off"
                     placeholder="–"
                     aria-invalid={error.is_some().then_some("true")}

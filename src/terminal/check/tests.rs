@@ -204,6 +204,10 @@ fn the_keys_of_a_file_are_listed_and_the_pieces_of_its_values_are_not() {
             "cluster-enabled requirepass port",
         ),
         (
+            "keys:\n  - not --a-key\ncluster-enabled yes\n}",
+            "cluster-enabled",
+        ),
+        (
             "redis-server --cluster-enabled yes --requirepass --not-a-key",
             "cluster-enabled requirepass",
         ),

@@ -68,22 +68,6 @@ fn a_verdict_on_redis_counts_the_primaries() {
 }
 
 #[test]
-fn a_rejoin_in_another_form_has_the_report_of_the_plain_one() {
-    let report = |form: &str| {
-        let report = said(&format!(
-            "check check/rejoin-{form}.go --nodes 6 --pause 1s"
-        ));
-        // The forms have their call in different lines.
-        let (shared, _) = report.split_once("if the Join in line").expect(&report);
-        shared.to_owned()
-    };
-    let plain = report("plain");
-    for form in ["each-seed", "in-goroutine", "logs-members"] {
-        assert_eq!(report(form), plain);
-    }
-}
-
-#[test]
 fn nodes_that_talk_beyond_their_graph_get_a_note() {
     const NOTE: &str = "talks beyond the graph";
     assert_says("run runs/graph-is-no-network.txt", "cut a <-> b");

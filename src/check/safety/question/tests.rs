@@ -242,7 +242,7 @@ fn a_link_with_something_unknown_is_refused() {
     assert_eq!(doubts(r#""system":"Serf","settings":[]"#), Ok(vec![]));
     assert!(doubts(r#""system":"Lotus","settings":[["fact.has-direct-peers","true"]]"#).is_ok());
     for newer in [
-        "3.e30.00000000".to_owned(),
+        "4.e30.00000000".to_owned(),
         link(r#""system":"Serf","settings":[],"repeats":5"#),
         link(r#""system":"Serf","settings":[["fact.is-new","true"]]"#),
         link(r#""system":"Riak","settings":[]"#),
@@ -265,6 +265,51 @@ fn links_that_were_sent_keep_opening() {
 }
 
 #[test]
+fn an_older_link_gets_its_rejoin_from_what_it_says_about_a_loop() {
+    let given = r#""given":{"nodes":5,"latency":1000,"loss":0,"pause":0}"#;
+    let rejoin = |link: &str| Question::of_link(link).expect(link).given.rejoin;
+    for (settings, expected) in [
+        ("", "never"),
+        (r#"["Join","0ms"]"#, "never"),
+        (r#"["Join","1.5s"]"#, "1500ms"),
+        (r#"["fact.joins-periodically","true"]"#, "30s"),
+        (
+            r#"["Join","conditional"],["fact.joins-periodically","true"]"#,
+            "open",
+        ),
+        (r#"["Join","5s"],["Join","9s"]"#, "open"),
+        (r#"["fact.join-loop-has-no-period","true"]"#, "open"),
+    ] {
+        let body = BASE64.encode(format!(
+            r#"{{"system":"memberlist",{given},"settings":[{settings}]}}"#
+        ));
+        let link = format!("2.{body}.{}", checksum(2, &body));
+        assert_eq!(rejoin(&link), Rejoin::parse(expected).ok(), "{settings}");
+    }
+    for (rest, expected) in [
+        ("list.Join(all)", "never"),
+        ("for range tick { list.Join(all) }", "open"),
+    ] {
+        let text = format!("c := memberlist.DefaultLANConfig()\\n{rest}");
+        let link = BASE64.encode(format!(r#"{{"text":"{text}","system":null,{given}}}"#));
+        assert_eq!(rejoin(&link), Rejoin::parse(expected).ok(), "{rest}");
+    }
+}
+
+#[test]
+fn a_link_has_a_rejoin_only_for_a_system_that_asks_for_it() {
+    let stated = Rejoin::parse("5s").ok();
+    for (text, expected) in [
+        ("c := memberlist.DefaultLANConfig()", stated),
+        ("retry_join = []", None),
+    ] {
+        let mut question = asking(text);
+        question.given.rejoin = stated;
+        assert_eq!(received(&question).given.rejoin, expected);
+    }
+}
+
+#[test]
 fn a_link_keeps_the_circumstances() {
     let mut question = asking("cluster-node-timeout 500");
     question.given = Conditions {
@@ -272,6 +317,7 @@ fn a_link_keeps_the_circumstances() {
         latency: Span::from_micros(1_500),
         loss: 12_345,
         pause: Span::from_millis(2_500),
+        rejoin: None,
     };
     assert_eq!(received(&question).given, question.given);
     question.given.nodes = Conditions::ANY_SIZE;

@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::base::rng::{Purpose, Seed, Stream};
-use crate::check::answer::Advice;
 
 /// Configurations in the syntax of their vendors, each with the values for its `@`.
 #[rustfmt::skip]
@@ -35,7 +34,7 @@ fn advice_that_is_pasted_back_is_safe() {
         let pick = |nth, count: usize| stream.draw(nth).below(count as u32) as usize;
         let (file, values) = FILES[case % FILES.len()];
         let values: Vec<&str> = values.split(' ').collect();
-        let mut text = file.replace('@', values[pick(0, values.len())]);
+        let text = file.replace('@', values[pick(0, values.len())]);
         let goal = pick(1, 5);
         let pause = [3.0, 7.0, 22.0, 1.0, 2.0][goal];
         let within = [None, None, None, Some(4), Some(15)][goal];
@@ -51,12 +50,12 @@ fn advice_that_is_pasted_back_is_safe() {
             assert!(within.is_some(), "{text} {given:?}");
             continue;
         }
-        // Lines move with each change.
-        for advised in answer.advice.iter().flat_map(Advice::pastes) {
-            let configuration = Configuration::read(&text, None).expect(&text);
-            let paste = configuration.paste(&advised.name, advised.amount.clone());
-            text = configuration.pasted(&text, &paste);
-        }
+        let question = Question {
+            text,
+            system: None,
+            given,
+        };
+        let Question { text, given, .. } = question.with_advice(&answer.advice);
         let again = finished(with_goal(&text, given, within)).report();
         assert_eq!(again.verdict, Safe, "{text} {given:?} {within:?}");
         assert_eq!((again.mistakes, again.advice), (vec![], vec![]), "{text}");

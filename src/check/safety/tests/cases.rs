@@ -13,6 +13,7 @@ fn said(text: &str, options: &str) -> (Verdict, String) {
             "pause" => given.pause = Span::parse(value).expect(value),
             "latency" => given.latency = Span::parse(value).expect(value),
             "within" => within = value.parse().ok(),
+            "rejoin" => given.rejoin = Rejoin::parse(value).ok(),
             "system" => system = value,
             _ => panic!("{name} is no option"),
         }

@@ -15,8 +15,8 @@ const ABSURD: [(&str, u32, &str, &str); 21] = [
     ("Consul (WAN)", 5, "", "gossip_wan { probe_interval = \"100ms\", probe_timeout = \"50ms\" }"),
     ("Serf", 5, "", "{ \"reconnect_timeout\": \"1s\" }"),
     ("Alertmanager", 3, "", "--cluster.probe-interval=100ms --cluster.probe-timeout=50ms"),
-    ("Loki, Mimir, Tempo", 5, "memberlist.rejoin_interval: 1m\n", "memberlist.gossip_interval: 10m"),
-    ("memberlist", 5, "for range time.Tick(30 * time.Second) { list.Join(peers) }\n", "config.SuspicionMult = 0"),
+    ("Loki, Mimir, Tempo", 5, "fact.is-loki = true\nmemberlist.rejoin_interval = 1m\n", "memberlist.gossip_interval: 10m"),
+    ("memberlist", 5, "", "config.SuspicionMult = 0"),
     ("Nomad", 5, "", "server { heartbeat_grace = \"1ms\" }"),
     ("Akka, Pekko", 5, "", "akka.cluster.failure-detector.acceptable-heartbeat-pause = 1ms"),
     ("Cassandra", 5, "", "-Dcassandra.fd_max_interval_ms=10"),
@@ -62,7 +62,7 @@ fn for_each_system_an_absurd_setting_turns_the_verdict() {
             (needed.to_string(), Safe),
             (format!("{needed}{absurd}"), Unsafe),
         ] {
-            let answer = begun(asked(&text, name, among(*nodes, 2.0))).report();
+            let answer = begun(asked(&text, name, rejoining(*nodes, 2.0, "30s"))).report();
             if answer.verdict != verdict || !answer.mistakes.is_empty() {
                 faults.push(format!("{name}, {text}: {}", answer.conclusion()));
             }

@@ -1,60 +1,39 @@
-//! What the answer says about programs that call `Join` again and again.
+//! Whether a program calls `Join` again and again is stated in the question, whatever loops its text has.
 
 use super::*;
 use crate::check::answer::Answer;
 
-const TIMER_LOOP: &str = "for {\n<-timer.C\nlist.Join(seeds)\ntimer.Reset(5 * time.Second)\n}";
-const TICKER_LOOP: &str = "for range time.Tick(5 * time.Second) {\nlist.Join(seeds)\n}";
+const LOOP: &str =
+    "func rejoin() {\nfor range time.Tick(5 * time.Second) {\nlist.Join(seeds)\n}\n}";
 
 fn program(rest: &str) -> String {
     format!("list, err := memberlist.Create(memberlist.DefaultLANConfig())\n{rest}\n")
 }
 
-fn answer(text: &str, pause: f64) -> Answer {
-    checked(text, "", among(3, pause)).report()
+fn answer(text: &str, pause: f64, rejoin: &str) -> Answer {
+    checked(text, "", rejoining(3, pause, rejoin)).report()
 }
 
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
-fn a_split_heals_only_on_a_condition_that_the_answer_states() {
-    const CONDITION: &str = "if the Join in line 3 keeps running, with the other side's addresses.";
-
-    let safe = answer(&program(TICKER_LOOP), 1.0);
-    assert!(
-        safe.sentence
-            .ends_with(&format!("a split heals within 5 s {CONDITION}")),
-        "{safe:?}"
-    );
-    assert!(!safe.pools[0].notes.concat().contains(CONDITION));
-
-    let failing = answer(&program(TICKER_LOOP), 20.0);
-    assert_eq!(failing.verdict, Unsafe);
-    assert!(
-        failing.pools[0]
-            .notes
-            .contains(&format!("A split heals only {CONDITION}"))
-    );
-
-    let of_link = checked("Join = 5s", "memberlist", among(3, 1.0)).report();
-    assert!(
-        of_link
-            .sentence
-            .contains("if the repeated Join keeps running"),
-        "{of_link:?}"
-    );
+fn the_stated_rejoin_decides_about_a_split_and_no_loop_does() {
+    for rest in [LOOP, "list.Join(seeds)\ngo keepJoined(list)"] {
+        for (rejoin, verdict, words) in [
+            ("", Verdict::Unknown, "--rejoin 30s or --rejoin never"),
+            ("5s", Safe, "if the program rejoins as stated"),
+            ("never", Unsafe, "never heals"),
+        ] {
+            let answer = answer(&program(rest), 1.0, rejoin);
+            assert_eq!(answer.verdict, verdict, "{answer:?}");
+            assert!(answer.sentence.contains(words), "{answer:?}");
+        }
+    }
 }
 
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
-fn an_unread_loop_leaves_only_the_split_open() {
-    let open = answer(&program(TIMER_LOOP), 1.0);
-    assert_eq!(open.verdict, Verdict::Unknown);
-    assert!(
-        open.sentence.starts_with("The program may repeat Join"),
-        "{open:?}"
-    );
-
-    let failing = answer(&program(TIMER_LOOP), 20.0);
+fn an_unstated_rejoin_leaves_only_the_split_open() {
+    let failing = answer(&program(""), 20.0, "");
     assert_eq!(failing.verdict, Unsafe);
     let said = failing.sentence.clone() + &failing.pools[0].notes.concat();
     assert!(!said.contains("never heals"), "{said}");
@@ -66,10 +45,30 @@ fn an_unread_loop_leaves_only_the_split_open() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn applying_the_advice_adds_a_loop_and_states_its_period() {
+    let question = Question {
+        text: program(""),
+        system: None,
+        given: rejoining(3, 1.0, "never"),
+    };
+    let advised = question.with_advice(&answer(&question.text, 1.0, "never").advice);
+
+    assert!(
+        advised
+            .text
+            .contains("time.Tick(30 * time.Second) { list.Join(")
+    );
+    assert_eq!(advised.given, rejoining(3, 1.0, "30s"));
+    assert_eq!(
+        checked(&advised.text, "", advised.given).report().verdict,
+        Safe
+    );
+}
+
+#[test]
 fn the_example_for_an_unreadable_period_does_not_turn_the_calls_off() {
-    let jitter = "for {\nlist.Join(seeds)\ntime.Sleep(5*time.Second + jitter())\n}";
     for (text, system, example) in [
-        (&*program(jitter), "memberlist", "30 * time.Second"),
         ("memberlist.rejoin_interval: 1x", "loki", "30s"),
         (
             "periodic_announce_to_down_members = 1x",

@@ -41,7 +41,6 @@ fn line(system: &System, key: &Key, millis: f64) -> String {
 fn fitting(system: &System, key: &Key) -> String {
     let name = key.names[0];
     let lines = match system.name {
-        "memberlist" => "Join = 30s",
         "Loki, Mimir, Tempo" => {
             "memberlist.rejoin_interval = 60s\nmemberlist.cluster_label = north"
         }
@@ -136,8 +135,8 @@ fn verdict(system: &System, key: &Key, millis: f64) -> &'static str {
     };
     let safety = asked(
         &(fitting(system, key) + &target + &line(system, key, millis)),
-        system.name,
-        among(3, 2.0),
+        system.info.products.first().unwrap_or(&system.name),
+        rejoining(3, 2.0, "30s"),
     );
     let answer = if safety.report().verdict == Running {
         begun(safety)

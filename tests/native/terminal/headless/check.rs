@@ -110,7 +110,11 @@ fn an_answer_is_short_unless_details_are_asked_for() {
 #[test]
 fn the_json_compares_three_values_and_has_null_for_what_did_not_happen() {
     let text = "cfg := memberlist.DefaultLANConfig()\ncfg.SuspicionMult = 3\n";
-    let (_, output, _) = check("check-values.go", text, "--nodes 3 --pause 5s --json");
+    let (_, output, _) = check(
+        "check-values.go",
+        text,
+        "--nodes 3 --pause 5s --rejoin never --json",
+    );
     let answer: Value = serde_json::from_str(&output).expect("one object");
     let values = answer["values"].as_array().expect("a list").iter();
     let roles: Vec<&Value> = values.map(|value| &value["role"]).collect();
@@ -153,6 +157,11 @@ fn a_question_without_an_answer_has_status_two() {
         ),
         ("consul", "--loss 100%", "choose a loss below 100%"),
         ("consul", "--loss NaN", "write it like 1%"),
+        ("consul", "--loss 0.4", "write 0.4% or 40%"),
+        ("consul", "--loss .007", "write 0.007% or 0.7%"),
+        ("consul", "--rejoin 0s", "like 30s, or never"),
+        ("consul", "--rejoin often", "like 30s, or never"),
+        ("retry_join = []", "--rejoin 30s", "only for memberlist"),
         ("consul", "--nodes 0", "it can be 2 to 5000"),
         ("consul", "--nodes 4294967295", "it can be 2 to 5000"),
         ("consul", "--pause 2400h", "can pause for up to 1h"),
@@ -162,6 +171,41 @@ fn a_question_without_an_answer_has_status_two() {
         assert!(errors.contains(expected), "{errors}");
         assert_eq!(errors.lines().count(), 1, "{errors}");
         assert!(!output.contains("timers fit"), "{output}");
+    }
+}
+
+#[test]
+fn a_loss_or_a_rejoin_with_one_meaning_is_taken() {
+    let given = |options: &str| {
+        let text = "c := memberlist.DefaultLANConfig()";
+        let (_, link, errors) = check("check-given.go", text, &format!("--link {options}"));
+        let link = link.trim_end().strip_prefix(LINK).expect(&errors);
+        json!(Question::of_link(link).expect("it is whole").given)
+    };
+    for (loss, ppm) in [
+        ("0.4%", 4_000),
+        ("40%", 400_000),
+        ("40", 400_000),
+        ("1", 10_000),
+        ("1.5", 15_000),
+        ("0", 0),
+        ("0.0", 0),
+    ] {
+        assert_eq!(given(&format!("--loss {loss}"))["loss"], ppm, "{loss}");
+    }
+    for (rejoin, millis) in [
+        ("never", 0),
+        ("Never", 0),
+        ("30s", 30_000),
+        ("0.5s", 500),
+        ("1ms", 1),
+        ("2m", 120_000),
+    ] {
+        assert_eq!(
+            given(&format!("--rejoin {rejoin}"))["rejoin"],
+            millis * 1_000,
+            "{rejoin}"
+        );
     }
 }
 
