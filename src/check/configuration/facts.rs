@@ -139,6 +139,11 @@ impl Text<'_> {
         })
     }
 
+    /// Returns whether it states a fact, as the text of a link does.
+    pub(crate) fn states(&self, fact: &Fact) -> bool {
+        self.written(&format!("{STATED}{}", fact.name)) == Some("true")
+    }
+
     pub(crate) fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.config.document.entries.iter()
     }

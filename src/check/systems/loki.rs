@@ -96,9 +96,18 @@ const MIMIR: Fact = fact("is-mimir", Holds(|text| product(text) == "mimir"));
 const TEMPO: Fact = fact("is-tempo", Holds(|text| product(text) == "tempo"));
 const LIVE_STORE: Fact = fact("has-a-live-store", Holds(has_live_store));
 const COMMON_RING: Fact = fact("has-a-common-ring", Holds(has_common_ring));
+/// The first rules out Mimir, and the second Tempo. A link needs them only as long as the product is open.
+const LIFECYCLER: Fact = fact(
+    "has-a-lifecycler",
+    Holds(|text| product(text).is_empty() && has_timer_in(text, "lifecycler.")),
+);
+const SINGLE_BINARY: Fact = fact(
+    "runs-all-targets",
+    Holds(|text| product(text).is_empty() && rings::is_target(text, "all")),
+);
 #[rustfmt::skip]
 const SHARED_FACTS: &[Fact] = &[
-    LOKI, MIMIR, TEMPO, LIVE_STORE, COMMON_RING, rings::NAMES_TARGET, rings::SHORTEST_TIMEOUT,
+    LOKI, MIMIR, TEMPO, LIVE_STORE, COMMON_RING, LIFECYCLER, SINGLE_BINARY, rings::NAMES_TARGET, rings::SHORTEST_TIMEOUT,
     fact("does-not-gossip", NoCluster(ring_is_elsewhere, "its rings are not stored in memberlist, so it does not \
         gossip; check a configuration with the store memberlist, and in Tempo with another target than all")),
     fact("has-no-peer", NoCluster(has_no_peer, "without join_members no instance has a peer to join or to join again; \
@@ -359,13 +368,16 @@ fn has_common_ring(text: &Text<'_>) -> bool {
     text.entries().any(|it| it.path.contains("common.ring."))
 }
 
+fn has_timer_in(text: &Text<'_>, section: &str) -> bool {
+    text.modelled()
+        .any(|(_, entry)| entry.after(section).is_some())
+}
+
 fn has_section_of_loki(text: &Text<'_>) -> bool {
-    let is_of_loki = |it: &Entry| {
-        it.after("common.ring.")
-            .or(it.after("lifecycler."))
-            .is_some()
-    };
-    product(text) == "mimir" && text.modelled().any(|(_, entry)| is_of_loki(entry))
+    let is_of_loki = has_timer_in(text, "common.ring.")
+        || has_timer_in(text, "lifecycler.")
+        || text.states(&LIFECYCLER);
+    product(text) == "mimir" && is_of_loki
 }
 
 fn ring_is_elsewhere(text: &Text<'_>) -> bool {
@@ -374,7 +386,8 @@ fn ring_is_elsewhere(text: &Text<'_>) -> bool {
     // The store of the ingesters' ring overrides the section memberlist.
     let is_decisive = |it: &Entry| it.after("ingester.").is_some() && it.after("ring.").is_some();
     // Tempo's single binary overrides the store (`cmd/tempo/main.go`).
-    let is_single = product(text) == "tempo" && rings::is_target(text, "all");
+    let is_single =
+        product(text) == "tempo" && (rings::is_target(text, "all") || text.states(&SINGLE_BINARY));
     is_single || stores.any(|store| !text.has("memberlist") || is_decisive(store))
 }
 

@@ -310,6 +310,31 @@ fn a_link_has_a_rejoin_only_for_a_system_that_asks_for_it() {
 }
 
 #[test]
+fn a_link_keeps_the_products_that_a_text_can_be_for() {
+    for (more, expected) in [
+        ("", &["Mimir", "Tempo"][..]),
+        (
+            "ingester:\n  lifecycler:\n    heartbeat_period: 9s",
+            &["Tempo"],
+        ),
+        ("target: all", &["Mimir"]),
+        ("auth_enabled: false", &[]),
+    ] {
+        let question = asking(&format!(
+            "memberlist:\n  join_members: [a]\n  rejoin_interval: 30s\n{more}"
+        ));
+        for question in [received(&question), question] {
+            let others = question.read().expect(more).as_other_products();
+            assert_eq!(
+                Vec::from_iter(others.iter().map(|it| it.0)),
+                expected,
+                "{question:?}"
+            );
+        }
+    }
+}
+
+#[test]
 fn a_link_keeps_the_circumstances() {
     let mut question = asking("cluster-node-timeout 500");
     question.given = Conditions {
