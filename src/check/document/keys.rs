@@ -2,7 +2,7 @@
 //!
 //! The readers take values apart, because a command or a whole file can stand in one. A key in base64 then looks like `name=`.
 
-use std::collections::BTreeSet;
+use std::mem::replace;
 
 use super::words::is_of_name;
 use super::{Document, Entry, Form};
@@ -55,7 +55,7 @@ impl Document {
             self.keys_of_lines()
         };
         let plain = names.into_iter().filter(|it| it.chars().all(is_of_name));
-        self.keys = plain.map(str::to_owned).collect::<BTreeSet<_>>();
+        self.keys = plain.map(str::to_owned).collect();
     }
 
     /// Returns the keys of a text that no parser has accepted: the names that begin a line, the flags of a command, and properties.
@@ -67,6 +67,8 @@ impl Document {
         let mut open_lists = 0;
         let mut last_word = "";
         let mut is_yaml = false;
+        let mut is_name_alone = false;
+        let mut section_indent = None;
         for (line, unquoted) in self.code.lines().zip(&self.unquoted) {
             let text = line.trim();
             let indent = line.len() - line.trim_start().len();
@@ -74,7 +76,9 @@ impl Document {
                 continue;
             }
 
-            let is_continued = open_lists > 0 || last_word.ends_with(['=', '\\']);
+            let follows_name = replace(&mut is_name_alone, text.chars().all(is_of_name));
+            let is_in_value = open_lists > 0 || follows_name || last_word.ends_with('=');
+            let is_continued = is_in_value || last_word.ends_with('\\');
             let element = text.trim_start_matches("- ");
             let setting = setting(element);
             value_indent = match setting {
@@ -84,13 +88,17 @@ impl Document {
                 None if element.starts_with(['|', '>']) => Some(indent),
                 _ => None,
             };
-            settings.extend(setting.filter(|_| !is_continued && element == text));
+            // A section of YAML holds keys of YAML, or else a text.
+            section_indent = section_indent.filter(|outer| indent > *outer);
+            let has_colon = setting.is_some_and(|(_, it, _)| it == Separator::Colon);
+            let is_text = is_continued || element != text || section_indent.is_some() && !has_colon;
+            settings.extend(setting.filter(|_| !is_text));
+            section_indent = section_indent.or(text.ends_with(':').then_some(indent));
 
             // In YAML, a command is a value.
-            is_yaml |= setting.is_some_and(|(_, it, _)| it == Separator::Colon) || element != text;
-            let is_command = !is_yaml
-                && open_lists == 0
-                && setting.is_none_or(|(_, it, _)| it == Separator::Space);
+            is_yaml |= has_colon || element != text;
+            let is_command =
+                !is_yaml && !is_in_value && setting.is_none_or(|(_, it, _)| it == Separator::Space);
             for word in unquoted.split_whitespace() {
                 let is_value = last_word.starts_with('-') && !last_word.contains('=');
                 let flag = word.strip_prefix("--").filter(|_| is_command && !is_value);

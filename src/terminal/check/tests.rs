@@ -13,7 +13,9 @@ use crate::check::systems::tests::examples;
 /// Shapes of secrets. Each `@` is a random piece, and each `^` one in capitals.
 const SECRETS: &str = "@|@=|@==|@+@/@=|@=@|@,@=@|@;@ @|@{@=@}|@.@(@)|@ @=@|@ -@|@ --@|-@|^_@=@|@:@|cluster-@=@|cluster.@=1|@-@ @|@#@=@";
 /// Ways to write a `SECRET`, also for a setting `KNOWN` that the check reads.
-const PLACES: [&str; 22] = [
+const PLACES: [&str; 24] = [
+    "requirepass\nSECRET",
+    "key:\n  SECRET",
     "encrypt = \"SECRET\"",
     "keystore_password: SECRET",
     "keystore_password: \"SECRET\"",
@@ -206,6 +208,14 @@ fn the_keys_of_a_file_are_listed_and_the_pieces_of_its_values_are_not() {
         (
             "keys:\n  - not --a-key\ncluster-enabled yes\n}",
             "cluster-enabled",
+        ),
+        (
+            "cluster-enabled yes\nrequirepass\nnot a-key",
+            "cluster-enabled",
+        ),
+        (
+            "num_tokens: 4\nlogin: a.b(c\nkey:\n  not=a-key\n[",
+            "num_tokens",
         ),
         (
             "redis-server --cluster-enabled yes --requirepass --not-a-key",
