@@ -202,7 +202,10 @@ impl Configuration {
         };
         // A program is followed to its library instead.
         let is_in_file = !entry.is_loose() && !entry.form.is_code() && !system.info.form.is_code();
-        let is_wrapped = self.document.is_deployment && !entry.is_embedded;
+        // In `CONSUL_LOCAL_CONFIG={…}`, the variable looks like a section.
+        let last = outer.rsplit('.').nth(1).unwrap_or_default();
+        let is_variable = last.contains('_') && !last.contains(char::is_lowercase);
+        let is_wrapped = self.document.is_deployment && !entry.is_embedded || is_variable;
         // A chart has the values of another under the name of that.
         let first = outer.split('.').next().unwrap_or_default();
         let is_of_chart =

@@ -46,7 +46,9 @@ impl Document {
         let is_key = |entry: &&Entry| {
             let is_word = matches!(entry.form, Form::Flag | Form::Environment);
             // Broken JSON is often YAML, in which a value alone is a key without one.
-            !entry.is_embedded && !is_word && !entry.is_empty()
+            // YAML reads an unquoted password like `{a: b}` as a section.
+            let is_in_secret = is_secret(entry.parent().rsplit('.').next().unwrap_or_default());
+            !entry.is_embedded && !is_word && !entry.is_empty() && !is_in_secret
         };
         let names = if self.is_parsed {
             let entries = self.entries.iter().filter(is_key);
@@ -124,6 +126,14 @@ impl Document {
         names.extend(settings.into_iter().map(|(name, ..)| name));
         names
     }
+}
+
+/// Returns whether a key says that its value is a secret.
+fn is_secret(key: &str) -> bool {
+    let key = key.to_lowercase();
+    ["password", "pass", "passphrase", "secret", "token"]
+        .iter()
+        .any(|word| key.ends_with(word))
 }
 
 /// Splits a line that begins with a name into that name, its separator and the rest.

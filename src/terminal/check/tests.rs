@@ -236,3 +236,14 @@ fn advice_leaves_a_comment_in_the_file_and_out_of_the_output() {
     assert_eq!(paste.line, "suspicion_mult = 4");
     assert_eq!(config.pasted(text, &paste), text.replace('3', "4"));
 }
+
+#[test]
+fn a_password_that_yaml_reads_as_a_section_is_not_shown() {
+    for value in [" {Zq7xKv9: ab}", "\n  Zq7xKv9: ab"] {
+        let text = format!("phi_convict_threshold: 8\nkeystore_password:{value}");
+        assert!(
+            !outputs(&text, Some("cassandra")).contains("Zq7xKv9"),
+            "{text}"
+        );
+    }
+}
