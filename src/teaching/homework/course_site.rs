@@ -34,6 +34,18 @@ pub(crate) fn canvas_student(name: &str) -> Option<String> {
         .then(|| format!("{student}_{id}"))
 }
 
+/// Returns whether files can be a class on Canvas: its students have several names, and no id belongs to two of them. Scripts like
+/// `week_3_1042_flood.rhai` only look as if they came from there.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn is_canvas_class(files: &[String]) -> bool {
+    use std::collections::BTreeSet;
+
+    let students = BTreeSet::from_iter(files.iter().filter_map(|file| canvas_student(file)));
+    let (names, ids): (BTreeSet<_>, BTreeSet<_>) =
+        students.iter().filter_map(|it| it.split_once('_')).unzip();
+    names.len() > 1 && ids.len() == students.len()
+}
+
 /// Returns whether a folder is named like a submission of Gradescope: `submission_11`.
 pub(crate) fn is_gradescope_folder(name: &str) -> bool {
     name.strip_prefix("submission_").is_some_and(is_id)

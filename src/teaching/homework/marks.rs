@@ -168,14 +168,14 @@ impl Marks {
     pub(crate) fn add(&mut self, given: GivenFile) {
         let file = printable(&given.name).into_owned();
         let text = given.content.and_then(|bytes| text_of(&bytes));
-        let kind = Kind::of(&file, text.as_deref().unwrap_or_default());
+        let kind = Kind::of(&file, text.as_ref().map_or("", |read| &read.text));
         let submission = Submission::of(&file);
         if matches!(kind, Kind::Homework | Kind::Wrong) {
             self.names.insert(file.clone());
         }
 
-        let mut hand_in = match text.and_then(|text| self.read(&text)) {
-            Ok(hand_in) => hand_in,
+        let row = match text.and_then(|read| self.row_of(&file, &read)) {
+            Ok(row) => row,
             Err(why) => {
                 self.unmarked.insert(Unmarked {
                     file,
@@ -185,20 +185,6 @@ impl Marks {
                 });
                 return;
             }
-        };
-
-        let mark = |room: PuzzleRoom| {
-            hand_in
-                .moves
-                .remove(room.puzzle().slug)
-                .map_or(Mark::Missing, |moves| Mark::of(room, &moves))
-        };
-        let marks = self.homework.rooms(&hand_in.student).map(mark).collect();
-        let row = Row {
-            file,
-            marks,
-            student: hand_in.student,
-            extras: hand_in.moves.into_keys().collect(),
         };
 
         if let Submission::OnSite(_) = submission {
@@ -214,12 +200,38 @@ impl Marks {
         }
     }
 
-    fn read(&self, text: &str) -> Result<HandIn, String> {
-        let hand_in = HandIn::read(text)?;
+    fn row_of(&self, file: &str, read: &encoding::Text) -> Result<Row, String> {
+        let mut hand_in = HandIn::read(&read.text)?;
         if hand_in.homework != self.homework.name {
             return Err(format!("belongs to {}", hand_in.homework));
         }
-        Ok(hand_in)
+
+        let mark = |room: PuzzleRoom| {
+            hand_in
+                .moves
+                .remove(room.puzzle().slug)
+                .map_or(Mark::Missing, |moves| Mark::of(room, &moves))
+        };
+        let marks: Vec<Mark> = self.homework.rooms(&hand_in.student).map(mark).collect();
+
+        // The name picks the rooms, so a wrong guess makes right moves fail.
+        let has_failed = marks
+            .iter()
+            .any(|it| matches!(it, Mark::Lost(_) | Mark::Misfit(_)));
+        if let Some(guess) = read
+            .guessed
+            .filter(|_| has_failed && !hand_in.student.name.is_ascii())
+        {
+            return Err(format!(
+                "is not in UTF-8, and its moves fail if its name is read as {guess}; ask for the file from Download to hand in"
+            ));
+        }
+        Ok(Row {
+            file: file.to_owned(),
+            marks,
+            student: hand_in.student,
+            extras: hand_in.moves.into_keys().collect(),
+        })
     }
 
     /// Returns a row for each student, by name.
@@ -356,7 +368,7 @@ impl Marks {
     }
 }
 
-fn text_of(bytes: &[u8]) -> Result<String, String> {
+fn text_of(bytes: &[u8]) -> Result<encoding::Text, String> {
     if bytes.starts_with(b"PK\x03\x04") {
         return Err(
             "is an archive or an office document; ask for the file from Download to hand in"
@@ -364,9 +376,8 @@ fn text_of(bytes: &[u8]) -> Result<String, String> {
         );
     }
 
-    let text = encoding::text(bytes)
-        .map_err(|_| "is no plain text; ask for the file from Download to hand in")?;
-    Ok(text.text)
+    encoding::text(bytes)
+        .map_err(|_| "is no plain text; ask for the file from Download to hand in".to_owned())
 }
 
 /// Returns a path up to its last slash.

@@ -585,3 +585,28 @@ fn a_student_on_a_course_site_has_one_row_whatever_else_came_with_the_file() {
     );
     assert_eq!(rows[1].matches("Not marked: roebob").count(), 2, "{csv}");
 }
+
+#[test]
+fn moves_that_fail_under_a_guessed_name_get_no_mark() {
+    let marked = |name: &str, encoding: &'static encoding_rs::Encoding| {
+        let bytes = encoding.encode(&file(name, 3)).0.into_owned();
+        let mut marks = Marks::new(week_3());
+        unpacked("a.txt", Some(bytes))
+            .into_iter()
+            .for_each(|given| marks.add(given));
+        (
+            Vec::from_iter(marks.rows().map(|row| row.points())),
+            marks.notes().concat(),
+        )
+    };
+
+    let (points, notes) = marked("Łukasz Nowak", encoding_rs::WINDOWS_1250);
+    assert!(
+        points.is_empty() && notes.contains("is not in UTF-8"),
+        "{notes}"
+    );
+    assert_eq!(
+        marked("Anaïs", encoding_rs::WINDOWS_1252),
+        (vec![3], String::new())
+    );
+}

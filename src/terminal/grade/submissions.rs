@@ -12,7 +12,8 @@ use crate::base::text::printable;
 use crate::scenario::loader::{is_script, is_script_name};
 use crate::teaching::exercise::is_exercise;
 use crate::teaching::homework::course_site::{
-    GRADESCOPE_METADATA, canvas_student, is_gradescope_folder, is_index, marked_student,
+    GRADESCOPE_METADATA, canvas_student, is_canvas_class, is_gradescope_folder, is_index,
+    marked_student,
 };
 use crate::teaching::homework::files::{
     SizeLimit, bytes_to_read, is_archive, is_system_file, is_system_folder, receipt_stem,
@@ -259,15 +260,14 @@ fn one_row_each(rows: Vec<Submission>, prefix: &str, is_gradescope: bool) -> Vec
             .to_owned()
     };
 
-    // Scripts like `week_3_1042_flood.rhai` only look as if they came from Canvas, and would all be one student's.
+    let items = Vec::from_iter(rows.iter().map(item_of));
     let scripts = rows
         .iter()
         .filter(|row| row.has_file() && is_script_name(&row.name));
     let script_count = scripts
         .filter_map(|row| canvas_student(&item_of(row)))
         .count();
-    let students = BTreeSet::from_iter(rows.iter().filter_map(|row| canvas_student(&item_of(row))));
-    let is_canvas = students.len() > 1 || script_count <= 1;
+    let is_canvas = script_count <= 1 || is_canvas_class(&items);
 
     let mut groups: Vec<(String, Vec<Submission>)> = Vec::new();
     let mut index_of = BTreeMap::new();

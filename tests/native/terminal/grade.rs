@@ -836,4 +836,23 @@ fn different_scripts_of_one_student_get_no_grade_and_those_of_others_keep_theirs
             [(one.to_owned(), Some(2)), (other.to_owned(), Some(0))]
         );
     }
+
+    for names in [
+        [
+            "section_1_1001_max.rhai",
+            "section_1_1002_max.rhai",
+            "section_2_1003_max.rhai",
+        ],
+        [
+            "hw_1_1001_ada.rhai",
+            "hw_1_1002_bob.rhai",
+            "lab_1_1003_cy.rhai",
+        ],
+    ] {
+        folder("several", &names.map(|name| (name, right)));
+        assert_eq!(
+            points("several", "several"),
+            names.map(|name| (name.to_owned(), Some(2)))
+        );
+    }
 }

@@ -73,7 +73,7 @@ fn a_try_is_not_compared_with_a_run_that_had_other_commands_too() {
 }
 
 #[test]
-fn an_exercise_with_a_command_that_never_runs_opens_with_a_warning() {
+fn an_exercise_with_a_command_that_never_runs_is_refused() {
     let text = "# Mine\nnew 3\n# step: One\n# say: Tell all.\n# room: Late, within 5 s -> at 9s kill 8001\n";
     let mut tab = open("?write");
     tab.send(Event::Read("mine.txt".to_owned(), Ok(text.into())));
@@ -84,7 +84,7 @@ fn an_exercise_with_a_command_that_never_runs_opens_with_a_warning() {
             .bar
             .echo
             .text()
-            .contains("the command at 9s comes after the end")
+            .contains("at 9s kill 8001 cannot take effect")
     );
 }
 
