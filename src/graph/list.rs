@@ -254,6 +254,10 @@ fn without_heading(table: &Table<'_>, builder: &mut GraphBuilder) -> Read {
         builder.note(format!("line {line} read as the number of nodes or links"));
         return pairs(table, 1, (0, 1), builder);
     }
+    if has_numbered_columns(table) {
+        builder.note(heading_of(table));
+        return pairs(table, 1, (0, 1), builder);
+    }
     let most = table.width();
     let is_heading = |head: &str| heading::is_data(head) || heading::is_certain(head);
     if most == 1 && table.len() > 1 && is_heading(first.raw(0)) {
@@ -338,6 +342,17 @@ fn without_heading(table: &Table<'_>, builder: &mut GraphBuilder) -> Read {
         return refuse(first.line(), why);
     }
     adjacency(table, 0, builder)
+}
+
+/// Returns whether the first row numbers the columns, as pandas does if they have no names: `0,1` above two columns without numbers.
+fn has_numbered_columns(table: &Table<'_>) -> bool {
+    let first = table.row(0);
+    let is_counting = first
+        .all()
+        .zip(0..)
+        .all(|(cell, at)| cell.parse::<usize>() == Ok(at));
+    let is_link = |row: Record<'_>| row.len() == first.len() && !row.all().take(2).any(is_number);
+    is_counting && first.len() > 1 && table.len() > 1 && table.below().all(is_link)
 }
 
 /// Returns whether the first column numbers the rows.
