@@ -323,7 +323,7 @@ fn the_round_length_is_the_protocols_default_unless_set() {
         assert_eq!(GOSSIP.info().write(rules[GOSSIP]), round, "{lines}");
     }
     // A change of the protocol changes the round length.
-    let room = "new 3\nrun 20s\nprotocol mail over swim\nrun 20s\nprotocol flooding\nrun 20s";
+    let room = "new 3\nrun 20s\nprotocol mail over swim\nrun 20s\nprotocol flooding over introducer\nrun 20s";
     for member in run_script(room).members().values() {
         let rounds = member.node.rounds();
         assert!((38..=42).contains(&rounds), "{rounds}");

@@ -30,6 +30,29 @@ pub(crate) fn migrate(scenario: &[Command], commands: &mut Vec<TimedCommand>) ->
     is_needed
 }
 
+/// Returns a note if the commands choose the protocol for news that the nodes already run. That lost its state in the earlier formats,
+/// and flooding has none.
+pub(crate) fn note_on_kept_state<'a>(
+    commands: impl Iterator<Item = &'a Command>,
+) -> Option<String> {
+    let mut running = ProtocolConfig::default();
+    let mut has_nodes = false;
+    for command in commands {
+        has_nodes |= matches!(command, Command::New { .. } | Command::NewMany { .. });
+        let Command::Protocol(choice) = command else {
+            continue;
+        };
+        if has_nodes && choice.has_news_protocol_of(&running) && !choice.about().floods {
+            let name = choice.about().name;
+            return Some(format!(
+                "in this run {name} lost its state when it was chosen again, which has been corrected since; it may go differently now"
+            ));
+        }
+        running = *choice;
+    }
+    None
+}
+
 /// Returns whether a command is the one that a migration adds.
 pub(crate) fn is_former_default(given: &TimedCommand) -> bool {
     given.moment.at == SimTime::ZERO && given.command == ASK_ONCE

@@ -23,7 +23,7 @@ use crate::base::text::{printable, quoted};
 use crate::command::{
     CommandLine, Moment, Statement, Sweep, begins_like_a_command, parse, parse_recorded,
 };
-use crate::recording::migration::{is_former_default, migrate};
+use crate::recording::migration::{is_former_default, migrate, note_on_kept_state};
 use crate::recording::{COMMANDS_MAX, Recording, TimedCommand};
 use crate::scenario::file::{Editions, Scenario};
 use crate::scenario::scheduled_run::ScheduledRun;
@@ -241,6 +241,18 @@ impl Link {
     pub(crate) fn gains_command(link: &str) -> bool {
         let read = Self::read_migrated(&Editions::BUILT_IN, link);
         read.is_ok_and(|(_, has_gained)| has_gained)
+    }
+
+    /// Returns a note if it was decoded from a link of an earlier version, whose run no migration can keep.
+    pub(crate) fn note_on_migration(&self, link: &str) -> Option<String> {
+        unsealed(link).ok().filter(|(version, _)| *version <= 2)?;
+        let scenario = self
+            .scenario
+            .as_ref()
+            .map(Scenario::commands)
+            .unwrap_or_default();
+        let later = self.commands.iter().map(|given| &given.command);
+        note_on_kept_state(scenario.iter().chain(later))
     }
 
     /// Returns a link in the current version, and whether it has gained a command on the way.

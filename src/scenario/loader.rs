@@ -217,6 +217,7 @@ impl Loader {
             scenario,
             moment: link.moment,
             given: link.given_in_all(),
+            notes: Vec::from_iter(link.note_on_migration(text)),
             selected: link.selected,
             sweep: link.sweep.map(|sweep| (sweep, Until::Converged)),
             ..LoadedRun::new(beginning)

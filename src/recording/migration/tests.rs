@@ -2,6 +2,7 @@
 
 use crate::recording::Recording;
 use crate::scenario::link::{Extent, Link};
+use crate::scenario::loader::LoadedRun;
 use crate::simulation::{Goal, Simulation};
 
 /// Links with the fingerprints at their ends: a lost join, a change of protocol without `over`, joins under loss, scheduled joins, and
@@ -68,4 +69,15 @@ fn a_join_is_repeated_only_in_a_recording_of_the_present_version() {
             .is_reached(Goal::Agreement)
     };
     assert_eq!([1, 2].map(agrees), [false, true]);
+}
+
+#[test]
+fn a_released_link_that_lost_a_state_says_that_it_goes_differently() {
+    // `protocol rumor`, and later `protocol rumor over cyclon`.
+    let lost = "w2.LQoxCjEzcwotCjEzcwowcyBwcm90b2NvbCBydW1vckAxIHB1c2ggZmVlZGJhY2sgY291bnRlciAyCjBzIG5ldyA2CjNzIHByb3RvY29sIHJ1bW9yQDEgcHVzaCBmZWVkYmFjayBjb3VudGVyIDIgb3ZlciBjeWNsb25AMg.c9041587";
+    let notes = |link: &str| LoadedRun::link(link).expect(link).notes;
+
+    assert!(notes(lost).concat().contains("rumor lost its state"));
+    assert!(notes(&Link::decode(lost).expect(lost).encode()).is_empty());
+    assert!(RELEASED.iter().all(|(link, _)| notes(link).is_empty()));
 }

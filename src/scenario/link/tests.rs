@@ -113,8 +113,8 @@ fn a_text_that_is_no_link_is_refused_with_the_reason() {
     assert_eq!(refused("hello"), refused(""));
     assert_eq!(refused("w1"), refused(""));
     assert_eq!(
-        refused(&good.replacen("w2", "w3", 1)),
-        "the link has version 3, and this Watercooler reads versions up to 2; reload the page, or ask for the run as a file"
+        refused(&good.replacen("w3", "w4", 1)),
+        "the link has version 4, and this Watercooler reads versions up to 3; reload the page, or ask for the run as a file"
     );
     for cut in [&good[..good.len() - 9], &format!("{good}.")] {
         assert_eq!(refused(cut), "the link is cut off; copy it whole");

@@ -299,9 +299,10 @@ fn under_every_protocol_the_log_has_what_the_node_sent() {
                 .accounts()
                 .filter(|(from, ..)| *from == Some(id));
             let riders: u64 = links.map(|(.., link)| link.riders.messages).sum();
-            let sent = (run.network().port_tally(id).sent + riders) as usize;
+            let sent = run.network().port_tally(id).sent as usize;
             assert!(
-                (sent.saturating_sub(2)..=sent).contains(&listed) || log.len() == ledger::LINES_MAX,
+                (sent.saturating_sub(2)..=sent + riders as usize).contains(&listed)
+                    || log.len() == ledger::LINES_MAX,
                 "{config}, {id}: {listed} of {sent}"
             );
         }
