@@ -202,7 +202,7 @@ impl Configuration {
         };
         // A program is followed to its library instead.
         let is_in_file = !entry.is_loose() && !entry.form.is_code() && !system.info.form.is_code();
-        // In `CONSUL_LOCAL_CONFIG={…}`, the variable looks like a section.
+        // In `LOCAL_CONFIG={…}`, the variable looks like a section.
         let last = outer.rsplit('.').nth(1).unwrap_or_default();
         let is_variable = last.contains('_') && !last.contains(char::is_lowercase);
         let is_wrapped = self.document.is_deployment && !entry.is_embedded || is_variable;

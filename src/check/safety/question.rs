@@ -176,6 +176,25 @@ impl Question {
         (config, safety)
     }
 
+    /// Takes a new text. The rejoin was stated for the old program, so it stays only if a single line without a `Join` has been
+    /// edited or split.
+    #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
+    pub(crate) fn set_text(&mut self, text: String) {
+        use std::collections::BTreeSet;
+
+        let [old, new] =
+            [&self.text, &text].map(|it| BTreeSet::from_iter(it.lines().map(str::trim)));
+        let has_lost_join = old.difference(&new).any(|line| line.contains("Join("));
+        if has_lost_join
+            || old.difference(&new).count() > 1
+            || new.difference(&old).count() > 2
+            || text.trim().is_empty()
+        {
+            self.given.rejoin = None;
+        }
+        self.text = text;
+    }
+
     /// Returns it with the advice in its text. A change can move lines, so the text is read again for each; if it can no longer be
     /// read, the remaining changes are left out.
     #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]

@@ -41,7 +41,8 @@ impl SafetyCheck {
             Some((rival, other)) => {
                 let both = [(plan, &yours), (rival, &other)].map(|(plan, it)| match it.verdict {
                     Safe => format!("for {} nothing fails", plan.product),
-                    _ => format!("for {}, {}", plan.product, it.why),
+                    Unsafe => format!("for {} it is not safe, because {}", plan.product, it.why),
+                    _ => format!("for {} it is open, because {}", plan.product, it.why),
                 });
                 Unknown.because(format!(
                     "the text does not tell its system, and that decides: {}; choose the system",

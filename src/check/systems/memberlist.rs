@@ -155,10 +155,14 @@ impl Vendor for Memberlist {
         let value = &program.value;
         let list = program.variable(&["memberlist.Create("]);
         let list = list.unwrap_or("list");
-        let join = format!("for range time.Tick({value}) {{ {list}.Join(peers) }}");
+        let repeated = |peers: &str| {
+            format!("go func() {{ for range time.Tick({value}) {{ {list}.Join({peers}) }} }}()")
+        };
         let sibling = program.beside_sibling(|it| it.name != "profile");
         Some(match program.name.leaf {
-            "Join" => Change::at_end(format!("go func() {{ {join} }}()")),
+            "Join" => program
+                .above_call(&format!("{list}.Join("), repeated)
+                .unwrap_or_else(|| Change::at_end(repeated("peers"))),
             "profile" => Change::above(1, format!("config := memberlist.{value}()")),
             _ => sibling.unwrap_or_else(|| program.assignment(&CONSTRUCTORS)),
         })

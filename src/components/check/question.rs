@@ -92,7 +92,7 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
         form.question.system = system.map(str::to_owned);
     });
     let oninput =
-        props.edit_callback(|form, event: InputEvent| form.question.text = target_value(&event));
+        props.edit_callback(|form, event: InputEvent| form.question.set_text(target_value(&event)));
 
     html! {
         <section class="check-card check-question" aria-label="Question">

@@ -55,7 +55,10 @@ impl CheckScreen {
             // As a text area has it.
             text: text.replace("\r\n", "\n"),
             system: None,
-            given: self.page.question.given,
+            given: Conditions {
+                rejoin: None,
+                ..self.page.question.given
+            },
         };
         self.ask(question, self.detect_within, env);
         true

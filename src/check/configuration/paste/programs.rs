@@ -47,6 +47,26 @@ impl<'a> Program<'a> {
         }
     }
 
+    /// Returns the change that puts a statement with the arguments of a call above that call; `None` unless one line has all of it.
+    pub(crate) fn above_call(
+        &self,
+        opening: &str,
+        statement: impl Fn(&str) -> String,
+    ) -> Option<Change> {
+        let (at, line) = self.find(&[opening])?;
+        let (_, rest) = line.split_once(opening)?;
+        let is_closing =
+            |end: &usize| rest[..*end].matches('(').count() == rest[..*end].matches(')').count();
+        let end = rest
+            .match_indices(')')
+            .map(|(end, _)| end)
+            .find(is_closing)?;
+
+        let arguments = &rest[..end];
+        let change = self.above_statement(at, &[&statement(arguments)]);
+        Some(change.hiding(arguments, &without_values(arguments)))
+    }
+
     /// Returns the index of the first line of the statement that has the line with this index.
     fn statement_start(&self, at: usize) -> usize {
         let code = Vec::from_iter(self.config.document.code.lines().map(str::trim));

@@ -86,3 +86,47 @@ fn the_example_for_an_unreadable_period_does_not_turn_the_calls_off() {
         );
     }
 }
+
+#[test]
+fn a_stated_rejoin_survives_an_edit_but_no_other_program() {
+    let first = program("list.Join(seeds)\nselect {}");
+    for (text, is_kept) in [
+        (first.replace("list.Join(seeds)", ""), false),
+        (first.replace("LAN", "WAN"), true),
+        (first.replace("select ", "select\n"), true),
+        (program("list.Join(all)\nserve()"), false),
+        (String::new(), false),
+    ] {
+        let mut question = Question {
+            text: first.clone(),
+            system: None,
+            given: rejoining(3, 1.0, "30s"),
+        };
+        question.set_text(text);
+        assert_eq!(
+            question.given.rejoin.is_some(),
+            is_kept,
+            "{}",
+            question.text
+        );
+    }
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn the_advised_loop_stands_beside_the_join_and_has_its_addresses() {
+    let join = "list.Join([]string{\"seed.corp:7946\"})";
+    let question = Question {
+        text: format!("func main() {{\n{}}}\n", program(join)),
+        system: None,
+        given: rejoining(3, 1.0, "never"),
+    };
+    let advice = answer(&question.text, 1.0, "never").advice;
+
+    let text = question.with_advice(&advice).text;
+    assert!(
+        text.ends_with(&format!("{{ {join} }} }}()\n{join}\n}}\n")),
+        "{text}"
+    );
+    assert!(advice.iter().all(|it| !it.paste.line.contains("seed.corp")));
+}

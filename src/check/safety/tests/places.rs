@@ -82,7 +82,7 @@ fn a_verdict_holds_for_each_product_that_the_text_can_be_for() {
     assert_eq!(open.verdict, Verdict::Unknown);
     assert!(
         open.sentence
-            .contains("for Loki nothing fails, but for Mimir, a node"),
+            .contains("for Loki nothing fails, but for Mimir it is not safe, because a node"),
         "{open:?}"
     );
 
