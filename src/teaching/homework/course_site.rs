@@ -34,8 +34,8 @@ pub(crate) fn canvas_student(name: &str) -> Option<String> {
         .then(|| format!("{student}_{id}"))
 }
 
-/// Returns whether files can be a class on Canvas: its students have several names, and no id belongs to two of them. Scripts like
-/// `week_3_1042_flood.rhai` only look as if they came from there.
+/// Returns whether files can be a class on Canvas: its students have several names, no id belongs to two of them, and none has handed
+/// in two files of one name. Scripts like `week_3_1042_flood.rhai` only look as if they came from there.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn is_canvas_class(files: &[String]) -> bool {
     use std::collections::BTreeSet;
@@ -43,7 +43,19 @@ pub(crate) fn is_canvas_class(files: &[String]) -> bool {
     let students = BTreeSet::from_iter(files.iter().filter_map(|file| canvas_student(file)));
     let (names, ids): (BTreeSet<_>, BTreeSet<_>) =
         students.iter().filter_map(|it| it.split_once('_')).unzip();
-    names.len() > 1 && ids.len() == students.len()
+
+    let mut uploads = BTreeSet::new();
+    let has_twins = files.iter().any(|file| {
+        let name = file
+            .replace("_LATE_", "_")
+            .splitn(4, '_')
+            .nth(3)
+            .map(str::to_owned);
+        canvas_student(file)
+            .zip(name)
+            .is_some_and(|upload| !uploads.insert(upload))
+    });
+    names.len() > 1 && ids.len() == students.len() && !has_twins
 }
 
 /// Returns whether a folder is named like a submission of Gradescope: `submission_11`.

@@ -839,6 +839,11 @@ fn different_scripts_of_one_student_get_no_grade_and_those_of_others_keep_theirs
 
     for names in [
         [
+            "cs_425_1042_flood.rhai",
+            "cs_425_1043_flood.rhai",
+            "ece_428_1044_flood.rhai",
+        ],
+        [
             "section_1_1001_max.rhai",
             "section_1_1002_max.rhai",
             "section_2_1003_max.rhai",
