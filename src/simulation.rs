@@ -583,7 +583,7 @@ fn traffic_of(network: &Network<Timer>) -> Traffic {
     let messages = network.tally();
     let bytes = network.tally_of_bytes();
     Traffic {
-        sent: messages.begun(),
+        sent: messages.sent + messages.duplicated,
         delivered: messages.delivered,
         gone: messages.ended() - messages.delivered,
         bytes: bytes.sent + bytes.duplicated,

@@ -168,10 +168,15 @@ impl TrafficView {
             dropped,
             in_flight,
         } = self.all;
+        let arrived = if riders.messages > 0 {
+            "Delivered, with riders"
+        } else {
+            "Delivered"
+        };
         let all = [
             ("Sent", sent),
-            ("Delivered", delivered),
-            ("Riders", riders),
+            (arrived, delivered),
+            ("Riders (bytes are in Sent)", riders),
             ("Second copies", duplicated),
             ("Lost", lost),
             ("Cut off", cut),

@@ -15,10 +15,7 @@ const SENTENCE_CHARS_MAX: usize = 300;
 impl Model {
     pub(super) fn state_in_words(&self) -> String {
         let run = self.session.run();
-        let round = run
-            .settings()
-            .gossip()
-            .map(|_| run.now().as_micros() / run.round().as_micros().max(1));
+        let round = run.settings().gossip().map(|_| run.rounds_passed());
         let question = if self.is_under_judge() {
             QuestionView::without_verdict(run)
         } else {
