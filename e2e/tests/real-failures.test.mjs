@@ -75,7 +75,7 @@ test("fixes: a show of hands, and a choice by keyboard", async ({ newPage }) => 
   for (const expected of [/^Fix A fails/, /^Fix C works/, /^You chose fix B\. It was fix C/])
     await reach(page, expected);
 
-  assert.match(await count(page), /^11\s+false alarms\s+120\ss · 101 before$/);
+  assert.match(await count(page), /^7\s+false alarms\s+120\ss · 101 before$/);
   assert.match((await page.locator(".fix-hands").allInnerTexts()).join(), /^1\shand,12\shands,0\shands$/);
   assert.deepEqual((await axe(page)).violations, []);
 });

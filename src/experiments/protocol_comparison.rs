@@ -546,7 +546,22 @@ mod tests {
     use super::*;
     use crate::test_support::rooms::Room;
     use crate::test_support::sessions::{done, done_in_slices, finished};
-    use crate::test_support::{cases, logged};
+    use crate::test_support::{cases, logged, played};
+
+    #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
+    fn a_protocol_that_overflows_the_simulator_has_no_figures() {
+        let room =
+            played("set gossip 10ms\nset topology complete\nnew 6\nfreeze 8001\nrun 5s\nthaw 8001");
+        let contest = ProtocolComparison::of(room.recording());
+        let mut piece = contest.begin(0);
+        let outcome = std::iter::repeat_with(|| contest.go_on(&mut piece))
+            .flatten()
+            .next();
+
+        let (measured, was_stopped) = outcome.expect("it ends");
+        assert!(was_stopped && measured.cost.is_none());
+    }
 
     #[test]
     #[cfg_attr(feature = "quick-tests", ignore)]

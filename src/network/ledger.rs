@@ -420,8 +420,10 @@ mod tests {
             dropped: amount(1, 2),
             in_flight: amount(1, 7),
         };
-        let mut faults = Faults::default();
-        faults.riders = amount(2, 0);
+        let mut faults = Faults {
+            riders: amount(2, 0),
+            ..Faults::default()
+        };
         faults.duplicated.add(20);
         for (end, bytes) in [
             (End::Lost, 20),

@@ -32,7 +32,8 @@ impl NoBugExpectation {
                 first.get_or_insert(expectation);
             } else if is_near_miss(line) {
                 return Err(format!(
-                    "line {number} looks like an expectation, and is none; write # {KEY}: {NO_BUG} on a line of its own, or reword the comment"
+                    "line {number} looks like an expectation, and is none; write # {KEY}: {NO_BUG} on a line of its own, \
+                     or reword the comment"
                 ));
             }
         }

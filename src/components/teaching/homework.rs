@@ -106,10 +106,10 @@ pub(crate) fn HomeworkPage(props: &HomeworkPageProps) -> Html {
                     { "This name has no wins. If you have played under another spelling, press it above before you download." }
                 </p>
             }
-            if let Some(expiry) = expiry { <p>{ expiry }{ "Download your file before then." }</p> }
-            <div
-                class="homework-total"
-            >
+            if let Some(expiry) = expiry {
+                <p>{ expiry }{ "Download your file before then." }</p>
+            }
+            <div class="homework-total">
                 <p>{ format!("{solved_count} of {} solved", homework.puzzles.len()) }</p>
                 <button type="button" class="primary" disabled={hand_in.is_none()} onclick={on_download}>
                     { "Download to hand in" }

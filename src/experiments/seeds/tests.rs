@@ -156,3 +156,25 @@ fn too_long_runs_are_refused() {
         .expect_err("nothing");
     assert_eq!(why, "there is nothing to compare with other seeds yet");
 }
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_run_beyond_a_limit_of_the_simulator_is_left_out() {
+    let room = [
+        "set gossip 10ms",
+        "set topology complete",
+        "new 6",
+        "freeze 8001",
+    ];
+    for (millis, runs) in [(1_000, 1), (5_000, 0)] {
+        let mut job = job(&run(7, &room, millis), None, millis);
+        let mut piece = job.begin(0);
+        let result = std::iter::repeat_with(|| job.go_on(&mut piece))
+            .flatten()
+            .next();
+        job.take(result.expect("it ends"));
+
+        let band = job.band();
+        assert_eq!((band.runs, band.notes.contains("limit")), (runs, runs == 0));
+    }
+}

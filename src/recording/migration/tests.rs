@@ -13,7 +13,8 @@ const RELEASED: [(&str, &str); 5] = [
         "386ff64ad73cfc43",
     ),
     (
-        "w2.LQoxCjI1cwotCjI1cwowcyBwcm90b2NvbCBmbG9vZGluZ0AxIG92ZXIgc3dpbUA0IGluLXR1cm4gcGxhaW4KMHMgbmV3IDQKNXMgcHJvdG9jb2wgcnVtb3JAMSBwdXNoIGZlZWRiYWNrIGNvdW50ZXIgMgo1cyMwIGtpbGwgODAwMQ.4b8acba3",
+        "w2.LQoxCjI1cwotCjI1cwowcyBwcm90b2NvbCBmbG9vZGluZ0AxIG92ZXIgc3dpbUA0IGluLXR1cm4gcGxhaW4KMHMgbm\
+         V3IDQKNXMgcHJvdG9jb2wgcnVtb3JAMSBwdXNoIGZlZWRiYWNrIGNvdW50ZXIgMgo1cyMwIGtpbGwgODAwMQ.4b8acba3",
         "4eac48e481ff8627",
     ),
     (
@@ -74,7 +75,8 @@ fn a_join_is_repeated_only_in_a_recording_of_the_present_version() {
 #[test]
 fn a_released_link_that_lost_a_state_says_that_it_goes_differently() {
     // `protocol rumor`, and later `protocol rumor over cyclon`.
-    let lost = "w2.LQoxCjEzcwotCjEzcwowcyBwcm90b2NvbCBydW1vckAxIHB1c2ggZmVlZGJhY2sgY291bnRlciAyCjBzIG5ldyA2CjNzIHByb3RvY29sIHJ1bW9yQDEgcHVzaCBmZWVkYmFjayBjb3VudGVyIDIgb3ZlciBjeWNsb25AMg.c9041587";
+    let lost = "w2.LQoxCjEzcwotCjEzcwowcyBwcm90b2NvbCBydW1vckAxIHB1c2ggZmVlZGJhY2sgY291bnRlciAyCjBzIG5ldyA2Cj\
+         NzIHByb3RvY29sIHJ1bW9yQDEgcHVzaCBmZWVkYmFjayBjb3VudGVyIDIgb3ZlciBjeWNsb25AMg.c9041587";
     let notes = |link: &str| LoadedRun::link(link).expect(link).notes;
 
     assert!(notes(lost).concat().contains("rumor lost its state"));

@@ -483,8 +483,8 @@ fn invalid_options_and_links_give_an_error_message() {
     assert_eq!(cut(1), "the link is damaged; copy it again, whole");
     assert_eq!(cut(9), "the link is cut off; copy it whole");
     assert_eq!(
-        link(&good.replacen("w2", "w7", 1)),
-        "the link has version 7, and this Watercooler reads versions up to 2; reload the page, or ask for the run as a file"
+        link(&good.replacen("w3", "w7", 1)),
+        "the link has version 7, and this Watercooler reads versions up to 3; reload the page, or ask for the run as a file"
     );
 }
 
