@@ -40,12 +40,11 @@ fn printed<'a>(
     String::from_utf8(output.stdout).expect("output in UTF-8")
 }
 
-/// Runs an example of the release and returns the JSON that it prints. Cargo puts its program beside the folder of this test.
+/// Runs an example of the release and returns the JSON that it prints.
 fn json(example: &str, arguments: &[&str]) -> Value {
-    let test = std::env::current_exe().expect("a test knows where it is");
-    let profile = test.parent().and_then(Path::parent).expect("target/debug");
-    let name = format!("released-{example}{}", std::env::consts::EXE_SUFFIX);
-    let mut command = Command::new(profile.join("examples").join(name));
+    let mut command = Command::new(crate::terminal::example_program(&format!(
+        "released-{example}"
+    )));
     let output = command
         .args(arguments)
         .output()

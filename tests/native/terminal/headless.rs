@@ -56,12 +56,9 @@ const USAGE: &str = "usage: headless FILE [--graph] [--seed N] [--set NAME=VALUE
 /// A run with losses, a dead node and a frozen one.
 const LIVELY: &str = "# A lively room\nseed 9\nloss 20%\nset gossip 1s\nnew 8\nrun 3s\nkill 8002\nfreeze 8003\nrun 3s\n";
 
-/// Returns the path of the command. Cargo puts it beside the folder of this test.
+/// Returns the path of the command.
 fn runner() -> PathBuf {
-    let test = std::env::current_exe().expect("a test knows where it is");
-    let profile = test.parent().and_then(Path::parent).expect("target/debug");
-    let name = format!("headless{}", std::env::consts::EXE_SUFFIX);
-    let runner = profile.join("examples").join(name);
+    let runner = crate::terminal::example_program("headless");
     assert!(
         runner.exists(),
         "{} is missing: cargo build --no-default-features --example headless",

@@ -9,12 +9,9 @@ use std::process::{Command, Output};
 use serde_json::{Value, json};
 use watercooler::internal::experiments::lab::{EXPERIMENTS, PARAMETERS};
 
-/// Runs the lab with a number of threads. Cargo puts its program beside the folder of this test.
+/// Runs the lab with a number of threads.
 fn lab(arguments: &str, cores: u32) -> Output {
-    let test = std::env::current_exe().expect("a test knows where it is");
-    let profile = test.parent().and_then(Path::parent).expect("target/debug");
-    let name = format!("lab{}", std::env::consts::EXE_SUFFIX);
-    let mut command = Command::new(profile.join("examples").join(name));
+    let mut command = Command::new(crate::terminal::example_program("lab"));
     command.args(arguments.split_whitespace());
     command.env("RAYON_NUM_THREADS", cores.to_string());
     command.output().expect("the lab was built")
