@@ -31,19 +31,16 @@ mod sweep_table;
 mod tables;
 
 /// Runs the program `watercooler`.
-#[must_use]
 pub fn command() -> ExitCode {
     subcommands::main(&arguments())
 }
 
 /// Runs the program `headless`: a run with the options and the output of the first release.
-#[must_use]
 pub fn headless() -> ExitCode {
     headless::main(&arguments())
 }
 
 /// Runs the program `lab`: experiments and sweeps with the options and the output of the first release.
-#[must_use]
 pub fn lab() -> ExitCode {
     lab::main(&arguments())
 }

@@ -296,8 +296,8 @@ fn regular(n: u32, degree: u32, stream: Stream) -> Vec<(u32, u32)> {
     let mut taken = BTreeSet::new();
     let mut wrong = Vec::new();
     // An odd end remains unused.
-    for ends in ends.chunks_exact(2) {
-        let (a, b) = pair(ends[0], ends[1]);
+    for &[one, other] in ends.as_chunks().0 {
+        let (a, b) = pair(one, other);
         if a != b && taken.insert((a, b)) {
             links.push((a, b));
         } else {

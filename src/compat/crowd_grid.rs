@@ -113,8 +113,8 @@ fn fill(pixels: &mut [u8], width: usize, (x, y): (usize, usize), cell: usize, co
     let [red, green, blue] = colour;
     for row in y..y + cell - gap {
         let from = (row * width + x) * 4;
-        for pixel in pixels[from..from + (cell - gap) * 4].chunks_exact_mut(4) {
-            pixel.copy_from_slice(&[red, green, blue, 255]);
+        for pixel in pixels[from..from + (cell - gap) * 4].as_chunks_mut().0 {
+            *pixel = [red, green, blue, 255];
         }
     }
 }

@@ -387,7 +387,7 @@ impl Exchange {
             return None;
         };
         let text = running(&act.config, act.layer)?.rule(number, &act.config)?;
-        Some((number, text)).filter(|_| !step.is_loss)
+        (!step.is_loss).then_some((number, text))
     }
 }
 

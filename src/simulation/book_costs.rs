@@ -233,7 +233,7 @@ impl Simulation {
         let open_questions = receivers
             * u64::from(!names_books && (is_question_about_news(packet) || is_push_pull()));
 
-        let sent_at = Some(self.now()).filter(|_| receivers > 0);
+        let sent_at = (receivers > 0).then_some(self.now());
         let costs = &mut self.book_costs;
         costs.open_questions += open_questions;
         if matches!(packet, Packet::Custom(_, custom) if custom.rumors.is_empty()) {

@@ -186,7 +186,8 @@ fn wake(run: &Simulation, nodes: &[NodeId]) -> Option<Remedy> {
                 .is_some_and(|it| it.status == status)
         };
         let mut some = nodes.iter().filter(has_status).copied();
-        Some(Some(some.next()?).filter(|_| some.next().is_none()))
+        let first = some.next()?;
+        Some(some.next().is_none().then_some(first))
     };
     let thaw = which(Status::Frozen).map(Remedy::Thaw);
     thaw.or_else(|| which(Status::Dead).map(Remedy::Restart))

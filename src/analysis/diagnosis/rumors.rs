@@ -484,9 +484,8 @@ impl Log {
             let Some(at) = members.place(entry.node) else {
                 continue;
             };
-            let refused = |from| {
-                Some(Cause::Refused { from, at: entry.at }).filter(|_| !log.has_restarted[at])
-            };
+            let refused =
+                |from| (!log.has_restarted[at]).then_some(Cause::Refused { from, at: entry.at });
             match &entry.what {
                 EventKind::Heard {
                     transit,

@@ -226,13 +226,13 @@ fn is_plain_hcl(text: &str) -> bool {
                 let end = rest.find(is_other).unwrap_or(rest.len());
                 // `1e-1e-1` would be a chain of operators.
                 let before = &text[..text.len() - rest.len()];
-                Some(end).filter(|_| !before.ends_with(|c: char| c.is_ascii_digit()))
+                (!before.ends_with(|c: char| c.is_ascii_digit())).then_some(end)
             }
             '{' | '[' | '}' | ']' => {
                 depth = depth.saturating_add_signed(if "{[".contains(c) { 1 } else { -1 });
                 Some(1)
             }
-            '=' => Some(1).filter(|_| !rest.starts_with("==")),
+            '=' => (!rest.starts_with("==")).then_some(1),
             '0'..='9' | '.' | ',' | ':' | ' ' | '\t' | '\n' => Some(1),
             _ => None,
         };

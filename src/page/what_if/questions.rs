@@ -163,12 +163,10 @@ pub(crate) fn questions(premise: &Premise) -> (Vec<Question>, usize) {
     all.extend(numbers.round.as_ref().and_then(round));
     if let Some(race) = protocol(premise) {
         // Protocols that repair differ most in what they send.
-        first = Some(all.len())
-            .filter(|_| {
-                premise
-                    .entry
-                    .is_some_and(|it| it.guide.purpose == Purpose::Repair)
-            })
+        first = premise
+            .entry
+            .is_some_and(|it| it.guide.purpose == Purpose::Repair)
+            .then_some(all.len())
             .or(first);
         all.push(race);
     }

@@ -41,7 +41,7 @@ impl Messages {
 fn new_mark(mistake: &Diagnostic, is_first: bool, code: &str) -> Value {
     let mut mark = json!({ "line": mistake.place.line, "column": mistake.place.column, "text": mistake.sentence });
     let advice = mistake.advice(code);
-    if is_first && has_safe_advice(code, Some(mistake).filter(|_| !advice.changes.is_empty())) {
+    if is_first && has_safe_advice(code, (!advice.changes.is_empty()).then_some(mistake)) {
         mark["more"] = true.into();
     }
     if !advice.parts.is_empty() {

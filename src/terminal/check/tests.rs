@@ -171,7 +171,7 @@ fn no_output_has_a_piece_of_a_secret() {
         }
 
         let text = lines.join("\n");
-        let said = outputs(&text, Some(system.name).filter(|_| random.below(2) == 0));
+        let said = outputs(&text, (random.below(2) == 0).then_some(system.name));
         let has_piece = |line: &&str| {
             pieces
                 .iter()

@@ -467,7 +467,7 @@ impl Sight {
                 .as_ref()
                 .map(|path| path.step)
                 .filter(|_| !model.route.is_guided()),
-            view: Some(model.stage.view).filter(|_| model.route == Place::Playground.into()),
+            view: (model.route == Place::Playground.into()).then_some(model.stage.view),
             student: model
                 .route
                 .homework()

@@ -187,8 +187,7 @@ fn is_list_extended(tokens: &Tokens<'_>, start: usize, index: usize) -> bool {
 /// Returns the types on both sides of a sign. A field of an unknown map is taken to be what a map in the script has under that key.
 fn likely_types_around(tokens: &Tokens<'_>, sign: usize) -> [Option<Type>; 2] {
     let of_field = |end: usize| {
-        let key =
-            Some(tokens.text_before(end)).filter(|_| tokens.text(end.wrapping_sub(2)) == ".")?;
+        let key = (tokens.text(end.wrapping_sub(2)) == ".").then_some(tokens.text_before(end))?;
         tokens
             .find_all(&[key, ":"])
             .find_map(|it| type_after(tokens, it + 2))
