@@ -9,7 +9,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 cache=${WATERCOOLER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/watercooler}
 mkdir -p "$cache"
 
-# Newer versions need a newer compiler than the one in Cargo.toml.
+# The version that conda-forge has, and whose archives have checksums here. A newer one on PATH is used as it is.
 trunk=0.21.14
 yew_fmt=0.6.3
 # .github/workflows/ci.yml installs the same version.
@@ -100,8 +100,8 @@ get_cargo_deny() {
     fail "cargo-deny is needed: install it with your system's packages, or with 'cargo install cargo-deny --locked'."
 }
 
-use_node() { case $(version_of node --version) in [2-9][0-9].*) have npm ;; *) false ;; esac; }
-get_node() { fail "Node.js 20 or newer with npm is needed: install it with your system's packages (Debian: nodejs npm)."; }
+use_node() { case $(version_of node --version) in 2[6-9].* | [3-9][0-9].*) have npm ;; *) false ;; esac; }
+get_node() { fail "Node.js 26 or newer with npm is needed: install it from nodejs.org, or with a version manager."; }
 
 use_python() { python3 -c 'import sys; sys.exit(sys.version_info < (3, 8))' 2>/dev/null; }
 get_python() { { have apt-get && apt_install python3; } || fail "Python 3.8 or newer is needed: install it with your system's packages."; }

@@ -22,7 +22,7 @@ defaults:
 # Warnings are errors, so a newer compiler could stop a release. A rust-toolchain.toml would make every clone download this one.
 # publish.yml names the same version.
 env:
-  RUSTUP_TOOLCHAIN: 1.95.0
+  RUSTUP_TOOLCHAIN: 1.100.1
   CARGO_INCREMENTAL: 0
   CARGO_PROFILE_DEV_CODEGEN_UNITS: 16
   CARGO_PROFILE_TEST_CODEGEN_UNITS: 16

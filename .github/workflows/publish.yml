@@ -19,7 +19,7 @@ defaults:
 
 # The same as in ci.yml: a called workflow does not inherit them.
 env:
-  RUSTUP_TOOLCHAIN: 1.95.0
+  RUSTUP_TOOLCHAIN: 1.100.1
   CARGO_INCREMENTAL: 0
 
 jobs:

@@ -9,7 +9,7 @@ runs:
           --component clippy,rustfmt --target wasm32-unknown-unknown
     - uses: actions/setup-node@v7
       with:
-        node-version: 22
+        node-version: 26
     # The project itself is compiled anew.
     - uses: actions/cache@v6
       with:

@@ -56,8 +56,7 @@ impl Iroh {
         for event in self.handle(node.now(), event) {
             match event {
                 OutEvent::SendMessage(to, message) => {
-                    let data =
-                        postcard::to_allocvec(&message).expect("a message has a wire format");
+                    let data = postcard::to_vec(&message).expect("a message has a wire format");
                     let kind = format!("{:?}", message.kind()).to_lowercase();
                     node.send(NodeId(to), CustomPacket::new(&kind).with_data(data));
                 }
@@ -113,7 +112,7 @@ impl CustomProtocol for Iroh {
             favourite.version,
             favourite.book.0,
         );
-        let content = postcard::to_allocvec(&content).expect("numbers");
+        let content = postcard::to_vec(&content).expect("numbers");
         self.act(
             InEvent::Command(Command::Broadcast(content.into(), Scope::Swarm)),
             node,
