@@ -415,7 +415,7 @@ impl Configuration {
                     "is read only from configuration files; paste it without the program, like {name} = {example}"
                 )
             }
-            Gap::Unread => "has no value that can be read; write it plainly, or remove it".into(),
+            Gap::Unread => "cannot be read in this form; write it with a plain value, as in a configuration file, or remove it".into(),
             _ => format!("cannot be read as {needed}; write it like {example}"),
         };
         format!("{name} in line {line} {why}")
