@@ -92,6 +92,7 @@ mod tests {
     use crate::page::model::tests::caption_rules::assert_reached;
 
     #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
     fn every_rule_is_reached() {
         let rules = [OF_PAGE, OF_ATTEMPTS, OF_ROOM].concat();
         // Each example is what a visitor types at `?explore`. `page/model/tests/caption_rules.rs` makes the other visits.

@@ -61,6 +61,7 @@ mod tests {
     use crate::page::model::tests::caption_rules::assert_reached;
 
     #[test]
+    #[cfg_attr(feature = "quick-tests", ignore)]
     fn every_rule_is_reached() {
         // Each example is what a visitor types at `?explore`. `page/model/tests/caption_rules.rs` makes the other visits.
         assert_reached(

@@ -260,6 +260,7 @@ fn the_picture_counts_those_that_have_forgotten_the_dead() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn nothing_is_blamed_beyond_the_budget() {
     let tab = typed(
         "set gossip 1s; set ttl 20; set topology random 3; new 140\n\

@@ -33,6 +33,7 @@ pub(super) static VISITS: LazyLock<(Vec<String>, BTreeSet<&str>)> = LazyLock::ne
 });
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_laws_hold_under_every_protocol() {
     let (breaches, _) = &*VISITS;
     assert!(
