@@ -117,9 +117,9 @@ impl Protocol for State {
             (
                 4,
                 &[
-                    Piece::Words("Forget a dead node after "),
+                    Piece::Words("Forget a node after "),
                     Piece::Number("cleanup", &[10, 20, 40, 100, 1_000], ROUNDS),
-                    Piece::Words("."),
+                    Piece::Words(" of silence."),
                 ],
             ),
         ],
