@@ -102,7 +102,10 @@ fn a_run_beyond_a_limit_of_the_simulator_is_no_result() {
     let sweep = "sweep ttl 4, 5, seeds 1";
 
     assert_eq!(status("run", &room("10s", "")), Some(1));
-    assert_eq!(status("run", &room("1s", "")), Some(0));
+    // The limit is reached after 4.2 s.
+    for freeze in ["1s", "2s", "3s", "3.5s", "4s"] {
+        assert_eq!(status("run", &room(freeze, "")), Some(0), "{freeze}");
+    }
     assert_eq!(status("sweep", &room("1s", sweep)), Some(0));
 
     let output = fed(&["sweep", "-"], &room("10s", sweep));
