@@ -1,7 +1,7 @@
 # Commands for development. Each first installs the tools it needs (scripts/with.sh), outside this directory.
 
 PORT ?= 8080
-SECONDS ?= 20
+INPUTS ?= 20000
 WITH := scripts/with.sh
 WASM := --target wasm32-unknown-unknown
 # The benchmarks and comparisons that are packages of their own.
@@ -32,9 +32,9 @@ export CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER := wasm-bindgen-test-runner
 export TRUNK_SKIP_VERSION_CHECK := true
 
 .DELETE_ON_ERROR:
-.PHONY: help serve test check format fmt clippy lint lint-benches deny tools test-core test-wasm test-browser doc dist package
+.PHONY: help serve test check format clippy lint lint-benches deny tools test-core test-wasm test-browser doc dist package
 .PHONY: check-format test-packages
-.PHONY: test-ci test-all test-slow test-native test-idioms test-comparisons packages dev-site e2e e2e-dev screens e2e-firefox e2e-webkit looks pictures fuzz bench clean
+.PHONY: test-ci test-all test-slow test-native test-idioms test-comparisons dev-site e2e e2e-dev screens e2e-firefox e2e-webkit looks pictures fuzz bench clean
 
 DAILY := serve|test|check|format|e2e
 list_targets = grep -hE '^[a-z0-9-]+:.*\#\#' $(MAKEFILE_LIST) | grep $1 '^($(DAILY)):' | awk -F ':.*\#\# ' '{ printf "  make %-16s %s\n", $$1, $$2 }'
@@ -42,10 +42,6 @@ list_targets = grep -hE '^[a-z0-9-]+:.*\#\#' $(MAKEFILE_LIST) | grep $1 '^($(DAI
 help: ## list these commands
 	@echo 'Every day:' && $(call list_targets,-E)
 	@echo 'Now and then:' && $(call list_targets,-vE)
-
-# Earlier names.
-fmt: check-format
-packages: test-packages
 
 serve: ## build the page and serve it on 127.0.0.1, port PORT (8080); rebuilds on change
 	@scripts/serve.sh $(PORT)
@@ -99,10 +95,8 @@ tools: ## test the build scripts, and the links of the documents
 test-core: ## run the native tests except the slowest, in an optimised build
 	@$(WITH) -- cargo test
 
-# The first command builds the examples, which some tests run.
 test-native: ## test the library and the terminal command from outside: property, golden and architecture tests
-	@$(WITH) -- cargo build --profile test --examples --test '*'
-	@cargo test --test '*'
+	@$(WITH) -- cargo test --test '*'
 	@cargo test --doc
 
 test-slow: ## run all unit tests in an optimised build, also the slow ones. CASES=all gives the property tests all their cases
@@ -163,8 +157,8 @@ pictures: ## take the manual's pictures, docs/pictures/, from the built site; PI
 looks: ## replace the reference screenshots in e2e/looks/; review them before committing (run make dist first)
 	@BLESS=1 $(WITH) chromium headless_shell e2e -- node e2e/run.mjs looks:
 
-fuzz: ## search for SECONDS (20) for a link, recording or file that causes a failure
-	@$(WITH) -- cargo run --quiet --no-default-features --example fuzz -- --seconds $(SECONDS)
+fuzz: ## try INPUTS (20000) new damaged links, recordings and files of each kind
+	@PROPTEST_RNG_SEED=$$(date +%s) PROPTEST_CASES=$(INPUTS) $(WITH) -- cargo test --test native is_opened_or_refused
 
 bench: dist ## measure speed, memory and download sizes; BENCH="peers series" picks parts of e2e/benchmarks/run.mjs
 	@scripts/bench $(BENCH)

@@ -1,4 +1,4 @@
-//! The command line: the programs `watercooler`, `headless` and `lab`.
+//! The command line: the program `watercooler`.
 
 use std::process::ExitCode;
 
@@ -9,12 +9,10 @@ mod figures;
 mod find_bug;
 mod grade;
 mod graph;
-mod headless;
 mod help;
 mod input;
 mod interactive_run;
 mod knowledge_table;
-mod lab;
 mod output;
 mod parallel;
 mod progress;
@@ -32,22 +30,9 @@ mod tables;
 
 /// Runs the program `watercooler`.
 pub fn command() -> ExitCode {
-    subcommands::main(&arguments())
-}
-
-/// Runs the program `headless`: a run with the options and the output of the first release.
-pub fn headless() -> ExitCode {
-    headless::main(&arguments())
-}
-
-/// Runs the program `lab`: experiments and sweeps with the options and the output of the first release.
-pub fn lab() -> ExitCode {
-    lab::main(&arguments())
-}
-
-fn arguments() -> Vec<String> {
-    let arguments = std::env::args_os().skip(1);
-    arguments
+    let arguments: Vec<String> = std::env::args_os()
+        .skip(1)
         .map(|argument| argument.to_string_lossy().into_owned())
-        .collect()
+        .collect();
+    subcommands::main(&arguments)
 }

@@ -81,25 +81,25 @@ function seeking() {
   );
 }
 
-/** Prints the seconds that series of runs take in the terminal, in turn with the example `lab` of another commit if OTHER_LAB names it. */
+/** Prints the seconds that series of runs take in the terminal, in turn with the command of another commit if OTHER_COMMAND names it. */
 function series() {
-  const labs = [join(out, "../release/examples/lab"), process.env.OTHER_LAB].filter(Boolean);
+  const commands = [join(out, "../release/watercooler"), process.env.OTHER_COMMAND].filter(Boolean);
   console.log("\nseconds for a series of runs (medians)");
   for (const [line, rounds] of [
-    ["demers-table-1 --k 2 --runs 200", 21],
-    ["sweep benches/sweep.txt --csv", 5],
+    ["lab demers-table-1 --k 2 --runs 200", 21],
+    ["sweep benches/sweep.txt", 5],
   ]) {
-    const seconds = (lab) => {
+    const seconds = (command) => {
       const began = performance.now();
-      execFileSync(lab, line.split(" "), { stdio: "pipe" });
+      execFileSync(command, line.split(" "), { stdio: "pipe" });
       return (performance.now() - began) / 1000;
     };
-    const times = Array.from({ length: rounds }, () => labs.map(seconds));
+    const times = Array.from({ length: rounds }, () => commands.map(seconds));
     const at = (share, of) => quantile(times.map(of), share).toFixed(2);
     const ratio = ([ours, other]) => ours / other;
     const beside = () =>
       `, the other ${at(0.5, (both) => both[1])}, ratio ${at(0.5, ratio)} (quartiles ${at(0.25, ratio)} and ${at(0.75, ratio)})`;
-    console.log(`  lab ${line}: ${at(0.5, ([ours]) => ours)}${labs.length > 1 ? beside() : ""}`);
+    console.log(`  ${line}: ${at(0.5, ([ours]) => ours)}${commands.length > 1 ? beside() : ""}`);
   }
 }
 

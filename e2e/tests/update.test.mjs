@@ -206,25 +206,6 @@ test("update: the service worker of 0.6.0 stores the new page in one visit", asy
   assert.equal(await version(page), deployed);
 });
 
-// In the first release, the names of the scripts did not depend on the version.
-test("update: a cached page of the first release reloads itself", async ({ newPage, serve }) => {
-  const page = readFileSync(new URL("index.html", DIST), "utf8");
-  const kept = page.replace(/<script id="renewal">[^]*?<\/script>/, "").replace(/boot-\w+\.js/, "boot.js");
-  assert.ok(kept.includes('"./boot.js"'));
-  const answers = [kept];
-  const site = await serve([
-    {
-      match: /\/$/,
-      get body() {
-        return answers.pop();
-      },
-    },
-  ]);
-  const visitor = await newPage({ site, allow: [/watercooler|undefined/] });
-  await becomes(() => isReloaded(visitor), true);
-  await version(visitor);
-});
-
 testUpdate(
   "without a connection, the last version opens, and an open page keeps its files",
   [],

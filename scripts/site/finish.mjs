@@ -71,8 +71,6 @@ async function finishRelease() {
 
   // Browsers look for updates of a service worker at its old address.
   copyFileSync("static/offline.js", join(site, "offline.js"));
-  // Cached pages of the first release refer to these names.
-  for (const name of ["boot.js", "stopped.js"]) copyFileSync("static/first-release.js", join(site, name));
 }
 
 replaceInPage(" data-wasm=", ` data-size="${statSync(join(site, programName())).size}" data-wasm=`);

@@ -21,12 +21,12 @@ mod text;
 ///
 /// # Errors
 /// One sentence if it cannot be read, or if there is no verdict.
-pub(super) fn check(program: &'static str, arguments: &CheckArguments) -> Result<bool, String> {
+pub(super) fn check(arguments: &CheckArguments) -> Result<bool, String> {
     // The name of the file can contain any character.
-    check_file(program, arguments).map_err(|why| printable(&why).into_owned())
+    check_file(arguments).map_err(|why| printable(&why).into_owned())
 }
 
-fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool, String> {
+fn check_file(arguments: &CheckArguments) -> Result<bool, String> {
     let given = Conditions {
         nodes: arguments.nodes.unwrap_or(Conditions::ANY_SIZE),
         latency: arguments.latency,
@@ -66,7 +66,7 @@ fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool,
         });
     }
     let safety = SafetyCheck::plan(&configuration, given, arguments.detect_within)?;
-    let safety = run(program, safety)?;
+    let safety = run(safety)?;
     let answer = safety.report();
     let is_open = !matches!(answer.verdict, Verdict::Safe | Verdict::Unsafe);
     if arguments.json {
@@ -91,9 +91,9 @@ fn check_file(program: &'static str, arguments: &CheckArguments) -> Result<bool,
 }
 
 /// Computes the runs of a check on all cores, and shows the user's own figures as soon as they are there.
-fn run(program: &'static str, safety: SafetyCheck) -> Result<SafetyCheck, String> {
+fn run(safety: SafetyCheck) -> Result<SafetyCheck, String> {
     let mut job = Job::of(safety.clone());
-    let mut progress = Progress::new(program);
+    let mut progress = Progress::new();
     // The runs so far decide whether more are needed for advice.
     while !job.is_over() {
         let (done, needed) = job.work.report().progress;

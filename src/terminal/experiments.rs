@@ -5,7 +5,6 @@ use serde_json::{Map, Number, Value, json};
 use super::output::VERSION;
 use super::parallel;
 use super::rows::{Cell, Format};
-use crate::base::csv;
 use crate::base::stats::Estimate;
 use crate::experiments::lab::{
     EXPERIMENTS, Experiment, PARAMETERS, Parameters, Trials, measure_called,
@@ -71,42 +70,34 @@ impl Trials {
         Ok(series)
     }
 
-    /// Returns the results as one JSON object.
-    pub(super) fn json(&self) -> Value {
-        let of = |value: &str| match value.parse::<Number>() {
-            Ok(number) => Value::Number(number),
-            Err(_) => Value::from(value),
+    /// Returns the results as a line of JSON. The seed is text, because many programs round large numbers.
+    pub(super) fn json(&self) -> String {
+        let of = |name: &str, value: &str| match value.parse::<Number>() {
+            Ok(number) if name != "seed" => Value::Number(number),
+            _ => Value::from(value),
         };
         let settings = self.settings.iter();
         let parameters: Map<String, Value> = settings
-            .map(|(name, value)| (name.to_owned(), of(value)))
+            .map(|(name, value)| (name.to_owned(), of(name, value)))
             .collect();
         let metric = |found: &Estimate| json!({ "mean": found.mean, "sd": found.deviation() });
         let metrics: Map<String, Value> = self
             .measured()
             .map(|(name, found)| (name.to_owned(), metric(found)))
             .collect();
-        json!({
+        let all = json!({
             "experiment": self.experiment.name,
             "parameters": parameters,
             "runs": self.runs,
             "metrics": metrics,
             "violations": self.violations,
-        })
-    }
-
-    /// Returns the same as a line with the version, and with the seed as text, because many programs round large numbers.
-    pub(super) fn report(&self) -> String {
-        let mut all = self.json();
-        all["version"] = VERSION.into();
-        if let Some(seed) = all["parameters"].get_mut("seed") {
-            *seed = seed.to_string().into();
-        }
+            "version": VERSION,
+        });
         format!("{all}\n")
     }
 
     /// Returns the results as CSV with the parameters and the version, a row for each measure.
-    pub(super) fn sheet(&self) -> String {
+    pub(super) fn csv(&self) -> String {
         let parameters = self.settings.iter().map(|(name, _)| name);
         let measured = ["metric", "mean", "sd", "runs", "violations", "version"];
         let columns: Vec<&str> = ["experiment"]
@@ -130,22 +121,6 @@ impl Trials {
             sheet += &Format::Csv.row(&columns, &cells);
         }
         sheet
-    }
-
-    /// Returns the results as CSV, a row for each measure.
-    pub(super) fn csv(&self) -> String {
-        let heading = ["experiment", "metric", "mean", "sd", "runs", "violations"];
-        let rows = self.measured().map(|(name, found)| {
-            [
-                self.experiment.name.to_owned(),
-                name.to_owned(),
-                found.mean.to_string(),
-                found.deviation().to_string(),
-                self.runs.to_string(),
-                self.violations.to_string(),
-            ]
-        });
-        csv::table(&heading, rows)
     }
 
     /// Returns the results as a table with explanations.

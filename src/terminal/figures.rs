@@ -160,19 +160,3 @@ fn row(name: &str, cells: &[impl Display]) -> String {
     let cells: String = cells.iter().map(|cell| format!(" {cell:>9}")).collect();
     format!("{name:>30} {cells}\n")
 }
-
-/// Formats the summary, one number per line.
-pub(super) fn table(summary: &Summary) -> String {
-    let json =
-        serde_json::to_string_pretty(summary).expect("numbers and texts can always be written");
-    let fields = json
-        .lines()
-        .filter_map(|line| line.trim().trim_end_matches(',').split_once(": "));
-    let mut text = String::new();
-    for (name, value) in fields {
-        let name = name.trim_matches('"');
-        let value = value.trim_matches('"');
-        text.push_str(&format!("{name:>17}  {value}\n"));
-    }
-    text
-}

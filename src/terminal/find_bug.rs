@@ -22,10 +22,7 @@ use crate::teaching::exercise::Exercise;
 ///
 /// # Errors
 /// One sentence if the file is invalid, or most runs cannot be judged.
-pub(super) fn find_bug(
-    program: &'static str,
-    arguments: &FindBugArguments,
-) -> Result<bool, String> {
+pub(super) fn find_bug(arguments: &FindBugArguments) -> Result<bool, String> {
     let source = Source::find(&arguments.file, false)?;
     let of_source = |why: String| format!("{}: {why}", source.name());
     let mut search = search_of(&source, arguments)?;
@@ -43,23 +40,23 @@ pub(super) fn find_bug(
             .ok_or_else(|| of_source(refusal.to_owned()))?;
     }
     if let Some(note) = search.unused_commands_note() {
-        say(program, &of_source(note.to_owned()));
+        say(&of_source(note.to_owned()));
     }
     if let Source::File(file) = &source
         && Exercise::read(&file.text()?.text).is_ok_and(|it| it.has_judge())
     {
         let note = "a search does not use its judge; for that, give watercooler run SCRIPT --exercise FILE";
-        say(program, &of_source(note.to_owned()));
+        say(&of_source(note.to_owned()));
     }
     if search.ignores_topology() {
         let note = "its set topology is not kept, so that several are tried; to keep it, add --keep-topology";
-        say(program, &of_source(note.to_owned()));
+        say(&of_source(note.to_owned()));
     }
     let runs = arguments.part.shard.of(search.run_count());
     if runs.is_empty() {
         return Err("this shard has no runs; give more runs or fewer shards".to_owned());
     }
-    let search = on_all_cores(program, search.with_runs(runs))?;
+    let search = on_all_cores(search.with_runs(runs))?;
     if arguments.json {
         print(&(super::rows::json(&report(&search, arguments)) + "\n"));
     } else if let Some(bug) = &search.bug {
@@ -147,7 +144,7 @@ fn search_of(source: &Source, arguments: &FindBugArguments) -> Result<Search, St
 }
 
 /// Computes the runs of a search up to the first that fails, and shrinks that.
-fn on_all_cores(program: &'static str, mut search: Search) -> Result<Search, String> {
+fn on_all_cores(mut search: Search) -> Result<Search, String> {
     let order = search.order();
     let runs = search.run_count();
     let is_over = &AtomicBool::new(false);
@@ -159,7 +156,7 @@ fn on_all_cores(program: &'static str, mut search: Search) -> Result<Search, Str
             steps.find(|outcome| outcome.is_some() || is_over.load(Ordering::Relaxed))?
         }
     };
-    let mut progress = Progress::new(program);
+    let mut progress = Progress::new();
     parallel::in_order(0..runs, worker, |outcome| {
         search.take(outcome.ok_or("BUG: a run was given up before the search ended")?);
         let done = search.tried.runs();
@@ -222,15 +219,11 @@ pub(super) fn expectation(source: &Source) -> Result<Option<NoBugExpectation>, S
 ///
 /// # Errors
 /// One sentence if the run cannot be judged.
-pub(super) fn judge(
-    program: &'static str,
-    run: &Simulation,
-    expectation: NoBugExpectation,
-) -> Result<bool, String> {
+pub(super) fn judge(run: &Simulation, expectation: NoBugExpectation) -> Result<bool, String> {
     let Some(bug) = Bug::in_run(&run.recording(), expectation)? else {
-        say(program, "this run shows no bug");
+        say("this run shows no bug");
         return Ok(true);
     };
-    say(program, &format!("this run shows a bug. {bug}"));
+    say(&format!("this run shows a bug. {bug}"));
     Ok(false)
 }

@@ -36,33 +36,25 @@ pub(super) fn is_submission(path: &str) -> bool {
 ///
 /// # Errors
 /// One sentence if the file or the exercise cannot be read.
-pub(super) fn one(
-    program: &'static str,
-    path: &str,
-    arguments: &ExerciseArguments,
-    json: bool,
-) -> Result<bool, String> {
+pub(super) fn one(path: &str, arguments: &ExerciseArguments, json: bool) -> Result<bool, String> {
     let read = submissions::decoded(Path::new(path)).map_err(|why| format!("{path}: {why}"))?;
     input::name_guess(path, &read);
     let code = read.text;
     let default = match intended_challenge(&code).filter(|_| arguments.exercise.is_none()) {
         None => BUILT_IN_EXERCISE,
         Some(Ok(challenge)) => {
-            say(
-                program,
-                &format!(
-                    "the script names a question, so it is graded as with --exercise {}",
-                    challenge.name
-                ),
-            );
+            say(&format!(
+                "the script names a question, so it is graded as with --exercise {}",
+                challenge.name
+            ));
             challenge.text
         }
         Some(Err(why)) => return Err(format!("{path}: {why}")),
     };
-    let (exercise, scope) = exercise(program, arguments, default)?;
+    let (exercise, scope) = exercise(arguments, default)?;
     let sheet = Sheet::new(&exercise, scope, None);
     let mut grading = Grading::new(&exercise, &code, scope);
-    let mut progress = Progress::new(program);
+    let mut progress = Progress::new();
     while !grading.advance(WORK_PER_UPDATE) {
         let items = grading.items().iter();
         let left = items.filter(|item| item.outcome == Outcome::Waiting);
@@ -83,12 +75,9 @@ pub(super) fn one(
         ));
     }
     if grade.passes && exercise.bug_search_text.is_some() && !json {
-        say(
-            program,
-            &format!(
-                "these rooms do not show every bug; {program} find-bug {path} tries thousands of others"
-            ),
-        );
+        say(&format!(
+            "these rooms do not show every bug; watercooler find-bug {path} tries thousands of others"
+        ));
     }
     Ok(grade.passes)
 }
@@ -97,19 +86,19 @@ pub(super) fn one(
 ///
 /// # Errors
 /// One sentence if there are none, the exercise cannot be read, or the CSV file cannot be written.
-pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<bool, String> {
+pub(super) fn all(arguments: &GradeArguments) -> Result<bool, String> {
     if let Some(link) = &arguments.homework {
         return homework::mark(link, arguments);
     }
 
-    let (exercise, scope) = exercise(program, &arguments.exercise, BUILT_IN_EXERCISE)?;
+    let (exercise, scope) = exercise(&arguments.exercise, BUILT_IN_EXERCISE)?;
     let found = submissions::find(&arguments.folders)?;
     let sheet = Sheet::new(&exercise, scope, arguments.page.as_deref());
     let open = |path| csv_file(path, &sheet.csv_heading());
     let mut output = arguments.output.as_deref().map(open).transpose()?;
     let mut save = |text: &str| output.as_mut().map_or(Ok(()), |write| write(text));
     if let Some(note) = found.note() {
-        say(program, &note);
+        say(&note);
     }
     let all = &found.submissions;
     let table = sheet.table(all.iter().map(|submission| &*submission.name));
@@ -141,7 +130,7 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
             grading.as_ref().map_err(String::as_str),
         )
     };
-    let mut progress = Progress::new(program);
+    let mut progress = Progress::new();
     let mut done = 0;
     let mut passed = 0;
     let mut spoiled = 0;
@@ -175,10 +164,7 @@ pub(super) fn all(program: &'static str, arguments: &GradeArguments) -> Result<b
     }
     if let Some((warning, name)) = first_warning {
         let name = printable(&name);
-        say(
-            program,
-            &format!("warning: {warning} (first seen with {name})"),
-        );
+        say(&format!("warning: {warning} (first seen with {name})"));
     }
     if spoiled > 0 {
         let count = counted(spoiled, "submission");
@@ -241,11 +227,7 @@ fn exercise_text(name: &str) -> Result<String, String> {
 }
 
 /// Returns the exercise, and the part of it that is graded. `default` is its text if the arguments name none.
-fn exercise(
-    program: &'static str,
-    arguments: &ExerciseArguments,
-    default: &str,
-) -> Result<(Exercise, Scope), String> {
+fn exercise(arguments: &ExerciseArguments, default: &str) -> Result<(Exercise, Scope), String> {
     let exercise = match &arguments.exercise {
         None => Exercise::read(default)?,
         Some(name) => {
@@ -259,7 +241,7 @@ fn exercise(
         }
     };
     for caveat in exercise.caveats() {
-        say(program, &format!("warning: {caveat}"));
+        say(&format!("warning: {caveat}"));
     }
     if !arguments.rooms {
         return Ok((exercise, Scope::All));

@@ -223,7 +223,7 @@ pub(super) fn read_alone(path: &str) -> Result<File, String> {
 /// Names the encoding of a file on standard error, if that is a guess.
 pub(super) fn name_guess(name: &str, read: &Text) {
     if let Some(guess) = read.guess_note() {
-        say(env!("CARGO_PKG_NAME"), &format!("{name}: {guess}"));
+        say(&format!("{name}: {guess}"));
     }
 }
 

@@ -34,7 +34,6 @@ const STEPS_MAX: usize = 1_000;
 
 /// A room.
 pub(super) struct InteractiveRun {
-    program: &'static str,
     run: ScheduledRun,
     /// The room before each of the last lines that changed it.
     earlier: Vec<ScheduledRun>,
@@ -93,9 +92,8 @@ quit
 
 impl InteractiveRun {
     /// Returns an empty room.
-    pub(super) fn new(program: &'static str) -> Self {
+    pub(super) fn new() -> Self {
         Self {
-            program,
             run: ScheduledRun::of(Simulation::new(SEED)),
             earlier: Vec::new(),
             failed: Vec::new(),
@@ -176,7 +174,7 @@ impl InteractiveRun {
             if title.is_refused {
                 return Err(title.advice.clone());
             }
-            say(self.program, &title.advice);
+            say(&title.advice);
         }
         Ok(())
     }
@@ -186,11 +184,11 @@ impl InteractiveRun {
         let run = &self.run.simulation;
         for warning in run.script_warnings() {
             if !before.script_warnings().contains(warning) {
-                say(self.program, &about_warning(&warning.mistake));
+                say(&about_warning(&warning.mistake));
             }
         }
         if let Some(caveat) = about_caveat(run, before.commands().len()) {
-            say(self.program, &caveat);
+            say(&caveat);
         }
         let notes: [fn(&Simulation) -> Option<String>; 4] = [
             about_shortcut,
@@ -202,7 +200,7 @@ impl InteractiveRun {
             if let Some(note) = note_about(run)
                 && note_about(before).is_none()
             {
-                say(self.program, &note);
+                say(&note);
             }
         }
 
@@ -248,13 +246,10 @@ impl InteractiveRun {
 
         let usual = self.simulation().usual_line(text)?;
         if usual.line != text && parse(&usual.line).is_ok() {
-            say(
-                self.program,
-                &format!("taken as: {}", printable(&usual.line)),
-            );
+            say(&format!("taken as: {}", printable(&usual.line)));
         }
         if let Some(advice) = &usual.advice {
-            say(self.program, advice);
+            say(advice);
         }
         self.follow_text(&usual.line)
     }
@@ -265,7 +260,7 @@ impl InteractiveRun {
             return Ok(Answer::Nothing);
         };
         for note in notes {
-            say(self.program, &note);
+            say(&note);
         }
         match (line.statement, line.at) {
             (Statement::Do(command), None) => {
@@ -340,7 +335,7 @@ impl InteractiveRun {
 
     /// Lets time pass, up to the first mistake of a script.
     fn pass(&mut self, until: &Until) -> Result<Answer, String> {
-        let mut progress = Progress::new(self.program);
+        let mut progress = Progress::new();
         let ending = self.run.simulation.ending(until)?;
         let deadline = ending.deadline(self.simulation());
         let goal = match ending {
@@ -425,7 +420,7 @@ impl InteractiveRun {
                 applied.map_err(|why| format!("{path}: {why}; open a graph first"))?;
             }
         }
-        print_notes(self.program, path, &notes);
+        print_notes(path, &notes);
         Ok(Answer::Room)
     }
 
@@ -473,7 +468,7 @@ mod tests {
 
     #[test]
     fn waiting_for_a_day_without_success_is_reported() {
-        let mut room = InteractiveRun::new("test");
+        let mut room = InteractiveRun::new();
         let lines = "set gossip off; loss 1ppm; new 2; at 48h kill 8001; run until loss";
         assert_eq!(room.follow(lines), Ok(Answer::Room));
         let said = "gave up after a simulated day, at 24h: nothing was lost; no event is left, so nothing will change; \
@@ -483,7 +478,7 @@ mod tests {
 
     #[test]
     fn why_answers_the_question_of_the_room() {
-        let mut room = InteractiveRun::new("test");
+        let mut room = InteractiveRun::new();
         let script = "const QUESTION = \\\"sum\\\"; fn on_request(request) { this.n = request.value; } fn answer() { this.n ?? 0 }";
         let lines = format!(
             "script mine \"{script}\"; new ada; new bob; link ada bob; request ada 7; run 20s"
@@ -509,7 +504,7 @@ mod tests {
 
     #[test]
     fn a_line_with_an_error_changes_nothing() {
-        let mut room = InteractiveRun::new("test");
+        let mut room = InteractiveRun::new();
         assert_eq!(
             room.follow("new ada; new bob join ada; run 2s"),
             Ok(Answer::Room)
@@ -544,7 +539,7 @@ mod tests {
             ("new Grace; at 2s remove Grace", "kill grace"),
             ("at 1s new 2; at 5s kill Ivo", "kill ivo"),
         ] {
-            let mut room = InteractiveRun::new("test");
+            let mut room = InteractiveRun::new();
             for lines in [&format!("new grace; at 4s kill Grace; {more}"), "run 9s"] {
                 room.follow(lines).expect(lines);
 
@@ -559,7 +554,7 @@ mod tests {
 
     #[test]
     fn a_failed_plan_leaves_the_other_commands_in_their_order() {
-        let mut room = InteractiveRun::new("test");
+        let mut room = InteractiveRun::new();
         let lines = "new 2; at 1s kill nobody; freeze 8001; run 3s; book 8002 Old; thaw; book 8002 New; run 5s";
         room.follow(lines).expect(lines);
 
@@ -570,7 +565,7 @@ mod tests {
 
     #[test]
     fn failed_plans_are_saved_as_they_were_meant_unless_they_would_spoil_the_file() {
-        let mut room = InteractiveRun::new("test");
+        let mut room = InteractiveRun::new();
         let lines = "new ada; at 0s new ada; at 1s restart Ada; run 2s";
         room.follow(lines).expect(lines);
 

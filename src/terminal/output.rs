@@ -6,6 +6,9 @@ use std::sync::OnceLock;
 
 use crate::base::text::strip_invisible;
 
+/// The name of the program, with which its messages begin.
+pub(super) const PROGRAM: &str = "watercooler";
+
 /// The version of the program, which results contain.
 pub(super) const VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -58,28 +61,24 @@ fn plain(text: &str) -> String {
 }
 
 /// Prints a sentence to standard error, after the name of the program. If that fails, there is nowhere to report it.
-pub(super) fn say(program: &str, sentence: &str) {
-    let _ = writeln!(io::stderr(), "{program}: {}", plain(sentence));
+pub(super) fn say(sentence: &str) {
+    let _ = writeln!(io::stderr(), "{PROGRAM}: {}", plain(sentence));
 }
 
 /// Prints notes, a sentence each.
-pub(super) fn print_notes<'a>(
-    program: &str,
-    what: &str,
-    notes: impl IntoIterator<Item = &'a String>,
-) {
+pub(super) fn print_notes<'a>(what: &str, notes: impl IntoIterator<Item = &'a String>) {
     for note in notes {
-        say(program, &format!("{what}: {note}"));
+        say(&format!("{what}: {note}"));
     }
 }
 
 /// Returns the exit status: 0, 1 if a planned command failed or had no effect, or 2 after an error, which is printed. Output
 /// that could not be written is an error.
-pub(super) fn finish(program: &str, done: Result<bool, String>) -> ExitCode {
+pub(super) fn finish(done: Result<bool, String>) -> ExitCode {
     match done.and_then(|is_whole| check_printed().map(|()| is_whole)) {
         Ok(is_whole) => ExitCode::from(u8::from(!is_whole)),
         Err(sentence) => {
-            say(program, &sentence);
+            say(&sentence);
             ExitCode::from(2)
         }
     }

@@ -2,6 +2,7 @@
 
 use std::io::{IsTerminal as _, Write as _};
 
+use super::output::PROGRAM;
 use crate::simulation::Simulation;
 
 /// The work between two updates of the progress: several updates a second, even in a room of thousands.
@@ -9,16 +10,14 @@ pub(super) const WORK_PER_UPDATE: u64 = 50_000;
 
 /// A line on the terminal that is overwritten; nothing is shown if standard error is no terminal.
 pub(super) struct Progress {
-    program: &'static str,
     is_watched: bool,
     is_shown: bool,
 }
 
 impl Progress {
     /// Returns a progress line that is not shown yet.
-    pub(super) fn new(program: &'static str) -> Self {
+    pub(super) fn new() -> Self {
         Self {
-            program,
             is_watched: std::io::stderr().is_terminal(),
             is_shown: false,
         }
@@ -40,7 +39,7 @@ impl Progress {
     pub(super) fn show(&mut self, text: impl FnOnce() -> String) {
         if self.is_watched {
             self.is_shown = true;
-            let _ = write!(std::io::stderr(), "\r{}: {}\x1b[K", self.program, text());
+            let _ = write!(std::io::stderr(), "\r{PROGRAM}: {}\x1b[K", text());
         }
     }
 

@@ -24,8 +24,8 @@ use crate::command::{Vocabulary, complete, parse, split_titles, statements};
 /// Opens a room: with a first line, if there is one, and then with the lines from the terminal or the pipe.
 ///
 /// Returns whether every planned command took effect.
-pub(super) fn open(program: &'static str, first: &[String]) -> Result<bool, String> {
-    let mut room = InteractiveRun::new(program);
+pub(super) fn open(first: &[String]) -> Result<bool, String> {
+    let mut room = InteractiveRun::new();
     let mut is_whole = true;
     let screen = Screen::found();
     let has_keyboard = std::io::stdin().is_terminal();
@@ -46,7 +46,7 @@ pub(super) fn open(program: &'static str, first: &[String]) -> Result<bool, Stri
             if let Answer::Text(text) = answer {
                 print(&text);
             }
-            is_whole = tell_failed(&mut room, program);
+            is_whole = tell_failed(&mut room);
         }
     }
     if is_watched {
@@ -91,20 +91,20 @@ pub(super) fn open(program: &'static str, first: &[String]) -> Result<bool, Stri
             Answer::Leave => break,
             Answer::Nothing | Answer::Room => {}
         }
-        is_whole &= tell_failed(&mut room, program);
+        is_whole &= tell_failed(&mut room);
     }
     print_coloured(&screen.room(room.simulation()));
     if let Some(advice) = about_loners(room.simulation()) {
-        say(program, &advice);
+        say(&advice);
     }
     Ok(is_whole)
 }
 
 /// Reports the planned commands that failed; returns whether there were none.
-fn tell_failed(room: &mut InteractiveRun, program: &str) -> bool {
+fn tell_failed(room: &mut InteractiveRun) -> bool {
     let failed = room.failed();
     for why in &failed {
-        say(program, why);
+        say(why);
     }
     failed.is_empty()
 }

@@ -46,11 +46,7 @@ impl PuzzleReport {
 }
 
 /// Checks every puzzle of a file and prints the results. Returns that of the first. The lessons' check prints mistakes in lines.
-pub(super) fn check_puzzles(
-    program: &'static str,
-    file_name: &str,
-    text: &str,
-) -> Option<PuzzleReport> {
+pub(super) fn check_puzzles(file_name: &str, text: &str) -> Option<PuzzleReport> {
     if !is_puzzle(text) {
         return None;
     }
@@ -76,7 +72,6 @@ pub(super) fn check_puzzles(
             _ => format!("{file_name}: {}", printable(&lesson.title)),
         };
         print_notes(
-            program,
             &place,
             [findings.verdict()]
                 .iter()
@@ -96,7 +91,7 @@ mod tests {
     fn the_report_of_a_broken_puzzle_has_its_mistake() {
         let text =
             include_str!("../../lessons/puzzles/bridge.txt").replace("barbara lacks", "eva lacks");
-        let report = check_puzzles("watercooler", "own.txt", &text).unwrap();
+        let report = check_puzzles("own.txt", &text).unwrap();
 
         assert_eq!(report.fewest_moves, None);
         assert!(report.cannot_tell.unwrap().contains("there is no node eva"));

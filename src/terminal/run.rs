@@ -34,8 +34,6 @@ use crate::teaching::lesson::lint::describe_problems;
 
 /// A run to make.
 pub(super) struct Request {
-    /// The name of the program, for its messages.
-    pub(super) program: &'static str,
     /// The scenario, recording, graph or link.
     pub(super) source: Source,
     /// The end of the run, if it is not that of the source.
@@ -140,10 +138,9 @@ pub(super) fn run_to_mistake(request: &Request) -> Result<FinishedRun, String> {
     if let Source::File(file) = &request.source
         && let Ok(read) = file.text()
     {
-        ended.puzzle = check_puzzles(request.program, &file.name, &read.text);
+        ended.puzzle = check_puzzles(&file.name, &read.text);
         if is_exercise(&read.text) {
             say(
-                request.program,
                 "this is an exercise, and none of its rooms has run; grade a script with --exercise and this file",
             );
         }
@@ -160,7 +157,7 @@ pub(super) fn run_to_mistake(request: &Request) -> Result<FinishedRun, String> {
         .chain(ended.run.about_overflow(Limit::InFlight))
         .chain(ended.run.about_overflow(Limit::Waiting))
     {
-        say(request.program, &sentence);
+        say(&sentence);
     }
     Ok(ended)
 }
@@ -341,7 +338,7 @@ fn run_unless(request: &Request, stop: Goal) -> Result<FinishedRun, String> {
         }
         Source::Link(link) => {
             let opened = LoadedRun::link(link)?;
-            print_notes(request.program, "the link", &opened.notes);
+            print_notes("the link", &opened.notes);
             let end = opened.moment.or(opened.beginning.goes_to());
             let end = end.or_else(|| Some(opened.beginning.waiting().next_back()?.0));
             Start {
@@ -356,7 +353,7 @@ fn run_unless(request: &Request, stop: Goal) -> Result<FinishedRun, String> {
         room.simulation.disable_log();
     }
     let of_source = |e: ScenarioError| format!("{}: {e}", request.source.name());
-    let mut progress = Progress::new(request.program);
+    let mut progress = Progress::new();
     let mut absences = Absences::default();
     let ended = loop {
         let refused = room.refused().len();
@@ -372,30 +369,24 @@ fn run_unless(request: &Request, stop: Goal) -> Result<FinishedRun, String> {
         match done.map_err(&of_source) {
             Ok(_) if room.simulation.is_reached(stop) => {
                 let stopped = about_mistake(&room.simulation).unwrap_or_default();
-                say(request.program, &format!("{stopped}; the run stops there"));
+                say(&format!("{stopped}; the run stops there"));
                 break FinishedRun::of(title, room, Some(stopped), &mut absences);
             }
             Ok(None) => break FinishedRun::of(title, room, None, &mut absences),
             Ok(Some(why)) => {
                 let stopped = why.to_string();
-                say(
-                    request.program,
-                    &format!("{}; the run stops there", of_source(why)),
-                );
+                say(&format!("{}; the run stops there", of_source(why)));
                 break FinishedRun::of(title, room, Some(stopped), &mut absences);
             }
             Err(why) if room.refused().len() > refused => {
-                say(
-                    request.program,
-                    &format!("{why}; the run goes on without it"),
-                );
+                say(&format!("{why}; the run goes on without it"));
             }
             Err(why) => return Err(why),
         }
     };
     if let Some(most) = ended.run.outlasts_a_round() {
         let (text, line) = of_late_answers(most, ended.run.choice());
-        say(request.program, &format!("{text}; {line} gives them time"));
+        say(&format!("{text}; {line} gives them time"));
     }
     Ok(ended)
 }
@@ -440,7 +431,7 @@ fn begin(request: &Request, file: &File) -> Result<Start, String> {
         }
         Content::Recording(recording) => {
             let opened = LoadedRun::recording(name, &recording)?;
-            print_notes(request.program, name, &opened.notes);
+            print_notes(name, &opened.notes);
             let end = opened.beginning.goes_to();
             return Ok(Start {
                 title: opened.title,
@@ -458,23 +449,19 @@ fn begin(request: &Request, file: &File) -> Result<Start, String> {
             };
             let script = script.map_err(|e| format!("{name}: {e}"))?;
             let note = first.map(|_| "all lessons are checked, and the first one runs".to_owned());
-            print_notes(
-                request.program,
-                name,
-                describe_problems(&text).iter().chain(&note),
-            );
+            print_notes(name, describe_problems(&text).iter().chain(&note));
             (script, notes)
         }
     };
     // Notes on single lines come after those on the whole file.
-    print_notes(request.program, name, notes.iter().chain(&script.notes));
+    print_notes(name, notes.iter().chain(&script.notes));
     let mut script = match request.seed {
         Some(seed) => script.with_seed(seed),
         None => script,
     };
     let of_file = |e: ScenarioError| format!("{name}: {e}");
     let settings = change(&mut script, &request.changes)?;
-    print_notes(request.program, name, &late_topology_note(&script));
+    print_notes(name, &late_topology_note(&script));
 
     // Without a `run` line, the file ends with its last timed command.
     let has_run = script

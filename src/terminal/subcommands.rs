@@ -17,7 +17,7 @@ use super::grade;
 use super::graph::GraphFigures;
 use super::help::{IN_A_ROOM, command, explain};
 use super::input::{self, Source};
-use super::output::{finish, print, print_by, say};
+use super::output::{PROGRAM, finish, print, print_by, say};
 use super::progress::Progress;
 use super::rows::Format;
 use super::run::{FinishedRun, Request, run, run_to_mistake};
@@ -35,12 +35,10 @@ use crate::scenario::link::{Extent, Link};
 use crate::search::NoBugExpectation;
 use crate::teaching::lesson::is_lesson;
 
-const PROGRAM: &str = "watercooler";
-
 /// Runs the program `watercooler`.
 pub(super) fn main(arguments: &[String]) -> ExitCode {
     if let Some(why) = for_a_room(arguments) {
-        return finish(PROGRAM, Err(why));
+        return finish(Err(why));
     }
     let whole = std::iter::once(PROGRAM).chain(arguments.iter().map(String::as_str));
     let matches = match command().try_get_matches_from(whole) {
@@ -50,13 +48,13 @@ pub(super) fn main(arguments: &[String]) -> ExitCode {
             if let Some(of_language) = arguments.first().and_then(|verb| help(Some(verb))) {
                 print(&format!("{IN_A_ROOM}{of_language}"));
             }
-            return finish(PROGRAM, Ok(true));
+            return finish(Ok(true));
         }
-        Err(e) => return finish(PROGRAM, Err(sentence(&e))),
+        Err(e) => return finish(Err(sentence(&e))),
     };
     let task = match Arguments::from_arg_matches(&matches) {
         Ok(arguments) => arguments.command,
-        Err(e) => return finish(PROGRAM, Err(sentence(&e))),
+        Err(e) => return finish(Err(sentence(&e))),
     };
     let parameters = matches
         .subcommand_matches("lab")
@@ -68,18 +66,18 @@ pub(super) fn main(arguments: &[String]) -> ExitCode {
                 .filter_map(move |parameter| Some((parameter.name, value(parameter.name)?)))
         });
     let done = match task {
-        None => prompt::open(PROGRAM, &[]),
+        None => prompt::open(&[]),
         Some(Task::Line(line)) if line.iter().any(|word| word == "--help" || word == "-h") => {
             explain(Some(&line[0].to_lowercase()))
         }
-        Some(Task::Line(line)) => prompt::open(PROGRAM, &line),
+        Some(Task::Line(line)) => prompt::open(&line),
         Some(Task::Run(arguments)) => run_source(arguments),
         Some(Task::Sweep(arguments)) => sweep(&arguments),
         Some(Task::Lab(arguments)) => lab(&arguments, parameters),
         Some(Task::Graph(arguments)) => graph(&arguments),
-        Some(Task::Check(arguments)) => check(PROGRAM, &arguments),
-        Some(Task::Grade(arguments)) => grade::all(PROGRAM, &arguments),
-        Some(Task::FindBug(arguments)) => find_bug(PROGRAM, &arguments),
+        Some(Task::Check(arguments)) => check(&arguments),
+        Some(Task::Grade(arguments)) => grade::all(&arguments),
+        Some(Task::FindBug(arguments)) => find_bug(&arguments),
         Some(Task::Link(arguments)) => link(arguments),
         Some(Task::Serve { port }) => serve(port),
         Some(Task::Completions { shell }) => {
@@ -90,7 +88,7 @@ pub(super) fn main(arguments: &[String]) -> ExitCode {
         }
         Some(Task::Help { topic }) => explain(topic.as_deref()),
     };
-    finish(PROGRAM, done)
+    finish(done)
 }
 
 /// Returns the error about a line of the command language that begins like a subcommand, such as `run 5s`: without a room it means nothing.
@@ -132,12 +130,11 @@ fn finished(
         && let Ok(read) = file.text()
         && let Some(note) = left_out_of_link(&read.text)
     {
-        say(PROGRAM, note);
+        say(note);
     }
 
     let run = if is_for_link { run } else { run_to_mistake };
     let ended = run(&Request {
-        program: PROGRAM,
         source,
         until: arguments.until,
         no_log,
@@ -166,7 +163,7 @@ fn run_source(arguments: RunArguments) -> Result<bool, String> {
     let path = &arguments.source.source;
     let exercise = &arguments.exercise;
     if grade::is_submission(path) {
-        return grade::one(PROGRAM, path, exercise, arguments.json);
+        return grade::one(path, exercise, arguments.json);
     }
     if exercise.rooms || exercise.exercise.is_some() {
         return Err("--rooms and --exercise judge a protocol; name a .rhai file".to_owned());
@@ -178,10 +175,9 @@ fn run_source(arguments: RunArguments) -> Result<bool, String> {
     } else if arguments.log {
         let dropped = tables::log(&ended.run, format);
         if dropped > 0 {
-            say(
-                PROGRAM,
-                &format!("the oldest {dropped} entries of the log were dropped"),
-            );
+            say(&format!(
+                "the oldest {dropped} entries of the log were dropped"
+            ));
         }
     } else if arguments.knowledge {
         tables::knowledge(&ended.run, format);
@@ -193,7 +189,7 @@ fn run_source(arguments: RunArguments) -> Result<bool, String> {
         print(&summary::text(&ended));
     }
     if let Some(expected) = expected.filter(|_| ended.skipped.is_empty())
-        && !judge(PROGRAM, &ended.run, expected)?
+        && !judge(&ended.run, expected)?
     {
         return Ok(false);
     }
@@ -208,7 +204,7 @@ fn link(arguments: LinkArguments) -> Result<bool, String> {
 }
 
 fn sweep(arguments: &SweepArguments) -> Result<bool, String> {
-    let sweeping = SweepTask::of(PROGRAM, input::read(&arguments.file)?)?;
+    let sweeping = SweepTask::of(input::read(&arguments.file)?)?;
     let sheet = SweepTable::of(&sweeping.grid, Format::of(arguments.json))?;
     let runs = sweeping.runs_of(arguments.part.shard);
     let Some(path) = &arguments.output else {
@@ -218,17 +214,17 @@ fn sweep(arguments: &SweepArguments) -> Result<bool, String> {
         return Ok(true);
     };
     let count = runs.end - runs.start;
-    let (mut results, missing) = Results::open(PROGRAM, path, sheet, &sweeping.grid, runs)?;
+    let (mut results, missing) = Results::open(path, sheet, &sweeping.grid, runs)?;
     let mut done = count
         - missing
             .iter()
             .map(|runs| runs.end - runs.start)
             .sum::<u64>();
     if missing.is_empty() {
-        say(PROGRAM, &format!("{path} already has all {count} runs"));
+        say(&format!("{path} already has all {count} runs"));
         return Ok(true);
     }
-    let mut progress = Progress::new(PROGRAM);
+    let mut progress = Progress::new();
     let computed = sweeping.run(missing.into_iter().flatten(), |grid, row| {
         // The rows may go to the same terminal.
         progress.clear();
@@ -270,8 +266,8 @@ fn lab(
     let repeats = arguments.runs.as_deref().map_or(Ok(RUNS_USUAL), runs)?;
     let found = Trials::computed(experiment, settings, repeats)?;
     print(&match (arguments.json, arguments.csv) {
-        (true, _) => found.report(),
-        (_, true) => found.sheet(),
+        (true, _) => found.json(),
+        (_, true) => found.csv(),
         _ => found.words(),
     });
     Ok(true)

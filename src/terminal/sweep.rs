@@ -52,7 +52,6 @@ impl FromStr for Shard {
 
 /// A sweep to run.
 pub(super) struct SweepTask {
-    program: &'static str,
     file: File,
     /// Its runs.
     pub(super) grid: Grid,
@@ -63,19 +62,15 @@ impl SweepTask {
     ///
     /// # Errors
     /// One sentence if the file has none, or one that does not fit it.
-    pub(super) fn of(program: &'static str, file: File) -> Result<Self, String> {
+    pub(super) fn of(file: File) -> Result<Self, String> {
         let (grid, notes) = grid(&file)?;
-        print_notes(program, &file.name, &notes);
+        print_notes(&file.name, &notes);
 
         // Reports a bad point before hours of work, not after.
         let mut points = 0..grid.sweep().points();
         let checked = points.try_for_each(|point| grid.check(point));
         checked.map_err(|why| format!("{}: {why}", file.name))?;
-        Ok(Self {
-            program,
-            file,
-            grid,
-        })
+        Ok(Self { file, grid })
     }
 
     /// Returns the runs of a shard. They are contiguous, so that the outputs of all shards can be concatenated.
@@ -115,13 +110,10 @@ impl SweepTask {
         })?;
         account.end_point();
         if account.refused > 0 {
-            say(
-                self.program,
-                &format!(
-                    "a command was refused in {} of {count} runs, so their results may mislead; the column refused counts these commands",
-                    account.refused
-                ),
-            );
+            say(&format!(
+                "a command was refused in {} of {count} runs, so their results may mislead; the column refused counts these commands",
+                account.refused
+            ));
         }
         let notes = effects.notes(&self.grid);
         // If nothing had any effect, more seeds or other measures do not help.
@@ -140,7 +132,7 @@ impl SweepTask {
                 )
             });
             for note in why.into_iter().chain(fault).chain(notes) {
-                say(self.program, &note);
+                say(&note);
             }
         }
         Ok(account.refused == 0)

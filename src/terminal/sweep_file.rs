@@ -43,7 +43,6 @@ impl<'a> Results<'a> {
     /// # Errors
     /// One sentence if it cannot be written, is in use, or has other content; then it stays as it is.
     pub(super) fn open(
-        program: &str,
         path: &'a str,
         sheet: SweepTable,
         grid: &Grid,
@@ -56,7 +55,7 @@ impl<'a> Results<'a> {
         let refused = |why| format!("{path} {why}; name another file");
         let mut content = Content::default();
         if !is_stream {
-            lock(program, path, &file)?;
+            lock(path, &file)?;
             content = Content::read(&file, &sheet).map_err(refused)?;
         }
         let earlier = content.earlier.take();
@@ -66,11 +65,11 @@ impl<'a> Results<'a> {
         if !sheet.names_scenario() {
             let why = "is from an earlier release, so it cannot be checked that its rows are of this scenario; \
                 if you changed the scenario, name another file";
-            say(program, &format!("{path} {why}"));
+            say(&format!("{path} {why}"));
         } else if content.has_rows_of_other_release {
             let why = "was begun by another release, with the same scenario and protocol; it is continued, \
                 and the column version tells the rows apart";
-            say(program, &format!("{path} {why}"));
+            say(&format!("{path} {why}"));
         }
         if !is_stream {
             file.set_len(content.length).map_err(|e| cannot(path, &e))?;
@@ -122,7 +121,7 @@ fn cannot(path: &str, error: &io::Error) -> String {
 }
 
 /// Keeps other sweeps from writing to the file. The system removes the lock when the file is closed.
-fn lock(program: &str, path: &str, file: &File) -> Result<(), String> {
+fn lock(path: &str, file: &File) -> Result<(), String> {
     match file.try_lock() {
         Ok(()) => Ok(()),
         Err(TryLockError::WouldBlock) => Err(format!(
@@ -131,7 +130,7 @@ fn lock(program: &str, path: &str, file: &File) -> Result<(), String> {
         // Some file systems of clusters have no locks.
         Err(TryLockError::Error(e)) => {
             let advice = "let no other sweep write to it";
-            say(program, &format!("{path} cannot be locked: {e}; {advice}"));
+            say(&format!("{path} cannot be locked: {e}; {advice}"));
             Ok(())
         }
     }

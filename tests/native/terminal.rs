@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::io::Write as _;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Child, Command, Output, Stdio};
 
 use serde_json::{Value, json};
@@ -10,22 +10,17 @@ use watercooler::base::rng::{Purpose, Seed, Stream};
 
 use crate::cases;
 
+mod check;
 mod defaults;
 mod find_bug;
 mod grade;
-mod headless;
 mod input;
 mod installed;
 mod lab;
 mod notes;
 mod output;
+mod run;
 mod scripts;
-
-/// Returns the path of an example's program. Cargo puts the examples into a folder beside the command.
-pub(crate) fn example_program(name: &str) -> PathBuf {
-    let examples = Path::new(env!("CARGO_BIN_EXE_watercooler")).with_file_name("examples");
-    examples.join(format!("{name}{}", std::env::consts::EXE_SUFFIX))
-}
 
 /// Runs the command with a text as standard input.
 fn fed(arguments: &[&str], input: &str) -> Output {

@@ -1,11 +1,11 @@
 //! Robustness tests: mutated, truncated, huge and random links, recordings and files are opened or
 //! refused with a message; they never cause a panic or violate an invariant.
 //!
-//! The inputs are the same in every run. `PROPTEST_RNG_SEED=7 PROPTEST_CASES=5000 cargo test
-//! --no-default-features --test native hostile::` tries others, and `make fuzz` searches for a given time.
+//! The inputs are the same in every run; `make fuzz` tries others.
 
 use proptest::prelude::*;
 use proptest::sample::Index;
+use serde_json::Value;
 
 use checks::{Kind, corpus, sealed, tried, unsealed};
 
@@ -111,42 +111,29 @@ enum Damage {
     Remove(Index, usize),
     Repeat(Index, usize),
     InsertWord(Index, Index),
+    InsertLine(Index, Index),
 }
 
 /// Tokens with a meaning in one of the formats.
-const WORDS: [&str; 32] = [
-    "at 0s ",
-    "at 1s#0 ",
-    "#",
-    "\n",
-    "\"",
-    "\\",
-    "{",
-    "}",
-    "|",
-    ",",
-    "->",
-    "..",
-    "9999999999999999999999",
-    "-1",
-    "0",
-    "0s",
-    "2400h",
-    "65535",
-    "all",
-    "run until converged\n",
-    "new 7\n",
-    "\u{feff}",
-    "\\u0000",
-    "☕",
-    "loop { }\n",
-    "loop { this.a = [this.a]; }\n",
-    "loop { this.a = #{ a: this.a }; }\n",
-    "let s = \"ab\"; loop { s += s; }\n",
-    "this.on_timer();\n",
-    "fn on_wake(what) { wake(0, what); }\n",
-    "this = ();\n",
-    "this.books = this;\n",
+#[rustfmt::skip]
+const WORDS: &[&str] = &[
+    "at 0s ", "at 1s#0 ", "0s ", "1s#1 ", "\n", "#", "\"", "\\", "{", "}", "[", "]", ":", ",", "|", "->", "..", ".", "-",
+    "new 7", "new ada:81 book \"Dune\" join 8001", "kill ", "restart ", " blank", "stop", "freeze", "thaw", "book all ", "send all ",
+    "{\"uuid\":\"r\",\"address\":\"127.0.0.1\",\"port\":\"8001\",\"version\":9007199254740991,\"ttl\":3,\"payload\":\"p\"}",
+    "join ", "link ", "unlink ", "loss 100%", "loss 0%", "latency 0s", "latency 1h", "latency uniform 0s..1us", "set gossip off",
+    "set gossip 1ms", "set repick 1ms", "set cache 1", "set peers 0", "set peers 1000", "set ttl 255", "set topology complete",
+    "set topology random 20", "run 2400h", "run to ", "run until converged", "run until loss", "run until 8001 knows 8002",
+    "run until ada knows \"Dune\"", "run 1000000 rounds", "partition a | b", "heal", "protocol push", "message 1 drop", "seed ",
+    "all", "ada", "8001", "65535", "0", "1", "-1", "18446744073709551615", "9999999999999999999999", "2400h", "1us", "99%", "☕", "\u{feff}", "\u{0}", "\\u0000",
+    "every 10ms for 1ms ", "every 1s ", " for ", "flap ada up 1ms down 9ms", "churn 1000/s down 1ms", "calm", "slow all 1us", "slow all 1h",
+    "drift all -90%", "drift all +1000%", "lie all version", "lie all origin", "lie all ttl", "honest all", "partition 8001 | 8002",
+    "graph {", "digraph {", "subgraph ", " -- ", "<graphml>", "<graph>", "<node id='a'/>", "<edge source='a' target='a'/>", "/*", "<", ">", ";",
+    "first-rumor", "fifty-people", "empty-room", "w1.", "w2.", "w3.", "0s",
+    "loop { }", "loop { this.a = [this.a]; }", "loop { this.a = #{ a: this.a }; }", "let s = \"ab\"; loop { s += s; }", "let a = [1]; loop { a += a; }",
+    "this.on_timer();", "this = ();", "this.books = this;", "this.books = [];", "this.peers = \"x\";", "this.seen = 7;", "return;", "throw \"\";",
+    "fn on_message(m, from) { }", "fn send(peer, m) { }", "fn on_wake(what) { wake(0, what); }", "wake(1, 1);", "send(this.peers[0], this);",
+    "print(this);", "0x7fffffffffffffff", "-9223372036854775808", "[[[[[[[[", "#{", "`${", "'\\u{1F600}'", "1_0", "while true { }", "for i in 0..9999999999 { }",
+    "random_peers(-1)", "new_id()", "new_id", "Fn(\"loop\")", ".call()", "switch m { _ => 1 }", "do { } until false;", "&&", "??", "%", "**", "<<",
 ];
 
 fn damage() -> impl Strategy<Value = Vec<Damage>> {
@@ -157,6 +144,7 @@ fn damage() -> impl Strategy<Value = Vec<Damage>> {
         2 => (at(), 1..20_usize).prop_map(|(at, length)| Damage::Remove(at, length)),
         2 => (at(), 1..60_usize).prop_map(|(at, length)| Damage::Repeat(at, length)),
         4 => (at(), at()).prop_map(|(at, word)| Damage::InsertWord(at, word)),
+        3 => (at(), at()).prop_map(|(at, line)| Damage::InsertLine(at, line)),
     ];
     prop::collection::vec(one, 1..6)
 }
@@ -188,8 +176,16 @@ fn damaged(text: &[u8], damage: &[Damage]) -> Vec<u8> {
             }
             Damage::InsertWord(at, word) => {
                 let at = place(at);
-                let word = word.get(&WORDS);
+                let word = word.get(WORDS);
                 text.splice(at..at, word.bytes());
+            }
+            Damage::InsertLine(at, line) => {
+                let lines = text.split_inclusive(|byte| *byte == b'\n');
+                let mut lines = Vec::from_iter(lines);
+                if !lines.is_empty() {
+                    lines.insert(at.index(lines.len()), *line.get(&lines));
+                    text = lines.concat();
+                }
             }
         }
     }
@@ -233,6 +229,18 @@ proptest! {
         let text = unsealed(&link).expect("the text in a link");
         let text = damaged(text.as_bytes(), &damage);
         check(Kind::Links, sealed(&String::from_utf8_lossy(&text)).as_bytes())?;
+    }
+
+    #[test]
+    fn a_recording_with_damaged_commands_is_opened_or_refused(
+        index in any::<Index>(),
+        damage in damage(),
+    ) {
+        let mut json: Value = serde_json::from_slice(&example(Kind::Recordings, index)).expect("a recording is JSON");
+        let commands: Vec<String> = serde_json::from_value(json["commands"].take()).expect("its commands");
+        let commands = damaged(commands.join("\n").as_bytes(), &damage);
+        json["commands"] = String::from_utf8_lossy(&commands).lines().collect();
+        check(Kind::Recordings, json.to_string().as_bytes())?;
     }
 
     #[test]

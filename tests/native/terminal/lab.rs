@@ -1,32 +1,28 @@
-//! Tests of the lab's command line, examples/lab.rs, with valid and invalid arguments.
-//!
-//! `cargo test` builds the examples first. To run this file alone, build the lab before:
-//! `cargo build --no-default-features --example lab`.
+//! Tests of `watercooler lab` and `watercooler sweep`, with valid and invalid arguments.
 
 use std::path::Path;
 use std::process::{Command, Output};
 
 use serde_json::{Value, json};
-use watercooler::internal::experiments::lab::{EXPERIMENTS, PARAMETERS};
 
-/// Runs the lab with a number of threads.
-fn lab(arguments: &str, cores: u32) -> Output {
-    let mut command = Command::new(crate::terminal::example_program("lab"));
+/// Runs the command with a number of threads.
+fn watercooler(arguments: &str, cores: u32) -> Output {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_watercooler"));
     command.args(arguments.split_whitespace());
     command.env("RAYON_NUM_THREADS", cores.to_string());
-    command.output().expect("the lab was built")
+    command.output().expect("the command runs")
 }
 
 fn printed(arguments: &str, cores: u32) -> String {
-    let output = lab(arguments, cores);
+    let output = watercooler(arguments, cores);
     let trouble = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success(), "{arguments}: {trouble}");
     String::from_utf8(output.stdout).expect("it prints text")
 }
 
-/// Returns the error message for arguments that the lab must refuse.
+/// Returns the error message for arguments that must be refused.
 fn refused(arguments: &str) -> String {
-    let output = lab(arguments, 1);
+    let output = watercooler(arguments, 1);
     assert_eq!(output.status.code(), Some(2), "{arguments}");
     assert!(output.stdout.is_empty(), "{arguments}");
     let trouble = String::from_utf8_lossy(&output.stderr);
@@ -34,20 +30,18 @@ fn refused(arguments: &str) -> String {
 }
 
 #[test]
-fn every_experiment_is_listed_and_gives_its_measures_without_a_violation() {
-    let list = printed("list", 1);
-    for parameter in PARAMETERS {
-        let begins = format!("  --{} ", parameter.name);
-        let mut lines = list.lines();
-        assert!(lines.any(|line| line.starts_with(&begins)), "{begins}");
+fn every_listed_experiment_gives_its_measures_without_a_violation() {
+    let list = printed("lab", 1);
+    let (experiments, parameters) = list.split_once("\nParameters:\n").expect(&list);
+    for option in experiments.split(' ').filter(|word| word.starts_with("--")) {
+        assert!(parameters.contains(&format!("  {option} ")), "{option}");
     }
-    for experiment in EXPERIMENTS {
-        let name = experiment.name;
-        assert!(
-            list.lines().any(|line| line.starts_with(name)),
-            "{name} is not listed"
-        );
-        let text = printed(&format!("{name} --n 12 --runs 3 --json"), 2);
+
+    let names = experiments.lines().filter(|line| !line.starts_with(' '));
+    let names = Vec::from_iter(names.filter_map(|line| line.split(' ').next()));
+    assert!(names.contains(&"demers-table-1"), "{list}");
+    for name in names {
+        let text = printed(&format!("lab {name} --n 12 --runs 3 --json"), 2);
         let found: Value = serde_json::from_str(&text).expect(&text);
         assert_eq!(
             (&found["experiment"], &found["runs"], &found["violations"]),
@@ -55,27 +49,42 @@ fn every_experiment_is_listed_and_gives_its_measures_without_a_violation() {
         );
         assert_eq!(found["parameters"]["n"], 12);
         let metrics = found["metrics"].as_object().expect("metrics by name");
-        assert_eq!(metrics.len(), experiment.measures.len(), "{name}: {text}");
-        for measure in experiment.measures {
-            let of = &metrics[*measure];
-            assert!(
-                of["mean"].is_number() && of["sd"].is_number(),
-                "{name}, {measure}: {text}"
-            );
-        }
+        let is_measured = |of: &Value| of["mean"].is_number() && of["sd"].is_number();
+        assert!(
+            !metrics.is_empty() && metrics.values().all(is_measured),
+            "{text}"
+        );
     }
+}
+
+/// The expected values are the output of release 556c16f.
+#[test]
+fn an_experiment_keeps_its_means() {
+    let text = printed("lab demers-table-1 --n 12 --runs 3 --json", 2);
+    let found: Value = serde_json::from_str(&text).expect(&text);
+    let means = ["m", "s", "t_ave", "t_last"].map(|name| found["metrics"][name]["mean"].as_f64());
+    let expected = [
+        1.638_888_888_888_888_8,
+        0.166_666_666_666_666_69,
+        2.664_141_414_141_414_4,
+        4.333_333_333_333_333,
+    ];
+    assert_eq!(means, expected.map(Some));
 }
 
 #[test]
 fn the_result_depends_on_the_seed_and_not_on_the_number_of_cores() {
-    let one = printed("demers-table-1 --n 100 --k 2 --runs 7 --csv", 1);
+    let one = printed("lab demers-table-1 --n 100 --k 2 --runs 7 --csv", 1);
     assert_eq!(
         one,
-        printed("demers-table-1 --n 100 --k 2 --runs 7 --csv", 2)
+        printed("lab demers-table-1 --n 100 --k 2 --runs 7 --csv", 2)
     );
     assert_ne!(
         one,
-        printed("demers-table-1 --n 100 --k 2 --runs 7 --csv --seed 2", 1)
+        printed(
+            "lab demers-table-1 --n 100 --k 2 --runs 7 --csv --seed 2",
+            1
+        )
     );
 }
 
@@ -94,7 +103,7 @@ fn the_shards_of_a_sweep_add_up_to_the_whole() {
     let whole = printed(&format!("sweep {path}"), 1);
     assert_eq!(
         whole,
-        printed(&format!("sweep {path} --csv"), 2),
+        printed(&format!("sweep {path}"), 2),
         "the result depends on the number of cores"
     );
     let rows: Vec<&str> = whole.lines().collect();
@@ -112,21 +121,6 @@ fn the_shards_of_a_sweep_add_up_to_the_whole() {
         }
         assert_eq!(all, whole, "{parts} shards");
     }
-    let json = printed(&format!("sweep {path} --json"), 2);
-    for (line, row) in json.lines().zip(&rows) {
-        let cells: Vec<Value> = serde_json::from_str(line).expect(line);
-        let written = cells.iter().map(|cell| match cell {
-            Value::Null => String::new(),
-            Value::String(text) => text.clone(),
-            number => number.to_string(),
-        });
-        // CSV has six decimals, JSON all of them.
-        let same = |(one, other): (String, &str)| {
-            one == other || one.parse::<f64>().ok() == other.parse().ok()
-        };
-        assert!(written.zip(row.split(',')).all(same), "{line} beside {row}");
-    }
-    assert_eq!(json.lines().count(), rows.len());
 }
 
 #[test]
@@ -137,7 +131,6 @@ fn an_invalid_sweep_gives_an_error_message() {
         "new 3\nsweep ttl 1..2, fanout 1..2\nrun 1s\n",
     );
     for (arguments, sentence) in [
-        ("sweep".to_owned(), "a sweep needs a file; usage: "),
         (
             format!("sweep {none}"),
             "no-sweep.txt: there is no sweep in it; write one before its run",
@@ -145,10 +138,6 @@ fn an_invalid_sweep_gives_an_error_message() {
         (
             format!("sweep {wrong}"),
             "wrong-sweep.txt: line 2: ttl 1, fanout 1: fanout is a protocol option",
-        ),
-        (
-            format!("sweep {none} --shard 3/2"),
-            "--shard takes a value like 2/8, the second of eight, not 3/2",
         ),
         (format!("sweep {none}.gone"), "cannot be read"),
     ] {
@@ -165,7 +154,7 @@ fn invalid_arguments_give_an_error_message() {
 #[test]
 fn phi_counts_standard_deviations_under_the_normal_law() {
     let found: Value =
-        serde_json::from_str(&printed("phi --law normal --runs 1 --json", 1)).expect("JSON");
+        serde_json::from_str(&printed("lab phi --law normal --runs 1 --json", 1)).expect("JSON");
     let threshold = found["metrics"]["threshold"]["mean"]
         .as_f64()
         .expect("a number");

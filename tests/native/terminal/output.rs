@@ -277,10 +277,6 @@ fn a_full_disk_is_an_error() {
         "watercooler --help",
         "watercooler --version",
         "watercooler",
-        "examples/headless full.txt",
-        "examples/headless --help",
-        "examples/lab list",
-        "examples/lab sweep full.txt",
     ] {
         let words = arguments(line);
         let full = File::options().write(true).open("/dev/full");

@@ -1,5 +1,4 @@
-//! Conditions that every link, recording and file satisfies when it is opened. Used by
-//! `tests/native/simulation/hostile.rs` and `examples/fuzz.rs`.
+//! Conditions that every link, recording and file satisfies when it is opened.
 
 use std::fmt;
 use std::fs;

@@ -1,71 +1,16 @@
-//! Tests of the terminal command, examples/headless.rs, with valid and invalid arguments and files.
-//!
-//! `cargo test` builds the examples first. To run this file alone, build the command before:
-//! `cargo build --no-default-features --example headless`.
+//! Tests of `watercooler run` and `watercooler link`, with valid and invalid arguments and files.
 
 use std::fs;
-use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
+use std::path::Path;
 
 use serde_json::{Value, json};
+use watercooler::Room;
 
-use watercooler::internal::scenario::file::ScenarioFile;
-use watercooler::internal::scenario::link::{Extent, Link};
-use watercooler::recording::Recording;
-
+use super::{arguments, fed, object, text};
 use crate::cases;
-use crate::terminal::{arguments, object, text};
-
-mod check;
-
-const FIELDS: [&str; 29] = [
-    "fingerprint",
-    "seed",
-    "time_us",
-    "events",
-    "nodes",
-    "up",
-    "frozen",
-    "sent",
-    "control",
-    "riders",
-    "duplicated",
-    "delivered",
-    "lost",
-    "cut",
-    "dead",
-    "dropped",
-    "in_flight",
-    "new",
-    "duplicates",
-    "stale",
-    "forged",
-    "expired",
-    "coverage",
-    "converged_at_us",
-    "rumors",
-    "sent_per_rumor",
-    "latency_median_us",
-    "latency_max_us",
-    "violations",
-];
-
-const USAGE: &str = "usage: headless FILE [--graph] [--seed N] [--set NAME=VALUE]... [--until TIME] [--no-log] [--json \
-    | --print-link | --budget], or --link LINK in place of FILE";
 
 /// A run with losses, a dead node and a frozen one.
 const LIVELY: &str = "# A lively room\nseed 9\nloss 20%\nset gossip 1s\nnew 8\nrun 3s\nkill 8002\nfreeze 8003\nrun 3s\n";
-
-/// Returns the path of the command.
-fn runner() -> PathBuf {
-    let runner = crate::terminal::example_program("headless");
-    assert!(
-        runner.exists(),
-        "{} is missing: cargo build --no-default-features --example headless",
-        runner.display()
-    );
-    runner
-}
 
 /// Writes a file to run and returns its path. Tests run in parallel, so each file needs its own name.
 fn file(name: &str, content: impl AsRef<[u8]>) -> String {
@@ -74,18 +19,15 @@ fn file(name: &str, content: impl AsRef<[u8]>) -> String {
     path.to_str().expect("a path in UTF-8").to_owned()
 }
 
-fn run(arguments: &[&str]) -> Output {
-    let mut command = Command::new(runner());
-    command.current_dir(env!("CARGO_TARGET_TMPDIR"));
-    command.args(arguments).output().expect("the command runs")
-}
-
 /// Returns the output of a successful run.
 fn printed(arguments: &[&str]) -> String {
-    let output = run(arguments);
-    assert_eq!(text(&output.stderr), "", "{arguments:?}");
-    assert_eq!(output.status.code(), Some(0), "{arguments:?}");
-    text(&output.stdout).to_owned()
+    super::printed(&[&["run"], arguments].concat())
+}
+
+/// Returns the link to the run of a source.
+fn link(arguments: &[&str]) -> String {
+    let link = super::printed(&[&["link"], arguments].concat());
+    link.trim_end().to_owned()
 }
 
 /// Returns the JSON of a successful run without notes.
@@ -95,12 +37,12 @@ fn summary(arguments: &[&str]) -> Value {
 
 /// Returns the JSON and the notes of a run that ends with the given status.
 fn noted(arguments: &[&str], status: i32) -> (Value, Vec<String>) {
-    let output = run(&[arguments, &["--json"]].concat());
+    let output = fed(&[&["run"], arguments, &["--json"]].concat(), "");
     assert_eq!(output.status.code(), Some(status), "{arguments:?}");
-    let before = format!("headless: {}: ", arguments[0]);
+    let before = format!("{}: ", arguments[0]);
     let note = |line: &str| {
-        let note = line.strip_prefix(&before);
-        note.unwrap_or_else(|| panic!("{line}")).to_owned()
+        let note = line.strip_prefix("watercooler: ").expect(line);
+        note.strip_prefix(&before).unwrap_or(note).to_owned()
     };
     let notes = text(&output.stderr).lines().map(note).collect();
     (object(text(&output.stdout)), notes)
@@ -108,17 +50,10 @@ fn noted(arguments: &[&str], status: i32) -> (Value, Vec<String>) {
 
 /// Returns the error message of a failed run, without the command's name.
 fn refused(arguments: &[&str]) -> String {
-    let output = run(arguments);
-    assert_eq!(text(&output.stdout), "", "{arguments:?}");
-    assert_eq!(output.status.code(), Some(2), "{arguments:?}");
-    let said = text(&output.stderr);
-    let sentence = said
-        .strip_prefix("headless: ")
-        .and_then(|said| said.strip_suffix('\n'))
-        .unwrap_or_else(|| panic!("{said}"));
-    assert!(!sentence.contains('\n'), "more than one line: {said}");
-    assert!(!sentence.ends_with('.'), "a full stop: {said}");
-    sentence.to_owned()
+    let sentence = super::refused(&[&["run"], arguments].concat(), "");
+    assert!(!sentence.contains('\n'), "more than one line: {sentence}");
+    assert!(!sentence.ends_with('.'), "a full stop: {sentence}");
+    sentence
 }
 
 #[test]
@@ -148,18 +83,11 @@ fn of_several_lessons_all_are_checked_and_the_first_runs() {
 }
 
 #[test]
-fn json_has_every_figure_in_order_and_the_messages_add_up() {
+fn the_messages_in_the_json_add_up() {
     let file = file("json.txt", LIVELY);
     let printed = printed(&[&file, "--json"]);
     assert_eq!(printed.lines().count(), 1, "{printed}");
-    let places = FIELDS.map(|field| printed.find(&format!("\"{field}\":")));
-    assert!(places.is_sorted() && places[0].is_some(), "{printed}");
-
     let summary = object(&printed);
-    assert_eq!(
-        summary.as_object().map(serde_json::Map::len),
-        Some(FIELDS.len() + 4)
-    );
     assert_eq!(
         (&summary["refused"], &summary["stopped"]),
         (&json!([]), &Value::Null)
@@ -170,7 +98,7 @@ fn json_has_every_figure_in_order_and_the_messages_add_up() {
         number("sent") + number("duplicated"),
         parts.iter().map(|part| number(part)).sum::<u64>()
     );
-    assert_eq!((number("seed"), number("time_us")), (9, 6_000_000));
+    assert_eq!(number("time_us"), 6_000_000);
     assert_eq!((number("nodes"), number("up"), number("frozen")), (8, 7, 1));
     for name in ["lost", "dead", "in_flight", "new", "duplicates", "stale"] {
         assert!(number(name) > 0, "{name} is 0 in {printed}");
@@ -178,20 +106,6 @@ fn json_has_every_figure_in_order_and_the_messages_add_up() {
     assert_eq!(summary["violations"], Value::Array(Vec::new()));
     let fingerprint = summary["fingerprint"].as_str().unwrap_or_default();
     assert_eq!(fingerprint.len(), 16, "{fingerprint}");
-}
-
-#[test]
-fn without_json_every_figure_has_its_own_line() {
-    let file = file("lines.txt", LIVELY);
-    let json = summary(&[&file]);
-    let printed = printed(&[&file]);
-    assert_eq!(printed.lines().count(), FIELDS.len());
-    for field in FIELDS {
-        let is_its_line = |line: &&str| line.split_whitespace().next() == Some(field);
-        let line = printed.lines().find(is_its_line).expect(field);
-        let value = line.split_whitespace().nth(1);
-        assert_eq!(value, Some(json[field].to_string().trim_matches('"')));
-    }
 }
 
 #[test]
@@ -240,7 +154,7 @@ fn the_seed_determines_the_run() {
     let of_file = summary(&[&file]);
     assert_eq!(of_file, summary(&[&file, "--seed", "9"]));
     let other = summary(&[&file, "--seed", "10"]);
-    assert_eq!(other["seed"], 10);
+    assert_eq!(other["seed"], "10");
     assert_ne!(of_file["fingerprint"], other["fingerprint"]);
     assert_ne!(of_file["sent"], other["sent"]);
     assert_eq!(other, summary(&["--seed=10", &file]));
@@ -279,13 +193,6 @@ fn without_a_log_a_run_may_have_more_nodes() {
 }
 
 #[test]
-fn help_prints_the_usage() {
-    for option in ["--help", "-h"] {
-        assert_eq!(printed(&[option]), format!("{USAGE}\n"));
-    }
-}
-
-#[test]
 fn the_error_for_an_unreadable_file_names_it() {
     let missing = file("missing.txt", "");
     fs::remove_file(&missing).expect("it was just written");
@@ -309,7 +216,7 @@ fn the_error_for_an_unreadable_file_names_it() {
 
 #[test]
 fn the_error_for_an_invalid_file_names_it() {
-    cases::check("terminal/headless/files.txt", |content| {
+    cases::check("terminal/run/files.txt", |content| {
         let file = file("invalid.txt", content);
         let why = refused(&[&file]);
         why.strip_prefix(&format!("{file}: "))
@@ -355,56 +262,43 @@ fn a_file_without_a_run_line_ends_with_its_last_command() {
     let (summary, notes) = noted(&[&file], 0);
     assert_eq!(summary["nodes"], 3);
     assert_eq!(summary["time_us"], 3_000_000);
-    assert_eq!(notes, ["line 3: 3 s was taken for 3s"]);
+    assert_eq!(notes[0], "line 3: 3 s was taken for 3s");
 }
 
 // -- links, recordings, moments --
 
-/// Runs a file with the library and returns the recording.
-fn recording(content: &str) -> Recording {
-    let script = ScenarioFile::parse(content).expect("a valid file");
-    let mut room = script.begin(None, &[]).expect("a valid file");
-    room.finish().expect("valid commands");
-    room.simulation.recording()
-}
-
-fn link(content: &str, extent: Extent) -> String {
-    Link::to(&recording(content), extent, None).encode()
+/// Returns the recording of [`LIVELY`], as JSON.
+fn recording() -> String {
+    let mut room = Room::new(9);
+    room.tell(LIVELY).expect("valid commands");
+    room.recording().to_json()
 }
 
 #[test]
 fn a_printed_link_gives_the_same_run() {
     let file = file("print-link.txt", LIVELY);
-    let printed = printed(&[&file, "--print-link"]);
-    assert_eq!(printed, format!("{}\n", link(LIVELY, Extent::Moment)));
-    let link = printed.trim_end();
+    let printed = link(&[&file]);
     let of_file = summary(&[&file]);
-    assert_eq!(summary(&["--link", link]), of_file);
-    assert_eq!(summary(&[&format!("--link={link}")]), of_file);
-    let address = format!("https://example.org/watercooler/?x#{link}");
-    assert_eq!(summary(&["--link", &address]), of_file);
-    assert_eq!(self::printed(&["--link", link, "--print-link"]), printed);
+    assert_eq!(summary(&[&printed]), of_file);
+    let address = format!("https://example.org/watercooler/?x#{printed}");
+    assert_eq!(summary(&[&address]), of_file);
+    assert_eq!(link(&[&printed]), printed);
 }
 
 #[test]
 fn a_link_without_a_moment_runs_to_its_end() {
-    let whole = link(LIVELY, Extent::Commands);
-    let run = summary(&["--link", &whole]);
-    assert_eq!(run["time_us"], 6_000_000, "the end of the run");
-    assert_eq!(run["up"], 7);
-    assert_eq!(run["frozen"], 1);
-    let on = summary(&["--link", &whole, "--until", "6s"]);
-    let file = file("link-until.txt", LIVELY);
-    assert_eq!(on, summary(&[&file]));
-    let set_up = summary(&["--link", &link(LIVELY, Extent::Setup)]);
-    assert_eq!(set_up["time_us"], 0);
-    assert_eq!(set_up["nodes"], 8);
+    // The commands of a run of 6 s, and its set-up alone.
+    let lines = include_str!("../../data/links/w3.txt").lines();
+    for (line, time_us) in lines.zip([6_000_000, 0]) {
+        let (link, _) = line.split_once(' ').expect(line);
+        assert_eq!(summary(&[link])["time_us"], time_us, "{link}");
+    }
 }
 
 #[test]
 fn a_recording_runs_to_its_end() {
     let of_file = summary(&[&file("recorded.txt", LIVELY)]);
-    let json = recording(LIVELY).to_json();
+    let json = recording();
     for (name, json) in [
         ("recorded.json", json.clone()),
         ("recorded-elsewhere.json", format!("\u{feff}{json}")),
@@ -415,8 +309,7 @@ fn a_recording_runs_to_its_end() {
         assert_eq!(summary(&[&file]), of_file, "{name}");
         let later = summary(&[&file, "--until=8s"]);
         assert_eq!(later["time_us"], 8_000_000);
-        let link = printed(&[&file, "--print-link"]);
-        assert_eq!(summary(&["--link", link.trim_end()]), of_file, "{name}");
+        assert_eq!(summary(&[&link(&[&file])]), of_file, "{name}");
     }
 }
 
@@ -434,7 +327,7 @@ fn until_sets_the_end_of_the_run() {
         "later than the end of the file"
     );
     let seeded = summary(&[&file, "--until", "2s", "--seed", "4"]);
-    assert_eq!(seeded["seed"], 4);
+    assert_eq!(seeded["seed"], "4");
     assert_eq!(seeded["time_us"], 2_000_000);
 }
 
@@ -468,19 +361,16 @@ fn budget_prints_the_traffic_of_each_node_and_link() {
 
 #[test]
 fn invalid_options_and_links_give_an_error_message() {
-    let good = link(LIVELY, Extent::Moment);
-    file("options.txt", LIVELY);
-    file("options.json", recording(LIVELY).to_json());
-    cases::check("terminal/headless/refused.txt", |line| {
-        refused(&arguments(&line.replace("LINK", &good))).replace(USAGE, "USAGE")
+    let good = link(&[&file("options.txt", LIVELY)]);
+    file("options.json", recording());
+    cases::check("terminal/run/refused.txt", |line| {
+        refused(&arguments(&line.replace("LINK", &good)))
     });
-    assert_eq!(refused(&[]), format!("name a scenario file; {USAGE}"));
-    let link = |link: &str| refused(&["--link", link]);
-    let cut = |chars: usize| link(&good[..good.len() - chars]);
+    let cut = |chars: usize| refused(&[&good[..good.len() - chars]]);
     assert_eq!(cut(1), "the link is damaged; copy it again, whole");
     assert_eq!(cut(9), "the link is cut off; copy it whole");
     assert_eq!(
-        link(&good.replacen("w3", "w7", 1)),
+        refused(&[&good.replacen("w3", "w7", 1)]),
         "the link has version 7, and this Watercooler reads versions up to 3; reload the page, or ask for the run as a file"
     );
 }
@@ -505,15 +395,12 @@ fn a_command_that_is_refused_later_is_reported_and_the_run_goes_on() {
         let refused = json!([{ "at_us": 2_000_000, "command": "kill bob", "why": why }]);
         assert_eq!(summary["refused"], refused);
     }
-    let mut recording = recording("new ada\nrun 5s\nkill ada");
-    recording.commands[1].command =
-        watercooler::command::Command::Thaw(watercooler::command::Target::All);
-    let link = Link::to(&recording, Extent::Moment, None).encode();
-    let output = run(&["--link", &link]);
+
+    let output = fed(&["run", "#new ada; at 5s thaw"], "");
     assert_eq!(output.status.code(), Some(1));
     assert_eq!(
         text(&output.stderr),
-        "headless: the link: at 5s thaw failed: no node is frozen; freeze one first; the run goes on without it\n"
+        "watercooler: the link: line 1: at 5s thaw failed: no node is frozen; freeze one first; the run goes on without it\n"
     );
 }
 
@@ -524,11 +411,9 @@ fn a_graph_is_recognised_by_its_name_or_by_an_option() {
     for arguments in [&[&*dot][..], &[&list, "--graph"]] {
         let (summary, notes) = noted(arguments, 0);
         assert_eq!(summary["nodes"], 3, "{summary}");
-        assert_eq!(summary["time_us"], 0, "{summary}");
+        assert_eq!(summary["coverage"], 1.0, "{summary}");
         assert_eq!(notes, ["3 nodes and 2 links"]);
     }
-    let (summary, _) = noted(&[&list, "--graph", "--until", "20s"], 0);
-    assert_eq!(summary["coverage"], 1.0, "{summary}");
     let broken = file("broken.dot", "graph {\n  ada -- ;\n}");
     assert_eq!(
         refused(&[&broken]),
@@ -556,7 +441,9 @@ fn imported_graphs_have_the_right_size_and_notes() {
         ("doctype.graphml", "2 nodes and 1 link", 0),
     ] {
         let path = format!("{}/tests/data/graphs/{name}", env!("CARGO_MANIFEST_DIR"));
-        let (summary, noted) = noted(&[&path], 0);
+        let (summary, mut noted) = noted(&[&path, "--until", "0s"], 0);
+        // The note on nodes without a link is not about the file.
+        noted.retain(|note| !note.contains("nobody yet"));
         let nodes = summary["nodes"].to_string();
         assert!(size.starts_with(&format!("{nodes} ")), "{name}: {summary}");
         assert_eq!(noted[0], size, "{name}");
@@ -597,9 +484,6 @@ fn a_run_with_an_unreachable_goal_prints_the_reason_and_its_figures() {
             (&json!(why), &json!([]))
         );
         assert_eq!(summary["time_us"], seconds * 1_000_000_u64);
-        let output = run(&[&file]);
-        assert_eq!(output.status.code(), Some(0));
-        assert_eq!(text(&output.stdout).lines().count(), FIELDS.len());
     }
     // The commands after an unreachable goal are not run.
     let file = file(
@@ -614,14 +498,13 @@ fn a_run_with_an_unreachable_goal_prints_the_reason_and_its_figures() {
 
 #[test]
 fn nodes_keep_their_names_with_any_seed() {
-    let file = file("names.txt", "new 5\nat 1s kill kiran\n");
+    let file = file("names.txt", "new 5\nat 1s kill kiran\nrun 2s\n");
     let with_budget = printed(&[&file, "--budget"]);
     assert!(with_budget.contains(" kiran "), "{with_budget}");
     for seed in ["2", "77"] {
         let run = summary(&[&file, "--seed", seed]);
         assert_eq!((&run["up"], &run["refused"]), (&json!(4), &json!([])));
-        let link = printed(&[&file, "--seed", seed, "--print-link"]);
-        assert_eq!(summary(&["--link", link.trim_end()]), run);
+        assert_eq!(summary(&[&link(&[&file, "--seed", seed])]), run);
     }
 }
 
