@@ -1,4 +1,4 @@
-// The menu Faults and its dialog, and changes to single messages. Its fields are tested as components in tests/browser.rs.
+// The menu Faults and its dialog, and changes to single messages.
 
 import assert from "node:assert/strict";
 import { test } from "../support/harness.mjs";
@@ -90,6 +90,91 @@ test("faults: the menu splits along chosen sides, a chip ends its fault, and one
 
   await choose(page, "Faults", "Repair everything");
   await becomes(() => page.locator(".fault-chips, .fault-count, .card.dead").count(), 0);
+});
+
+// ---- The command of each field ----
+
+/**
+ * Takes steps in More faults, and asserts that the run records their lines and no others. A step has the values of fields by
+ * their ids, the label of a button to press or null, and the expected line.
+ */
+async function assertLines(page, steps) {
+  const given = await commands(page);
+  const panel = await faults(page);
+  for (const [fields, label] of steps) {
+    for (const [id, value] of Object.entries(fields)) {
+      const field = panel.locator(`#${id}`);
+      if (await field.evaluate((one) => one.matches("select"))) await field.selectOption(value);
+      else await field.fill(value);
+    }
+    if (label) await button(panel, label).click();
+  }
+  await button(panel, "Close").click();
+
+  const lines = steps.map(([, , line]) => line);
+  assert.deepEqual((await commands(page)).toReversed(), [...given.toReversed(), ...lines]);
+}
+
+test("faults: every field about links gives its command", async ({ newPage }) => {
+  const page = await open(newPage);
+  const panel = await faults(page);
+  const shares = () => panel.locator("output").allInnerTexts();
+  assert.deepEqual(await shares(), ["0%"], "the loss of all links is set in the menu");
+  await panel.locator("#fault-scope").selectOption("one way");
+  assert.deepEqual(await shares(), ["0%", "0%"]);
+  await button(panel, "Close").click();
+
+  await assertLines(page, [
+    [{ "share-duplicate": "40" }, null, "duplicate 40%"],
+    [{ latency: "cities" }, null, "latency cities"],
+    // A node has a city only with that latency.
+    [{ "ailing-place": "Tokyo" }, null, "place ada Tokyo"],
+    [{ "latency-text": "uniform 1ms..2s" }, "Set", "latency uniform 1ms..2s"],
+    [{ "fault-scope": "one way", "share-loss": "50" }, null, "loss 50% 8001 -> 8002"],
+    [{}, "Cut", "cut 8001 -> 8002"],
+    [{}, "Heal", "heal 8001 -> 8002"],
+    [{ "fault-scope": "both ways" }, "Cut", "cut 8001 <-> 8002"],
+    [{}, "Hold", "hold 8001 <-> 8002"],
+    [{ "share-duplicate": "15" }, null, "duplicate 15% 8001 <-> 8002"],
+    [{ "fault-scope": "one way" }, "Release", "release 8001 -> 8002"],
+    [{ "fault-scope": "all to", order: "kept" }, null, "order kept to 8002"],
+    [
+      { "fault-scope": "all from", "way-from": "grace", bandwidth: "1kB/s queue 3" },
+      null,
+      "bandwidth 1kB/s queue 3 from 8002",
+    ],
+    [{ "latency-text": "250ms" }, "Set", "latency 250ms from 8002"],
+    [{ "fault-scope": "everywhere", bursts: "3" }, null, "loss burst 0% 3"],
+    [{ "fault-scope": "all to", bursts: "10" }, null, "loss burst 0% 10 to 8002"],
+    [{ "share-loss": "20" }, null, "loss burst 20% 10 to 8002"],
+    // If everything is lost, there are no bursts.
+    [{ "share-loss": "100" }, null, "loss 100% to 8002"],
+  ]);
+});
+
+test("faults: every field about schedules and nodes gives its command", async ({ newPage }) => {
+  const page = await open(newPage);
+  const repeat = (fault, line) => [{ "repeated-fault": fault }, "Schedule", `every 5s for 2s ${line}`];
+  await assertLines(page, [
+    repeat("freeze", "freeze ada"),
+    repeat("kill", "kill ada"),
+    repeat("slow down", "slow ada 300ms"),
+    repeat("split the room in two", "partition 8001..8002 | 8003..8005"),
+    repeat("lose half of all messages", "loss 50%"),
+    repeat("delay messages by a second", "latency 1s"),
+    repeat("freeze everyone", "freeze"),
+    [
+      { "repeated-fault": "cut off", every: "2.5", lasts: "0.5", "repeated-fault-node": "grace" },
+      "Schedule",
+      "every 2.5s for 500ms isolate grace",
+    ],
+    [{ "churn-rate": "6", "churn-down": "2" }, "Start the crashes", "churn 6/min down 2s"],
+    [{ "ailing-slow": "300ms" }, null, "slow ada 300ms"],
+    [{ "ailing-lie": "origin" }, null, "lie ada origin"],
+    [{ "ailing-lie": "nothing" }, null, "honest ada"],
+    [{ ailing: "grace", "ailing-drift": "+10%" }, null, "drift grace +10%"],
+    [{}, "Make grace's connection flap", "flap grace up 4s down 1s"],
+  ]);
 });
 
 // ---- One message ----
