@@ -8,6 +8,7 @@ import {
   caption,
   card,
   cards,
+  commands,
   help,
   must,
   open,
@@ -19,6 +20,7 @@ import {
 } from "../support/page.mjs";
 
 const texts = async (locator) => (await locator.allInnerTexts()).map((text) => text.replace(/\s+/g, " ").trim());
+const titles = (locator) => locator.evaluateAll((all) => all.map((one) => one.title));
 const rows = (page, name) => texts(card(page, name).locator("tbody tr"));
 
 /** Returns, for each card, the number of whole lines that its log has room for. */
@@ -40,6 +42,9 @@ test("cards: five fit into 850 x 525 with three lines of log, and a sixth takes 
   assert.ok(Math.min(...(await logLines(page))) >= 3);
   assert.deepEqual(await texts(card(page, "ada").locator("thead th")), ["Node", "Port", "Book", "Version"]);
   assert.deepEqual(await texts(card(page, "ada").locator(".peers")), ["Peers grace leslie Log"]);
+  assert.deepEqual(await titles(card(page, "ada").locator(".peers .who")), ["grace :8002", "leslie :8005"]);
+  const table = page.getByRole("table", { name: "Books that ada knows", exact: true });
+  assert.equal(await table.locator("thead th[scope=col]").count(), 4);
   await button(page, "Add node here").click();
   await becomes(() => cards(page).count(), 6);
   assert.equal(await page.locator(".free-place").count(), 0);
@@ -220,6 +225,56 @@ test("cards: beyond 24 nodes a click on a tile opens its card, and one on a book
   await becomes(() => table.evaluate((one) => one.scrollTop > 0), true);
 });
 
+test("cards: each size tells a node's state and faults, and the two smallest are one button", async ({ newPage }) => {
+  const page = await open(newPage);
+  await must(page, "freeze ada; kill grace; slow edsger 10s; drift edsger +10%");
+  const show = async (size) => {
+    await help(page, "Display");
+    await page.locator("#density").selectOption(size);
+    await button(page, "Close").click();
+    await becomes(() => page.locator(`.cards > .card.${size}`).count(), 5);
+    assert.deepEqual(
+      await titles(cards(page).locator(".card-name")),
+      [
+        "ada :8001, frozen, knows 1 of 4",
+        "grace :8002, dead, knows 0 of 4",
+        "edsger :8003, slow, drifts, knows 1 of 4",
+        "barbara :8004, knows 1 of 4",
+        "leslie :8005, knows 1 of 4",
+      ],
+      size,
+    );
+  };
+
+  for (const size of ["tile", "cell"]) {
+    await show(size);
+    assert.equal(await cards(page).locator("button").count(), 5, size);
+  }
+  for (const size of ["full", "compact"]) {
+    await show(size);
+    for (const [name, word, shapes, labels] of [
+      ["ada", "frozen", 1, ["Thaw ada", "Kill ada", "More for ada"]],
+      ["grace", "dead", 1, ["Restart grace", "More for grace"]],
+      ["edsger", "slow +1", 0, ["Freeze edsger", "Kill edsger", "More for edsger"]],
+    ]) {
+      const part = (selector) => card(page, name).locator(selector);
+      const shown = [
+        await part(".status-word, .ailing").textContent(),
+        await part(".avatar .lucide").count(),
+        await part(".signs button").evaluateAll((all) => all.map((one) => one.ariaLabel)),
+      ];
+      assert.deepEqual(shown, [word, shapes, labels], `${name}, ${size}`);
+    }
+  }
+
+  // A compact card has icons for its buttons.
+  await button(page, "Freeze leslie").click();
+  await button(page, "Kill barbara").click();
+  await card(page, "edsger").locator(".card-name").click();
+  assert.deepEqual(await texts(page.locator(".card.compact.selected .name")), ["edsger"]);
+  assert.deepEqual((await commands(page)).slice(0, 2), ["kill barbara", "freeze leslie"]);
+});
+
 test("cards: a double click on Kill does not restart the node", async ({ newPage }) => {
   const page = await open(newPage);
   await button(page, "Kill ada").dblclick({ delay: 60 });
@@ -281,6 +336,15 @@ test("cards: a partition is a wall between the sides, and the legend lists only 
   await must(page, "cut ada -> grace");
   assert.equal(await page.locator(".wall").count(), 0);
   assert.deepEqual(await texts(page.locator(".legend span")), ["cut"]);
+
+  await must(page, "hold grace -> ada");
+  assert.deepEqual(await texts(page.locator(".legend span")), ["held", "cut"]);
+  assert.equal(await page.locator("line.link.cut.held").count(), 1);
+  assert.deepEqual((await page.locator("g.node[role=button] title").allTextContents()).slice(0, 2), [
+    "ada :8001, knows 1 of 5; linked to grace (cut) and leslie",
+    "grace :8002, knows 1 of 5; linked to ada (held) and edsger",
+  ]);
+  assert.equal(await page.locator("g.node[tabindex='0']").count(), 1, "the people are one Tab stop");
 });
 
 test("cards: the narrowest ones show names of seven letters whole", async ({ newPage }) => {

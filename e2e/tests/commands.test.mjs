@@ -8,6 +8,7 @@ import {
   becomes,
   button,
   card,
+  cards,
   choose,
   clock,
   commands,
@@ -16,6 +17,7 @@ import {
   give,
   must,
   open,
+  scenario,
 } from "../support/page.mjs";
 
 /** Asserts that a line is the latest command, in the bar and in the list. */
@@ -74,6 +76,14 @@ test.inBothBuilds("commands: cards, menus, the picture and the inspector give co
   assert.match(await page.locator("#send-node option:checked").innerText(), /^edsger:8003$/);
 });
 
+test("commands: an empty room has a button for five people", async ({ newPage }) => {
+  const page = await open(newPage);
+  await scenario(page, "Empty room");
+  await button(page, "Five people").click();
+  await issued(page, "new 5");
+  assert.equal(await cards(page).count(), 5);
+});
+
 test("commands: the bar explains a line, marks errors, completes and recalls", async ({ newPage }) => {
   const page = await open(newPage);
   const bar = page.locator("#command-input");
@@ -82,6 +92,7 @@ test("commands: the bar explains a line, marks errors, completes and recalls", a
   await bar.fill("frezee ada");
   const mark = page.locator("#echo mark");
   await becomes(() => mark.innerText(), "frezee");
+  assert.equal(await echo(page), "frezee there is no command frezee; did you mean freeze? (column 1)");
   assert.match(
     await mark.evaluate((word) => getComputedStyle(word).textDecorationLine),
     /underline/,
@@ -92,6 +103,7 @@ test("commands: the bar explains a line, marks errors, completes and recalls", a
 
   await bar.fill("watercooler kill gr");
   await becomes(() => echo(page), "Tab completes it: grace");
+  assert.equal(await page.locator(".completions").textContent(), "grace");
   await bar.press("Tab");
   await becomes(() => bar.inputValue(), "watercooler kill grace ");
   // Without completions, Tab moves the focus. This includes a bar that was emptied again.

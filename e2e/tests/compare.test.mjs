@@ -6,6 +6,7 @@ import {
   badge,
   becomes,
   button,
+  card,
   clock,
   commands,
   fingerprint,
@@ -13,6 +14,9 @@ import {
   numbers,
   open,
   rest,
+  run,
+  runName,
+  runs,
   seek,
   shortcut,
   tab,
@@ -71,6 +75,14 @@ test.inBothBuilds("compare: two losses on one clock, with the words and numbers 
   await under(page, "current", "loss 10%");
   assert.deepEqual(await chosen(page), ["C: loss 10%", "B: loss 30%"]);
   await is(page, "LIVE", "12.000 s");
+  const offered = (side) => page.locator(`#compare-${side} option`).allTextContents();
+  assert.deepEqual(await offered("current"), ["A: as begun", "B: loss 30%", "C: loss 10%"]);
+  assert.deepEqual(await offered("other"), ["A: as begun", "B: loss 30%"], "a run is not compared with itself");
+  // Both pictures show the same five nodes. Only that of the current run has their ids and takes input.
+  const parts = [".node", ".node[id]", "[inert] .node", "[inert] .node[id]", ".picture-tools"];
+  const countOf = (part) => page.locator(`.compare-picture ${part}`).count();
+  assert.deepEqual(await Promise.all(parts.map(countOf)), [10, 5, 5, 0, 0]);
+  assert.equal(await page.locator(".compare-chart path.share").count(), 2);
   const [, standing, parting] = await sentences(page);
   assert.match(parting, /^They first differ at [\d.]+ s\. /);
   assert.match(standing, /^At 12\.0 s: /);
@@ -94,6 +106,49 @@ test.inBothBuilds("compare: two losses on one clock, with the words and numbers 
   assert.ok(given.includes("loss 30%") && !given.includes("loss 10%"), given.join("; "));
   await take(page, "A: as begun");
   assert.equal(await fingerprint(page), before);
+});
+
+test("compare: buttons try a change, choose the other run, and go to the first difference", async ({ newPage }) => {
+  const page = await open(newPage);
+  await run(page, "12s");
+  await typeAChange(page);
+  await button(page, "loss 30%").click();
+  await becomes(() => chosen(page), ["A: as begun", "B: loss 30%"]);
+  await under(page, "other", "at 3s kill ada");
+  await becomes(() => chosen(page), ["A: as begun", "C: at 3s kill ada"]);
+  await button(page.locator(".compare-words"), "Go to 3.0 s").click();
+  await is(page, "REPLAY", "3.000 s");
+
+  await button(await runs(page), "Compare with Run B").click();
+  await becomes(() => chosen(page), ["A: as begun", "B: loss 30%"]);
+  const panel = await runs(page);
+  await button(panel, "Delete Run C").click();
+  await becomes(() => panel.locator(".run-row strong").allInnerTexts(), ["Run A", "Run B"]);
+});
+
+test("compare: a title, a mark and a run's name with markup in them stay text", async ({ newPage }) => {
+  const page = await open(newPage);
+  const assertNoMarkup = async () => assert.equal(await page.locator("#app :is(img, b, i)").count(), 0);
+  const title = "<img src=x onerror=alert(1)>";
+  await run(page, "6s");
+  await must(page, `book ada "${title}"`);
+  await run(page, "6s");
+  for (const name of ["ada", "grace"])
+    assert.equal(await card(page, name).locator(".books tbody .title").first().textContent(), title, name);
+  const mark = page.locator(".stop").last();
+  for (const name of ["aria-label", "title"]) assert.equal(await mark.getAttribute(name), `6.0 s: book ada "${title}"`);
+  await assertNoMarkup();
+
+  await typeAChange(page);
+  await under(page, "other", 'book ada "<b>We</b>"');
+  await (await runs(page)).getByLabel("Name of this run").fill("<i>A</i>");
+  await page.keyboard.press("Enter");
+  await becomes(() => chosen(page), ["<i>A</i>: as begun", 'B: book ada "<b>We</b>"']);
+  assert.equal((await sentences(page))[0], 'The only difference: in B you gave ada a new favourite, "<b>We</b>".');
+  assert.equal(await runName(page), "run <i>A</i>");
+  const panel = await runs(page);
+  assert.deepEqual(await panel.locator(".run-row strong").allInnerTexts(), ["Run <i>A</i>", "Run B"]);
+  await assertNoMarkup();
 });
 
 test("compare: it fits a desktop with the inspector and a phone", async ({ newPage }) => {

@@ -16,6 +16,7 @@ import {
   eventually,
   header,
   isPlaying,
+  menu,
   must,
   open,
   run,
@@ -48,6 +49,14 @@ test("embed: the address chooses the parts, and axe finds nothing", async ({ new
     const look = inspector(page);
     await look(query);
     look.verdict();
+
+    // Without the room's toolbar, the picture has its own menu.
+    const tools = (await menu(page, "Picture")).getByRole("button");
+    assert.deepEqual(
+      await tools.evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent)),
+      ["Zoom out", "Whole picture", "Zoom in", "Show the rules"],
+      query,
+    );
   }
 });
 

@@ -7,6 +7,7 @@ import {
   badge,
   becomes,
   button,
+  card,
   choose,
   clock,
   focused,
@@ -43,6 +44,8 @@ test("matrix: keys move through it, Enter asks why, and a step of the answer see
   await page.keyboard.press("Enter");
   await becomes(() => answer(page).locator("h2").innerText(), /^Why does grace (not )?know ada's favourite/);
   assert.equal(await page.locator(".matrix td.asked").getAttribute("title"), await cursor());
+  assert.equal(await cursor(), "grace about ada: knows version 1, the newest (Dune)");
+  assert.equal(await page.locator(".matrix td.asked").textContent(), "Dune v1");
   // The whole grid is one Tab stop.
   await page.keyboard.press("Tab");
   await becomes(() => page.evaluate(() => document.activeElement.closest("[role=grid]")), null);
@@ -54,6 +57,19 @@ test("matrix: keys move through it, Enter asks why, and a step of the answer see
   await becomes(async () => [await badge(page), await clock(page)], ["REPLAY", at]);
   await button(page, "Close answer").click();
   await becomes(() => answer(page).count(), 0);
+});
+
+test("matrix: a row shows the selection, and the menu orders the rows", async ({ newPage }) => {
+  const page = await open(newPage);
+  await run(page, "9s");
+  await must(page, "book edsger Kim");
+  await card(page, "grace").locator(".card-name").click();
+  await view(page, "Knowledge");
+  const names = (rows) => page.getByRole("grid").locator(`tbody ${rows} .person-pill`).allTextContents();
+  assert.deepEqual(await names("tr"), ["ada", "grace", "edsger", "barbara", "leslie"]);
+  assert.deepEqual(await names("tr.selected"), ["grace"]);
+  await choose(page, "View", "Most behind first");
+  await becomes(() => names("tr"), ["ada", "grace", "barbara", "leslie", "edsger"]);
 });
 
 /** Returns the middle of the first line of a kind. */

@@ -263,6 +263,9 @@ const amiss = (page) =>
 test("topology: a crowd has one element that can be clicked and moved by keys", async ({ newPage }) => {
   const page = await crowd(newPage, 200);
   assert.equal(await page.locator(".room g.node").count(), 1);
+  assert.equal(await page.locator(".room g.node[role=button][tabindex='0']").count(), 1);
+  assert.equal(await picture(page).locator("canvas").count(), 3, "links, nodes and messages");
+  assert.equal(await page.locator("line.link").count(), 0);
   await must(page, "freeze 8002");
   await must(page, "kill 8003");
   await layout(page, "Grid");

@@ -2,7 +2,20 @@
 
 import assert from "node:assert/strict";
 import { test } from "../support/harness.mjs";
-import { becomes, button, card, clock, commands, echo, fingerprint, open, run, tab } from "../support/page.mjs";
+import {
+  becomes,
+  button,
+  card,
+  clock,
+  commands,
+  echo,
+  fastEmptyRoom,
+  fingerprint,
+  must,
+  open,
+  run,
+  tab,
+} from "../support/page.mjs";
 
 const MESSAGE = { uuid: "asdijfaojf3232", address: "196.18.1.0", port: "80", ttl: 4, payload: "bookname" };
 
@@ -23,7 +36,7 @@ test("send: the exercise's message is previewed, then delivered", async ({ newPa
   const given = await commands(page);
 
   const panel = await tab(page, "Send");
-  assert.match(await panel.innerText(), /choose a node to deliver it to/);
+  assert.equal(await panel.locator(".refused").innerText(), "choose a node to deliver it to");
   assert.ok(await button(page, "Deliver").isDisabled());
   assert.deepEqual(JSON.parse(await panel.getByLabel("The message, as JSON").inputValue()), { ...MESSAGE, version: 3 });
   await panel.getByLabel("Deliver to").selectOption({ label: "ada:8001" });
@@ -74,4 +87,33 @@ test("send: the exercise's message is previewed, then delivered", async ({ newPa
   // The news spreads.
   await run(page, "5s");
   assert.match(await card(page, "leslie").innerText(), /bookname/);
+});
+
+test("send: the preview notes a missing version, and shows a stranger who becomes a peer", async ({ newPage }) => {
+  const page = await open(newPage);
+  await fastEmptyRoom(page);
+  await must(page, "new ada; new tod join ada");
+  await run(page, "5s");
+  const panel = await tab(page, "Send");
+  await panel.getByLabel("Deliver to").selectOption({ label: "ada:8001" });
+  await panel.getByLabel("The message, as JSON").fill(JSON.stringify(MESSAGE));
+  await becomes(
+    () => panel.locator(".reason").innerText(),
+    "If you deliver it, ada hears about 196.18.1.0:80's favourite, bookname (version 0): it is news; " +
+      "ada makes 196.18.1.0:80 a peer; ada passes it on to tod and 196.18.1.0:80.",
+  );
+  assert.deepEqual(await panel.locator(".note").allInnerTexts(), [
+    "Note: there is no version, so it counts as version 0.",
+  ]);
+  assert.equal(await panel.locator(".compare caption").innerText(), "ada before and after; not delivered yet");
+  assert.deepEqual(
+    await panel
+      .locator(".compare .changed")
+      .evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.textContent))),
+    [
+      ["book of 196.18.1.0:80 (changed)", "nothing", "bookname (version 0)"],
+      ["peers (changed)", "tod", "tod, 196.18.1.0:80"],
+      ["remembers (changed)", "6 messages", "7 messages"],
+    ],
+  );
 });

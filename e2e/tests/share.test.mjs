@@ -111,6 +111,69 @@ test("share: a link to a moment of a forked run opens that moment", async ({ new
   await becomes(() => other.locator(".card.frozen").count(), 0);
 });
 
+/** The number of modules along a side of a QR code of version 5. */
+const QR_SIZE = 37;
+/** The eight masks of a QR code: each returns whether it inverts a module. */
+const QR_MASKS = [
+  (x, y) => (x + y) % 2 === 0,
+  (x, y) => y % 2 === 0,
+  (x) => x % 3 === 0,
+  (x, y) => (x + y) % 3 === 0,
+  (x, y) => (Math.floor(x / 3) + Math.floor(y / 2)) % 2 === 0,
+  (x, y) => ((x * y) % 2) + ((x * y) % 3) === 0,
+  (x, y) => (((x * y) % 2) + ((x * y) % 3)) % 2 === 0,
+  (x, y) => (((x + y) % 2) + ((x * y) % 3)) % 2 === 0,
+];
+
+/**
+ * Returns the text of a QR code, given the path of its dark modules. It reads only version 5 at level L, which is that of 85 to
+ * 106 bytes and has a single block of data. It corrects no errors, so one wrong module of the text changes the result.
+ */
+function readQrCode(path) {
+  const dark = new Set(path.match(/M\d+ \d+h1v1h-1z/g));
+  const bit = (x, y) => Number(dark.has(`M${x} ${y}h1v1h-1z`));
+  const mask = QR_MASKS[((bit(2, 8) << 2) | (bit(3, 8) << 1) | bit(4, 8)) ^ 0b101];
+  const far = QR_SIZE - 8;
+  const isCorner = (x, y) => (x < 9 && (y < 9 || y >= far)) || (x >= far && y < 9);
+  const isAlignment = (x, y) => Math.abs(x - 30) <= 2 && Math.abs(y - 30) <= 2;
+
+  // The data runs up and down in pairs of columns, from the right. Row 6 and column 6 are the timing patterns.
+  const columns = Array.from({ length: QR_SIZE }, (_, x) => x)
+    .filter((x) => x !== 6)
+    .toReversed();
+  let bits = "";
+  for (let pair = 0; pair < columns.length / 2; pair += 1) {
+    for (let row = 0; row < QR_SIZE; row += 1) {
+      const y = pair % 2 === 0 ? QR_SIZE - 1 - row : row;
+      for (const x of columns.slice(2 * pair, 2 * pair + 2))
+        if (y !== 6 && !isCorner(x, y) && !isAlignment(x, y)) bits += bit(x, y) ^ mask(x, y);
+    }
+  }
+  // Four bits name the mode, and a byte has the length.
+  const [length, ...bytes] = bits
+    .slice(4)
+    .match(/.{8}/g)
+    .map((byte) => Number.parseInt(byte, 2));
+  return Buffer.from(bytes.slice(0, length)).toString();
+}
+
+test("share: the QR code has the link, unless the link is too long for one", async ({ newPage }) => {
+  const page = await open(newPage);
+  const address = await share(page, "This moment");
+  assert.ok(address.length >= 85 && address.length <= 106, `readQrCode cannot read ${address.length} bytes`);
+  assert.deepEqual(await page.locator("dialog [aria-pressed=true]").allInnerTexts(), ["This moment"]);
+  const code = page.getByRole("img", { name: "The link as a QR code" });
+  assert.equal(await code.getAttribute("viewBox"), `-4 -4 ${QR_SIZE + 8} ${QR_SIZE + 8}`, "a margin of four modules");
+  assert.equal(readQrCode(await code.locator(".qr-dark").getAttribute("d")), address);
+  await button(page, "Close").click();
+
+  // A QR code has at most 2,953 bytes.
+  await must(page, Array.from({ length: 14 }, (_, n) => `book ada "${n} ${"x".repeat(180)}"`).join("; "));
+  assert.ok((await share(page, "This moment")).length > 2953);
+  await page.getByText("The link is too long for a QR code. Send the file instead.").waitFor();
+  assert.equal(await code.count(), 0);
+});
+
 test("share: text from strangers is never markup", async ({ newPage, site }) => {
   const evil = '<img src=x onerror="window.pwned=1"><script>window.pwned=2</script>';
   const page = await open(newPage);

@@ -119,7 +119,9 @@ test("lanes: a range is selected by dragging, keys and the wheel, and filters th
   assert.ok(Math.abs(now - 1 / 3) < 0.01, `${now}`);
 });
 
-test("lanes: the strip marks the part of the run that the diagram shows", async ({ newPage }) => {
+test("lanes: the strip marks the part of the run that the diagram shows, and a chip ends a range", async ({
+  newPage,
+}) => {
   const page = await lanes(newPage);
   assert.equal(await page.locator(".stretch").count(), 0, "the whole run is shown");
   await show(page, "last 3 s");
@@ -129,6 +131,42 @@ test("lanes: the strip marks the part of the run that the diagram shows", async 
     Math.abs(part.x - strip.x - (strip.width * 2) / 3) <= 1 && Math.abs(part.width - strip.width / 3) <= 1,
     JSON.stringify({ strip, part }),
   );
+
+  // The diagram has its own chip for a range.
+  await show(page, "whole run");
+  await drawing(page).press("+");
+  await becomes(() => stretch(page), [4.5, 9]);
+  await page.locator("#stage .chip.range").click();
+  await becomes(() => stretch(page), [0, 9]);
+});
+
+test("lanes: a name selects its lane, and the menu pins it, steps, saves and shows a table", async ({ newPage }) => {
+  const page = await lanes(newPage);
+  const names = () => page.locator(".lane-name").allTextContents();
+  const event = () => page.locator("#lane-event").textContent();
+  assert.deepEqual(await names(), ["ada", "grace", "edsger", "barbara", "leslie"]);
+  await page.locator(".lane-name", { hasText: "edsger" }).click();
+  assert.equal(await page.locator(".selected .lane-name").textContent(), "edsger");
+  await choose(page, "View", "Pin on top");
+  await becomes(names, ["edsger↑ pinned", "ada", "grace", "barbara", "leslie"]);
+  for (const sentence of [
+    "2.8 s: edsger heard of Dune from grace.",
+    "3.6 s: edsger told barbara of Dune, which was no news.",
+  ]) {
+    await choose(page, "View", "Next event (→)");
+    await becomes(event, sentence);
+  }
+  const [saved] = await Promise.all([page.waitForEvent("download"), choose(page, "View", "Save as SVG")]);
+  assert.equal(saved.suggestedFilename(), "first-rumor-lanes.svg");
+
+  await choose(page, "View", "As a table");
+  const rows = page.locator(".lanes-table tbody tr");
+  await becomes(() => rows.count(), 10);
+  assert.equal(await page.locator(".lanes-axis").count(), 0);
+  const latest = "grace told edsger of Dune, which was no news.";
+  assert.deepEqual(await rows.first().locator("td").allTextContents(), ["8.9 s", latest]);
+  await rows.first().click();
+  await becomes(event, `8.9 s: ${latest}`);
 });
 
 test("matrix: five hundred nodes can be explored by keys and by pointing", async ({ newPage }) => {

@@ -16,6 +16,7 @@ import {
   rest,
   run,
   scenario,
+  seek,
   stopSoon,
   view,
 } from "../support/page.mjs";
@@ -55,6 +56,14 @@ test.inBothBuilds(
     await run(page, "2s");
     await rumorCurves(page);
     await becomes(() => page.locator(".cursor.cross").count(), 0);
+    await becomes(() => titles(page), ["Coverage", "Messages", "Load per node"]);
+    assert.match(await page.locator(".why-theory").innerText(), /^Exact: every link takes a fixed time /);
+    assert.equal(await page.locator(".chart-drawing .theory").count(), 1);
+    assert.match(
+      await reading(page),
+      /^0\.991 s: 100% /,
+      "the run is beyond the charts, so the reading is of their end",
+    );
     const drawing = chart(page, "Messages").locator("svg");
     const { width } = await drawing.boundingBox();
     await drawing.hover({ position: { x: width / 2, y: 40 } });
@@ -67,8 +76,9 @@ test.inBothBuilds(
     await crosshair(page).focus();
     await page.keyboard.press("Home");
     await becomes(() => reading(page), /^0\.000 s: 4% /);
+    assert.equal(await page.locator(".cursor.cross").count(), 2);
     for (let i = 0; i < 3; i += 1) await page.keyboard.press("PageUp");
-    const there = (await becomes(() => reading(page), /^0\.2\d\d s: /)).slice(0, 7);
+    const there = (await becomes(() => reading(page), /^0\.297 s: /)).slice(0, 7);
     assert.equal(await crosshair(page).getAttribute("aria-valuetext"), await reading(page));
     await page.keyboard.press("Enter");
     await becomes(async () => [await badge(page), await clock(page)], ["REPLAY", there]);
@@ -77,7 +87,9 @@ test.inBothBuilds(
     await becomes(() => clock(page), /^0\.[89]\d\d s$/);
 
     const share = "Coverage";
+    assert.equal(await page.locator("#stage .numbers").count(), 0, "a table is rendered only while it is shown");
     await choose(page, "View", "As tables");
+    assert.equal(await page.getByRole("region", { name: "Load per node, as a table" }).locator("tbody tr").count(), 25);
     const instants = await page
       .getByRole("region", { name: "Coverage, as a table" })
       .locator("tbody th")
@@ -90,6 +102,10 @@ test.inBothBuilds(
     assert.match(svg.toString(), /^<\?xml[^]*<\/svg>\n$/);
     const [, png] = await save(page, share, "Save as PNG");
     assert.equal(png.toString("latin1", 1, 4), "PNG");
+
+    await page.locator(".load-row", { hasText: "milton:" }).click();
+    await view(page, "Room");
+    assert.match(await page.locator(".cards > .card.selected .card-name").getAttribute("title"), /^milton :8007, /);
   },
 );
 
@@ -136,7 +152,9 @@ test("curves: each protocol has its own charts", async ({ newPage }) => {
   );
 });
 
-test("tree: it follows the pointer and keys, and shows whole names if there is room", async ({ newPage }) => {
+test("tree: it follows the pointer and keys, has a table, and shows whole names if there is room", async ({
+  newPage,
+}) => {
   const page = await open(newPage);
   await fastEmptyRoom(page);
   for (const said of [
@@ -170,16 +188,45 @@ test("tree: it follows the pointer and keys, and shows whole names if there is r
     [true, true, true],
   );
 
+  const items = page.getByRole("tree").getByRole("treeitem");
+  assert.deepEqual(await items.evaluateAll((all) => all.map((item) => item.ariaLabel)), [
+    "rabindranath: began it at 0.0 s",
+    "elizabeth-the-second: from rabindranath at 0.1 s, hop 1",
+    "archibald-of-long-street: from elizabeth-the-second at 0.2 s, hop 2",
+  ]);
+  assert.equal(await page.locator(".branch").count(), 2);
+  assert.match(await page.locator("#tree-numbers").innerText(), /: reached 3 of 3 · last delivery hop 2 · 2 messages /);
+
+  const ids = (kind) => page.locator(`.tree-node${kind}`).evaluateAll((all) => all.map((node) => node.id));
   await page.locator("#tree-81").focus();
   await page.keyboard.press("ArrowRight");
   await becomes(() => page.evaluate(() => document.activeElement.id), "tree-82");
+  assert.deepEqual(await ids("[tabindex='0']"), ["tree-82"]);
   await page.keyboard.press("Enter");
-  await becomes(() => page.locator(".tree-node.selected").count(), 1);
+  await becomes(() => ids(".selected"), ["tree-82"]);
   await page.locator("#tree-83").hover();
   await becomes(() => page.locator("#tree-83").getAttribute("class"), /\blit\b/);
   await choose(page, "View", "By time");
   await becomes(() => page.locator(".tree-drawing .tick-label").first().innerHTML(), /s$/);
   await choose(page, "View", "By hop");
+
+  // At 0.15 s the last node has not heard yet.
+  await seek(page, 75);
+  await becomes(() => ids(".future"), ["tree-83"]);
+  await seek(page, 1000);
+  const [saved] = await Promise.all([page.waitForEvent("download"), choose(page, "View", "Save as CSV")]);
+  assert.equal(saved.suggestedFilename(), "empty-room-tree.csv");
+  assert.equal(await page.locator("#stage .numbers").count(), 0);
+  await choose(page, "View", "As a table");
+  assert.deepEqual(await page.locator("#stage .numbers tbody tr:last-child > *").allTextContents(), [
+    "archibald-of-long-street:83",
+    "elizabeth-the-second",
+    "0.2 s",
+    "2",
+    "0",
+    "0",
+  ]);
+  await choose(page, "View", "As a table");
 
   await page.setViewportSize({ width: 420, height: 900 });
   await becomes(async () => (await named()).map(({ isWhole }) => isWhole), [true, false, false]);

@@ -21,6 +21,7 @@ import {
   milliseconds,
   must,
   open,
+  playButton,
   rest,
   run,
   runName,
@@ -36,10 +37,12 @@ const is = (page, says, at) => becomes(async () => [await badge(page), await clo
 
 test("time: play, pause, steps, speeds, rounds and stopping", async ({ newPage }) => {
   const page = await open(newPage);
+  assert.equal(await playButton(page).innerText(), "Start");
   await button(page, "Start").click();
   await eventually(async () => assert.ok((await milliseconds(page)) > 300));
+  assert.equal(await playButton(page).innerText(), "Pause");
   await button(page, "Pause").click();
-  await becomes(() => button(page, "Play").count(), 1);
+  await becomes(() => button(page, "Play").innerText(), "Play");
   const stopped = await clock(page);
   await page.evaluate(
     () =>
@@ -52,6 +55,7 @@ test("time: play, pause, steps, speeds, rounds and stopping", async ({ newPage }
   assert.ok(Math.abs(told * 1000 - (await milliseconds(page))) < 100, `the caption says ${told} s`);
   await step(page, "Step one round");
   await becomes(() => clock(page), "6.000 s");
+  assert.equal(await page.locator(".time").innerText(), "6.0 s");
 
   const slider = (await menu(page, "Speed")).getByRole("slider");
   const says = (label, spoken) =>
@@ -70,6 +74,7 @@ test("time: play, pause, steps, speeds, rounds and stopping", async ({ newPage }
   await must(page, "new 150");
   await must(page, "loss 99%");
   await must(page, "run until converged");
+  await becomes(() => playButton(page).innerText(), "Stop");
   await button(page, "Stop").click();
   await becomes(() => isPlaying(page), false);
   assert.notEqual(await agreement(page), "100%");
@@ -243,6 +248,9 @@ test("time machine: marks have names and arrow keys, and seek", async ({ newPage
   await choose(page, "Speed", "Bookmark");
   await becomes(() => stops.count(), names.length - 1);
   assert.equal(await page.locator(".stop.bookmark").count(), 0);
+  await page.keyboard.press("Escape");
+  await page.locator(".stop.kill").click();
+  await is(page, "REPLAY", "6.000 s");
 });
 
 test("time machine: a command in the past forks the run; runs can be opened, renamed and deleted", async ({
@@ -262,6 +270,7 @@ test("time machine: a command in the past forks the run; runs can be opened, ren
   const panel = await runs(page);
   const rows = panel.locator(".run-row strong");
   await becomes(() => rows.allInnerTexts(), ["Run A", "Run B"]);
+  assert.equal(await panel.locator(".run-row.current strong").innerText(), "Run B");
   await button(page, "Go to Run A").click();
   await is(page, "LIVE", "30.000 s");
   assert.equal(await fingerprint(page), first);
