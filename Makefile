@@ -9,18 +9,16 @@ BENCHES := $(wildcard benches/*/Cargo.toml) tests/comparisons/Cargo.toml
 # The suites of "make test-all". Each part is a job on GitHub.
 PARTS ?= core page packages
 SUITES_core := test test-slow test-native test-idioms test-comparisons check-format lint tools
-SUITES_page := test-browser test-wasm doc dist e2e e2e-dev screens e2e-firefox $(if $(filter Linux,$(shell uname)),e2e-webkit)
+SUITES_page := test-wasm doc dist e2e e2e-dev screens e2e-firefox $(if $(filter Linux,$(shell uname)),e2e-webkit)
 SUITES_packages := deny lint-benches test-packages
 # CONTRIBUTING.md says when to run these.
 NOT_IN_CI := screens test-packages test-comparisons e2e-firefox e2e-webkit
 # The lanes, which run side by side. Cargo locks a folder while it builds there, so the linters have one of their own.
 LANE_site := dist e2e e2e-dev screens test-packages e2e-firefox e2e-webkit
-LANE_tests := test test-slow test-native test-idioms test-browser test-wasm
+LANE_tests := test test-slow test-native test-idioms test-wasm
 LANE_linters := check-format tools deny lint doc lint-benches test-comparisons
 LINTERS_DIR := --target-dir target/linters
 run_suites = scripts/test.sh $(foreach lane,site tests linters,"$(filter $1,$(LANE_$(lane)))")
-# The profile of "make serve", whose build these tests share.
-TEST_WASM := cargo test $(WASM) --profile dev
 # With their folders, which change when a file is deleted.
 SITE_SOURCES := Cargo.lock Cargo.toml Makefile Trunk.toml index.html $(wildcard *.md) \
 	$(wildcard tests/bugs/* tests/comparisons/examples/*) tests/data/timers.txt tests/released/README.md \
@@ -32,7 +30,7 @@ export CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER := wasm-bindgen-test-runner
 export TRUNK_SKIP_VERSION_CHECK := true
 
 .DELETE_ON_ERROR:
-.PHONY: help serve test check format clippy lint lint-benches deny tools test-core test-wasm test-browser doc dist package
+.PHONY: help serve test check format clippy lint lint-benches deny tools test-core test-wasm doc dist package
 .PHONY: check-format test-packages
 .PHONY: test-ci test-all test-slow test-native test-idioms test-comparisons dev-site e2e e2e-dev screens e2e-firefox e2e-webkit looks pictures fuzz bench clean
 
@@ -72,8 +70,9 @@ check-format: ## check the formatting and the length of lines
 
 clippy:
 	@$(WITH) checkers wasm32
-	cargo clippy $(LINTERS_DIR) --all-targets -- -D warnings
-	cargo clippy $(LINTERS_DIR) $(WASM) --lib --bins --test browser --test fingerprints \
+	cargo clippy $(LINTERS_DIR) --features internal --all-targets -- -D warnings
+	cargo clippy $(LINTERS_DIR) $(WASM) --lib --bins -- -D warnings
+	cargo clippy $(LINTERS_DIR) $(WASM) --no-default-features --features internal --test fingerprints \
 		--example seek --example throughput -- -D warnings
 
 lint: clippy ## run Clippy, ESLint and ShellCheck; warnings are errors
@@ -93,11 +92,11 @@ tools: ## test the build scripts, and the links of the documents
 	@$(WITH) node editor -- node --test $(filter-out %/with.test.mjs %/packages.test.mjs,$(wildcard scripts/tests/*.test.mjs))
 
 test-core: ## run the native tests except the slowest, in an optimised build
-	@$(WITH) -- cargo test
+	@$(WITH) -- cargo test --features internal
 
-test-native: ## test the library and the terminal command from outside: property, golden and architecture tests
-	@$(WITH) -- cargo test --test '*'
-	@cargo test --doc
+test-native: ## test the library and the terminal command from outside, and the fingerprints, the memory and the architecture
+	@$(WITH) -- cargo test --features internal --test '*'
+	@cargo test --features internal --doc
 
 test-slow: ## run all unit tests in an optimised build, also the slow ones. CASES=all gives the property tests all their cases
 	@$(WITH) -- cargo test --lib --quiet -- --include-ignored --skip proofs_tests
@@ -108,11 +107,9 @@ test-idioms: ## compare what Apply makes of Python and JavaScript with the resul
 test-comparisons: ## compare our protocols with chitchat, crdts, foca and iroh-gossip
 	@$(WITH) -- cargo test --locked --manifest-path tests/comparisons/Cargo.toml --target-dir target/benches
 
+# The profile of "make serve", whose builds of dependencies these tests share.
 test-wasm: ## compare the fingerprints of runs in WebAssembly, under Node.js
-	@$(WITH) wasm32 wasm_bindgen node -- $(TEST_WASM) --test fingerprints
-
-test-browser: ## test the components in headless Chromium
-	@$(WITH) wasm32 wasm_bindgen chromium -- $(TEST_WASM) --test browser
+	@$(WITH) wasm32 wasm_bindgen node -- cargo test $(WASM) --profile dev --no-default-features --features internal --test fingerprints
 
 doc: ## build the API documentation in target/linters/; warnings are errors
 	@RUSTDOCFLAGS="-D warnings" $(WITH) wasm32 -- cargo doc --no-deps $(LINTERS_DIR) $(WASM)
@@ -158,7 +155,7 @@ looks: ## replace the reference screenshots in e2e/looks/; review them before co
 	@BLESS=1 $(WITH) chromium headless_shell e2e -- node e2e/run.mjs looks:
 
 fuzz: ## try INPUTS (20000) new damaged links, recordings and files of each kind
-	@PROPTEST_RNG_SEED=$$(date +%s) PROPTEST_CASES=$(INPUTS) $(WITH) -- cargo test --test native is_opened_or_refused
+	@PROPTEST_RNG_SEED=$$(date +%s) PROPTEST_CASES=$(INPUTS) $(WITH) -- cargo test --lib is_opened_or_refused
 
 bench: dist ## measure speed, memory and download sizes; BENCH="peers series" picks parts of e2e/benchmarks/run.mjs
 	@scripts/bench $(BENCH)

@@ -134,26 +134,22 @@ get_webp() { { have apt-get && apt_install webp; } || fail "img2webp is needed: 
 use_shellcheck() { have shellcheck; }
 get_shellcheck() { { have apt-get && apt_install shellcheck; } || fail "shellcheck is needed: install it with your system's packages."; }
 
-# A browser and the driver of the same major version.
 use_chromium() {
-  local browser driver wanted
-  for driver in "${CHROMEDRIVER:-}" chromedriver "${CHROMEWEBDRIVER:-}/chromedriver"; do
-    wanted=$(version_of "$driver" --version)
-    for browser in "${WATERCOOLER_CHROME:-}" chromium google-chrome google-chrome-stable chromium-browser; do
-      if [ -n "$wanted" ] && [ "$(version_of "$browser" --version | cut -d. -f1)" = "${wanted%%.*}" ]; then
-        CHROMEDRIVER=$(command -v "$driver") WATERCOOLER_CHROME=$(command -v "$browser")
-        export CHROMEDRIVER WATERCOOLER_CHROME
-        return
-      fi
-    done
+  local browser
+  for browser in "${WATERCOOLER_CHROME:-}" chromium google-chrome google-chrome-stable chromium-browser; do
+    if [ -n "$(version_of "$browser" --version)" ]; then
+      WATERCOOLER_CHROME=$(command -v "$browser")
+      export WATERCOOLER_CHROME
+      return
+    fi
   done
   false
 }
 get_chromium() {
-  local needed="Chromium and ChromeDriver of one version are needed: install both, or name them in WATERCOOLER_CHROME and CHROMEDRIVER."
+  local needed="Chromium is needed: install it, or name one in WATERCOOLER_CHROME."
   have apt-get || fail "$needed"
-  say "installing Chromium and ChromeDriver"
-  apt_install chromium chromium-driver fonts-dejavu-core || fail "$needed"
+  say "installing Chromium"
+  apt_install chromium fonts-dejavu-core || fail "$needed"
   apt_install chromium-headless-shell || say "the page tests will use the whole browser"
 }
 

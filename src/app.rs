@@ -20,7 +20,6 @@ use crate::page::model::keyboard::KeyMeaning;
 use crate::page::model::{Event, Model};
 use crate::scenario::loader::check_size;
 
-pub use crate::compat::renamed::app::*;
 use browser::document;
 use env::BrowserEnv;
 use waker::Waker;
@@ -36,7 +35,7 @@ mod workers;
 
 /// Mounts the page. A panic's message is passed to static/stopped.js, because this module can show
 /// nothing after it.
-pub fn mount() {
+pub(crate) fn mount() {
     if browser::has("[data-figure]") && !browser::has("#app") {
         return mount_figures();
     }

@@ -13,35 +13,31 @@ use crate::message::WireMessage;
 use crate::settings::SettingId;
 use crate::topology::Topology;
 
-pub use crate::network::{CITIES, CITIES_SOURCE};
-pub use crate::protocol::Memory;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use crate::network::{CITIES, CITIES_SOURCE};
+pub(crate) use crate::protocol::Memory;
 pub use commands::Command;
 pub(crate) use commands::REQUEST_VALUE_MAX;
 pub(crate) use commands::protocols_after;
-pub use complete::{Completion, Vocabulary, complete};
-pub use lexer::{Piece, first_statement, statements};
-pub use nemesis::{
-    CHURN_MAX, Flapping, LASTS_MIN, Lie, Nemesis, NodeFault, PERIOD_MAX, PERIOD_MIN, Per, Rate,
-    SCHEDULES_MAX, SLOW_MAX,
-};
+pub(crate) use complete::{Completion, Vocabulary, complete};
+pub(crate) use lexer::{Piece, first_statement, statements};
+pub use nemesis::{Flapping, Lie, Nemesis, NodeFault, Per, Rate};
+pub(crate) use nemesis::{SCHEDULES_MAX, SLOW_MAX};
 pub(crate) use parse::command_of;
-pub use parse::grammar::{CommandForm, GRAMMAR, LINK_SETTINGS, help, settings};
-pub use parse::{ParseError, Parsed, begins_like_a_command, parse, parse_recorded};
+pub(crate) use parse::grammar::{GRAMMAR, settings};
+pub(crate) use parse::{ParseError, Parsed, begins_like_a_command, parse, parse_recorded};
 
-pub use parse::sweep::variation;
-pub use sweep::{Axis, Sweep, Variation, between};
+pub(crate) use sweep::{Axis, Sweep, Variation, between};
 pub(crate) use typed::{SplitTitle, UsualLine, split_titles, usual_line};
 
 use parse::grammar::TOPOLOGY;
-
-pub use crate::compat::renamed::command::*;
 
 mod commands;
 mod complete;
 mod lexer;
 mod link_settings;
 mod nemesis;
-mod parse;
+pub(crate) mod parse;
 mod past_tense;
 pub(crate) mod placeholders;
 mod sweep;
@@ -49,19 +45,19 @@ mod typed;
 mod words;
 
 /// The most nodes that a run can have at one time.
-pub const NODES_MAX: u32 = 5_000;
+pub(crate) const NODES_MAX: u32 = 5_000;
 /// The most nodes of a run without a log.
-pub const CROWD_MAX: u32 = 100_000;
+pub(crate) const CROWD_MAX: u32 = 100_000;
 /// The most nodes that a run can ever have, including removed ones.
-pub const NODES_EVER_MAX: u32 = 20_000;
+pub(crate) const NODES_EVER_MAX: u32 = 20_000;
 /// The most ports in the ranges of a command: all that there are.
-pub const RANGE_MAX: usize = u16::MAX as usize;
+pub(crate) const RANGE_MAX: usize = u16::MAX as usize;
 /// The most links that a command can name.
-pub const LINKS_NAMED_MAX: usize = 5_000;
+pub(crate) const LINKS_NAMED_MAX: usize = 5_000;
 /// The maximum length of a node's name, in characters.
-pub const NAME_CHARS_MAX: usize = 24;
+pub(crate) const NAME_CHARS_MAX: usize = 24;
 /// The first automatic port. The next ones count up from here and skip ports in use.
-pub const FIRST_PORT: u16 = 8001;
+pub(crate) const FIRST_PORT: u16 = 8001;
 
 /// A reference to one or more nodes: `jimmy`, `81`, `jimmy:81` or `8001..8025`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -80,8 +76,7 @@ pub enum NodeRef {
 
 impl NodeRef {
     /// Returns the maximum number of nodes that the reference can match.
-    #[must_use]
-    pub fn count(&self) -> usize {
+    pub(crate) fn count(&self) -> usize {
         match self {
             Self::Name(_) | Self::Port(_) | Self::Both(..) => 1,
             Self::Ports(from, to) => usize::from(to.saturating_sub(*from)) + 1,
@@ -167,8 +162,7 @@ pub(crate) const OWN: &str = "own";
 
 impl Setting {
     /// Returns the name of the setting.
-    #[must_use]
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Number(id, _) => id.info().name,
             Self::Topology(_) => TOPOLOGY,
@@ -178,7 +172,7 @@ impl Setting {
 
     /// Returns the same setting with its default value.
     #[must_use]
-    pub fn at_first(self) -> Self {
+    pub(crate) fn at_first(self) -> Self {
         match self {
             Self::Number(id, _) => Self::Number(id, id.info().usual),
             Self::Topology(_) => Self::Topology(Topology::default()),
@@ -187,8 +181,7 @@ impl Setting {
     }
 
     /// Returns its value as written in a line.
-    #[must_use]
-    pub fn value(self) -> String {
+    pub(crate) fn value(self) -> String {
         match self {
             Self::Number(id, value) => id.info().write(value),
             Self::Topology(topology) => topology.to_string(),
@@ -199,7 +192,7 @@ impl Setting {
 
 /// The end of a `run`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Until {
+pub(crate) enum Until {
     /// After that much simulated time.
     For(Span),
     /// After so many rounds, including the current one.
@@ -221,7 +214,7 @@ pub enum Until {
 
 /// Knowledge that a node can gain.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Known {
+pub(crate) enum Known {
     /// The newest favourite of a node.
     Node(NodeRef),
     /// The book with that title, as the favourite of any node.
@@ -229,7 +222,7 @@ pub enum Known {
 }
 
 /// The most rounds of one `run`.
-pub const ROUNDS_MAX: u32 = 1_000_000;
+pub(crate) const ROUNDS_MAX: u32 = 1_000_000;
 
 /// A moment of a run: an instant, and the number of its events that have happened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -272,7 +265,7 @@ impl Moment {
 
 /// The content of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Statement {
+pub(crate) enum Statement {
     /// Changes the run.
     Do(Command),
     /// Lets simulated time pass.
@@ -287,7 +280,7 @@ pub enum Statement {
 
 /// A line of the language.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct CommandLine {
+pub(crate) struct CommandLine {
     /// The moment when it takes effect; `None`: now.
     pub at: Option<Moment>,
     /// The content.
@@ -410,8 +403,7 @@ impl fmt::Display for CommandLine {
 
 impl Statement {
     /// Describes the statement.
-    #[must_use]
-    pub fn meaning(&self) -> String {
+    pub(crate) fn meaning(&self) -> String {
         match self {
             Self::Do(command) => command.meaning(),
             Self::Run(until) => match until {

@@ -18,9 +18,9 @@ use crate::node_map::NodeMap;
 mod sizes;
 
 /// The maximum number of origins outside the room.
-pub const STRANGERS_MAX: usize = 10_000;
+pub(crate) const STRANGERS_MAX: usize = 10_000;
 /// The maximum number of book titles.
-pub const BOOKS_MAX: usize = 100_000;
+pub(crate) const BOOKS_MAX: usize = 100_000;
 
 /// The text in place of a deleted title.
 const DELETED: &str = "† deleted";
@@ -134,7 +134,7 @@ impl Default for Directory {
 
 impl Directory {
     /// Adds a node of the room.
-    pub fn add_node(&mut self, id: NodeId, name: &str) {
+    pub(crate) fn add_node(&mut self, id: NodeId, name: &str) {
         if self.named(name).is_some() {
             return;
         }
@@ -168,7 +168,7 @@ impl Directory {
     }
 
     /// Notes that some nodes have been removed, given in order of number: their names are free again.
-    pub fn leave(&mut self, gone: &[NodeId]) {
+    pub(crate) fn leave(&mut self, gone: &[NodeId]) {
         for id in gone {
             if let Some((round, place)) = self.name(*id).and_then(|name| place_in_rounds(name)) {
                 self.set_owner(round, place, NOBODY);
@@ -191,8 +191,7 @@ impl Directory {
 
     /// Returns a free name: that of the person at index `first`, or the next free one in the list; if
     /// all are taken, one of ada2, grace2 and so on.
-    #[must_use]
-    pub fn free_name(&self, first: usize) -> String {
+    pub(crate) fn free_name(&self, first: usize) -> String {
         let (round, place) = self.free_place(first);
         automatic_name(round, place)
     }
@@ -222,8 +221,7 @@ impl Directory {
     }
 
     /// Returns the number that a new node on a free port would get.
-    #[must_use]
-    pub fn next_at_port(&self, port: u16) -> NodeId {
+    pub(crate) fn next_at_port(&self, port: u16) -> NodeId {
         let last = self.at_port(port);
         match self.name(last) {
             Some(_) => last.successor(),
@@ -232,23 +230,20 @@ impl Directory {
     }
 
     /// Returns whether a node of the room has been removed.
-    #[must_use]
-    pub fn has_left(&self, id: NodeId) -> bool {
+    pub(crate) fn has_left(&self, id: NodeId) -> bool {
         self.name(id)
             .is_some_and(|name| self.named(name) != Some(id))
     }
 
     /// Returns the latest removed node with that name.
-    #[must_use]
-    pub fn last_named(&self, name: &str) -> Option<NodeId> {
+    pub(crate) fn last_named(&self, name: &str) -> Option<NodeId> {
         let mut latest = self.names.iter().rev();
         let found = latest.find(|(id, other)| &**other.text() == name && self.has_left(*id));
         found.map(|(id, _)| id)
     }
 
     /// Returns the number of nodes ever created in the room.
-    #[must_use]
-    pub fn ever(&self) -> usize {
+    pub(crate) fn ever(&self) -> usize {
         self.names.len()
     }
 
@@ -292,8 +287,7 @@ impl Directory {
     }
 
     /// Returns the address and port of a node.
-    #[must_use]
-    pub fn address(&self, id: NodeId) -> (&str, u16) {
+    pub(crate) fn address(&self, id: NodeId) -> (&str, u16) {
         match id.port() {
             Some(port) => (HOME, port),
             None => {
@@ -307,14 +301,6 @@ impl Directory {
     #[must_use]
     pub fn title(&self, book: BookId) -> &Rc<str> {
         self.titles.get(book.0 as usize).unwrap_or(&self.gone)
-    }
-
-    /// Returns the number of a title, which gets one if it is new.
-    ///
-    /// # Errors
-    /// One sentence if the limit is reached.
-    pub fn book(&mut self, title: &str) -> Result<BookId, String> {
-        self.check_book(title).map(|()| self.add_book(title))
     }
 
     /// Checks that a title has a number or can get one.
@@ -341,24 +327,14 @@ impl Directory {
     }
 
     /// Returns the number of a title, if it has one.
-    #[must_use]
-    pub fn find_book(&self, title: &str) -> Option<BookId> {
+    pub(crate) fn find_book(&self, title: &str) -> Option<BookId> {
         let at = self.books.iter().position(|book| &**book == title)?;
         Some(numbered(at))
     }
 
     /// Returns the number of titles and strangers, which a search has to go through.
-    #[must_use]
-    pub fn books_and_strangers(&self) -> usize {
+    pub(crate) fn books_and_strangers(&self) -> usize {
         self.books.len() + self.strangers.len()
-    }
-
-    /// Converts a message written by hand, and adds its origin and title.
-    ///
-    /// # Errors
-    /// One sentence if there are too many strangers or books.
-    pub fn take_in(&mut self, wire: &WireMessage) -> Result<Message, String> {
-        self.check_message(wire).map(|()| self.add_message(wire))
     }
 
     /// Checks that the origin and the title of a message have numbers or can get them.
@@ -397,8 +373,7 @@ impl Directory {
     }
 
     /// Returns a message in its wire format.
-    #[must_use]
-    pub fn write_out(&self, message: &Message) -> WireMessage {
+    pub(crate) fn write_out(&self, message: &Message) -> WireMessage {
         let (address, port) = self.address(message.origin);
         WireMessage {
             uuid: match self.spelling(message.uuid) {
@@ -466,6 +441,18 @@ mod tests {
     use super::*;
     use crate::message::Kind;
     use crate::message::Packet;
+
+    impl Directory {
+        /// Returns the number of a title, which gets one if it is new.
+        pub(crate) fn book(&mut self, title: &str) -> Result<BookId, String> {
+            self.check_book(title).map(|()| self.add_book(title))
+        }
+
+        /// Converts a message written by hand, and adds its origin and title.
+        pub(crate) fn take_in(&mut self, wire: &WireMessage) -> Result<Message, String> {
+            self.check_message(wire).map(|()| self.add_message(wire))
+        }
+    }
 
     const JSON: &str = r#"{"uuid":"a1","address":"196.18.1.0","port":"80","version":3,"ttl":4,"payload":"gatsby"}"#;
 

@@ -37,17 +37,17 @@ mod trim;
 mod xml;
 
 /// The most nodes of a graph.
-pub const NODES_MAX: usize = 2_000;
+pub(crate) const NODES_MAX: usize = 2_000;
 /// The most links of a graph: with the nodes they fit into a run's commands.
-pub const LINKS_MAX: usize = 17_000;
+pub(crate) const LINKS_MAX: usize = 17_000;
 /// The most edges that are read, repeated ones included.
-pub const EDGES_MAX: usize = 100_000;
+pub(crate) const EDGES_MAX: usize = 100_000;
 /// The longest entity that is decoded, in characters.
 const ENTITY_CHARS_MAX: usize = 12;
 
 /// The supported ways to write a graph.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum GraphForm {
+pub(crate) enum GraphForm {
     /// Names in lines: two in each, with or without a heading, an adjacency list, a matrix or a list of
     /// members; the content decides.
     EdgeList,
@@ -97,7 +97,7 @@ const UNREAD: [Unread; 13] = [
 
 /// The reason why a graph cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ImportError {
+pub(crate) struct ImportError {
     /// The line, counted from 1; 0 for the file as a whole.
     pub line: usize,
     /// The column in characters, counted from 1; 0 for the line as a whole.
@@ -120,7 +120,7 @@ impl fmt::Display for ImportError {
 
 /// Nodes and links.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Graph {
+pub(crate) struct Graph {
     /// The labels of the nodes, in the order in which the file names them first.
     pub labels: Vec<String>,
     /// Pairs of node indices, the smaller first, in order.
@@ -135,8 +135,7 @@ pub struct Graph {
 /// A text in the command language is never taken for a list because of its content: no command begins
 /// with a number, and names make a list only if the file's name says so or all lines have commas,
 /// semicolons or tabs.
-#[must_use]
-pub fn form_of(name: &str, text: &str) -> Option<GraphForm> {
+pub(crate) fn form_of(name: &str, text: &str) -> Option<GraphForm> {
     let text = text.trim_start_matches('\u{feff}');
     if text.starts_with("%%MatrixMarket") {
         return Some(GraphForm::Coordinates);
@@ -239,7 +238,7 @@ fn assigned(text: &str) -> &str {
 ///
 /// # Errors
 /// The first thing that is invalid or over a limit, with its place.
-pub fn read(form: GraphForm, text: &str) -> Result<Graph, ImportError> {
+pub(crate) fn read(form: GraphForm, text: &str) -> Result<Graph, ImportError> {
     let text = text.trim_start_matches('\u{feff}');
     let read: fn(&str, &mut GraphBuilder) -> Read = match form {
         GraphForm::EdgeList => list::read,
@@ -295,8 +294,7 @@ fn unescaped(text: &str) -> String {
 
 /// Returns the notes on an imported graph: its size, and what was left out or changed. Each is a
 /// sentence without a full stop.
-#[must_use]
-pub fn notes(graph: &Graph) -> Vec<String> {
+pub(crate) fn notes(graph: &Graph) -> Vec<String> {
     let nodes = counted(graph.labels.len() as u64, "node");
     let links = counted(graph.links.len() as u64, "link");
     let mut notes = vec![format!("{nodes} and {links}")];
@@ -308,8 +306,7 @@ pub fn notes(graph: &Graph) -> Vec<String> {
 
 /// Returns a graph as a file in the command language: a title, notes, and the commands that build the
 /// room. Nodes get no other peers, so the graph keeps its links.
-#[must_use]
-pub fn to_script(title: &str, graph: &Graph) -> String {
+pub(crate) fn to_script(title: &str, graph: &Graph) -> String {
     let one_line = |text: &str| text.chars().filter(|c| !c.is_control()).collect::<String>();
     let mut text = format!("# {}\n", one_line(title));
     for (at, note) in notes(graph).iter().enumerate() {

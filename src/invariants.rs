@@ -8,8 +8,6 @@ use crate::base::heap::{RC_OVERHEAD, unshare};
 use crate::base::rng::{GOLDEN, mix};
 use crate::base::time::SimTime;
 
-pub use crate::compat::renamed::invariants::*;
-
 /// A property that must always hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Invariant {
@@ -183,7 +181,7 @@ const CHECKED_FROM: u64 = 1 << 16;
 /// Its memory is constant, however large the run, so it can miss that a message was forwarded twice. An endless flood
 /// repeats itself until it is detected.
 #[derive(Clone, Debug)]
-pub struct FloodWatch {
+pub(crate) struct FloodWatch {
     /// Hashes of forwarded messages with their senders, in a hash table without collision handling. Shared between
     /// snapshots until one of them changes it.
     forwarded: Rc<[u64; FORWARDED_MAX]>,
@@ -213,7 +211,7 @@ impl FloodWatch {
     /// Counts messages sent in reaction to the arrival of message number `arrival`. Returns whether the total should
     /// be [checked](Self::is_explained) now.
     #[inline]
-    pub fn react(&mut self, arrival: u64, count: u64) -> bool {
+    pub(crate) fn react(&mut self, arrival: u64, count: u64) -> bool {
         let before = self.reactions;
         self.reactions += count;
         if self.reaction.0 != arrival {
@@ -226,8 +224,7 @@ impl FloodWatch {
     }
 
     /// Returns whether the number of reactions is plausible, given the number of all messages and of all nodes so far.
-    #[must_use]
-    pub fn is_explained(&self, all: u64, nodes: u64) -> bool {
+    pub(crate) fn is_explained(&self, all: u64, nodes: u64) -> bool {
         let begun = all.saturating_sub(self.reactions).max(1);
         let each = REACTIONS_MAX * self.widest * nodes;
         self.reactions <= begun.saturating_mul(each)
@@ -236,13 +233,13 @@ impl FloodWatch {
     /// Returns whether this is the first message forwarded after the arrival of message number `arrival`. A node
     /// forwards a message to several peers at once.
     #[inline]
-    pub fn is_first(&mut self, arrival: u64) -> bool {
+    pub(crate) fn is_first(&mut self, arrival: u64) -> bool {
         std::mem::replace(&mut self.latest_arrival, arrival) != arrival
     }
 
     /// Remembers that a node forwards a message; `what` identifies both. Returns whether this is the first time, as far
     /// as is known.
-    pub fn pass_on(&mut self, what: [u64; 5]) -> bool {
+    pub(crate) fn pass_on(&mut self, what: [u64; 5]) -> bool {
         let add = |mark: u64, part: u64| (mark.rotate_left(29) ^ part).wrapping_mul(GOLDEN);
         let mark = mix(what.into_iter().fold(GOLDEN, add));
         let place = mark as usize % FORWARDED_MAX;
@@ -254,8 +251,7 @@ impl FloodWatch {
     }
 
     /// Returns its memory in bytes; 0 if it is shared with `other`.
-    #[must_use]
-    pub fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
+    pub(crate) fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
         let is_shared = other.is_some_and(|other| Rc::ptr_eq(&self.forwarded, &other.forwarded));
         if is_shared {
             0

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use crate::base::heap::RC_OVERHEAD;
 use crate::base::time::SimTime;
-pub use entry::{
+pub(crate) use entry::{
     CommandLine, Entry, EventKind, Intervention, NAMED_MAX, NOBODY, ScheduleAction, ScheduleResult,
     Transit,
 };
@@ -20,10 +20,8 @@ pub(crate) mod loss;
 pub(crate) mod note;
 pub(crate) mod turn;
 
-pub use crate::compat::renamed::journal::*;
-
 /// The most entries that are kept; the oldest are dropped first and counted.
-pub const ENTRIES_MAX: u64 = 100_000;
+pub(crate) const ENTRIES_MAX: u64 = 100_000;
 /// The number of entries in every chunk but the last. Entries are shared and dropped in whole chunks.
 const CHUNK: usize = 128;
 /// About the most bytes of data in the packets of custom protocols that it keeps.
@@ -38,7 +36,7 @@ struct Record {
 
 /// The entries of a run, numbered from 0.
 #[derive(Clone, Debug)]
-pub struct Journal {
+pub(crate) struct Journal {
     /// The approximate number of entries to keep.
     bound: u64,
     /// Whether it keeps only what is about [failures](EventKind::is_about_failures).
@@ -84,7 +82,7 @@ impl Journal {
     }
 
     /// Adds an entry, and drops old ones beyond the bound. Returns its number; `None` if a brief journal leaves it out.
-    pub fn add(&mut self, entry: Entry) -> Option<u64> {
+    pub(crate) fn add(&mut self, entry: Entry) -> Option<u64> {
         if !self.keeps(entry.at, &entry.what) {
             return None;
         }
@@ -124,17 +122,17 @@ impl Journal {
 
     /// Sets the approximate number of entries to keep, at most [`ENTRIES_MAX`]; older ones are dropped
     /// with the next entry.
-    pub fn keep_at_most(&mut self, entries: u64) {
+    pub(crate) fn keep_at_most(&mut self, entries: u64) {
         self.bound = entries.min(ENTRIES_MAX);
     }
 
     /// Sets whether it keeps only what is about [failures](EventKind::is_about_failures) from now on.
-    pub fn set_brief(&mut self, is_brief: bool) {
+    pub(crate) fn set_brief(&mut self, is_brief: bool) {
         self.is_brief = is_brief;
     }
 
     /// Drops old entries, so that about that many are left.
-    pub fn keep_last(&mut self, entries: u64) {
+    pub(crate) fn keep_last(&mut self, entries: u64) {
         while self.has_chunk_beyond(entries) || self.has_too_much_data() {
             self.drop_oldest_chunk();
         }
@@ -167,7 +165,7 @@ impl Journal {
     /// Returns a journal of the last entries only, for a small copy: it shares no chunks with a run that
     /// will drop them soon.
     #[must_use]
-    pub fn last(&self, entries: u64) -> Self {
+    pub(crate) fn last(&self, entries: u64) -> Self {
         let first = self.length.saturating_sub(entries).max(self.first);
         let kept: Vec<Record> = (first..self.length)
             .filter_map(|number| self.record(number).cloned())
@@ -188,7 +186,7 @@ impl Journal {
     /// Returns the journal as it was with `length` entries, without dropped ones; nearly all of it is
     /// shared.
     #[must_use]
-    pub fn as_of(&self, length: u64) -> Self {
+    pub(crate) fn as_of(&self, length: u64) -> Self {
         let length = length.clamp(self.first, self.length);
         let kept = (length - self.first) as usize;
         let mut chunks: VecDeque<_> = self
@@ -221,8 +219,7 @@ impl Journal {
     }
 
     /// Returns its size in bytes without the chunks that it shares with another journal.
-    #[must_use]
-    pub fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
+    pub(crate) fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
         let mut bytes = self.chunks.len() * size_of::<Rc<Vec<Record>>>();
         for (index, chunk) in self.chunks.iter().enumerate() {
             let theirs = other.and_then(|other| self.counterpart(index, other));
@@ -247,8 +244,7 @@ impl Journal {
     }
 
     /// Returns an entry by number; `None` if it was dropped or is not there yet.
-    #[must_use]
-    pub fn get(&self, number: u64) -> Option<&Entry> {
+    pub(crate) fn get(&self, number: u64) -> Option<&Entry> {
         self.record(number).map(|record| &record.entry)
     }
 
@@ -265,30 +261,28 @@ impl Journal {
     }
 
     /// Returns the number of entries so far, dropped ones included.
-    #[must_use]
-    pub fn length(&self) -> u64 {
+    pub(crate) fn length(&self) -> u64 {
         self.length
     }
 
     /// Returns the number of dropped entries.
-    #[must_use]
-    pub fn dropped(&self) -> u64 {
+    pub(crate) fn dropped(&self) -> u64 {
         self.first
     }
 
     /// Returns the entries, the oldest first.
-    pub fn entries(&self) -> impl Iterator<Item = &Entry> {
+    pub(crate) fn entries(&self) -> impl Iterator<Item = &Entry> {
         let records = self.chunks.iter().flat_map(|chunk| chunk.iter());
         records.map(|record| &record.entry)
     }
 
     /// Returns the entries with their numbers, the latest first.
-    pub fn latest_first(&self) -> impl Iterator<Item = (u64, &Entry)> {
+    pub(crate) fn latest_first(&self) -> impl Iterator<Item = (u64, &Entry)> {
         self.latest_before(self.length)
     }
 
     /// Returns the entries with numbers below `end`, the latest first.
-    pub fn latest_before(&self, end: u64) -> impl Iterator<Item = (u64, &Entry)> {
+    pub(crate) fn latest_before(&self, end: u64) -> impl Iterator<Item = (u64, &Entry)> {
         let end = self.length.min(end);
         let kept = end.saturating_sub(self.first) as usize;
 
@@ -307,8 +301,7 @@ impl Journal {
     }
 
     /// Returns the number of the first entry later than an instant; the length if there is none.
-    #[must_use]
-    pub fn first_after(&self, at: SimTime) -> u64 {
+    pub(crate) fn first_after(&self, at: SimTime) -> u64 {
         // Entries are in order of time: a binary search.
         let mut low = self.first;
         let mut high = self.length;
@@ -323,7 +316,7 @@ impl Journal {
     }
 
     /// Returns the entries of one node with their numbers, the latest first, starting with number `last`.
-    pub fn of_node(&self, last: Option<u64>) -> impl Iterator<Item = (u64, &Entry)> {
+    pub(crate) fn of_node(&self, last: Option<u64>) -> impl Iterator<Item = (u64, &Entry)> {
         let mut next = last;
         std::iter::from_fn(move || {
             let number = next?;

@@ -22,87 +22,94 @@
 
 // The page uses much of the core that the terminal command does not, so only the page's build can tell which code is dead.
 #![cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
+#![cfg_attr(
+    not(any(test, all(target_arch = "wasm32", feature = "ui"))),
+    allow(unused_imports)
+)]
 
-// The documented API. A test pins this list: add to it on purpose only.
+// The documented API. docs/library.md has the same list.
 #[doc(inline)]
 pub use self::{
-    base::rng::{Purpose, Seed, Stream},
+    base::rng::{Draw, Fingerprint, Purpose, Seed, Stream},
     base::time::{SimTime, Span},
     command::{Command, Moment},
-    invariants::{Invariant, Invariants},
+    directory::Directory,
+    invariants::{Invariant, InvariantResult, Invariants},
     message::{BookId, CustomPacket, Message, NodeId},
-    metrics::Coverage,
+    metrics::{Coverage, Traffic},
+    network::{Network, Tally},
     protocol::{CustomProtocol, Host},
-    recording::{Recording, RecordingError},
+    recording::{Recording, RecordingError, TimedCommand},
     scenario::room::Room,
     scenario::scheduled_run::ScenarioError,
     search::{Bug, Tried},
-    simulation::{Simulation, Status, Summary},
+    simulation::{Ran, Simulation, Status, Summary},
     testing::BugSearch,
 };
 
+/// The arguments of a [`Command`], for programs that take one apart. To make a command, parse its line: `"kill ada".parse()`.
+pub mod arguments {
+    #[doc(inline)]
+    pub use crate::{
+        base::ratio::{ClockDrift, Ratio},
+        command::{
+            Flapping, Lie, LinkRef, MessageAction, Nemesis, NodeFault, NodeRef, Per, Rate, Scope,
+            Setting, Target,
+        },
+        message::WireMessage,
+        network::{Bandwidth, City, Latency, LinkSetting, Loss, Order, Quantiles},
+        protocol::{Memory, ProtocolConfig},
+        settings::SettingId,
+        topology::Topology,
+    };
+}
+
 // The modules are in the order of their layers: each uses only those above it. See ARCHITECTURE.md.
-// Those that are public were released under these paths.
 
 // Time, random draws, statistics and text; it knows nothing about gossip.
-#[doc(hidden)]
-pub mod base;
+mod base;
 
 // Messages, and the packets that carry them.
-#[doc(hidden)]
-pub mod message;
+mod message;
 
 // A map by node, in order of creation.
-#[doc(hidden)]
-pub mod node_map;
+mod node_map;
 
 // The names and titles behind the numbers of nodes and books.
-#[doc(hidden)]
-pub mod directory;
+mod directory;
 
 // The first links between nodes.
-#[doc(hidden)]
-pub mod topology;
+mod topology;
 
 // The table of a run's settings.
-#[doc(hidden)]
-pub mod settings;
+mod settings;
 
 // The gossip protocols, one file each, and the sandbox for scripts.
-#[doc(hidden)]
-pub mod protocol;
+mod protocol;
 
 // A node: a state machine that turns an input into outputs.
-#[doc(hidden)]
-pub mod node;
+mod node;
 
 // The virtual network: clock, event queue, links, and messages in flight.
-#[doc(hidden)]
-pub mod network;
+mod network;
 
 // The command language.
-#[doc(hidden)]
-pub mod command;
+mod command;
 
 // A run as its seed and its timed commands.
-#[doc(hidden)]
-pub mod recording;
+mod recording;
 
 // The log of a run.
-#[doc(hidden)]
-pub mod journal;
+mod journal;
 
 // Coverage and traffic over time.
-#[doc(hidden)]
-pub mod metrics;
+mod metrics;
 
 // The conditions that a run checks at every event.
-#[doc(hidden)]
-pub mod invariants;
+mod invariants;
 
 // A run: it connects nodes and network, applies commands, and advances time.
-#[doc(hidden)]
-pub mod simulation;
+mod simulation;
 
 // Explanations of a run: narration, causes, measures and theory.
 mod analysis;
@@ -132,42 +139,45 @@ mod check;
 mod teaching;
 
 // A web worker's side of a job.
+#[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
 mod worker;
 
 // The search for bugs, for a user's own tests.
 mod testing;
 
 // The state and the decisions of the page, without a browser.
-#[doc(hidden)]
-pub mod page;
+#[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
+mod page;
 
 // The Yew components.
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
-#[doc(hidden)]
-pub mod components;
+mod components;
 
 // The program in the browser: it connects the page's model to the components and the browser.
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]
-#[doc(hidden)]
-pub mod app;
+mod app;
 
 // The program on the command line. The page's build never sees it, so its dead code is found here.
-#[warn(dead_code)]
+#[warn(dead_code, unused_imports)]
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
-pub mod terminal;
+mod terminal;
 
-// Code and paths that only the programs of earlier releases need.
+// The entry point of src/main.rs.
 #[doc(hidden)]
-mod compat;
+pub mod program;
 
-// Private names, for our own integration tests and examples.
-#[doc(hidden)]
+// What our own benchmarks and comparisons need besides the API.
+#[cfg(any(test, feature = "internal"))]
 pub mod internal;
+
+// For tests/bugs/planted.rs, which a benchmark shares.
+#[cfg(all(test, not(feature = "quick-tests")))]
+extern crate self as watercooler;
 
 // Rooms and generators that unit tests share.
 #[cfg(test)]
 mod test_support;
 
-#[doc(hidden)]
-pub use compat::root::*;
+// Tests that cross many modules. They take minutes without optimisation.
+#[cfg(all(test, not(feature = "quick-tests")))]
+mod tests;

@@ -29,7 +29,7 @@ mod parse;
 pub struct NodeId(pub u32);
 
 /// The address of every node in the room.
-pub const HOME: &str = "127.0.0.1";
+pub(crate) const HOME: &str = "127.0.0.1";
 
 impl NodeId {
     /// The first number that is not a port.
@@ -124,7 +124,7 @@ impl Message {
 /// Aligned so that it is copied as a unit, because packets are copied often.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(align(2))]
-pub struct Kind {
+pub(crate) struct Kind {
     /// The number of the protocol.
     pub protocol: u8,
     /// The index in the protocol's [kinds](crate::protocol::ProtocolInfo::kinds).
@@ -133,7 +133,7 @@ pub struct Kind {
 
 impl Kind {
     /// A plain rumor, as people send it. Every protocol accepts it.
-    pub const RUMOR: Self = Self {
+    pub(crate) const RUMOR: Self = Self {
         protocol: 0,
         index: 0,
     };
@@ -143,7 +143,7 @@ impl Kind {
 ///
 /// Each variant contains the kind, because a separate field would make every message in flight larger.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Packet {
+pub(crate) enum Packet {
     /// A rumor: `POST /gossip`.
     Rumor(Kind, Message),
     /// Several rumors.
@@ -228,7 +228,7 @@ impl CustomPacket {
 
 /// The state of a node as another one sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Liveness {
+pub(crate) enum Liveness {
     /// The node is running.
     Alive,
     /// The node may be dead.
@@ -239,8 +239,7 @@ pub enum Liveness {
 
 impl Liveness {
     /// Returns it as a word.
-    #[must_use]
-    pub fn word(self) -> &'static str {
+    pub(crate) fn word(self) -> &'static str {
         match self {
             Self::Alive => "alive",
             Self::Suspect => "suspect",
@@ -251,7 +250,7 @@ impl Liveness {
 
 /// A node's opinion about another one, as it is sent. SWIM calls it a membership update.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Opinion {
+pub(crate) struct Opinion {
     /// The node that it is about.
     pub about: NodeId,
     /// The state of that node.
@@ -272,7 +271,7 @@ pub(crate) struct ViewEntry {
 
 /// A share of a total that is being averaged, in units of 2^-40.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Mass {
+pub(crate) struct Mass {
     /// The share of the sum.
     pub sum: i64,
     /// The share of the weight.
@@ -314,8 +313,7 @@ impl Packet {
 
     /// Returns its kind.
     #[inline]
-    #[must_use]
-    pub fn kind(&self) -> Kind {
+    pub(crate) fn kind(&self) -> Kind {
         match self {
             Self::Rumor(kind, _)
             | Self::Rumors(kind, _)
@@ -330,8 +328,7 @@ impl Packet {
 
     /// Returns the rumor if it is a single one; `None` otherwise.
     #[inline]
-    #[must_use]
-    pub fn rumor(&self) -> Option<&Message> {
+    pub(crate) fn rumor(&self) -> Option<&Message> {
         match self {
             Self::Rumor(_, message) => Some(message),
             _ => None,
@@ -340,8 +337,7 @@ impl Packet {
 
     /// Returns whether it contains what its protocol spreads: favourites, or shares of a sum.
     #[inline]
-    #[must_use]
-    pub fn brings_news(&self) -> bool {
+    pub(crate) fn brings_news(&self) -> bool {
         match self {
             Self::Rumor(..) | Self::Mass(..) => true,
             Self::Rumors(_, all) => !all.is_empty(),
@@ -351,8 +347,7 @@ impl Packet {
     }
 
     /// Returns all rumors in it.
-    #[must_use]
-    pub fn rumors(&self) -> &[Message] {
+    pub(crate) fn rumors(&self) -> &[Message] {
         match self {
             Self::Rumor(_, message) => std::slice::from_ref(message),
             Self::Rumors(_, messages) => messages,
@@ -362,8 +357,7 @@ impl Packet {
     }
 
     /// Returns all rumors in it for changing them.
-    #[must_use]
-    pub fn rumors_mut(&mut self) -> &mut [Message] {
+    pub(crate) fn rumors_mut(&mut self) -> &mut [Message] {
         match self {
             Self::Rumor(_, message) => std::slice::from_mut(message),
             Self::Rumors(_, messages) => Rc::make_mut(messages),
@@ -373,8 +367,7 @@ impl Packet {
     }
 
     /// Returns its list of nodes; `None` if it is something else.
-    #[must_use]
-    pub fn peers(&self) -> Option<&[NodeId]> {
+    pub(crate) fn peers(&self) -> Option<&[NodeId]> {
         match self {
             Self::Peers(_, peers) => Some(peers),
             _ => None,
@@ -382,8 +375,7 @@ impl Packet {
     }
 
     /// Returns the opinions in it.
-    #[must_use]
-    pub fn opinions(&self) -> &[Opinion] {
+    pub(crate) fn opinions(&self) -> &[Opinion] {
         match self {
             Self::Opinions(_, _, all) => all,
             _ => &[],
@@ -391,7 +383,7 @@ impl Packet {
     }
 
     /// Returns the nodes that it mentions: the origins of its rumors, and the nodes in its lists and opinions.
-    pub fn names(&self) -> impl Iterator<Item = NodeId> {
+    pub(crate) fn names(&self) -> impl Iterator<Item = NodeId> {
         let origins = self.rumors().iter().map(|message| message.origin);
         let subjects = self.opinions().iter().map(|opinion| opinion.about);
         let peers = self.peers().into_iter().flatten().copied();
@@ -399,8 +391,7 @@ impl Packet {
     }
 
     /// Returns the heap size of its lists in bytes.
-    #[must_use]
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         match self {
             Self::Rumors(_, all) => size_of_val(&**all) + RC_OVERHEAD,
             Self::Versions(_, all) => size_of_val(&**all) + RC_OVERHEAD,
@@ -416,13 +407,13 @@ impl Packet {
 }
 
 /// The maximum length of a message's JSON in bytes.
-pub const JSON_BYTES_MAX: usize = 16_384;
+pub(crate) const JSON_BYTES_MAX: usize = 16_384;
 /// The maximum length of a payload, which is a book title, in characters.
-pub const PAYLOAD_CHARS_MAX: usize = 200;
+pub(crate) const PAYLOAD_CHARS_MAX: usize = 200;
 /// The maximum length of an address, and of a uuid not in the RFC 4122 form, in characters.
-pub const NAME_CHARS_MAX: usize = 100;
+pub(crate) const NAME_CHARS_MAX: usize = 100;
 /// The maximum version: the greatest whole number that every JSON parser represents exactly (2^53 - 1).
-pub const VERSION_MAX: u64 = (1 << 53) - 1;
+pub(crate) const VERSION_MAX: u64 = (1 << 53) - 1;
 
 /// A message in its wire format, before its address and title are looked up.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -455,7 +446,7 @@ impl fmt::Display for WireMessage {
 
 /// A parsed message, with notes about its parsing.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ReadMessage {
+pub(crate) struct ReadMessage {
     /// The message.
     pub message: WireMessage,
     /// One sentence for each thing that was omitted or filled in, in the order of the text.
@@ -464,7 +455,7 @@ pub struct ReadMessage {
 
 /// An error in a message's text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MessageError {
+pub(crate) struct MessageError {
     /// The start of the wrong part, as a byte offset in the text.
     pub start: usize,
     /// The end of the wrong part.
@@ -486,7 +477,7 @@ impl WireMessage {
     ///
     /// # Errors
     /// Returns one sentence with the problem, its position and its solution.
-    pub fn read(text: &str) -> Result<ReadMessage, String> {
+    pub(crate) fn read(text: &str) -> Result<ReadMessage, String> {
         Self::read_in(text, false).map_err(|e| {
             let position = Place::of(text, e.start);
             if e.end > text.trim_end().len() || e.start == 0 && e.end >= text.trim_end().len() {
@@ -503,13 +494,12 @@ impl WireMessage {
     ///
     /// # Errors
     /// Returns the problem, its position and its solution.
-    pub fn read_in(text: &str, is_exact: bool) -> Result<ReadMessage, MessageError> {
+    pub(crate) fn read_in(text: &str, is_exact: bool) -> Result<ReadMessage, MessageError> {
         Ok(read_message(text, is_exact)?)
     }
 
     /// Returns the message as JSON with one field per line.
-    #[must_use]
-    pub fn over_lines(&self) -> String {
+    pub(crate) fn over_lines(&self) -> String {
         serde_json::to_string_pretty(self).unwrap_or_default()
     }
 
@@ -517,8 +507,7 @@ impl WireMessage {
     ///
     /// An RFC 4122 uuid with hyphens, in upper or lower case, is used directly. For any other text it is the uuid
     /// derived from it by name (version 5).
-    #[must_use]
-    pub fn identity(&self) -> Uuid {
+    pub(crate) fn identity(&self) -> Uuid {
         match Uuid::try_parse(&self.uuid) {
             Ok(uuid) if self.uuid.len() == uuid::fmt::Hyphenated::LENGTH => uuid,
             _ => Uuid::new_v5(&Uuid::NAMESPACE_OID, self.uuid.as_bytes()),
@@ -528,7 +517,7 @@ impl WireMessage {
 
 /// A position in a text, with lines and columns counted from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Place {
+pub(crate) struct Place {
     /// The line.
     pub line: usize,
     /// The column, in characters.
@@ -538,7 +527,7 @@ pub struct Place {
 impl Place {
     /// Returns the position of a byte offset.
     #[must_use]
-    pub fn of(text: &str, byte: usize) -> Self {
+    pub(crate) fn of(text: &str, byte: usize) -> Self {
         let before = text.get(..byte).unwrap_or(text);
         let line = before.rsplit('\n').next().unwrap_or_default();
         Self {

@@ -10,7 +10,8 @@ use crate::node::{Forwarding, Verdict};
 use crate::node_map::NodeMap;
 
 use append_list::AppendList;
-pub use traffic::{SPANS_MAX, Traffic, TrafficSeries};
+pub use traffic::Traffic;
+pub(crate) use traffic::TrafficSeries;
 
 mod append_list;
 mod traffic;
@@ -248,7 +249,7 @@ impl Coverage {
 
 /// The state of a run at one instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Point {
+pub(crate) struct Point {
     /// The time.
     pub at: SimTime,
     /// Coverage, in parts per million.
@@ -265,7 +266,7 @@ pub struct Point {
 
 /// The history of a run as a bounded number of points. The longer the run, the further they are apart.
 #[derive(Clone, Debug)]
-pub struct Series {
+pub(crate) struct Series {
     /// In order of time.
     points: AppendList<Point>,
     /// The shortest time between two points.
@@ -283,7 +284,7 @@ pub(crate) fn coverage_steps(points: &[Point]) -> Vec<(SimTime, u32)> {
 }
 
 /// The most points in a series.
-pub const POINTS_MAX: usize = 400;
+pub(crate) const POINTS_MAX: usize = 400;
 
 impl Default for Series {
     fn default() -> Self {
@@ -302,13 +303,12 @@ impl Series {
     }
 
     /// Returns whether the next point is due.
-    #[must_use]
-    pub fn is_due(&self, now: SimTime) -> bool {
+    pub(crate) fn is_due(&self, now: SimTime) -> bool {
         now >= self.next_at
     }
 
     /// Adds a point. When the series is full, every second point is removed, and the interval doubles.
-    pub fn note(&mut self, point: Point) {
+    pub(crate) fn note(&mut self, point: Point) {
         self.points.push(point);
         if self.points.len() >= POINTS_MAX {
             self.points.halve(0);
@@ -318,15 +318,14 @@ impl Series {
     }
 
     /// Returns the points so far, in order of time.
-    #[must_use]
-    pub fn points(&self) -> Rc<Vec<Point>> {
+    pub(crate) fn points(&self) -> Rc<Vec<Point>> {
         self.points.all()
     }
 }
 
 /// The usefulness of the rumors that arrived.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Usefulness {
+pub(crate) struct Usefulness {
     /// The rumor was news to the node.
     pub new: u64,
     /// The node had not seen the message, but knew its news already.
@@ -341,7 +340,7 @@ pub struct Usefulness {
 
 impl Usefulness {
     /// Counts one arrival.
-    pub fn count(&mut self, verdict: Verdict, onward: &Forwarding) {
+    pub(crate) fn count(&mut self, verdict: Verdict, onward: &Forwarding) {
         match verdict {
             Verdict::New { .. } => self.new += 1,
             Verdict::Stale { .. } => self.stale += 1,

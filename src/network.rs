@@ -46,27 +46,32 @@ use queue::{Queue, QueueEntry};
 use shaping::LinkStates;
 use slots::{FIRST_SEQUENCE, Pending};
 
-pub use crate::base::ratio::Ratio;
-pub use crate::compat::renamed::network::*;
-pub use accounting::{PortTally, Tally};
-pub use bandwidth::{BANDWIDTH_MAX, Bandwidth, Order, QUEUE_MAX, QUEUE_USUAL};
-pub use cities::{CITIES, CITIES_SOURCE, City};
-pub use cuts::Cuts;
-pub use flight::{Flight, NetworkEvent, OutgoingMessage, SendOutcome};
-pub use intercept::InFlight;
-pub use latency::{LATENCY_MAX, Latency, QUANTILES_MAX, Quantiles};
-pub use ledger::{ACCOUNTS_MAX, Account, Amount};
-pub use link::{DeliveryOutcome, LinkSelector, LinkSetting, Links, Transmission};
-pub use loss::{BURST_MAX, Loss, SECOND_COPY};
-pub use packed::{Flights, Packed};
-pub use regions::Region;
+pub(crate) use crate::base::ratio::Ratio;
+pub use accounting::Tally;
+pub use bandwidth::{Bandwidth, Order};
+pub(crate) use bandwidth::{QUEUE_MAX, QUEUE_USUAL};
+pub use cities::City;
+pub(crate) use cities::{CITIES, CITIES_SOURCE};
+pub(crate) use cuts::Cuts;
+#[cfg(any(test, feature = "internal"))]
+pub(crate) use flight::OutgoingMessage;
+pub(crate) use flight::{Flight, NetworkEvent, SendOutcome};
+pub(crate) use intercept::InFlight;
+pub(crate) use latency::LATENCY_MAX;
+pub use latency::{Latency, Quantiles};
+pub(crate) use ledger::{ACCOUNTS_MAX, Account, Amount};
+pub use link::LinkSetting;
+pub(crate) use link::{DeliveryOutcome, LinkSelector, Links, Transmission};
+pub use loss::Loss;
+pub(crate) use loss::SECOND_COPY;
+pub(crate) use packed::Packed;
 
 pub(crate) use fast_path::{Delivered, FastOutcome};
 pub(crate) use flight::Multicast;
 pub(crate) use traps::{MessageFault, TRAPS_MAX, Trap};
 
 mod account_index;
-mod accounting;
+pub(crate) mod accounting;
 mod bandwidth;
 mod cities;
 mod cuts;
@@ -104,7 +109,7 @@ pub struct Network<W> {
     sequence: u64,
 
     /// The settings of the links, and the cuts.
-    pub links: Links,
+    pub(crate) links: Links,
     /// The state of links with a bandwidth or an order.
     link_states: LinkStates,
     /// The random draws for latency and loss.
@@ -133,15 +138,15 @@ pub struct Network<W> {
 }
 
 /// The most messages in flight; a message sent beyond that is dropped at once, and counted.
-pub const IN_FLIGHT_MAX: usize = 250_000;
+pub(crate) const IN_FLIGHT_MAX: usize = 250_000;
 /// The most messages and timers that wait at one paused port; a message that arrives beyond that is dropped, and
 /// counted.
-pub const WAITING_MAX: usize = 10_000;
+pub(crate) const WAITING_MAX: usize = 10_000;
 
 impl<W: Clone> Network<W> {
     /// Returns an empty network at time zero.
     #[must_use]
-    pub fn new(seed: Seed) -> Self {
+    pub(crate) fn new(seed: Seed) -> Self {
         Self {
             now: SimTime::ZERO,
             queue: Queue::default(),
@@ -164,7 +169,8 @@ impl<W: Clone> Network<W> {
     }
 
     /// Puts a message in flight. Returns side effects that the caller must log, such as a duplicate; usually there are none.
-    pub fn send(&mut self, message: OutgoingMessage) -> Vec<SendOutcome> {
+    #[cfg(any(test, feature = "internal"))]
+    pub(crate) fn send(&mut self, message: OutgoingMessage) -> Vec<SendOutcome> {
         let receiver = message.to;
         let message = message.without_receiver();
 
@@ -179,7 +185,7 @@ impl<W: Clone> Network<W> {
     /// nothing, except that void timers are removed. Calls `before` with each instant before any event due at it takes
     /// effect.
     #[inline(always)]
-    pub fn next(
+    pub(crate) fn next(
         &mut self,
         deadline: SimTime,
         mut before: impl FnMut(&Self, SimTime),
@@ -280,20 +286,17 @@ impl<W: Clone> Network<W> {
     }
 
     /// Returns the current simulated time.
-    #[must_use]
-    pub fn now(&self) -> SimTime {
+    pub(crate) fn now(&self) -> SimTime {
         self.now
     }
 
     /// Returns the time of the next event, if there is one.
-    #[must_use]
-    pub fn next_at(&self) -> Option<SimTime> {
+    pub(crate) fn next_at(&self) -> Option<SimTime> {
         self.queue.next_at()
     }
 
     /// Returns whether any event happens up to and including `instant`. Searches the whole queue.
-    #[must_use]
-    pub fn has_until(&self, instant: SimTime) -> bool {
+    pub(crate) fn has_until(&self, instant: SimTime) -> bool {
         self.queue
             .until(instant)
             .any(|due| match &self.pending[due.slot as usize] {
@@ -310,7 +313,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Advances the clock to `instant`, skipping void and waiting timers. No other event may be due up to then.
-    pub fn advance_past(&mut self, instant: SimTime) {
+    pub(crate) fn advance_past(&mut self, instant: SimTime) {
         while let Some(due) = self.queue.pop_until(instant) {
             let event = self.arrive(due.slot, due.at);
             assert!(event.is_none(), "BUG: an event is due before {instant}");
@@ -319,7 +322,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Advances the clock to `instant`. No event may be due before.
-    pub fn advance_to(&mut self, instant: SimTime) {
+    pub(crate) fn advance_to(&mut self, instant: SimTime) {
         assert!(
             self.next_at().is_none_or(|at| at >= instant),
             "BUG: an event is due before {instant}"

@@ -33,10 +33,9 @@ use crate::base::time::{SimTime, Span};
 use crate::message::{BookId, Kind, NodeId, Packet};
 use crate::protocol::{Arrival, Dissemination, Membership, Memory, Outbox};
 
-pub use crate::compat::renamed::node::*;
-pub use crate::protocol::{
-    Books, CACHE_MAX, Forwarding, KnownBook, NodeEnv, NodeState, Output, PEERS_MAX, ProtocolTimer,
-    Report, SeenCache, Source, Timer, Verdict, identity,
+pub(crate) use crate::protocol::{
+    Books, Forwarding, KnownBook, NodeEnv, NodeState, Output, PEERS_MAX, ProtocolTimer, Report,
+    Source, Timer, Verdict, identity,
 };
 
 use layers::Layer;
@@ -51,7 +50,7 @@ mod timers;
 /// A timer cannot be cancelled. It carries a token instead, and the node ignores it unless that is still the current one.
 #[derive(Clone, Debug)]
 #[repr(C)] // Keeps the fields that every message reads side by side.
-pub struct Node {
+pub(crate) struct Node {
     /// The protocol that spreads news.
     dissemination: Layer<Dissemination>,
     /// The protocol that finds and drops peers.
@@ -76,7 +75,7 @@ pub struct Node {
 
 /// An input of a node.
 #[derive(Clone, Debug)]
-pub enum Input<'a> {
+pub(crate) enum Input<'a> {
     /// It has started, for the first time or again.
     Start,
     /// A packet arrived.
@@ -126,7 +125,7 @@ impl Node {
     /// Returns a node that has not started, with its first favourite as version 1. It gets the run's protocols when it is
     /// [started](Input::Start).
     #[must_use]
-    pub fn new(id: NodeId, favourite: BookId) -> Self {
+    pub(crate) fn new(id: NodeId, favourite: BookId) -> Self {
         Self {
             dissemination: Layer::dissemination(0, 0),
             membership: Layer::membership(0, 0),
@@ -142,7 +141,7 @@ impl Node {
     }
 
     /// Handles `input` and appends the node's outputs to `out`, in order.
-    pub fn handle(
+    pub(crate) fn handle(
         &mut self,
         now: SimTime,
         input: Input<'_>,
@@ -329,7 +328,7 @@ impl Node {
 
     /// Makes it a new incarnation, before [`Input::Start`]: its protocols start anew, and part of its
     /// [state](NodeState) is forgotten.
-    pub fn reincarnate(&mut self, memory: Memory) {
+    pub(crate) fn reincarnate(&mut self, memory: Memory) {
         if memory != Memory::Books {
             self.dissemination = Layer::dissemination(self.dissemination.number, 0);
         }
@@ -337,9 +336,8 @@ impl Node {
     }
 
     /// Returns the table of other nodes' favourites. If it runs a script, this is the script's `this.books`.
-    #[must_use]
     #[inline]
-    pub fn books(&self) -> &Books {
+    pub(crate) fn books(&self) -> &Books {
         self.state
             .script_books
             .as_deref()
@@ -347,8 +345,7 @@ impl Node {
     }
 
     /// Returns the record of an origin in that [table](Self::books). The origin may be the node itself.
-    #[must_use]
-    pub fn row(&self, origin: NodeId) -> Option<KnownBook> {
+    pub(crate) fn row(&self, origin: NodeId) -> Option<KnownBook> {
         if origin == self.id() {
             self.state.row(origin)
         } else {
@@ -357,20 +354,17 @@ impl Node {
     }
 
     /// Returns the version in that [record](Self::row).
-    #[must_use]
-    pub fn known_version(&self, origin: NodeId) -> Option<u64> {
+    pub(crate) fn known_version(&self, origin: NodeId) -> Option<u64> {
         self.row(origin).map(|row| row.version)
     }
 
     /// Returns its dissemination protocol.
-    #[must_use]
-    pub fn dissemination(&self) -> &Dissemination {
+    pub(crate) fn dissemination(&self) -> &Dissemination {
         &self.dissemination.protocol
     }
 
     /// Returns its membership protocol.
-    #[must_use]
-    pub fn membership(&self) -> &Membership {
+    pub(crate) fn membership(&self) -> &Membership {
         &self.membership.protocol
     }
 }

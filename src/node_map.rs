@@ -19,7 +19,7 @@ struct Range {
 
 /// Values by node, in order of insertion.
 #[derive(Clone, Debug)]
-pub struct NodeMap<T> {
+pub(crate) struct NodeMap<T> {
     /// The number of the first node, and how many nodes from there on have consecutive numbers. In most rooms all do.
     first: u32,
     contiguous_count: u32,
@@ -49,7 +49,7 @@ impl<T> NodeMap<T> {
     ///
     /// # Panics
     /// If the node is there already.
-    pub fn add(&mut self, id: NodeId, value: T) {
+    pub(crate) fn add(&mut self, id: NodeId, value: T) {
         assert!(self.get(id).is_none(), "BUG: node {id:?} is added twice");
         let index = u32::try_from(self.ids.len()).expect("there are fewer nodes than numbers");
         if index == 0 {
@@ -72,7 +72,7 @@ impl<T> NodeMap<T> {
     }
 
     /// Removes nodes, given in order of number; the others keep their order.
-    pub fn remove(&mut self, gone: &[NodeId]) {
+    pub(crate) fn remove(&mut self, gone: &[NodeId]) {
         let Self { ids, values, .. } = std::mem::take(self);
         self.reserve(ids.len());
         for (id, value) in ids.into_iter().zip(values) {
@@ -83,9 +83,8 @@ impl<T> NodeMap<T> {
     }
 
     /// Returns the index of a node in the order of insertion.
-    #[must_use]
     #[inline(always)]
-    pub fn place(&self, id: NodeId) -> Option<usize> {
+    pub(crate) fn place(&self, id: NodeId) -> Option<usize> {
         match id.0.wrapping_sub(self.first) {
             index if index < self.contiguous_count => Some(index as usize),
             _ => {
@@ -96,15 +95,14 @@ impl<T> NodeMap<T> {
     }
 
     /// Returns the value of a node.
-    #[must_use]
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub fn get(&self, id: NodeId) -> Option<&T> {
+    pub(crate) fn get(&self, id: NodeId) -> Option<&T> {
         self.place(id).map(|index| &self.values[index])
     }
 
     /// Returns the value of a node for changing it.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub fn get_mut(&mut self, id: NodeId) -> Option<&mut T> {
+    pub(crate) fn get_mut(&mut self, id: NodeId) -> Option<&mut T> {
         self.place(id).map(|index| &mut self.values[index])
     }
 
@@ -115,14 +113,12 @@ impl<T> NodeMap<T> {
     }
 
     /// Returns the nodes in order of insertion.
-    #[must_use]
-    pub fn ids(&self) -> &[NodeId] {
+    pub(crate) fn ids(&self) -> &[NodeId] {
         &self.ids
     }
 
     /// Returns the nodes in order of number.
-    #[must_use]
-    pub fn sorted_ids(&self) -> &[NodeId] {
+    pub(crate) fn sorted_ids(&self) -> &[NodeId] {
         if self.ranges.is_empty() {
             return &self.ids;
         }
@@ -134,24 +130,22 @@ impl<T> NodeMap<T> {
     }
 
     /// Returns nodes and values in order of insertion.
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = (NodeId, &T)> + ExactSizeIterator {
+    pub(crate) fn iter(&self) -> impl DoubleEndedIterator<Item = (NodeId, &T)> + ExactSizeIterator {
         self.ids.iter().copied().zip(&self.values)
     }
 
     /// Returns the values in order of insertion.
-    pub fn values(&self) -> impl Iterator<Item = &T> {
+    pub(crate) fn values(&self) -> impl Iterator<Item = &T> {
         self.values.iter()
     }
 
     /// Returns the number of nodes.
-    #[must_use]
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.ids.len()
     }
 
     /// Returns whether it is empty.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.ids.is_empty()
     }
 }

@@ -1,6 +1,6 @@
 //! The page's state and decisions, which are tested without a browser. `model` is their root.
 
-pub mod action;
+pub(crate) mod action;
 pub(crate) mod announcements;
 pub(crate) mod caption;
 mod chosen;
@@ -9,22 +9,14 @@ pub(crate) mod env;
 pub(crate) mod essay;
 pub(crate) mod experiment;
 pub(crate) mod figure;
-pub mod first_minute;
-pub(crate) mod glossary;
-pub(crate) mod joining;
-pub mod keys;
-pub mod lesson;
+pub(crate) mod first_minute;
+pub(crate) mod keys;
+pub(crate) mod lesson;
 pub(crate) mod lesson_plan;
 pub(crate) mod marking;
 pub(crate) mod message;
-pub mod mode;
+pub(crate) mod mode;
 pub(crate) mod model;
-pub mod notices;
-// Only the components export these types.
-#[cfg_attr(
-    not(all(target_arch = "wasm32", feature = "ui")),
-    allow(unreachable_pub)
-)]
 pub(crate) mod panels;
 pub(crate) mod place;
 pub(crate) mod race;
@@ -40,6 +32,4 @@ pub(crate) mod subject;
 pub(crate) mod things;
 pub(crate) mod what_if;
 pub(crate) mod wins;
-pub mod writing;
-
-pub use crate::compat::renamed::page::*;
+pub(crate) mod writing;

@@ -13,29 +13,30 @@ use std::fmt;
 use crate::base::time::{SimTime, Span};
 use crate::message::{Kind, Mass, NodeId, Packet};
 
-pub use books::{Books, KnownBook, Source};
-pub use config::{
-    ConfigError, Layer, OPTIONS_MAX, Profile, ProtocolConfig, ProtocolOption, forms,
-    numbered_words, own_rounds, words_after,
+pub(crate) use books::{Books, KnownBook, Source};
+pub use config::ProtocolConfig;
+pub(crate) use config::{
+    Layer, Profile, ProtocolOption, forms, numbered_words, own_rounds, words_after,
 };
-pub use context::{
+pub(crate) use context::{
     Arrival, Context, DrawKey, Forwarding, NodeEnv, Output, ProtocolTimer, Report, Timer, Verdict,
 };
 pub(crate) use context::{Citation, Effect, Outbox};
-pub use guide::Guide;
-pub use host::{CloneProtocol, CustomProtocol, Host};
+pub(crate) use guide::Guide;
+pub use host::{CustomProtocol, Host};
 pub(crate) use mark::{Circumstances, Mark};
-pub use members::{Belief, MemberView, Reason};
-pub use node_state::{Memory, NodeState, PEERS_MAX, identity};
-pub use question::{Answer, Question};
+pub(crate) use members::{Belief, MemberView, Reason};
+pub use node_state::Memory;
+pub(crate) use node_state::{NodeState, PEERS_MAX, identity};
+pub(crate) use question::{Answer, Question};
 pub(crate) use reach::{GossipDirection, Peering, Reach, Retransmission, Routes};
-pub use records::Records;
-pub use seen::{CACHE_MAX, SeenCache};
+pub(crate) use records::Records;
+pub(crate) use seen::SeenCache;
 
 mod books;
 mod config;
 mod context;
-pub mod guide;
+pub(crate) mod guide;
 mod mark;
 mod members;
 mod node_state;
@@ -44,7 +45,7 @@ mod probing;
 mod question;
 mod reach;
 mod records;
-pub mod script;
+pub(crate) mod script;
 mod seen;
 
 /// The name of the protocol that is offered where news was missed and nobody repeats it.
@@ -54,7 +55,7 @@ pub(crate) const FULL_MEMBERSHIP_PROTOCOL: &str = "everyone";
 
 /// The description of a protocol: its texts, its options and the properties that other modules depend on.
 #[derive(Debug)]
-pub struct ProtocolInfo {
+pub(crate) struct ProtocolInfo {
     /// The name in the command language.
     pub name: &'static str,
     /// The version of the behaviour. Increase it whenever a change makes the same recording give a different run.
@@ -151,15 +152,14 @@ impl ProtocolInfo {
     }
 
     /// Returns whether it is a membership protocol that gives each node a changing, partial view of the room.
-    #[must_use]
-    pub fn has_partial_views(&self) -> bool {
+    pub(crate) fn has_partial_views(&self) -> bool {
         self.writes_to_strangers && !self.keeps_watch
     }
 }
 
 /// The description of a packet kind.
 #[derive(Debug)]
-pub struct PacketKind {
+pub(crate) struct PacketKind {
     /// The phrase for it in a sentence. `{}` stands for the contents: `a list of {}`.
     pub says: &'static str,
     /// The same for a narrow column.
@@ -190,7 +190,7 @@ impl PacketKind {
 
 /// The shape of a packet in pictures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PacketMark {
+pub(crate) enum PacketMark {
     /// It contains news.
     News,
     /// It requests something.
@@ -201,7 +201,7 @@ pub enum PacketMark {
 
 /// The history of a node's suspicion of another node, for failure detectors with a continuous suspicion level.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct SuspicionHistory {
+pub(crate) struct SuspicionHistory {
     /// The protocol's name for the level.
     pub name: &'static str,
     /// Its meaning, in a sentence.
@@ -217,7 +217,7 @@ pub struct SuspicionHistory {
 /// The state of a protocol at one node, and its event hooks. By default every hook does nothing.
 ///
 /// Hooks cannot fail: a protocol must cope with any packet. The state is plain data, so that cloning a run clones it.
-pub trait Protocol: Clone + fmt::Debug + Default {
+pub(crate) trait Protocol: Clone + fmt::Debug + Default {
     /// The protocol's description.
     const ABOUT: ProtocolInfo;
     /// Its purpose and its scenario.
@@ -309,13 +309,11 @@ pub trait Protocol: Clone + fmt::Debug + Default {
     }
 
     /// Returns its state with regard to a node or its news, for the rows of its card and the picture of an exchange.
-    #[doc(hidden)]
     fn mark(&self, _about: NodeId, _: Circumstances<'_>) -> Option<Mark> {
         None
     }
 
     /// Returns the nodes that it keeps in reserve for lost peers. HyParView calls them the passive view.
-    #[doc(hidden)]
     fn spares(&self) -> &[NodeId] {
         &[]
     }
@@ -353,13 +351,6 @@ pub trait Protocol: Clone + fmt::Debug + Default {
     /// Returns the heap size of its state in bytes.
     fn heap_bytes(&self) -> usize {
         0
-    }
-
-    /// Earlier name of [`heap_bytes`](Self::heap_bytes).
-    #[deprecated(note = "use `heap_bytes`")]
-    #[doc(hidden)]
-    fn weight(&self) -> usize {
-        self.heap_bytes()
     }
 }
 
@@ -404,17 +395,17 @@ macro_rules! protocols {
             /// The state of the protocol that a node runs on this layer. Boxed, because the states of some protocols are large.
             #[derive(Clone, Debug)]
             #[expect(non_camel_case_types, reason = "a protocol is registered by the name of its file alone")]
-            pub enum $layer { $(#[doc = concat!("See `protocol/", stringify!($name), ".rs`.")] $name(Box<$name::State>)),+ }
+            pub(crate) enum $layer { $(#[doc = concat!("See `protocol/", stringify!($name), ".rs`.")] $name(Box<$name::State>)),+ }
 
+            #[allow(dead_code, reason = "some questions are only put to one of the layers")]
             impl $layer {
                 /// The descriptions of this layer's protocols by their numbers, a custom protocol included.
                 pub(crate) const ALL_WITH_CUSTOM: &[ProtocolInfo] = &[$($name::State::ABOUT),+];
                 /// The descriptions of this layer's built-in protocols, in the order of their numbers.
-                pub const ALL: &[ProtocolInfo] = built_in(Self::ALL_WITH_CUSTOM);
+                pub(crate) const ALL: &[ProtocolInfo] = built_in(Self::ALL_WITH_CUSTOM);
                 /// Their introductions, by the same numbers.
                 const GUIDES: &[Guide] = &[$($name::State::GUIDE),+];
                 /// Their questions.
-                #[allow(dead_code, reason = "only the protocol for news sets the question")]
                 const QUESTIONS: &[Question] = &[$($name::State::QUESTION),+];
                 /// Their functions that find the subject of a packet.
                 const SUBJECTS: &[fn(&Packet) -> Option<NodeId>] = &[$($name::State::subject),+];
@@ -423,12 +414,11 @@ macro_rules! protocols {
 
                 /// Returns the initial state of the protocol with that number on this layer.
                 #[must_use]
-                pub fn new(number: u8) -> Self {
+                pub(crate) fn new(number: u8) -> Self {
                     let all: &[fn() -> Self] = &[$(|| Self::$name(Box::default())),+];
                     all[usize::from(number)]()
                 }
 
-                #[allow(dead_code, reason = "only one layer is asked")]
                 pub(crate) fn saved(&self) -> Self {
                     match self { $(Self::$name(state) => Self::$name(Box::new(state.saved()))),+ }
                 }
@@ -479,52 +469,42 @@ macro_rules! protocols {
                     match self { $(Self::$name(state) => state.mark(about, circumstances)),+ }
                 }
 
-                #[allow(dead_code, reason = "only one layer is asked")]
                 pub(crate) fn take_gossip_targets(&mut self) -> Vec<NodeId> {
                     match self { $(Self::$name(state) => state.take_gossip_targets()),+ }
                 }
 
-                #[allow(dead_code, reason = "only one layer is asked")]
                 pub(crate) fn on_pending_broadcasts(&mut self, cx: &mut Context<'_>) {
                     match self { $(Self::$name(state) => state.on_pending_broadcasts(cx)),+ }
                 }
 
-                #[allow(dead_code, reason = "only membership protocols have spares")]
                 pub(crate) fn spares(&self) -> &[NodeId] {
                     match self { $(Self::$name(state) => state.spares()),+ }
                 }
 
-                #[allow(dead_code, reason = "only one layer is asked")]
                 pub(crate) fn routes(&self, config: &ProtocolConfig) -> Routes {
                     match self { $(Self::$name(state) => state.routes(config)),+ }
                 }
 
-                #[allow(dead_code, reason = "only one layer is asked")]
                 pub(crate) fn random_calls(&self, config: &ProtocolConfig) -> Option<GossipDirection> {
                     match self { $(Self::$name(state) => state.random_calls(config)),+ }
                 }
 
-                #[allow(dead_code, reason = "only one layer is asked")]
                 pub(crate) fn is_push_pull(&self, packet: &Packet, config: &ProtocolConfig) -> bool {
                     match self { $(Self::$name(state) => state.is_push_pull(packet, config)),+ }
                 }
 
-                #[allow(dead_code, reason = "only one layer is asked")]
                 pub(crate) fn forwards(&self) -> bool {
                     match self { $(Self::$name(state) => state.forwards()),+ }
                 }
 
-                #[allow(dead_code, reason = "only one layer is asked")]
                 pub(crate) fn retransmission(&self, origin: NodeId, at: Circumstances<'_>) -> Retransmission {
                     match self { $(Self::$name(state) => state.retransmission(origin, at)),+ }
                 }
 
-                #[allow(dead_code, reason = "only one layer is asked")]
                 pub(crate) fn is_fetching(&self, origin: Option<NodeId>) -> bool {
                     match self { $(Self::$name(state) => state.is_fetching(origin)),+ }
                 }
 
-                #[allow(dead_code, reason = "only one layer is asked")]
                 pub(crate) fn has_forgotten_own_deletion(&self, at: Circumstances<'_>) -> bool {
                     match self { $(Self::$name(state) => state.has_forgotten_own_deletion(at)),+ }
                 }
@@ -533,82 +513,69 @@ macro_rules! protocols {
                     match self { $(Self::$name(state) => state.may_trigger_resend(packet, origin)),+ }
                 }
 
-                #[allow(dead_code, reason = "only one layer is asked")]
                 pub(crate) fn peering(&self) -> Peering {
                     match self { $(Self::$name(state) => state.peering()),+ }
                 }
 
-                #[allow(dead_code, reason = "only one layer is asked")]
                 pub(crate) fn contacts(&self, at: Circumstances<'_>) -> Vec<NodeId> {
                     match self { $(Self::$name(state) => state.contacts(at)),+ }
                 }
 
-                #[allow(dead_code, reason = "only one layer is asked")]
                 pub(crate) fn join_answer(&self) -> Option<Kind> {
                     match self { $(Self::$name(state) => state.join_answer()),+ }
                 }
 
-                #[allow(dead_code, reason = "only one layer is asked")]
                 pub(crate) fn repeat_join(&mut self, introducer: NodeId, cx: &mut Context<'_>) {
                     match self { $(Self::$name(state) => state.repeat_join(introducer, cx)),+ }
                 }
 
-                #[allow(dead_code, reason = "only one layer is asked")]
                 pub(crate) fn has_stopped_introducing(&self) -> bool {
                     match self { $(Self::$name(state) => state.has_stopped_introducing()),+ }
                 }
 
                 /// Lets the protocol piggyback news on a packet of `used` bytes that the membership protocol has sent to a peer.
-                pub fn ride(&mut self, to: NodeId, used: u32, cx: &mut Context<'_>) {
+                pub(crate) fn ride(&mut self, to: NodeId, used: u32, cx: &mut Context<'_>) {
                     match self { $(Self::$name(state) => state.ride(to, used, cx)),+ }
                 }
 
                 /// Returns the node's view of which others are alive, if the protocol detects failures.
-                #[must_use]
-                pub fn members(&self) -> Option<&MemberView> {
+                pub(crate) fn members(&self) -> Option<&MemberView> {
                     match self { $(Self::$name(state) => state.members()),+ }
                 }
 
                 /// Returns the history of the node's suspicion of `about`, as far back as it is kept, if suspicion has levels.
                 /// `round` is the round length.
-                #[must_use]
-                pub fn doubt(&self, about: NodeId, now: SimTime, choice: &ProtocolConfig, round: Span) -> Option<SuspicionHistory> {
+                pub(crate) fn doubt(&self, about: NodeId, now: SimTime, choice: &ProtocolConfig, round: Span) -> Option<SuspicionHistory> {
                     match self { $(Self::$name(state) => state.doubt(about, now, choice, round)),+ }
                 }
 
                 /// Returns the figure by which the node judges whether `about` is alive, in a few characters, if it has one.
-                #[must_use]
-                pub fn evidence(&self, about: NodeId, now: SimTime, choice: &ProtocolConfig, round: Span) -> Option<String> {
+                pub(crate) fn evidence(&self, about: NodeId, now: SimTime, choice: &ProtocolConfig, round: Span) -> Option<String> {
                     match self { $(Self::$name(state) => state.evidence(about, now, choice, round)),+ }
                 }
 
                 /// Returns whether the node will still send favourites even if nothing new arrives.
-                #[must_use]
-                pub fn has_news(&self) -> bool {
+                pub(crate) fn has_news(&self) -> bool {
                     match self { $(Self::$name(state) => state.has_news()),+ }
                 }
 
                 /// Returns all records that it keeps of each origin, if it keeps more than the newest favourite.
-                #[must_use]
-                pub fn records(&self) -> Option<&Records> {
+                pub(crate) fn records(&self) -> Option<&Records> {
                     match self { $(Self::$name(state) => state.records()),+ }
                 }
 
                 /// Returns a word for the role of a peer, if the protocol distinguishes roles.
-                #[must_use]
-                pub fn role(&self, peer: NodeId) -> Option<&'static str> {
+                pub(crate) fn role(&self, peer: NodeId) -> Option<&'static str> {
                     match self { $(Self::$name(state) => state.role(peer)),+ }
                 }
 
                 /// Returns the node's answer, if its question [has one](Question::has_one_answer).
-                #[must_use]
-                pub fn answer(&self) -> Option<Answer> {
+                pub(crate) fn answer(&self) -> Option<Answer> {
                     match self { $(Self::$name(state) => state.answer()),+ }
                 }
 
                 /// Returns the answer that all these nodes should arrive at. Those that run another protocol than the first do not count.
-                #[must_use]
-                pub fn truth(nodes: &[&Self]) -> Option<Answer> {
+                pub(crate) fn truth(nodes: &[&Self]) -> Option<Answer> {
                     match nodes.first()? {
                         $(Self::$name(_) if const { !matches!($name::State::QUESTION, Question::Books) } => {
                             let states = nodes.iter().filter_map(|node| match node {
@@ -622,26 +589,22 @@ macro_rules! protocols {
                 }
 
                 /// Returns further facts for the node's card, each a phrase in two parts.
-                #[must_use]
-                pub fn facts(&self, me: &NodeState) -> Vec<(&'static str, String)> {
+                pub(crate) fn facts(&self, me: &NodeState) -> Vec<(&'static str, String)> {
                     match self { $(Self::$name(state) => state.facts(me)),+ }
                 }
 
                 /// Returns its whole state as JSON, if it [has one for readers](CustomProtocol::variables).
-                #[must_use]
-                pub fn variables(&self) -> serde_json::Value {
+                pub(crate) fn variables(&self) -> serde_json::Value {
                     match self { $(Self::$name(state) => state.variables()),+ }
                 }
 
                 /// Returns the node's share of the total that is being averaged, if the protocol averages.
-                #[must_use]
-                pub fn mass(&self) -> Option<Mass> {
+                pub(crate) fn mass(&self) -> Option<Mass> {
                     match self { $(Self::$name(state) => state.mass()),+ }
                 }
 
                 /// Returns the heap size of its state in bytes.
-                #[must_use]
-                pub fn heap_bytes(&self) -> usize {
+                pub(crate) fn heap_bytes(&self) -> usize {
                     match self { $(Self::$name(state) => size_of_val(&**state) + state.heap_bytes()),+ }
                 }
             }
@@ -697,8 +660,7 @@ protocols! {
 }
 
 /// Returns the description of a packet kind.
-#[must_use]
-pub fn kind(kind: Kind) -> &'static PacketKind {
+pub(crate) fn kind(kind: Kind) -> &'static PacketKind {
     let (all, first) = if kind.protocol < Membership::FIRST {
         (Dissemination::ALL_WITH_CUSTOM, Dissemination::FIRST)
     } else {
@@ -736,6 +698,5 @@ pub(crate) use context::draws::drawn;
 #[cfg(test)]
 pub(crate) use introducer::packets;
 
-pub use crate::compat::renamed::protocol::*;
 #[cfg(test)]
 mod tests;

@@ -10,22 +10,20 @@ use serde::{Deserialize, Serialize};
 use crate::base::rng::Seed;
 use crate::command::{Command, CommandLine, Moment, Statement, Until, parse, parse_recorded};
 
-pub use crate::compat::renamed::recording::*;
-
 pub(crate) mod migration;
 
 /// The version of the JSON format that is written; earlier versions can still be read.
-pub const FORMAT: u32 = 2;
+pub(crate) const FORMAT: u32 = 2;
 /// The most commands in a recording.
-pub const COMMANDS_MAX: usize = 20_000;
+pub(crate) const COMMANDS_MAX: usize = 20_000;
 /// The largest JSON file, in bytes.
-pub const BYTES_MAX: usize = 4_000_000;
+pub(crate) const BYTES_MAX: usize = 4_000_000;
 /// The size of recorded commands, in bytes, from which a run accepts no more. The last command still fits.
-pub const COMMANDS_BYTES_MAX: usize = BYTES_MAX - 200_000;
+pub(crate) const COMMANDS_BYTES_MAX: usize = BYTES_MAX - 200_000;
 
 /// The comment below which a file is read literally, as in a recording. Elsewhere, text is normalised as people expect,
 /// which would change a few texts: `localhost`, or a name with decomposed accents.
-pub const EXACT: &str = "# Below, every character stands for itself.";
+pub(crate) const EXACT: &str = "# Below, every character stands for itself.";
 
 /// A command with its moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,8 +47,7 @@ pub struct Recording {
 
 impl TimedCommand {
     /// Returns its size in a recording's JSON, in bytes: an upper bound.
-    #[must_use]
-    pub fn recorded_bytes(&self) -> usize {
+    pub(crate) fn recorded_bytes(&self) -> usize {
         // The 16 bytes are for quotes, comma, line break and indentation.
         let line = self.line().to_string();
         serde_json::Value::from(line).to_string().len() + 16
@@ -196,8 +193,7 @@ impl Recording {
 }
 
 /// Returns lines as the text of a file that reads back unchanged; adds [`EXACT`] if needed.
-#[must_use]
-pub fn written(lines: impl Iterator<Item = CommandLine>) -> String {
+pub(crate) fn written(lines: impl Iterator<Item = CommandLine>) -> String {
     let mut text = String::new();
     let mut is_plain = true;
     for line in lines {

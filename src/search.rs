@@ -25,11 +25,12 @@ use verdict::Verdict;
 
 pub(crate) use expectation::NoBugExpectation;
 pub(crate) use extremes::Extreme;
-pub use faults::Faults;
+pub(crate) use faults::Faults;
 pub(crate) use notes::line_notes;
+pub(crate) use report::BugKind;
 pub(crate) use report::Detail;
 pub(crate) use report::Vacuity;
-pub use report::{Bug, BugKind, Tried};
+pub use report::{Bug, Tried};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use subject::NODES_MAX;
 pub(crate) use subject::{Rule, Subject};
@@ -61,7 +62,7 @@ mod what_if;
 mod witness;
 
 /// The number of runs of a search, unless the user gives another.
-pub const DEFAULT_RUNS: u64 = 2_000;
+pub(crate) const DEFAULT_RUNS: u64 = 2_000;
 /// The runs in which a script that has nothing to be judged by may still show a mistake.
 const RUNS_WITHOUT_CRITERION_MAX: u64 = 120;
 /// If agreement has to last, one in so many runs watches that. Such a run takes several times as long as another.
@@ -70,11 +71,12 @@ const RUNS_PER_WATCHED_RUN: u64 = 5;
 pub(crate) const RUNS_MAX: u64 = 1_000_000_000;
 
 /// The exercise's last step: a script that works in a quiet room and has one bug, its title and the task.
-pub const PUZZLE_SCRIPT: &str = include_str!("../protocols/thrifty.rhai");
+pub(crate) const PUZZLE_SCRIPT: &str = include_str!("../protocols/thrifty.rhai");
 /// See [`PUZZLE_SCRIPT`].
-pub const PUZZLE_TITLE: &str = "Find a bug";
+pub(crate) const PUZZLE_TITLE: &str = "Find a bug";
 /// See [`PUZZLE_SCRIPT`].
-pub const PUZZLE_TASK: &str = "This protocol sends far fewer messages than yours, and in a quiet room everyone learns every favourite. \
+pub(crate) const PUZZLE_TASK: &str = "This protocol sends far fewer messages than yours, and in a quiet room everyone learns \
+    every favourite. \
     But it has a bug. Press Find a bug, read what goes wrong, and change the code until the search finds nothing.";
 
 /// The name of a script that comes without a scenario.
@@ -116,7 +118,7 @@ struct FailedRun {
 
 /// A search for a bug, as a job. If a run fails, the job ends, and [another](Self::shrink_job) makes the [`Bug`] of it.
 #[derive(Clone, Debug)]
-pub struct Search {
+pub(crate) struct Search {
     parameters: Parameters,
     subject: Subject,
     /// The scenario as it is, if it is to be checked.
@@ -134,7 +136,7 @@ pub struct Search {
 
 /// A piece of a [`Search`] in progress.
 #[derive(Debug)]
-pub struct Piece(PieceState);
+pub(crate) struct Piece(PieceState);
 
 #[derive(Debug)]
 enum PieceState {
@@ -144,7 +146,7 @@ enum PieceState {
 
 /// The result of a piece.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub struct Outcome {
+pub(crate) struct Outcome {
     tried: Tried,
     failure_kind: Option<BugKind>,
     bug: Option<Bug>,
@@ -155,7 +157,8 @@ impl Search {
     ///
     /// # Errors
     /// One sentence if it cannot be compiled.
-    pub fn of_script(
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
+    pub(crate) fn of_script(
         code: &str,
         faults: Faults,
         run_count: u64,
@@ -194,7 +197,7 @@ impl Search {
     ///
     /// # Errors
     /// One sentence if the scenario is invalid, or its protocol cannot be searched.
-    pub fn of_scenario(
+    pub(crate) fn of_scenario(
         text: &str,
         faults: Faults,
         run_count: u64,
@@ -239,7 +242,7 @@ impl Search {
     ///
     /// # Errors
     /// One sentence if the scenario is invalid.
-    pub fn of_single_run(text: &str) -> Result<Self, String> {
+    pub(crate) fn of_single_run(text: &str) -> Result<Self, String> {
         Self::of_single_run_with_subject(Subject::default(), "", text)
     }
 
@@ -309,7 +312,7 @@ impl Search {
 
     /// Returns the search with only these of its runs.
     #[must_use]
-    pub fn with_runs(mut self, runs: Range<u64>) -> Self {
+    pub(crate) fn with_runs(mut self, runs: Range<u64>) -> Self {
         self.parameters.runs = runs;
         self
     }
@@ -386,8 +389,7 @@ impl Search {
     }
 
     /// Returns the number of runs, unless one fails.
-    #[must_use]
-    pub fn run_count(&self) -> u64 {
+    pub(crate) fn run_count(&self) -> u64 {
         self.parameters
             .runs
             .end
@@ -395,8 +397,7 @@ impl Search {
     }
 
     /// Returns what the search leaves out of its scenario, in a sentence without a full stop.
-    #[must_use]
-    pub fn unused_commands_note(&self) -> Option<&'static str> {
+    pub(crate) fn unused_commands_note(&self) -> Option<&'static str> {
         let note = if self.subject.has_ignored_gossip_off {
             "only its protocol and its settings are used, but not set gossip off: without rounds nobody tells its first favourite"
         } else {
@@ -407,8 +408,7 @@ impl Search {
     }
 
     /// Returns the job that shrinks the run that has failed, if one has.
-    #[must_use]
-    pub fn shrink_job(&self) -> Option<Self> {
+    pub(crate) fn shrink_job(&self) -> Option<Self> {
         let mut next = self.clone();
         next.parameters.stage = Stage::Shrinking(next.failed_run.take()?);
         next.merged_piece_count = 0;
@@ -416,14 +416,13 @@ impl Search {
     }
 
     /// Returns whether this job shrinks a run.
-    #[must_use]
-    pub fn is_shrinking(&self) -> bool {
+    pub(crate) fn is_shrinking(&self) -> bool {
         matches!(self.parameters.stage, Stage::Shrinking(..))
     }
 
     /// Computes all pieces on this thread, and shrinks what they find.
     #[must_use]
-    pub fn run_to_end(mut self) -> Self {
+    pub(crate) fn run_to_end(mut self) -> Self {
         while self.needs(self.merged_piece_count) {
             let mut piece = self.begin(self.merged_piece_count);
             let outcome = loop {

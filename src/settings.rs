@@ -8,11 +8,9 @@ use std::ops::Index;
 use crate::base::text::joined;
 use crate::base::time::{SimTime, Span};
 
-pub use crate::compat::renamed::settings::*;
-
 /// A setting for all nodes, changed with `set NAME VALUE`.
 #[derive(Clone, Copy, Debug)]
-pub struct SettingInfo {
+pub(crate) struct SettingInfo {
     /// The name in the command language.
     pub name: &'static str,
     /// The valid values.
@@ -26,8 +24,6 @@ pub struct SettingInfo {
     pub does: &'static [(&'static str, &'static str)],
     /// The effects of too low and too high values, or of the words that are not the default.
     pub extremes: &'static str,
-    /// The paper that it comes from, named as in `docs/references.md`.
-    pub source: Option<&'static str>,
     /// Whether a message keeps the value with which it was sent, so that a change does not affect messages in flight.
     pub is_carried: bool,
     /// Whether it is always listed with a run's settings. Others are listed only if they differ from the default.
@@ -36,7 +32,7 @@ pub struct SettingInfo {
 
 /// The valid values of a setting, each represented by a number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Values {
+pub(crate) enum Values {
     /// A whole number.
     Count {
         /// The meaning of the number, for errors.
@@ -70,13 +66,12 @@ const SWITCH: SettingInfo = SettingInfo {
     what: "",
     does: &[],
     extremes: "",
-    source: None,
     is_carried: false,
     is_basic: false,
 };
 
 /// All settings, in the order in which people need them.
-pub const SETTINGS: &[SettingInfo] = &[
+pub(crate) const SETTINGS: &[SettingInfo] = &[
     SettingInfo {
         name: "ttl",
         values: Values::Count {
@@ -93,7 +88,6 @@ pub const SETTINGS: &[SettingInfo] = &[
         ],
         extremes: "If it is too low, news does not reach the far side. A high value is harmless while duplicates are \
             recognised, and causes a storm when they are not.",
-        source: None,
         is_carried: true,
         is_basic: true,
     },
@@ -108,7 +102,6 @@ pub const SETTINGS: &[SettingInfo] = &[
             ("", "makes every node gossip every {}"),
         ],
         extremes: "If it is too short, most messages are repeats. If it is too long, nodes have old news.",
-        source: None,
         is_carried: false,
         is_basic: true,
     },
@@ -123,7 +116,6 @@ pub const SETTINGS: &[SettingInfo] = &[
         ],
         extremes: "If it is as short as the time that news takes to arrive, nobody is ever up to date. \
             If it is very long, there is soon no news.",
-        source: None,
         is_carried: false,
         is_basic: true,
     },
@@ -141,7 +133,6 @@ pub const SETTINGS: &[SettingInfo] = &[
             ("", "makes nodes remember the last {} messages they saw"),
         ],
         extremes: "If it is too low, a late copy is taken for news and forwarded again. A high value only costs memory.",
-        source: None,
         is_carried: false,
         is_basic: true,
     },
@@ -162,7 +153,6 @@ pub const SETTINGS: &[SettingInfo] = &[
         ],
         extremes: "If it is shorter than the longest way of a message, late copies are taken for news, and the room is \
             flooded again. If it is very long, only the size of the cache limits what is remembered.",
-        source: None,
         is_carried: false,
         is_basic: false,
     },
@@ -179,7 +169,6 @@ pub const SETTINGS: &[SettingInfo] = &[
             ("off", "lets nodes ignore wrong news about themselves"),
         ],
         extremes: "If it is off, one wrong message about a node can block all its later news forever.",
-        source: None,
         is_carried: false,
         is_basic: false,
     },
@@ -205,7 +194,6 @@ pub const SETTINGS: &[SettingInfo] = &[
         ],
         extremes: "At 0 the topology stays as it was created. If it is too high, everybody knows everybody, and every \
             rumor crosses every link.",
-        source: None,
         is_carried: false,
         is_basic: true,
     },
@@ -220,11 +208,11 @@ pub const SETTINGS: &[SettingInfo] = &[
                 "gives every node a time of its own for its rounds",
             ),
             ("synchronous", "starts the rounds of all nodes at once"),
+            // The asynchronous time model of [Boyd2006].
             ("poisson", "starts the rounds of each node at random times"),
         ],
         extremes: "If they are synchronous, all nodes send before any has received, and the network carries everything \
             at once. At random times, some nodes send several times before others send once.",
-        source: Some("Boyd2006"),
         is_carried: false,
         is_basic: false,
     },
@@ -242,7 +230,6 @@ pub const SETTINGS: &[SettingInfo] = &[
         ],
         extremes: "If it is off, one lost message can keep a newcomer out forever. If it is on, a newcomer keeps asking \
                    even a dead introducer.",
-        source: None,
         is_carried: false,
         is_basic: false,
     },
@@ -296,8 +283,7 @@ pub const SETTINGS: &[SettingInfo] = &[
 
 impl SettingInfo {
     /// Returns the text of a value in a command.
-    #[must_use]
-    pub fn write(&self, value: u64) -> String {
+    pub(crate) fn write(&self, value: u64) -> String {
         match self.values {
             Values::Count { .. } => value.to_string(),
             Values::Every { .. } => every(value).map_or("off".to_owned(), |span| span.to_string()),
@@ -309,8 +295,7 @@ impl SettingInfo {
     }
 
     /// Returns the effect of setting it to a value: "lets new messages cross 4 links".
-    #[must_use]
-    pub fn meaning(&self, value: u64) -> String {
+    pub(crate) fn meaning(&self, value: u64) -> String {
         let written = self.write(value);
         let mut meanings = self.does.iter();
         let meaning = meanings.find(|(of, _)| of.is_empty() || *of == written);
@@ -320,8 +305,7 @@ impl SettingInfo {
 
 impl Values {
     /// Returns a description of the valid values: "1 to 255", "TIME or off".
-    #[must_use]
-    pub fn said(&self) -> String {
+    pub(crate) fn said(&self) -> String {
         match self {
             Self::Count { min, max, .. } => format!("{min} to {max}"),
             Self::Every { .. } => "TIME or off".to_owned(),
@@ -330,8 +314,7 @@ impl Values {
     }
 
     /// Returns the values that are words.
-    #[must_use]
-    pub fn words(&self) -> &'static [&'static str] {
+    pub(crate) fn words(&self) -> &'static [&'static str] {
         match self {
             Self::Count { .. } => &[],
             Self::Every { .. } => &["off"],
@@ -341,14 +324,12 @@ impl Values {
 }
 
 /// Returns a list of alternatives: "ring, line or star".
-#[must_use]
-pub fn one_of(words: &[&str]) -> String {
+pub(crate) fn one_of(words: &[&str]) -> String {
     joined(words, "or")
 }
 
 /// Returns the number that represents a period: 0 for never.
-#[must_use]
-pub fn period(every: Option<Span>) -> u64 {
+pub(crate) fn period(every: Option<Span>) -> u64 {
     every.map_or(0, Span::as_micros)
 }
 
@@ -361,22 +342,22 @@ fn every(period: u64) -> Option<Span> {
 pub struct SettingId(usize);
 
 /// The setting `ttl`.
-pub const TTL: SettingId = SettingId::of("ttl");
+pub(crate) const TTL: SettingId = SettingId::of("ttl");
 /// The setting `gossip`.
-pub const GOSSIP: SettingId = SettingId::of("gossip");
+pub(crate) const GOSSIP: SettingId = SettingId::of("gossip");
 /// The setting `repick`.
-pub const REPICK: SettingId = SettingId::of("repick");
+pub(crate) const REPICK: SettingId = SettingId::of("repick");
 /// The setting `cache`.
-pub const CACHE: SettingId = SettingId::of("cache");
+pub(crate) const CACHE: SettingId = SettingId::of("cache");
 /// The setting `peers`.
-pub const PEERS: SettingId = SettingId::of("peers");
+pub(crate) const PEERS: SettingId = SettingId::of("peers");
 /// The setting `rounds`.
-pub const ROUNDS: SettingId = SettingId::of("rounds");
+pub(crate) const ROUNDS: SettingId = SettingId::of("rounds");
 
 /// The setting `forget`.
-pub const FORGET: SettingId = SettingId::of("forget");
+pub(crate) const FORGET: SettingId = SettingId::of("forget");
 /// The setting `refute`.
-pub const REFUTE: SettingId = SettingId::of("refute");
+pub(crate) const REFUTE: SettingId = SettingId::of("refute");
 /// The setting `retry-join`.
 pub(crate) const RETRY_JOIN: SettingId = SettingId::of("retry-join");
 
@@ -389,7 +370,7 @@ pub(crate) const SWITCHES: [SettingId; 4] = [FORWARD, DEDUP, EXPIRE, VERSIONS];
 
 /// The timing of rounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Rounds {
+pub(crate) enum Rounds {
     /// Each node has its own offset in the period.
     Staggered,
     /// All nodes begin a round at the same time.
@@ -409,8 +390,7 @@ impl SettingId {
     }
 
     /// Returns the setting with that name; `None` if there is none.
-    #[must_use]
-    pub fn named(name: &str) -> Option<Self> {
+    pub(crate) fn named(name: &str) -> Option<Self> {
         SETTINGS
             .iter()
             .position(|setting| setting.name == name)
@@ -428,14 +408,8 @@ impl SettingId {
         }
     }
 
-    /// Returns all settings, in the order of the table.
-    pub fn all() -> impl Iterator<Item = Self> {
-        (0..SETTINGS.len()).map(Self)
-    }
-
     /// Returns its row in the table.
-    #[must_use]
-    pub fn info(self) -> &'static SettingInfo {
+    pub(crate) fn info(self) -> &'static SettingInfo {
         &SETTINGS[self.0]
     }
 }
@@ -453,7 +427,7 @@ const fn is_same(a: &str, b: &str) -> bool {
 
 /// The values of all settings of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Settings {
+pub(crate) struct Settings {
     values: [u64; SETTINGS.len()],
     /// Whether the round length was set explicitly, and so does not depend on the protocol.
     is_round_set: bool,
@@ -485,7 +459,7 @@ impl Index<SettingId> for Settings {
 
 impl Settings {
     /// Changes the value of a setting.
-    pub fn set(&mut self, setting: SettingId, value: u64) {
+    pub(crate) fn set(&mut self, setting: SettingId, value: u64) {
         self.values[setting.0] = value;
         self.is_round_set |= setting == GOSSIP;
         self.has_lacked_dedup |= !self.is_on(DEDUP);
@@ -509,7 +483,7 @@ impl Settings {
 
     /// Sets the round length to that of the protocols, or else to the default, unless it was set explicitly. Returns
     /// whether it changed.
-    pub fn take_round(&mut self, of_protocols: Option<Span>) -> bool {
+    pub(crate) fn take_round(&mut self, of_protocols: Option<Span>) -> bool {
         let round = of_protocols.map_or(GOSSIP.info().usual, Span::as_micros);
         let is_other = !self.is_round_set && self[GOSSIP] != round;
         if is_other {
@@ -519,8 +493,7 @@ impl Settings {
     }
 
     /// Returns the names and values of the listed settings as text.
-    #[must_use]
-    pub fn listed(&self) -> Vec<(&'static str, String)> {
+    pub(crate) fn listed(&self) -> Vec<(&'static str, String)> {
         self.listed_with(None)
     }
 
@@ -538,22 +511,19 @@ impl Settings {
 
     /// Returns the number of links that a message may cross.
     #[inline]
-    #[must_use]
-    pub fn ttl(&self) -> u8 {
+    pub(crate) fn ttl(&self) -> u8 {
         u8::try_from(self[TTL]).unwrap_or(u8::MAX)
     }
 
     /// Returns the round length, which is the period of gossip; `None`: there are no rounds.
     #[inline]
-    #[must_use]
-    pub fn gossip(&self) -> Option<Span> {
+    pub(crate) fn gossip(&self) -> Option<Span> {
         every(self[GOSSIP])
     }
 
     /// Returns the timing of rounds.
     #[inline]
-    #[must_use]
-    pub fn rounds(&self) -> Rounds {
+    pub(crate) fn rounds(&self) -> Rounds {
         match self[ROUNDS] {
             0 => Rounds::Staggered,
             1 => Rounds::Synchronous,
@@ -563,8 +533,7 @@ impl Settings {
 
     /// Returns the start of the current round if rounds are synchronous.
     #[inline]
-    #[must_use]
-    pub fn round_began(&self, now: SimTime) -> Option<SimTime> {
+    pub(crate) fn round_began(&self, now: SimTime) -> Option<SimTime> {
         if self[ROUNDS] != 1 {
             return None;
         }
@@ -582,29 +551,25 @@ impl Settings {
 
     /// Returns the period after which a node picks a new favourite; `None`: never.
     #[inline]
-    #[must_use]
-    pub fn repick(&self) -> Option<Span> {
+    pub(crate) fn repick(&self) -> Option<Span> {
         every(self[REPICK])
     }
 
     /// Returns the size of a node's cache of seen messages.
     #[inline]
-    #[must_use]
-    pub fn cache(&self) -> u32 {
+    pub(crate) fn cache(&self) -> u32 {
         u32::try_from(self[CACHE]).unwrap_or(u32::MAX)
     }
 
     /// Returns the time after which a node forgets that it has seen a message; `None`: never.
     #[inline]
-    #[must_use]
-    pub fn forget(&self) -> Option<Span> {
+    pub(crate) fn forget(&self) -> Option<Span> {
         every(self[FORGET])
     }
 
     /// Returns whether a node refutes wrong messages about its own favourite.
     #[inline]
-    #[must_use]
-    pub fn refutes(&self) -> bool {
+    pub(crate) fn refutes(&self) -> bool {
         self[REFUTE] == 0
     }
 
@@ -615,8 +580,7 @@ impl Settings {
 
     /// Returns the number of peers up to which a node adds the nodes that it hears of.
     #[inline]
-    #[must_use]
-    pub fn peers(&self) -> usize {
+    pub(crate) fn peers(&self) -> usize {
         usize::try_from(self[PEERS]).unwrap_or(usize::MAX)
     }
 }
@@ -624,8 +588,16 @@ impl Settings {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::command::{Command, Setting, Statement, complete, help, parse, parse_recorded};
-    use crate::node::{CACHE_MAX, PEERS_MAX};
+    use crate::command::parse::grammar::help;
+    use crate::command::{Command, Setting, Statement, complete, parse, parse_recorded};
+    use crate::node::PEERS_MAX;
+
+    impl SettingId {
+        /// Returns all settings, in the order of the table.
+        pub(crate) fn all() -> impl Iterator<Item = Self> {
+            (0..SETTINGS.len()).map(Self)
+        }
+    }
 
     /// Returns the minimum, the default and the maximum, or every word.
     fn some_values(setting: &SettingInfo) -> Vec<u64> {
@@ -669,9 +641,6 @@ mod tests {
             let offered: Vec<_> = offered.into_iter().map(|offer| offer.label).collect();
             assert_eq!(offered, setting.values.words());
             assert!(setting.extremes.ends_with('.'), "{}", setting.name);
-            let cited =
-                |source| include_str!("../docs/references.md").contains(&format!("[{source}]"));
-            assert!(setting.source.is_none_or(cited), "{:?}", setting.source);
         }
     }
 
@@ -714,7 +683,6 @@ mod tests {
             Values::Every { .. } | Values::Words(_) => 0,
         };
         assert_eq!(most(TTL), u64::from(u8::MAX));
-        assert_eq!(most(CACHE), u64::from(CACHE_MAX));
         assert_eq!(most(PEERS), PEERS_MAX as u64);
     }
 

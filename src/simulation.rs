@@ -29,16 +29,16 @@ use crate::settings::Settings;
 use crate::topology::Topology;
 
 pub(crate) use book_costs::{BookCost, BookOutcomes};
-pub use goals::{Goal, StopCondition};
+pub(crate) use goals::{Goal, StopCondition};
 use mode::RunMode;
 pub(crate) use node_faults::FaultSet;
-pub use node_faults::{Forger, Health};
-pub use reachability::Islands;
+pub(crate) use node_faults::{Forger, Health};
+pub(crate) use reachability::Islands;
 pub(crate) use reachability::{Barrier, Block, Obstacle, PendingJoin, Tellers, Ways};
 pub(crate) use replay::Replayer;
 pub(crate) use resolve::EMPTY_ROOM;
-pub use schedules::{Schedule, Schedules};
-pub use stored::CompactRun;
+pub(crate) use schedules::{Schedule, Schedules};
+pub(crate) use stored::CompactRun;
 pub use summary::Summary;
 
 mod apply;
@@ -73,8 +73,6 @@ mod work;
 
 use fingerprint::fingerprint_entry;
 
-pub use crate::compat::renamed::simulation::*;
-
 /// The number of ports in ranges of a command that cost a unit of work.
 const PORTS_PER_UNIT: u64 = 64;
 
@@ -95,7 +93,7 @@ pub enum Status {
 /// A node, and what the run keeps about it. It fills one line of the processor's cache.
 #[derive(Clone, Debug)]
 #[repr(align(64))]
-pub struct NodeEntry {
+pub(crate) struct NodeEntry {
     /// The node itself. Shared between snapshots until one of them changes it.
     pub node: Rc<Node>,
     /// Increases whenever anything about this node changes.
@@ -116,7 +114,7 @@ pub struct NodeEntry {
 
 /// What the run keeps about a node that has left.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct DepartedNode {
+pub(crate) struct DepartedNode {
     /// The time at which it left.
     pub at: SimTime,
     /// Its last favourite.
@@ -489,8 +487,7 @@ impl Simulation {
     }
 
     /// Returns the current values as a point of the time series.
-    #[must_use]
-    pub fn point(&self) -> Point {
+    pub(crate) fn point(&self) -> Point {
         let tally = self.network.tally();
         let rumors = self.usefulness;
         Point {

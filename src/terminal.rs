@@ -29,7 +29,7 @@ mod sweep_table;
 mod tables;
 
 /// Runs the program `watercooler`.
-pub fn command() -> ExitCode {
+pub(crate) fn command() -> ExitCode {
     let arguments: Vec<String> = std::env::args_os()
         .skip(1)
         .map(|argument| argument.to_string_lossy().into_owned())

@@ -1,8 +1,9 @@
 //! Helpers for the unit tests of several modules.
 
 use crate::analysis::spread::{Rumors, Spread};
+use crate::base::rng::Seed;
 use crate::base::time::SimTime;
-use crate::command::{Statement, parse};
+use crate::command::Command;
 use crate::display::svg::Shape;
 use crate::scenario::file::ScenarioFile;
 use crate::simulation::Simulation;
@@ -27,12 +28,23 @@ pub(crate) fn played(text: &str) -> Simulation {
     room.simulation
 }
 
-/// Applies a command to a run.
-pub(crate) fn give(run: &mut Simulation, line: &str) {
-    let Statement::Do(command) = parse(line).expect(line).expect(line).line.statement else {
-        panic!("{line} is no command");
-    };
-    run.apply(&command).expect(line);
+/// Parses a command.
+pub(crate) fn command(line: &str) -> Command {
+    line.parse().expect(line)
+}
+
+/// Applies commands, one in each line, all of which must be accepted.
+pub(crate) fn give(run: &mut Simulation, lines: &str) {
+    for line in lines.lines() {
+        run.apply(&command(line)).expect(line);
+    }
+}
+
+/// Returns a new run that was given some commands.
+pub(crate) fn set_up(seed: u64, lines: &str) -> Simulation {
+    let mut run = Simulation::new(Seed(seed));
+    give(&mut run, lines);
+    run
 }
 
 pub(crate) fn at(millis: u64) -> SimTime {

@@ -9,9 +9,9 @@ use crate::base::ratio::Ratio;
 use crate::base::rng::{Draw, Purpose, Seed, Stream};
 
 /// The maximum number of links between nodes created together: those of a thousand nodes that all know each other.
-pub const LINKS_MAX: u64 = 500_000;
+pub(crate) const LINKS_MAX: u64 = 500_000;
 /// The maximum number of pairs of nodes for which a link is drawn at random: those of twenty thousand nodes.
-pub const PAIRS_DRAWN_MAX: u64 = 200_000_000;
+pub(crate) const PAIRS_DRAWN_MAX: u64 = 200_000_000;
 
 /// A topology. All links are bidirectional.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -59,20 +59,20 @@ pub enum Topology {
 
 impl Topology {
     /// The maximum number of additional links from each node of a random topology.
-    pub const RANDOM_MAX: u32 = 20;
+    pub(crate) const RANDOM_MAX: u32 = 20;
 
     /// The maximum degree of a regular topology.
-    pub const REGULAR_MAX: u32 = 40;
+    pub(crate) const REGULAR_MAX: u32 = 40;
     /// The maximum number of nearest neighbours in a Watts–Strogatz topology.
-    pub const NEAREST_MAX: u32 = 40;
+    pub(crate) const NEAREST_MAX: u32 = 40;
 
     /// The valid arguments of `set topology`.
-    pub const FORMS: &'static str = "ring, line, star, complete, random K, tree, grid, torus, cube, imperfect, regular \
+    pub(crate) const FORMS: &'static str = "ring, line, star, complete, random K, tree, grid, torus, cube, imperfect, regular \
         K, er P, ws K P, ba M or bridge";
 
     /// The first words of these arguments.
     #[rustfmt::skip]
-    pub const NAMES: [&'static str; 15] = [
+    pub(crate) const NAMES: [&'static str; 15] = [
         "ring", "line", "star", "complete", "random", "tree", "grid", "torus", "cube", "imperfect",
         "regular", "er", "ws", "ba", "bridge",
     ];
@@ -98,8 +98,7 @@ impl Topology {
     ];
 
     /// Returns the topology's own name for a name in lower case, or the word itself if it is unknown.
-    #[must_use]
-    pub fn called(word: &str) -> &str {
+    pub(crate) fn called(word: &str) -> &str {
         let plain: String = word.chars().filter(|c| c.is_alphanumeric()).collect();
         let is_it = |(name, others): &&(&str, &str)| {
             *name == plain || others.split(' ').any(|other| other == plain)
@@ -112,7 +111,13 @@ impl Topology {
     ///
     /// # Errors
     /// Returns one sentence if there are more peers than `peers_max` or more links than [`LINKS_MAX`].
-    pub fn check(self, n: u32, peers: u64, links: u64, peers_max: usize) -> Result<(), String> {
+    pub(crate) fn check(
+        self,
+        n: u32,
+        peers: u64,
+        links: u64,
+        peers_max: usize,
+    ) -> Result<(), String> {
         let too_many = format!("{n} nodes in a {self} topology would");
         if peers > peers_max as u64 {
             return Err(format!(
@@ -133,7 +138,7 @@ impl Topology {
     /// # Errors
     /// Returns the same as [`check`](Self::check), or one sentence if more than [`PAIRS_DRAWN_MAX`] pairs would need a
     /// random draw.
-    pub fn check_beforehand(self, n: u32, peers_max: usize) -> Result<(), String> {
+    pub(crate) fn check_beforehand(self, n: u32, peers_max: usize) -> Result<(), String> {
         let pairs = |n: u64| n * n.saturating_sub(1) / 2;
         let all = u64::from(n);
         let half = u64::from(n.div_ceil(2));
@@ -178,8 +183,7 @@ impl Topology {
     /// first.
     ///
     /// `salt` gives each creation of nodes in a run its own random draws.
-    #[must_use]
-    pub fn links(self, n: u32, seed: Seed, salt: u64) -> Vec<(u32, u32)> {
+    pub(crate) fn links(self, n: u32, seed: Seed, salt: u64) -> Vec<(u32, u32)> {
         let mut links: Vec<(u32, u32)> = Vec::new();
         let mut link = |a: u32, b: u32| {
             if a != b {

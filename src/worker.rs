@@ -36,7 +36,7 @@ impl JobRunner for RunJob {
 ///
 /// # Errors
 /// One sentence if the text is invalid.
-pub fn job_runner(order: &str) -> Result<Box<dyn JobRunner>, String> {
+pub(crate) fn job_runner(order: &str) -> Result<Box<dyn JobRunner>, String> {
     fn of<W: JobSpec + 'static>(order: &str) -> Result<Box<dyn JobRunner>, String> {
         Ok(Box::new(W::ordered(order)?))
     }

@@ -2,11 +2,10 @@
 //!
 //! This file is compiled natively and to WebAssembly. A fingerprint is a hash over every event. If one differs on one target
 //! only, runs depend on the target: never release that. If it differs on both, old recordings now give other runs. If that is
-//! intended, `BLESS=1 cargo test --test fingerprints` updates the table.
+//! intended, `BLESS=1 cargo test --features internal --test fingerprints` updates the table.
 
-use watercooler::base::rng::Seed;
-use watercooler::internal::scenario::file::{SCENARIOS, ScenarioFile};
-use watercooler::simulation::Summary;
+use watercooler::internal::{play, scenarios};
+use watercooler::{Seed, Summary};
 
 /// Name, fingerprint, events, microseconds.
 type Pin = (&'static str, &'static str, u64, u64);
@@ -254,48 +253,40 @@ const DRAWS: &str = "fn on_timer() { wake(random(900), shuffle([1, 2, 3])); }
 fn on_wake(list) { for peer in random_peers(2) { send(peer, #{ list: list, id: new_id() }); } }
 fn on_message(m, from) { print(m); }";
 
-fn outcome(script: &ScenarioFile, seed: Option<Seed>) -> Summary {
-    let mut run = script.begin(seed, &[]).expect("no overridden settings");
-    run.finish().expect("valid commands");
-    let summary = run.simulation.summary();
+fn outcome(text: &str, seed: Option<Seed>) -> Summary {
+    let summary = play(text, seed, || ()).summary();
     assert_eq!(summary.violations, [""; 0], "violated invariants");
     summary
 }
 
 /// Makes every run of the table; returns its name and summary.
 fn outcomes() -> Vec<(String, Summary)> {
-    let stress = ScenarioFile::parse(STRESS).expect("a valid script");
-    let mut outcomes: Vec<(String, Summary)> = SCENARIOS
-        .iter()
-        .map(|scenario| (scenario.slug.to_owned(), outcome(&scenario.script(), None)))
+    let mut outcomes: Vec<(String, Summary)> = scenarios()
+        .map(|(slug, text)| (slug.to_owned(), outcome(text, None)))
         .collect();
-    outcomes.push(("stress".to_owned(), outcome(&stress, None)));
+    outcomes.push(("stress".to_owned(), outcome(STRESS, None)));
     for seed in [0, 1, 1 << 63] {
         let name = format!("stress, seed {seed}");
-        outcomes.push((name, outcome(&stress, Some(Seed(seed)))));
+        outcomes.push((name, outcome(STRESS, Some(Seed(seed)))));
     }
-    let faults = ScenarioFile::parse(FAULTS).expect("a valid script");
     for seed in [None, Some(Seed(1))] {
         let name = seed.map_or("faults".to_owned(), |seed| format!("faults, seed {seed}"));
-        outcomes.push((name, outcome(&faults, seed)));
+        outcomes.push((name, outcome(FAULTS, seed)));
     }
-    let nemesis = ScenarioFile::parse(NEMESIS).expect("a valid script");
     for seed in [None, Some(Seed(1))] {
         let name = seed.map_or("nemesis".to_owned(), |seed| format!("nemesis, seed {seed}"));
-        outcomes.push((name, outcome(&nemesis, seed)));
+        outcomes.push((name, outcome(NEMESIS, seed)));
     }
-    let links = ScenarioFile::parse(LINKS).expect("a valid script");
     for seed in [None, Some(Seed(1))] {
         let name = seed.map_or("links".to_owned(), |seed| format!("links, seed {seed}"));
-        outcomes.push((name, outcome(&links, seed)));
+        outcomes.push((name, outcome(LINKS, seed)));
     }
     for (name, code) in SCRIPTS {
         let text = format!(
             "seed 5\nloss 10%\nset topology random 3\nnew 8\nscript {name}\n```\n{}\n```\nrun 10s",
             code.trim_end()
         );
-        let file = ScenarioFile::parse(&text).expect("a valid script");
-        outcomes.push((format!("script {name}"), outcome(&file, None)));
+        outcomes.push((format!("script {name}"), outcome(&text, None)));
     }
     outcomes
 }
@@ -337,8 +328,7 @@ fn bless(table: &str) {
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 fn the_stress_run_has_every_outcome_of_messages() {
-    let script = ScenarioFile::parse(STRESS).expect("a valid script");
-    let s = outcome(&script, None);
+    let s = outcome(STRESS, None);
     for (what, count) in [
         ("events", s.events),
         ("lost", s.lost),
@@ -368,13 +358,8 @@ fn the_memory_grows_by_megabytes() {
         taken.push(vec![0_u8; 1_000]);
     }
     let file = "protocol infect-and-die over everyone\nset gossip off\nnew 5000\nbook 8001 \"Dune\"\nrun 5s";
-    let mut run = ScenarioFile::parse(file)
-        .expect(file)
-        .begin(None, &[])
-        .expect(file);
     let mut sizes = vec![bytes()];
-    run.finish_in_pieces(500, &mut |_| sizes.push(bytes()))
-        .expect(file);
+    let _run = play(file, None, || sizes.push(bytes()));
     sizes.dedup();
     let grown = bytes() - sizes[0];
     assert!(grown / sizes.len() > 1 << 20, "{sizes:?}");

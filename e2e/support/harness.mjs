@@ -110,12 +110,22 @@ function fileOf(dist, path) {
 
 // ---- The browser ----
 
-/** Starts Chromium with a fresh profile and the flags of the component tests. */
+const FLAGS = [
+  "--disable-gpu",
+  "--font-render-hinting=none",
+  "--disable-lcd-text",
+  "--disable-quic",
+  "--no-first-run",
+  "--disable-background-networking",
+  "--disable-component-update",
+  "--disable-sync",
+];
+
+/** Starts Chromium with a fresh profile. */
 export async function launch({ hasBackForwardCache = false } = {}) {
-  const flags = JSON.parse(readFileSync(here("../../webdriver.json"), "utf8"))["goog:chromeOptions"].args;
   const ignoreDefaultArgs = hasBackForwardCache ? ["--disable-back-forward-cache"] : [];
   // The headless shell has no such cache.
-  return chromium.launch({ executablePath: browserPath(hasBackForwardCache), args: flags, ignoreDefaultArgs });
+  return chromium.launch({ executablePath: browserPath(hasBackForwardCache), args: FLAGS, ignoreDefaultArgs });
 }
 
 function browserPath(mustBeWhole) {

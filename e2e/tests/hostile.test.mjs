@@ -1,5 +1,5 @@
 // Short inputs that cause much work: the page asks before it continues, and can be stopped. Native tests are in
-// tests/native/simulation/hostile.
+// src/tests/simulation/hostile.
 
 import assert from "node:assert/strict";
 import { openHeld, passUntil, release } from "../support/clock.mjs";

@@ -6,7 +6,7 @@
 // screenshot in full size as out/look-NAME.png, and the differences as
 // out/look-NAME-differs.png.
 //
-// With the flags in webdriver.json and `drawTextExactly`, Chromium and its headless shell draw text alike. A browser that still draws
+// With the flags of `launch` and `drawTextExactly`, Chromium and its headless shell draw text alike. A browser that still draws
 // a sample of text differently skips the comparisons.
 
 import assert from "node:assert/strict";

@@ -10,14 +10,14 @@ use std::rc::Rc;
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, Span, seconds};
 use crate::base::{csv, sort, stats};
-pub use crate::journal::turn::Way;
+pub(crate) use crate::journal::turn::Way;
 use crate::message::NodeId;
 use crate::protocol::SuspicionHistory;
 use crate::settings::Rounds;
 use crate::simulation::Simulation;
-pub use absences::{Absence, Absences, Known};
+pub(crate) use absences::{Absences, Known};
 
-mod absences;
+pub(crate) mod absences;
 
 /// The number of points on the theoretical curve.
 const LAW_POINTS: u64 = 60;
@@ -54,7 +54,7 @@ pub(crate) fn worst_accuser(alarms: &[(SimTime, NodeId)]) -> Option<(NodeId, u64
 
 /// A failure, with its detection times.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Failure {
+pub(crate) struct Failure {
     /// The node.
     pub node: NodeId,
     /// Its name.
@@ -69,7 +69,7 @@ pub struct Failure {
 
 /// A suspicion level over time, and the failures of the suspected node.
 #[derive(Clone, Debug, PartialEq)]
-pub struct SuspicionCurve {
+pub(crate) struct SuspicionCurve {
     /// The name of the observer.
     pub by: Rc<str>,
     /// The name of the suspected node.
@@ -82,16 +82,14 @@ pub struct SuspicionCurve {
 
 impl SuspicionCurve {
     /// Returns the range of time with data.
-    #[must_use]
-    pub fn window(&self) -> (SimTime, SimTime) {
+    pub(crate) fn window(&self) -> (SimTime, SimTime) {
         let ends = (self.doubt.levels.first(), self.doubt.levels.last());
         let at = |end: Option<&(SimTime, f64)>| end.map_or(SimTime::ZERO, |(at, _)| *at);
         (at(ends.0), at(ends.1))
     }
 
     /// Returns the current state in a sentence or two.
-    #[must_use]
-    pub fn in_words(&self) -> String {
+    pub(crate) fn in_words(&self) -> String {
         let Self {
             by, about, doubt, ..
         } = self;
@@ -112,8 +110,7 @@ impl SuspicionCurve {
     }
 
     /// Returns the level as comma-separated values, with a header line.
-    #[must_use]
-    pub fn csv(&self) -> String {
+    pub(crate) fn csv(&self) -> String {
         let levels = self.doubt.levels.iter();
         let rows = levels.map(|(at, level)| [at.as_micros().to_string(), format!("{level:.4}")]);
         csv::table(&["time_us", self.doubt.name], rows)
@@ -122,7 +119,7 @@ impl SuspicionCurve {
 
 /// Detection times for several failures.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Detection {
+pub(crate) struct Detection {
     /// The failures, in order of time.
     pub failures: Vec<Failure>,
     /// The theoretical probability that at least one node has detected a failure, by the time since; empty if there is no formula.
@@ -133,7 +130,7 @@ pub struct Detection {
 
 /// A stage of detection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stage {
+pub(crate) enum Stage {
     /// The node was suspected, or thought dead.
     Doubted,
     /// The node was thought dead.
@@ -142,8 +139,7 @@ pub enum Stage {
 
 impl Failure {
     /// Returns the detection times, in ascending order, and the number of observers.
-    #[must_use]
-    pub fn times(&self, stage: Stage) -> (Vec<Span>, usize) {
+    pub(crate) fn times(&self, stage: Stage) -> (Vec<Span>, usize) {
         times(&self.known, stage)
     }
 }
@@ -162,15 +158,13 @@ fn times<'a>(known: impl IntoIterator<Item = &'a Known>, stage: Stage) -> (Vec<S
 }
 
 /// Returns the time until this percentage of all observers knew; `None` if they did not.
-#[must_use]
-pub fn by_when((times, all): &(Vec<Span>, usize), percent: usize) -> Option<Span> {
+pub(crate) fn by_when((times, all): &(Vec<Span>, usize), percent: usize) -> Option<Span> {
     stats::percentile(times, *all, percent)
 }
 
 impl Detection {
     /// Returns the detection times of all failures, in ascending order, and the total number of observers.
-    #[must_use]
-    pub fn times(&self, stage: Stage) -> (Vec<Span>, usize) {
+    pub(crate) fn times(&self, stage: Stage) -> (Vec<Span>, usize) {
         times(
             self.failures.iter().flat_map(|failure| &failure.known),
             stage,
@@ -178,15 +172,13 @@ impl Detection {
     }
 
     /// Returns whether nodes were suspected before they were thought dead; not every protocol does this.
-    #[must_use]
-    pub fn has_suspicion(&self) -> bool {
+    pub(crate) fn has_suspicion(&self) -> bool {
         let mut known = self.failures.iter().flat_map(|failure| &failure.known);
         known.any(|known| known.doubted != known.dead)
     }
 
     /// Returns the width of the chart: the longest detection time, with a margin.
-    #[must_use]
-    pub fn until(&self) -> Span {
+    pub(crate) fn until(&self) -> Span {
         let longest = |stage| self.times(stage).0.pop().map_or(0, Span::as_micros);
         let last = longest(Stage::Doubted).max(longest(Stage::Dead));
         let middle = self.law.get(self.law.len() / 2);
@@ -195,8 +187,7 @@ impl Detection {
     }
 
     /// Returns the result in sentences.
-    #[must_use]
-    pub fn in_words(&self) -> String {
+    pub(crate) fn in_words(&self) -> String {
         let stages: &[(Stage, &str)] = if self.has_suspicion() {
             &[
                 (Stage::Doubted, "Suspected"),
@@ -246,8 +237,7 @@ impl Detection {
     }
 
     /// Returns the detection times as comma-separated values, with a header line.
-    #[must_use]
-    pub fn csv(&self) -> String {
+    pub(crate) fn csv(&self) -> String {
         let heading = [
             "gone",
             "way",
@@ -275,8 +265,7 @@ impl Detection {
 }
 
 /// Formats a time span like the instants in the charts.
-#[must_use]
-pub fn span(span: Span) -> String {
+pub(crate) fn span(span: Span) -> String {
     seconds(SimTime::ZERO + span)
 }
 

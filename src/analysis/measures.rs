@@ -15,7 +15,7 @@ pub(crate) mod own;
 
 /// A quantity that every run has, or has in some rooms.
 #[derive(Clone, Copy)]
-pub struct Measure {
+pub(crate) struct Measure {
     /// Its name, as the column of a table: `agreed_s`.
     pub name: &'static str,
     /// Its name on the page.
@@ -30,7 +30,7 @@ pub struct Measure {
     of: fn(&Observed<'_>) -> Option<u64>,
 }
 
-/// The identity of a measure, which is also its index in [`TABLE`].
+/// The identity of a measure, which is also its index in [`MEASURES`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MeasureId {
     Agreed,
@@ -62,7 +62,7 @@ pub(crate) enum MeasureId {
 
 /// The unit of a measure. All except counts are in millionths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unit {
+pub(crate) enum Unit {
     /// Things.
     Count,
     /// A share, from 0 to 1.
@@ -86,15 +86,9 @@ struct Observed<'a> {
 /// The number of measures.
 const COUNT: usize = 25;
 
-/// The measures of the first releases. Their number is part of the API.
-pub const MEASURES: [Measure; 18] = *ALL.first_chunk().expect("new measures come last");
-
-/// The measures in the terminal's output and in saved tables.
-pub(crate) const ALL: [Measure; 21] = *TABLE.first_chunk().expect("new measures come last");
-
 /// All measures. Programs depend on the names and the order; new ones come last.
 #[rustfmt::skip]
-pub(crate) const TABLE: [Measure; COUNT] = [
+pub(crate) const MEASURES: [Measure; COUNT] = [
     measure(MeasureId::Agreed, "agreed_s", "Clock when everyone agreed", Unit::Seconds,
         "the time at which every node knew every newest favourite, or had the right answer to the question of its script; \
         it counts from 0 s, idle time included",
@@ -177,10 +171,15 @@ pub(crate) const TABLE: [Measure; COUNT] = [
 const _: () = {
     let mut at = 0;
     while at < COUNT {
-        assert!(TABLE[at].id as usize == at, "a measure is out of order");
+        assert!(MEASURES[at].id as usize == at, "a measure is out of order");
         at += 1;
     }
 };
+
+/// Returns the measures in the terminal's output and in saved tables. The others suit only some rooms, and the page offers them there.
+pub(crate) fn in_output() -> impl Iterator<Item = &'static Measure> {
+    MEASURES[..MeasureId::Heard as usize].iter()
+}
 
 const SECOND: Span = Span::from_secs(1);
 const HOUR: Span = Span::from_secs(3_600);
@@ -273,21 +272,7 @@ fn healed(of: &Observed<'_>) -> Option<u64> {
 
 /// The values of all measures for a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "Vec<Option<u64>>")]
-pub struct Values([Option<u64>; COUNT]);
-
-/// Also reads the shorter lists of earlier releases.
-impl TryFrom<Vec<Option<u64>>> for Values {
-    type Error = String;
-
-    fn try_from(stored: Vec<Option<u64>>) -> Result<Self, String> {
-        if ![MEASURES.len(), ALL.len(), COUNT].contains(&stored.len()) {
-            return Err(format!("a run has {COUNT} measures, not {}", stored.len()));
-        }
-
-        Ok(Self(std::array::from_fn(|at| *stored.get(at)?)))
-    }
-}
+pub(crate) struct Values([Option<u64>; COUNT]);
 
 impl Values {
     /// Measures a run. `absences` has read its log, and `refused` is the number of commands that failed when their time
@@ -295,7 +280,7 @@ impl Values {
     ///
     /// The values do not depend on when the log was read. If it dropped entries before they were read, those about failures are missing.
     #[must_use]
-    pub fn of(run: &Simulation, absences: &Absences, refused: Option<usize>) -> Self {
+    pub(crate) fn of(run: &Simulation, absences: &Absences, refused: Option<usize>) -> Self {
         let detects_failures = run.detects_failures();
         let detection = || absences.detection(run);
         let observed = Observed {
@@ -307,8 +292,8 @@ impl Values {
         };
         let knows_failures = detects_failures && absences.is_complete();
         Self(std::array::from_fn(|at| {
-            let is_there = knows_failures || !TABLE[at].is_about_failures;
-            is_there.then(|| (TABLE[at].of)(&observed)).flatten()
+            let is_there = knows_failures || !MEASURES[at].is_about_failures;
+            is_there.then(|| (MEASURES[at].of)(&observed)).flatten()
         }))
     }
 
@@ -318,53 +303,46 @@ impl Values {
     }
 
     /// Returns whether the run's protocol detects failures.
-    #[must_use]
-    pub fn has_failure_detection(&self) -> bool {
-        let mut all = self.iter();
+    pub(crate) fn has_failure_detection(&self) -> bool {
+        let mut all = self.all();
         all.any(|(measure, value)| measure.is_about_failures && value.is_some())
     }
 
-    /// Returns the [`MEASURES`] with their values.
-    pub fn iter(&self) -> impl Iterator<Item = (&'static Measure, Option<u64>)> {
-        self.all().take(MEASURES.len())
-    }
-
-    /// Returns the values in the order of the [`TABLE`].
+    /// Returns the values in the order of [`MEASURES`].
     pub(crate) fn of_table(&self) -> [Option<u64>; COUNT] {
         self.0
     }
 
-    /// Returns the measures of [`ALL`] with their values.
+    /// Returns the measures of the output with their values.
     pub(crate) fn all(&self) -> impl Iterator<Item = (&'static Measure, Option<u64>)> {
-        ALL.iter().zip(self.0)
+        in_output().zip(self.0)
     }
 }
 
 /// Returns the measures that some of these runs have, with their values for people. Those about failures come first, then
 /// those since the last change.
-#[must_use]
-pub fn rows(runs: &[Values]) -> Vec<(&'static Measure, Vec<String>)> {
+pub(crate) fn rows(runs: &[Values]) -> Vec<(&'static Measure, Vec<String>)> {
     let values = |at: usize| runs.iter().map(move |run| run.0[at]);
-    let mut all: Vec<usize> = (0..ALL.len()).collect();
+    let mut all: Vec<usize> = (0..in_output().count()).collect();
     all.retain(|at| values(*at).any(|value| value.is_some()));
     sort::sort_by_key(&mut all, |at| {
         (
-            !ALL[*at].is_about_failures,
+            !MEASURES[*at].is_about_failures,
             *at < MeasureId::LastChange as usize,
         )
     });
     let row = |at: usize| {
-        let written =
-            |value: Option<u64>| value.map_or("–".to_owned(), |value| ALL[at].unit.write(value));
-        (&ALL[at], values(at).map(written).collect())
+        let written = |value: Option<u64>| {
+            value.map_or("–".to_owned(), |value| MEASURES[at].unit.write(value))
+        };
+        (&MEASURES[at], values(at).map(written).collect())
     };
     all.into_iter().map(row).collect()
 }
 
 impl Unit {
     /// Formats a value for people.
-    #[must_use]
-    pub fn write(self, value: u64) -> String {
+    pub(crate) fn write(self, value: u64) -> String {
         let number = value as f64 / 1e6;
         match self {
             Self::Count => grouped(value),

@@ -3,7 +3,7 @@
 //! Captions, the log, screen-reader announcements and exports all use these sentences, so they never disagree. Names and titles are the
 //! users' own text: they are inserted unchanged, and always shown as text.
 
-pub use self::log_row::{LogRow, Tone};
+pub(crate) use self::log_row::{LogRow, Tone};
 pub(crate) use self::wording::{Sentence, Wording};
 use crate::base::english::{counted, grouped, listed, plural};
 use crate::base::text::{joined, printable};
@@ -20,8 +20,7 @@ mod log_row;
 mod wording;
 
 /// Returns the labels of a menu, with the time added to those that would be equal.
-#[must_use]
-pub fn told_apart<T>(items: Vec<(T, String, SimTime)>) -> Vec<(T, String)> {
+pub(crate) fn told_apart<T>(items: Vec<(T, String, SimTime)>) -> Vec<(T, String)> {
     let all: Vec<String> = items.iter().map(|(_, words, _)| words.clone()).collect();
     let is_alone = |words: &String| all.iter().filter(|other| *other == words).count() == 1;
     let items = items.into_iter().map(|(item, words, since)| {
@@ -37,7 +36,7 @@ pub fn told_apart<T>(items: Vec<(T, String, SimTime)>) -> Vec<(T, String)> {
 
 /// The messages of a run by outcome. Each has one outcome or is in flight, so the numbers add up to the total.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct MessageOutcomes {
+pub(crate) struct MessageOutcomes {
     /// Messages sent by nodes or delivered by hand.
     pub sent: u64,
     /// Favourites that rode on them.
@@ -87,8 +86,7 @@ impl From<&Summary> for MessageOutcomes {
 
 impl MessageOutcomes {
     /// Returns the total in words: `43 messages`, `43 messages, 2 of them second copies`.
-    #[must_use]
-    pub fn all(&self) -> String {
+    pub(crate) fn all(&self) -> String {
         let mut all = counted(self.sent + self.copies, "message");
         if self.riders > 0 {
             all += &format!(" and {}", counted(self.riders, "rider"));
@@ -101,8 +99,7 @@ impl MessageOutcomes {
     }
 
     /// Returns the outcomes, to end a sentence: `: 20 brought news, 15 were repeats and 8 were lost`; empty if there was no message.
-    #[must_use]
-    pub fn told(&self) -> String {
+    pub(crate) fn told(&self) -> String {
         let ends = [
             (self.news, "brought news", "brought news"),
             (self.repeats, "was a repeat", "were repeats"),
@@ -130,8 +127,7 @@ impl MessageOutcomes {
 }
 
 /// Returns the command in a line of the log in the past tense.
-#[must_use]
-pub fn past_tense(line: &str) -> String {
+pub(crate) fn past_tense(line: &str) -> String {
     let parsed = parse_recorded(line).ok().flatten();
     match parsed.map(|parsed| parsed.line.statement) {
         Some(Statement::Do(command)) => command.past_tense(),
@@ -167,7 +163,7 @@ fn items(outline: Outline) -> String {
 
 /// Turns the events of a run into sentences.
 #[derive(Clone, Copy, Debug)]
-pub struct Narrator<'a> {
+pub(crate) struct Narrator<'a> {
     /// The names of nodes and books.
     pub directory: &'a Directory,
 }
@@ -183,8 +179,7 @@ impl<'a> Narrator<'a> {
     }
 
     /// Returns `ada's favourite, Dune (version 3)`.
-    #[must_use]
-    pub fn rumor(self, message: &Message) -> String {
+    pub(crate) fn rumor(self, message: &Message) -> String {
         format!(
             "{}'s favourite, {} (version {})",
             self.name(message.origin),
@@ -203,8 +198,7 @@ impl<'a> Narrator<'a> {
     }
 
     /// Returns a packet in a few words, for a narrow column: `Dune @ v3`.
-    #[must_use]
-    pub fn brief(self, packet: &Packet) -> String {
+    pub(crate) fn brief(self, packet: &Packet) -> String {
         let carries = match packet {
             Packet::Rumor(_, message) => {
                 let title = self.directory.title(message.book);
@@ -248,13 +242,6 @@ impl<'a> Narrator<'a> {
             None => items(outline),
         };
         kind(outline.kind).brief.replace("{}", &carries)
-    }
-
-    /// Returns the effect that a handwritten message would have, from the log entry of a trial delivery: a sentence that begins with `If
-    /// you deliver it`.
-    #[must_use]
-    pub fn predicted(self, entry: &Entry) -> String {
-        self.predicted_delivery(entry, false)
     }
 
     /// The same for a message that may have been delivered before.
@@ -318,14 +305,12 @@ impl<'a> Narrator<'a> {
     }
 
     /// Returns the entry as a sentence with its time first: `At 1.200 s ada was frozen.`
-    #[must_use]
-    pub fn timed(self, entry: &Entry) -> String {
+    pub(crate) fn timed(self, entry: &Entry) -> String {
         self.wording(entry).sentence.timed(entry.at)
     }
 
     /// Returns the entry as a sentence without its time, ending in a full stop.
-    #[must_use]
-    pub fn sentence(self, entry: &Entry) -> String {
+    pub(crate) fn sentence(self, entry: &Entry) -> String {
         self.wording(entry).sentence.whole()
     }
 }

@@ -97,7 +97,7 @@ impl News {
         if origin.status != Status::Up || self.is_in_flight(run) {
             return None;
         }
-        let mut timers = run.network().timers(self.origin);
+        let mut timers = run.timers_of(self.origin);
         let (at, _) = timers.find(|(_, timer)| **timer == origin.node.round_timer())?;
         Some(at.since(run.now()))
     }

@@ -23,7 +23,7 @@ const INSTANTS: u32 = 120;
 
 /// A theory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TheoryKind {
+pub(crate) enum TheoryKind {
     /// Exact: shortest paths on the links of the room.
     Distances,
     /// Exact mean: the pure birth process in a room where every node knows every other.
@@ -34,8 +34,7 @@ pub enum TheoryKind {
 
 impl TheoryKind {
     /// Returns the label of its curve.
-    #[must_use]
-    pub fn label(self) -> &'static str {
+    pub(crate) fn label(self) -> &'static str {
         match self {
             Self::Distances => "exact: shortest paths",
             Self::Birth => "exact mean: Markov chain",
@@ -46,7 +45,7 @@ impl TheoryKind {
 
 /// The prediction for a rumor of a run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Prediction {
+pub(crate) struct Prediction {
     /// The theory.
     pub kind: TheoryKind,
     /// The reason for this theory, and the condition of a better one that fails, in sentences.
@@ -61,8 +60,7 @@ pub struct Prediction {
 }
 
 /// Predicts the spread of a rumor up to an instant, from the run as it was when the rumor began and as it is at its live edge.
-#[must_use]
-pub fn predict(
+pub(crate) fn predict(
     before: &Simulation,
     live: &Simulation,
     spread: &Spread,

@@ -13,7 +13,7 @@ use crate::simulation::Simulation;
 
 /// The metrics of a rumor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct RumorMetrics {
+pub(crate) struct RumorMetrics {
     /// The time until all running nodes had heard it; `None` if some have not.
     pub all_after: Option<Span>,
     /// The times until 50%, 90% and 99% of the nodes that it reached had heard it.
@@ -38,7 +38,7 @@ pub struct RumorMetrics {
 
 /// The spread of one favourite, read from the journal step by step.
 #[derive(Clone, Debug)]
-pub struct RumorTracker {
+pub(crate) struct RumorTracker {
     origin: NodeId,
     version: u64,
     /// The uuid of its first message.
@@ -61,7 +61,7 @@ pub struct RumorTracker {
 impl RumorTracker {
     /// Starts to trace the next favourite of a node, before the node has it.
     #[must_use]
-    pub fn awaited(run: &Simulation, origin: NodeId) -> Self {
+    pub(crate) fn awaited(run: &Simulation, origin: NodeId) -> Self {
         Self {
             origin,
             version: 0,
@@ -79,7 +79,7 @@ impl RumorTracker {
 
     /// Notes its version, now that the node has it.
     #[must_use]
-    pub fn begun(self, run: &Simulation) -> Self {
+    pub(crate) fn begun(self, run: &Simulation) -> Self {
         let favourite = run.favourite_of(self.origin);
         Self {
             version: favourite.map_or(0, |(_, version)| version),
@@ -88,7 +88,7 @@ impl RumorTracker {
     }
 
     /// Reads the new entries of the run's journal.
-    pub fn read(&mut self, run: &Simulation) {
+    pub(crate) fn read(&mut self, run: &Simulation) {
         let journal = run.journal();
         self.next = self.next.max(journal.dropped());
         while let Some(entry) = journal.get(self.next) {
@@ -139,8 +139,7 @@ impl RumorTracker {
     }
 
     /// Returns whether all running nodes know it, and no copy of it is in flight.
-    #[must_use]
-    pub fn has_reached_all(&self, run: &Simulation) -> bool {
+    pub(crate) fn has_reached_all(&self, run: &Simulation) -> bool {
         let coverage = run.coverage();
         let carries_it = |flight: &crate::network::Flight| {
             let rumors = flight.packet.rumors();
@@ -151,26 +150,22 @@ impl RumorTracker {
     }
 
     /// Returns the time at which it began.
-    #[must_use]
-    pub fn since(&self) -> SimTime {
+    pub(crate) fn since(&self) -> SimTime {
         self.since
     }
 
     /// Returns whether its origin has begun to spread it again, under another uuid. Some protocols do so forever.
-    #[must_use]
-    pub fn is_told_again(&self) -> bool {
+    pub(crate) fn is_told_again(&self) -> bool {
         self.is_told_again
     }
 
     /// Returns the time at which the last copy of it arrived or was lost.
-    #[must_use]
-    pub fn last_at(&self) -> SimTime {
+    pub(crate) fn last_at(&self) -> SimTime {
         self.last_at
     }
 
     /// Returns its metrics at the current instant.
-    #[must_use]
-    pub fn figures(&self, run: &Simulation) -> RumorMetrics {
+    pub(crate) fn figures(&self, run: &Simulation) -> RumorMetrics {
         let up = run.coverage().up();
         let missing = up.saturating_sub(run.coverage().holders(self.origin));
         let mut lags: Vec<Span> = self.heard.values().copied().collect();

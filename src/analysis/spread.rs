@@ -14,11 +14,11 @@ use crate::protocol::Memory;
 use crate::simulation::Simulation;
 
 /// The most rumors that are stored; the oldest are forgotten first.
-pub const RUMORS_MAX: usize = 4_096;
+pub(crate) const RUMORS_MAX: usize = 4_096;
 
 /// A rumor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct BegunRumor {
+pub(crate) struct BegunRumor {
     /// Its first message.
     pub message: Message,
     /// The number of the entry with which it began, or of the first that mentions it.
@@ -33,7 +33,7 @@ pub struct BegunRumor {
 
 /// The cost of a rumor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct RumorCost {
+pub(crate) struct RumorCost {
     /// The time at which the journal first mentions it.
     pub since: SimTime,
     /// The number of copies that arrived.
@@ -46,7 +46,7 @@ pub struct RumorCost {
 
 /// The rumors in a run's journal.
 #[derive(Clone, Debug, Default)]
-pub struct Rumors {
+pub(crate) struct Rumors {
     by_id: BTreeMap<u64, BegunRumor>,
     /// Their ids, by the entries with which they began.
     by_entry: BTreeMap<u64, u64>,
@@ -54,11 +54,6 @@ pub struct Rumors {
 }
 
 impl Rumors {
-    /// Reads the new entries of a journal.
-    pub fn read(&mut self, journal: &Journal) {
-        self.read_with(journal, |_| {});
-    }
-
     /// Does the same, but makes room by forgetting mere repeats. A flood has thousands of those for each new book.
     pub(crate) fn read_sparing_news(&mut self, journal: &Journal) {
         // If there is little to forget, it is not tried again for each entry.
@@ -147,8 +142,7 @@ impl Rumors {
     }
 
     /// Returns a rumor by its id.
-    #[must_use]
-    pub fn get(&self, rumor: u64) -> Option<&BegunRumor> {
+    pub(crate) fn get(&self, rumor: u64) -> Option<&BegunRumor> {
         self.by_id.get(&rumor)
     }
 
@@ -175,7 +169,7 @@ impl Rumors {
     }
 
     /// Returns the rumors that were news to a node, latest first.
-    pub fn with_news(&self) -> impl Iterator<Item = (u64, &BegunRumor)> {
+    pub(crate) fn with_news(&self) -> impl Iterator<Item = (u64, &BegunRumor)> {
         let latest = self.by_entry.values().rev();
         latest.filter_map(|rumor| {
             let heading = self.by_id.get(rumor)?;
@@ -186,7 +180,7 @@ impl Rumors {
 
 /// An event in the spread of a rumor: the end of a copy, or a change of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SpreadEvent {
+pub(crate) enum SpreadEvent {
     /// The node heard it for the first time.
     First(Delivery),
     /// The node heard it again.
@@ -207,7 +201,7 @@ pub enum SpreadEvent {
 
 /// The transport of a copy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Delivery {
+pub(crate) struct Delivery {
     /// The number of the message.
     pub number: u64,
     /// The sender; `None` if it was handwritten.
@@ -231,7 +225,7 @@ impl Delivery {
 
 /// The spread of a rumor.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Spread {
+pub(crate) struct Spread {
     /// The id used to trace it.
     pub rumor: u64,
     /// Its first message.
@@ -252,15 +246,6 @@ pub struct Spread {
 }
 
 impl Spread {
-    /// Returns the spread of a rumor as far as the journal has it; `None` if it has nothing.
-    #[must_use]
-    pub fn of(rumor: u64, heading: &BegunRumor, journal: &Journal) -> Option<Self> {
-        Some(Self {
-            rumor,
-            ..Self::with_repeats(heading, &[], journal)?
-        })
-    }
-
     /// Like [`of`](Self::of), together with the [repeats](Rumors::useful_repeats) of the rumor.
     pub(crate) fn with_repeats(
         heading: &BegunRumor,
@@ -285,7 +270,7 @@ impl Spread {
 
     /// Returns the spread of a rumor that has not begun, to be read from the beginning of a journal.
     #[must_use]
-    pub fn awaited(heading: &BegunRumor) -> Self {
+    pub(crate) fn awaited(heading: &BegunRumor) -> Self {
         Self {
             rumor: heading.message.key(),
             message: heading.message,
@@ -312,7 +297,7 @@ impl Spread {
     /// Removes everything before the rumor's beginning from a spread that was created by `awaited`. Without a beginning, the first
     /// delivery counts.
     #[must_use]
-    pub fn begun(mut self) -> Self {
+    pub(crate) fn begun(mut self) -> Self {
         let is_of_it = |happening: &SpreadEvent| {
             matches!(
                 happening,
@@ -332,15 +317,14 @@ impl Spread {
     }
 
     /// Returns the time at which it began; `None` if it has not, or the journal no longer has it.
-    #[must_use]
-    pub fn began(&self) -> Option<SimTime> {
+    pub(crate) fn began(&self) -> Option<SimTime> {
         let mut happened = self.happened.iter();
         let began = happened.find(|(.., happening)| *happening == SpreadEvent::Began);
         began.map(|(at, ..)| *at)
     }
 
     /// Reads the new entries of the journal. If the journal has dropped some of them, the spread is no longer complete.
-    pub fn read(&mut self, journal: &Journal) {
+    pub(crate) fn read(&mut self, journal: &Journal) {
         if self.next < journal.dropped() {
             self.next = journal.dropped();
             self.is_whole = false;
@@ -438,15 +422,8 @@ impl Spread {
         self.began_at = self.began_at.min(sent_at);
     }
 
-    /// Returns the number of nodes that have heard it, including its origin.
-    #[must_use]
-    pub fn reached(&self) -> usize {
-        self.heard.len()
-    }
-
     /// Returns the time at which the last copy arrived or was lost; the beginning if there was none.
-    #[must_use]
-    pub fn last_at(&self) -> SimTime {
+    pub(crate) fn last_at(&self) -> SimTime {
         let copies = self.happened.iter().rev().find(|(_, _, happening)| {
             matches!(
                 happening,
@@ -489,8 +466,7 @@ impl Spread {
     ///
     /// A node holds a rumor from its first delivery until it is killed, and again if it is restarted with its knowledge. After a restart
     /// without it, the node holds the rumor only once it hears it again.
-    #[must_use]
-    pub fn steps(&self, up: u32) -> Vec<CurveStep> {
+    pub(crate) fn steps(&self, up: u32) -> Vec<CurveStep> {
         let change = |happening: &SpreadEvent| match happening {
             SpreadEvent::Created | SpreadEvent::Restarted(_) => 1,
             SpreadEvent::Killed => -1,
@@ -533,8 +509,7 @@ impl Spread {
     }
 
     /// Returns its copies by outcome: first deliveries are news, all later ones are duplicates.
-    #[must_use]
-    pub fn usefulness(&self) -> (Usefulness, u64) {
+    pub(crate) fn usefulness(&self) -> (Usefulness, u64) {
         let mut usefulness = Usefulness::default();
         let mut lost = 0;
         for (.., happening) in &self.happened {
@@ -551,7 +526,7 @@ impl Spread {
 
 /// The number of nodes that held a rumor, from an instant on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct CurveStep {
+pub(crate) struct CurveStep {
     /// The instant.
     pub at: SimTime,
     /// The number of running nodes that held it.
@@ -562,16 +537,14 @@ pub struct CurveStep {
 
 impl CurveStep {
     /// Returns the share of the running nodes that held it, in parts per million.
-    #[must_use]
-    pub fn share_ppm(&self) -> u32 {
+    pub(crate) fn share_ppm(&self) -> u32 {
         let share = (u64::from(self.holders) * 1_000_000).checked_div(u64::from(self.up));
         share.map_or(0, |share| u32::try_from(share).unwrap_or(u32::MAX))
     }
 }
 
 /// Returns the number of a rumor's copies in flight.
-#[must_use]
-pub fn in_flight(run: &Simulation, message: &Message) -> u64 {
+pub(crate) fn in_flight(run: &Simulation, message: &Message) -> u64 {
     let flights = run.network().flights_unsorted();
     let of = flights.filter(|flight| {
         flight
@@ -589,6 +562,28 @@ pub(crate) mod tests {
     use crate::base::rng::Seed;
     use crate::command::{Statement, parse};
     use crate::test_support::{at, latest_spread as spread, rumors};
+
+    impl Rumors {
+        /// Reads the new entries of a journal.
+        pub(crate) fn read(&mut self, journal: &Journal) {
+            self.read_with(journal, |_| {});
+        }
+    }
+
+    impl Spread {
+        /// Returns the spread of a rumor as far as the journal has it; `None` if it has nothing.
+        pub(crate) fn of(rumor: u64, heading: &BegunRumor, journal: &Journal) -> Option<Self> {
+            Some(Self {
+                rumor,
+                ..Self::with_repeats(heading, &[], journal)?
+            })
+        }
+
+        /// Returns the number of nodes that have heard it, including its origin.
+        pub(crate) fn reached(&self) -> usize {
+            self.heard.len()
+        }
+    }
 
     /// Applies commands, each at its time, and runs until an instant.
     pub(crate) fn run_with(seed: u64, lines: &[&str], until: SimTime) -> Simulation {

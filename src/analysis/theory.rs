@@ -18,8 +18,7 @@ use crate::message::NodeId;
 /// node tells when it first hears it after some time, with the latency of each link; `links_max` is the number of links a copy may cross.
 /// That limit applies along the path of first arrival: a node that first hears a rumor over a long path does not pass it on, even if a
 /// shorter path delivers it later.
-#[must_use]
-pub fn flood(
+pub(crate) fn flood(
     origin: NodeId,
     links_max: u32,
     mut ways: impl FnMut(NodeId, Span) -> Vec<(NodeId, Span)>,
@@ -42,15 +41,8 @@ pub fn flood(
     heard
 }
 
-/// Returns the number of messages that flooding needs on `links` links among `nodes` nodes, if nothing is lost and all are reached: 2E -
-/// n + 1, because every node except the origin skips the link on which it heard it.
-#[must_use]
-pub fn flood_messages(nodes: u64, links: u64) -> u64 {
-    (2 * links + 1).saturating_sub(nodes)
-}
-
 /// The most nodes for [`BirthProcess`]: the work grows with the square of their number.
-pub const BIRTH_NODES_MAX: u32 = 400;
+pub(crate) const BIRTH_NODES_MAX: u32 = 400;
 
 /// The pure birth process: `n` nodes that all know each other, one of which begins, and exponentially distributed latencies with the same
 /// mean.
@@ -58,7 +50,7 @@ pub const BIRTH_NODES_MAX: u32 = 400;
 /// Flooding is then memoryless: with `k` nodes informed there is exactly one copy in flight from each of them to each of the other `n -
 /// k`, so the next node hears it at rate `k (n - k) / mean` (\[Bailey1957\], the simple stochastic epidemic).
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct BirthProcess {
+pub(crate) struct BirthProcess {
     n: u32,
     /// In seconds.
     mean: f64,
@@ -66,8 +58,7 @@ pub struct BirthProcess {
 
 impl BirthProcess {
     /// Returns the process for `n` nodes, from one to [`BIRTH_NODES_MAX`]; messages take `mean`, above zero.
-    #[must_use]
-    pub fn new(n: u32, mean: Span) -> Option<Self> {
+    pub(crate) fn new(n: u32, mean: Span) -> Option<Self> {
         let is_known = (1..=BIRTH_NODES_MAX).contains(&n) && mean > Span::ZERO;
         is_known.then(|| Self {
             n,
@@ -81,8 +72,7 @@ impl BirthProcess {
     }
 
     /// Returns the mean and the standard deviation of the time until all have heard it, in seconds: the sum over the stages.
-    #[must_use]
-    pub fn finish(self) -> (f64, f64) {
+    pub(crate) fn finish(self) -> (f64, f64) {
         let stages = (1..self.n).map(|k| 1.0 / self.rate(k));
         let (mean, variance) = stages.fold((0.0, 0.0), |(mean, variance), stage| {
             (mean + stage, variance + stage * stage)
@@ -95,8 +85,7 @@ impl BirthProcess {
     ///
     /// Uses uniformisation (\[Jensen1953\]): the probabilities are averaged over the number of ticks of a clock that is faster than every
     /// stage. All terms are positive, so no precision is lost.
-    #[must_use]
-    pub fn informed(self, every: f64, count: usize) -> Vec<(f64, f64)> {
+    pub(crate) fn informed(self, every: f64, count: usize) -> Vec<(f64, f64)> {
         let fastest = (1..=self.n).map(|k| self.rate(k)).fold(0.0, f64::max);
         // Keeps the probability of no tick within the range of a float.
         let parts = (fastest * every / 32.0).ceil().max(1.0);
@@ -146,32 +135,11 @@ impl BirthProcess {
     }
 }
 
-/// Returns the logistic curve at `t` that reaches one half at `half` and at first grows by the factor e every `1 / rate`; times in
-/// seconds.
-///
-/// Aligned at half-time, it differs from the mean curve of push gossip by a tenth of a percent; started with one informed node, by
-/// thirteen.
-#[must_use]
-pub fn logistic(rate: f64, half: f64, t: f64) -> f64 {
-    1.0 / (1.0 + libm::exp(-rate * (t - half)))
-}
-
-/// Returns the initial growth rate of flooding, per second: each informed node tells `onward` others on average, who hear it after
-/// `latency` seconds, so the number grows by that factor in that time.
-#[must_use]
-pub fn growth(onward: f64, latency: f64) -> f64 {
-    if onward <= 1.0 || latency <= 0.0 {
-        return 0.0;
-    }
-    libm::log(onward) / latency
-}
-
 /// Returns the share of the survivors in the largest connected part after a share of all nodes has died at random, for many nodes with
 /// `links` random links each (\[Callaway2000\]).
 ///
 /// A link leads nowhere if the node at its end is dead, or if none of that node's other links leads anywhere.
-#[must_use]
-pub fn survivors(links: f64, dead: f64) -> f64 {
+pub(crate) fn survivors(links: f64, dead: f64) -> f64 {
     /// Enough iterations to converge, except exactly at the percolation threshold.
     const TIMES: u32 = 500;
     let mut nowhere = 0.0;
@@ -179,16 +147,6 @@ pub fn survivors(links: f64, dead: f64) -> f64 {
         nowhere = dead + (1.0 - dead) * libm::pow(nowhere, (links - 1.0).max(0.0));
     }
     1.0 - libm::pow(nowhere, links)
-}
-
-/// Returns the share of `n` nodes that have heard it after `rounds`, by the formula that Serf publishes for its gossip (the convergence
-/// simulator in its documentation): `1 / (1 + (n + 1) e^(-c n x))` with `c = (fanout / n) (1 - loss) (1 - failed) / 2`.
-///
-/// It predicts about twice the real time: for 30 nodes and a fanout of 3 it gives 8.4 rounds where the exact mean is 4.2.
-#[must_use]
-pub fn serf(n: f64, fanout: f64, loss: f64, failed: f64, rounds: f64) -> f64 {
-    let c = fanout / n * (1.0 - loss) * (1.0 - failed) / 2.0;
-    1.0 / (1.0 + (n + 1.0) * libm::exp(-c * n * rounds))
 }
 
 #[cfg(test)]
@@ -255,19 +213,6 @@ mod tests {
         assert_eq!(heard.get(&node(3)), None);
     }
 
-    #[test]
-    fn flooding_needs_the_predicted_number_of_messages() {
-        let cost =
-            |topology: Topology| flood_messages(25, topology.links(25, Seed(1), 0).len() as u64);
-        let all = [
-            Topology::Line,
-            Topology::Tree,
-            Topology::Grid,
-            Topology::Complete,
-        ];
-        assert_eq!(all.map(cost), [24, 24, 56, 576]);
-    }
-
     fn close(a: f64, b: f64) {
         assert!((a - b).abs() < 1e-6, "{a} is not {b}");
     }
@@ -332,22 +277,5 @@ mod tests {
             let found = survivors(5.0, dead);
             assert!((found - share).abs() < 6e-4, "{dead}: {found}");
         }
-    }
-
-    #[test]
-    fn serfs_formula_gives_eight_rounds_for_thirty_nodes() {
-        // Until all but one in ten thousand have heard it.
-        close(serf(30.0, 3.0, 0.0, 0.0, 8.429_485_047_6), 0.9999);
-        close(serf(30.0, 3.0, 0.0, 0.0, 0.0), 1.0 / 32.0);
-    }
-
-    #[test]
-    fn an_aligned_logistic_is_half_at_half_time() {
-        let rate = growth(3.0, 0.1);
-        close(logistic(rate, 0.4, 0.4), 0.5);
-        // At first it grows by the factor `onward` in each latency.
-        let ratio = logistic(rate, 4.0, 0.2) / logistic(rate, 4.0, 0.1);
-        assert!((ratio - 3.0).abs() < 1e-3, "{ratio}");
-        assert_eq!((growth(1.0, 0.1), growth(3.0, 0.0)), (0.0, 0.0));
     }
 }

@@ -16,8 +16,8 @@ use crate::node::{Forwarding, Verdict};
 use crate::protocol::script::values::brief;
 use crate::simulation::{NodeEntry, Simulation, Status};
 
-pub use self::beliefs::{why_alive, why_doubted};
-pub use self::causes::Cause;
+pub(crate) use self::beliefs::{why_alive, why_doubted};
+pub(crate) use self::causes::Cause;
 use self::causes::{Causes, because};
 
 mod beliefs;
@@ -30,7 +30,7 @@ const CHANCES_MAX: usize = 6;
 
 /// A message in the chain of an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Hop {
+pub(crate) struct Hop {
     /// Its number.
     pub number: u64,
     /// The sender; `None` if it was handwritten.
@@ -49,7 +49,7 @@ pub struct Hop {
 
 /// A chance to hear the newest version.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Chance {
+pub(crate) struct Chance {
     /// The time at which it ended, or at which its message was sent if it has not ended.
     pub at: SimTime,
     /// The reason, without a full stop.
@@ -60,7 +60,7 @@ pub struct Chance {
 
 /// An answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Answer {
+pub(crate) struct Answer {
     /// The node in question.
     pub node: NodeId,
     /// The node whose favourite it is about.
@@ -78,8 +78,7 @@ pub struct Answer {
 /// Returns the reason why a node knows its version of an origin's favourite and, if it is not the newest, why not.
 ///
 /// Returns `None` if the node is not in the room, or the origin never was.
-#[must_use]
-pub fn why(run: &Simulation, node: NodeId, origin: NodeId) -> Option<Answer> {
+pub(crate) fn why(run: &Simulation, node: NodeId, origin: NodeId) -> Option<Answer> {
     let asked = run.members().get(node)?;
     let (favourite, newest) = run.favourite_of(origin)?;
     let directory = run.directory();

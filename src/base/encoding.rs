@@ -11,7 +11,7 @@ const WESTERN_DOMAIN: &[u8] = b"fr";
 
 /// The text of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Text {
+pub(crate) struct Text {
     /// The text, without a byte order mark and with `\n` line endings.
     pub text: String,
     /// The name of the encoding if that is a guess: the file is not UTF-8, and has no byte order mark.
@@ -119,7 +119,7 @@ const BINARY: &[(&[u8], &str)] = &[
 ///
 /// # Errors
 /// One sentence if they are not text.
-pub fn text(bytes: &[u8]) -> Result<Text, String> {
+pub(crate) fn text(bytes: &[u8]) -> Result<Text, String> {
     if let Some((_, why)) = BINARY.iter().find(|(mark, _)| bytes.starts_with(mark)) {
         return Err((*why).to_owned());
     }

@@ -3,8 +3,7 @@
 use super::text::joined;
 
 /// Joins a list: `a`, `a and b`, `a, b and c`, `a, b, c and 4 others`.
-#[must_use]
-pub fn listed(items: &[String]) -> String {
+pub(crate) fn listed(items: &[String]) -> String {
     const SHOWN: usize = 4;
     match items {
         [] => "nobody".to_owned(),
@@ -17,8 +16,7 @@ pub fn listed(items: &[String]) -> String {
 }
 
 /// Returns a number with its noun: `1 message`, `3 messages`, `1,298 messages`.
-#[must_use]
-pub fn counted(n: u64, noun: &str) -> String {
+pub(crate) fn counted(n: u64, noun: &str) -> String {
     if n == 1 {
         return format!("1 {noun}");
     }
@@ -31,8 +29,7 @@ pub(crate) fn plural(n: u64, one: &str, many: &str) -> String {
 }
 
 /// Returns a number with a comma before every three digits.
-#[must_use]
-pub fn grouped(number: u64) -> String {
+pub(crate) fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut written = String::new();
     for (at, digit) in digits.chars().enumerate() {
@@ -45,14 +42,12 @@ pub fn grouped(number: u64) -> String {
 }
 
 /// Formats a share in percent, rounded down so that only a complete share is 100%.
-#[must_use]
-pub fn percent(share: f64) -> String {
+pub(crate) fn percent(share: f64) -> String {
     format!("{}%", (share * 100.0).floor() as u32)
 }
 
 /// Returns a text with its first letter capitalised.
-#[must_use]
-pub fn capital(text: &str) -> String {
+pub(crate) fn capital(text: &str) -> String {
     if text.starts_with(|c: char| !c.is_ascii() && c.is_alphabetic()) {
         return capital_beyond_ascii(text);
     }
@@ -72,8 +67,7 @@ fn capital_beyond_ascii(text: &str) -> String {
 }
 
 /// Returns a text as a complete sentence: capitalised, with a full stop.
-#[must_use]
-pub fn whole(text: &str) -> String {
+pub(crate) fn whole(text: &str) -> String {
     let dot = if text.ends_with(['.', '?']) { "" } else { "." };
     format!("{}{dot}", capital(text))
 }

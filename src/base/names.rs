@@ -5,7 +5,7 @@
 /// First names for automatic nodes; `jimmy` and `tod` are reserved for users who type the exercise's own
 /// commands.
 #[rustfmt::skip]
-pub const PEOPLE: &[&str] = &[
+pub(crate) const PEOPLE: &[&str] = &[
     "ada", "grace", "alan", "edsger", "barbara", "donald", "leslie", "tony", "niklaus", "john",
     "margaret", "katherine", "dorothy", "mary", "joan", "annie", "radia", "frances", "jean",
     "betty", "kathleen", "marlyn", "ruth", "adele", "hedy", "evelyn", "sophie", "karen", "susan",
@@ -55,7 +55,7 @@ pub const PEOPLE: &[&str] = &[
 
 /// Titles of real books, for favourites.
 #[rustfmt::skip]
-pub const SHELF: &[&str] = &[
+pub(crate) const SHELF: &[&str] = &[
     "Dune", "The Great Gatsby", "Middlemarch", "Beloved", "Pale Fire", "Ulysses", "Emma",
     "Persuasion", "Jane Eyre", "Wuthering Heights", "Moby-Dick", "Walden", "The Odyssey",
     "The Iliad", "The Aeneid", "Metamorphoses", "Inferno", "Don Quixote", "Hamlet", "King Lear",

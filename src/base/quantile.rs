@@ -230,7 +230,7 @@ fn between(a: u32, b: u32, parts: u64) -> u64 {
 }
 
 /// Returns a standard normal deviate, times 2^24.
-pub fn normal(draw: Draw) -> i64 {
+pub(crate) fn normal(draw: Draw) -> i64 {
     let bits = draw.bits();
     // The first bit is the sign, the others are the magnitude.
     let (octave, sixteenth, parts) = place(bits << 1);
@@ -240,14 +240,14 @@ pub fn normal(draw: Draw) -> i64 {
 }
 
 /// Returns an exponential deviate of mean 1, times 2^32.
-pub fn exponential(draw: Draw) -> u64 {
+pub(crate) fn exponential(draw: Draw) -> u64 {
     let (octave, sixteenth, parts) = place(draw.bits());
     u64::from(octave) * LN_2 + between(MINUS_LN[sixteenth], MINUS_LN[sixteenth + 1], parts)
 }
 
 /// Returns a lognormal deviate with that median and 99th percentile, of which `p99` is the greater; at
 /// most `most`.
-pub fn lognormal(draw: Draw, median: u64, p99: u64, most: u64) -> u64 {
+pub(crate) fn lognormal(draw: Draw, median: u64, p99: u64, most: u64) -> u64 {
     let exponent =
         i128::from(log2(median, p99)) * i128::from(normal(draw)) / i128::from(NORMAL_P99);
     // Far below 2^63: a logarithm of at most 64 in parts of 2^32, times less than three.
@@ -255,7 +255,7 @@ pub fn lognormal(draw: Draw, median: u64, p99: u64, most: u64) -> u64 {
 }
 
 /// Returns the binary logarithm of `b / a`, in parts of 2^32, rounded down; `a` is above 0, and `b` at least as much.
-pub fn log2(a: u64, b: u64) -> i64 {
+pub(crate) fn log2(a: u64, b: u64) -> i64 {
     let whole = (b / a.max(1)).max(1).ilog2();
     // Between 1 and 2, in parts of 2^62.
     let mut rest = ((u128::from(b) << 62) / u128::from(a.max(1))) >> whole;

@@ -13,9 +13,9 @@ pub struct Ratio(u32);
 
 impl Ratio {
     /// 0%.
-    pub const NONE: Self = Self(0);
+    pub(crate) const NONE: Self = Self(0);
     /// 100%.
-    pub const ALL: Self = Self(1_000_000);
+    pub(crate) const ALL: Self = Self(1_000_000);
 
     /// Returns that many parts per million, at most 100%.
     #[must_use]
@@ -37,7 +37,7 @@ impl Ratio {
     ///
     /// # Errors
     /// One sentence if it is invalid, more than 100%, or finer than one part per million.
-    pub fn parse(text: &str) -> Result<Self, String> {
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
         let wrong = || format!("{text} is not a share; write it like 10%, 0.5% or 200ppm");
         let ppm = parts(text, wrong)?;
         if ppm > Self::ALL.0 {
@@ -62,22 +62,15 @@ pub struct ClockDrift(i32);
 
 impl ClockDrift {
     /// A clock that is right.
-    pub const NONE: Self = Self(0);
+    pub(crate) const NONE: Self = Self(0);
     /// 90% shorter.
-    pub const MIN: Self = Self(-900_000);
+    pub(crate) const MIN: Self = Self(-900_000);
     /// 1000% longer.
-    pub const MAX: Self = Self(10_000_000);
-
-    /// Returns that many parts per million, limited to the valid range.
-    #[must_use]
-    pub fn from_ppm(ppm: i32) -> Self {
-        Self(ppm).clamp(Self::MIN, Self::MAX)
-    }
+    pub(crate) const MAX: Self = Self(10_000_000);
 
     /// Returns the real length of a timer that this clock sets for `span`: rounded down to whole
     /// microseconds, and at least one unless `span` is zero.
-    #[must_use]
-    pub fn of(self, span: Span) -> Span {
+    pub(crate) fn of(self, span: Span) -> Span {
         if self == Self::NONE {
             return span;
         }
@@ -91,7 +84,7 @@ impl ClockDrift {
     ///
     /// # Errors
     /// One sentence if it is invalid, out of range, or finer than one part per million.
-    pub fn parse(text: &str) -> Result<Self, String> {
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
         let (is_less, amount) = match text.strip_prefix('-') {
             Some(amount) => (true, amount),
             None => (false, text.strip_prefix('+').unwrap_or(text)),
@@ -111,8 +104,7 @@ impl ClockDrift {
     }
 
     /// Describes the error, such as `10% longer`.
-    #[must_use]
-    pub fn words(self) -> String {
+    pub(crate) fn words(self) -> String {
         let way = if self < Self::NONE {
             "shorter"
         } else {
@@ -179,6 +171,13 @@ fn parts(text: &str, wrong: impl Fn() -> String) -> Result<u32, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    impl ClockDrift {
+        /// Returns that many parts per million, limited to the valid range.
+        pub(crate) fn from_ppm(ppm: i32) -> Self {
+            Self(ppm).clamp(Self::MIN, Self::MAX)
+        }
+    }
 
     #[test]
     fn ratios_have_an_exact_text_form_that_can_be_read_again() {

@@ -78,8 +78,7 @@ pub(crate) const GOLDEN: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// Mixes the bits of `z` so that every input bit changes about half of the output's bits: SplitMix64's
 /// finaliser.
-#[must_use]
-pub const fn mix(mut z: u64) -> u64 {
+pub(crate) const fn mix(mut z: u64) -> u64 {
     z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
     z ^ (z >> 31)
@@ -207,17 +206,17 @@ pub struct Fingerprint(u64);
 impl Fingerprint {
     /// Returns the fingerprint of an empty run.
     #[must_use]
-    pub const fn new(seed: Seed) -> Self {
+    pub(crate) const fn new(seed: Seed) -> Self {
         Self(mix(seed.0 ^ GOLDEN))
     }
 
     /// Adds a word.
-    pub const fn add(&mut self, word: u64) {
+    pub(crate) const fn add(&mut self, word: u64) {
         self.0 = mix(self.0 ^ word).wrapping_add(GOLDEN);
     }
 
     /// Adds a text, its length first so that two texts cannot be confused with their concatenation.
-    pub fn add_text(&mut self, text: &str) {
+    pub(crate) fn add_text(&mut self, text: &str) {
         self.add(text.len() as u64);
         for chunk in text.as_bytes().chunks(8) {
             let mut word = [0; 8];

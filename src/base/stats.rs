@@ -7,7 +7,7 @@ const Z: f64 = 1.96;
 
 /// A running mean and deviation, updated one value at a time.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Estimate {
+pub(crate) struct Estimate {
     /// The number of values.
     pub count: u64,
     /// The mean of the values.
@@ -18,7 +18,7 @@ pub struct Estimate {
 
 impl Estimate {
     /// Adds a value.
-    pub fn add(&mut self, value: f64) {
+    pub(crate) fn add(&mut self, value: f64) {
         self.count += 1;
         let off = value - self.mean;
         self.mean += off / self.count as f64;
@@ -26,8 +26,7 @@ impl Estimate {
     }
 
     /// Returns the standard deviation of one trial; 0 if there was only one.
-    #[must_use]
-    pub fn deviation(&self) -> f64 {
+    pub(crate) fn deviation(&self) -> f64 {
         match self.count {
             0 | 1 => 0.0,
             count => (self.squares / (count - 1) as f64).sqrt(),
@@ -35,15 +34,14 @@ impl Estimate {
     }
 
     /// Returns the standard error of the mean.
-    #[must_use]
-    pub fn error(&self) -> f64 {
+    pub(crate) fn error(&self) -> f64 {
         self.deviation() / (self.count.max(1) as f64).sqrt()
     }
 }
 
 /// An estimate with its 95% confidence interval.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Interval {
+pub(crate) struct Interval {
     /// The lower end.
     pub low: f64,
     /// The estimate.
@@ -91,8 +89,7 @@ impl Interval {
 }
 
 /// Returns a share and its 95% confidence interval \[Wilson1927\].
-#[must_use]
-pub fn share(some: u64, all: u64) -> (f64, [f64; 2]) {
+pub(crate) fn share(some: u64, all: u64) -> (f64, [f64; 2]) {
     if all == 0 {
         return (0.0, [0.0, 1.0]);
     }

@@ -10,13 +10,10 @@ use std::fmt::Write as _;
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
-pub use crate::compat::renamed::base_text::*;
-
 /// Returns whether a character is invisible, so that it could hide or reverse the text around it.
 ///
 /// Joiners do not count: see [`is_joiner`].
-#[must_use]
-pub fn is_invisible(c: char) -> bool {
+pub(crate) fn is_invisible(c: char) -> bool {
     matches!(
         c,
         '\u{7f}'..='\u{9f}'
@@ -40,14 +37,12 @@ pub(crate) fn is_blank(c: char) -> bool {
 }
 
 /// Returns whether a character is one of the two that determine whether adjacent letters join, as some scripts need.
-#[must_use]
-pub fn is_joiner(c: char) -> bool {
+pub(crate) fn is_joiner(c: char) -> bool {
     matches!(c, '\u{200c}' | '\u{200d}')
 }
 
 /// Returns a text without invisible characters. A joiner between two characters outside ASCII remains.
-#[must_use]
-pub fn strip_invisible(text: &str) -> Cow<'_, str> {
+pub(crate) fn strip_invisible(text: &str) -> Cow<'_, str> {
     if !text.chars().any(|c| is_invisible(c) || is_joiner(c)) {
         return Cow::Borrowed(text);
     }
@@ -63,8 +58,7 @@ pub fn strip_invisible(text: &str) -> Cow<'_, str> {
 }
 
 /// Returns a text that is safe in a sentence: on one line, without invisible characters.
-#[must_use]
-pub fn printable(text: &str) -> Cow<'_, str> {
+pub(crate) fn printable(text: &str) -> Cow<'_, str> {
     match strip_invisible(text) {
         kept if kept.chars().any(char::is_control) => {
             let blank = |c: char| if c.is_control() { ' ' } else { c };
@@ -78,8 +72,7 @@ pub fn printable(text: &str) -> Cow<'_, str> {
 const QUOTED_MAX: usize = 40;
 
 /// Returns a text in quotes for a sentence, shortened if it is long.
-#[must_use]
-pub fn quoted(text: &str) -> String {
+pub(crate) fn quoted(text: &str) -> String {
     let short: String = text.chars().take(QUOTED_MAX).collect();
     let dots = if short.len() < text.len() { "…" } else { "" };
     format!("\"{}\"{dots}", printable(&short))
@@ -87,8 +80,7 @@ pub fn quoted(text: &str) -> String {
 
 /// Returns a line of JSON or of the command language in which the invisible characters of texts are replaced by
 /// equivalent escapes.
-#[must_use]
-pub fn escaped(line: &str) -> Cow<'_, str> {
+pub(crate) fn escaped(line: &str) -> Cow<'_, str> {
     let is_hidden = |c: char| is_invisible(c) || is_joiner(c);
     let kept = strip_invisible(line);
     if kept.len() == line.len() {
@@ -112,8 +104,7 @@ pub fn escaped(line: &str) -> Cow<'_, str> {
 }
 
 /// Returns a name in which letters and their marks are combined into single characters where possible (NFC).
-#[must_use]
-pub fn composed(name: &str) -> Cow<'_, str> {
+pub(crate) fn composed(name: &str) -> Cow<'_, str> {
     if name.is_ascii() {
         Cow::Borrowed(name)
     } else {
@@ -122,8 +113,7 @@ pub fn composed(name: &str) -> Cow<'_, str> {
 }
 
 /// Returns whether a character can be in a name: a letter, a mark, a digit, - or _, or a joiner.
-#[must_use]
-pub fn is_of_name(c: char) -> bool {
+pub(crate) fn is_of_name(c: char) -> bool {
     c.is_alphanumeric() || matches!(c, '-' | '_') || is_joiner(c) || !c.is_ascii() && is_mark(c)
 }
 
@@ -135,16 +125,14 @@ fn is_mark(c: char) -> bool {
 }
 
 /// Returns whether a text can be a name: a letter, then letters with their marks, digits, - and _.
-#[must_use]
-pub fn is_name(text: &str) -> bool {
+pub(crate) fn is_name(text: &str) -> bool {
     text.starts_with(char::is_alphabetic)
         && text.chars().all(is_of_name)
         && strip_invisible(text) == text
 }
 
 /// Joins words with commas, and the last one with another word: `ring, line or star`.
-#[must_use]
-pub fn joined(words: &[impl AsRef<str>], last: &str) -> String {
+pub(crate) fn joined(words: &[impl AsRef<str>], last: &str) -> String {
     let mut joined = String::new();
     for (at, word) in words.iter().enumerate() {
         match (at, words.len() - at) {
@@ -158,7 +146,10 @@ pub fn joined(words: &[impl AsRef<str>], last: &str) -> String {
 }
 
 /// Returns the known word that a misspelt one resembles most, if it does.
-pub fn nearest(word: &str, known: impl Iterator<Item = &'static str>) -> Option<&'static str> {
+pub(crate) fn nearest(
+    word: &str,
+    known: impl Iterator<Item = &'static str>,
+) -> Option<&'static str> {
     let lower = word.to_lowercase();
     let distance = |known: &str| strsim::damerau_levenshtein(&lower, &known.to_lowercase());
     let near = known.map(|known| (distance(known), known)).min();

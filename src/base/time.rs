@@ -167,8 +167,7 @@ impl Span {
 
 /// Returns an instant in seconds with three decimals, like `1.811 s`. Anything finer than a millisecond
 /// is cut off, never rounded up.
-#[must_use]
-pub fn seconds(at: SimTime) -> String {
+pub(crate) fn seconds(at: SimTime) -> String {
     let millis = at.as_micros() / 1_000;
     format!("{}.{:03} s", millis / 1_000, millis % 1_000)
 }

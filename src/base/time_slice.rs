@@ -1,7 +1,7 @@
 //! Time slices: long work on runs advances in short steps, with a look at the clock after each.
 
 /// The [work](crate::simulation::Simulation::work) of a slice: less than a millisecond. Its entries fit into the log many times.
-pub const WORK_PER_LOOK: u64 = 500;
+pub(crate) const WORK_PER_LOOK: u64 = 500;
 
 /// Calls `slice` once, and again until it returns a result or `is_late` returns true.
 pub(crate) fn in_slices<T>(

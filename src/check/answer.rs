@@ -136,6 +136,7 @@ impl Answer {
         said.take(Self::DOUBTS_SHOWN).collect()
     }
 
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
     pub(crate) fn conclusion(&self) -> String {
         format!(
             "{}{}{}",

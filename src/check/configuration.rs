@@ -13,13 +13,13 @@ use crate::check::document::{Call, Document, Entry, Form, OtherCode};
 
 pub(crate) use account::Doubt;
 use facts::{STATED, Text};
-pub use keys::{CONCEPTS, Concept, Key};
-pub use mistakes::Warning;
+pub(crate) use keys::Key;
+pub(crate) use mistakes::Warning;
 use mistakes::{BadValue, Severity};
 use names::{Fit, Name, before};
 pub(crate) use paste::Paste;
 use values::{Gap, LEFT_EMPTY, Notation};
-pub use vendor::System;
+pub(crate) use vendor::System;
 
 mod account;
 pub(crate) mod facts;
@@ -36,7 +36,7 @@ const LISTED_MAX: usize = 12;
 
 /// A recognised setting.
 #[derive(Clone, Debug)]
-pub struct Found {
+pub(crate) struct Found {
     /// The setting.
     pub key: &'static Key,
     /// Its name, with its section if it needs one.
@@ -56,7 +56,7 @@ pub struct Found {
 
 /// A setting that looks like one about gossip, but is none.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Unknown {
+pub(crate) struct Unknown {
     /// Its name; `None` if that may be a piece of a value.
     pub name: Option<String>,
     /// Its line, from 1.
@@ -74,7 +74,7 @@ impl Unknown {
 
 /// A configuration that has been read.
 #[derive(Debug)]
-pub struct Configuration {
+pub(crate) struct Configuration {
     /// The system that it configures.
     pub system: &'static System,
     /// The settings about gossip, in the order of the file.

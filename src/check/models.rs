@@ -28,7 +28,7 @@ const RETRANSMISSION: f64 = 0.2;
 
 /// What the answer depends on beside the settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Conditions {
+pub(crate) struct Conditions {
     /// The number of nodes.
     pub nodes: u32,
     /// The mean time that a message takes.
@@ -45,7 +45,7 @@ pub struct Conditions {
 /// The time between two calls with which a program joins its seed nodes again; zero if it never does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct Rejoin(pub(crate) Span);
+pub(crate) struct Rejoin(pub(crate) Span);
 
 impl Rejoin {
     pub(crate) const NEVER: Self = Self(Span::ZERO);
@@ -82,7 +82,7 @@ impl std::fmt::Display for Rejoin {
 
 impl Conditions {
     /// The bounds of the number of nodes.
-    pub const NODES: std::ops::RangeInclusive<u32> = 2..=5_000;
+    pub(crate) const NODES: std::ops::RangeInclusive<u32> = 2..=5_000;
     /// The number of nodes in a question that does not give one. Its figures are those of the default.
     pub(crate) const ANY_SIZE: u32 = 0;
 
@@ -126,7 +126,7 @@ impl Default for Conditions {
 
 /// What happens in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Fault {
+pub(crate) enum Fault {
     /// A node crashes.
     Crash,
     /// A node pauses, and goes on.
@@ -165,7 +165,7 @@ pub(crate) struct Silence {
 
 /// The result of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct SafetyOutcome {
+pub(crate) struct SafetyOutcome {
     /// The silences that were noticed.
     pub(crate) silences: [Option<Silence>; SILENCES_MAX],
     /// The number of those that were not.

@@ -6,21 +6,19 @@
 use serde::{Deserialize, Serialize};
 
 use crate::base::english::capital;
-use crate::base::sort;
 use crate::base::time::Span;
-use crate::check::amount::{Amount, write_time};
+use crate::check::amount::write_time;
 use crate::check::answer::Evidence;
-use crate::check::configuration::Configuration;
 use crate::check::configuration::setup::Setup;
 use crate::check::figure::{Bases, Basis, Figure};
 pub(crate) use crate::check::models::Rejoin;
-pub use crate::check::models::{Conditions, Fault, SafetyOutcome};
+pub(crate) use crate::check::models::{Conditions, Fault, SafetyOutcome};
 use crate::check::models::{Model, Run};
 use crate::experiments::job::JobSpec;
 
-pub use estimates::Figures;
+pub(crate) use estimates::Figures;
 use plan::{PoolPlan, Variant};
-pub use question::{LINK, Question};
+pub(crate) use question::{LINK, Question};
 
 mod candidates;
 mod estimates;
@@ -30,8 +28,6 @@ mod question;
 mod report;
 mod verdict;
 
-/// The most runs for a value.
-pub const RUNS: u64 = 100;
 /// The most nodes of a run that is opened in the playground.
 const SHOWN_MAX: u32 = 200;
 /// The least margin with which the search for advice ends. A guess aims at [`candidates::MARGIN`].
@@ -39,7 +35,7 @@ const MARGIN_MIN: f64 = 1.3;
 
 /// The settings of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Point {
+pub(crate) struct Point {
     /// The value of the varied setting, as it is written in a configuration.
     pub value: String,
     /// The arguments of the command `protocol`: the model, or a stand-in if the playground does not have the system's protocol.
@@ -52,7 +48,7 @@ pub struct Point {
 
 /// A check of settings: a job that any worker can compute.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct SafetyCheck {
+pub(crate) struct SafetyCheck {
     /// The circumstances.
     pub given: Conditions,
     /// The name of the varied setting; empty if the system has none that matters.
@@ -85,27 +81,13 @@ struct Tried<'a> {
 }
 
 impl SafetyCheck {
-    /// Returns the check of a configuration.
-    ///
-    /// # Errors
-    /// One sentence if the simulation cannot have a value.
-    pub fn new(configuration: &Configuration, given: Conditions) -> Result<Self, String> {
-        given.check()?;
-        let check = Self::plan(configuration, given, None)?;
-        match check.pools.iter().find_map(|pool| pool.refusal.clone()) {
-            Some(why) if check.points.is_empty() => Err(why),
-            _ => Ok(check),
-        }
-    }
-
     /// Returns the seconds within which crashes have to be noticed.
     fn within_secs(&self) -> Option<f64> {
         self.detect_within.map(Span::as_secs_f64)
     }
 
     /// Returns a scenario that begins shortly before the trouble in one of the runs, if possible one with a false alarm.
-    #[must_use]
-    pub fn example(&self, point: usize, trouble: Fault) -> String {
+    pub(crate) fn example(&self, point: usize, trouble: Fault) -> String {
         let Variant { setup, runs, .. } = &self.variants[point];
         let mut of_kind = (0..runs.len()).filter(|nth| runs[*nth] == trouble);
         let is_false = |one: &SafetyOutcome| one.harmed + one.false_deaths > 0;
@@ -142,25 +124,9 @@ impl SafetyCheck {
         format!("# One run of a check\n#\n# {about}\n\n{text}run {start}ms\n")
     }
 
-    /// Returns the places of the values in ascending order.
-    #[must_use]
-    pub fn in_order(&self) -> Vec<usize> {
-        let amount = |at: &usize| Amount::read(&self.points[*at].value);
-        let number = |at: &usize| amount(at).number().unwrap_or(0.0);
-        let mut all: Vec<usize> = (0..self.points.len()).collect();
-        sort::sort_by(&mut all, |one, other| number(one).total_cmp(&number(other)));
-        all
-    }
-
     fn runs_before(&self, point: usize) -> u64 {
         let before = self.variants.iter().take(point);
         before.map(|it| it.runs.len() as u64).sum()
-    }
-
-    /// Returns the most runs that the check can need.
-    #[must_use]
-    pub fn runs(&self) -> u64 {
-        self.runs_before(self.variants.len())
     }
 
     /// Returns the number of runs that are known to be needed. A candidate for advice is tried only when all before it have been.
@@ -242,8 +208,8 @@ impl SafetyCheck {
     }
 
     /// Returns the figures for a value, from the runs so far.
-    #[must_use]
-    pub fn figures(&self, point: usize) -> Figures {
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
+    pub(crate) fn figures(&self, point: usize) -> Figures {
         let outcomes @ [_, ..] = self.outcomes_of(point) else {
             return Figures::default();
         };
@@ -259,7 +225,7 @@ impl SafetyCheck {
 
 /// A run in progress.
 #[derive(Debug)]
-pub struct SafetyTrial(Option<Run>);
+pub(crate) struct SafetyTrial(Option<Run>);
 
 impl JobSpec for SafetyCheck {
     const KIND: &'static str = "safety";

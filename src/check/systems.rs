@@ -2,9 +2,9 @@
 
 use std::sync::LazyLock;
 
+pub(crate) use crate::check::configuration::Configuration;
 use crate::check::configuration::vendor::Vendor;
-pub use crate::check::configuration::{CONCEPTS, Concept, Configuration, Found, Key};
-pub use crate::check::configuration::{System, Unknown, Warning};
+pub(crate) use crate::check::configuration::{System, Warning};
 
 mod akka;
 mod alertmanager;
@@ -28,7 +28,7 @@ use {consul::Consul, foca::Foca, gossipsub::Gossipsub};
 
 /// The systems, and their settings. Of two that fit a text equally well, the first is taken.
 #[rustfmt::skip]
-pub static SYSTEMS: LazyLock<Vec<System>> = LazyLock::new(|| {
+pub(crate) static SYSTEMS: LazyLock<Vec<System>> = LazyLock::new(|| {
     let all: [&dyn Vendor; _] = [
         &Consul::Lan, &Consul::Wan, &serf::Serf, &alertmanager::Alertmanager, &loki::Loki, &memberlist::Memberlist, &nomad::Nomad,
         &akka::Akka, &cassandra::Cassandra, &scylla::Scylla, &hazelcast::Hazelcast, &redis::Redis, &quickwit::Quickwit,

@@ -9,7 +9,7 @@ use crate::topology::Topology;
 
 /// The names of a room that a line may contain.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Vocabulary {
+pub(crate) struct Vocabulary {
     /// Names and ports of the nodes, in the order of the suggestions.
     pub nodes: Vec<(String, u16)>,
     /// Titles of the books in the room.
@@ -18,7 +18,7 @@ pub struct Vocabulary {
 
 /// A suggested completion.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Completion {
+pub(crate) struct Completion {
     /// The completed line.
     pub line: String,
     /// The added or replaced word, as shown to the user.
@@ -31,8 +31,7 @@ pub struct Completion {
 const COMPLETIONS_MAX: usize = 12;
 
 /// Returns completions for the last word of `line`, best first.
-#[must_use]
-pub fn complete(line: &str, vocabulary: &Vocabulary) -> Vec<Completion> {
+pub(crate) fn complete(line: &str, vocabulary: &Vocabulary) -> Vec<Completion> {
     if line.trim().is_empty() {
         // An empty line has no completions, so the tab key moves to the next control.
         return Vec::new();

@@ -322,7 +322,7 @@ fn continues(rest: &str) -> bool {
 
 /// One command of a longer text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Piece<'a> {
+pub(crate) struct Piece<'a> {
     /// The command; several lines if it contains a message in braces.
     pub text: &'a str,
     /// The number of its first line, counted from 1.
@@ -333,7 +333,7 @@ pub struct Piece<'a> {
 
 /// Splits a text into its commands, in order, including empty ones. Commands are separated by line ends, `;` or `&&`. A message in
 /// braces may span several lines.
-pub fn statements(text: &str) -> impl Iterator<Item = Piece<'_>> {
+pub(crate) fn statements(text: &str) -> impl Iterator<Item = Piece<'_>> {
     let mut at = 0;
     let mut line = 1;
     let mut column = 0;
@@ -348,8 +348,7 @@ pub fn statements(text: &str) -> impl Iterator<Item = Piece<'_>> {
 
 /// Returns the first command of a text that begins at `line` and `column`. Also returns where the next one begins: its offset in
 /// bytes, its line and its column.
-#[must_use]
-pub fn first_statement(
+pub(crate) fn first_statement(
     text: &str,
     line: usize,
     column: usize,

@@ -13,8 +13,7 @@ impl fmt::Display for LinkSetting {
 
 impl LinkSetting {
     /// Returns the verb of its command.
-    #[must_use]
-    pub fn verb(&self) -> &'static str {
+    pub(crate) fn verb(&self) -> &'static str {
         words(self).0
     }
 
@@ -24,8 +23,7 @@ impl LinkSetting {
     }
 
     /// Returns whether it removes a setting, so that the default applies again.
-    #[must_use]
-    pub fn is_default(&self) -> bool {
+    pub(crate) fn is_default(&self) -> bool {
         words(self).1.is_none()
     }
 }

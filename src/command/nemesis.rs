@@ -12,17 +12,17 @@ use crate::base::text::printable;
 use crate::base::time::Span;
 
 /// The most schedules that a run can have at one time.
-pub const SCHEDULES_MAX: usize = 50;
+pub(crate) const SCHEDULES_MAX: usize = 50;
 /// The shortest period of a schedule. A shorter one would flood the run with events.
-pub const PERIOD_MIN: Span = Span::from_millis(10);
+pub(crate) const PERIOD_MIN: Span = Span::from_millis(10);
 /// The longest period of a schedule, and the longest downtime under churn.
-pub const PERIOD_MAX: Span = Span::from_secs(24 * 3_600);
+pub(crate) const PERIOD_MAX: Span = Span::from_secs(24 * 3_600);
 /// The shortest duration of a scheduled fault.
-pub const LASTS_MIN: Span = Span::from_millis(1);
+pub(crate) const LASTS_MIN: Span = Span::from_millis(1);
 /// The most crashes per second, minute or hour under churn.
-pub const CHURN_MAX: u32 = 1_000;
+pub(crate) const CHURN_MAX: u32 = 1_000;
 /// The longest time that a slow node takes over a message.
-pub const SLOW_MAX: Span = Span::from_secs(3_600);
+pub(crate) const SLOW_MAX: Span = Span::from_secs(3_600);
 
 /// A schedule of faults, or the end of one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -136,21 +136,19 @@ pub enum Lie {
 
 impl Lie {
     /// Every lie, with its word in the language.
-    pub const ALL: [(&'static str, Self); 3] = [
+    pub(crate) const ALL: [(&'static str, Self); 3] = [
         ("version", Self::Version),
         ("origin", Self::Origin),
         ("ttl", Self::Ttl),
     ];
 
     /// Returns the lie's word in the language.
-    #[must_use]
-    pub fn word(self) -> &'static str {
+    pub(crate) fn word(self) -> &'static str {
         Self::ALL[self as usize].0
     }
 
     /// Describes a node that lies like this: `passes on news with a version that is too high`.
-    #[must_use]
-    pub fn meaning(self) -> &'static str {
+    pub(crate) fn meaning(self) -> &'static str {
         match self {
             Self::Version => "passes on news with a version that is too high",
             Self::Origin => "presents its own favourite as another node's",
@@ -164,7 +162,7 @@ impl Rate {
     ///
     /// # Errors
     /// Returns one sentence if the text is not a rate, or the rate is out of bounds.
-    pub fn parse(text: &str) -> Result<Self, String> {
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
         let wrong = || format!("{text} is not a rate; write it like 6/min, 1/s or 20/h");
         let (count, unit) = text.split_once('/').ok_or_else(wrong)?;
         let per = Per::ALL.into_iter().find(|per| per.unit().0 == unit);
@@ -181,8 +179,7 @@ impl Rate {
     }
 
     /// Returns the mean time between two events.
-    #[must_use]
-    pub fn mean(self) -> Span {
+    pub(crate) fn mean(self) -> Span {
         let (_, seconds) = self.per.unit();
         Span::from_micros(seconds * 1_000_000 / u64::from(self.count.max(1)))
     }
@@ -255,7 +252,7 @@ impl Nemesis {
     ///
     /// # Errors
     /// Returns one sentence that says what to write instead.
-    pub fn check(&self) -> Result<(), String> {
+    pub(crate) fn check(&self) -> Result<(), String> {
         let within = |what: &str, span: Span, min: Span, max: Span| {
             if (min..=max).contains(&span) {
                 return Ok(());
@@ -316,8 +313,7 @@ impl Nemesis {
     }
 
     /// Describes the schedule.
-    #[must_use]
-    pub fn meaning(&self) -> String {
+    pub(crate) fn meaning(&self) -> String {
         self.meaning_from("now")
     }
 
@@ -371,8 +367,7 @@ impl Nemesis {
 
 impl NodeFault {
     /// Describes the fault of the node `who`.
-    #[must_use]
-    pub fn meaning(self, who: &str) -> String {
+    pub(crate) fn meaning(self, who: &str) -> String {
         match self {
             Self::Slow(Span::ZERO) => format!("lets {who} handle messages at once"),
             Self::Slow(span) => {

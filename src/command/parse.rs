@@ -1,22 +1,23 @@
 //! The parser of the command language.
 
 use std::fmt;
+use std::str::FromStr;
 
 use super::lexer::{Placed, Token, lex, statement};
-use super::{CommandLine, GRAMMAR};
+use super::{Command, CommandLine, GRAMMAR, Statement};
 use crate::base::text::{nearest, printable};
 use crate::message::{Place, SyntaxError};
 use grammar::ELSEWHERE;
 use reader::Reader;
 
-pub(super) mod grammar;
+pub(crate) mod grammar;
 mod links;
 mod names;
 mod nemesis;
 mod nodes;
 mod reader;
 mod statement;
-pub(super) mod sweep;
+pub(crate) mod sweep;
 mod topology;
 
 /// The maximum length of a line in bytes.
@@ -26,7 +27,7 @@ const SCRIPT_LINE_BYTES_MAX: usize = 130_000;
 
 /// An error in a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ParseError {
+pub(crate) struct ParseError {
     /// The first byte of the error, counted from the beginning of the line.
     pub start: usize,
     /// The byte after the error.
@@ -49,7 +50,7 @@ impl fmt::Display for ParseError {
 
 /// A parsed line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Parsed {
+pub(crate) struct Parsed {
     /// The content of the line.
     pub line: CommandLine,
     /// Notes about words that were ignored or corrected, one sentence each.
@@ -65,13 +66,29 @@ pub(crate) fn command_of(line: &str) -> Option<super::Command> {
     }
 }
 
+/// Parses a line with one command, such as `kill ada`.
+impl FromStr for Command {
+    type Err = String;
+
+    fn from_str(line: &str) -> Result<Self, String> {
+        let parsed = parse(line).map_err(|error| error.sentence)?;
+        match parsed.map(|parsed| parsed.line) {
+            Some(CommandLine {
+                at: None,
+                statement: Statement::Do(command),
+            }) => Ok(command),
+            _ => Err("write one command without a time, like kill ada".to_owned()),
+        }
+    }
+}
+
 /// Parses a line that a person wrote; `None` if it is empty or only a comment.
 ///
 /// Accepts other common spellings, with a note that names the language's own.
 ///
 /// # Errors
 /// Returns the first error, with its position and a correction.
-pub fn parse(line: &str) -> Result<Option<Parsed>, ParseError> {
+pub(crate) fn parse(line: &str) -> Result<Option<Parsed>, ParseError> {
     read(line, false)
 }
 
@@ -79,7 +96,7 @@ pub fn parse(line: &str) -> Result<Option<Parsed>, ParseError> {
 ///
 /// # Errors
 /// Returns the first error, with its position and a correction.
-pub fn parse_recorded(line: &str) -> Result<Option<Parsed>, ParseError> {
+pub(crate) fn parse_recorded(line: &str) -> Result<Option<Parsed>, ParseError> {
     read(line, true)
 }
 
@@ -184,8 +201,7 @@ fn elsewhere(word: &str) -> Option<&'static str> {
 }
 
 /// Returns whether a line begins with a command, a misspelt command or a command of another tool.
-#[must_use]
-pub fn begins_like_a_command(line: &str) -> bool {
+pub(crate) fn begins_like_a_command(line: &str) -> bool {
     let word = line.split_whitespace().next().unwrap_or_default();
     // A word that ends in a comma belongs to a list of names.
     let is_near = || !word.ends_with(',') && nearest(word, verbs()).is_some();

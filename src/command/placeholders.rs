@@ -2,7 +2,7 @@
 
 /// Each placeholder that does not explain itself, with what can stand in its place.
 #[rustfmt::skip]
-pub const PLACEHOLDERS: [(&str, &str); 7] = [
+pub(crate) const PLACEHOLDERS: [(&str, &str); 7] = [
     ("NODE", "a name, a port or name:port; where it makes sense also several, like 8001..8025,ada"),
     ("WHOM", "one node, several like 8001..8025,ada, or all"),
     ("WHERE", "the links that the setting is for: ada -> tod, ada <-> tod, from ada or to ada; without it, all links. The most specific \

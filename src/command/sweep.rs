@@ -16,7 +16,7 @@ pub(super) const VALUES_MAX: usize = 1_000;
 
 /// A grid of settings, and the number of seeds for each point.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sweep {
+pub(crate) struct Sweep {
     /// The axes of the grid; the last changes fastest.
     pub axes: Vec<Axis>,
     /// The number of runs for each point.
@@ -25,7 +25,7 @@ pub struct Sweep {
 
 /// One varied setting and its values.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Axis {
+pub(crate) struct Axis {
     /// The name: a setting, `n` for the number of nodes, or an option of the protocol that takes a number.
     pub name: &'static str,
     /// The values, in the order of the line.
@@ -36,7 +36,7 @@ pub struct Axis {
 
 /// One value of an axis.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Value {
+pub(crate) struct Value {
     /// The value as written.
     pub text: String,
     /// The change to the run.
@@ -45,7 +45,7 @@ pub struct Value {
 
 /// A change to the run of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Variation {
+pub(crate) enum Variation {
     /// Runs this command first, and skips the file's own commands for the same setting.
     Command(Command),
     /// Creates this many nodes where the file creates a number of nodes.
@@ -133,8 +133,7 @@ pub(super) fn range(
 }
 
 /// Returns a range of about ten steps between two values, as written in a sweep; `None` if there is nothing between them.
-#[must_use]
-pub fn between(one: &str, other: &str) -> Option<String> {
+pub(crate) fn between(one: &str, other: &str) -> Option<String> {
     const PARTS: u64 = 10;
     let both = |(read, write, _): &Kind| Some((read(one)?, read(other)?, *write));
     let (one, other, write) = KINDS.iter().find_map(both)?;
@@ -146,21 +145,18 @@ pub fn between(one: &str, other: &str) -> Option<String> {
 
 impl Sweep {
     /// Returns how many points the grid has.
-    #[must_use]
-    pub fn points(&self) -> u64 {
+    pub(crate) fn points(&self) -> u64 {
         let lengths = self.axes.iter().map(|axis| axis.values.len() as u64);
         lengths.fold(1, u64::saturating_mul)
     }
 
     /// Returns the total number of runs.
-    #[must_use]
-    pub fn runs(&self) -> u64 {
+    pub(crate) fn runs(&self) -> u64 {
         self.points().saturating_mul(self.seeds.into())
     }
 
     /// Describes the sweep.
-    #[must_use]
-    pub fn meaning(&self) -> String {
+    pub(crate) fn meaning(&self) -> String {
         let axes: Vec<String> = self
             .axes
             .iter()
@@ -183,7 +179,7 @@ impl Variation {
     ///
     /// # Errors
     /// Returns one sentence if the protocol has no such option, or the number is out of bounds.
-    pub fn of_protocol(&self, choice: ProtocolConfig) -> Result<ProtocolConfig, String> {
+    pub(crate) fn of_protocol(&self, choice: ProtocolConfig) -> Result<ProtocolConfig, String> {
         match self {
             Self::Protocol(word, number) => choice.with_number(word, *number),
             Self::Command(_) | Self::Nodes(_) => Ok(choice),

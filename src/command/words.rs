@@ -80,8 +80,7 @@ impl Command {
     }
 
     /// Returns every node that the command names, in order.
-    #[must_use]
-    pub fn nodes(&self) -> Vec<NodeRef> {
+    pub(crate) fn nodes(&self) -> Vec<NodeRef> {
         let mut nodes = Vec::new();
         self.clone()
             .for_each_node(&mut |node| nodes.push(node.clone()));
@@ -89,7 +88,7 @@ impl Command {
     }
 
     /// Calls `see` with every node that the command names, in order. `see` may replace the reference.
-    pub fn for_each_node(&mut self, see: &mut dyn FnMut(&mut NodeRef)) {
+    pub(crate) fn for_each_node(&mut self, see: &mut dyn FnMut(&mut NodeRef)) {
         fn each(node: &mut NodeRef, see: &mut dyn FnMut(&mut NodeRef)) {
             match node {
                 NodeRef::Several(all) => all.iter_mut().for_each(|node| each(node, see)),

@@ -4,8 +4,6 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::inspector::faults::faults_panel;
-use super::inspector::history::history_panel;
 use super::inspector::in_flight::in_flight_panel;
 use super::inspector::log::log_panel;
 use super::inspector::panel::InspectorProps;
@@ -36,7 +34,7 @@ const VISIBLE_TABS: [Tab; 3] = [Tab::Run, Tab::Log, Tab::Send];
 /// Returns the one of [`VISIBLE_TABS`] under which a panel is shown.
 fn visible_tab_for(panel: Tab) -> Tab {
     match panel {
-        Tab::Run | Tab::Faults | Tab::History => Tab::Run,
+        Tab::Run => Tab::Run,
         Tab::Log | Tab::Node | Tab::Flights => Tab::Log,
         Tab::Send => Tab::Send,
     }
@@ -44,7 +42,7 @@ fn visible_tab_for(panel: Tab) -> Tab {
 
 /// The inspector.
 #[component]
-pub fn Inspector(props: &InspectorProps) -> Html {
+pub(crate) fn Inspector(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
     let selected_tab = visible_tab_for(props.tab);
     let selected_index = index_or_zero(VISIBLE_TABS, selected_tab);
@@ -97,9 +95,6 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         Tab::Log | Tab::Node => log_panel(props),
         Tab::Flights => in_flight_panel(props),
         Tab::Send => send_panel(props),
-        // The page has these in the Faults menu and in What if; programs that use this library can still ask for them here.
-        Tab::Faults => faults_panel(props),
-        Tab::History => history_panel(props),
     };
     html! {
         <aside class="inspector" aria-label="Inspector">

@@ -35,7 +35,7 @@ const EXTENTS: [(Extent, &str, &str); 3] = [
 ];
 
 /// The dialog.
-pub fn share_dialog(dispatch: &Callback<Action>, extent: Extent, share: &ShareData) -> Html {
+pub(crate) fn share_dialog(dispatch: &Callback<Action>, extent: Extent, share: &ShareData) -> Html {
     let extent_buttons = EXTENTS.map(|(option, label, _)| {
         let action = Action::Dialog(Some(Dialog::Share(option)));
         toggle_button(dispatch, "segment", label, option == extent, Some(action))
@@ -171,7 +171,7 @@ fn link_dialog(
 }
 
 /// The dialog that shows nothing but the QR code.
-pub fn qr_code_dialog(dispatch: &Callback<Action>, share: &ShareData) -> Html {
+pub(crate) fn qr_code_dialog(dispatch: &Callback<Action>, share: &ShareData) -> Html {
     code_dialog(dispatch, Html::default(), share)
 }
 

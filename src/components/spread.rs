@@ -203,7 +203,7 @@ fn all_charts(
     let time = crosshair
         .unwrap_or(props.now)
         .clamp(curves.from, curves.until.max(curves.from));
-    let is_by_node = |chart: &&Chart| chart::counted(curves, **chart).is_some();
+    let is_by_node = |chart: &&Chart| chart::kinds::counted(curves, **chart).is_some();
     let is_aside =
         |chart: &&Chart| is_by_node(chart) && !(room.is_about_answers && **chart == Chart::Load);
     let figure = |&chart: &Chart| {
@@ -228,7 +228,7 @@ fn all_charts(
                     />
                 }
                 if shows_tables {
-                    { table_region(format!("{}, as a table", chart::caption(curves, chart).title), chart_table(curves, chart)) }
+                    { table_region(format!("{}, as a table", chart::kinds::caption(curves, chart).title), chart_table(curves, chart)) }
                 }
             </div>
         }
@@ -267,7 +267,7 @@ fn all_charts(
 
 /// The buttons that save a chart's data or its picture.
 fn export_row(props: &SpreadProps, chart: Chart) -> Html {
-    let title = chart::caption(&props.curves, chart).title;
+    let title = chart::kinds::caption(&props.curves, chart).title;
     html! {
         <div class="view-exports" role="group" aria-label={title}>
             <p>{ title }</p>
@@ -286,7 +286,7 @@ fn legend(keys: &[(&'static str, String)]) -> Html {
 }
 
 /// The progress of finding the rumor's beginning, if that is going on.
-pub fn replay_progress(replay_percent: Option<u64>) -> Html {
+pub(crate) fn replay_progress(replay_percent: Option<u64>) -> Html {
     match replay_percent {
         None => Html::default(),
         Some(percent) => html! {
@@ -430,7 +430,7 @@ fn TimeChart(props: &TimeChartProps) -> Html {
         let time = plot.instant(f64::from(event.offset_x()) / scale);
         has_run_time_axis.then_some(Action::Time(TimeAction::Seek(time)))
     });
-    let caption = chart::caption(curves, chart);
+    let caption = chart::kinds::caption(curves, chart);
     let band = curves.band.as_ref();
     let band_with_notes = band.filter(|band| chart == Chart::Share && !band.notes.is_empty());
     html! {
@@ -490,11 +490,11 @@ fn NodeChart(props: &NodeChartProps) -> Html {
     let chart = props.chart;
     let container = use_node_ref();
     let ((width, _), scale) = use_chart_size(&container);
-    let Some((ranking, labels)) = chart::counted(curves, chart) else {
+    let Some((ranking, labels)) = chart::kinds::counted(curves, chart) else {
         return Html::default();
     };
     let drawing = chart::ranking(ranking, width, 0.0);
-    let caption = chart::caption(curves, chart);
+    let caption = chart::kinds::caption(curves, chart);
     let part_labels = labels.parts;
     let rows = drawing
         .rows

@@ -40,7 +40,6 @@ use crate::page::what_if::WhatIfView;
 use crate::protocol::Question;
 
 // Earlier names of this module's public items.
-pub use crate::compat::renamed::components_stage::*;
 
 /// The data of all views on the stage.
 pub(crate) struct Stage<'a> {
@@ -107,7 +106,7 @@ pub(crate) struct PlaygroundData {
 }
 
 /// The comparison of two runs.
-pub struct ComparisonData<'a> {
+pub(crate) struct ComparisonData<'a> {
     /// Their differences, as sentences and as curves.
     pub comparison: &'a Rc<Comparison>,
     /// The other run, if there is one.
@@ -117,7 +116,7 @@ pub struct ComparisonData<'a> {
 }
 
 /// The data of the charts and the tree.
-pub struct Charts<'a> {
+pub(crate) struct Charts<'a> {
     /// The charts.
     pub curves: &'a Rc<Curves>,
     /// The state of the runs with other seeds.

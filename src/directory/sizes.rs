@@ -7,8 +7,7 @@ impl Directory {
     /// Returns the size of a packet in bytes, as JSON on one line: a rumor as it is written out, several
     /// as a list, nodes as a list of `"address:port"`, versions and opinions as an object with those as
     /// keys, a request as the line itself. A custom packet is its name, its rumors as a list, and its data.
-    #[must_use]
-    pub fn wire_bytes(&self, packet: &Packet) -> u32 {
+    pub(crate) fn wire_bytes(&self, packet: &Packet) -> u32 {
         let label = |id: NodeId| {
             let (address, port) = self.address_bytes(id);
             address + digits(port.into()) + "\":\",".len() as u32

@@ -11,7 +11,7 @@ use crate::display::snapshot::titles::Titles;
 
 /// The latest frame. All clones share it.
 #[derive(Clone, Default)]
-pub struct Animation(Rc<SharedFrame>);
+pub(crate) struct Animation(Rc<SharedFrame>);
 
 #[derive(Default)]
 struct SharedFrame {
@@ -24,15 +24,14 @@ struct SharedFrame {
 type Watcher = Rc<dyn Fn(&Rc<Frame>)>;
 
 /// A subscription to frames that ends when it is dropped.
-pub struct Subscription {
+pub(crate) struct Subscription {
     moving: Animation,
     number: u64,
 }
 
 impl Animation {
     /// Returns the latest frame.
-    #[must_use]
-    pub fn frame(&self) -> Rc<Frame> {
+    pub(crate) fn frame(&self) -> Rc<Frame> {
         Rc::clone(&self.0.frame.borrow())
     }
 
@@ -47,7 +46,7 @@ impl Animation {
     }
 
     /// Passes a frame to all watchers, in the order in which they subscribed.
-    pub fn show(&self, frame: Frame) {
+    pub(crate) fn show(&self, frame: Frame) {
         let frame = Rc::new(frame);
         *self.0.frame.borrow_mut() = Rc::clone(&frame);
         // A watcher may unsubscribe while it handles this frame.
@@ -58,8 +57,7 @@ impl Animation {
     }
 
     /// Calls `watcher` with every new frame until the returned subscription is dropped.
-    #[must_use]
-    pub fn watch(&self, watcher: impl Fn(&Rc<Frame>) + 'static) -> Subscription {
+    pub(crate) fn watch(&self, watcher: impl Fn(&Rc<Frame>) + 'static) -> Subscription {
         let number = self.0.next.replace(self.0.next.get() + 1);
         self.0
             .watchers

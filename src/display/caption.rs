@@ -31,8 +31,8 @@ const NAMED_MAX: usize = 3;
 ///
 /// Returns `None` if no command came after the first `opening` ones and nothing has happened. `giver` names the source of a command, by
 /// its index.
-#[must_use]
-pub fn paused_caption(
+#[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
+pub(crate) fn paused_caption(
     run: &Simulation,
     snapshot: &Snapshot,
     opening: usize,
@@ -97,34 +97,13 @@ pub(crate) fn event_since(run: &Simulation, since: u64) -> Option<String> {
     )
 }
 
-/// Returns the last command and its caption, if it came after the first `opening` ones and nothing has happened since.
-#[must_use]
-pub fn command_caption<'a>(
-    run: &'a Simulation,
-    snapshot: &Snapshot,
-    opening: usize,
-    giver: CommandSource<'_>,
-) -> Option<(&'a Command, String)> {
-    let said = Captioner::exact(run, snapshot).last_command(opening, giver)?;
-    Some((
-        &run.commands().last()?.command,
-        printable(&said).into_owned(),
-    ))
-}
-
 /// Returns the source of the command at an index: [`YOU`], or the scenario or file it came with.
-pub type CommandSource<'a> = &'a dyn Fn(usize) -> &'static str;
+pub(crate) type CommandSource<'a> = &'a dyn Fn(usize) -> &'static str;
 
 /// The source of commands that did not come with a scenario or file.
-pub const YOU: &str = "You";
+pub(crate) const YOU: &str = "You";
 
-/// Returns the mistake of a script that has just stopped time, if one has.
-#[must_use]
-pub fn mistake(run: &Simulation) -> Option<String> {
-    latest_mistake(run).map(|entry| Narrator::of(run).timed(&entry))
-}
-
-/// Returns its entry, with the sentence that is shown in place of the one that is logged.
+/// Returns the entry of a script's error at this instant, with what the tutor has added since it was logged.
 fn latest_mistake(run: &Simulation) -> Option<Entry> {
     let latest = run.journal().latest_first().map(|(_, entry)| entry);
     let mut of_now = latest.take_while(|entry| entry.at == run.now());

@@ -12,9 +12,9 @@ use crate::display::messages::ticks;
 use crate::display::spread::band::CoverageCurve;
 use crate::display::spread::{Curves, LOADS_MAX, Ranking, nice};
 use crate::display::svg::Shape;
-pub use kinds::{Caption, Chart, Counted, caption, counted, csv, drawn, keys, sheet};
+pub(crate) use kinds::{Caption, Chart, csv, drawn, keys, sheet};
 
-mod kinds;
+pub(crate) mod kinds;
 
 pub(crate) mod detection;
 pub(crate) mod overlay;
@@ -49,7 +49,7 @@ pub(crate) fn label_width(text: &str) -> f64 {
 }
 
 /// The style of a chart in a file; the page has the same classes in its own colours.
-pub const STYLE: &str = "\
+pub(crate) const STYLE: &str = "\
     .grid{stroke:#d5dce4}.axis{stroke:#7a8592}.tick-label{font-size:11px;fill:#525c69}\
     .share{fill:none;stroke:#0072b2;stroke-width:2.5}.theory{fill:none;stroke:#b34a00;stroke-width:2;stroke-dash\
     array:7 4}.theory-sd{fill:none;stroke:#b34a00;stroke-dasharray:1 3}\
@@ -62,7 +62,7 @@ pub const STYLE: &str = "\
 
 /// The inner rectangle of a chart over time, and the instants at its sides.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Plot {
+pub(crate) struct Plot {
     /// Its left edge, in pixels.
     pub left: f64,
     /// Its top edge.
@@ -80,7 +80,12 @@ pub struct Plot {
 impl Plot {
     /// Returns the plot of a chart of this size, from `top` down.
     #[must_use]
-    pub fn new((width, height): (f64, f64), top: f64, from: SimTime, until: SimTime) -> Self {
+    pub(crate) fn new(
+        (width, height): (f64, f64),
+        top: f64,
+        from: SimTime,
+        until: SimTime,
+    ) -> Self {
         Self {
             left: LEFT_PX,
             top: top + ABOVE_PX,
@@ -104,8 +109,7 @@ impl Plot {
     }
 
     /// Returns the horizontal position of an instant; instants outside the plot are at its edge.
-    #[must_use]
-    pub fn x(&self, at: SimTime) -> f64 {
+    pub(crate) fn x(&self, at: SimTime) -> f64 {
         let along = at
             .clamp(self.from, self.until.max(self.from))
             .since(self.from)
@@ -114,21 +118,18 @@ impl Plot {
     }
 
     /// Returns the instant at a horizontal position; positions outside the plot give the instant at its edge.
-    #[must_use]
-    pub fn instant(&self, x: f64) -> SimTime {
+    pub(crate) fn instant(&self, x: f64) -> SimTime {
         let along = ((x - self.left) / self.width).clamp(0.0, 1.0) * self.whole();
         SimTime::from_micros(self.from.as_micros() + along.round() as u64)
     }
 
     /// Returns the vertical position of a share, 0 to 1.
-    #[must_use]
-    pub fn y(&self, share: f64) -> f64 {
+    pub(crate) fn y(&self, share: f64) -> f64 {
         self.top + self.height * (1.0 - share.clamp(0.0, 1.0))
     }
 
     /// Returns the line at an instant; `None` if it is outside the plot.
-    #[must_use]
-    pub fn cursor(&self, class: &'static str, at: SimTime) -> Option<Shape> {
+    pub(crate) fn cursor(&self, class: &'static str, at: SimTime) -> Option<Shape> {
         let x = self.x(at);
         (self.from <= at && at <= self.until)
             .then(|| Shape::line(class, (x, self.top), (x, self.bottom())))
@@ -223,8 +224,7 @@ impl Plot {
 }
 
 /// Returns the chart of coverage, with theory and other seeds.
-#[must_use]
-pub fn share(curves: &Curves, plot: &Plot) -> Vec<Shape> {
+pub(crate) fn share(curves: &Curves, plot: &Plot) -> Vec<Shape> {
     let mut shapes = plot.percent_grid(4);
     let points = curves.band.iter().flat_map(|band| &band.points);
     let points = points.map(|(at, shares)| (*at, shares.map(|ppm| f64::from(ppm) / 1e6)));
@@ -287,8 +287,7 @@ pub(crate) fn theory(curves: &Curves, plot: &Plot) -> Option<Shape> {
 
 /// Returns the chart of the coverage in two runs, each line with its name and its latest value at its end. The last argument is the text
 /// size; 1 is the default.
-#[must_use]
-pub fn pair(
+pub(crate) fn pair(
     lines: &[CoverageCurve],
     (width, height): (f64, f64),
     text: f64,
@@ -341,8 +340,7 @@ pub fn pair(
 }
 
 /// Returns the chart of messages by outcome.
-#[must_use]
-pub fn messages(curves: &Curves, plot: &Plot) -> Vec<Shape> {
+pub(crate) fn messages(curves: &Curves, plot: &Plot) -> Vec<Shape> {
     let bars = curves.bars.iter().map(|bar| {
         let parts = [
             ("news", bar.news),
@@ -418,7 +416,7 @@ fn patterned(class: &'static str, at: (f64, f64), size: (f64, f64), shapes: &mut
 
 /// A bar chart with a row per node, and the positions of the rows for the pointer.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Rows {
+pub(crate) struct Rows {
     /// The shapes.
     pub shapes: Vec<Shape>,
     /// The top and the height of each node's row, in the order of the ranking; empty if the chart shows a distribution.
@@ -428,8 +426,7 @@ pub struct Rows {
 }
 
 /// Returns the bar chart of a count per node, from `top` down: a row for each node, or a distribution if there are many.
-#[must_use]
-pub fn ranking(ranking: &Ranking, width: f64, top: f64) -> Rows {
+pub(crate) fn ranking(ranking: &Ranking, width: f64, top: f64) -> Rows {
     let nodes = &ranking.nodes;
     if nodes.len() > LOADS_MAX {
         return distribution(ranking, width, top);

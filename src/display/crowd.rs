@@ -35,7 +35,7 @@ const DARK: Palette = Palette {
 
 /// The nodes of a crowd in a round.
 #[derive(Clone, Copy, Debug)]
-pub struct Crowd<'a> {
+pub(crate) struct Crowd<'a> {
     /// The round in which each node heard; larger numbers if it did not.
     pub rounds: &'a [u8],
     /// The mark of nodes that had crashed.
@@ -50,8 +50,7 @@ pub struct Crowd<'a> {
 
 impl Crowd<'_> {
     /// Returns the colour of a node that heard in that round.
-    #[must_use]
-    pub fn colour(&self, round: u8) -> Colour {
+    pub(crate) fn colour(&self, round: u8) -> Colour {
         let palette = if self.is_dark { &DARK } else { &LIGHT };
         match round {
             round if round == self.dead => palette.dead,
@@ -77,8 +76,7 @@ impl Crowd<'_> {
     }
 
     /// Returns the key to the colours, as CSS backgrounds with their meanings.
-    #[must_use]
-    pub fn key(&self) -> Vec<(String, &'static str)> {
+    pub(crate) fn key(&self) -> Vec<(String, &'static str)> {
         let palette = if self.is_dark { &DARK } else { &LIGHT };
         let css = |[red, green, blue]: Colour| format!("rgb({red} {green} {blue})");
         let heard = format!(
@@ -94,7 +92,7 @@ impl Crowd<'_> {
 }
 
 /// The size of the chart of curves.
-pub const CHART: (f64, f64) = (340.0, 190.0);
+pub(crate) const CHART: (f64, f64) = (340.0, 190.0);
 /// The styles of its lines.
 const LINES: [&str; 3] = ["line-0", "line-1", "line-2"];
 /// The left ends of their keys, below the chart: names beside the curves would overlap.
@@ -102,8 +100,7 @@ const KEYS: [f64; 3] = [44.0, 96.0, 172.0];
 
 /// Returns the share of nodes that had heard after each round, a curve for each room. A room is given by its number of nodes and the number
 /// that had heard after each round.
-#[must_use]
-pub fn curves(rooms: &[(usize, Vec<u32>)], now: usize) -> Vec<Shape> {
+pub(crate) fn curves(rooms: &[(usize, Vec<u32>)], now: usize) -> Vec<Shape> {
     let [left, top, right, bottom] = [44.0, 18.0, 12.0, 34.0];
     let last = rooms.iter().map(|(_, heard)| heard.len()).max();
     // The axis grows ten rounds at a time, because its end would tell how long the rumor lasts.

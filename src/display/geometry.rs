@@ -4,22 +4,17 @@
 
 use crate::base::sort;
 
-pub use self::cards::{Density, GAP, columns};
-#[cfg_attr(
-    not(all(target_arch = "wasm32", feature = "ui")),
-    allow(unused_imports)
-)]
+pub(crate) use self::cards::Density;
 pub(crate) use self::cards::{FULL_CARDS_MAX, WHOLE_TABLES_MAX};
-pub use self::viewport::{Direction, Viewport, ZOOM_MAX};
-pub(crate) use seating::NAMED_FROM;
-pub use seating::{Cluster, DISC, HALO, LevelName, NAME_BELOW, NAMES_BELOW_MAX, RIM, Seating};
+pub(crate) use self::viewport::{Direction, Viewport, ZOOM_MAX};
+pub(crate) use seating::{Cluster, DISC, HALO, NAME_BELOW, NAMES_BELOW_MAX, RIM, Seating};
 
 pub(crate) mod card;
-mod cards;
+pub(crate) mod cards;
 
 pub(crate) mod pane;
 pub(crate) mod rules;
-mod seating;
+pub(crate) mod seating;
 pub(crate) mod table;
 mod viewport;
 
@@ -38,7 +33,7 @@ pub(crate) fn width_of(text: &str) -> f64 {
 
 /// A position in a picture, in CSS pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Spot {
+pub(crate) struct Spot {
     /// The distance from the left edge.
     pub x: f64,
     /// The distance from the top edge.
@@ -48,13 +43,13 @@ pub struct Spot {
 impl Spot {
     /// Returns the position at this distance from the left and from the top.
     #[must_use]
-    pub fn at(x: f64, y: f64) -> Self {
+    pub(crate) fn at(x: f64, y: f64) -> Self {
         Self { x, y }
     }
 
     /// Returns the position at a fraction of the way to another; fractions are limited to 0 to 1.
     #[must_use]
-    pub fn towards(self, there: Self, share: f64) -> Self {
+    pub(crate) fn towards(self, there: Self, share: f64) -> Self {
         let share = share.clamp(0.0, 1.0);
         let between = |here: f64, there: f64| here + (there - here) * share;
         Self::at(between(self.x, there.x), between(self.y, there.y))
@@ -63,7 +58,7 @@ impl Spot {
 
 /// A node's position in a picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Seat {
+pub(crate) struct Seat {
     /// The centre of its disc.
     pub place: Spot,
     /// The outward direction there, in degrees: 0 points right, 90 points down.
@@ -71,11 +66,11 @@ pub struct Seat {
 }
 
 /// A width and a height, in CSS pixels.
-pub type Size = (f64, f64);
+pub(crate) type Size = (f64, f64);
 
 /// A rectangle in a picture, in CSS pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Area {
+pub(crate) struct Area {
     /// The left edge.
     pub left: f64,
     /// The top edge.
@@ -89,7 +84,7 @@ pub struct Area {
 impl Area {
     /// Returns the area of a whole picture.
     #[must_use]
-    pub fn of((width, height): Size) -> Self {
+    pub(crate) fn of((width, height): Size) -> Self {
         let (left, top) = (0.0, 0.0);
         Self {
             left,
@@ -115,7 +110,7 @@ impl Area {
 
     /// Returns it with this much less on each side, but never empty.
     #[must_use]
-    pub fn shrunk(self, x: f64, y: f64) -> Self {
+    pub(crate) fn shrunk(self, x: f64, y: f64) -> Self {
         let (x, y) = (x.min(self.width * 0.4), y.min(self.height * 0.4));
         Self {
             left: self.left + x,
@@ -126,8 +121,7 @@ impl Area {
     }
 
     /// Returns its two parts, split across its longer side; `share` is the size of the first.
-    #[must_use]
-    pub fn split(self, share: f64) -> (Self, Self) {
+    pub(crate) fn split(self, share: f64) -> (Self, Self) {
         let mut one = self;
         let mut other = self;
         if self.width >= self.height {
@@ -143,8 +137,7 @@ impl Area {
     }
 
     /// Returns whether it contains a position.
-    #[must_use]
-    pub fn has(self, place: Spot) -> bool {
+    pub(crate) fn has(self, place: Spot) -> bool {
         (self.left..=self.left + self.width).contains(&place.x)
             && (self.top..=self.top + self.height).contains(&place.y)
     }
@@ -158,8 +151,7 @@ impl Area {
 }
 
 /// Returns the distance between neighbours: only a fifth of the nodes have a nearer one. 0 for fewer than two nodes.
-#[must_use]
-pub fn nearest_gap(seats: &[Seat]) -> f64 {
+pub(crate) fn nearest_gap(seats: &[Seat]) -> f64 {
     let mut places: Vec<Spot> = seats.iter().map(|seat| seat.place).collect();
     sort::sort_by(&mut places, |a, b| a.x.total_cmp(&b.x));
     let mut gaps = vec![f64::MAX; places.len()];
@@ -199,21 +191,18 @@ fn closest(seats: &[Seat]) -> f64 {
 }
 
 /// Returns whether two line segments cross.
-#[must_use]
-pub fn cross((a, b): (Spot, Spot), (c, d): (Spot, Spot)) -> bool {
+pub(crate) fn cross((a, b): (Spot, Spot), (c, d): (Spot, Spot)) -> bool {
     let opposite = |p: f64, q: f64| (p > 0.0 && q < 0.0) || (p < 0.0 && q > 0.0);
     opposite(side(a, b, c), side(a, b, d)) && opposite(side(c, d, a), side(c, d, b))
 }
 
 /// Returns the side of the infinite line through `a` and `b` that a position is on: positive on one, negative on the other.
-#[must_use]
-pub fn side(a: Spot, b: Spot, place: Spot) -> f64 {
+pub(crate) fn side(a: Spot, b: Spot, place: Spot) -> f64 {
     (b.x - a.x) * (place.y - a.y) - (b.y - a.y) * (place.x - a.x)
 }
 
 /// Returns the distance from a position to a line segment.
-#[must_use]
-pub fn away_from_line(place: Spot, (from, to): (Spot, Spot)) -> f64 {
+pub(crate) fn away_from_line(place: Spot, (from, to): (Spot, Spot)) -> f64 {
     let (dx, dy) = (to.x - from.x, to.y - from.y);
     let square = (dx * dx + dy * dy).max(1e-9);
     let share = ((place.x - from.x) * dx + (place.y - from.y) * dy) / square;
@@ -228,14 +217,12 @@ const STRETCH: f64 = 2.2;
 const LOW_RX: f64 = 220.0;
 
 /// Returns the positions of `n` nodes on a ring, as far apart as the size and the margins allow.
-#[must_use]
-pub fn ring(n: usize, size: Size, margins: (f64, f64)) -> Seating {
+pub(crate) fn ring(n: usize, size: Size, margins: (f64, f64)) -> Seating {
     oval(n, size, margins, STRETCH)
 }
 
 /// Returns the same with another largest ratio between the radii.
-#[must_use]
-pub fn oval(
+pub(crate) fn oval(
     n: usize,
     (width, height): Size,
     (margin_x, margin_y): (f64, f64),
@@ -279,15 +266,14 @@ pub fn oval(
 }
 
 /// Formats a length with as many decimals as are visible.
-#[must_use]
-pub fn px(length: f64) -> String {
+pub(crate) fn px(length: f64) -> String {
     let mut text = String::new();
     put_px(&mut text, length);
     text
 }
 
 /// Appends a formatted length to a text. Thousands of messages are drawn as a single path.
-pub fn put_px(text: &mut String, length: f64) {
+pub(crate) fn put_px(text: &mut String, length: f64) {
     let tenths = (length * 10.0).round() as i64;
     if tenths < 0 {
         text.push('-');
@@ -306,7 +292,7 @@ fn put_digits(text: &mut String, number: u64) {
 }
 
 /// Appends a path command with that letter and a position.
-pub fn put_place(path: &mut String, letter: char, (x, y): (f64, f64)) {
+pub(crate) fn put_place(path: &mut String, letter: char, (x, y): (f64, f64)) {
     path.push(letter);
     put_px(path, x);
     path.push(' ');
@@ -322,8 +308,7 @@ pub(crate) fn segment(from: (f64, f64), to: (f64, f64)) -> String {
 }
 
 /// Returns the distance between two positions.
-#[must_use]
-pub fn distance(a: Spot, b: Spot) -> f64 {
+pub(crate) fn distance(a: Spot, b: Spot) -> f64 {
     let (dx, dy) = (b.x - a.x, b.y - a.y);
     (dx * dx + dy * dy).sqrt()
 }
@@ -334,14 +319,13 @@ pub fn distance(a: Spot, b: Spot) -> f64 {
     clippy::disallowed_methods,
     reason = "a picture may differ by a bit between machines"
 )]
-pub fn on_circle(share: f64, radius: f64) -> (f64, f64) {
+pub(crate) fn on_circle(share: f64, radius: f64) -> (f64, f64) {
     let angle = std::f64::consts::TAU * share;
     (radius * angle.sin(), -radius * angle.cos())
 }
 
 /// Returns the part of a line between the two discs around its ends; the whole line if they touch.
-#[must_use]
-pub fn between_discs(from: Spot, to: Spot, radius: f64) -> (Spot, Spot) {
+pub(crate) fn between_discs(from: Spot, to: Spot, radius: f64) -> (Spot, Spot) {
     let length = distance(from, to);
     if length <= 2.0 * radius {
         return (from, to);
@@ -504,75 +488,6 @@ mod tests {
     }
 
     #[test]
-    fn names_below_discs_cover_nothing() {
-        let size = (300.0, 200.0);
-        let row = seating(
-            &[
-                (50.0, 50.0),
-                (90.0, 50.0),
-                (250.0, 50.0),
-                (250.0, 78.0),
-                (299.0, 150.0),
-            ],
-            40.0,
-        );
-        let names = |first: &[usize]| row.names_below(&[60.0; 5], 15.0, size, first);
-        // The second would cover the first, the third the disc below it, the last would be half outside.
-        assert_eq!(names(&[]), [true, false, false, true, false]);
-        assert_eq!(names(&[1]), [false, true, false, true, false]);
-        assert_eq!(
-            seating(&[(50.0, 50.0)], 10.0).names_below(&[60.0], 15.0, size, &[]),
-            [false],
-            "there is no room"
-        );
-    }
-
-    #[test]
-    fn horizontal_names_on_a_ring_cover_nothing() {
-        let size = (300.0, 200.0);
-        // A ring of four: one above, one below, and two side by side between them.
-        let below = |x: f64, y: f64| Seat {
-            place: at(x, y),
-            outward: 90.0,
-        };
-        let seating = Seating {
-            seats: vec![
-                Seat {
-                    place: at(150.0, 40.0),
-                    outward: -90.0,
-                },
-                below(110.0, 100.0),
-                below(180.0, 100.0),
-                below(220.0, 100.0),
-            ],
-            spacing: 14.4 / 0.29,
-            is_ring: true,
-            ..Seating::default()
-        };
-        // Discs of 14.4 pixels: the line above is 24.48 + 6 away, the line below 24.48 + 16.
-        let names = |wide, first: &[usize]| {
-            let places = seating.names_level(&[wide; 4], 15.0, size, first);
-            let places = places
-                .into_iter()
-                .map(|name| name.map(|name| (name.x.round(), name.y.round(), name.is_usual)));
-            places.collect::<Vec<_>>()
-        };
-        let usual = |y| Some((0.0, y, true));
-        let below = usual(40.0);
-        assert_eq!(names(40.0, &[]), [usual(-30.0), below, below, below]);
-        // Moved outward, by a quarter of the available distance.
-        let aside = |x| Some((x, 40.0, false));
-        assert_eq!(names(44.0, &[]), [usual(-30.0), below, below, aside(6.0)]);
-        // Wider ones move to other sides of their discs, but never a line away, where they would seem to be another's.
-        for wide in [70.0, 100.0, 160.0] {
-            let placed = names(wide, &[3]);
-            assert_eq!(placed[3], below, "the first one has its usual place");
-            let is_near = |it: &(f64, f64, bool)| (-30.0..=40.0).contains(&it.1);
-            assert!(placed.iter().flatten().all(is_near), "{placed:?}");
-        }
-    }
-
-    #[test]
     fn the_distance_between_neighbours_ignores_a_few_close_pairs() {
         let row: Vec<(f64, f64)> = (0..10).map(|i| (f64::from(i) * 7.0, 0.0)).collect();
         assert_eq!(nearest_gap(&seating(&row, 0.0).seats), 7.0);
@@ -606,18 +521,6 @@ mod tests {
         assert!(
             side(knife.0, knife.1, at(0.0, 9.0)) > 0.0
                 && side(knife.0, knife.1, at(0.0, 1.0)) < 0.0
-        );
-    }
-
-    #[test]
-    fn the_nearest_node_is_hit_if_it_is_near_enough() {
-        let two = seating(&[(0.0, 0.0), (10.0, 0.0)], 10.0);
-        assert_eq!(
-            [
-                two.nearest(at(6.0, 0.0), 5.0),
-                two.nearest(at(5.0, 9.0), 5.0)
-            ],
-            [Some(1), None]
         );
     }
 

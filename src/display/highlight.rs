@@ -17,13 +17,13 @@ use crate::network::Flight;
 use crate::simulation::Simulation;
 
 /// The number of log entries that are searched for a message.
-pub const SEARCHED_MAX: usize = 20_000;
+pub(crate) const SEARCHED_MAX: usize = 20_000;
 /// The most messages that are highlighted with a link.
-pub const MESSAGES_MAX: usize = 200;
+pub(crate) const MESSAGES_MAX: usize = 200;
 
 /// A thing under the pointer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pointed {
+pub(crate) enum Pointed {
     /// A node.
     Node(NodeId),
     /// A link, in one direction.
@@ -74,7 +74,7 @@ impl FromStr for Pointed {
 
 /// The highlighted things, sorted and without duplicates.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Highlights {
+pub(crate) struct Highlights {
     /// The nodes.
     pub nodes: Vec<NodeId>,
     /// The links, in one direction each.
@@ -90,8 +90,7 @@ pub struct Highlights {
 }
 
 /// Returns the nodes whose names occur in a text.
-#[must_use]
-pub fn named_in(run: &Simulation, text: &str) -> Vec<NodeId> {
+pub(crate) fn named_in(run: &Simulation, text: &str) -> Vec<NodeId> {
     let words = || text.split(|c: char| !c.is_alphanumeric());
     let is_named = |id: &NodeId| {
         let name = run.directory().label(*id);
@@ -102,48 +101,32 @@ pub fn named_in(run: &Simulation, text: &str) -> Vec<NodeId> {
 }
 
 impl Highlights {
-    /// Returns whether nothing is highlighted.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.nodes.is_empty()
-    }
-
     /// Returns whether a node is highlighted.
-    #[must_use]
-    pub fn has_node(&self, node: NodeId) -> bool {
+    pub(crate) fn has_node(&self, node: NodeId) -> bool {
         self.nodes.binary_search(&node).is_ok()
     }
 
     /// Returns the text beside a node.
-    #[must_use]
-    pub fn note(&self, node: NodeId) -> Option<&Rc<str>> {
+    pub(crate) fn note(&self, node: NodeId) -> Option<&Rc<str>> {
         let place = self.notes.binary_search_by_key(&node, |(id, _)| *id).ok()?;
         Some(&self.notes[place].1)
     }
 
     /// Returns whether a link is highlighted, in either direction.
-    #[must_use]
-    pub fn has_link(&self, a: NodeId, b: NodeId) -> bool {
+    pub(crate) fn has_link(&self, a: NodeId, b: NodeId) -> bool {
         [(a, b), (b, a)]
             .iter()
             .any(|way| self.links.binary_search(way).is_ok())
     }
 
     /// Returns whether a message is highlighted.
-    #[must_use]
-    pub fn has_message(&self, number: u64) -> bool {
+    pub(crate) fn has_message(&self, number: u64) -> bool {
         self.messages.binary_search(&number).is_ok()
-    }
-
-    /// Returns whether a cell is highlighted.
-    #[must_use]
-    pub fn has_cell(&self, node: NodeId, origin: NodeId) -> bool {
-        self.cells.binary_search(&(node, origin)).is_ok()
     }
 
     /// Returns everything that belongs to the thing under the pointer; nothing if it is not in the run.
     #[must_use]
-    pub fn of(run: &Simulation, pointed: Pointed) -> Self {
+    pub(crate) fn of(run: &Simulation, pointed: Pointed) -> Self {
         let mut lit = Self::default();
         match pointed {
             Pointed::Node(node) => lit.nodes.push(node),
@@ -172,7 +155,7 @@ impl Highlights {
 
     /// Returns the messages by which a node learned another's favourite, with their nodes, links and cells.
     #[must_use]
-    pub fn of_chain(node: NodeId, origin: NodeId, chain: &[Hop]) -> Self {
+    pub(crate) fn of_chain(node: NodeId, origin: NodeId, chain: &[Hop]) -> Self {
         let mut lit = Self {
             nodes: vec![node, origin],
             cells: vec![(node, origin)],

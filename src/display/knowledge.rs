@@ -7,13 +7,13 @@ use crate::base::sort;
 use crate::message::{Liveness, NodeId};
 use crate::protocol::MemberView;
 use crate::simulation::{NodeEntry, Simulation, Status};
-pub use picture::sheet;
+pub(crate) use picture::sheet;
 
 mod picture;
 
 /// A node's knowledge of another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cell {
+pub(crate) enum Cell {
     /// Its own favourite, in this version.
     Own(u64),
     /// The newest version.
@@ -34,7 +34,7 @@ pub enum Cell {
 
 /// The topic of a matrix.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Topic {
+pub(crate) enum Topic {
     /// Versions of favourites.
     #[default]
     Favourites,
@@ -46,8 +46,7 @@ pub enum Topic {
 
 impl Cell {
     /// Returns its text in a table.
-    #[must_use]
-    pub fn text(self) -> String {
+    pub(crate) fn text(self) -> String {
         match self {
             Self::Own(version) | Self::Newest(version) | Self::Behind(version, _) => {
                 version.to_string()
@@ -74,8 +73,7 @@ impl Cell {
     }
 
     /// Returns its CSS class.
-    #[must_use]
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Own(_) => "own",
             Self::Newest(_) => "newest",
@@ -92,15 +90,14 @@ impl Cell {
     }
 
     /// Returns whether it is the newest version.
-    #[must_use]
-    pub fn is_newest(self) -> bool {
+    pub(crate) fn is_newest(self) -> bool {
         matches!(self, Self::Own(_) | Self::Newest(_))
     }
 }
 
 /// The order of the rows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum RowOrder {
+pub(crate) enum RowOrder {
     /// By creation.
     #[default]
     Created,
@@ -110,7 +107,7 @@ pub enum RowOrder {
 
 /// A row: the knowledge of one node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MatrixRow {
+pub(crate) struct MatrixRow {
     /// The node.
     pub id: NodeId,
     /// Its name.
@@ -166,8 +163,7 @@ fn name(code: u8) -> &'static str {
 
 impl MatrixRow {
     /// Returns the cell in a column, whose newest version is given.
-    #[must_use]
-    pub fn cell(&self, at: usize, newest: u64) -> Cell {
+    pub(crate) fn cell(&self, at: usize, newest: u64) -> Cell {
         let version = |at: usize| {
             let place = self
                 .versions
@@ -229,14 +225,14 @@ impl MatrixRow {
     }
 
     /// Returns the CSS classes of all cells, in the order of the columns.
-    pub fn names(&self) -> impl Iterator<Item = &'static str> {
+    pub(crate) fn names(&self) -> impl Iterator<Item = &'static str> {
         self.codes.iter().map(|code| name(*code))
     }
 }
 
 /// A column: one origin.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Column {
+pub(crate) struct Column {
     /// The node.
     pub id: NodeId,
     /// Its name.
@@ -251,7 +247,7 @@ pub struct Column {
 
 /// A knowledge matrix.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Matrix {
+pub(crate) struct Matrix {
     /// Its topic.
     pub topic: Topic,
     /// Nodes watch each other, so that opinions are available.
@@ -280,15 +276,13 @@ impl Matrix {
     }
 
     /// Returns a cell.
-    #[must_use]
-    pub fn cell(&self, row: usize, column: usize) -> Option<Cell> {
+    pub(crate) fn cell(&self, row: usize, column: usize) -> Option<Cell> {
         let newest = self.columns.get(column)?.version;
         Some(self.rows.get(row)?.cell(column, newest))
     }
 
     /// Returns a cell in words: `tod about ada: knows version 1, the newest`.
-    #[must_use]
-    pub fn said(&self, row: usize, column: usize) -> Option<String> {
+    pub(crate) fn said(&self, row: usize, column: usize) -> Option<String> {
         let cell = self.cell(row, column)?;
         Some(self.topic.said(
             &self.rows.get(row)?.name,
@@ -300,8 +294,7 @@ impl Matrix {
 
 impl Topic {
     /// Returns a cell of this topic in words.
-    #[must_use]
-    pub fn said(self, node: &str, origin: &str, cell: Cell) -> String {
+    pub(crate) fn said(self, node: &str, origin: &str, cell: Cell) -> String {
         match (self, cell) {
             (Self::Alive, Cell::Nothing) => format!("{node} about {origin}: has no opinion"),
             (Self::Views, Cell::Nothing) => {
@@ -313,8 +306,7 @@ impl Topic {
 }
 
 /// Returns a cell in words; an empty one is taken to be about a favourite.
-#[must_use]
-pub fn said(node: &str, origin: &str, cell: Cell) -> String {
+pub(crate) fn said(node: &str, origin: &str, cell: Cell) -> String {
     let what = match cell {
         Cell::Own(version) => return format!("{node}'s own favourite, version {version}"),
         Cell::Newest(version) => format!("knows version {version}, the newest"),
@@ -432,8 +424,7 @@ fn opinions(run: &Simulation) -> Matrix {
 
 /// Builds the matrix, in time proportional to the number of known books. Without opinions or views in the protocol, the topic is
 /// favourites.
-#[must_use]
-pub fn matrix(run: &Simulation, order: RowOrder, topic: Topic) -> Matrix {
+pub(crate) fn matrix(run: &Simulation, order: RowOrder, topic: Topic) -> Matrix {
     let about = run.choice().about_membership();
     let keeps_watch = about.keeps_watch;
     let has_views = about.writes_to_strangers;
@@ -532,7 +523,7 @@ pub fn matrix(run: &Simulation, order: RowOrder, topic: Topic) -> Matrix {
 }
 
 /// The most nodes in a matrix that is saved as a picture.
-pub const SHEET_MAX: usize = 500;
+pub(crate) const SHEET_MAX: usize = 500;
 
 #[cfg(test)]
 mod tests {

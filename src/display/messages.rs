@@ -16,16 +16,16 @@ use crate::simulation::{Simulation, Status};
 
 use self::reading::{LatestRumors, StatusChange};
 
-pub use self::arrangement::{Arrangement, INVOLVED_MAX, LANES_MAX, LaneOrder, LaneSeat};
+pub(crate) use self::arrangement::{Arrangement, LANES_MAX, LaneOrder, LaneSeat};
 pub(crate) use self::colours::RumorColours;
-pub use self::drawing::{Plan, Tint, sheet};
-pub use self::events::{Event, EventStep, TOLD_MAX, event, is_of, step};
-pub use self::reading::LaneLog;
-pub use self::window::{Range, SPANS, Zoom, ticks, window, zoomed};
-pub use lines::followed;
+pub(crate) use self::drawing::{Plan, sheet};
+pub(crate) use self::events::{Event, EventStep, TOLD_MAX, event, is_of, step};
+pub(crate) use self::reading::LaneLog;
+pub(crate) use self::window::{Range, SPANS, Zoom, ticks, window, zoomed};
+pub(crate) use lines::followed;
 use lines::{claims, distance_covered, ended, in_flight};
 
-mod arrangement;
+pub(crate) mod arrangement;
 mod colours;
 pub(crate) mod drawing;
 mod events;
@@ -38,15 +38,15 @@ mod window;
 
 /// The most lines of messages that brought news or were not delivered, and of those in flight; if there are more, only every n-th is
 /// drawn.
-pub const LINES_MAX: usize = 1_000;
+pub(crate) const LINES_MAX: usize = 1_000;
 /// The most lines of repeats; if there are more, only every n-th is drawn.
-pub const REPEATS_MAX: usize = 800;
+pub(crate) const REPEATS_MAX: usize = 800;
 /// The most rumors to choose from.
-pub const RUMORS_MAX: usize = 30;
+pub(crate) const RUMORS_MAX: usize = 30;
 
 /// The outcome of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum MessageOutcome {
+pub(crate) enum MessageOutcome {
     /// It was a repeat.
     Repeat,
     /// It was a request for peers, or an answer.
@@ -61,7 +61,7 @@ pub enum MessageOutcome {
 
 impl MessageOutcome {
     /// All outcomes, in drawing order.
-    pub const ALL: [Self; 5] = [
+    pub(crate) const ALL: [Self; 5] = [
         Self::Repeat,
         Self::Other,
         Self::News,
@@ -70,8 +70,7 @@ impl MessageOutcome {
     ];
 
     /// Returns its name in CSS.
-    #[must_use]
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Repeat => "repeat",
             Self::Other => "other",
@@ -84,7 +83,7 @@ impl MessageOutcome {
 
 /// A message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct MessageLine {
+pub(crate) struct MessageLine {
     /// Its number.
     pub number: u64,
     /// The lane it left; `None` if a person delivered it.
@@ -111,7 +110,7 @@ pub struct MessageLine {
 
 /// A time during which a node was inactive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Idle {
+pub(crate) struct Idle {
     /// Its start.
     pub from: SimTime,
     /// Its end.
@@ -124,7 +123,7 @@ pub struct Idle {
 
 /// A lane, of one node or of several.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Lane {
+pub(crate) struct Lane {
     /// The node; `None` if several share the lane.
     pub id: Option<NodeId>,
     /// Its name.
@@ -141,7 +140,7 @@ pub struct Lane {
 
 /// The diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Lanes {
+pub(crate) struct Lanes {
     /// Its start.
     pub from: SimTime,
     /// Its end.
@@ -174,7 +173,7 @@ pub struct Lanes {
 
 /// The user's settings for the diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Aspect {
+pub(crate) struct Aspect {
     /// The arrangement of the lanes.
     pub arrangement: Arrangement,
     /// The number of the selected event.
@@ -186,7 +185,7 @@ pub struct Aspect {
 }
 
 /// The inputs of the diagram.
-pub struct LaneOptions<'a> {
+pub(crate) struct LaneOptions<'a> {
     /// The range of time.
     pub window: Range,
     /// The arrangement of the lanes.
@@ -205,24 +204,21 @@ pub struct LaneOptions<'a> {
 
 impl Lanes {
     /// Returns the horizontal position of an instant, in thousandths of the width.
-    #[must_use]
-    pub fn x(&self, at: SimTime) -> f64 {
+    pub(crate) fn x(&self, at: SimTime) -> f64 {
         let whole = self.until.since(self.from).as_micros().max(1) as f64;
         let from = at.as_micros() as f64 - self.from.as_micros() as f64;
         from * 1_000.0 / whole
     }
 
     /// Returns the instant at a horizontal position, in thousandths of the width.
-    #[must_use]
-    pub fn at(&self, x: f64) -> SimTime {
+    pub(crate) fn at(&self, x: f64) -> SimTime {
         let whole = self.until.since(self.from).as_micros() as f64;
         let micros = self.from.as_micros() as f64 + x.clamp(0.0, 1_000.0) * whole / 1_000.0;
         SimTime::from_micros(micros.round() as u64)
     }
 
     /// Returns the two ends of a message's line: horizontal position, and lane from 0.
-    #[must_use]
-    pub fn ends(&self, line: &MessageLine) -> ((f64, f64), (f64, f64)) {
+    pub(crate) fn ends(&self, line: &MessageLine) -> ((f64, f64), (f64, f64)) {
         let to = line.to as f64;
         // A handwritten message comes from above.
         let from = line.from.map_or(to - 0.5, |from| from as f64);
@@ -232,8 +228,7 @@ impl Lanes {
     }
 
     /// Returns the line nearest to a position, if it is closer than `within`. `scale` converts thousandths and lanes to the same unit.
-    #[must_use]
-    pub fn nearest(
+    pub(crate) fn nearest(
         &self,
         place: (f64, f64),
         scale: (f64, f64),
@@ -250,8 +245,7 @@ impl Lanes {
     }
 
     /// Returns what is not drawn, in sentences; empty if everything is.
-    #[must_use]
-    pub fn left_out(&self) -> String {
+    pub(crate) fn left_out(&self) -> String {
         let mut said = Vec::new();
         if let Some(at) = self.untold_until {
             said.push(format!(
@@ -285,8 +279,7 @@ impl Lanes {
     }
 
     /// Returns the index of a node's lane, its own or the shared one.
-    #[must_use]
-    pub fn lane_of(&self, id: NodeId) -> Option<usize> {
+    pub(crate) fn lane_of(&self, id: NodeId) -> Option<usize> {
         let lane_index = self.lanes.iter().position(|lane| lane.id == Some(id));
         lane_index.or_else(|| self.lanes.iter().position(|lane| lane.id.is_none()))
     }
@@ -294,8 +287,12 @@ impl Lanes {
 
 /// Returns the diagram of a run at the current instant, with its future from `live`, the same run at its live edge; `log` is what was
 /// read from the log of `live`.
-#[must_use]
-pub fn lanes(run: &Simulation, live: &Simulation, log: &LaneLog, look: &LaneOptions<'_>) -> Lanes {
+pub(crate) fn lanes(
+    run: &Simulation,
+    live: &Simulation,
+    log: &LaneLog,
+    look: &LaneOptions<'_>,
+) -> Lanes {
     let (from, until) = look.window;
     let now = run.now();
     let found = LaneUse::of(run, log, look);

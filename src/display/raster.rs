@@ -7,11 +7,10 @@ use crate::display::geometry::Size;
 use crate::protocol::PacketMark;
 
 /// Red, green and blue.
-pub type Colour = [u8; 3];
+pub(crate) type Colour = [u8; 3];
 
 /// Parses a colour written as `#rrggbb`, as in the style sheet; `None` for other forms.
-#[must_use]
-pub fn colour(text: &str) -> Option<Colour> {
+pub(crate) fn colour(text: &str) -> Option<Colour> {
     let digits = text.trim().strip_prefix('#').filter(|it| it.len() == 6)?;
     let [_, red, green, blue] = u32::from_str_radix(digits, 16).ok()?.to_be_bytes();
     Some([red, green, blue])
@@ -19,7 +18,7 @@ pub fn colour(text: &str) -> Option<Colour> {
 
 /// The appearance of a mark; lengths are in CSS pixels.
 #[derive(Clone, Copy, Debug)]
-pub struct MarkStyle {
+pub(crate) struct MarkStyle {
     /// Its shape.
     pub mark: PacketMark,
     /// The distance from its centre to its outline.
@@ -34,7 +33,7 @@ pub struct MarkStyle {
 
 /// An image of marks: four bytes per pixel, the last of them the opacity.
 #[derive(Debug)]
-pub struct Raster {
+pub(crate) struct Raster {
     width: usize,
     height: usize,
     /// The number of image pixels per CSS pixel.
@@ -47,7 +46,7 @@ pub struct Raster {
 impl Raster {
     /// Creates an empty image for a canvas of this size in CSS pixels, at this scale.
     #[must_use]
-    pub fn new(size: Size, scale: f64) -> Self {
+    pub(crate) fn new(size: Size, scale: f64) -> Self {
         let [width, height] = [size.0, size.1].map(|length| (length * scale) as usize);
         Self {
             width,
@@ -59,13 +58,13 @@ impl Raster {
     }
 
     /// Clears the image.
-    pub fn wipe(&mut self) {
+    pub(crate) fn wipe(&mut self) {
         let Range { start, end } = std::mem::take(&mut self.inked);
         self.pixels[start * self.width * 4..end * self.width * 4].fill(0);
     }
 
     /// Draws a mark centred on a position; parts beyond the edge are left out.
-    pub fn print(&mut self, (x, y): (f64, f64), look: &MarkStyle) {
+    pub(crate) fn print(&mut self, (x, y): (f64, f64), look: &MarkStyle) {
         let scale = self.scale as f32;
         let (x, y) = (x as f32 * scale, y as f32 * scale);
         let size = look.size as f32 * scale;
@@ -118,8 +117,7 @@ impl Raster {
     }
 
     /// Returns the image, the number of pixels per row, and the rows that are not empty.
-    #[must_use]
-    pub fn image(&self) -> (&[u8], usize, Range<usize>) {
+    pub(crate) fn image(&self) -> (&[u8], usize, Range<usize>) {
         (&self.pixels, self.width, self.inked.clone())
     }
 }

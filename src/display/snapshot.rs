@@ -11,33 +11,25 @@ use crate::invariants::Invariant;
 use crate::message::{HOME, NodeId, WireMessage};
 use crate::protocol::ProtocolConfig;
 
-pub use self::faults::Fault;
+pub(crate) use self::faults::Fault;
 pub(crate) use self::faults::TOLD_MAX as FAULTS_TOLD_MAX;
-pub(crate) use self::flight::flight_row;
-pub use self::flight::{FLIGHT_ROWS_MAX, FlightDetail, FlightRow, flights, progress};
-pub use self::frame::{Dot, Frame, frame};
-pub use self::links::{LinkMark, WayMark};
-pub use self::log::{LogFilter, caption, log, story};
-pub use self::nemesis::{FaultBadge, HealthView, ScheduleView};
-pub use self::preview::{Change, Preview, happened, preview};
-pub use self::traffic::{
-    ACCOUNTS_MAX, Account, Amount, LINKS_LISTED_MAX, LinkTraffic, NODES_LISTED_MAX, NodeTraffic,
-    SPANS_LISTED_MAX, TrafficView, bytes, traffic,
-};
-#[cfg_attr(
-    not(all(target_arch = "wasm32", feature = "ui")),
-    allow(unused_imports)
-)]
+pub(crate) use self::flight::{FlightDetail, FlightRow, flights, progress};
+pub(crate) use self::frame::{Dot, Frame, frame};
+pub(crate) use self::links::LinkMark;
+pub(crate) use self::log::{LogFilter, caption, story};
+pub(crate) use self::nemesis::{HealthView, ScheduleView};
+pub(crate) use self::preview::{Change, Preview, happened};
+pub(crate) use self::traffic::{Amount, TrafficView, bytes, traffic};
 pub(crate) use self::{
     cuts::CutLinks,
     frame::frame_following,
-    log::{brief_log, telling_entry},
+    log::{log, telling_entry},
     nemesis::ManualFaults,
 };
-pub use crate::analysis::narration::{LogRow, Tone};
-pub use crate::base::time::seconds;
-pub use crate::invariants::InvariantResult;
-pub use crate::simulation::{Islands, Status, Summary};
+pub(crate) use crate::analysis::narration::LogRow;
+pub(crate) use crate::base::time::seconds;
+pub(crate) use crate::invariants::InvariantResult;
+pub(crate) use crate::simulation::{Islands, Status, Summary};
 
 mod capture;
 pub(crate) mod cards;
@@ -50,22 +42,22 @@ mod log;
 mod nemesis;
 mod preview;
 pub(crate) mod titles;
-mod traffic;
+pub(crate) mod traffic;
 
-pub use capture::Snapshotter;
+pub(crate) use capture::Snapshotter;
 
 /// The number of recent events in the view of a node.
-pub const LAST: usize = 3;
+pub(crate) const LAST: usize = 3;
 /// The most nodes whose rings have a segment for each origin.
-pub const COLOURS_MAX: usize = 8;
+pub(crate) const COLOURS_MAX: usize = 8;
 /// The most books in completions.
 const BOOKS_OFFERED_MAX: usize = 100;
 /// The most commands in a snapshot.
-pub const COMMANDS_MAX: usize = 50;
+pub(crate) const COMMANDS_MAX: usize = 50;
 
 /// A node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NodeView {
+pub(crate) struct NodeView {
     /// The node.
     pub id: NodeId,
     /// Its name.
@@ -123,14 +115,12 @@ const TTL_OFFERED: u8 = 4;
 
 impl NodeView {
     /// Returns the number of its peers, listed or not.
-    #[must_use]
-    pub fn peer_count(&self) -> usize {
+    pub(crate) fn peer_count(&self) -> usize {
         self.peers.len() + self.more_peers
     }
 
     /// Returns the message that tells of its current favourite.
-    #[must_use]
-    pub fn message(&self) -> WireMessage {
+    pub(crate) fn message(&self) -> WireMessage {
         WireMessage {
             uuid: format!("about-{}-v{}", self.name, self.version),
             address: HOME.to_owned(),
@@ -144,7 +134,7 @@ impl NodeView {
 
 /// A node's knowledge of an origin.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Knowledge {
+pub(crate) enum Knowledge {
     /// Nothing.
     Nothing,
     /// An older favourite.
@@ -155,7 +145,7 @@ pub enum Knowledge {
 
 /// A peer of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PeerView {
+pub(crate) struct PeerView {
     /// The node.
     pub id: NodeId,
     /// Its name.
@@ -166,7 +156,7 @@ pub struct PeerView {
 
 /// A row of a table of books.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BookRow {
+pub(crate) struct BookRow {
     /// The node whose favourite it is.
     pub origin: NodeId,
     /// Its name.
@@ -193,7 +183,7 @@ pub struct BookRow {
 
 /// The state of a run at one instant.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Snapshot {
+pub(crate) struct Snapshot {
     /// The instant.
     pub now: SimTime,
     /// The number of rounds that have passed.
@@ -241,14 +231,12 @@ impl Snapshot {
     }
 
     /// Returns a node by its id.
-    #[must_use]
-    pub fn node(&self, id: NodeId) -> Option<&Rc<NodeView>> {
+    pub(crate) fn node(&self, id: NodeId) -> Option<&Rc<NodeView>> {
         self.nodes.iter().find(|node| node.id == id)
     }
 
     /// Returns the words that commands about this room may contain.
-    #[must_use]
-    pub fn vocabulary(&self) -> Vocabulary {
+    pub(crate) fn vocabulary(&self) -> Vocabulary {
         let mut books: Vec<String> = Vec::new();
         let nodes = self.nodes.iter();
         for title in nodes

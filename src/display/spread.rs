@@ -16,21 +16,21 @@ use crate::display::spread::band::{Band, ResilienceCurve};
 use crate::message::NodeId;
 use crate::metrics::Point;
 use crate::simulation::Simulation;
-pub use inputs::ChartInputs;
-pub use ranking::{Bin, NodeCount, Ranking};
+pub(crate) use inputs::ChartInputs;
+pub(crate) use ranking::Ranking;
 
 pub(crate) mod band;
 mod inputs;
-mod ranking;
+pub(crate) mod ranking;
 
 /// The most bars in a chart.
-pub const BARS_MAX: u64 = 40;
+pub(crate) const BARS_MAX: u64 = 40;
 /// The most nodes with a bar each; if there are more, the chart shows a distribution.
-pub const LOADS_MAX: usize = 60;
+pub(crate) const LOADS_MAX: usize = 60;
 
 /// A period of time, and the messages that were delivered or lost in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Bar {
+pub(crate) struct Bar {
     /// Its start.
     pub from: SimTime,
     /// Its end.
@@ -43,17 +43,9 @@ pub struct Bar {
     pub lost: u64,
 }
 
-impl Bar {
-    /// Returns the number of messages in it.
-    #[must_use]
-    pub fn all(&self) -> u64 {
-        self.news + self.repeats + self.lost
-    }
-}
-
 /// The cost of the news that began in one period of time.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Cost {
+pub(crate) struct Cost {
     /// The start of the period.
     pub at: SimTime,
     /// The relative message redundancy (RMR): extra messages per node reached.
@@ -64,7 +56,7 @@ pub struct Cost {
 
 /// False alarms: nodes that were up and were suspected or declared dead.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FalseAlarms {
+pub(crate) struct FalseAlarms {
     /// The name of the node with the most false alarms.
     pub worst: Rc<str>,
     /// The periods, each with its false alarms by that node and by all others.
@@ -73,8 +65,7 @@ pub struct FalseAlarms {
 
 impl FalseAlarms {
     /// Counts false alarms by period; `None` if there were none.
-    #[must_use]
-    pub fn new(
+    pub(crate) fn new(
         all: &[(SimTime, NodeId)],
         (from, until): (SimTime, SimTime),
         run: &Simulation,
@@ -96,8 +87,7 @@ impl FalseAlarms {
 }
 
 /// Returns the cost of news, by the period in which it began.
-#[must_use]
-pub fn costs(rumors: &Rumors, per: Span) -> Vec<Cost> {
+pub(crate) fn costs(rumors: &Rumors, per: Span) -> Vec<Cost> {
     let per = per.as_micros().max(1);
     let period = |cost: &RumorCost| cost.since.as_micros() / per;
     let costs = rumors.with_news().map(|(_, heading)| heading.cost);
@@ -116,7 +106,7 @@ pub fn costs(rumors: &Rumors, per: Span) -> Vec<Cost> {
 
 /// The data of all charts.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Curves {
+pub(crate) struct Curves {
     /// The rumor; `None` for all news.
     pub rumor: Option<u64>,
     /// The rumor's description.
@@ -162,7 +152,7 @@ pub struct Curves {
 
 /// The values of all charts at one instant.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Readout {
+pub(crate) struct Readout {
     /// The coverage, in parts per million; `None` if the run has not reached it.
     pub share: Option<u32>,
     /// The prediction of theory, 0 to 1.
@@ -177,8 +167,7 @@ pub struct Readout {
 
 impl Curves {
     /// Returns the values of all charts at an instant.
-    #[must_use]
-    pub fn at(&self, instant: SimTime) -> Readout {
+    pub(crate) fn at(&self, instant: SimTime) -> Readout {
         let share =
             (instant <= self.now).then(|| step_at(&self.share, instant).unwrap_or_default());
         let prediction = self.prediction.as_deref();
@@ -206,8 +195,7 @@ impl Curves {
     }
 
     /// Returns these values as a sentence.
-    #[must_use]
-    pub fn reading(&self, instant: SimTime) -> String {
+    pub(crate) fn reading(&self, instant: SimTime) -> String {
         let reading = self.at(instant);
         let share = |ppm: u32| percent(f64::from(ppm) / 1e6);
         let said = match reading.share {
@@ -253,8 +241,7 @@ impl Curves {
     }
 
     /// Returns what the coverage is a share of, to end a sentence.
-    #[must_use]
-    pub fn held(&self) -> &'static str {
+    pub(crate) fn held(&self) -> &'static str {
         if self.rumor.is_some() {
             "of running nodes have heard it"
         } else {
@@ -263,8 +250,7 @@ impl Curves {
     }
 
     /// Returns the result in sentences, for screen readers.
-    #[must_use]
-    pub fn in_words(&self) -> String {
+    pub(crate) fn in_words(&self) -> String {
         let Some(&(last_at, last)) = self.share.last() else {
             return "Nothing has happened yet.".to_owned();
         };
@@ -285,8 +271,7 @@ impl Curves {
     }
 
     /// Returns the coverage as comma-separated values, with a header line.
-    #[must_use]
-    pub fn share_csv(&self) -> String {
+    pub(crate) fn share_csv(&self) -> String {
         let heading = [
             "time_us", "share", "theory", "serf", "seeds_5", "seeds_50", "seeds_95",
         ];
@@ -328,8 +313,7 @@ impl Curves {
     }
 
     /// Returns the messages by outcome as comma-separated values, with a header line.
-    #[must_use]
-    pub fn messages_csv(&self) -> String {
+    pub(crate) fn messages_csv(&self) -> String {
         let rows = self.bars.iter().map(|bar| {
             let from = bar.from.as_micros();
             let until = bar.until.as_micros();
@@ -358,8 +342,7 @@ fn line_at(points: &[(SimTime, f64)], instant: SimTime) -> Option<f64> {
 }
 
 /// Returns the smallest of 1, 2, 5, 10, 20, … that is at least this large.
-#[must_use]
-pub fn nice(least: u64) -> u64 {
+pub(crate) fn nice(least: u64) -> u64 {
     let mut unit = 1;
     loop {
         for factor in [1, 2, 5] {
@@ -373,8 +356,7 @@ pub fn nice(least: u64) -> u64 {
 
 /// Returns the period of a bar between two instants, with its name: one or several rounds if there are enough, otherwise a round number
 /// of milliseconds or seconds.
-#[must_use]
-pub fn stretch(from: SimTime, until: SimTime, round: Span) -> (Span, String) {
+pub(crate) fn stretch(from: SimTime, until: SimTime, round: Span) -> (Span, String) {
     let whole = until.since(from).as_micros();
     let round = round.as_micros().max(1);
     // At the very beginning the length is unknown; rounds are the likely choice.
@@ -392,8 +374,7 @@ pub fn stretch(from: SimTime, until: SimTime, round: Span) -> (Span, String) {
 }
 
 /// Divides the time from `from` to `until` into periods of length `per` that begin at its multiples, and counts the messages of each.
-#[must_use]
-pub fn bars(points: &[Point], (from, until): (SimTime, SimTime), per: Span) -> Vec<Bar> {
+pub(crate) fn bars(points: &[Point], (from, until): (SimTime, SimTime), per: Span) -> Vec<Bar> {
     // The latest point before an instant has the totals up to it.
     let by = |at: SimTime| {
         let after = points.partition_point(|point| point.at <= at);

@@ -6,11 +6,11 @@
 use crate::display::geometry::px;
 
 /// The largest width of a bitmap, in pixels; wider sheets are scaled down.
-pub const PIXELS_MAX: f64 = 8_192.0;
+pub(crate) const PIXELS_MAX: f64 = 8_192.0;
 
 /// A shape, in pixels from the top left corner of its sheet; `class` decides its style.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Shape {
+pub(crate) enum Shape {
     /// A straight line.
     Line {
         /// Its style.
@@ -84,7 +84,7 @@ impl Shape {
 
 /// A picture as a file.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Svg {
+pub(crate) struct Svg {
     /// Its width and height, in pixels.
     pub size: (f64, f64),
     /// Its title.
@@ -105,8 +105,7 @@ const PAPER: &str = "\
 
 impl Svg {
     /// Returns the SVG file.
-    #[must_use]
-    pub fn svg(&self) -> String {
+    pub(crate) fn svg(&self) -> String {
         let (width, height) = (px(self.size.0), px(self.size.1));
         let mut svg = format!(
             "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" \
@@ -175,8 +174,7 @@ impl Svg {
     }
 
     /// Returns the size of its bitmap: two pixels per unit, within the limit.
-    #[must_use]
-    pub fn pixels(&self) -> (f64, f64) {
+    pub(crate) fn pixels(&self) -> (f64, f64) {
         let (width, height) = self.size;
         let scale = (PIXELS_MAX / width.max(height).max(1.0)).min(2.0);
         ((width * scale).round(), (height * scale).round())
@@ -184,8 +182,7 @@ impl Svg {
 }
 
 /// Escapes a text for XML, and replaces characters that XML does not allow.
-#[must_use]
-pub fn escaped(text: &str) -> String {
+pub(crate) fn escaped(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {
         match c {

@@ -25,7 +25,7 @@ const ROOM: &str = include_str!("crowd/room.txt");
 
 /// A room of the experiment.
 #[derive(Debug)]
-pub struct Size {
+pub(crate) struct Size {
     /// The number of nodes.
     pub nodes: u32,
     /// Two halves of them, as ports. Above 65,535 nodes, two share a port, beginning with the last ports.
@@ -35,7 +35,7 @@ pub struct Size {
 }
 
 /// The rooms.
-pub const SIZES: [Size; 3] = [
+pub(crate) const SIZES: [Size; 3] = [
     Size {
         nodes: 10,
         halves: "8001..8005 | 8006..8010",
@@ -55,7 +55,7 @@ pub const SIZES: [Size; 3] = [
 
 /// What happens in the rooms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CrowdConditions {
+pub(crate) struct CrowdConditions {
     /// The seed of all random draws.
     pub seed: u64,
     /// The number of others that each node tells.
@@ -83,8 +83,7 @@ impl Default for CrowdConditions {
 
 impl CrowdConditions {
     /// Returns the room as commands, one a line. A message takes a second, so that each second is a round.
-    #[must_use]
-    pub fn commands(&self, size: &Size) -> String {
+    pub(crate) fn commands(&self, size: &Size) -> String {
         let Self {
             seed,
             fanout,
@@ -107,8 +106,7 @@ impl CrowdConditions {
     }
 
     /// Returns the room as a file that opens in the page.
-    #[must_use]
-    pub fn scenario(&self, size: &Size) -> String {
+    pub(crate) fn scenario(&self, size: &Size) -> String {
         let commands = self.commands(size);
         format!(
             "# A rumor among {}\n#\n# Press Play: each second, everyone who has just heard tells {} others.\n\n{commands}",
@@ -119,7 +117,7 @@ impl CrowdConditions {
 
 /// The experiment: a job with a piece for each room.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Crowds {
+pub(crate) struct Crowds {
     /// What happens in the rooms.
     pub given: CrowdConditions,
     /// The results so far, in the order of [`SIZES`].
@@ -129,7 +127,7 @@ pub struct Crowds {
 
 /// The spread of the rumor in a room. The nodes are in order of their ports.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CrowdSpread {
+pub(crate) struct CrowdSpread {
     /// The round in which each node heard, [`NEVER`] or [`DEAD`].
     pub rounds: Vec<u8>,
     /// The node from which each one heard; for the others, and for the first, the node itself.
@@ -147,14 +145,14 @@ pub struct CrowdSpread {
 }
 
 /// In place of a round: the node never heard.
-pub const NEVER: u8 = u8::MAX;
+pub(crate) const NEVER: u8 = u8::MAX;
 /// In place of a round: the node had crashed.
-pub const DEAD: u8 = NEVER - 1;
+pub(crate) const DEAD: u8 = NEVER - 1;
 
 impl CrowdSpread {
     /// Returns a room in which nobody has heard yet.
     #[must_use]
-    pub fn before(size: &Size) -> Self {
+    pub(crate) fn before(size: &Size) -> Self {
         Self {
             rounds: vec![NEVER; size.nodes as usize],
             from: (0..size.nodes).collect(),
@@ -214,8 +212,7 @@ impl CrowdSpread {
     }
 
     /// Returns the number of nodes that had heard after each round, the last round included in which somebody did.
-    #[must_use]
-    pub fn heard(&self) -> Vec<u32> {
+    pub(crate) fn heard(&self) -> Vec<u32> {
         let mut heard = vec![0];
         for round in self.rounds.iter().map(|round| usize::from(*round)) {
             if round < usize::from(DEAD) {
@@ -232,21 +229,18 @@ impl CrowdSpread {
     }
 
     /// Returns the name and port of a node.
-    #[must_use]
-    pub fn person(&self, at: usize) -> &str {
+    pub(crate) fn person(&self, at: usize) -> &str {
         self.people.get(at).map_or("", String::as_str)
     }
 
     /// Returns the way of the rumor to a node, beginning with the node itself.
-    #[must_use]
-    pub fn way(&self, at: usize) -> Vec<usize> {
+    pub(crate) fn way(&self, at: usize) -> Vec<usize> {
         let next = |at: &usize| Some(self.from[*at] as usize).filter(|from| from != at);
         std::iter::successors(Some(at), next).collect()
     }
 
     /// Returns the nodes that first heard from a node.
-    #[must_use]
-    pub fn told_by(&self, at: usize) -> Vec<usize> {
+    pub(crate) fn told_by(&self, at: usize) -> Vec<usize> {
         let all = self.from.iter().enumerate();
         let told = all.filter(|(to, from)| **from as usize == at && *to != at);
         told.map(|(to, _)| to).collect()

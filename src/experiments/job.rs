@@ -12,7 +12,7 @@ use serde::de::DeserializeOwned;
 use crate::base::time_slice::in_slices;
 
 /// A job that splits into pieces, each a function of the job and the piece's number alone.
-pub trait JobSpec: Sized {
+pub(crate) trait JobSpec: Sized {
     /// The name of this kind of job in its order text.
     const KIND: &'static str;
     /// The state of a piece in progress.
@@ -44,7 +44,7 @@ pub trait JobSpec: Sized {
 
 /// A job in progress.
 #[derive(Debug)]
-pub struct Job<W: JobSpec> {
+pub(crate) struct Job<W: JobSpec> {
     /// The job, with the outcomes merged so far.
     pub work: W,
     /// Whether it is running; false if paused or done.
@@ -61,7 +61,7 @@ pub struct Job<W: JobSpec> {
 }
 
 /// A job whose pieces are computed by workers, or on this thread.
-pub trait AnyJob {
+pub(crate) trait AnyJob {
     /// Returns the order text for workers: the same allocation for as long as it is the same job.
     fn order(&self) -> &Rc<str>;
 
@@ -90,7 +90,7 @@ pub trait AnyJob {
 impl<W: JobSpec> Job<W> {
     /// Starts a job.
     #[must_use]
-    pub fn of(work: W) -> Self {
+    pub(crate) fn of(work: W) -> Self {
         Self {
             order: format!("{}\n{}", W::KIND, work.order()).into(),
             work,
@@ -103,14 +103,12 @@ impl<W: JobSpec> Job<W> {
     }
 
     /// Returns the number of pieces merged.
-    #[must_use]
-    pub fn done(&self) -> u64 {
+    pub(crate) fn done(&self) -> u64 {
         self.done
     }
 
     /// Returns whether the job is done.
-    #[must_use]
-    pub fn is_over(&self) -> bool {
+    pub(crate) fn is_over(&self) -> bool {
         !self.work.needs(self.done)
     }
 
@@ -193,7 +191,7 @@ impl<W: JobSpec> AnyJob for Job<W> {
 }
 
 /// A worker's side of a job.
-pub trait JobRunner {
+pub(crate) trait JobRunner {
     /// Computes a piece; returns its outcome as JSON.
     fn make(&self, number: u64) -> String;
 }

@@ -11,21 +11,22 @@ use crate::base::rng::Seed;
 use crate::command::{Statement, parse};
 use crate::protocol::ProtocolConfig;
 
-pub use catalog::{EXPERIMENTS, MEASURES, PARAMETERS, experiment, measure_called};
-pub use trial::{Outcome, Trial, kill_percent};
+pub(crate) use catalog::{PARAMETERS, experiment, measure_called};
+pub(crate) use trial::{Outcome, Trial, kill_percent};
 pub(crate) use trials::Trials;
 
-mod catalog;
+pub(crate) mod catalog;
 pub(crate) mod published;
 mod trial;
 mod trials;
 
 /// A parameter of an experiment: a number in a range, or one of several words.
 #[derive(Debug)]
-pub struct Parameter {
+pub(crate) struct Parameter {
     /// Its name: `k`.
     pub name: &'static str,
     /// A description.
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
     pub is: &'static str,
     /// The permitted values.
     pub form: ParameterForm,
@@ -33,7 +34,7 @@ pub struct Parameter {
 
 /// The values that a parameter can take.
 #[derive(Debug)]
-pub enum ParameterForm {
+pub(crate) enum ParameterForm {
     /// A whole number, from the first to the second, both included.
     Number(u64, u64),
     /// One of these words.
@@ -63,10 +64,11 @@ impl ParameterForm {
 }
 
 /// An experiment.
-pub struct Experiment {
+pub(crate) struct Experiment {
     /// Its name: `demers-table-1`.
     pub name: &'static str,
     /// A description of one line.
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
     pub is: &'static str,
     /// Its parameters other than n and the seed, with their defaults; also n if its default is not 1000.
     pub usual: &'static [(&'static str, &'static str)],
@@ -83,25 +85,26 @@ impl fmt::Debug for Experiment {
 
 /// A quantity that experiments measure.
 #[derive(Debug)]
-pub struct LabMeasure {
+pub(crate) struct LabMeasure {
     /// Its name in tables: `t_last`.
     pub name: &'static str,
     /// A column heading of a few words.
     pub brief: &'static str,
     /// A description.
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
     pub is: &'static str,
 }
 
 /// The parameters of an experiment and their values.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Parameters {
+pub(crate) struct Parameters {
     values: Vec<(&'static str, String)>,
 }
 
 impl Parameters {
     /// Returns the defaults of an experiment.
     #[must_use]
-    pub fn of(experiment: &Experiment) -> Self {
+    pub(crate) fn of(experiment: &Experiment) -> Self {
         let all = PARAMETERS.iter().filter_map(|parameter| {
             let mut usual = experiment
                 .usual
@@ -119,7 +122,7 @@ impl Parameters {
     ///
     /// # Errors
     /// One sentence with the permitted values; nothing has changed then.
-    pub fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
+    pub(crate) fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         let Some((name, stored)) = self.values.iter_mut().find(|(known, _)| *known == name) else {
             let all: Vec<&str> = self.values.iter().map(|(name, _)| *name).collect();
             let all = all.join(", ");
@@ -137,7 +140,7 @@ impl Parameters {
     }
 
     /// Returns names and values, in the order of [`PARAMETERS`].
-    pub fn iter(&self) -> impl Iterator<Item = (&'static str, &str)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (&'static str, &str)> {
         self.values.iter().map(|(name, value)| (*name, &**value))
     }
 
@@ -147,8 +150,7 @@ impl Parameters {
     }
 
     /// Returns the value of a numeric parameter; 0 if the experiment does not have it.
-    #[must_use]
-    pub fn number(&self, name: &str) -> u64 {
+    pub(crate) fn number(&self, name: &str) -> u64 {
         self.get(name).parse().unwrap_or(0)
     }
 
@@ -183,15 +185,13 @@ impl Parameters {
     }
 
     /// Returns the seed of one trial.
-    #[must_use]
-    pub fn seed_of(&self, nth: u64) -> Seed {
+    pub(crate) fn seed_of(&self, nth: u64) -> Seed {
         Seed(self.number("seed")).nth(nth)
     }
 
     /// Returns the commands that set up and start a trial, in order. The page runs them to show one. A [`Trial`] gets the same measures
     /// without links that its nodes would not use.
-    #[must_use]
-    pub fn lines(&self, experiment: &Experiment) -> Vec<String> {
+    pub(crate) fn lines(&self, experiment: &Experiment) -> Vec<String> {
         let plan = (experiment.plan)(self);
         let is_rumor = matches!(plan.measured, Measured::Rumor { .. });
         let is_average = matches!(plan.measured, Measured::Average { .. });

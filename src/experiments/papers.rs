@@ -7,11 +7,11 @@ use crate::experiments::lab::published::{Cell, Row, TABLES, Table};
 use crate::experiments::lab::{Outcome, Parameters, Trial, Trials, experiment};
 
 /// The number of trials per row.
-pub const RUNS: u64 = 200;
+pub(crate) const RUNS: u64 = 200;
 
 /// A published table and our results for it.
 #[derive(Debug)]
-pub struct Papers {
+pub(crate) struct Papers {
     /// Its index in [`TABLES`].
     pub table: usize,
     rows: Vec<Trials>,
@@ -20,7 +20,7 @@ pub struct Papers {
 impl Papers {
     /// Starts the table with this index in [`TABLES`].
     #[must_use]
-    pub fn of(table: usize) -> Self {
+    pub(crate) fn of(table: usize) -> Self {
         let table = table.min(TABLES.len() - 1);
         let found = |row: &Row| {
             let experiment = experiment(TABLES[table].experiment);
@@ -39,35 +39,30 @@ impl Papers {
     }
 
     /// Returns the published table.
-    #[must_use]
-    pub fn published(&self) -> &'static Table {
+    pub(crate) fn published(&self) -> &'static Table {
         &TABLES[self.table]
     }
 
     /// Returns the number of trials done, and the number of all.
-    #[must_use]
-    pub fn progress(&self) -> (u64, u64) {
+    pub(crate) fn progress(&self) -> (u64, u64) {
         let done = self.rows.iter().map(|row| row.runs).sum();
         (done, RUNS * self.rows.len() as u64)
     }
 
     /// Returns the number of violated identities; anything but 0 is a bug in Watercooler.
-    #[must_use]
-    pub fn violations(&self) -> u64 {
+    pub(crate) fn violations(&self) -> u64 {
         self.rows.iter().map(|row| row.violations).sum()
     }
 
     /// Returns our result for a cell of a row.
-    #[must_use]
-    pub fn found(&self, row: usize, cell: &Cell) -> Estimate {
+    pub(crate) fn found(&self, row: usize, cell: &Cell) -> Estimate {
         let mut measured = self.rows.get(row).into_iter().flat_map(Trials::measured);
         let found = measured.find(|(name, _)| *name == cell.measure);
         found.map(|(_, estimate)| *estimate).unwrap_or_default()
     }
 
     /// Returns the first trial of a row as a file in the command language; empty if there is no such row.
-    #[must_use]
-    pub fn script(&self, row: usize) -> String {
+    pub(crate) fn script(&self, row: usize) -> String {
         let table = self.published();
         let Some(row) = self.rows.get(row) else {
             return String::new();

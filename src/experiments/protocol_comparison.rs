@@ -46,7 +46,7 @@ new 40
 
 /// A protocol and its result.
 #[derive(Clone, Debug)]
-pub struct Candidate {
+pub(crate) struct Candidate {
     /// The protocol, its options and its membership protocol.
     pub choice: ProtocolConfig,
     /// Its figures, once it has run.
@@ -91,7 +91,7 @@ pub(crate) struct ProtocolComparison {
 
 /// The run of one protocol in progress.
 #[derive(Debug)]
-pub struct CandidateRun {
+pub(crate) struct CandidateRun {
     run: Simulation,
     stage: Stage,
     /// The count of the traffic, once the measured rumor has begun.
@@ -185,7 +185,6 @@ impl ProtocolComparison {
     }
 
     /// Returns the protocols, in the order in which they run.
-    #[must_use]
     pub(crate) fn entrants(&self) -> &[Candidate] {
         &self.entrants
     }
@@ -515,7 +514,7 @@ fn teller(run: &Simulation) -> Option<(NodeId, u16)> {
 fn between_turns(run: &Simulation) -> SimTime {
     let timers = teller(run)
         .into_iter()
-        .flat_map(|(teller, _)| run.network().timers(teller));
+        .flat_map(|(teller, _)| run.timers_of(teller));
     let turns = timers.filter_map(|(at, timer)| match timer {
         Timer::Gossip(token) => Some((*token, at)),
         _ => None,

@@ -20,7 +20,7 @@ const ROUNDS: u64 = 10;
 
 /// The copies of a run, and the results so far.
 #[derive(Clone, Debug)]
-pub struct Resilience {
+pub(crate) struct Resilience {
     before: Simulation,
     /// The mean number of links of a node, in either direction.
     links: f64,
@@ -31,8 +31,7 @@ pub struct Resilience {
 
 impl Resilience {
     /// Prepares the copies of a run; returns `None` if its nodes do not keep partial views, or if there are too many or too few.
-    #[must_use]
-    pub fn new(live: &Simulation) -> Option<Self> {
+    pub(crate) fn new(live: &Simulation) -> Option<Self> {
         let nodes = live.members().len();
         let is_fit = live.choice().about_membership().has_partial_views()
             && (NODES_MIN..=NODES_MAX).contains(&nodes);
@@ -45,13 +44,12 @@ impl Resilience {
     }
 
     /// Returns whether all copies are done.
-    #[must_use]
-    pub fn is_over(&self) -> bool {
+    pub(crate) fn is_over(&self) -> bool {
         self.done.len() == 9
     }
 
     /// Advances the copies until `is_late` returns true or all are done; returns whether all are done.
-    pub fn work(&mut self, is_late: &dyn Fn() -> bool) -> bool {
+    pub(crate) fn work(&mut self, is_late: &dyn Fn() -> bool) -> bool {
         self.is_over() || in_slices(is_late, || self.slice()).is_some()
     }
 
@@ -79,8 +77,7 @@ impl Resilience {
     }
 
     /// Returns the results so far.
-    #[must_use]
-    pub fn aftermath(&self) -> ResilienceCurve {
+    pub(crate) fn aftermath(&self) -> ResilienceCurve {
         ResilienceCurve {
             at: self.before.now(),
             links: self.links,

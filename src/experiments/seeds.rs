@@ -23,13 +23,13 @@ use crate::recording::Recording;
 use crate::simulation::{Ran, Replayer, Simulation};
 
 /// The number of runs in a job.
-pub const RUNS: u32 = 200;
+pub(crate) const RUNS: u32 = 200;
 /// The fewest runs that make a useful band: a job that could not make as many is refused.
-pub const RUNS_MIN: u32 = 20;
+pub(crate) const RUNS_MIN: u32 = 20;
 /// The most events of all runs of a job together: a minute's work of a small machine.
-pub const EVENTS_MAX: u64 = 30_000_000;
+pub(crate) const EVENTS_MAX: u64 = 30_000_000;
 /// The number of points of each curve.
-pub const INSTANTS: usize = 101;
+pub(crate) const INSTANTS: usize = 101;
 /// The number of events between two looks at the clock; fewer than the journal holds.
 const EVENTS_PER_LOOK: u64 = 200;
 /// The most messages of its origin that are searched for the rumor.
@@ -69,7 +69,7 @@ enum Followed {
 
 /// The purpose of a job: when any of it changes, the job is useless.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct SeedsKey {
+pub(crate) struct SeedsKey {
     /// The run.
     pub run: RunId,
     /// The number of commands it had been given.
@@ -80,7 +80,7 @@ pub struct SeedsKey {
 
 /// Runs with other seeds, computed so far.
 #[derive(Clone, Debug)]
-pub struct BandJob {
+pub(crate) struct BandJob {
     recording: Recording,
     subject: Subject,
     /// Shares in parts per million, by run and instant.
@@ -97,7 +97,7 @@ pub struct BandJob {
 
 /// A run in progress.
 #[derive(Clone, Debug)]
-pub struct BackgroundRun {
+pub(crate) struct BackgroundRun {
     run: Simulation,
     imitation: Replayer,
     spread: Option<Spread>,
@@ -105,7 +105,7 @@ pub struct BackgroundRun {
 
 /// The result of a run.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct SeedResult {
+pub(crate) struct SeedResult {
     /// Shares in parts per million at each instant; `None` if the rumor never began.
     curve: Option<Vec<u32>>,
     events: u64,
@@ -114,8 +114,7 @@ pub struct SeedResult {
 }
 
 /// Returns the seed of the `nth` background run, drawn from the run's own seed.
-#[must_use]
-pub fn seed_of(seed: Seed, nth: u64) -> Seed {
+pub(crate) fn seed_of(seed: Seed, nth: u64) -> Seed {
     seed.nth(nth)
 }
 
@@ -125,7 +124,11 @@ impl BandJob {
     ///
     /// # Errors
     /// One sentence if the runs would take too long, or there is nothing to compare.
-    pub fn new(live: &Simulation, spread: Option<&Spread>, window: Span) -> Result<Self, String> {
+    pub(crate) fn new(
+        live: &Simulation,
+        spread: Option<&Spread>,
+        window: Span,
+    ) -> Result<Self, String> {
         if window == Span::ZERO {
             return Err("there is nothing to compare with other seeds yet".to_owned());
         }
@@ -190,8 +193,7 @@ impl BandJob {
     }
 
     /// Returns the band of the runs that are done.
-    #[must_use]
-    pub fn band(&self) -> Band {
+    pub(crate) fn band(&self) -> Band {
         let runs = self.curves.len();
         let mut notes = Vec::new();
         let some = |runs: u64| counted(runs, "run");

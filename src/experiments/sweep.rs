@@ -17,8 +17,8 @@ use crate::scenario::file::{SEED, ScenarioFile};
 use crate::scenario::scheduled_run::{ScenarioAction, ScenarioError, ScheduledRun, Step};
 
 pub(crate) use effects::Effects;
-pub use job::SweepJob;
-pub use results::{Contrast, Gauge, GridPoint};
+pub(crate) use job::SweepJob;
+pub(crate) use results::{Contrast, Gauge, GridPoint};
 
 mod conclusion;
 mod effects;
@@ -26,9 +26,9 @@ mod job;
 mod results;
 
 /// The share of converged runs from which on a setting counts as safe.
-pub const SAFE: f64 = 0.99;
+pub(crate) const SAFE: f64 = 0.99;
 /// The longest that a `run until` of a sweep waits.
-pub const PATIENCE: Span = Span::from_secs(600);
+pub(crate) const PATIENCE: Span = Span::from_secs(600);
 
 /// The number of rounds that a run continues after its last timed command, so that the command can take effect.
 const ROUNDS_AFTER: u64 = 10;
@@ -36,11 +36,11 @@ const ROUNDS_AFTER: u64 = 10;
 const WORK_PER_READING: u64 = 20_000;
 
 /// The most runs of a sweep in a page.
-pub const RUNS_HERE: u64 = 100_000;
+pub(crate) const RUNS_HERE: u64 = 100_000;
 
 /// A file and the grid of its variations.
 #[derive(Clone, Debug)]
-pub struct Grid {
+pub(crate) struct Grid {
     script: ScenarioFile,
     sweep: Sweep,
     seed: Seed,
@@ -48,7 +48,7 @@ pub struct Grid {
 
 /// The result of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct RunResult {
+pub(crate) struct RunResult {
     /// The number of the run in the grid.
     pub run: u64,
     /// The time at which everyone agreed, if the run ended that way.
@@ -79,7 +79,7 @@ impl RunResult {
 
 /// A run of a sweep in progress.
 #[derive(Debug)]
-pub struct SweptRun {
+pub(crate) struct SweptRun {
     number: u64,
     scheduled: ScheduledRun,
     absences: Absences,
@@ -92,7 +92,7 @@ impl Grid {
     ///
     /// # Errors
     /// If it defines none, never lets time pass, or cannot be varied that way.
-    pub fn of(script: &ScenarioFile) -> Result<Self, ScenarioError> {
+    pub(crate) fn of(script: &ScenarioFile) -> Result<Self, ScenarioError> {
         let wrong = |line, sentence: &str| ScenarioError {
             line,
             sentence: sentence.to_owned(),
@@ -113,14 +113,6 @@ impl Grid {
         };
         grid.check(0)?;
         Ok(grid)
-    }
-
-    /// Returns the grid over a recorded run: the commands of the recording, and then `until`.
-    ///
-    /// # Errors
-    /// As [`of`](Self::of), or if the grid has more runs than a page can compute.
-    pub fn of_recording(recording: Recording, sweep: Sweep, until: Until) -> Result<Self, String> {
-        Self::with_runs(recording, sweep, vec![until])
     }
 
     /// As [`of_recording`](Self::of_recording), with one `run` after another at the end.
@@ -169,7 +161,7 @@ impl Grid {
     ///
     /// # Errors
     /// The line of the sweep, and the problem at that point.
-    pub fn check(&self, point: u64) -> Result<(), ScenarioError> {
+    pub(crate) fn check(&self, point: u64) -> Result<(), ScenarioError> {
         let line = self.script.sweep.as_ref().map_or(0, |(line, _)| *line);
         let wrong = |why| ScenarioError {
             line,
@@ -179,8 +171,7 @@ impl Grid {
     }
 
     /// Returns the grid as a file that defines it.
-    #[must_use]
-    pub fn file(&self) -> String {
+    pub(crate) fn file(&self) -> String {
         let heading = [
             Statement::Seed(self.seed),
             Statement::Sweep(self.sweep.clone()),
@@ -190,13 +181,12 @@ impl Grid {
     }
 
     /// Returns the varied settings and the number of seeds.
-    #[must_use]
-    pub fn sweep(&self) -> &Sweep {
+    pub(crate) fn sweep(&self) -> &Sweep {
         &self.sweep
     }
 
     /// Returns the values at a point, in the order of the varied settings.
-    pub fn values(&self, point: u64) -> impl Iterator<Item = &str> {
+    pub(crate) fn values(&self, point: u64) -> impl Iterator<Item = &str> {
         self.places(point)
             .map(|(axis, at)| self.sweep.axes[axis].values[at].text.as_str())
     }
@@ -219,8 +209,7 @@ impl Grid {
     }
 
     /// Returns a point in words: `loss 10%, fanout 2`.
-    #[must_use]
-    pub fn called(&self, point: u64) -> String {
+    pub(crate) fn called(&self, point: u64) -> String {
         let axes = self.sweep.axes.iter().zip(self.values(point));
         let said: Vec<String> = axes
             .map(|(axis, value)| format!("{} {value}", axis.name))
@@ -229,8 +218,7 @@ impl Grid {
     }
 
     /// Returns the point and the seed of a run. All points use the same seeds, which makes them comparable.
-    #[must_use]
-    pub fn run(&self, number: u64) -> (u64, Seed) {
+    pub(crate) fn run(&self, number: u64) -> (u64, Seed) {
         let seeds = u64::from(self.sweep.seeds);
         (number / seeds, self.seed.nth(number % seeds))
     }
@@ -239,7 +227,7 @@ impl Grid {
     ///
     /// # Errors
     /// One sentence if it cannot be varied that way.
-    pub fn script(&self, point: u64) -> Result<ScenarioFile, String> {
+    pub(crate) fn script(&self, point: u64) -> Result<ScenarioFile, String> {
         let mut script = self.script.clone();
         script.sweep = None;
         script.change_all(self.variations(point))?;
@@ -250,7 +238,7 @@ impl Grid {
     ///
     /// # Errors
     /// If the file cannot be varied that way; see [`check`](Self::check).
-    pub fn begin(&self, number: u64) -> Result<SweptRun, ScenarioError> {
+    pub(crate) fn begin(&self, number: u64) -> Result<SweptRun, ScenarioError> {
         let (point, seed) = self.run(number);
         self.check(point)?;
         let script = self.script(point).unwrap_or_default().with_seed(seed);
@@ -275,7 +263,8 @@ impl Grid {
     ///
     /// # Errors
     /// The line that failed, with the point and the seed.
-    pub fn made(&self, number: u64) -> Result<RunResult, ScenarioError> {
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
+    pub(crate) fn made(&self, number: u64) -> Result<RunResult, ScenarioError> {
         let mut trial = self.begin(number)?;
         loop {
             if let Some(row) = trial
@@ -329,30 +318,14 @@ impl Grid {
     }
 
     /// Returns the names of the columns.
-    pub fn heading(&self) -> impl Iterator<Item = &'static str> {
-        self.full_heading().take(self.released_columns())
-    }
-
-    /// Returns the number of columns that programs get through [`heading`](Self::heading) and [`cells`](Self::cells).
-    fn released_columns(&self) -> usize {
-        self.sweep.axes.len() + 1 + measures::MEASURES.len()
-    }
-
-    fn full_heading(&self) -> impl Iterator<Item = &'static str> {
+    fn heading(&self) -> impl Iterator<Item = &'static str> {
         let axes = self.sweep.axes.iter().map(|axis| axis.name);
-        let measures = measures::ALL.iter().map(|measure| measure.name);
+        let measures = measures::in_output().map(|measure| measure.name);
         axes.chain(["seed"]).chain(measures)
     }
 
     /// Formats a result, column by column.
-    #[must_use]
-    pub fn cells(&self, row: &RunResult) -> Vec<String> {
-        let mut cells = self.full_cells(row);
-        cells.truncate(self.released_columns());
-        cells
-    }
-
-    fn full_cells(&self, row: &RunResult) -> Vec<String> {
+    fn cells(&self, row: &RunResult) -> Vec<String> {
         let (point, seed) = self.run(row.run);
         let mut cells: Vec<String> = self.values(point).map(str::to_owned).collect();
         cells.push(seed.0.to_string());
@@ -379,7 +352,7 @@ impl SweptRun {
     ///
     /// # Errors
     /// The first line that cannot be done, and why; an error of the file's script; or a limit of the simulator.
-    pub fn advance(&mut self, work_max: u64) -> Result<Option<RunResult>, ScenarioError> {
+    pub(crate) fn advance(&mut self, work_max: u64) -> Result<Option<RunResult>, ScenarioError> {
         loop {
             let refused = self.scheduled.refused().len();
             let done = self.scheduled.finish_within(PATIENCE, work_max);

@@ -20,7 +20,7 @@ const LISTED_MAX: usize = 2;
 
 /// A copy of a run that follows the position in another. The run itself does not change, even if the copy goes beyond its live edge.
 #[derive(Clone, Debug)]
-pub struct Follower {
+pub(crate) struct Follower {
     history: History,
     goal: Aim,
     is_there: bool,
@@ -38,8 +38,7 @@ enum Aim {
 
 impl Follower {
     /// Returns a copy of a run of the history, at its start.
-    #[must_use]
-    pub fn new(history: &History, of: RunId) -> Option<Self> {
+    pub(crate) fn new(history: &History, of: RunId) -> Option<Self> {
         let mut history = history.alone(of)?;
         history.seek_start();
         Some(Self {
@@ -51,8 +50,7 @@ impl Follower {
     }
 
     /// Returns the copy at its position.
-    #[must_use]
-    pub fn simulation(&self) -> &Simulation {
+    pub(crate) fn simulation(&self) -> &Simulation {
         self.history.simulation()
     }
 
@@ -61,26 +59,23 @@ impl Follower {
     }
 
     /// Returns the copy at its live edge.
-    #[must_use]
-    pub fn run(&self) -> &Run {
+    pub(crate) fn run(&self) -> &Run {
         self.history.current()
     }
 
     /// Returns whether it has reached the leader's position.
-    #[must_use]
-    pub fn is_there(&self) -> bool {
+    pub(crate) fn is_there(&self) -> bool {
         self.is_there
     }
 
     /// Returns the reason why it cannot go further, if it cannot.
-    #[must_use]
-    pub fn stuck(&self) -> Option<&str> {
+    pub(crate) fn stuck(&self) -> Option<&str> {
         let is_at_end = self.is_there && self.history.is_live();
         self.stuck.as_deref().filter(|_| is_at_end)
     }
 
     /// Follows the position in `leader` for about `work_max` work; returns whether it has reached it.
-    pub fn follow(&mut self, leader: &History, work_max: u64) -> bool {
+    pub(crate) fn follow(&mut self, leader: &History, work_max: u64) -> bool {
         let goal = if leader.is_at_start() {
             Aim::Start
         } else {
@@ -125,7 +120,7 @@ impl Follower {
 
 /// The view model of two runs side by side; the current run comes first.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Comparison {
+pub(crate) struct Comparison {
     /// All runs with their descriptions.
     pub runs: Vec<(RunId, String)>,
     /// The indices in `runs` of the current run, and of the other if there is one.
@@ -146,8 +141,7 @@ pub struct Comparison {
 
 impl Comparison {
     /// Describes the coverage of each run at the present position, for users who do not see the curves.
-    #[must_use]
-    pub fn in_words(&self) -> String {
+    pub(crate) fn in_words(&self) -> String {
         let lines = self.lines.iter().map(|line| match line.at(self.now) {
             Some(share) => format!("{} in {}", percent(share), line.name),
             None => format!("not known yet in {}", line.name),
@@ -158,8 +152,7 @@ impl Comparison {
 }
 
 /// Lists the runs with their names and why each was started or forked.
-#[must_use]
-pub fn runs(history: &History) -> Vec<(RunId, String)> {
+pub(crate) fn runs(history: &History) -> Vec<(RunId, String)> {
     let runs = history.runs().iter().map(|run| {
         let why = run.fork.as_ref().map_or("as begun", |fork| &fork.why);
         (run.id, format!("{}: {why}", run.name))
@@ -260,8 +253,7 @@ pub(crate) fn describe_differences(
 }
 
 /// Describes the first difference between two runs.
-#[must_use]
-pub fn first_difference([a, b]: [&str; 2], difference: &Difference) -> String {
+pub(crate) fn first_difference([a, b]: [&str; 2], difference: &Difference) -> String {
     let words = |what: &str, name: &str| match what {
         "" => whole(&format!("run {name} ends")),
         what => whole(&format!("in {name}: {what}")),
@@ -329,8 +321,7 @@ pub(crate) fn message_counts(snapshot: &Snapshot, is_about_answers: bool) -> Vec
 }
 
 /// Compares two runs at one instant: coverage, and the time of convergence.
-#[must_use]
-pub fn current_difference([a, b]: [&str; 2], [one, other]: [&Snapshot; 2]) -> String {
+pub(crate) fn current_difference([a, b]: [&str; 2], [one, other]: [&Snapshot; 2]) -> String {
     let (x, y) = (&one.summary, &other.summary);
     let knowing = |snapshot: &Snapshot| {
         let up = snapshot

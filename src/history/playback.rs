@@ -5,7 +5,7 @@ use crate::display::exchange::Stride;
 
 /// A speed that the slider stops at.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Speed {
+pub(crate) struct Speed {
     /// The label on the page.
     pub label: &'static str,
     /// The text for screen readers.
@@ -23,7 +23,7 @@ const fn speed(label: &'static str, spoken: &'static str, factor: f64) -> Speed 
 }
 
 /// The speeds, slowest first. At 1x a simulated second takes a real one.
-pub const SPEEDS: [Speed; 12] = [
+pub(crate) const SPEEDS: [Speed; 12] = [
     speed("1/16x", "a sixteenth of real time", 1.0 / 16.0),
     speed("1/8x", "an eighth of real time", 1.0 / 8.0),
     speed("1/4x", "a quarter of real time", 1.0 / 4.0),
@@ -43,7 +43,7 @@ pub const SPEEDS: [Speed; 12] = [
 ];
 
 /// The index of real time in [`SPEEDS`].
-pub const REAL_TIME: usize = 4;
+pub(crate) const REAL_TIME: usize = 4;
 
 /// The longest real time that one frame makes up for, so that a tab that slept does not leap ahead.
 const FRAME_MS_MAX: f64 = 100.0;
@@ -53,7 +53,7 @@ const HURRY_MS: f64 = 400.0;
 
 /// Play, pause and speed.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Playback {
+pub(crate) struct Playback {
     /// Whether it is playing.
     pub is_playing: bool,
     /// The index of the speed in [`SPEEDS`].
@@ -141,7 +141,7 @@ impl Default for Playback {
 
 impl Playback {
     /// Starts playback with the next frame.
-    pub fn play(&mut self) {
+    pub(crate) fn play(&mut self) {
         self.is_playing = true;
         self.last_ms = None;
         self.carry = 0.0;
@@ -149,7 +149,7 @@ impl Playback {
     }
 
     /// Pauses playback.
-    pub fn pause(&mut self) {
+    pub(crate) fn pause(&mut self) {
         self.is_playing = false;
         self.pace = Pace::default();
         self.hurry = Hurry::default();
@@ -170,14 +170,13 @@ impl Playback {
     }
 
     /// Returns the chosen speed.
-    #[must_use]
-    pub fn speed(&self) -> Speed {
+    pub(crate) fn speed(&self) -> Speed {
         SPEEDS[self.speed.min(SPEEDS.len() - 1)]
     }
 
     /// Returns the simulated time that is due by the frame at `now_ms`; `None` means as much as can be
     /// done.
-    pub fn due(&mut self, now_ms: f64) -> Option<Span> {
+    pub(crate) fn due(&mut self, now_ms: f64) -> Option<Span> {
         let elapsed = self.last_ms.map_or(0.0, |last| now_ms - last);
         self.last_ms = Some(now_ms);
         if self.pace.speed != self.speed {
@@ -205,14 +204,13 @@ impl Playback {
 
 impl Playback {
     /// Notes how much simulated time has passed.
-    pub fn passed(&mut self, span: Span) {
+    pub(crate) fn passed(&mut self, span: Span) {
         self.pace.passed_us += span.as_micros() as f64;
         self.hurry.left_us = (self.hurry.left_us - span.as_micros() as f64).max(0.0);
     }
 
     /// Returns the real speed if the machine falls behind, such as `0.4x`.
-    #[must_use]
-    pub fn keeping(&self) -> Option<String> {
+    pub(crate) fn keeping(&self) -> Option<String> {
         let kept = self.pace.behind?;
         Some(match kept {
             0.0..0.1 => format!("{kept:.2}x"),

@@ -13,11 +13,11 @@ use crate::history::runs::RunId;
 use crate::simulation::Simulation;
 
 /// The longest run that is replayed, in events: a minute's work of a small machine.
-pub const EVENTS_MAX: u64 = 30_000_000;
+pub(crate) const EVENTS_MAX: u64 = 30_000_000;
 
 /// The part of a rumor's story that has been replayed.
 #[derive(Clone, Debug)]
-pub struct RumorReplay {
+pub(crate) struct RumorReplay {
     /// The run it belongs to.
     run: RunId,
     again: Box<Simulation>,
@@ -29,8 +29,7 @@ impl RumorReplay {
     ///
     /// `beginning` is the run at some point before the rumor began, such as after its first instant;
     /// `live` is its latest state.
-    #[must_use]
-    pub fn new(
+    pub(crate) fn new(
         run: RunId,
         beginning: Simulation,
         live: &Simulation,
@@ -50,8 +49,7 @@ impl RumorReplay {
     }
 
     /// Returns the run and the rumor.
-    #[must_use]
-    pub fn of(&self) -> (RunId, u64) {
+    pub(crate) fn of(&self) -> (RunId, u64) {
         (self.run, self.spread.rumor)
     }
 
@@ -60,7 +58,7 @@ impl RumorReplay {
     ///
     /// # Panics
     /// If `live` is another run.
-    pub fn work(&mut self, live: &Simulation, is_late: &dyn Fn() -> bool) -> bool {
+    pub(crate) fn work(&mut self, live: &Simulation, is_late: &dyn Fn() -> bool) -> bool {
         let slice = || {
             let followed = (self.again).follow_until(live, SimTime::MAX, WORK_PER_LOOK);
             let is_told = followed.expect("BUG: a run does not follow itself");
@@ -71,14 +69,12 @@ impl RumorReplay {
     }
 
     /// Returns how much of the run has been replayed, in percent: 100 only at its end.
-    #[must_use]
-    pub fn percent(&self, live: &Simulation) -> u64 {
+    pub(crate) fn percent(&self, live: &Simulation) -> u64 {
         self.again.steps() * 100 / live.steps().max(1)
     }
 
     /// Returns the rumor's story from its beginning, or, if no node began it, from its first appearance.
-    #[must_use]
-    pub fn told(self) -> Spread {
+    pub(crate) fn told(self) -> Spread {
         self.spread.begun()
     }
 }

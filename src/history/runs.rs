@@ -15,36 +15,32 @@ use crate::scenario::scheduled_run::{Refused, ScheduledRun};
 use crate::simulation::Simulation;
 
 use self::checkpoints::Checkpoints;
-pub use self::checkpoints::{
-    CHECKPOINTS_BYTES_LEAST, CHECKPOINTS_BYTES_MAX, CHECKPOINTS_MAX, ENTRIES_KEPT,
-};
-pub use self::difference::{Difference, DifferenceSearch};
+pub(crate) use self::difference::{Difference, DifferenceSearch};
 pub(crate) use self::edits::Edit;
-pub use self::marks::{Mark, MarkKind};
+pub(crate) use self::marks::{Mark, MarkKind};
 
-mod checkpoints;
+pub(crate) mod checkpoints;
 mod difference;
 mod edits;
 mod forking;
 mod marks;
 mod retracing;
 mod seeking;
-mod undo;
 
 /// The most runs that are kept; the oldest one without forks is dropped first.
-pub const RUNS_MAX: usize = 26;
+pub(crate) const RUNS_MAX: usize = 26;
 /// The most steps that are replayed to find where two runs differ.
 const COMPARED_STEPS_MAX: u64 = 300_000;
 /// The most bookmarks of a run.
-pub const BOOKMARKS_MAX: usize = 50;
+pub(crate) const BOOKMARKS_MAX: usize = 50;
 
 /// A run's id, in order of creation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct RunId(pub u32);
+pub(crate) struct RunId(pub u32);
 
 /// The origin of a forked run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fork {
+pub(crate) struct Fork {
     /// The run it branched off.
     pub parent: RunId,
     /// The time of the fork.
@@ -57,7 +53,7 @@ pub struct Fork {
 
 /// A run, up to its latest point (the "live edge").
 #[derive(Clone, Debug)]
-pub struct Run {
+pub(crate) struct Run {
     /// The run's id.
     pub id: RunId,
     /// The run's name: `A`, `B`, … unless the user has renamed it.
@@ -87,7 +83,7 @@ pub struct Run {
 }
 
 /// Commands to restart a run with, each with a time if it is not for the beginning.
-pub type RestartCommands = [(Option<Moment>, Command)];
+pub(crate) type RestartCommands = [(Option<Moment>, Command)];
 
 /// The commands a run was restarted with; another restart leaves them out.
 #[derive(Clone, Debug, Default)]
@@ -102,7 +98,7 @@ struct Varied {
 
 /// The checkpoints in memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct CheckpointUsage {
+pub(crate) struct CheckpointUsage {
     /// The number of checkpoints of the current run.
     pub copies: usize,
     /// The widest gap between two of them, in steps.
@@ -115,7 +111,7 @@ pub struct CheckpointUsage {
 
 /// All runs and the position in them.
 #[derive(Clone, Debug)]
-pub struct History {
+pub(crate) struct History {
     /// Never empty, in order of creation.
     runs: Vec<Run>,
     current: RunId,
@@ -124,8 +120,6 @@ pub struct History {
     /// The number of ids that were handed out, and the number of those that came without a new name.
     made: u32,
     unnamed: u32,
-    /// Runs that an undo has left, latest last, for redo.
-    undone: Vec<RunId>,
     seek_plan: SeekPlan,
 }
 
@@ -154,15 +148,11 @@ enum SeekStep {
     Until(SimTime),
     /// From the live edge back to the end of an instant. It is the last step.
     Back(SimTime),
-    /// Into a new run that forks here, without that command; so many commands given here are skipped.
-    Without(String, usize),
-    /// Clear the redo list.
-    ClearRedo,
 }
 
 /// A read-only view of a run at an earlier instant, computed in time slices.
 #[derive(Clone, Debug)]
-pub struct PastView {
+pub(crate) struct PastView {
     run: RunId,
     instant: SimTime,
     is_live: bool,
@@ -172,7 +162,7 @@ pub struct PastView {
 impl PastView {
     /// Goes on until about `work_max` work is done; returns the run as it was, once it is reached. If
     /// the run has been deleted, returns the state reached so far.
-    pub fn advance(&mut self, history: &History, work_max: u64) -> Option<Simulation> {
+    pub(crate) fn advance(&mut self, history: &History, work_max: u64) -> Option<Simulation> {
         if let Some(run) = history.run(self.run).filter(|_| !self.is_live) {
             let live = run.live();
             let followed = self.seen.follow_until(live, self.instant, work_max);
@@ -187,8 +177,7 @@ impl PastView {
 
 impl Run {
     /// Returns the run at its live edge.
-    #[must_use]
-    pub fn live(&self) -> &Simulation {
+    pub(crate) fn live(&self) -> &Simulation {
         &self.live.simulation
     }
 
@@ -198,47 +187,40 @@ impl Run {
     }
 
     /// Returns the commands that failed when their time came.
-    #[must_use]
-    pub fn refused(&self) -> &[Refused] {
+    pub(crate) fn refused(&self) -> &[Refused] {
         self.live.refused()
     }
 
     /// Returns the whole timetable of the run: commands given and planned, and how far it went.
-    #[must_use]
-    pub fn recording(&self) -> Recording {
+    pub(crate) fn recording(&self) -> Recording {
         self.live.recording()
     }
 
     /// Returns the commands planned beyond the live edge that have a known time.
-    #[must_use]
-    pub fn to_come(&self) -> Vec<(Moment, &Command)> {
+    pub(crate) fn to_come(&self) -> Vec<(Moment, &Command)> {
         self.live.to_come()
     }
 
     /// Returns the number of lines and commands still to be done.
-    #[must_use]
-    pub fn left(&self) -> usize {
+    pub(crate) fn left(&self) -> usize {
         self.live.left()
     }
 
     /// Returns the last known time of the run: its live edge, the last planned command, or the end it
     /// had when it was recorded.
-    #[must_use]
-    pub fn goes_to(&self) -> SimTime {
+    pub(crate) fn goes_to(&self) -> SimTime {
         let known = self.recorded_end();
         let all = [Some(self.live().now()), known, self.live.last_to_come()];
         all.into_iter().flatten().max().unwrap_or_default()
     }
 
     /// Returns the end that an opened run had when it was recorded.
-    #[must_use]
-    pub fn recorded_end(&self) -> Option<SimTime> {
+    pub(crate) fn recorded_end(&self) -> Option<SimTime> {
         self.live.goes_to().map(|moment| moment.at)
     }
 
     /// Returns whether a command is planned whose time is not known yet.
-    #[must_use]
-    pub fn is_open_ended(&self) -> bool {
+    pub(crate) fn is_open_ended(&self) -> bool {
         self.live.is_open_ended()
     }
 
@@ -265,8 +247,7 @@ impl Run {
 
     /// Returns who gave the command at an index of the live run: the user, the scenario or the
     /// recording.
-    #[must_use]
-    pub fn command_source(&self, place: usize) -> &'static str {
+    pub(crate) fn command_source(&self, place: usize) -> &'static str {
         let is_planned = || {
             let given = self.live().commands().get(place);
             (self.plans.iter()).any(|(_, planned)| Some(planned) == given)
@@ -337,7 +318,7 @@ fn is_before(instant: SimTime) -> impl Fn(SimTime, u64) -> bool {
 impl History {
     /// Returns the history of a single run.
     #[must_use]
-    pub fn new(mut live: ScheduledRun) -> Self {
+    pub(crate) fn new(mut live: ScheduledRun) -> Self {
         let given_before = live.simulation.commands().len();
         let run = Run {
             id: RunId(0),
@@ -365,28 +346,24 @@ impl History {
             past: None,
             made,
             unnamed: 0,
-            undone: Vec::new(),
             seek_plan: SeekPlan::default(),
         }
     }
 
     /// Returns an independent history of that run alone.
-    #[must_use]
-    pub fn alone(&self, id: RunId) -> Option<Self> {
+    pub(crate) fn alone(&self, id: RunId) -> Option<Self> {
         Some(Self::of(self.run(id)?.clone(), self.made))
     }
 
     // -- the position --
 
     /// Returns the runs, in order of creation.
-    #[must_use]
-    pub fn runs(&self) -> &[Run] {
+    pub(crate) fn runs(&self) -> &[Run] {
         &self.runs
     }
 
     /// Returns a run.
-    #[must_use]
-    pub fn run(&self, id: RunId) -> Option<&Run> {
+    pub(crate) fn run(&self, id: RunId) -> Option<&Run> {
         self.runs.iter().find(|run| run.id == id)
     }
 
@@ -396,8 +373,7 @@ impl History {
     }
 
     /// Returns the current run.
-    #[must_use]
-    pub fn current(&self) -> &Run {
+    pub(crate) fn current(&self) -> &Run {
         &self.runs[self.place(self.current)]
     }
 
@@ -407,27 +383,14 @@ impl History {
     }
 
     /// Returns the run at the current position.
-    #[must_use]
-    pub fn simulation(&self) -> &Simulation {
+    pub(crate) fn simulation(&self) -> &Simulation {
         self.past
             .as_deref()
             .unwrap_or_else(|| self.current().live())
     }
 
-    /// Returns the current run as it was at the end of an instant.
-    #[must_use]
-    pub fn past_view(&self, instant: SimTime) -> Simulation {
-        let mut glimpse = self.begin_past_view(instant);
-        loop {
-            if let Some(seen) = glimpse.advance(self, u64::MAX) {
-                return seen;
-            }
-        }
-    }
-
     /// Starts a view of the current run at the end of an instant; the position does not change.
-    #[must_use]
-    pub fn begin_past_view(&self, instant: SimTime) -> PastView {
+    pub(crate) fn begin_past_view(&self, instant: SimTime) -> PastView {
         let run = self.current();
         let is_live = instant >= self.live_at();
         let seen = if is_live {
@@ -444,8 +407,7 @@ impl History {
     }
 
     /// Returns the current run as it was before all events of an instant, or at its beginning.
-    #[must_use]
-    pub fn before(&self, instant: SimTime) -> Simulation {
+    pub(crate) fn before(&self, instant: SimTime) -> Simulation {
         let run = self.current();
         let mut seen = run.checkpoints.before(is_before(instant)).restored();
         if seen.now() < instant {
@@ -466,20 +428,17 @@ impl History {
     }
 
     /// Returns whether the position is at the live edge.
-    #[must_use]
-    pub fn is_live(&self) -> bool {
+    pub(crate) fn is_live(&self) -> bool {
         self.past.is_none()
     }
 
     /// Returns the time of the current run's live edge.
-    #[must_use]
-    pub fn live_at(&self) -> SimTime {
+    pub(crate) fn live_at(&self) -> SimTime {
         self.current().live().now()
     }
 
     /// Returns the time of the next event or command, if it is known.
-    #[must_use]
-    pub fn next_at(&self) -> Option<SimTime> {
+    pub(crate) fn next_at(&self) -> Option<SimTime> {
         match &self.past {
             None => self.current().live.next_at(),
             Some(past) => Some(past.next_at().unwrap_or(self.live_at()).min(self.live_at())),
@@ -492,23 +451,20 @@ impl History {
     }
 
     /// Returns whether the user has given the current run no command.
-    #[must_use]
-    pub fn is_untouched(&self) -> bool {
+    pub(crate) fn is_untouched(&self) -> bool {
         self.current().own_commands().next().is_none()
     }
 
     /// Returns whether commands are still to come after the current position: planned ones, and in the
     /// past those that were given later.
-    #[must_use]
-    pub fn has_more(&self) -> bool {
+    pub(crate) fn has_more(&self) -> bool {
         let run = self.current();
         let given = self.simulation().commands().len();
         run.live.has_more() || given < run.live().commands().len()
     }
 
     /// Returns the current run as it was when it was opened, with only the end of its log.
-    #[must_use]
-    pub fn beginning(&self) -> &Simulation {
+    pub(crate) fn beginning(&self) -> &Simulation {
         &self.current().checkpoints.beginning
     }
 
@@ -516,7 +472,7 @@ impl History {
     ///
     /// # Errors
     /// One sentence if there are too many bookmarks, or already one at this instant.
-    pub fn bookmark(&mut self, word: &str) -> Result<(), String> {
+    pub(crate) fn bookmark(&mut self, word: &str) -> Result<(), String> {
         let now = self.simulation().now();
         let bookmarks = &mut self.current_mut().bookmarks;
         if bookmarks.len() >= BOOKMARKS_MAX {
@@ -532,7 +488,7 @@ impl History {
     }
 
     /// Removes the bookmark at an instant of the current run, if there is one.
-    pub fn forget_bookmark(&mut self, instant: SimTime) {
+    pub(crate) fn forget_bookmark(&mut self, instant: SimTime) {
         let bookmarks = &mut self.current_mut().bookmarks;
         bookmarks.retain(|(at, _)| *at != instant);
     }

@@ -18,7 +18,7 @@ use crate::simulation::{Goal, Simulation, Status, StopCondition};
 
 /// A user's session: its runs and how time passes in them.
 #[derive(Clone, Debug)]
-pub struct Session {
+pub(crate) struct Session {
     /// The runs, and the position in them.
     pub history: History,
     /// The title of the scenario or file.
@@ -84,7 +84,7 @@ enum SeekGoal {
 
 /// The result of letting time pass.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Progress {
+pub(crate) enum Progress {
     /// There is more to do in the next frame.
     GoesOn,
     /// It reached its target.
@@ -106,7 +106,7 @@ impl Session {
     ///
     /// # Errors
     /// None in practice: a test checks that every built-in scenario can be set up.
-    pub fn scenario(place: usize, seed: Option<Seed>) -> Result<Self, String> {
+    pub(crate) fn scenario(place: usize, seed: Option<Seed>) -> Result<Self, String> {
         let is_empty = |scenario: &Scenario| scenario.slug == "empty-room";
         let place = if place < SCENARIOS.len() {
             place
@@ -120,7 +120,7 @@ impl Session {
     ///
     /// # Errors
     /// The first line that cannot be read or carried out, and why.
-    pub fn of_text(text: &str) -> Result<Self, String> {
+    pub(crate) fn of_text(text: &str) -> Result<Self, String> {
         let script = ScenarioFile::parse(text).map_err(|e| e.to_string())?;
         Self::of_script(script, None, None)
     }
@@ -176,7 +176,7 @@ impl Session {
     /// Returns what was opened, at its first instant or seeking the moment that it is to show. After a
     /// bounded amount of work the user is asked before it goes on.
     #[must_use]
-    pub fn opened(opened: LoadedRun) -> Self {
+    pub(crate) fn opened(opened: LoadedRun) -> Self {
         let mut session = Self {
             notes: opened.notes,
             ..Self::new(
@@ -203,33 +203,28 @@ impl Session {
     }
 
     /// Returns the run at the current position.
-    #[must_use]
-    pub fn run(&self) -> &Simulation {
+    pub(crate) fn run(&self) -> &Simulation {
         self.history.simulation()
     }
 
     /// Returns the seed.
-    #[must_use]
-    pub fn seed(&self) -> Seed {
+    pub(crate) fn seed(&self) -> Seed {
         self.run().seed()
     }
 
     /// Returns whether time passes, at the playback speed or at full speed.
-    #[must_use]
-    pub fn is_moving(&self) -> bool {
+    pub(crate) fn is_moving(&self) -> bool {
         self.playback.is_playing || (self.seek.is_some() && !self.asks())
     }
 
     /// Returns whether a seek is in progress.
-    #[must_use]
-    pub fn is_seeking(&self) -> bool {
+    pub(crate) fn is_seeking(&self) -> bool {
         self.seek.is_some()
     }
 
     /// Returns a description of the seek in progress, as the beginning of a sentence, and its progress
     /// in percent if that is known.
-    #[must_use]
-    pub fn progress(&self) -> Option<(&str, Option<u64>)> {
+    pub(crate) fn progress(&self) -> Option<(&str, Option<u64>)> {
         let seek = self.seek.as_ref()?;
         let (from, deadline) = seek.span;
         let whole = deadline.since(from).as_micros();
@@ -241,8 +236,7 @@ impl Session {
     }
 
     /// Returns the message for when the seek is done, if it has one of its own.
-    #[must_use]
-    pub fn done_message(&self) -> Option<&str> {
+    pub(crate) fn done_message(&self) -> Option<&str> {
         self.seek.as_ref()?.done.as_deref()
     }
 
@@ -270,7 +264,7 @@ impl Session {
     }
 
     /// Starts the seek that the history has prepared; `done` is the message for when it arrives.
-    pub fn start_history_seek(&mut self, progress_label: String, done: Option<String>) {
+    pub(crate) fn start_history_seek(&mut self, progress_label: String, done: Option<String>) {
         let deadline = self.history.destination().unwrap_or(self.run().now());
         self.start_seek(SeekGoal::Position, progress_label, deadline)
             .done = done;
@@ -297,35 +291,34 @@ impl Session {
     }
 
     /// Sets the message for when the seek is done.
-    pub fn set_done_message(&mut self, done: String) {
+    pub(crate) fn set_done_message(&mut self, done: String) {
         if let Some(seek) = &mut self.seek {
             seek.done = Some(done);
         }
     }
 
     /// Lets a seek that has asked go on for as long as it takes.
-    pub fn lift_limit(&mut self) {
+    pub(crate) fn lift_limit(&mut self) {
         if let Some(seek) = &mut self.seek {
             seek.work_left = u64::MAX;
         }
     }
 
     /// Returns whether the seek waits for the user to say that it may go on.
-    #[must_use]
-    pub fn asks(&self) -> bool {
+    pub(crate) fn asks(&self) -> bool {
         self.seek.as_ref().is_some_and(|seek| seek.work_left == 0)
     }
 
     // -- playback and seeks --
 
     /// Starts playback with the next frame.
-    pub fn play(&mut self) {
+    pub(crate) fn play(&mut self) {
         self.cancel_seek();
         self.playback.play();
     }
 
     /// Pauses playback.
-    pub fn pause(&mut self) {
+    pub(crate) fn pause(&mut self) {
         self.cancel_seek();
         self.playback.pause();
     }
@@ -360,7 +353,12 @@ impl Session {
 
     /// Advances the run by the time due at the frame of `now_ms`, until `is_late` returns true or `goal` is reached. It also stops at
     /// `stop_at`, and where an opened run ended.
-    pub fn play_on(&mut self, now_ms: f64, goal: Goal, is_late: &dyn Fn() -> bool) -> Progress {
+    pub(crate) fn play_on(
+        &mut self,
+        now_ms: f64,
+        goal: Goal,
+        is_late: &dyn Fn() -> bool,
+    ) -> Progress {
         let before = self.run().now();
         let due = self.playback.due(now_ms);
         let deadline = due.map_or(SimTime::MAX, |due| before + due);
@@ -468,7 +466,7 @@ impl Session {
     ///
     /// # Errors
     /// One sentence if the condition already holds, has passed, or names something that does not exist.
-    pub fn begin_seek(&mut self, until: &Until) -> Result<(), String> {
+    pub(crate) fn begin_seek(&mut self, until: &Until) -> Result<(), String> {
         let ending = self.run().ending(until)?;
         match ending {
             StopCondition::At(moment)
@@ -517,7 +515,7 @@ impl Session {
 
     /// Advances the seek until it is done, its work limit is used up, or `is_late` returns true. A seek that opens a file or link skips
     /// failing commands, and reports them when it arrives.
-    pub fn advance(&mut self, is_late: &dyn Fn() -> bool) -> Progress {
+    pub(crate) fn advance(&mut self, is_late: &dyn Fn() -> bool) -> Progress {
         // The seek is put back below only if it goes on. A seek that waits for the user's consent is not taken.
         let Some(mut seek) = self.seek.take_if(|seek| seek.work_left > 0) else {
             return if self.asks() {
@@ -702,7 +700,7 @@ impl Session {
     ///
     /// # Errors
     /// One sentence if the command is refused; nothing has changed then.
-    pub fn apply(&mut self, command: &Command) -> Result<Option<String>, String> {
+    pub(crate) fn apply(&mut self, command: &Command) -> Result<Option<String>, String> {
         self.cancel_position_seek();
         let forked = self.history.begin(command)?;
         if !self.history.advance_command(WORK_PER_LOOK) {
@@ -716,7 +714,7 @@ impl Session {
     ///
     /// # Errors
     /// The reason, if the step was a planned command that failed.
-    pub fn step(&mut self) -> Result<bool, String> {
+    pub(crate) fn step(&mut self) -> Result<bool, String> {
         self.pause();
         let failures_before = self.failure_count();
         let stepped = self.history.begin_step();
@@ -732,7 +730,11 @@ impl Session {
     ///
     /// # Errors
     /// One sentence if that time has passed.
-    pub fn schedule(&mut self, moment: Moment, command: Command) -> Result<Option<String>, String> {
+    pub(crate) fn schedule(
+        &mut self,
+        moment: Moment,
+        command: Command,
+    ) -> Result<Option<String>, String> {
         self.cancel_position_seek();
         let progress_label = format!("Running to {command}");
         let scheduled = self.history.schedule(moment, command);
@@ -751,8 +753,7 @@ impl Session {
     }
 
     /// Returns a link to the whole run; with [`Extent::Moment`] it opens at the current position.
-    #[must_use]
-    pub fn link(&self, extent: Extent, selected: Option<NodeId>) -> String {
+    pub(crate) fn link(&self, extent: Extent, selected: Option<NodeId>) -> String {
         let link = Link::to(&self.recording(), extent, None);
         if extent != Extent::Moment {
             return link.encode();
@@ -764,34 +765,30 @@ impl Session {
     }
 
     /// Returns a link to the whole run and a grid of settings to run it over.
-    #[must_use]
-    pub fn link_to_sweep(&self, sweep: &Sweep) -> String {
+    pub(crate) fn link_to_sweep(&self, sweep: &Sweep) -> String {
         let mut link = Link::to(&self.recording(), Extent::Commands, None);
         link.sweep = Some(sweep.clone());
         link.encode()
     }
 
     /// Returns the whole run as a recording in JSON.
-    #[must_use]
-    pub fn to_json(&self) -> String {
+    pub(crate) fn to_json(&self) -> String {
         self.recording().to_json()
     }
 
     /// Returns the whole run as a file in the command language.
-    #[must_use]
-    pub fn to_script(&self) -> String {
+    pub(crate) fn to_script(&self) -> String {
         to_script(&self.title, &self.story, &self.recording())
     }
 
     /// Returns whether the run has moved or changed since it was opened, so that there is something to
     /// lose.
-    #[must_use]
-    pub fn has_begun(&self) -> bool {
+    pub(crate) fn has_begun(&self) -> bool {
         let run = self.history.current();
         self.history.runs().len() > 1
             || run.live().now() > SimTime::ZERO
             || run.live().events() > 0
-            || self.history.can_undo()
+            || self.history.next_to_undo().is_some()
     }
 }
 

@@ -1,19 +1,16 @@
 //! View models of the history: the strip above the scrubber, and the tree of runs.
 
-use std::rc::Rc;
-
 use crate::base::time::{SimTime, tenths};
 use crate::history::runs::{History, Mark, MarkKind, Run, RunId};
-use crate::metrics::Point;
 
 /// The most planned commands that are listed; the rest is counted.
-pub const TO_COME_MAX: usize = 50;
+pub(crate) const TO_COME_MAX: usize = 50;
 /// The most marks in the description of a group; the rest is counted.
 const DESCRIBED_MAX: usize = 4;
 
 /// The strip above the scrubber: the current run from its start to the last known entry.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Strip {
+pub(crate) struct Strip {
     /// The time of the live edge.
     pub live_at: SimTime,
     /// The time of the last known entry: the live edge, or a planned command.
@@ -28,8 +25,6 @@ pub struct Strip {
     pub to_come: (Vec<(SimTime, String)>, usize),
     /// The commands that failed when their time came, each with the reason, at most [`TO_COME_MAX`], and the number of all.
     pub refused: (Vec<(SimTime, String, String)>, usize),
-    /// The coverage over time.
-    pub points: Rc<Vec<Point>>,
     /// Whether a command can be undone.
     pub can_undo: bool,
     /// The name of the run that an undo returns to if there is no command to undo.
@@ -42,7 +37,7 @@ pub struct Strip {
 
 /// Marks that are too close to each other to be drawn separately.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MarkGroup {
+pub(crate) struct MarkGroup {
     /// The instants of the marks, in order.
     pub ats: Vec<SimTime>,
     /// The most severe kind among them.
@@ -54,16 +49,7 @@ pub struct MarkGroup {
 }
 
 /// Returns the strip of the current run.
-#[must_use]
-pub fn strip(history: &History) -> Strip {
-    Strip {
-        points: history.current().live().series().points(),
-        ..strip_without_points(history)
-    }
-}
-
-/// Returns the strip of the current run without its points, because the page draws no curve.
-pub(crate) fn strip_without_points(history: &History) -> Strip {
+pub(crate) fn strip(history: &History) -> Strip {
     let run = history.current();
     let now = history.simulation().now();
     Strip {
@@ -74,8 +60,7 @@ pub(crate) fn strip_without_points(history: &History) -> Strip {
         marks: history.marks(),
         to_come: to_come(history),
         refused: refused(history),
-        points: Rc::default(),
-        can_undo: history.can_undo(),
+        can_undo: history.next_to_undo().is_some(),
         before: None,
         can_redo: history.can_redo(),
         has_bookmark: run.bookmarks.iter().any(|(at, _)| *at == now),
@@ -107,8 +92,7 @@ fn refused(history: &History) -> (Vec<(SimTime, String, String)>, usize) {
 }
 
 /// Returns the time of the next mark after an instant, or of the previous one.
-#[must_use]
-pub fn neighbour(marks: &[Mark], now: SimTime, is_later: bool) -> Option<SimTime> {
+pub(crate) fn neighbour(marks: &[Mark], now: SimTime, is_later: bool) -> Option<SimTime> {
     if is_later {
         marks.iter().map(|mark| mark.at).find(|at| *at > now)
     } else {
@@ -117,8 +101,7 @@ pub fn neighbour(marks: &[Mark], now: SimTime, is_later: bool) -> Option<SimTime
 }
 
 /// Returns the start and the width of a section of the run, as shares of the strip; `None` if it is the whole run.
-#[must_use]
-pub fn stretch((from, until): (SimTime, SimTime), live_at: SimTime) -> Option<(f64, f64)> {
+pub(crate) fn stretch((from, until): (SimTime, SimTime), live_at: SimTime) -> Option<(f64, f64)> {
     let from = from.min(live_at);
     let until = until.min(live_at);
     if from == SimTime::ZERO && until == live_at {
@@ -129,8 +112,7 @@ pub fn stretch((from, until): (SimTime, SimTime), live_at: SimTime) -> Option<(f
 }
 
 /// Groups the marks so that `places` groups have room side by side on the strip.
-#[must_use]
-pub fn stops(marks: &[Mark], live_at: SimTime, places: usize) -> Vec<MarkGroup> {
+pub(crate) fn stops(marks: &[Mark], live_at: SimTime, places: usize) -> Vec<MarkGroup> {
     let apart = (live_at.as_micros() / places.max(1) as u64).max(1);
     let mut stops = Vec::new();
     let mut rest = marks;
@@ -168,8 +150,7 @@ fn group(marks: &[Mark]) -> MarkGroup {
 }
 
 /// Returns the first instant of a group after `now`, or its first of all.
-#[must_use]
-pub fn next_of(stop: &MarkGroup, now: SimTime) -> SimTime {
+pub(crate) fn next_of(stop: &MarkGroup, now: SimTime) -> SimTime {
     let next = stop.ats.iter().find(|at| **at > now);
     // The cycle starts again at the last instant, and also if `now` is none of the group's.
     *next
@@ -179,7 +160,7 @@ pub fn next_of(stop: &MarkGroup, now: SimTime) -> SimTime {
 
 /// A row in the tree of runs.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RunRow {
+pub(crate) struct RunRow {
     /// The id.
     pub id: RunId,
     /// The name.
@@ -199,8 +180,7 @@ pub struct RunRow {
 }
 
 /// Lists the runs, each followed by its forks.
-#[must_use]
-pub fn runs(history: &History) -> Vec<RunRow> {
+pub(crate) fn runs(history: &History) -> Vec<RunRow> {
     let mut rows = Vec::new();
     for run in history.runs() {
         if run.parent().and_then(|id| history.run(id)).is_none() {

@@ -10,7 +10,7 @@ use crate::protocol::{Forwarding, Memory, Reason, Verdict};
 
 /// The journey of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Transit {
+pub(crate) struct Transit {
     /// Its number in the run.
     pub number: u64,
     /// The number of the message whose arrival caused it; 0 if none did.
@@ -32,7 +32,7 @@ pub struct Transit {
 
 /// A person's intervention on a message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Intervention {
+pub(crate) enum Intervention {
     /// It was dropped.
     Dropped,
     /// It was delivered at once.
@@ -52,14 +52,14 @@ pub enum Intervention {
 }
 
 /// The owner of entries that are about no node: no node has port 0.
-pub const NOBODY: NodeId = NodeId(0);
+pub(crate) const NOBODY: NodeId = NodeId(0);
 
 /// The most nodes listed for a command; one that names more belongs to [`NOBODY`].
-pub const NAMED_MAX: usize = 256;
+pub(crate) const NAMED_MAX: usize = 256;
 
 /// A command with the nodes it names.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct CommandLine {
+pub(crate) struct CommandLine {
     /// The command in its canonical form.
     pub text: String,
     /// The nodes it names, in order of their numbers, without repetition: at most [`NAMED_MAX`], or
@@ -71,8 +71,7 @@ pub struct CommandLine {
 
 impl CommandLine {
     /// Returns the owner of entries about it: its node if it names exactly one, or else [`NOBODY`].
-    #[must_use]
-    pub fn owner(&self) -> NodeId {
+    pub(crate) fn owner(&self) -> NodeId {
         match self.nodes.as_slice() {
             [one] => *one,
             _ => NOBODY,
@@ -82,7 +81,7 @@ impl CommandLine {
 
 /// An action of a schedule.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ScheduleAction {
+pub(crate) struct ScheduleAction {
     /// The number of the schedule.
     pub schedule: u32,
     /// The command it did or undid.
@@ -93,7 +92,7 @@ pub struct ScheduleAction {
 
 /// The result of a scheduled command.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ScheduleResult {
+pub(crate) enum ScheduleResult {
     /// It was done.
     Done,
     /// It was undone.
@@ -104,7 +103,7 @@ pub enum ScheduleResult {
 
 /// An entry of the journal.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Entry {
+pub(crate) struct Entry {
     /// The time.
     pub at: SimTime,
     /// The owner: the node that acted, or the message's receiver.
@@ -126,7 +125,7 @@ impl Entry {
 
 /// An event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum EventKind {
+pub(crate) enum EventKind {
     /// The node heard a rumor.
     Heard {
         /// Its journey.
@@ -262,8 +261,7 @@ pub enum EventKind {
 
 impl EventKind {
     /// Returns whether it is a failure, its end, a command that may be either, or an opinion about a node.
-    #[must_use]
-    pub fn is_about_failures(&self) -> bool {
+    pub(crate) fn is_about_failures(&self) -> bool {
         matches!(
             self,
             Self::Believes { .. }
@@ -279,8 +277,7 @@ impl EventKind {
     }
 
     /// Returns the journey of the message that arrived; `None` for other events.
-    #[must_use]
-    pub fn arrival(&self) -> Option<&Transit> {
+    pub(crate) fn arrival(&self) -> Option<&Transit> {
         match self {
             Self::Heard { transit, .. }
             | Self::Answered { transit, .. }
@@ -292,8 +289,7 @@ impl EventKind {
     }
 
     /// Returns the journey and the content of a message that ended without being delivered.
-    #[must_use]
-    pub fn undelivered(&self) -> Option<(&Transit, &Packet)> {
+    pub(crate) fn undelivered(&self) -> Option<(&Transit, &Packet)> {
         match self {
             Self::Lost(transit, said)
             | Self::Cut(transit, said)
@@ -322,16 +318,14 @@ impl EventKind {
     }
 
     /// Returns the journey of the message that this is about; `None` if it is about none or several.
-    #[must_use]
-    pub fn transit(&self) -> Option<&Transit> {
+    pub(crate) fn transit(&self) -> Option<&Transit> {
         let stopped = self.stopped().map(|(transit, _)| transit);
         stopped.or_else(|| self.arrival())
     }
 
     /// Returns the content of the message that this is about, if there is a single one and its content
     /// is known.
-    #[must_use]
-    pub fn said(&self) -> Option<Packet> {
+    pub(crate) fn said(&self) -> Option<Packet> {
         match self {
             Self::Heard { message, .. } => Some(Packet::Rumor(Kind::RUMOR, *message)),
             Self::Read(_, said) | Self::Unread(_, said) => Some(said.clone()),
@@ -369,8 +363,7 @@ impl EventKind {
     }
 
     /// Returns the command that this is about, if there is one.
-    #[must_use]
-    pub fn line(&self) -> Option<&CommandLine> {
+    pub(crate) fn line(&self) -> Option<&CommandLine> {
         match self {
             Self::Scheduled(deed) => Some(&deed.line),
             Self::Commanded(line) => Some(line),
@@ -379,8 +372,7 @@ impl EventKind {
     }
 
     /// Returns whether this is about a command that names a node.
-    #[must_use]
-    pub fn names(&self, node: NodeId) -> bool {
+    pub(crate) fn names(&self, node: NodeId) -> bool {
         self.line()
             .is_some_and(|line| line.nodes.binary_search(&node).is_ok())
     }
@@ -389,7 +381,7 @@ impl EventKind {
 impl Transit {
     /// Returns the journey of a message that has ended.
     #[must_use]
-    pub fn of(flight: &Flight) -> Self {
+    pub(crate) fn of(flight: &Flight) -> Self {
         Self {
             number: flight.number,
             parent: flight.parent,

@@ -6,7 +6,7 @@ use crate::message::NodeId;
 
 /// The cause of a failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
+pub(crate) enum Way {
     /// The node was killed, or left for good.
     Killed,
     /// It was frozen.
@@ -17,8 +17,7 @@ pub enum Way {
 
 impl Way {
     /// Returns its name.
-    #[must_use]
-    pub fn label(self) -> &'static str {
+    pub(crate) fn label(self) -> &'static str {
         match self {
             Self::Killed => "killed",
             Self::Frozen => "frozen",

@@ -4,7 +4,7 @@ use super::AppendList;
 use crate::base::time::{SimTime, Span};
 
 /// The most spans; when there would be more, every two are merged.
-pub const SPANS_MAX: usize = 120;
+pub(crate) const SPANS_MAX: usize = 120;
 /// The initial length of a span.
 const SPAN: Span = Span::from_millis(100);
 
@@ -34,7 +34,7 @@ impl Traffic {
 
 /// The traffic of a run, span by span from its beginning.
 #[derive(Clone, Debug)]
-pub struct TrafficSeries {
+pub(crate) struct TrafficSeries {
     span: Span,
     /// The total traffic at the end of each completed span.
     ends: AppendList<Traffic>,
@@ -54,9 +54,8 @@ impl Default for TrafficSeries {
 
 impl TrafficSeries {
     /// Returns whether a span ends before the next event, at `next`.
-    #[must_use]
     #[inline(always)]
-    pub fn is_due(&self, next: SimTime) -> bool {
+    pub(crate) fn is_due(&self, next: SimTime) -> bool {
         next >= self.due
     }
 
@@ -68,7 +67,7 @@ impl TrafficSeries {
     /// Ends all spans before `next`. No event has happened since the last end, so `so_far` is the total for all of
     /// them.
     #[cold]
-    pub fn note(&mut self, next: SimTime, so_far: Traffic) {
+    pub(crate) fn note(&mut self, next: SimTime, so_far: Traffic) {
         while self.is_due(next) {
             self.ends.push(so_far);
             if self.ends.len() >= SPANS_MAX {
@@ -86,8 +85,7 @@ impl TrafficSeries {
 
     /// Returns the length of the spans and the traffic in each; the last one is not over yet. `so_far` is the total up
     /// to now.
-    #[must_use]
-    pub fn spans(&self, so_far: Traffic) -> (Span, Vec<Traffic>) {
+    pub(crate) fn spans(&self, so_far: Traffic) -> (Span, Vec<Traffic>) {
         let mut before = Traffic::default();
         let all = self.ends.iter().copied().chain([so_far]);
         let each = all.map(|end| end.since(std::mem::replace(&mut before, end)));

@@ -12,7 +12,7 @@ const NO_ACCOUNT_FLAG: AccountId = 1 << 31;
 
 /// Message counts of one port.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct PortTally {
+pub(crate) struct PortTally {
     /// Messages sent from it.
     pub sent: u64,
     /// Messages delivered to it.
@@ -188,7 +188,7 @@ impl<W: Clone> Network<W> {
 
     /// Returns, for each node with links that have no account of their own, the sums of its outgoing and incoming
     /// messages on those links.
-    pub fn other_accounts(&self) -> impl Iterator<Item = (NodeId, Account, Account)> {
+    pub(crate) fn other_accounts(&self) -> impl Iterator<Item = (NodeId, Account, Account)> {
         let mut in_flight = vec![[Amount::default(); 2]; self.ports.len()];
         for flight in self.flights_unsorted() {
             let Some((from, to)) = flight.accounting_info().other_link() else {
@@ -227,8 +227,7 @@ impl<W: Clone> Network<W> {
 
     /// Returns the control traffic that nodes sent: requests and replies that carry no news. Duplicates are not
     /// counted.
-    #[must_use]
-    pub fn control(&self) -> Amount {
+    pub(crate) fn control(&self) -> Amount {
         self.ledger.control()
     }
 
@@ -236,7 +235,7 @@ impl<W: Clone> Network<W> {
     /// order of the senders' creation and then of the receivers' numbers. A message stays on the account of the link it
     /// was sent on, even if a person redirects it. Links first used after [`ACCOUNTS_MAX`](super::ACCOUNTS_MAX) others are left out: see
     /// [`other_accounts`](Self::other_accounts).
-    pub fn accounts(&self) -> impl Iterator<Item = (Option<NodeId>, NodeId, Account)> {
+    pub(crate) fn accounts(&self) -> impl Iterator<Item = (Option<NodeId>, NodeId, Account)> {
         let links = self.ledger.links().filter_map(|(from, to, number)| {
             let index = self.ports.place(from)?;
             Some((index, false, to, Some(from), number))
@@ -270,8 +269,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Returns the message counts of a port.
-    #[must_use]
-    pub fn port_tally(&self, id: NodeId) -> PortTally {
+    pub(crate) fn port_tally(&self, id: NodeId) -> PortTally {
         self.ports
             .get(id)
             .map(|port| PortTally {
@@ -284,8 +282,7 @@ impl<W: Clone> Network<W> {
 
     /// Returns whether a node has ever sent a message to another. May also be true if the sender has links without an
     /// account of their own.
-    #[must_use]
-    pub fn has_written(&self, from: NodeId, to: NodeId) -> bool {
+    pub(crate) fn has_written(&self, from: NodeId, to: NodeId) -> bool {
         let (Some(sender), Some(port)) = (self.ports.place(from), self.ports.get(from)) else {
             return false;
         };
@@ -299,42 +296,13 @@ impl<W: Clone> Network<W> {
     }
 
     /// Returns the messages in flight and their bytes.
-    #[must_use]
-    pub fn amount_in_flight(&self) -> Amount {
+    pub(crate) fn amount_in_flight(&self) -> Amount {
         self.ledger.in_flight()
     }
 
-    /// Returns whether every message is accounted for and the counters match the messages in flight. Linear time.
-    #[must_use]
-    pub fn is_conserved(&self) -> bool {
-        let bytes = self
-            .flights_unsorted()
-            .map(|flight| u64::from(flight.bytes));
-        let found = Amount {
-            messages: self.flights_unsorted().count() as u64,
-            bytes: bytes.sum(),
-        };
-        let mut sum = Account::default();
-        let mut is_balanced = self.ledger.is_balanced();
-        let links = self.accounts().map(|(_, _, account)| account);
-        let others = self.other_accounts().map(|(_, out, _)| out);
-        for account in links.chain(others) {
-            is_balanced &= account.is_balanced();
-            sum += account;
-        }
-        let tally = self.tally();
-        is_balanced
-            && found == self.ledger.in_flight()
-            && found == sum.in_flight
-            && tally.sent == sum.sent.messages
-            && tally.delivered == sum.delivered.messages
-            && self.tally_of_bytes().delivered == sum.delivered.bytes
-    }
-
     /// Returns whether the totals balance, in messages and in bytes, and `flight` is on an account. Constant time.
-    #[must_use]
     #[inline(always)]
-    pub fn is_balanced(&self, flight: Option<&Flight>) -> bool {
+    pub(crate) fn is_balanced(&self, flight: Option<&Flight>) -> bool {
         let has_account = |flight: &Flight| {
             ((flight.account as usize) < self.ledger.len())
                 | (flight.account & NO_ACCOUNT_FLAG != 0)

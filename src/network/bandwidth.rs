@@ -5,11 +5,11 @@ use std::fmt;
 use crate::base::time::Span;
 
 /// The highest bandwidth limit, in bytes per second.
-pub const BANDWIDTH_MAX: u64 = 1_000_000_000;
+pub(crate) const BANDWIDTH_MAX: u64 = 1_000_000_000;
 /// The longest queue of a link, in messages.
-pub const QUEUE_MAX: u32 = 10_000;
+pub(crate) const QUEUE_MAX: u32 = 10_000;
 /// The default queue length of a link, in messages.
-pub const QUEUE_USUAL: u32 = 100;
+pub(crate) const QUEUE_USUAL: u32 = 100;
 
 /// The bandwidth of a link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -41,8 +41,7 @@ impl Bandwidth {
     }
 
     /// Returns the time to transmit so many bytes, rounded up to a whole microsecond.
-    #[must_use]
-    pub fn time_for(self, bytes: u32) -> Span {
+    pub(crate) fn time_for(self, bytes: u32) -> Span {
         match self {
             Self::Unlimited => Span::ZERO,
             Self::Limited { rate, .. } => {
@@ -56,7 +55,7 @@ impl Bandwidth {
     ///
     /// # Errors
     /// Returns one sentence if the text is no bandwidth, is finer than a byte, or is out of range.
-    pub fn parse_rate(text: &str) -> Result<u64, String> {
+    pub(crate) fn parse_rate(text: &str) -> Result<u64, String> {
         let wrong =
             || format!("{text} is not a bandwidth; write it like 64kB/s, 1.5MB/s or 800B/s");
         let units = [("kB/s", 3), ("MB/s", 6), ("GB/s", 9), ("B/s", 0)];

@@ -11,7 +11,7 @@ use crate::base::time::Span;
 pub struct City(u8);
 
 /// The cities, in the order in which new nodes are assigned to them.
-pub const CITIES: [&str; 10] = [
+pub(crate) const CITIES: [&str; 10] = [
     "Dallas",
     "Toronto",
     "Washington",
@@ -25,7 +25,7 @@ pub const CITIES: [&str; 10] = [
 ];
 
 /// The source of the round-trip times, as shown to users.
-pub const CITIES_SOURCE: &str =
+pub(crate) const CITIES_SOURCE: &str =
     "round trips measured between the regions of IBM Cloud, 27 July to 25 August 2024";
 
 /// Round-trip times from the row's city to the column's, in milliseconds. Within a city: between two of its zones.
@@ -46,13 +46,12 @@ const ROUND_TRIPS_MS: [[u16; 10]; 10] = [
 impl City {
     /// Returns the city of the node with the given index, unless it is placed elsewhere. Cities are assigned in turn.
     #[must_use]
-    pub fn of_place(index: usize) -> Self {
+    pub(crate) fn of_place(index: usize) -> Self {
         Self(u8::try_from(index % CITIES.len()).unwrap_or_default())
     }
 
     /// Parses a name; ignores case and spaces.
-    #[must_use]
-    pub fn named(name: &str) -> Option<Self> {
+    pub(crate) fn named(name: &str) -> Option<Self> {
         let name: String = name.chars().filter(char::is_ascii_alphabetic).collect();
         let index = CITIES
             .iter()
@@ -61,14 +60,12 @@ impl City {
     }
 
     /// Returns its name, in one word.
-    #[must_use]
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         CITIES[self.0 as usize]
     }
 
     /// Returns the latency from this city to another: half the round trip.
-    #[must_use]
-    pub fn latency_to(self, other: Self) -> Span {
+    pub(crate) fn latency_to(self, other: Self) -> Span {
         let round_trip = ROUND_TRIPS_MS[self.0 as usize][other.0 as usize];
         Span::from_micros(u64::from(round_trip) * 500)
     }

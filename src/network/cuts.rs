@@ -7,7 +7,7 @@ use crate::message::NodeId;
 
 /// A set of cuts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Cuts {
+pub(crate) struct Cuts {
     /// Links that are cut in one direction, in order.
     ways: Vec<(NodeId, NodeId)>,
     /// Nodes whose links are all cut, in order.
@@ -18,14 +18,12 @@ pub struct Cuts {
 
 impl Cuts {
     /// Returns whether nothing is cut.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.ways.is_empty() && self.isolated.is_empty() && self.groups.is_empty()
     }
 
     /// Returns whether the link from one node to another is cut, for any reason.
-    #[must_use]
-    pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+    pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         !self.is_empty()
             && (self.is_way_cut(from, to)
                 || self.is_isolated(from)
@@ -34,58 +32,52 @@ impl Cuts {
     }
 
     /// Returns whether the link from one node to another is cut individually.
-    #[must_use]
-    pub fn is_way_cut(&self, from: NodeId, to: NodeId) -> bool {
+    pub(crate) fn is_way_cut(&self, from: NodeId, to: NodeId) -> bool {
         self.ways.binary_search(&(from, to)).is_ok()
     }
 
     /// Returns whether a node is isolated.
-    #[must_use]
-    pub fn is_isolated(&self, id: NodeId) -> bool {
+    pub(crate) fn is_isolated(&self, id: NodeId) -> bool {
         self.isolated.binary_search(&id).is_ok()
     }
 
     /// Returns the partition group of a node, starting at 0; `None` if the node is in no named group.
-    #[must_use]
-    pub fn group(&self, id: NodeId) -> Option<u32> {
+    pub(crate) fn group(&self, id: NodeId) -> Option<u32> {
         let at = self.groups.binary_search_by_key(&id, |(node, _)| *node);
         at.ok().map(|at| self.groups[at].1)
     }
 
     /// Returns whether there is a partition.
-    #[must_use]
-    pub fn is_partitioned(&self) -> bool {
+    pub(crate) fn is_partitioned(&self) -> bool {
         !self.groups.is_empty()
     }
 
     /// Returns the links that are cut individually, in order.
-    #[must_use]
-    pub fn ways(&self) -> &[(NodeId, NodeId)] {
+    pub(crate) fn ways(&self) -> &[(NodeId, NodeId)] {
         &self.ways
     }
 
     /// Returns the isolated nodes, in order.
-    #[must_use]
-    pub fn isolated(&self) -> &[NodeId] {
+    pub(crate) fn isolated(&self) -> &[NodeId] {
         &self.isolated
     }
 
     /// Cuts the link from one node to another.
-    pub fn cut(&mut self, from: NodeId, to: NodeId) {
+    pub(crate) fn cut(&mut self, from: NodeId, to: NodeId) {
         if let Err(at) = self.ways.binary_search(&(from, to)) {
             self.ways.insert(at, (from, to));
         }
     }
 
     /// Repairs the link from one node to another, if it was cut individually.
-    pub fn mend(&mut self, from: NodeId, to: NodeId) {
+    pub(crate) fn mend(&mut self, from: NodeId, to: NodeId) {
         if let Ok(at) = self.ways.binary_search(&(from, to)) {
             self.ways.remove(at);
         }
     }
 
     /// Cuts a node off from all others in both directions, including nodes created later.
-    pub fn isolate(&mut self, id: NodeId) {
+    pub(crate) fn isolate(&mut self, id: NodeId) {
         if let Err(at) = self.isolated.binary_search(&id) {
             self.isolated.insert(at, id);
         }
@@ -93,7 +85,7 @@ impl Cuts {
 
     /// Cuts the links between groups, and replaces an earlier partition. A node is in at most one group; the nodes in
     /// none form one more.
-    pub fn partition(&mut self, groups: &[Vec<NodeId>]) {
+    pub(crate) fn partition(&mut self, groups: &[Vec<NodeId>]) {
         let numbered = groups.iter().zip(0..);
         self.groups = numbered
             .flat_map(|(group, number)| group.iter().map(move |&id| (id, number)))
@@ -103,7 +95,7 @@ impl Cuts {
 
     /// Removes the cuts that belong to the given nodes, which must be sorted. Nodes that remain stay in their partition
     /// group.
-    pub fn forget(&mut self, gone: &[NodeId]) {
+    pub(crate) fn forget(&mut self, gone: &[NodeId]) {
         let stays = |id: &NodeId| gone.binary_search(id).is_err();
         self.ways.retain(|(from, to)| stays(from) && stays(to));
         self.isolated.retain(stays);
@@ -111,7 +103,7 @@ impl Cuts {
     }
 
     /// Removes all cuts.
-    pub fn heal(&mut self) {
+    pub(crate) fn heal(&mut self) {
         *self = Self::default();
     }
 }

@@ -7,7 +7,7 @@ use crate::message::{NodeId, Packet};
 
 /// A message in flight.
 #[derive(Clone, Debug)]
-pub struct Flight {
+pub(crate) struct Flight {
     /// Its number in the run: the first message sent is 1.
     pub number: u64,
     /// The number of the message whose arrival triggered this one; 0 if none did.
@@ -61,7 +61,8 @@ pub(super) enum FlightStage {
 
 /// A message to be sent.
 #[derive(Clone, Debug)]
-pub struct OutgoingMessage {
+#[cfg(any(test, feature = "internal"))]
+pub(crate) struct OutgoingMessage {
     /// See [`Flight::parent`].
     pub parent: u64,
     /// The sender.
@@ -76,6 +77,7 @@ pub struct OutgoingMessage {
     pub hops: u32,
 }
 
+#[cfg(any(test, feature = "internal"))]
 impl OutgoingMessage {
     pub(super) fn without_receiver(&self) -> Multicast<'_> {
         Multicast {
@@ -88,7 +90,7 @@ impl OutgoingMessage {
     }
 }
 
-/// A message for any number of receivers: an [`OutgoingMessage`] without one.
+/// A message for any number of receivers.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Multicast<'a> {
     pub(crate) parent: u64,
@@ -100,7 +102,7 @@ pub(crate) struct Multicast<'a> {
 
 /// Side effects of [`Network::send`](super::Network::send) that the caller must log; usually there are none.
 #[derive(Clone, Debug)]
-pub enum SendOutcome {
+pub(crate) enum SendOutcome {
     /// The message was duplicated.
     Duplicated {
         /// The duplicate.
@@ -116,7 +118,7 @@ pub enum SendOutcome {
 
 /// An event in the network.
 #[derive(Clone, Debug)]
-pub enum NetworkEvent<W> {
+pub(crate) enum NetworkEvent<W> {
     /// A message arrived at an open port.
     Arrived(Flight),
     /// A message arrived at a paused port and waits there.
@@ -137,8 +139,7 @@ pub enum NetworkEvent<W> {
 
 impl Flight {
     /// Returns whether it has crossed its link and waits for its receiver.
-    #[must_use]
-    pub fn waits(&self) -> bool {
+    pub(crate) fn waits(&self) -> bool {
         matches!(self.stage, FlightStage::Crossed | FlightStage::Served)
     }
 }

@@ -23,14 +23,13 @@ pub(super) struct HeldMessage {
 
 /// A handle to a message in flight, found by its number.
 #[derive(Clone, Copy, Debug)]
-pub struct InFlight {
+pub(crate) struct InFlight {
     slot: u32,
 }
 
 impl Flight {
     /// Returns its progress, in millionths of the way.
-    #[must_use]
-    pub fn progress_ppm(&self, now: SimTime) -> u32 {
+    pub(crate) fn progress_ppm(&self, now: SimTime) -> u32 {
         if self.stage == FlightStage::Held {
             return self.done_ppm;
         }
@@ -46,8 +45,7 @@ impl Flight {
     }
 
     /// Returns whether it is held.
-    #[must_use]
-    pub fn is_held(&self) -> bool {
+    pub(crate) fn is_held(&self) -> bool {
         self.stage == FlightStage::Held
     }
 
@@ -77,34 +75,30 @@ impl<W: Clone> Network<W> {
     // -- held links --
 
     /// Returns the links held by a person, in order.
-    #[must_use]
-    pub fn holds(&self) -> &[(NodeId, NodeId)] {
+    pub(crate) fn holds(&self) -> &[(NodeId, NodeId)] {
         &self.holds
     }
 
     /// Returns the links held by scheduled faults, each with the fault's number, unordered.
-    #[must_use]
-    pub fn held_by(&self) -> &[(u32, NodeId, NodeId)] {
+    pub(crate) fn held_by(&self) -> &[(u32, NodeId, NodeId)] {
         &self.held_by
     }
 
     /// Returns whether a link is held, for any reason.
-    #[must_use]
     #[inline(always)]
-    pub fn is_holding(&self, from: NodeId, to: NodeId) -> bool {
+    pub(crate) fn is_holding(&self, from: NodeId, to: NodeId) -> bool {
         // Most runs hold nothing, and skip the search.
         (!self.holds.is_empty() && self.holds.binary_search(&(from, to)).is_ok())
             || self.held_by.iter().any(|(_, a, b)| (*a, *b) == (from, to))
     }
 
     /// Returns whether a link is held by a person.
-    #[must_use]
-    pub fn is_held_by_hand(&self, from: NodeId, to: NodeId) -> bool {
+    pub(crate) fn is_held_by_hand(&self, from: NodeId, to: NodeId) -> bool {
         self.holds.binary_search(&(from, to)).is_ok()
     }
 
     /// Holds a link: messages on it stop where they are, and so do those sent later.
-    pub fn hold(&mut self, from: NodeId, to: NodeId) {
+    pub(crate) fn hold(&mut self, from: NodeId, to: NodeId) {
         if let Err(at) = self.holds.binary_search(&(from, to)) {
             self.holds.insert(at, (from, to));
         }
@@ -112,13 +106,13 @@ impl<W: Clone> Network<W> {
     }
 
     /// Holds a link for the scheduled fault with that number.
-    pub fn hold_by(&mut self, number: u32, from: NodeId, to: NodeId) {
+    pub(crate) fn hold_by(&mut self, number: u32, from: NodeId, to: NodeId) {
         self.held_by.push((number, from, to));
         self.hold_in_flight(from, to);
     }
 
     /// Releases the links held by a scheduled fault, unless they are held for another reason too.
-    pub fn release_by(&mut self, number: u32) {
+    pub(crate) fn release_by(&mut self, number: u32) {
         let held = std::mem::take(&mut self.held_by);
         let (gone, kept): (Vec<_>, Vec<_>) = held.into_iter().partition(|(n, ..)| *n == number);
         self.held_by = kept;
@@ -129,7 +123,7 @@ impl<W: Clone> Network<W> {
 
     /// Removes all cuts, holds and link settings of the given nodes, which must be sorted. Messages held on their links
     /// continue.
-    pub fn forget(&mut self, gone: &[NodeId]) {
+    pub(crate) fn forget(&mut self, gone: &[NodeId]) {
         let now = self.now;
         self.links.forget(gone, now);
         let is_of_them = |from: &NodeId, to: &NodeId| {
@@ -162,7 +156,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Releases a link. Messages held individually stay held.
-    pub fn release(&mut self, from: NodeId, to: NodeId) {
+    pub(crate) fn release(&mut self, from: NodeId, to: NodeId) {
         if let Ok(at) = self.holds.binary_search(&(from, to)) {
             self.holds.remove(at);
         }
@@ -229,8 +223,7 @@ impl<W: Clone> Network<W> {
     // -- single messages --
 
     /// Returns the message in flight with that number.
-    #[must_use]
-    pub fn find(&self, number: u64) -> Option<(InFlight, &Flight)> {
+    pub(crate) fn find(&self, number: u64) -> Option<(InFlight, &Flight)> {
         let slot = self.slots(|flight| flight.number == number).next()?;
         match &self.pending[slot as usize] {
             Some(Pending::Flight(flight)) => Some((InFlight { slot }, flight)),
@@ -239,14 +232,12 @@ impl<W: Clone> Network<W> {
     }
 
     /// Returns the number of the latest message; 0 if there was none.
-    #[must_use]
-    pub fn last_number(&self) -> u64 {
+    pub(crate) fn last_number(&self) -> u64 {
         self.last_number
     }
 
     /// Returns whether a message is held individually.
-    #[must_use]
-    pub fn is_held_alone(&self, message: InFlight) -> bool {
+    pub(crate) fn is_held_alone(&self, message: InFlight) -> bool {
         self.held
             .get(&message.slot)
             .is_some_and(|held| held.is_individual)
@@ -276,13 +267,13 @@ impl<W: Clone> Network<W> {
     }
 
     /// Drops a message, counts it as dropped, and returns it.
-    pub fn drop_one(&mut self, message: InFlight) -> Flight {
+    pub(crate) fn drop_one(&mut self, message: InFlight) -> Flight {
         self.withdraw(message.slot);
         self.finish(message.slot, End::Dropped)
     }
 
     /// Delivers a message now, whatever its link would have done to it. Returns the resulting event.
-    pub fn deliver(&mut self, message: InFlight) -> NetworkEvent<W> {
+    pub(crate) fn deliver(&mut self, message: InFlight) -> NetworkEvent<W> {
         self.withdraw(message.slot);
         let now = self.now;
         let flight = self.flight_mut(message.slot);
@@ -300,7 +291,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Delays a message that has not arrived.
-    pub fn delay(&mut self, message: InFlight, span: Span) {
+    pub(crate) fn delay(&mut self, message: InFlight, span: Span) {
         let slot = message.slot;
         if let Some(held) = self.held.get_mut(&slot) {
             held.due.at = held.due.at + span;
@@ -318,7 +309,7 @@ impl<W: Clone> Network<W> {
 
     /// Duplicates a message that has not arrived. The duplicate continues beside it and is never lost at random.
     /// Returns side effects that the caller must log.
-    pub fn duplicate(&mut self, message: InFlight) -> Vec<SendOutcome> {
+    pub(crate) fn duplicate(&mut self, message: InFlight) -> Vec<SendOutcome> {
         self.last_number += 1;
         let number = self.last_number;
         let mut copy = self.flight_mut(message.slot).clone();
@@ -353,14 +344,14 @@ impl<W: Clone> Network<W> {
     }
 
     /// Replaces the content of a message, and returns the old content.
-    pub fn edit(&mut self, message: InFlight, packet: Packet) -> Packet {
+    pub(crate) fn edit(&mut self, message: InFlight, packet: Packet) -> Packet {
         let flight = self.flight_mut(message.slot);
         std::mem::replace(&mut flight.packet, packet)
     }
 
     /// Redirects a message that has not arrived to another receiver. Its progress and its random outcome stay the same.
     /// Returns the old receiver.
-    pub fn redirect(&mut self, message: InFlight, to: NodeId) -> NodeId {
+    pub(crate) fn redirect(&mut self, message: InFlight, to: NodeId) -> NodeId {
         let slot = message.slot;
         let incarnation = self.ports.get(to).map_or(0, |port| port.incarnation);
         let flight = self.flight_mut(slot);
@@ -390,7 +381,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Holds a message that has not arrived: individually, or because its link is held.
-    pub fn hold_one(&mut self, message: InFlight, is_individual: bool) {
+    pub(crate) fn hold_one(&mut self, message: InFlight, is_individual: bool) {
         if let Some(held) = self.held.get_mut(&message.slot) {
             held.is_individual = is_individual;
         } else if let Some(due) = self.unschedule(message.slot) {
@@ -399,14 +390,13 @@ impl<W: Clone> Network<W> {
     }
 
     /// Releases a held message, even if its link is held.
-    pub fn release_one(&mut self, message: InFlight) {
+    pub(crate) fn release_one(&mut self, message: InFlight) {
         self.release_slot(message.slot);
         self.flight_mut(message.slot).is_touched = true;
     }
 
     /// Returns the next message to arrive on the same link after this one, and its number; `None` if none is moving.
-    #[must_use]
-    pub fn next_on_link(&self, message: InFlight) -> Option<(InFlight, u64)> {
+    pub(crate) fn next_on_link(&self, message: InFlight) -> Option<(InFlight, u64)> {
         let Some(Pending::Flight(this)) = &self.pending[message.slot as usize] else {
             return None;
         };
@@ -427,7 +417,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Swaps the arrival times and sequence numbers of two messages that are moving on one link.
-    pub fn swap(&mut self, a: InFlight, b: InFlight) {
+    pub(crate) fn swap(&mut self, a: InFlight, b: InFlight) {
         let now = self.now;
         let Some([first, second]) = self
             .unschedule(a.slot)

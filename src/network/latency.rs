@@ -9,7 +9,7 @@ use crate::base::rng::Draw;
 use crate::base::time::Span;
 
 /// The longest latency.
-pub const LATENCY_MAX: Span = Span::from_secs(3_600);
+pub(crate) const LATENCY_MAX: Span = Span::from_secs(3_600);
 
 /// The latency of a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +53,7 @@ pub enum Latency {
 }
 
 /// The most entries of a table of quantiles.
-pub const QUANTILES_MAX: usize = 32;
+pub(crate) const QUANTILES_MAX: usize = 32;
 
 /// A table of quantiles: each share of the messages, and the latency that it does not exceed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,7 +65,7 @@ impl Quantiles {
     /// # Errors
     /// Returns one sentence unless there are 2 to [`QUANTILES_MAX`] entries, the shares rise from 0% to 100%, and the
     /// latencies never fall nor exceed [`LATENCY_MAX`].
-    pub fn new(entries: &[(Ratio, Span)]) -> Result<Self, String> {
+    pub(crate) fn new(entries: &[(Ratio, Span)]) -> Result<Self, String> {
         if !(2..=QUANTILES_MAX).contains(&entries.len()) {
             return Err(format!(
                 "a table of quantiles has 2 to {QUANTILES_MAX} entries, like 0%:5ms 50%:20ms 100%:400ms; this one has {}",
@@ -100,8 +100,7 @@ impl Quantiles {
     }
 
     /// Returns its entries, in order.
-    #[must_use]
-    pub fn entries(&self) -> &[(Ratio, Span)] {
+    pub(crate) fn entries(&self) -> &[(Ratio, Span)] {
         &self.0
     }
 
@@ -124,11 +123,10 @@ impl Quantiles {
 
 impl Latency {
     /// The default.
-    pub const USUAL: Self = Self::Constant(Span::from_millis(100));
+    pub(crate) const USUAL: Self = Self::Constant(Span::from_millis(100));
 
     /// Returns the latency for a random draw. Zero for cities and regions, where it is not random.
-    #[must_use]
-    pub fn sample(&self, draw: Draw) -> Span {
+    pub(crate) fn sample(&self, draw: Draw) -> Span {
         match self.uniform_range() {
             Some((least, count)) => least + Span::from_micros(draw.below(count).into()),
             None => self.sample_by_table(draw),
@@ -181,14 +179,12 @@ impl Latency {
     }
 
     /// Returns the 99th percentile. Zero for cities and regions, where the two nodes decide.
-    #[must_use]
-    pub fn usual_most(&self) -> Span {
+    pub(crate) fn usual_most(&self) -> Span {
         self.sample(Draw::at(990_000))
     }
 
     /// Returns the shortest latency possible. Zero for cities and regions, where the two nodes decide.
-    #[must_use]
-    pub fn min(&self) -> Span {
+    pub(crate) fn min(&self) -> Span {
         match *self {
             Self::Constant(span) => span,
             Self::Uniform { min, .. } => min,

@@ -18,7 +18,7 @@ use crate::message::NodeId;
 const CHUNK_LEN: usize = 32;
 
 /// The most links that have an account of their own: enough for 500 nodes that all talk to each other.
-pub const ACCOUNTS_MAX: u32 = 250_000;
+pub(crate) const ACCOUNTS_MAX: u32 = 250_000;
 
 /// The ways a message can end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,7 +32,7 @@ pub(super) enum End {
 
 /// A number of messages, and their bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Amount {
+pub(crate) struct Amount {
     /// The number of messages.
     pub messages: u64,
     /// The sum of their sizes.
@@ -83,7 +83,7 @@ impl std::ops::AddAssign for Amount {
 ///
 /// `sent + riders + duplicated = delivered + lost + cut + dead + dropped + in_flight`, in messages and in bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Account {
+pub(crate) struct Account {
     /// Sent.
     pub sent: Amount,
     /// Favourites that rode on sent messages. Their bytes are among those of `sent`.
@@ -106,16 +106,14 @@ pub struct Account {
 
 impl Account {
     /// Returns whether every message and every byte is accounted for.
-    #[must_use]
     #[inline(always)]
-    pub fn is_balanced(&self) -> bool {
+    pub(crate) fn is_balanced(&self) -> bool {
         self.sent.plus(self.riders).plus(self.duplicated)
             == self.in_flight.plus(self.delivered).plus(self.gone())
     }
 
     /// Returns the messages that ended without being delivered.
-    #[must_use]
-    pub fn gone(&self) -> Amount {
+    pub(crate) fn gone(&self) -> Amount {
         self.lost.plus(self.cut).plus(self.dead).plus(self.dropped)
     }
 }

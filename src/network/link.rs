@@ -19,7 +19,7 @@ use super::regions::Region;
 /// The links that a setting applies to. For each link the most specific setting applies; the selectors are listed from
 /// general to specific.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LinkSelector {
+pub(crate) enum LinkSelector {
     /// All links.
     Everywhere,
     /// All links to a node.
@@ -48,7 +48,7 @@ pub enum LinkSetting {
 
 /// All link settings and cuts.
 #[derive(Clone, Debug)]
-pub struct Links {
+pub(crate) struct Links {
     /// The general loss. Default: none.
     pub loss: Loss,
     /// The general share of messages duplicated. Default: none.
@@ -136,7 +136,7 @@ pub(super) struct LinkConditions {
 
 /// The journey of one message over one link, once it is transmitted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Transmission {
+pub(crate) struct Transmission {
     /// The latency: the time until it arrives, even if it is lost or cut before.
     pub whole: Span,
     /// The time until it arrives, is lost or is cut; at most `whole`.
@@ -147,7 +147,7 @@ pub struct Transmission {
 
 /// The outcome of a message, as decided by the link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DeliveryOutcome {
+pub(crate) enum DeliveryOutcome {
     /// It reaches the other end.
     Arrives,
     /// It is lost at random.
@@ -179,7 +179,7 @@ impl Default for Links {
 
 impl Links {
     /// Applies a setting to the selected links, or removes it.
-    pub fn set(&mut self, selector: LinkSelector, setting: LinkSetting, now: SimTime) {
+    pub(crate) fn set(&mut self, selector: LinkSelector, setting: LinkSetting, now: SimTime) {
         if matches!(setting, LinkSetting::Latency(_)) {
             self.changed_at = now;
         }
@@ -206,7 +206,7 @@ impl Links {
     }
 
     /// Removes the cuts and settings of the given nodes, which must be sorted.
-    pub fn forget(&mut self, gone: &[NodeId], now: SimTime) {
+    pub(crate) fn forget(&mut self, gone: &[NodeId], now: SimTime) {
         let stays = |id: &NodeId| gone.binary_search(id).is_err();
         self.cuts.forget(gone);
         self.layers
@@ -234,7 +234,7 @@ impl Links {
 
     /// Returns the settings that are not general: those of single links first, then from a node, then to a node, each
     /// in order.
-    pub fn special(&self) -> impl Iterator<Item = (LinkSelector, LinkSetting)> {
+    pub(crate) fn special(&self) -> impl Iterator<Item = (LinkSelector, LinkSetting)> {
         let links = self.by_link.iter();
         let links =
             links.map(|((from, to), overrides)| (LinkSelector::Link(*from, *to), overrides));
@@ -249,52 +249,45 @@ impl Links {
     }
 
     /// Returns the general latency.
-    #[must_use]
-    pub fn latency(&self) -> &Latency {
+    pub(crate) fn latency(&self) -> &Latency {
         &self.latency
     }
 
     /// Returns the general bandwidth.
-    #[must_use]
-    pub fn bandwidth(&self) -> Bandwidth {
+    pub(crate) fn bandwidth(&self) -> Bandwidth {
         self.bandwidth
     }
 
     /// Returns the general order.
-    #[must_use]
-    pub fn order(&self) -> Order {
+    pub(crate) fn order(&self) -> Order {
         self.order
     }
 
     /// Returns when any latency was last changed, or a node moved to another city.
-    #[must_use]
-    pub fn changed_at(&self) -> SimTime {
+    pub(crate) fn changed_at(&self) -> SimTime {
         self.changed_at
     }
 
     /// Returns whether the link from one node to another is cut, by a person or by a scheduled fault.
-    #[must_use]
     #[cold]
     #[inline(never)]
-    pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+    pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         self.cuts.is_cut(from, to) || self.layers.iter().any(|(_, layer)| layer.is_cut(from, to))
     }
 
     /// Returns whether nothing is cut, by a person or by a scheduled fault.
-    #[must_use]
     #[inline]
-    pub fn is_whole(&self) -> bool {
+    pub(crate) fn is_whole(&self) -> bool {
         self.cuts.is_empty() && self.layers.is_empty()
     }
 
     /// Returns the cuts made by scheduled faults, in order of number.
-    #[must_use]
-    pub fn layers(&self) -> &[(u32, Cuts)] {
+    pub(crate) fn layers(&self) -> &[(u32, Cuts)] {
         &self.layers
     }
 
     /// Returns a layer of cuts for changes; adds it if it does not exist.
-    pub fn layer(&mut self, number: u32) -> &mut Cuts {
+    pub(crate) fn layer(&mut self, number: u32) -> &mut Cuts {
         let found = self.layers.binary_search_by_key(&number, |(n, _)| *n);
         let at = found.unwrap_or_else(|at| {
             self.layers.insert(at, (number, Cuts::default()));
@@ -304,12 +297,12 @@ impl Links {
     }
 
     /// Removes a layer of cuts; all other cuts stay.
-    pub fn take_layer(&mut self, number: u32) {
+    pub(crate) fn take_layer(&mut self, number: u32) {
         self.layers.retain(|(n, _)| *n != number);
     }
 
     /// Replaces all settings by those of `others`, but keeps the cuts and the places of nodes.
-    pub fn copy_settings(&mut self, others: Self, now: SimTime) {
+    pub(crate) fn copy_settings(&mut self, others: Self, now: SimTime) {
         let cuts = std::mem::take(&mut self.cuts);
         let layers = std::mem::take(&mut self.layers);
         let cities = std::mem::take(&mut self.cities);
@@ -343,9 +336,8 @@ impl Links {
     }
 
     /// Returns the loss and the latency of a link.
-    #[must_use]
     #[inline(always)]
-    pub fn ways(&self, from: NodeId, to: NodeId) -> (Loss, &Latency) {
+    pub(crate) fn ways(&self, from: NodeId, to: NodeId) -> (Loss, &Latency) {
         // Most runs treat all links alike, and skip the search.
         if self.is_homogeneous {
             return (self.loss, &self.latency);
@@ -359,9 +351,8 @@ impl Links {
     }
 
     /// Returns the shortest possible latency of a link.
-    #[must_use]
     #[inline(always)]
-    pub fn least(&self, from: NodeId, to: NodeId) -> Span {
+    pub(crate) fn least(&self, from: NodeId, to: NodeId) -> Span {
         match *self.ways(from, to).1 {
             Latency::Constant(min) | Latency::Uniform { min, .. } => min,
             _ => self.nonuniform_latency(from, to, None),
@@ -380,21 +371,18 @@ impl Links {
     }
 
     /// Returns the number of links and nodes with settings of their own.
-    #[must_use]
-    pub fn own_settings(&self) -> usize {
+    pub(crate) fn own_settings(&self) -> usize {
         self.by_link.len() + self.senders.len() + self.receivers.len()
     }
 
     /// Returns whether any link has a bandwidth or keeps an order.
-    #[must_use]
     #[inline(always)]
-    pub fn is_shaped(&self) -> bool {
+    pub(crate) fn is_shaped(&self) -> bool {
         self.is_shaped
     }
 
     /// Returns the bandwidth and the order of a link.
-    #[must_use]
-    pub fn shape(&self, from: NodeId, to: NodeId) -> (Bandwidth, Order) {
+    pub(crate) fn shape(&self, from: NodeId, to: NodeId) -> (Bandwidth, Order) {
         let bandwidth = self.overridden(from, to, |overrides| overrides.bandwidth.as_ref());
         let order = self.overridden(from, to, |overrides| overrides.order.as_ref());
         (
@@ -406,13 +394,13 @@ impl Links {
     // -- cities --
 
     /// Assigns a city to a new node, in turn.
-    pub fn add_node(&mut self, id: NodeId) {
+    pub(crate) fn add_node(&mut self, id: NodeId) {
         let city = City::of_place(self.cities.len());
         Rc::make_mut(&mut self.cities).add(id, city);
     }
 
     /// Moves a node to a city.
-    pub fn place_in(&mut self, id: NodeId, city: City, now: SimTime) {
+    pub(crate) fn place_in(&mut self, id: NodeId, city: City, now: SimTime) {
         if let Some(place) = Rc::make_mut(&mut self.cities).get_mut(id) {
             *place = city;
             self.changed_at = now;
@@ -420,14 +408,12 @@ impl Links {
     }
 
     /// Returns the city of a node; the first city for a node that does not exist.
-    #[must_use]
-    pub fn city(&self, id: NodeId) -> City {
+    pub(crate) fn city(&self, id: NodeId) -> City {
         self.cities.get(id).copied().unwrap_or(City::of_place(0))
     }
 
     /// Returns the name of a node's city or region, if the latency of any link depends on it.
-    #[must_use]
-    pub fn place_name(&self, id: NodeId) -> Option<&'static str> {
+    pub(crate) fn place_name(&self, id: NodeId) -> Option<&'static str> {
         if self.has_cities() {
             return Some(self.city(id).name());
         }
@@ -438,8 +424,7 @@ impl Links {
     }
 
     /// Returns whether the latency of any link depends on cities.
-    #[must_use]
-    pub fn has_cities(&self) -> bool {
+    pub(crate) fn has_cities(&self) -> bool {
         let is_cities = |setting| setting == LinkSetting::Latency(Some(Latency::Cities));
         self.latency == Latency::Cities || self.special().any(|(_, setting)| is_cities(setting))
     }
@@ -450,9 +435,8 @@ impl Links {
     ///
     /// The random draw depends only on the link and the number. A higher share duplicates every message that a lower
     /// share does.
-    #[must_use]
     #[inline]
-    pub fn is_duplicated(&self, seed: Seed, from: NodeId, to: NodeId, nth: u64) -> bool {
+    pub(crate) fn is_duplicated(&self, seed: Seed, from: NodeId, to: NodeId, nth: u64) -> bool {
         // Most runs duplicate nothing, and skip the search.
         if self.is_homogeneous && self.duplicate == Ratio::NONE {
             return false;
@@ -461,22 +445,6 @@ impl Links {
         let share = *of_link.unwrap_or(&self.duplicate);
         let draws = Stream::new(seed, Purpose::Duplicate, link_number(from, to));
         share != Ratio::NONE && draws.draw(nth).happens(share.ppm())
-    }
-
-    /// Returns the journey of message number `nth` of a link; of its duplicate, if [`SECOND_COPY`](super::SECOND_COPY)
-    /// is added.
-    ///
-    /// The random draws depend only on the link and the number. A higher loss loses every message that a lower loss
-    /// does.
-    #[must_use]
-    pub fn passage(&self, seed: Seed, from: NodeId, to: NodeId, nth: u64) -> Transmission {
-        self.draw_transmission(
-            &LinkDraws::new(seed),
-            self.conditions(from, to),
-            from,
-            to,
-            nth,
-        )
     }
 
     /// Returns whether all links are alike, and neither duplicate messages nor make them wait for each other.
@@ -542,6 +510,29 @@ fn link_number(from: NodeId, to: NodeId) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    impl Links {
+        /// Returns the journey of message number `nth` of a link; of its duplicate, if [`SECOND_COPY`](super::SECOND_COPY)
+        /// is added.
+        ///
+        /// The random draws depend only on the link and the number. A higher loss loses every message that a lower loss
+        /// does.
+        pub(crate) fn passage(
+            &self,
+            seed: Seed,
+            from: NodeId,
+            to: NodeId,
+            nth: u64,
+        ) -> Transmission {
+            self.draw_transmission(
+                &LinkDraws::new(seed),
+                self.conditions(from, to),
+                from,
+                to,
+                nth,
+            )
+        }
+    }
 
     const SEED: Seed = Seed(7);
     const A: NodeId = NodeId(81);

@@ -6,7 +6,7 @@ use crate::base::ratio::Ratio;
 use crate::base::rng::{Purpose, Seed, Stream, Streams};
 
 /// Added to a message's number for the random draws of its duplicate. No link carries that many messages.
-pub const SECOND_COPY: u64 = 1 << 63;
+pub(crate) const SECOND_COPY: u64 = 1 << 63;
 
 /// The seed of a run, with the streams that most messages draw from.
 #[derive(Clone, Copy, Debug)]
@@ -46,17 +46,17 @@ pub enum Loss {
 }
 
 /// The longest mean burst, in messages.
-pub const BURST_MAX: u32 = 1_000;
+pub(crate) const BURST_MAX: u32 = 1_000;
 
 impl Loss {
     /// No loss.
-    pub const NONE: Self = Self::Each(Ratio::NONE);
+    pub(crate) const NONE: Self = Self::Each(Ratio::NONE);
 
     /// Returns loss in bursts of a mean length that loses a share of all messages.
     ///
     /// # Errors
     /// Returns one sentence if the combination is impossible.
-    pub fn burst(share: Ratio, length: u32) -> Result<Self, String> {
+    pub(crate) fn burst(share: Ratio, length: u32) -> Result<Self, String> {
         let good = Ratio::ALL.ppm() - share.ppm();
         if good == 0 {
             return Err("a burst cannot lose 100% of the messages; write loss 100%".to_owned());

@@ -15,7 +15,7 @@ use crate::message::{BookId, Kind, Message, NodeId, Packet};
 
 /// Everything in flight, taken out of the network.
 #[derive(Clone, Debug)]
-pub struct Flights<W> {
+pub(crate) struct Flights<W> {
     pending: Vec<Option<Pending<W>>>,
     free: Vec<u32>,
     queue: Queue,
@@ -23,7 +23,7 @@ pub struct Flights<W> {
 
 /// Everything in flight, encoded.
 #[derive(Clone, Debug)]
-pub struct Packed<W> {
+pub(crate) struct Packed<W> {
     /// For each slot, 0 if it holds no rumor; otherwise the distance back to the reference row, and the differences
     /// from it. Then the free slots, the next one to be used last.
     bytes: Box<[u8]>,
@@ -205,8 +205,7 @@ fn row_at<W>(pending: &[Option<Pending<W>>], sequences: &[u64], slot: Option<usi
 
 impl<W: Clone> Flights<W> {
     /// Encodes it.
-    #[must_use]
-    pub fn packed(&self) -> Packed<W> {
+    pub(crate) fn packed(&self) -> Packed<W> {
         let mut sequences = vec![NOT_DUE; self.pending.len()];
         let mut dues = Vec::new();
         for due in self.queue.all() {
@@ -274,8 +273,7 @@ impl<W: Clone> Flights<W> {
 
 impl<W: Clone> Packed<W> {
     /// Decodes it. Every entry is back in its slot.
-    #[must_use]
-    pub fn unpacked(&self) -> Flights<W> {
+    pub(crate) fn unpacked(&self) -> Flights<W> {
         let mut bytes = self.bytes.iter();
         let mut pending: Vec<Option<Pending<W>>> = Vec::with_capacity(self.slots);
         let mut sequences = Vec::with_capacity(self.slots);
@@ -319,8 +317,7 @@ impl<W: Clone> Packed<W> {
     }
 
     /// Returns the memory it takes, in bytes.
-    #[must_use]
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.bytes.len()
             + size_of_val(&*self.timers)
             + size_of_val(&*self.others)
@@ -332,8 +329,7 @@ impl<W: Clone> Packed<W> {
 impl<W: Clone> Network<W> {
     /// Returns the memory in bytes of a snapshot whose messages in flight were [taken out](Self::take_flights). Data shared
     /// with `other` is not counted.
-    #[must_use]
-    pub fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
+    pub(crate) fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
         let ports = self.ports.values().map(Port::bytes);
         self.ledger
             .heap_bytes_beside(other.map(|other| &other.ledger))
@@ -346,8 +342,7 @@ impl<W: Clone> Network<W> {
 
     /// Takes out everything in flight, so that the rest can be copied without it. Until it is put back, the accounts of
     /// links count it as delivered.
-    #[must_use]
-    pub fn take_flights(&mut self) -> Flights<W> {
+    pub(crate) fn take_flights(&mut self) -> Flights<W> {
         Flights {
             pending: std::mem::take(&mut self.pending),
             free: std::mem::take(&mut self.free),
@@ -356,7 +351,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Puts everything in flight back.
-    pub fn put_flights(&mut self, flights: Flights<W>) {
+    pub(crate) fn put_flights(&mut self, flights: Flights<W>) {
         self.pending = flights.pending;
         self.free = flights.free;
         self.queue = flights.queue;

@@ -96,7 +96,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Opens a port: for the first time, or again after it was closed.
-    pub fn open(&mut self, id: NodeId) {
+    pub(crate) fn open(&mut self, id: NodeId) {
         if let Some(port) = self.ports.get_mut(id) {
             port.state = PortState::Open;
         } else {
@@ -106,7 +106,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Pauses an open port: arriving messages wait.
-    pub fn pause(&mut self, id: NodeId) {
+    pub(crate) fn pause(&mut self, id: NodeId) {
         self.port(id).state = PortState::Paused;
     }
 
@@ -126,7 +126,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Opens a paused port again: waiting messages and timers arrive now, in their original order.
-    pub fn resume(&mut self, id: NodeId) {
+    pub(crate) fn resume(&mut self, id: NodeId) {
         let now = self.now;
         let port = self.port(id);
         port.state = PortState::Open;
@@ -136,7 +136,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Closes a port. Returns the messages that waited there, counted as dead.
-    pub fn close(&mut self, id: NodeId) -> Vec<Flight> {
+    pub(crate) fn close(&mut self, id: NodeId) -> Vec<Flight> {
         let in_line = self.clear_queue(id);
         let port = self.port(id);
         port.state = PortState::Closed;
@@ -158,8 +158,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Returns the number of messages that wait at a paused port.
-    #[must_use]
-    pub fn waiting(&self, id: NodeId) -> usize {
+    pub(crate) fn waiting(&self, id: NodeId) -> usize {
         let is_flight =
             |slot: &&u32| matches!(self.pending[**slot as usize], Some(Pending::Flight(_)));
         self.ports

@@ -9,7 +9,7 @@ use crate::message::NodeId;
 
 /// A region that a node can be in: an index into `REGIONS`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Region(u8);
+pub(crate) struct Region(u8);
 
 /// The regions, and their inhabitants in thousands.
 #[rustfmt::skip]
@@ -46,7 +46,7 @@ const DISTANCES_KM: [[u16; 19]; 19] = [
 impl Region {
     /// Returns the region of a node. Nodes with successive numbers are distributed like the world's inhabitants.
     #[must_use]
-    pub fn of(node: NodeId) -> Self {
+    pub(crate) fn of(node: NodeId) -> Self {
         // Multiples of the golden ratio fill the circle evenly, however many there are.
         const GOLDEN: u32 = 2_654_435_769;
         let population: u64 = REGIONS.iter().map(|(_, people)| u64::from(*people)).sum();
@@ -60,14 +60,12 @@ impl Region {
     }
 
     /// Returns its name, in one word.
-    #[must_use]
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         REGIONS[self.0 as usize].0
     }
 
     /// Returns the latency from this region to another: half the round trip.
-    #[must_use]
-    pub fn latency_to(self, other: Self) -> Span {
+    pub(crate) fn latency_to(self, other: Self) -> Span {
         let distance = u64::from(DISTANCES_KM[self.0 as usize][other.0 as usize]);
         Span::from_micros((4_000 + distance * 1_000 / 75) / 2)
     }

@@ -169,7 +169,7 @@ impl<W: Clone> Network<W> {
     /// Injects a packet from a person at a port. It arrives at the current instant.
     ///
     /// Returns the result: it arrives, waits, is dropped, or the port is closed.
-    pub fn inject(&mut self, to: NodeId, packet: Packet, bytes: u32) -> NetworkEvent<W> {
+    pub(crate) fn inject(&mut self, to: NodeId, packet: Packet, bytes: u32) -> NetworkEvent<W> {
         let account = self.account_for_injections(to);
         self.ledger.count_sent(Amount::of(1, bytes));
         self.ledger.entry(account).sent.add(bytes);

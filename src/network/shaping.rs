@@ -113,8 +113,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Returns the number of messages that wait for a link, and when the link becomes free.
-    #[must_use]
-    pub fn queue_on(&self, from: NodeId, to: NodeId) -> (usize, SimTime) {
+    pub(crate) fn queue_on(&self, from: NodeId, to: NodeId) -> (usize, SimTime) {
         let Some(state) = self.link_states.links.get(&(from, to)) else {
             return (0, SimTime::ZERO);
         };
@@ -123,7 +122,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Updates the latest arrival on each link that keeps the order, after a change of settings.
-    pub fn order_changed(&mut self) {
+    pub(crate) fn order_changed(&mut self) {
         let in_line = self
             .flights_unsorted()
             .filter(|flight| flight.affects_order());

@@ -35,7 +35,7 @@ impl<W> Pending<W> {
 
 impl<W: Clone> Network<W> {
     /// Returns the messages in flight, unordered.
-    pub fn flights_unsorted(&self) -> impl Iterator<Item = &Flight> {
+    pub(crate) fn flights_unsorted(&self) -> impl Iterator<Item = &Flight> {
         self.pending
             .iter()
             .flatten()

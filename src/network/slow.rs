@@ -23,15 +23,14 @@ pub(super) struct PortQueue {
 
 impl<W: Clone> Network<W> {
     /// Returns the number of messages queued at a slow port, including the one being processed.
-    #[must_use]
-    pub fn in_line(&self, id: NodeId) -> usize {
+    pub(crate) fn in_line(&self, id: NodeId) -> usize {
         let extra = self.ports.get(id).and_then(|port| port.extra.as_ref());
         extra.map_or(0, |extra| extra.queue.slots.len())
     }
 
     /// Sets the time that a port takes to process a message; zero makes it fast. The message being processed keeps its old time. Queueing
     /// theory calls it the service time.
-    pub fn set_pace(&mut self, id: NodeId, service_time: Span) {
+    pub(crate) fn set_pace(&mut self, id: NodeId, service_time: Span) {
         let now = self.now;
         let port = self.port(id);
         port.extra().queue.service_time = service_time;
@@ -115,7 +114,7 @@ impl<W: Clone> Network<W> {
     }
 
     /// Returns the messages queued at a port, in order, the one being processed first.
-    pub fn line(&self, id: NodeId) -> impl Iterator<Item = &Flight> {
+    pub(crate) fn line(&self, id: NodeId) -> impl Iterator<Item = &Flight> {
         let slots = self
             .ports
             .get(id)

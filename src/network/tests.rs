@@ -1,10 +1,39 @@
-//! The internals and the statistics of the network. Its events after a few calls are in `tests/native/simulation/faults/network.txt`.
+//! The internals and the statistics of the network. Its events after a few calls are in `src/tests/simulation/faults/network.txt`.
 
+use super::accounting::PortTally;
 use super::*;
 use crate::base::rng::{Purpose, Stream};
 use crate::base::time::Span;
 use crate::message::Packet;
 use crate::protocol::packets::{LIST, REQUEST};
+
+impl<W: Clone> Network<W> {
+    /// Returns whether every message is accounted for and the counters match the messages in flight. Linear time.
+    pub(crate) fn is_conserved(&self) -> bool {
+        let bytes = self
+            .flights_unsorted()
+            .map(|flight| u64::from(flight.bytes));
+        let found = Amount {
+            messages: self.flights_unsorted().count() as u64,
+            bytes: bytes.sum(),
+        };
+        let mut sum = Account::default();
+        let mut is_balanced = self.ledger.is_balanced();
+        let links = self.accounts().map(|(_, _, account)| account);
+        let others = self.other_accounts().map(|(_, out, _)| out);
+        for account in links.chain(others) {
+            is_balanced &= account.is_balanced();
+            sum += account;
+        }
+        let tally = self.tally();
+        is_balanced
+            && found == self.ledger.in_flight()
+            && found == sum.in_flight
+            && tally.sent == sum.sent.messages
+            && tally.delivered == sum.delivered.messages
+            && self.tally_of_bytes().delivered == sum.delivered.bytes
+    }
+}
 
 const A: NodeId = NodeId(81);
 const B: NodeId = NodeId(82);

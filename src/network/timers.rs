@@ -7,7 +7,7 @@ use crate::message::NodeId;
 impl<W: Clone> Network<W> {
     /// Sets a timer for a node. It is void if the port closes first; it is not set if it would be due after the end of
     /// time.
-    pub fn wake(&mut self, node: NodeId, after: Span, payload: W) {
+    pub(crate) fn wake(&mut self, node: NodeId, after: Span, payload: W) {
         if let Some(slot) = self.put_timer(node, after, payload) {
             self.enqueue(self.now.after(after), slot);
         }
@@ -16,7 +16,7 @@ impl<W: Clone> Network<W> {
     /// Sets a timer that fires before all other events of its instant; several at one instant fire in order of node
     /// number. Ignores the node's clock drift.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub fn set_aligned_timer(&mut self, node: NodeId, after: Span, payload: W) {
+    pub(crate) fn set_aligned_timer(&mut self, node: NodeId, after: Span, payload: W) {
         if let Some(slot) = self.put_timer(node, after, payload) {
             let at = self.now.after(after);
             let sequence = node.0.into();

@@ -221,8 +221,7 @@ impl Node {
     }
 
     /// Returns a timer of its current membership protocol, with its purpose and the node it is about.
-    #[must_use]
-    pub fn membership_timer(&self, purpose: u8, about: NodeId) -> ProtocolTimer {
+    pub(crate) fn membership_timer(&self, purpose: u8, about: NodeId) -> ProtocolTimer {
         self.membership.timer(purpose, about, 0)
     }
 

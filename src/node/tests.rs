@@ -911,7 +911,7 @@ fn a_restart_keeps_books_and_peers_and_forgets_the_messages_seen() {
     assert_eq!(me.node.incarnation(), 1);
     assert_eq!(me.node.known_version(BOB), Some(3));
     assert_eq!(me.node.peers(), [ADA, BOB]);
-    assert!(me.node.seen().is_empty(), "the cache survived the restart");
+    assert_eq!(me.node.seen().len(), 0, "the cache survived the restart");
     let again = rumor(BOB, 3);
     assert_eq!(
         me.hear(ADA, again)[0],
@@ -926,7 +926,7 @@ fn a_blank_restart_keeps_only_its_version_and_its_introducer() {
     me.tell(Input::Join(BOB));
     me.tell(Input::Pick(EMMA));
     me.node.reincarnate(Memory::Blank);
-    assert!(me.node.books().is_empty(), "books survived a blank restart");
+    assert_eq!(me.node.books().len(), 0, "books survived a blank restart");
     assert_eq!(me.node.peers(), []);
     assert_eq!((me.node.version(), me.node.favourite()), (2, EMMA));
     let started = me.tell(Input::Start);

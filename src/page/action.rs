@@ -15,10 +15,10 @@ use crate::experiments::crowd::CrowdConditions;
 use crate::experiments::sweep::Gauge;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
-pub use crate::page::place::Place;
+pub(crate) use crate::page::place::Place;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
-pub use choices::{
+pub(crate) use choices::{
     Dialog, Display, Figure, FileKind, Format, Side, TEXT_SIZES, Tab, Theme, Travel, View,
 };
 
@@ -26,7 +26,7 @@ mod choices;
 
 /// A node's context menu, and where it opens, in CSS pixels of the window.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct MenuAt {
+pub(crate) struct MenuAt {
     /// The node.
     pub node: NodeId,
     /// The distance from the left edge.
@@ -37,7 +37,7 @@ pub struct MenuAt {
 
 /// An action on the space-time diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LanesAction {
+pub(crate) enum LanesAction {
     /// Moves a node's lane there, or back to its automatic place.
     Seat(NodeId, Option<LaneSeat>),
     /// Undoes one such move.
@@ -58,13 +58,9 @@ pub enum LanesAction {
 
 /// An action on the command bar.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BarAction {
-    /// Gives this command and lets time pass, so that its effect is seen.
-    Try(&'static str),
+pub(crate) enum BarAction {
     /// Puts a line into the bar, to be run or changed.
     Fill(String),
-    /// Opens the bar where it is folded, and runs this line.
-    Run(String),
     /// Reports the text now in the bar.
     Type(String),
     /// Runs pasted commands, one after the other.
@@ -81,7 +77,7 @@ pub enum BarAction {
 
 /// An action on the run's time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TimeAction {
+pub(crate) enum TimeAction {
     /// Plays or pauses.
     Toggle,
     /// Plays.
@@ -114,7 +110,7 @@ pub enum TimeAction {
 
 /// An action on the list of runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum RunAction {
+pub(crate) enum RunAction {
     /// Opens another run.
     Switch(RunId),
     /// Renames the open run.
@@ -131,7 +127,7 @@ pub enum RunAction {
 
 /// An action on the log.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LogAction {
+pub(crate) enum LogAction {
     /// Filters the log by this text.
     Filter(String),
     /// Shows the log of the selected node alone, or of all nodes.
@@ -144,7 +140,7 @@ pub enum LogAction {
 
 /// An action on the handwritten message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum DraftAction {
+pub(crate) enum DraftAction {
     /// Replaces the draft's text.
     Write(String),
     /// Chooses the receiver.
@@ -157,7 +153,7 @@ pub enum DraftAction {
 
 /// An action on the lessons.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LessonAction {
+pub(crate) enum LessonAction {
     /// Opens a lesson of the same series, by its index; without an open lesson, one for newcomers.
     Open(usize),
     /// Opens a real failure, by its index.
@@ -192,8 +188,7 @@ pub enum LessonAction {
 
 /// An action on homework.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum HomeworkAction {
+pub(crate) enum HomeworkAction {
     /// Reports the name now in the field.
     Name(String),
     /// Opens a puzzle in the student's room, by its index in the homework.
@@ -217,11 +212,7 @@ pub enum HomeworkAction {
 
 /// An action on the protocol that the user writes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum WriteAction {
-    /// Opens the panel.
-    Open,
-    /// Closes it; the code is kept.
-    Close,
+pub(crate) enum WriteAction {
     /// Reports the text now in the editor.
     Edit(String),
     /// Goes to a step of the exercise, by its index.
@@ -244,8 +235,7 @@ pub enum WriteAction {
 
 /// An action on the search for a bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum BugAction {
+pub(crate) enum BugAction {
     /// Starts a search.
     Search,
     /// Ends the search.
@@ -268,8 +258,7 @@ pub enum BugAction {
 
 /// An action on the drafts of the user's protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum DraftsAction {
+pub(crate) enum DraftsAction {
     /// Opens a draft, by its index in the list.
     Choose(usize),
     /// Deletes the open draft.
@@ -292,7 +281,7 @@ pub enum DraftsAction {
 
 /// An action on the published results.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PapersAction {
+pub(crate) enum PapersAction {
     /// Starts this table, by its index.
     Choose(usize),
     /// Continues (`true`) or stops.
@@ -303,7 +292,7 @@ pub enum PapersAction {
 
 /// An action on the comparison of all protocols.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ContestAction {
+pub(crate) enum ContestAction {
     /// Continues (`true`) or stops.
     Run(bool),
     /// Compares the open run with the run under this protocol, by its index.
@@ -314,7 +303,7 @@ pub enum ContestAction {
 
 /// An action on a sweep.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SweepAction {
+pub(crate) enum SweepAction {
     /// Starts a sweep, written as after the word `sweep`.
     Begin(String),
     /// Narrows the search for the threshold.
@@ -331,7 +320,7 @@ pub enum SweepAction {
 
 /// An action on the check of settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SafetyAction {
+pub(crate) enum SafetyAction {
     /// Checks a configuration.
     Begin(Question),
     /// Continues (`true`) or stops.
@@ -344,7 +333,7 @@ pub enum SafetyAction {
 
 /// An action in the window of the crowds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CrowdAction {
+pub(crate) enum CrowdAction {
     /// Simulates the three rooms.
     Begin(CrowdConditions),
     /// Opens one of them, by its index.
@@ -353,8 +342,7 @@ pub enum CrowdAction {
 
 /// An action on the form for a new node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum FormAction {
+pub(crate) enum FormAction {
     /// Reports the name now in its field.
     Name(String),
     /// Reports the port now in its field.
@@ -369,8 +357,7 @@ pub enum FormAction {
 
 /// An action on the panel of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum MessageAction {
+pub(crate) enum MessageAction {
     /// Opens the first of these messages, which a node has sent together.
     Open {
         /// Their numbers.
@@ -388,8 +375,7 @@ pub enum MessageAction {
 
 /// An action on the path through a visitor's first minute.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum PathAction {
+pub(crate) enum PathAction {
     /// Gives the first running node this favourite, or an example if the title is empty.
     Tell(String),
     /// Begins a step, by its index.
@@ -406,8 +392,7 @@ pub enum PathAction {
 
 /// An action on the story of the room.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum RoomAction {
+pub(crate) enum RoomAction {
     /// Gives these commands and lets time pass, so that their effect is seen.
     Try(String),
     /// Gives a node a new favourite, and hurries to its next round.
@@ -442,8 +427,6 @@ pub enum RoomAction {
         /// The node that the row is about.
         origin: NodeId,
     },
-    /// Has no effect: a line of a log opens its message.
-    FollowPointed,
     /// Follows the exchange of the message with this number, or else its book.
     FollowMessage(u64),
     /// Follows the latest change in a large room, and nothing in a small one.
@@ -468,7 +451,7 @@ pub enum RoomAction {
 
 /// An action of the user.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Action {
+pub(crate) enum Action {
     /// Runs this line, as if it had been typed.
     Command(String),
     /// Acts on the protocol that the user writes.
@@ -495,8 +478,6 @@ pub enum Action {
     StopOpening,
     /// Switches projector mode on or off.
     Present,
-    /// Starts the scenario again.
-    Reset,
     /// Opens a built-in scenario, by its index. During a lesson it closes the lesson and starts the scenario.
     Scenario(usize),
     /// Starts the scenario again with this seed, as typed.
@@ -515,8 +496,6 @@ pub enum Action {
     Range(Option<(SimTime, SimTime)>),
     /// Traces a rumor through diagram, charts and tree, or none.
     Follow(Option<u64>),
-    /// Shows all news in the charts (`true`), or, if no rumor is traced, the one with the latest news.
-    AllNews(bool),
     /// Runs the same scenario with other seeds, or stops.
     Seeds(bool),
     /// Sets the tree's horizontal axis.

@@ -3,14 +3,14 @@
 use crate::base::sort;
 
 /// The most nodes in a partition that lists its nodes: its command line must stay short enough to be parsed.
-pub const NAMED_MAX: usize = 3_000;
+pub(crate) const NAMED_MAX: usize = 3_000;
 
 /// Returns the command that splits a room in two, the nodes with the lower ports on one side.
 ///
 /// # Errors
 ///
 /// A sentence if there are fewer than two nodes.
-pub fn halves(ports: &[u16]) -> Result<String, String> {
+pub(crate) fn halves(ports: &[u16]) -> Result<String, String> {
     if ports.len() < 2 {
         return Err("splitting needs at least two nodes; add one with new 1".to_owned());
     }

@@ -16,8 +16,6 @@ use crate::page::room::switches::Rule;
 use crate::page::subject::dare::Dare;
 use crate::simulation::{Simulation, Status};
 
-pub use crate::compat::renamed::page_first_minute::*;
-
 /// The title for a visitor who types none.
 pub(crate) const EXAMPLE_TITLE: &str = "Moby Dick";
 

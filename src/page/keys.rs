@@ -7,11 +7,9 @@ use crate::history::playback::SPEEDS;
 use crate::page::action::{Action, Dialog, LessonAction, TimeAction, Travel, View};
 use crate::scenario::link::Extent;
 
-pub use crate::compat::renamed::page_keys::*;
-
 /// The kind of element that has the focus when a key is pressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Focus {
+pub(crate) enum Focus {
     /// A text field or a select: it takes every key.
     Field,
     /// A slider: it takes the keys that move it.
@@ -24,7 +22,7 @@ pub enum Focus {
 
 /// The page's state that decides the meaning of a key.
 #[derive(Clone, Debug, PartialEq)]
-pub struct KeyContext {
+pub(crate) struct KeyContext {
     /// The focused element.
     pub focus: Focus,
     /// Single-key shortcuts are on.
@@ -45,8 +43,7 @@ const SIGNS: &str = ".,<>[]/?";
 ///
 /// The position decides only if the character can be no shortcut: on non-Latin keyboards, for digits that need Shift, as in France, and
 /// for Shift with the full stop and comma keys.
-#[must_use]
-pub fn meant<'a>(key: &'a str, code: &'a str, has_shift: bool) -> Cow<'a, str> {
+pub(crate) fn meant<'a>(key: &'a str, code: &'a str, has_shift: bool) -> Cow<'a, str> {
     let mut chars = key.chars();
     let (Some(sign), None) = (chars.next(), chars.next()) else {
         return key.into();
@@ -116,14 +113,12 @@ impl TimeWord {
 }
 
 /// Returns whether some keyboards need Alt to type this character.
-#[must_use]
-pub fn is_typed_with_alt(key: &str) -> bool {
+pub(crate) fn is_typed_with_alt(key: &str) -> bool {
     matches!(key, "[" | "]")
 }
 
 /// Returns the action of a single key, as [`meant`] names it, pressed without Ctrl or Alt; `None` leaves it to the browser.
-#[must_use]
-pub fn action(key: &str, situation: &KeyContext) -> Option<Action> {
+pub(crate) fn action(key: &str, situation: &KeyContext) -> Option<Action> {
     let KeyContext {
         focus,
         has_shortcuts,
@@ -178,8 +173,7 @@ pub fn action(key: &str, situation: &KeyContext) -> Option<Action> {
 }
 
 /// Returns the action of a single key during a lesson: also the keys of a presentation remote go on and back.
-#[must_use]
-pub fn lesson_action(key: &str, focus: Focus) -> Option<Action> {
+pub(crate) fn lesson_action(key: &str, focus: Focus) -> Option<Action> {
     let action = match key {
         " " | "ArrowRight" | "ArrowLeft" if focus != Focus::Page => return None,
         " " | "ArrowRight" | "PageDown" | "F5" => LessonAction::Next,
@@ -193,7 +187,7 @@ pub fn lesson_action(key: &str, focus: Focus) -> Option<Action> {
 }
 
 /// The shortcuts and their explanations.
-pub const KEYS: [(&str, &str); 25] = [
+pub(crate) const KEYS: [(&str, &str); 25] = [
     ("A letter", "begins a command, without a click into the bar"),
     ("/ or Ctrl + K", "go to the command bar"),
     (

@@ -12,8 +12,7 @@ use crate::teaching::lesson::presentation::{LessonPresentation, PictureOptions, 
 use crate::teaching::lesson::puzzle::is_puzzle;
 use crate::teaching::lesson::rooms::PuzzleRoom;
 use crate::teaching::lesson::{
-    BuiltInLesson, Count, FAILURE_LESSONS, IncidentReport, LESSONS, Lesson, Try, fill_placeholders,
-    format_run_time,
+    BuiltInLesson, Count, IncidentReport, LESSONS, Lesson, Try, fill_placeholders, format_run_time,
 };
 
 use fixes::{FixOrder, FixView};
@@ -63,7 +62,7 @@ pub(crate) const EXPLORE: &str = "Explore freely";
 
 /// What the app does next.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Cue {
+pub(crate) enum Cue {
     /// Begins the lesson's run again.
     Begin,
     /// Gives these commands, separated by semicolons; those after a `run` wait for it.
@@ -165,7 +164,7 @@ fn result(lesson: &Lesson, run: &Simulation) -> Option<String> {
 
 /// The open lesson, and the position in it.
 #[derive(Clone, Debug)]
-pub struct OpenLesson {
+pub(crate) struct OpenLesson {
     series: Series,
     at: usize,
     lesson: Lesson,
@@ -187,7 +186,7 @@ pub struct OpenLesson {
 
 /// The lesson as the page shows it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LessonView {
+pub(crate) struct LessonView {
     /// The name of one lesson of the series.
     pub called: &'static str,
     /// The titles of all lessons, and the index of the open one.
@@ -223,14 +222,8 @@ pub struct LessonView {
 impl OpenLesson {
     /// Opens a built-in lesson of this series.
     #[must_use]
-    pub fn built_in(series: &'static [BuiltInLesson], at: usize) -> Self {
+    pub(crate) fn built_in(series: &'static [BuiltInLesson], at: usize) -> Self {
         Self::new(Series::BuiltIn(series), at)
-    }
-
-    /// Opens a real failure.
-    #[must_use]
-    pub fn failure(at: usize) -> Self {
-        Self::built_in(FAILURE_LESSONS, at)
     }
 
     /// Opens a built-in puzzle.
@@ -249,7 +242,7 @@ impl OpenLesson {
 
     /// Opens the lessons of a file.
     #[must_use]
-    pub fn of_file(all: Vec<Lesson>) -> Self {
+    pub(crate) fn of_file(all: Vec<Lesson>) -> Self {
         Self::new(Series::File(all.into()), 0)
     }
 
@@ -272,22 +265,13 @@ impl OpenLesson {
         open
     }
 
-    /// Returns it at its beginning.
-    #[must_use]
-    pub fn again(mut self) -> Self {
-        self.open(self.at);
-        self
-    }
-
     /// Returns the open lesson.
-    #[must_use]
-    pub fn lesson(&self) -> &Lesson {
+    pub(crate) fn lesson(&self) -> &Lesson {
         &self.lesson
     }
 
     /// Returns the name of the open lesson in addresses, if it is built in.
-    #[must_use]
-    pub fn slug(&self) -> Option<&'static str> {
+    pub(crate) fn slug(&self) -> Option<&'static str> {
         match &self.series {
             Series::BuiltIn(all) => Some(all[self.at].slug),
             Series::File(_) => None,
@@ -306,8 +290,7 @@ impl OpenLesson {
     }
 
     /// Returns whether the answer has been shown.
-    #[must_use]
-    pub fn is_done(&self) -> bool {
+    pub(crate) fn is_done(&self) -> bool {
         match self.place {
             Stop::Question | Stop::Step(_) | Stop::Choice => false,
             Stop::Answer | Stop::Recap => true,
@@ -321,7 +304,7 @@ impl OpenLesson {
     }
 
     /// Carries out an action, and returns what the app does for it, in order.
-    pub fn act(&mut self, action: &LessonAction) -> Vec<Cue> {
+    pub(crate) fn act(&mut self, action: &LessonAction) -> Vec<Cue> {
         match action {
             LessonAction::Open(at) => self.open(*at),
             LessonAction::Guess(fix) if self.has_fixes() => {
@@ -542,13 +525,12 @@ impl OpenLesson {
     }
 
     /// Returns whether playback leads to the next caption: until then, the last one keeps its numbers.
-    #[must_use]
-    pub fn keeps_caption(&self) -> bool {
+    pub(crate) fn keeps_caption(&self) -> bool {
         self.towards.is_some() && self.tried().is_none()
     }
 
     /// Notes the number at the answer or the choice, to be shown beside the results of what is tried.
-    pub fn note_number(&mut self, shown: &LessonView) {
+    pub(crate) fn note_number(&mut self, shown: &LessonView) {
         // Only once: after a step back, the run may still be on its way there.
         let place = if self.has_fixes() {
             Stop::Choice
@@ -665,7 +647,7 @@ impl OpenLesson {
     }
 
     /// Notes the time; returns whether playback has arrived where it led to.
-    pub fn look(&mut self, now: SimTime) -> bool {
+    pub(crate) fn look(&mut self, now: SimTime) -> bool {
         let arrived = self.towards.filter(|place| now >= self.time_of(*place));
         if let Some(place) = arrived {
             self.put(place);
@@ -760,8 +742,7 @@ impl OpenLesson {
     }
 
     /// Returns what the page shows.
-    #[must_use]
-    pub fn view(&self, run: &Simulation) -> LessonView {
+    pub(crate) fn view(&self, run: &Simulation) -> LessonView {
         let lesson = self.lesson();
         let filled = |text: &str| fill_placeholders(text, run, lesson.about.as_deref());
         let right = lesson.guesses.get(lesson.right).map_or("", String::as_str);

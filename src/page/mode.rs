@@ -10,7 +10,7 @@ use crate::teaching::lesson::{LESSONS, find_built_in};
 
 /// The controls of an embedded page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Controls {
+pub(crate) enum Controls {
     /// None.
     None,
     /// The time controls.
@@ -22,7 +22,7 @@ pub enum Controls {
 
 /// The options that the address sets.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Mode {
+pub(crate) struct Mode {
     /// The page is embedded in another one: no header, no inspector.
     pub is_embedded: bool,
     /// The view to open; `None` opens the default one.
@@ -48,8 +48,7 @@ pub struct Mode {
 impl Mode {
     /// Parses the query part of an address, and returns a sentence for each value that is wrong. Unknown names are ignored: other tools
     /// add theirs.
-    #[must_use]
-    pub fn parse(query: &str) -> (Self, Vec<String>) {
+    pub(crate) fn parse(query: &str) -> (Self, Vec<String>) {
         let mut mode = Self::default();
         let mut notes = Vec::new();
         let is_homework = query_value(query, "homework").is_some();
@@ -135,14 +134,12 @@ impl Mode {
     }
 
     /// Returns whether the page has time controls.
-    #[must_use]
-    pub fn has_transport(&self) -> bool {
+    pub(crate) fn has_transport(&self) -> bool {
         !self.is_embedded || self.controls != Controls::None
     }
 
     /// Returns whether the page has a command bar.
-    #[must_use]
-    pub fn has_command_bar(&self) -> bool {
+    pub(crate) fn has_command_bar(&self) -> bool {
         !self.is_embedded || self.controls == Controls::All
     }
 }

@@ -14,7 +14,7 @@ use crate::history::timeline::RunRow;
 
 /// The data of the dialog *Share*.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct ShareData {
+pub(crate) struct ShareData {
     /// The link as a full address.
     pub address: String,
     /// The embed code: HTML that shows the run in another page.
@@ -29,7 +29,7 @@ pub struct ShareData {
 
 /// The data of the inspector's panels and of the menu of runs, computed only while they are open. Its names are public API.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct PanelData {
+pub(crate) struct PanelData {
     /// The selected node in full.
     pub detail: Option<Rc<NodeView>>,
     /// The answer to why a node knows something, or does not, if that was asked.
@@ -64,7 +64,7 @@ pub struct PanelData {
 
 /// The status of the runs with other seeds, which give the chart its band.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum SeedRunsStatus {
+pub(crate) enum SeedRunsStatus {
     /// Not requested.
     #[default]
     None,
@@ -80,7 +80,7 @@ pub enum SeedRunsStatus {
 
 /// The state of the page. Its names are public API.
 #[derive(Debug, Default)]
-pub struct CheckPageState {
+pub(crate) struct CheckPageState {
     /// The question.
     pub question: Question,
     /// The URL of a link to the question.
@@ -95,7 +95,7 @@ pub struct CheckPageState {
 
 /// The state of the page.
 #[derive(Debug, Default)]
-pub struct CrowdPageState {
+pub(crate) struct CrowdPageState {
     /// The three rooms, with their results so far.
     pub job: Option<Job<Crowds>>,
 }
@@ -105,7 +105,7 @@ pub(crate) const EXAMPLE_SWEEP: &str = "loss 0%..80% by 20%, ttl 1..4, seeds 20"
 
 /// The state of the page.
 #[derive(Debug)]
-pub struct SweepPageState {
+pub(crate) struct SweepPageState {
     /// The settings to vary, as written after the word `sweep`.
     pub text: String,
     /// The error in the text: a sentence without a full stop.

@@ -2,8 +2,7 @@
 
 /// A page that the header links to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Place {
+pub(crate) enum Place {
     /// The room with all its controls.
     #[default]
     Playground,

@@ -24,3 +24,4 @@ pub(crate) mod short_log;
 pub(crate) mod shortcuts;
 pub(crate) mod suspicions;
 pub(crate) mod switches;
+pub(crate) mod welcome;

@@ -6,7 +6,7 @@ use crate::protocol::{Layer, ProtocolConfig};
 
 /// A setting with a few positions.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Slider {
+pub(crate) struct Slider {
     /// Its name, which identifies it.
     pub name: &'static str,
     /// The label.
@@ -48,8 +48,7 @@ const DIALS: [(&str, &str, &str, &[&str]); 4] = [
 ];
 
 /// Returns the settings for a run: those for messages and rounds and, if its protocol has one, the fanout.
-#[must_use]
-pub fn sliders(settings: &[(&'static str, String)], choice: &ProtocolConfig) -> Vec<Slider> {
+pub(crate) fn sliders(settings: &[(&'static str, String)], choice: &ProtocolConfig) -> Vec<Slider> {
     let of_run = DIALS.iter().map(|&(name, label, command, values)| {
         let value = settings.iter().find(|(setting, _)| *setting == name);
         let value = value.map_or_else(|| values[0].to_owned(), |(_, value)| value.clone());

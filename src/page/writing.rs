@@ -8,7 +8,7 @@ use crate::base::english::capital;
 use crate::base::time::seconds;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::page::action::WriteAction;
-use crate::protocol::script::{Diagnostic, EXAMPLES, Mistake, Program};
+use crate::protocol::script::{Diagnostic, EXAMPLES, Program};
 use crate::teaching::exercise::grading::{FailureReport, GradedItem, Grading, Outcome, Scope};
 use crate::teaching::exercise::{BUILT_IN_EXERCISE, Exercise, ExerciseStep};
 use crate::teaching::trace::Trace;
@@ -23,11 +23,9 @@ pub(crate) mod messages;
 pub(crate) mod protocol_script;
 pub(crate) mod report;
 
-pub use crate::compat::renamed::page_writing::*;
-
 /// The result of trying a protocol in one kind of room.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct RoomResult {
+pub(crate) struct RoomResult {
     /// The number of rooms that have ended.
     pub rooms: u64,
     /// The seed of the first room that failed, and what went wrong there.
@@ -36,7 +34,7 @@ pub struct RoomResult {
 
 /// The protocol that the user writes.
 #[derive(Debug)]
-pub struct Writing {
+pub(crate) struct Writing {
     exercise: Exercise,
     /// The index of the current step.
     step: usize,
@@ -61,7 +59,7 @@ pub struct Writing {
 
 /// What the panel shows.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct WritingView {
+pub(crate) struct WritingView {
     /// The title of the exercise.
     pub title: String,
     /// The number of the step and of all steps.
@@ -99,7 +97,7 @@ impl Default for Writing {
 impl Writing {
     /// Starts an exercise.
     #[must_use]
-    pub fn of(exercise: Exercise) -> Self {
+    pub(crate) fn of(exercise: Exercise) -> Self {
         let mut writing = Self::at(exercise, 0, "");
         writing.go_to(0);
         writing
@@ -124,32 +122,13 @@ impl Writing {
         }
     }
 
-    /// Continues what [`stored`](Self::stored) has saved.
-    #[must_use]
-    pub fn restored(text: &str) -> Self {
-        let mut writing = Self::default();
-        if let Some((step, code)) = text.split_once('\n') {
-            writing.load(code);
-            writing.go_to(step.parse().unwrap_or(0));
-        }
-        writing
-    }
-
-    /// Returns the step and the code as one text.
-    #[must_use]
-    pub fn stored(&self) -> String {
-        format!("{}\n{}", self.step, self.code)
-    }
-
     /// Returns the code.
-    #[must_use]
-    pub fn code(&self) -> &str {
+    pub(crate) fn code(&self) -> &str {
         &self.code
     }
 
     /// Returns whether rooms are being tried.
-    #[must_use]
-    pub fn is_trying(&self) -> bool {
+    pub(crate) fn is_trying(&self) -> bool {
         self.is_trying
     }
 
@@ -215,7 +194,7 @@ impl Writing {
     }
 
     /// Carries out an action on the panel. [`WriteAction::Run`], `Show` and `Close` are up to the app.
-    pub fn act(&mut self, action: &WriteAction) {
+    pub(crate) fn act(&mut self, action: &WriteAction) {
         match action {
             WriteAction::Edit(code) => {
                 self.edit(code.clone());
@@ -230,9 +209,7 @@ impl Writing {
                 self.check();
                 self.is_trying = !self.grading.is_over();
             }
-            WriteAction::Open
-            | WriteAction::Close
-            | WriteAction::Run
+            WriteAction::Run
             | WriteAction::Show(_)
             | WriteAction::Trace
             | WriteAction::Drafts(_)
@@ -241,7 +218,7 @@ impl Writing {
     }
 
     /// Goes on with the rooms until it is late.
-    pub fn work(&mut self, is_late: &dyn Fn() -> bool) {
+    pub(crate) fn work(&mut self, is_late: &dyn Fn() -> bool) {
         in_slices(is_late, || {
             self.is_trying = self.is_trying && !self.grading.advance(WORK_PER_LOOK);
             (!self.is_trying).then_some(())
@@ -261,8 +238,7 @@ impl Writing {
     }
 
     /// Returns the room that failed as a file.
-    #[must_use]
-    pub fn failed_room(&self, room: usize) -> Option<String> {
+    pub(crate) fn failed_room(&self, room: usize) -> Option<String> {
         let test_room = self.exercise.steps.get(self.step)?.rooms.get(room)?;
         let seed = failed_seed(self.fault_in_room(room)?.1);
         Some(self.exercise.scenario_text(test_room, &self.code, seed))
@@ -335,11 +311,6 @@ impl Writing {
             })
     }
 
-    /// Takes a mistake that a node on the page made.
-    pub fn note_mistake(&mut self, mistake: Mistake) {
-        self.note_error(mistake.into());
-    }
-
     /// The same with all that is known of it.
     pub(crate) fn note_error(&mut self, mistake: Diagnostic) {
         self.reveal(mistake.place.line, mistake.place.line);
@@ -352,7 +323,7 @@ impl Writing {
     }
 
     /// Marks the lines that ran at a node of that name, or none.
-    pub fn show_trace(&mut self, trace: Option<(Rc<str>, Trace)>) {
+    pub(crate) fn show_trace(&mut self, trace: Option<(Rc<str>, Trace)>) {
         self.trace = trace;
         // From the function that the simulator called: its helpers may stand far above it.
         if let lines @ [first, ..] = self.traced_lines() {
@@ -457,8 +428,7 @@ impl Writing {
     }
 
     /// Returns what the panel shows.
-    #[must_use]
-    pub fn view(&self) -> WritingView {
+    pub(crate) fn view(&self) -> WritingView {
         let no_step = ExerciseStep::default();
         let exercise_step = self.exercise.steps.get(self.step).unwrap_or(&no_step);
         let items = self.grading.items();

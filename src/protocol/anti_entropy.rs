@@ -55,7 +55,7 @@ names! { draws: RETENTION_SITE }
 
 /// The state besides the node's books table.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     /// The latest version of its own favourite that it has sent.
     sent_version: u64,
     /// The dormant death certificates, by origin and version.

@@ -50,7 +50,7 @@ const OPEN_MAX: usize = 64;
 
 /// The estimate of a node and its open exchanges.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     read: u32,
     /// The estimated average, in units of 2^-40.
     guess: i64,

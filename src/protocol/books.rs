@@ -9,7 +9,7 @@ use crate::message::{BookId, NodeId};
 
 /// The source of a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Source {
+pub(crate) enum Source {
     /// A message from that node.
     Node(NodeId),
     /// A message injected by a person.
@@ -18,7 +18,7 @@ pub enum Source {
 
 /// A row of the table: the newest known favourite of one origin.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct KnownBook {
+pub(crate) struct KnownBook {
     /// The favourite.
     pub book: BookId,
     /// Its version, counted by the origin.
@@ -36,15 +36,14 @@ pub struct KnownBook {
 impl KnownBook {
     /// Returns whether it is that favourite in that version. For a deleted favourite any version matches.
     #[inline]
-    #[must_use]
-    pub fn is(&self, version: u64, book: BookId) -> bool {
+    pub(crate) fn is(&self, version: u64, book: BookId) -> bool {
         self.book == book && (self.version == version || book == BookId::GONE)
     }
 }
 
 /// The books table of a node: a row for each known origin, never for the node itself. Demers et al. call it the database.
 #[derive(Clone, Debug, Default)]
-pub struct Books(Rows);
+pub(crate) struct Books(Rows);
 
 #[derive(Clone, Debug, Default)]
 enum Rows {
@@ -111,9 +110,8 @@ impl Books {
     }
 
     /// Returns the row of an origin.
-    #[must_use]
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub fn get(&self, origin: NodeId) -> Option<&KnownBook> {
+    pub(crate) fn get(&self, origin: NodeId) -> Option<&KnownBook> {
         match &self.0 {
             Rows::None => None,
             Rows::One(only, row) => (*only == origin).then_some(row),
@@ -124,9 +122,8 @@ impl Books {
     }
 
     /// Returns the version in the row of an origin.
-    #[must_use]
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub fn version(&self, origin: NodeId) -> Option<u64> {
+    pub(crate) fn version(&self, origin: NodeId) -> Option<u64> {
         match self.table() {
             Some(Table { latest, .. }) if latest.0 == origin => Some(latest.2),
             Some(table) => {
@@ -153,7 +150,7 @@ impl Books {
     }
 
     /// Stores a row, in place of an earlier one of the same origin.
-    pub fn put(&mut self, origin: NodeId, row: KnownBook) {
+    pub(crate) fn put(&mut self, origin: NodeId, row: KnownBook) {
         if let Rows::One(only, row) = self.0
             && only != origin
         {
@@ -166,7 +163,7 @@ impl Books {
     }
 
     /// Returns all origins and their rows, in order of number.
-    pub fn iter(&self) -> impl Iterator<Item = (NodeId, &KnownBook)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (NodeId, &KnownBook)> {
         let mut next = 0;
         (0..self.len()).map(move |_| match &self.0 {
             Rows::None => unreachable!("it has no rows"),
@@ -182,8 +179,7 @@ impl Books {
     }
 
     /// Returns the heap size in bytes, without the parts that it shares with `other`.
-    #[must_use]
-    pub fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
+    pub(crate) fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
         let other = other.and_then(Self::table);
         let Some(table) = self.table() else {
             return 0;
@@ -203,19 +199,12 @@ impl Books {
     }
 
     /// Returns the number of origins.
-    #[must_use]
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         match &self.0 {
             Rows::None => 0,
             Rows::One(..) => 1,
             Rows::Many(table) => table.origins.len(),
         }
-    }
-
-    /// Returns whether the table is empty.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.len() == 0
     }
 }
 

@@ -7,7 +7,7 @@ use crate::base::time::Span;
 use crate::settings::{CACHE, FORGET, SWITCHES, SettingId, TTL};
 
 use parse::split_version;
-pub use parse::{ConfigError, forms, numbered_words, own_rounds, words_after};
+pub(crate) use parse::{forms, numbered_words, own_rounds, words_after};
 
 mod conflicts;
 mod parse;
@@ -15,11 +15,11 @@ mod parse;
 /// The label of the option that chooses a [`Profile`].
 const PROFILE: &str = "profile";
 /// The maximum number of options of a protocol.
-pub const OPTIONS_MAX: usize = 17;
+pub(crate) const OPTIONS_MAX: usize = 17;
 
 /// An option of a protocol.
 #[derive(Debug)]
-pub struct ProtocolOption {
+pub(crate) struct ProtocolOption {
     /// The word before the value, if the value is unclear without it: `ties` in `ties first`.
     pub label: &'static str,
     /// The possible values; the first one is the default.
@@ -75,8 +75,7 @@ impl ProtocolOption {
     }
 
     /// Returns a value as it is written in a command: `push`, `counter 2`, `ties first`.
-    #[must_use]
-    pub fn write(&self, (word, number): (usize, u32)) -> String {
+    pub(crate) fn write(&self, (word, number): (usize, u32)) -> String {
         let number = self.number.map(|_| format!(" {number}"));
         self.after_label(self.words[word]) + &number.unwrap_or_default()
     }
@@ -112,7 +111,7 @@ pub(super) const fn option_index(options: &[ProtocolOption], name: &str) -> usiz
 
 /// Defaults under a common name, like memberlist's `wan`.
 #[derive(Debug)]
-pub struct Profile {
+pub(crate) struct Profile {
     /// The default round length.
     pub round: Span,
     /// The defaults that differ from those of the options, by the option's first word: a number, or the index of another word.
@@ -184,7 +183,7 @@ impl CustomName {
 
 /// The layers of a node, each with its own protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Layer {
+pub(crate) enum Layer {
     /// The spread of news.
     Dissemination,
     /// The choice of peers.
@@ -202,7 +201,7 @@ impl ProtocolConfig {
     /// Returns the dissemination protocol with that number over the exercise's membership protocol, with default
     /// options.
     #[must_use]
-    pub fn of(dissemination: u8) -> Self {
+    pub(crate) fn of(dissemination: u8) -> Self {
         let both = [
             &Dissemination::ALL_WITH_CUSTOM[usize::from(dissemination)],
             &Membership::ALL[0],
@@ -219,7 +218,7 @@ impl ProtocolConfig {
 
     /// Returns a protocol of another crate over the exercise's membership protocol.
     #[must_use]
-    pub fn custom(protocol: &dyn CustomProtocol) -> Self {
+    pub(crate) fn custom(protocol: &dyn CustomProtocol) -> Self {
         // It comes after the built-in ones.
         let number = u8::try_from(Dissemination::ALL.len()).unwrap_or_default();
         Self {
@@ -229,14 +228,13 @@ impl ProtocolConfig {
     }
 
     /// Returns whether a text can be the name of a custom protocol.
-    #[must_use]
-    pub fn is_custom_name(name: &str) -> bool {
+    pub(crate) fn is_custom_name(name: &str) -> bool {
         !name.is_empty() && CustomName::new(name).as_str() == name
     }
 
     /// Returns it with another value for an option. `option` and `word` are indices; `number` is clamped to its bounds.
     #[must_use]
-    pub fn with(mut self, layer: Layer, option: usize, word: usize, number: u32) -> Self {
+    pub(crate) fn with(mut self, layer: Layer, option: usize, word: usize, number: u32) -> Self {
         let number = match self.about_layer(layer).options[option].number {
             Some((min, max, _)) => number.clamp(min, max),
             None => 0,
@@ -249,7 +247,7 @@ impl ProtocolConfig {
     ///
     /// # Errors
     /// Returns one sentence if there is no such word or the number is out of bounds.
-    pub fn with_number(self, word: &str, number: u32) -> Result<Self, String> {
+    pub(crate) fn with_number(self, word: &str, number: u32) -> Result<Self, String> {
         for layer in [Layer::Dissemination, Layer::Membership] {
             for (index, option) in self.about_layer(layer).options.iter().enumerate() {
                 let which = option.words.iter().position(|known| *known == word);
@@ -271,7 +269,7 @@ impl ProtocolConfig {
 
     /// Returns it over the membership protocol with that number, with default options.
     #[must_use]
-    pub fn over(mut self, membership: u8) -> Self {
+    pub(crate) fn over(mut self, membership: u8) -> Self {
         self.membership = membership;
         self.keeps_membership = false;
         self.options[1] = self.about_membership().default_values();
@@ -281,7 +279,7 @@ impl ProtocolConfig {
 
     /// Returns it with the membership protocol of another configuration and its options.
     #[must_use]
-    pub fn over_that_of(mut self, other: &Self) -> Self {
+    pub(crate) fn over_that_of(mut self, other: &Self) -> Self {
         self.membership = other.membership;
         self.options[1] = other.options[1];
         self.made_with[1] = other.made_with[1];
@@ -330,8 +328,7 @@ impl ProtocolConfig {
     }
 
     /// Returns the description of the protocol of a layer.
-    #[must_use]
-    pub fn about_layer(&self, layer: Layer) -> &'static ProtocolInfo {
+    pub(crate) fn about_layer(&self, layer: Layer) -> &'static ProtocolInfo {
         match layer {
             Layer::Dissemination => self.about(),
             Layer::Membership => self.about_membership(),
@@ -339,8 +336,7 @@ impl ProtocolConfig {
     }
 
     /// Returns the description of the dissemination protocol.
-    #[must_use]
-    pub fn about(&self) -> &'static ProtocolInfo {
+    pub(crate) fn about(&self) -> &'static ProtocolInfo {
         &Dissemination::ALL_WITH_CUSTOM[usize::from(self.dissemination)]
     }
 
@@ -350,8 +346,7 @@ impl ProtocolConfig {
     }
 
     /// Returns the description of the membership protocol.
-    #[must_use]
-    pub fn about_membership(&self) -> &'static ProtocolInfo {
+    pub(crate) fn about_membership(&self) -> &'static ProtocolInfo {
         &Membership::ALL[usize::from(self.membership)]
     }
 
@@ -359,7 +354,7 @@ impl ProtocolConfig {
     ///
     /// # Errors
     /// Returns one sentence without a full stop if the run has no custom protocol, or another one.
-    pub fn with_custom(self, given: Option<&dyn CustomProtocol>) -> Result<Self, String> {
+    pub(crate) fn with_custom(self, given: Option<&dyn CustomProtocol>) -> Result<Self, String> {
         let given = given.map(|protocol| CustomName::new(protocol.name()));
         match (self.custom.as_str(), given) {
             _ if !self.about().is_custom => Ok(self),
@@ -374,8 +369,7 @@ impl ProtocolConfig {
     }
 
     /// Returns the effect of the command: "lets every node run rumor, push, feedback, counter 2, over everyone".
-    #[must_use]
-    pub fn meaning(&self) -> String {
+    pub(crate) fn meaning(&self) -> String {
         let about = self.about();
         let (used, notes) = self.settled();
         let options = |layer| -> String {
@@ -398,14 +392,12 @@ impl ProtocolConfig {
     }
 
     /// Returns the numbers of the dissemination protocol and the membership protocol.
-    #[must_use]
-    pub fn numbers(&self) -> (u8, u8) {
+    pub(crate) fn numbers(&self) -> (u8, u8) {
         (self.dissemination, self.membership)
     }
 
     /// Returns the value of an option: the index of the chosen word, and the number that follows it.
-    #[must_use]
-    pub fn option(&self, layer: Layer, number: usize) -> (usize, u32) {
+    pub(crate) fn option(&self, layer: Layer, number: usize) -> (usize, u32) {
         let chosen = &self.options[layer as usize];
         (chosen.words[number].into(), chosen.numbers[number])
     }
@@ -487,7 +479,7 @@ impl ProtocolConfig {
 
     /// Returns notes, in one sentence without a full stop each: one for each protocol that was corrected since the run
     /// was made, and one for each number that was changed because of a conflict.
-    pub fn corrected(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn corrected(&self) -> impl Iterator<Item = String> {
         let both = [self.about(), self.about_membership()].into_iter();
         let older = both
             .zip(self.made_with)
@@ -503,7 +495,7 @@ impl ProtocolConfig {
 
     /// Returns the versions that a link to a scenario has to state, like `rumor@2`. Versions that are assumed without a
     /// statement are omitted.
-    pub fn versions(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn versions(&self) -> impl Iterator<Item = String> {
         let both = [self.about(), self.about_membership()].into_iter();
         let corrected = both.filter(|about| about.version != about.unsaid_version);
         corrected.map(|about| format!("{}@{}", about.name, about.version))
@@ -513,7 +505,7 @@ impl ProtocolConfig {
     ///
     /// # Errors
     /// Returns one sentence if a version is invalid or newer than the current one.
-    pub fn made_with(mut self, versions: &[String]) -> Result<Self, String> {
+    pub(crate) fn made_with(mut self, versions: &[String]) -> Result<Self, String> {
         for layer in [Layer::Dissemination, Layer::Membership] {
             let about = self.about_layer(layer);
             let mut said = versions.iter().map(|version| split_version(version));
@@ -527,8 +519,7 @@ impl ProtocolConfig {
     }
 
     /// Returns the default round length of its protocols, if they have their own.
-    #[must_use]
-    pub fn round(&self) -> Option<Span> {
+    pub(crate) fn round(&self) -> Option<Span> {
         let round_of = |layer| match self.profile(layer) {
             Some(profile) => Some(profile.round),
             None => self.about_layer(layer).round,
@@ -537,8 +528,7 @@ impl ProtocolConfig {
     }
 
     /// Returns the effect of answers that take longer than a round, if there is one.
-    #[must_use]
-    pub fn of_late_answers(&self) -> Option<&'static str> {
+    pub(crate) fn of_late_answers(&self) -> Option<&'static str> {
         let late_answers = self.about_membership().late_answers;
         late_answers.or(self.about().late_answers)
     }
@@ -553,15 +543,13 @@ impl ProtocolConfig {
 
     /// Returns whether nodes add the nodes that they hear of to their peers.
     #[inline]
-    #[must_use]
-    pub fn learns_peers(&self) -> bool {
+    pub(crate) fn learns_peers(&self) -> bool {
         self.about_membership().learns_peers
     }
 
     /// Returns whether every node knows all others without any messages.
     #[inline]
-    #[must_use]
-    pub fn knows_everybody(&self) -> bool {
+    pub(crate) fn knows_everybody(&self) -> bool {
         self.about_membership().knows_everybody
     }
 }

@@ -16,10 +16,10 @@ use crate::directory::Directory;
 use crate::message::{Liveness, Message, NodeId, Opinion, Packet};
 use crate::settings::Settings;
 pub(crate) use citation::{Citation, Effect};
-pub use draws::DrawKey;
+pub(crate) use draws::DrawKey;
 pub(super) use draws::Draws;
 pub(crate) use outbox::Outbox;
-pub use output::{Forwarding, Output, ProtocolTimer, Report, Timer, Verdict};
+pub(crate) use output::{Forwarding, Output, ProtocolTimer, Report, Timer, Verdict};
 
 mod citation;
 pub(super) mod draws;
@@ -33,7 +33,7 @@ thread_local! {
 
 /// The environment of a node, the same for all nodes of a run.
 #[derive(Clone, Copy, Debug)]
-pub struct NodeEnv<'a> {
+pub(crate) struct NodeEnv<'a> {
     /// The seed of all random draws.
     pub seed: Seed,
     /// The settings of the run.
@@ -50,7 +50,7 @@ pub struct NodeEnv<'a> {
 
 /// The origin and path of the packet that is being handled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Arrival {
+pub(crate) struct Arrival {
     /// The sender; `None` if a person injected the packet.
     pub from: Option<NodeId>,
     /// The number of this copy of the message in the run.
@@ -63,7 +63,7 @@ pub struct Arrival {
 
 /// A protocol's access to its node and the environment.
 #[derive(Debug)]
-pub struct Context<'a> {
+pub(crate) struct Context<'a> {
     /// The node.
     pub me: &'a mut NodeState,
     pub(crate) now: SimTime,
@@ -108,21 +108,18 @@ impl Context<'_> {
 
     /// Returns the number of links that the received news has crossed since its origin.
     #[inline]
-    #[must_use]
-    pub fn hops(&self) -> u32 {
+    pub(crate) fn hops(&self) -> u32 {
         self.arrival.map_or(0, |arrival| arrival.hops)
     }
 
     /// Returns the settings of the run.
     #[inline]
-    #[must_use]
-    pub fn rules(&self) -> &Settings {
+    pub(crate) fn rules(&self) -> &Settings {
         self.env.rules
     }
 
     /// Returns the value of the protocol's option with that number: the index of the chosen word, and the number that follows it.
-    #[must_use]
-    pub fn option(&self, number: usize) -> (usize, u32) {
+    pub(crate) fn option(&self, number: usize) -> (usize, u32) {
         let layer = if self.protocol < Membership::FIRST {
             Layer::Dissemination
         } else {
@@ -145,28 +142,24 @@ impl Context<'_> {
 
     /// Returns the start of the current round if rounds are synchronous. In a synchronous round a node acts on what it knew at
     /// the start.
-    #[must_use]
-    pub fn round_began(&self) -> Option<SimTime> {
+    pub(crate) fn round_began(&self) -> Option<SimTime> {
         self.env.rules.round_began(self.now)
     }
 
     /// Returns the nodes that this node can contact, in order of number. If every node knows all others, they are in order of arrival and
     /// include the node itself. The papers call them its view.
-    #[must_use]
-    pub fn pool(&self) -> &[NodeId] {
+    pub(crate) fn pool(&self) -> &[NodeId] {
         self.env.everybody.unwrap_or(self.me.peers())
     }
 
     /// Returns whether the node can contact another one, not only answer it.
-    #[must_use]
-    pub fn can_reach(&self, other: NodeId) -> bool {
+    pub(crate) fn can_reach(&self, other: NodeId) -> bool {
         self.env.everybody.is_some() || self.me.peers().binary_search(&other).is_ok()
     }
 
     /// Returns the nodes that this node can contact, except `other`.
     #[inline]
-    #[must_use]
-    pub fn peers_but(&self, other: Option<NodeId>) -> Rc<[NodeId]> {
+    pub(crate) fn peers_but(&self, other: Option<NodeId>) -> Rc<[NodeId]> {
         if let Some(everybody) = self.env.everybody {
             let is_included = |peer: &&NodeId| Some(**peer) != other && **peer != self.me.id;
             return everybody.iter().filter(is_included).copied().collect();
@@ -179,14 +172,12 @@ impl Context<'_> {
 
     /// Returns the favourite of an origin as the node knew it at the start of the current round. The origin may be the node
     /// itself.
-    #[must_use]
-    pub fn had(&self, origin: NodeId) -> Option<KnownBook> {
+    pub(crate) fn had(&self, origin: NodeId) -> Option<KnownBook> {
         self.me.row_as_of(self.round_began(), origin)
     }
 
     /// Returns every favourite that the node knew at the start of the current round as a rumor, its own first.
-    #[must_use]
-    pub fn all_it_had(&self) -> Vec<Message> {
+    pub(crate) fn all_it_had(&self) -> Vec<Message> {
         let others = self.me.books().iter().map(|(origin, _)| origin);
         let all = std::iter::once(self.me.id).chain(others);
         all.filter_map(|origin| Some(self.rumor(origin, self.had(origin)?)))
@@ -195,8 +186,7 @@ impl Context<'_> {
 
     /// Returns the favourites that the node knew at the start of the round and that are newer than in another node's digest, or
     /// absent there. The digest can be in any order.
-    #[must_use]
-    pub fn newer_than(&self, theirs: &[(NodeId, u64)]) -> Vec<Message> {
+    pub(crate) fn newer_than(&self, theirs: &[(NodeId, u64)]) -> Vec<Message> {
         let mut theirs = theirs.to_vec();
         theirs.sort_unstable();
 
@@ -207,8 +197,7 @@ impl Context<'_> {
     }
 
     /// Returns the entries of another node's digest that are newer than what this node knew at the start of the round.
-    #[must_use]
-    pub fn lacking(&self, theirs: &[(NodeId, u64)]) -> Rc<[(NodeId, u64)]> {
+    pub(crate) fn lacking(&self, theirs: &[(NodeId, u64)]) -> Rc<[(NodeId, u64)]> {
         // `None` is less than any version, so an origin that this node does not know is included.
         theirs
             .iter()
@@ -218,22 +207,19 @@ impl Context<'_> {
     }
 
     /// Returns the size of a packet on the wire in bytes.
-    #[must_use]
-    pub fn wire_bytes(&self, packet: &Packet) -> u32 {
+    pub(crate) fn wire_bytes(&self, packet: &Packet) -> u32 {
         self.env.directory.wire_bytes(packet)
     }
 
     /// Returns the length of `count` rounds.
-    #[must_use]
-    pub fn rounds(&self, count: u32) -> Span {
+    pub(crate) fn rounds(&self, count: u32) -> Span {
         let round = self.rules().timeout_round().unwrap_or(Span::ZERO);
         Span::from_micros(round.as_micros().saturating_mul(count.into()))
     }
 
     /// Returns a row of the books table as a rumor. Its identity depends only on the seed, the origin and the version, so every
     /// node sends the same one.
-    #[must_use]
-    pub fn rumor(&self, origin: NodeId, row: KnownBook) -> Message {
+    pub(crate) fn rumor(&self, origin: NodeId, row: KnownBook) -> Message {
         Message {
             uuid: identity_of_rumor(self.env.seed, origin, row.version),
             origin,
@@ -244,25 +230,24 @@ impl Context<'_> {
     }
 
     /// Returns the node's own favourite as a [rumor](Self::rumor).
-    #[must_use]
-    pub fn own_rumor(&self) -> Message {
+    pub(crate) fn own_rumor(&self) -> Message {
         self.rumor(self.me.id, self.me.own_row())
     }
 
     // -- actions --
 
     /// Sends a packet of one of the protocol's own kinds.
-    pub fn send(&mut self, to: NodeId, packet: Packet) {
+    pub(crate) fn send(&mut self, to: NodeId, packet: Packet) {
         self.send_after(1, to, packet);
     }
 
     /// Sends a packet whose news will have crossed `hops` links on arrival.
-    pub fn send_after(&mut self, hops: u32, to: NodeId, packet: Packet) {
+    pub(crate) fn send_after(&mut self, hops: u32, to: NodeId, packet: Packet) {
         self.out.push(Output::Send { to, packet, hops });
     }
 
     /// Sets a timer: calls [`Protocol::wake`](super::Protocol::wake) after that time, with the same `purpose`, `about` and `nth`.
-    pub fn wake(&mut self, after: Span, purpose: u8, about: NodeId, nth: u32) {
+    pub(crate) fn wake(&mut self, after: Span, purpose: u8, about: NodeId, nth: u32) {
         let timer = Timer::Own(ProtocolTimer {
             protocol: self.protocol,
             what: purpose,
@@ -275,7 +260,7 @@ impl Context<'_> {
 
     /// Records in the protocol's `members` what the node believes about another from now on, and reports a change. A node that is
     /// believed dead is no longer a peer; any other becomes one.
-    pub fn believe(&mut self, members: &mut MemberView, said: Opinion, because: Reason) {
+    pub(crate) fn believe(&mut self, members: &mut MemberView, said: Opinion, because: Reason) {
         let before = members.get(said.about).map(|belief| belief.said.is);
         members.put(Belief {
             said,
@@ -298,7 +283,7 @@ impl Context<'_> {
 
     /// Sends a rumor to peers, unless its TTL is spent. That is a push.
     #[inline]
-    pub fn tell(&mut self, peers: &[NodeId], message: Message, hops: u32) {
+    pub(crate) fn tell(&mut self, peers: &[NodeId], message: Message, hops: u32) {
         if message.ttl > 0 {
             self.out.tell(peers, message, hops);
         }
@@ -315,7 +300,7 @@ impl Context<'_> {
     /// Stores a rumor in the books table if it is newer than the record there, and returns the result. To a rumor that names the node
     /// itself as the origin, the node responds with a newer version of its true favourite. The papers call this a merge.
     #[inline(always)]
-    pub fn take(&mut self, message: &Message) -> Verdict {
+    pub(crate) fn take(&mut self, message: &Message) -> Verdict {
         let round_start = self.round_began();
         if message.origin == self.me.id {
             return self.take_rumor_about_self(round_start, message);
@@ -391,7 +376,7 @@ impl Context<'_> {
     }
 
     /// Stores a rumor like [`take`](Self::take) and reports it. Of several rumors in one packet it reports only the news.
-    pub fn learn(&mut self, message: &Message) -> Verdict {
+    pub(crate) fn learn(&mut self, message: &Message) -> Verdict {
         let verdict = self.take(message);
         let is_news = matches!(verdict, Verdict::New { .. } | Verdict::Forged { .. });
         if is_news || self.arrival.is_some_and(|arrival| arrival.is_rumor) {
@@ -406,7 +391,7 @@ impl Context<'_> {
     }
 
     /// Resets the known version of an origin whose favourite was deleted, so that any later rumor about it is news.
-    pub fn forget(&mut self, origin: NodeId) {
+    pub(crate) fn forget(&mut self, origin: NodeId) {
         let round_start = self.round_began();
         if let Some(&row) = self.me.books().get(origin) {
             self.me
@@ -416,13 +401,13 @@ impl Context<'_> {
     }
 
     /// Marks the record of an origin as heard just now. Demers et al. call that time the activation timestamp.
-    pub fn freshen(&mut self, origin: NodeId) {
+    pub(crate) fn freshen(&mut self, origin: NodeId) {
         self.me.freshen(self.now, origin);
     }
 
     /// Marks a message as seen, and returns whether it was new.
     #[inline]
-    pub fn see(&mut self, uuid: Uuid) -> bool {
+    pub(crate) fn see(&mut self, uuid: Uuid) -> bool {
         let rules = self.env.rules;
         let seen = &mut self.me.seen;
         match rules.forget() {
@@ -432,7 +417,7 @@ impl Context<'_> {
     }
 
     /// Draws the identity of a new message of this node and marks it as seen, so that an echo is no news.
-    pub fn mint(&mut self) -> Uuid {
+    pub(crate) fn mint(&mut self) -> Uuid {
         let uuid = identity(self.env.seed, self.me.id, self.me.uuids_drawn);
         self.me.uuids_drawn += 1;
         self.see(uuid);
@@ -442,12 +427,12 @@ impl Context<'_> {
     /// Makes the origin of a rumor a peer, if the membership protocol learns peers from rumors and the peer limit allows it.
     /// Returns whether it did.
     #[inline]
-    pub fn meet(&mut self, origin: NodeId) -> bool {
+    pub(crate) fn meet(&mut self, origin: NodeId) -> bool {
         self.me.peers().len() < self.room() && self.me.add_peer(origin)
     }
 
     /// Adds a peer that the node was given, and reports it.
-    pub fn link(&mut self, peer: NodeId) {
+    pub(crate) fn link(&mut self, peer: NodeId) {
         if self.me.add_peer(peer) {
             self.report(Report::Linked(peer));
         }
@@ -455,8 +440,7 @@ impl Context<'_> {
 
     /// Returns the number of peers up to which a node adds the nodes that it hears of. That is the size of its view.
     #[inline]
-    #[must_use]
-    pub fn room(&self) -> usize {
+    pub(crate) fn room(&self) -> usize {
         if self.env.choice.learns_peers() {
             self.env.rules.peers()
         } else {
@@ -466,7 +450,7 @@ impl Context<'_> {
 
     /// Adds a report to the outputs.
     #[inline]
-    pub fn report(&mut self, report: Report) {
+    pub(crate) fn report(&mut self, report: Report) {
         // These reports cover the packet that is being handled, so the node need not add `Report::Read`.
         self.is_reported |= matches!(
             report,

@@ -60,7 +60,7 @@ type Dot = (NodeId, u64);
 
 /// The state of a replica.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     /// The data type, as the index of its word.
     kind: usize,
     events: Records,

@@ -36,7 +36,7 @@ impl TimerStreak {
 
 /// The node's copy, from its start on.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     protocol: Option<Box<dyn CustomProtocol>>,
     counts: Counts,
     timers: TimerStreak,
@@ -130,7 +130,7 @@ impl super::Dissemination {
 
     /// Returns the node's copy of a script, once it has started.
     pub(crate) fn script(&self) -> Option<&Script> {
-        self.custom_protocol()?.protocol_as_any()?.downcast_ref()
+        self.custom_protocol()?.protocol_as_any().downcast_ref()
     }
 }
 
@@ -138,7 +138,7 @@ impl NodeEnv<'_> {
     /// Returns whether the nodes run a script that names a question.
     pub(super) fn has_script_question(&self) -> bool {
         let protocol = self.custom.filter(|_| self.choice.about().is_custom);
-        let script = protocol.and_then(|protocol| protocol.protocol_as_any()?.downcast_ref());
+        let script = protocol.and_then(|protocol| protocol.protocol_as_any().downcast_ref());
         script.is_some_and(Script::has_question)
     }
 }

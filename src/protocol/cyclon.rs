@@ -40,7 +40,7 @@ names! { draws: OFFERED, RETURNED }
 
 /// The state of a node.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     /// The known nodes, each with its age in rounds.
     view: Vec<(NodeId, u32)>,
     /// The nodes that it offered in this round.

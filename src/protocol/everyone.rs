@@ -5,7 +5,7 @@ use super::{Peering, Protocol, ProtocolConfig, ProtocolInfo, Reach};
 
 /// The state, which is empty: the simulation keeps the list of all nodes.
 #[derive(Clone, Debug, Default)]
-pub struct State;
+pub(crate) struct State;
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {

@@ -6,7 +6,7 @@ use crate::message::NodeId;
 
 /// The state, which is empty: the node itself stores its peers.
 #[derive(Clone, Debug, Default)]
-pub struct State;
+pub(crate) struct State;
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {

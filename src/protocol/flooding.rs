@@ -27,7 +27,7 @@ mod rule {
 
 /// The state, which is empty: the node's cache of seen messages is enough.
 #[derive(Clone, Debug, Default)]
-pub struct State;
+pub(crate) struct State;
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {

@@ -96,7 +96,7 @@ type Id = (NodeId, u64);
 
 /// The state of a node.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     /// The peers in the mesh, and whether this node grafted each of them itself.
     mesh: Vec<(NodeId, bool)>,
     /// The peers that must not be grafted, each with the number of the round in which the backoff ends.

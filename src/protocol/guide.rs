@@ -12,8 +12,7 @@ pub(crate) const VERSION: &str = "version";
 
 /// What a protocol is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Purpose {
+pub(crate) enum Purpose {
     /// Nodes pass news on.
     Spread,
     /// Nodes compare what they know, and fill the gaps.
@@ -28,7 +27,7 @@ pub enum Purpose {
 
 impl Purpose {
     /// All purposes, in the order in which they are listed.
-    pub const ALL: [Self; 5] = [
+    pub(crate) const ALL: [Self; 5] = [
         Self::Spread,
         Self::Repair,
         Self::Compute,
@@ -37,8 +36,7 @@ impl Purpose {
     ];
 
     /// Returns its heading in a list of protocols.
-    #[must_use]
-    pub fn heading(self) -> &'static str {
+    pub(crate) fn heading(self) -> &'static str {
         match self {
             Self::Spread => "Spread news",
             Self::Repair => "Compare and repair",
@@ -166,8 +164,7 @@ pub(super) const OTHERS: [&str; 2] = [" other", " others"];
 
 /// The introduction to a protocol.
 #[derive(Debug)]
-#[non_exhaustive]
-pub struct Guide {
+pub(crate) struct Guide {
     /// What it is for.
     pub purpose: Purpose,
     /// The same protocol as a script, if there is one.
@@ -237,7 +234,7 @@ impl Guide {
     };
 
     /// Returns its rules, each after its number.
-    pub fn numbered_rules(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn numbered_rules(&self) -> impl Iterator<Item = String> {
         (1..)
             .zip(self.rules)
             .map(|(number, rule)| format!("{number}. {rule}"))
@@ -246,8 +243,7 @@ impl Guide {
 
 /// A built-in protocol in the list of all.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
-pub struct Entry {
+pub(crate) struct Entry {
     /// Its layer.
     pub layer: Layer,
     /// Its number on that layer.
@@ -324,8 +320,7 @@ impl Entry {
     }
 
     /// Returns whether a configuration runs it.
-    #[must_use]
-    pub fn is_in(&self, config: &ProtocolConfig) -> bool {
+    pub(crate) fn is_in(&self, config: &ProtocolConfig) -> bool {
         let (dissemination, membership) = config.numbers();
         match self.layer {
             Layer::Dissemination => self.number == dissemination,
@@ -334,8 +329,7 @@ impl Entry {
     }
 
     /// Returns a configuration with this protocol on its layer. The other layer stays, and so do its options if it runs already.
-    #[must_use]
-    pub fn applied_to(&self, config: ProtocolConfig) -> ProtocolConfig {
+    pub(crate) fn applied_to(&self, config: ProtocolConfig) -> ProtocolConfig {
         match self.layer {
             _ if self.is_in(&config) => config,
             Layer::Dissemination => ProtocolConfig::of(self.number).over_that_of(&config),
@@ -350,7 +344,7 @@ pub(crate) fn running(config: &ProtocolConfig, layer: Layer) -> Option<Entry> {
 }
 
 /// Returns all built-in protocols, by layer and number.
-pub fn entries() -> impl Iterator<Item = Entry> {
+pub(crate) fn entries() -> impl Iterator<Item = Entry> {
     let of = |layer, all: &'static [ProtocolInfo], guides: &'static [Guide]| {
         let numbered = (0..).zip(all.iter().zip(guides));
         numbered.map(move |(number, (about, guide))| Entry {

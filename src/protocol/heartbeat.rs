@@ -49,7 +49,7 @@ names! { draws: CHANCE, DEAD_TARGET }
 
 /// The state of a node.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     members: MemberView,
     /// Its own heartbeat.
     beat: u32,

@@ -84,15 +84,13 @@ pub trait CustomProtocol: CloneProtocol + fmt::Debug {
 }
 
 /// Copies a protocol whose type is unknown. Every type that implements [`Clone`] has it.
+#[expect(unnameable_types, reason = "no program implements or calls it")]
 pub trait CloneProtocol {
     /// Returns an independent copy.
     fn boxed(&self) -> Box<dyn CustomProtocol>;
 
     /// Returns it as a value whose type can be asked for.
-    #[doc(hidden)]
-    fn protocol_as_any(&self) -> Option<&dyn Any> {
-        None
-    }
+    fn protocol_as_any(&self) -> &dyn Any;
 }
 
 impl<T: CustomProtocol + Clone + 'static> CloneProtocol for T {
@@ -100,8 +98,8 @@ impl<T: CustomProtocol + Clone + 'static> CloneProtocol for T {
         Box::new(self.clone())
     }
 
-    fn protocol_as_any(&self) -> Option<&dyn Any> {
-        Some(self)
+    fn protocol_as_any(&self) -> &dyn Any {
+        self
     }
 }
 

@@ -64,7 +64,7 @@ const SHUFFLE_PASSIVE_COUNT: usize = 4;
 
 /// The state besides the node's peers, which are its active view.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     passive: Vec<NodeId>,
     /// The nodes in its last shuffle.
     sent: Vec<NodeId>,

@@ -22,7 +22,7 @@ names! { draws: TARGETS }
 
 /// The state: whether the first favourite is still unsent.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     is_unsent: bool,
 }
 

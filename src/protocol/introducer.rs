@@ -24,7 +24,7 @@ names! { kinds: REQUEST, PEERS }
 
 /// The state, which is empty: the node itself stores its introducer.
 #[derive(Clone, Debug, Default)]
-pub struct State;
+pub(crate) struct State;
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {

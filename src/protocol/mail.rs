@@ -23,7 +23,7 @@ mod rule {
 
 /// The state: whether the first favourite is still unsent.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     is_unsent: bool,
 }
 

@@ -6,7 +6,7 @@ use crate::message::NodeId;
 
 /// A node's state with regard to another node, or to that node's news.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Mark {
+pub(crate) enum Mark {
     /// It still waits for an answer, or for the news.
     Waiting,
     /// It will try so many more times.
@@ -44,7 +44,7 @@ pub enum Mark {
 
 /// What a protocol's reports, such as a [`Mark`], depend on besides its state.
 #[derive(Clone, Copy, Debug)]
-pub struct Circumstances<'a> {
+pub(crate) struct Circumstances<'a> {
     pub(crate) me: &'a NodeState,
     pub(crate) now: SimTime,
     pub(crate) config: &'a ProtocolConfig,

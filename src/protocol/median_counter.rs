@@ -62,7 +62,7 @@ struct Spreading {
 
 /// The rumors that a node spreads, in order of origin.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     spreading: Vec<Spreading>,
 }
 

@@ -77,7 +77,7 @@ const DIAL_TIMEOUT_SECONDS: u32 = 10;
 
 /// The state of a node.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     members: MemberView,
     /// Its own incarnation number, incremented whenever it refutes a suspicion or its death; 0 before it has begun.
     incarnation: u32,

@@ -20,7 +20,7 @@ pub(super) fn begin_with_peers(protocol: &mut impl Protocol, cx: &mut Context<'_
 
 /// The reason for a belief.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reason {
+pub(crate) enum Reason {
     /// The node was an initial peer. Many systems call it a seed.
     Given,
     /// It sent a message itself.
@@ -35,7 +35,7 @@ pub enum Reason {
 
 /// A node's belief about another node. It is an entry of SWIM's membership list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Belief {
+pub(crate) struct Belief {
     /// The other node and its believed state.
     pub said: Opinion,
     /// Why.
@@ -47,7 +47,7 @@ pub struct Belief {
 /// A node's beliefs about all other nodes that it has heard of, in order of number. The node itself is
 /// never included.
 #[derive(Clone, Debug, Default)]
-pub struct MemberView {
+pub(crate) struct MemberView {
     all: Vec<Belief>,
     /// The nodes that it thought dead when it forgot them, each with the time at which it has listed them again. Only the observer reads
     /// this, so it is no part of the node's memory.
@@ -67,25 +67,22 @@ impl MemberView {
     }
 
     /// Returns the belief about a node.
-    #[must_use]
-    pub fn get(&self, about: NodeId) -> Option<&Belief> {
+    pub(crate) fn get(&self, about: NodeId) -> Option<&Belief> {
         self.search(about).ok().map(|at| &self.all[at])
     }
 
     /// Returns whether the node is believed to be in that state.
-    #[must_use]
-    pub fn thinks(&self, about: NodeId, is: Liveness) -> bool {
+    pub(crate) fn thinks(&self, about: NodeId, is: Liveness) -> bool {
         self.get(about).is_some_and(|belief| belief.said.is == is)
     }
 
     /// Returns all beliefs.
-    pub fn iter(&self) -> impl Iterator<Item = &Belief> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &Belief> {
         self.all.iter()
     }
 
     /// Returns the nodes that are not believed dead.
-    #[must_use]
-    pub fn living(&self) -> Vec<NodeId> {
+    pub(crate) fn living(&self) -> Vec<NodeId> {
         let living = self
             .iter()
             .filter(|belief| belief.said.is != Liveness::Dead);
@@ -93,15 +90,13 @@ impl MemberView {
     }
 
     /// Returns the nodes that are believed to be in that state.
-    #[must_use]
-    pub fn all(&self, is: Liveness) -> Vec<NodeId> {
+    pub(crate) fn all(&self, is: Liveness) -> Vec<NodeId> {
         let all = self.iter().filter(|belief| belief.said.is == is);
         all.map(|belief| belief.said.about).collect()
     }
 
     /// Returns the number of nodes that are believed to be in that state.
-    #[must_use]
-    pub fn count(&self, is: Liveness) -> usize {
+    pub(crate) fn count(&self, is: Liveness) -> usize {
         self.iter().filter(|belief| belief.said.is == is).count()
     }
 
@@ -170,8 +165,7 @@ impl MemberView {
     }
 
     /// Returns the counts as phrases for the node's card, in two parts each.
-    #[must_use]
-    pub fn facts(&self) -> Vec<(&'static str, String)> {
+    pub(crate) fn facts(&self) -> Vec<(&'static str, String)> {
         let [alive, suspect, dead] =
             [Liveness::Alive, Liveness::Suspect, Liveness::Dead].map(|is| self.count(is) as u64);
         let mut facts = vec![("thinks", plural(alive, "is alive", "are alive"))];
@@ -181,8 +175,7 @@ impl MemberView {
     }
 
     /// Returns the heap size in bytes.
-    #[must_use]
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         size_of_val(&*self.all)
     }
 }

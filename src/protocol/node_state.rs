@@ -11,7 +11,7 @@ use crate::base::time::{SimTime, Span};
 use crate::message::{BookId, NodeId, VERSION_MAX};
 
 /// The maximum number of peers of a node.
-pub const PEERS_MAX: usize = 1_000;
+pub(crate) const PEERS_MAX: usize = 1_000;
 
 thread_local! {
     /// The peers of every new node, which saves an allocation for each.
@@ -32,8 +32,7 @@ pub enum Memory {
 
 impl Memory {
     /// Returns the word for it after `restart`, with a leading space.
-    #[must_use]
-    pub fn word(self) -> &'static str {
+    pub(crate) fn word(self) -> &'static str {
         match self {
             Self::Books => "",
             Self::Blank => " blank",
@@ -46,7 +45,7 @@ impl Memory {
 /// [`Context`](super::Context). The fields that every message touches come first, side by side.
 #[derive(Clone, Debug)]
 #[repr(C)]
-pub struct NodeState {
+pub(crate) struct NodeState {
     pub(super) id: NodeId,
     favourite: BookId,
     /// The version of the favourite. It decreases only in a restart with [`Memory::Amnesia`].
@@ -83,7 +82,7 @@ type Overwritten = (SimTime, NodeId, Option<KnownBook>);
 impl NodeState {
     /// Returns the initial state: the first favourite is version 1, and the node knows nobody.
     #[must_use]
-    pub fn new(id: NodeId, favourite: BookId) -> Self {
+    pub(crate) fn new(id: NodeId, favourite: BookId) -> Self {
         Self {
             id,
             favourite,
@@ -106,38 +105,32 @@ impl NodeState {
     }
 
     /// Returns the node's number.
-    #[must_use]
-    pub fn id(&self) -> NodeId {
+    pub(crate) fn id(&self) -> NodeId {
         self.id
     }
 
     /// Returns the favourite book.
-    #[must_use]
-    pub fn favourite(&self) -> BookId {
+    pub(crate) fn favourite(&self) -> BookId {
         self.favourite
     }
 
     /// Returns the time at which the favourite was picked.
-    #[must_use]
-    pub fn picked_at(&self) -> SimTime {
+    pub(crate) fn picked_at(&self) -> SimTime {
         self.picked_at
     }
 
     /// Returns the version of the favourite. It is at least the number of favourites so far, except after amnesia.
-    #[must_use]
-    pub fn version(&self) -> u64 {
+    pub(crate) fn version(&self) -> u64 {
         self.version
     }
 
     /// Returns the table of other nodes' favourites.
-    #[must_use]
-    pub fn books(&self) -> &Books {
+    pub(crate) fn books(&self) -> &Books {
         &self.books
     }
 
     /// Returns the known version of an origin's favourite. The origin may be the node itself.
-    #[must_use]
-    pub fn known_version(&self, origin: NodeId) -> Option<u64> {
+    pub(crate) fn known_version(&self, origin: NodeId) -> Option<u64> {
         if origin == self.id {
             return Some(self.version);
         }
@@ -146,44 +139,37 @@ impl NodeState {
 
     /// Returns the peers in order of number. Under a membership protocol in which every node knows all others there are
     /// none.
-    #[must_use]
-    pub fn peers(&self) -> &[NodeId] {
+    pub(crate) fn peers(&self) -> &[NodeId] {
         &self.peers
     }
 
     /// Returns the shared list of peers. It stays the same `Rc` until a peer is added or removed.
-    #[must_use]
-    pub fn peers_to_keep(&self) -> &Rc<Vec<NodeId>> {
+    pub(crate) fn peers_to_keep(&self) -> &Rc<Vec<NodeId>> {
         &self.peers
     }
 
     /// Returns the cache of seen messages.
-    #[must_use]
-    pub fn seen(&self) -> &SeenCache {
+    pub(crate) fn seen(&self) -> &SeenCache {
         &self.seen
     }
 
     /// Returns the number of restarts. SWIM's incarnation number is another one: it grows with each refutation.
-    #[must_use]
-    pub fn incarnation(&self) -> u32 {
+    pub(crate) fn incarnation(&self) -> u32 {
         self.incarnation
     }
 
     /// Returns the number of times it has started protocols. The state of a protocol dates from the latest start. That is its epoch.
-    #[must_use]
-    pub fn begun(&self) -> u32 {
+    pub(crate) fn begun(&self) -> u32 {
         self.begun
     }
 
     /// Returns the node through which it joined the room, if any.
-    #[must_use]
-    pub fn introducer(&self) -> Option<NodeId> {
+    pub(crate) fn introducer(&self) -> Option<NodeId> {
         self.introducer
     }
 
     /// Returns the number of rounds begun.
-    #[must_use]
-    pub fn rounds(&self) -> u64 {
+    pub(crate) fn rounds(&self) -> u64 {
         self.rounds
     }
 
@@ -200,8 +186,7 @@ impl NodeState {
     }
 
     /// Returns the current record of an origin. The origin may be the node itself.
-    #[must_use]
-    pub fn row(&self, origin: NodeId) -> Option<KnownBook> {
+    pub(crate) fn row(&self, origin: NodeId) -> Option<KnownBook> {
         if origin == self.id {
             Some(self.own_row())
         } else {
@@ -369,8 +354,7 @@ impl NodeState {
 }
 
 /// Returns the identity of a node's `nth` message, counted from 0.
-#[must_use]
-pub fn identity(seed: Seed, node: NodeId, nth: u64) -> Uuid {
+pub(crate) fn identity(seed: Seed, node: NodeId, nth: u64) -> Uuid {
     random_uuid(Stream::new(seed, Purpose::Uuid, u64::from(node.0)), nth)
 }
 

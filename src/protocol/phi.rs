@@ -70,7 +70,7 @@ const DEVIATIONS: [u64; 16] = [
 
 /// The state of the detector at one node.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     members: MemberView,
     beat: u32,
     /// In order of number.

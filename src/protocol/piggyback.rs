@@ -44,7 +44,7 @@ const RETRANSMIT_MULT: u32 = 4;
 
 /// The news that a node still sends, and how often it has sent each.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     news: Vec<(Message, u32)>,
     /// News was waiting, and none of it fitted on the latest message.
     is_crowded_out: bool,

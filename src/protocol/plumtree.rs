@@ -59,7 +59,7 @@ const CACHED_VERSIONS: u64 = 8;
 
 /// The state of a node.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     /// The peers to which it only announces news. All others are eager.
     lazy: Vec<NodeId>,
     /// The news that it can still send on request.

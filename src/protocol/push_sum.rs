@@ -46,7 +46,7 @@ const EPSILON: f64 = 1e-10;
 
 /// A node's share of the sum and the weight.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     read: u32,
     share: Mass,
     /// The estimate in the last round that counted, and the number of such rounds in a row with hardly any change.

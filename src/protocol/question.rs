@@ -9,8 +9,7 @@ const TOLERANCE: f64 = 0.01;
 
 /// What the nodes of a room try to find out. Each node has an answer. The room knows the truth, or at least whether they agree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Question {
+pub(crate) enum Question {
     /// Who likes which book? A node's answer is its table of books.
     Books,
     /// Who is alive? A node's answer is its [view of the others](super::MemberView).
@@ -46,8 +45,7 @@ impl Question {
     ];
 
     /// Returns its name in JSON and in scripts.
-    #[must_use]
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Books => "books",
             Self::Alive => "alive",
@@ -63,8 +61,7 @@ impl Question {
     }
 
     /// Returns it as people ask it.
-    #[must_use]
-    pub fn asked(self) -> &'static str {
+    pub(crate) fn asked(self) -> &'static str {
         match self {
             Self::Books => "Who likes which book?",
             Self::Alive | Self::Members => "Who is alive?",
@@ -88,16 +85,14 @@ impl Question {
     }
 
     /// Returns whether a node's answer is an [`Answer`], and not one of the tables that it keeps.
-    #[must_use]
-    pub fn has_one_answer(self) -> bool {
+    pub(crate) fn has_one_answer(self) -> bool {
         !matches!(self, Self::Books | Self::Alive)
     }
 }
 
 /// An answer that is a single value: that of a node, or the truth.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
-pub enum Answer {
+pub(crate) enum Answer {
     /// An estimate.
     Guess(f64),
     /// The value of a counter.
@@ -127,8 +122,7 @@ pub enum Answer {
 
 impl Answer {
     /// Returns whether it is right: a guess within 1% of the truth, or else the truth itself.
-    #[must_use]
-    pub fn is_right(&self, truth: &Self) -> bool {
+    pub(crate) fn is_right(&self, truth: &Self) -> bool {
         match (self, truth) {
             (Self::Guess(guess), Self::Guess(truth)) => {
                 (guess - truth).abs() <= TOLERANCE * truth.abs()
@@ -138,8 +132,7 @@ impl Answer {
     }
 
     /// Returns the number by which a chart shows it; for a set, its size.
-    #[must_use]
-    pub fn number(&self) -> Option<f64> {
+    pub(crate) fn number(&self) -> Option<f64> {
         match self {
             Self::Guess(guess) => Some(*guess),
             Self::Count(count) => Some(*count as f64),

@@ -16,39 +16,36 @@ const GAPS_MAX: usize = 15;
 
 /// The stored messages, in order of origin and version.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Records {
+pub(crate) struct Records {
     of: Vec<(NodeId, Vec<Message>)>,
 }
 
 impl Records {
     /// Returns the stored messages of an origin, the oldest first.
-    #[must_use]
-    pub fn of(&self, origin: NodeId) -> &[Message] {
+    pub(crate) fn of(&self, origin: NodeId) -> &[Message] {
         let index = self.of.binary_search_by_key(&origin, |(id, _)| *id);
         index.map_or(&[], |at| &self.of[at].1)
     }
 
     /// Returns the message with that origin and version, if it is stored.
-    #[must_use]
-    pub fn get(&self, origin: NodeId, version: u64) -> Option<&Message> {
+    pub(crate) fn get(&self, origin: NodeId, version: u64) -> Option<&Message> {
         let all = self.of(origin);
         let index = all.binary_search_by_key(&version, |record| record.version);
         index.ok().map(|at| &all[at])
     }
 
     /// Returns the latest stored version of an origin, or 0 if there is none.
-    #[must_use]
-    pub fn latest(&self, origin: NodeId) -> u64 {
+    pub(crate) fn latest(&self, origin: NodeId) -> u64 {
         self.of(origin).last().map_or(0, |record| record.version)
     }
 
     /// Returns all messages in order.
-    pub fn iter(&self) -> impl Iterator<Item = &Message> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &Message> {
         self.of.iter().flat_map(|(_, all)| all)
     }
 
     /// Returns the origins with stored messages and the latest version of each.
-    pub fn digest(&self) -> impl Iterator<Item = (NodeId, u64)> {
+    pub(crate) fn digest(&self) -> impl Iterator<Item = (NodeId, u64)> {
         self.of.iter().map(|(id, _)| (*id, self.latest(*id)))
     }
 
@@ -75,8 +72,7 @@ impl Records {
     }
 
     /// Returns the heap size in bytes.
-    #[must_use]
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         size_of_val(&*self.of) + self.iter().count() * size_of::<Message>()
     }
 }

@@ -75,7 +75,7 @@ struct Hot {
 
 /// The hot rumors of a node.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     /// In order of origin, at most one for each.
     hot: Vec<Hot>,
 }

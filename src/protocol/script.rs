@@ -12,7 +12,6 @@ use super::{
     Arrival, Context, CustomProtocol, DrawKey, Forwarding, Host, KnownBook, Report, Verdict,
 };
 use crate::base::heap::RC_OVERHEAD;
-pub use crate::compat::renamed::protocol_script::*;
 use crate::message::{BookId, CustomPacket, Message, NodeId, Place};
 
 use answers::AnswerState;
@@ -22,16 +21,14 @@ pub(crate) use engine::{
     Binding, CallTrace, ClosedMap, ConditionResult, Construct, Fact, JudgeProgram, Objection,
     Ruling, STATUS_WORDS, StatementStart, TraceEvent, Unordered, Write,
 };
-pub use engine::{CODE_BYTES_MAX, Call, CallState, Program, UncheckedMessage, UnmetExpectation};
+pub(crate) use engine::{Call, CallState, Program, UncheckedMessage, UnmetExpectation};
 use engine::{IdSource, TimerRequest};
 pub(crate) use findings::{EventReport, Finding};
 use language::ON_REQUEST;
 pub(crate) use language::{BUILT_IN_FIELDS, CLOCK_CAVEAT};
-pub use language::{HOOKS, STEPS_MAX};
 use memory::{GrowthWatch, SizeGuard, TimerValues};
 use messages::{MessageContent, extra_field_warning, prepare_message, rumor_to_map};
 pub(crate) use mistake::Diagnostic;
-pub use mistake::Mistake;
 pub(crate) use tokens::{Token, Tokens};
 pub(crate) use tutor::{Change, all_safe_changes, has_safe_advice};
 use values::{brief, heap_bytes, map_of, port_text, to_json};
@@ -42,13 +39,13 @@ mod budget;
 mod engine;
 mod findings;
 mod json;
-mod language;
+pub(crate) mod language;
 mod memory;
 mod messages;
 mod mistake;
 mod tokens;
 mod tutor;
-pub mod values;
+pub(crate) mod values;
 
 /// The purpose of the random draws that choose peers for a rumor, as in the built-in protocols.
 const PURPOSE_RUMOR_PEERS: u8 = 1;
@@ -71,7 +68,7 @@ const SEEN_IDS_MAX: usize = 600;
 const CARD_VALUE_CHARS_MAX: usize = 24;
 
 /// Built-in protocols as scripts, to read and to change: their names and texts.
-pub const EXAMPLES: [(&str, &str); 3] = [
+pub(crate) const EXAMPLES: [(&str, &str); 3] = [
     ("Flooding", include_str!("../../protocols/flooding.rhai")),
     (
         "Infect and die",
@@ -85,7 +82,7 @@ pub const EXAMPLES: [(&str, &str); 3] = [
 
 /// A node's copy of a script, with its state.
 #[derive(Clone, Debug)]
-pub struct Script {
+pub(crate) struct Script {
     program: Rc<Program>,
     /// The map `this`.
     state: Dynamic,
@@ -240,7 +237,7 @@ impl CustomProtocol for Script {
 impl Script {
     /// Returns the protocol of a program.
     #[must_use]
-    pub fn new(program: Rc<Program>) -> Self {
+    pub(crate) fn new(program: Rc<Program>) -> Self {
         Self {
             program,
             state: Map::new().into(),
@@ -313,7 +310,7 @@ impl Script {
         let call_state = self.next_call_state(peers_draw_key, cx);
         let (mut call_state, result) =
             self.program
-                .call_diagnosed(hook, arguments, &mut self.state, call_state);
+                .call(hook, arguments, &mut self.state, call_state);
         self.apply_unbudgeted_effects(&mut call_state, cx);
         cx.out.budget.begin_call(hook);
         let mut mistakes = Vec::new();
@@ -332,7 +329,7 @@ impl Script {
         });
         for mistake in mistakes {
             cx.report(Report::Noted {
-                text: mistake.logged_sentence().into(),
+                text: mistake.sentence.as_str().into(),
                 place: Some(mistake.place),
             });
             cx.out.event_report().latest_error = Some(mistake);

@@ -54,7 +54,7 @@ const GENERATION_DIFFERENCE_MAX: u64 = 365 * 24 * 3_600;
 
 /// The state of a node.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     slots: Records,
     /// The number of times that it has had to choose among changes.
     tie_breaks: u64,

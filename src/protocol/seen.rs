@@ -18,28 +18,31 @@ use crate::base::heap::{RC_OVERHEAD, prefetch, unshare};
 use crate::base::rng::mix;
 use crate::base::time::{SimTime, Span};
 
-/// The maximum size of the cache. Places in the ring must fit into 16 bits.
-pub const CACHE_MAX: u32 = 60_000;
-
 /// The number of hashes in a block.
 const BLOCK: usize = 32;
 
 /// The identities of seen messages, in the order in which they were first seen.
 #[derive(Clone, Debug, Default)]
-pub struct SeenCache(Option<Box<Cache>>);
+pub(crate) struct SeenCache(Option<Box<Cache>>);
 
 impl SeenCache {
     /// Inserts `uuid` like [`insert`](Self::insert), but an entry expires `forget` after it was first seen, and the
     /// message is new again. Later arrivals do not extend this time.
     #[inline(never)]
-    pub fn insert_for(&mut self, uuid: Uuid, bound: u32, now: SimTime, forget: Span) -> bool {
+    pub(crate) fn insert_for(
+        &mut self,
+        uuid: Uuid,
+        bound: u32,
+        now: SimTime,
+        forget: Span,
+    ) -> bool {
         self.0
             .get_or_insert_default()
             .insert_for(uuid, bound, now, forget)
     }
 
     /// Inserts `uuid`, forgetting the oldest entries beyond `bound`, and returns whether it was new.
-    pub fn insert(&mut self, uuid: Uuid, bound: u32) -> bool {
+    pub(crate) fn insert(&mut self, uuid: Uuid, bound: u32) -> bool {
         self.0.get_or_insert_default().insert(uuid, bound)
     }
 
@@ -66,21 +69,13 @@ impl SeenCache {
     }
 
     /// Returns the number of entries.
-    #[must_use]
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.0.as_ref().map_or(0, |cache| cache.ring.len())
-    }
-
-    /// Returns whether it is empty.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.len() == 0
     }
 
     /// Returns the heap size in bytes, without the blocks that it shares with `other` and without the table, which idle
     /// copies do not have.
-    #[must_use]
-    pub fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
+    pub(crate) fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
         let other = other.and_then(|other| other.0.as_ref());
         let Some(cache) = &self.0 else {
             return 0;
@@ -97,13 +92,12 @@ impl SeenCache {
     }
 
     /// Returns the number of entries that were forgotten because of the bound or their age.
-    #[must_use]
-    pub fn forgotten(&self) -> u64 {
+    pub(crate) fn forgotten(&self) -> u64 {
         self.0.as_ref().map_or(0, |cache| cache.forgotten)
     }
 
     /// Removes all entries, as at the end of a process. They do not count as forgotten.
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         if let Some(cache) = &mut self.0 {
             **cache = Cache {
                 forgotten: cache.forgotten,

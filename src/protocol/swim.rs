@@ -86,7 +86,7 @@ const LOCAL_HEALTH_MAX: u32 = 8;
 
 /// The state of a node.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     members: MemberView,
     /// Its own incarnation number, incremented whenever it refutes a suspicion or its death.
     incarnation: u32,

@@ -19,20 +19,20 @@ use crate::simulation::Simulation;
 
 use parser::{comment, heading};
 
-pub use parser::ScenarioParser;
+pub(crate) use parser::ScenarioParser;
 
 mod parser;
 
 /// The most bytes of a file.
-pub const FILE_BYTES_MAX: usize = 4_000_000;
+pub(crate) const FILE_BYTES_MAX: usize = 4_000_000;
 /// The most lines of a file that contain a command or a `run`.
-pub const STEPS_MAX: usize = 2 * COMMANDS_MAX;
+pub(crate) const STEPS_MAX: usize = 2 * COMMANDS_MAX;
 /// The seed of a file that names none.
-pub const SEED: Seed = Seed(1);
+pub(crate) const SEED: Seed = Seed(1);
 
 /// A built-in scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Scenario {
+pub(crate) struct Scenario {
     /// Its name in links and files.
     pub slug: &'static str,
     /// Its text, in the command language.
@@ -49,7 +49,7 @@ macro_rules! scenarios {
 }
 
 /// The built-in scenarios, in the order in which they are offered; then those in `scenarios/protocols/`.
-pub const SCENARIOS: &[Scenario] = scenarios! {
+pub(crate) const SCENARIOS: &[Scenario] = scenarios! {
     "first-rumor"
     "the-exercise"
     "fifty-people"
@@ -97,14 +97,14 @@ pub const SCENARIOS: &[Scenario] = scenarios! {
 
 /// Former texts of built-in scenarios. Links refer to them, so when the commands of a scenario change, its old text is kept here (as
 /// `scenarios/former/SLUG-EDITION.txt`).
-pub const FORMER: &[Scenario] = &[Scenario {
+pub(crate) const FORMER: &[Scenario] = &[Scenario {
     slug: "empty-room",
     text: include_str!("../../scenarios/former/empty-room-373b9115.txt"),
 }];
 
 /// The built-in scenarios that links can refer to.
 #[derive(Clone, Copy, Debug)]
-pub struct Editions<'a> {
+pub(crate) struct Editions<'a> {
     /// The current ones.
     pub offered: &'a [Scenario],
     /// Former texts.
@@ -113,7 +113,7 @@ pub struct Editions<'a> {
 
 impl Editions<'_> {
     /// The scenarios of this program.
-    pub const BUILT_IN: Editions<'static> = Editions {
+    pub(crate) const BUILT_IN: Editions<'static> = Editions {
         offered: SCENARIOS,
         former: FORMER,
     };
@@ -121,14 +121,12 @@ impl Editions<'_> {
 
 impl Scenario {
     /// Returns the title.
-    #[must_use]
-    pub fn title(&self) -> String {
+    pub(crate) fn title(&self) -> String {
         comment(self.text).next().unwrap_or_default()
     }
 
     /// Returns the first sentence of the story.
-    #[must_use]
-    pub fn summary(&self) -> String {
+    pub(crate) fn summary(&self) -> String {
         let (_, story) = heading(self.text);
         let first = story.first().map_or("", String::as_str);
         let end = first.find(['.', '?']).map_or(first.len(), |end| end + 1);
@@ -142,8 +140,7 @@ impl Scenario {
     }
 
     /// Returns what the user is asked to try, and the commands that do it: the line `# task: LABEL -> COMMAND`.
-    #[must_use]
-    pub fn task(&self) -> Option<(&'static str, &'static str)> {
+    pub(crate) fn task(&self) -> Option<(&'static str, &'static str)> {
         values(self.text, "task").last()?.split_once(" -> ")
     }
 
@@ -151,8 +148,7 @@ impl Scenario {
     /// seed; a link has its own seed.
     ///
     /// They are computed from the lines as written in the file, so that a change in how commands are formatted does not change them.
-    #[must_use]
-    pub fn edition(&self) -> String {
+    pub(crate) fn edition(&self) -> String {
         let mut sum = Fingerprint::new(Seed(0));
         for line in self.text.lines() {
             let words: Vec<&str> = line.split_whitespace().collect();
@@ -170,7 +166,7 @@ impl Scenario {
     ///
     /// # Panics
     /// Never: a test parses every built-in scenario.
-    pub fn set_up(&self) -> impl Iterator<Item = TimedCommand> {
+    pub(crate) fn set_up(&self) -> impl Iterator<Item = TimedCommand> {
         thread_local! {
             /// The set-ups by their texts. Each new link is compared with all of them.
             static PARSED: RefCell<BTreeMap<&'static str, Vec<TimedCommand>>> = RefCell::default();
@@ -215,15 +211,14 @@ impl Scenario {
     ///
     /// # Panics
     /// Never: a test parses every built-in scenario.
-    #[must_use]
-    pub fn script(&self) -> ScenarioFile {
+    pub(crate) fn script(&self) -> ScenarioFile {
         ScenarioFile::parse(self.text).expect("a test reads every built-in scenario")
     }
 }
 
 /// A parsed file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ScenarioFile {
+pub(crate) struct ScenarioFile {
     /// The first line of the comment at the top; empty if there is none.
     pub title: String,
     /// The rest of that comment, by paragraphs; empty if there is none.
@@ -243,13 +238,12 @@ impl ScenarioFile {
     ///
     /// # Errors
     /// The first invalid line, and why.
-    pub fn parse(text: &str) -> Result<Self, ScenarioError> {
+    pub(crate) fn parse(text: &str) -> Result<Self, ScenarioError> {
         ScenarioParser::new(text.to_owned())?.finish()
     }
 
     /// Returns the moment at which the file ends, if its `run` lines give only times.
-    #[must_use]
-    pub fn end(&self) -> Option<Moment> {
+    pub(crate) fn end(&self) -> Option<Moment> {
         let mut end = Some(Moment::START);
         for step in &self.steps {
             match &step.action {
@@ -270,7 +264,7 @@ impl ScenarioFile {
     ///
     /// # Errors
     /// None in practice: no setting is refused in an empty room.
-    pub fn begin(
+    pub(crate) fn begin(
         &self,
         seed: Option<Seed>,
         settings: &[Setting],
@@ -292,7 +286,7 @@ impl ScenarioFile {
 
     /// Returns the same file with another seed. Nodes keep the names of the old seed, because the file refers to them.
     #[must_use]
-    pub fn with_seed(&self, seed: Seed) -> Self {
+    pub(crate) fn with_seed(&self, seed: Seed) -> Self {
         let file_seed = self.seed.unwrap_or(SEED);
         let names = Step::added(ScenarioAction::Do(Command::Set(Setting::Names(Some(
             file_seed,
@@ -312,7 +306,7 @@ impl ScenarioFile {
     ///
     /// # Errors
     /// One sentence if the file has nothing that it could vary.
-    pub fn change(&mut self, change: &Variation) -> Result<(), String> {
+    pub(crate) fn change(&mut self, change: &Variation) -> Result<(), String> {
         let commands = self
             .steps
             .iter_mut()
@@ -419,8 +413,7 @@ impl ScenarioFile {
     }
 
     /// Formats its lines in the command language, without title, story, seed and sweep.
-    #[must_use]
-    pub fn lines(&self) -> String {
+    pub(crate) fn lines(&self) -> String {
         let line = |step: &Step| CommandLine {
             at: step.at,
             statement: match &step.action {

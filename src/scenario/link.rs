@@ -30,11 +30,11 @@ use crate::scenario::scheduled_run::ScheduledRun;
 use crate::simulation::Simulation;
 
 /// The version that is written; earlier versions can still be read.
-pub const VERSION: u32 = 3;
+pub(crate) const VERSION: u32 = 3;
 /// The most characters of a link.
-pub const CHARS_MAX: usize = 200_000;
+pub(crate) const CHARS_MAX: usize = 200_000;
 /// The length above which a file is safer, because some programs truncate longer links.
-pub const CHARS_SAFE: usize = 2_000;
+pub(crate) const CHARS_SAFE: usize = 2_000;
 
 /// The editions that `w1.` links refer to.
 const FIRST_EDITIONS: [(&str, &str); 11] = [
@@ -53,7 +53,7 @@ const FIRST_EDITIONS: [(&str, &str); 11] = [
 
 /// The content of a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Link {
+pub(crate) struct Link {
     /// The built-in scenario, in the edition that the run started with; `None` for an empty room.
     pub scenario: Option<Scenario>,
     /// The [versions](crate::protocol::ProtocolConfig::versions) of the scenario's protocols that the run was made with.
@@ -76,7 +76,7 @@ pub struct Link {
 
 /// The part of a run that goes into a link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Extent {
+pub(crate) enum Extent {
     /// Only the set-up.
     Setup,
     /// Also the later commands, given and planned.
@@ -88,7 +88,7 @@ pub enum Extent {
 
 /// The reason why a link cannot be opened: one sentence without a full stop.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LinkError(pub String);
+pub(crate) struct LinkError(pub String);
 
 impl std::error::Error for LinkError {}
 
@@ -108,7 +108,7 @@ const NOTHING: &str = "-";
 impl Link {
     /// Returns the link to a run at its end; `selected` is the port of the selected node.
     #[must_use]
-    pub fn to(recording: &Recording, extent: Extent, selected: Option<u16>) -> Self {
+    pub(crate) fn to(recording: &Recording, extent: Extent, selected: Option<u16>) -> Self {
         Self::to_one_of(&Editions::BUILT_IN, recording, extent, selected)
     }
 
@@ -148,7 +148,7 @@ impl Link {
 
     /// Sets the moment at which to stop; `given` is the number of all commands of the run given by then.
     #[must_use]
-    pub fn stopped_at(self, moment: Moment, given: usize, selected: Option<u16>) -> Self {
+    pub(crate) fn stopped_at(self, moment: Moment, given: usize, selected: Option<u16>) -> Self {
         let is_at_it = |given: &TimedCommand| given.moment.at == moment.at;
         Self {
             moment: Some(moment),
@@ -160,8 +160,7 @@ impl Link {
     }
 
     /// Returns the number of all commands of the run given at the moment where the link stops, if it is present.
-    #[must_use]
-    pub fn given_in_all(&self) -> Option<usize> {
+    pub(crate) fn given_in_all(&self) -> Option<usize> {
         self.given
             .map(|given| given.saturating_add(self.given_before()))
     }
@@ -176,7 +175,7 @@ impl Link {
     ///
     /// # Errors
     /// One sentence if the scenario or a command is invalid.
-    pub fn begin(&self) -> Result<ScheduledRun, LinkError> {
+    pub(crate) fn begin(&self) -> Result<ScheduledRun, LinkError> {
         let mut room = set_up_of(self.scenario.as_ref(), &self.versions, self.seed)?;
         let says_what_comes = self.end.is_some()
             || self.moment.is_some()
@@ -194,8 +193,7 @@ impl Link {
     }
 
     /// Encodes the link in its canonical form.
-    #[must_use]
-    pub fn encode(&self) -> String {
+    pub(crate) fn encode(&self) -> String {
         sealed(&self.to_text(&canonical))
     }
 
@@ -233,7 +231,7 @@ impl Link {
     ///
     /// # Errors
     /// One sentence with the problem and the remedy.
-    pub fn decode(link: &str) -> Result<Self, LinkError> {
+    pub(crate) fn decode(link: &str) -> Result<Self, LinkError> {
         Self::decode_with(&Editions::BUILT_IN, link)
     }
 
@@ -275,8 +273,7 @@ impl Link {
     }
 
     /// Returns whether an unreadable link was written by another version of Watercooler; otherwise it is damaged.
-    #[must_use]
-    pub fn is_of_another_version(link: &str) -> bool {
+    pub(crate) fn is_of_another_version(link: &str) -> bool {
         let version = link.split('.').next().and_then(version_number);
         version.is_some_and(|version| version > VERSION) || unsealed(link).is_ok()
     }
@@ -488,8 +485,7 @@ fn version_number(text: &str) -> Option<u32> {
 }
 
 /// Returns the commands in a link that was written by hand, with or without the address before it; `None` if it is another link.
-#[must_use]
-pub fn commands(link: &str) -> Option<String> {
+pub(crate) fn commands(link: &str) -> Option<String> {
     let text = percent_decoded(link.trim());
     let is_of_commands = |text: &str| {
         let line = text.lines().next().unwrap_or_default();

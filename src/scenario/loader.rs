@@ -4,7 +4,7 @@
 
 use crate::base::encoding::{self, Text};
 use crate::base::text::{is_blank, is_name, printable};
-pub use crate::base::time_slice::WORK_PER_LOOK;
+pub(crate) use crate::base::time_slice::WORK_PER_LOOK;
 use crate::base::time_slice::in_slices;
 use crate::command::{Moment, Sweep, Until, begins_like_a_command, statements};
 use crate::graph;
@@ -17,14 +17,14 @@ use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun};
 use crate::simulation::Simulation;
 
 /// The work done for an opened run before the user is asked whether to go on: about a second in a browser.
-pub const PATIENCE: u64 = 2_000_000;
+pub(crate) const PATIENCE: u64 = 2_000_000;
 
 /// The title of a run from a link without a scenario.
 const LINK_TITLE: &str = "A run from a link";
 
 /// A run that was opened, at its first instant.
 #[derive(Clone, Debug)]
-pub struct LoadedRun {
+pub(crate) struct LoadedRun {
     /// The title.
     pub title: String,
     /// Its story, by paragraphs; empty if it has none.
@@ -49,7 +49,7 @@ pub struct LoadedRun {
 
 /// The content of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Content {
+pub(crate) enum Content {
     /// A recording in JSON.
     Recording(Recording),
     /// A file in the command language, not yet parsed, and its notes as in [`LoadedRun::notes`]. Graphs are converted to one.
@@ -57,16 +57,6 @@ pub enum Content {
 }
 
 impl Content {
-    /// Reads a file: a recording, a graph (if its name or text looks like one, or if `is_graph`), or else the command language.
-    ///
-    /// # Errors
-    /// One sentence if the file is invalid.
-    pub fn of_bytes(name: &str, bytes: &[u8], is_graph: bool) -> Result<Self, String> {
-        let mut read = decoded(name, bytes)?;
-        read.notes.extend(read.guess_note());
-        Self::of_decoded(name, read, is_graph)
-    }
-
     /// Reads a file that is decoded already. The caller names a guessed encoding.
     pub(crate) fn of_decoded(name: &str, read: Text, is_graph: bool) -> Result<Self, String> {
         if read.text.trim().is_empty() {
@@ -153,7 +143,7 @@ fn is_unknown_text(text: &str) -> bool {
 ///
 /// The input may be anyone's, so after about a second of work the user is asked before it goes on.
 #[derive(Clone, Debug)]
-pub struct Loader {
+pub(crate) struct Loader {
     /// The prefix of its error messages.
     prefix: String,
     stage: LoadStage,
@@ -179,7 +169,7 @@ enum LoadStage {
 
 /// The result of a time slice.
 #[derive(Debug)]
-pub enum LoadProgress {
+pub(crate) enum LoadProgress {
     /// There is more to do.
     GoesOn,
     /// It takes long: it waits for the user to say that it may go on.
@@ -193,7 +183,7 @@ impl Loader {
     ///
     /// # Errors
     /// One sentence if the link is invalid.
-    pub fn link(text: &str) -> Result<Self, String> {
+    pub(crate) fn link(text: &str) -> Result<Self, String> {
         let link = match Link::decode(text) {
             Ok(link) => link,
             Err(LinkError(why)) => {
@@ -235,14 +225,6 @@ impl Loader {
         Ok(opening)
     }
 
-    /// Starts opening a file, given as bytes.
-    ///
-    /// # Errors
-    /// One sentence if the file is invalid.
-    pub fn bytes(name: &str, bytes: &[u8]) -> Result<Self, String> {
-        Self::decoded(name, decoded(name, bytes)?)
-    }
-
     /// Starts opening a file that is decoded already.
     pub(crate) fn decoded(name: &str, read: Text) -> Result<Self, String> {
         let guess = read.guess_note();
@@ -256,7 +238,7 @@ impl Loader {
     ///
     /// # Errors
     /// One sentence if the file is invalid.
-    pub fn file(name: &str, text: &str) -> Result<Self, String> {
+    pub(crate) fn file(name: &str, text: &str) -> Result<Self, String> {
         Self::content(name, Content::of_text(name, text, false)?)
     }
 
@@ -316,27 +298,13 @@ impl Loader {
         self.set_up_max = count;
     }
 
-    /// Returns the work done so far.
-    #[must_use]
-    pub fn worked(&self) -> u64 {
-        self.worked
-    }
-
     /// Returns the title, or the file name until the title is known.
-    #[must_use]
-    pub fn title(&self) -> &str {
+    pub(crate) fn title(&self) -> &str {
         &self.opened.title
     }
 
-    /// Returns the moment to show; `None` for the start.
-    #[must_use]
-    pub fn moment(&self) -> Option<Moment> {
-        self.opened.moment
-    }
-
     /// Returns a name for the current stage, and its progress in percent.
-    #[must_use]
-    pub fn progress(&self) -> (&'static str, u64) {
+    pub(crate) fn progress(&self) -> (&'static str, u64) {
         match &self.stage {
             LoadStage::Reading(reading) => ("Reading", reading.percent()),
             LoadStage::Lines | LoadStage::Recorded => {
@@ -347,13 +315,12 @@ impl Loader {
     }
 
     /// Returns whether it waits for the user to say that it may go on.
-    #[must_use]
-    pub fn asks(&self) -> bool {
+    pub(crate) fn asks(&self) -> bool {
         self.opened.patience == 0
     }
 
     /// Lets it go on for as long as it takes.
-    pub fn lift_limit(&mut self) {
+    pub(crate) fn lift_limit(&mut self) {
         self.opened.patience = u64::MAX;
     }
 
@@ -361,7 +328,7 @@ impl Loader {
     ///
     /// # Errors
     /// One sentence if the input is invalid.
-    pub fn advance(&mut self, is_late: &dyn Fn() -> bool) -> Result<LoadProgress, String> {
+    pub(crate) fn advance(&mut self, is_late: &dyn Fn() -> bool) -> Result<LoadProgress, String> {
         if self.asks() {
             return Ok(LoadProgress::Asks);
         }
@@ -471,39 +438,23 @@ impl LoadedRun {
     ///
     /// # Errors
     /// One sentence if the link is invalid.
-    pub fn link(text: &str) -> Result<Self, String> {
+    pub(crate) fn link(text: &str) -> Result<Self, String> {
         Loader::link(text)?.finish()
-    }
-
-    /// Opens a file, given as bytes, without time slices.
-    ///
-    /// # Errors
-    /// One sentence if the file is invalid.
-    pub fn bytes(name: &str, bytes: &[u8]) -> Result<Self, String> {
-        Loader::bytes(name, bytes)?.finish()
     }
 
     /// Opens a file, given as text, without time slices.
     ///
     /// # Errors
     /// One sentence if the file is invalid.
-    pub fn file(name: &str, text: &str) -> Result<Self, String> {
+    pub(crate) fn file(name: &str, text: &str) -> Result<Self, String> {
         Loader::file(name, text)?.finish()
-    }
-
-    /// Opens a graph of the given format without time slices.
-    ///
-    /// # Errors
-    /// One sentence if the file is invalid.
-    pub fn graph(name: &str, form: graph::GraphForm, text: &str) -> Result<Self, String> {
-        Loader::content(name, Content::of_graph(name, form, text)?)?.finish()
     }
 
     /// Opens a recording without time slices.
     ///
     /// # Errors
     /// One sentence that begins with the title, if a command fails at the start, or if its time has passed when its turn comes.
-    pub fn recording(title: &str, recording: &Recording) -> Result<Self, String> {
+    pub(crate) fn recording(title: &str, recording: &Recording) -> Result<Self, String> {
         Loader::recording(title, recording)?.finish()
     }
 }
@@ -512,7 +463,7 @@ impl LoadedRun {
 ///
 /// # Errors
 /// One sentence if it is too large.
-pub fn check_size(name: &str, bytes: u64) -> Result<(), String> {
+pub(crate) fn check_size(name: &str, bytes: u64) -> Result<(), String> {
     if bytes > FILE_BYTES_MAX as u64 {
         let limit = FILE_BYTES_MAX / 1_000_000;
         return Err(format!(
@@ -523,8 +474,7 @@ pub fn check_size(name: &str, bytes: u64) -> Result<(), String> {
 }
 
 /// Returns a run as a file in the command language, with the title and the story as a comment at the top.
-#[must_use]
-pub fn to_script(title: &str, story: &[String], recording: &Recording) -> String {
+pub(crate) fn to_script(title: &str, story: &[String], recording: &Recording) -> String {
     let mut text = String::new();
     let paragraphs = story.iter().flat_map(|paragraph| ["", paragraph.as_str()]);
     for line in std::iter::once(title).chain(paragraphs) {

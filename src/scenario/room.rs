@@ -126,6 +126,20 @@ impl Room {
         ids.filter_map(|id| self.directory().name(*id).map(|name| &**name))
     }
 
+    /// Returns whether a node is up, frozen or dead; `None` if there is no such node.
+    #[must_use]
+    pub fn status(&self, name: &str) -> Option<Status> {
+        Some(self.members().get(self.directory().named(name)?)?.status)
+    }
+
+    /// Returns the peers of a node; none if there is no such node.
+    #[must_use]
+    pub fn peers(&self, name: &str) -> &[NodeId] {
+        let id = self.directory().named(name);
+        let member = id.and_then(|id| self.members().get(id));
+        member.map_or(&[], |member| member.node.peers())
+    }
+
     /// Returns the favourite book of the node `of` as the node `name` knows it; `None` if it does not know it, or if there is no such
     /// node.
     #[must_use]
@@ -162,7 +176,7 @@ impl Room {
             .node
             .dissemination()
             .custom_protocol()?;
-        custom.protocol_as_any()?.downcast_ref()
+        custom.protocol_as_any().downcast_ref()
     }
 
     /// Returns the log: a sentence for each event, in order. Long runs drop the oldest.

@@ -27,9 +27,9 @@ mod waiting;
 /// The number of waiting commands that are moved for the cost of one line.
 const COMMANDS_MOVED: usize = 16;
 /// The longest that `run until` waits before it gives up.
-pub const WAIT_MAX: Span = Span::from_secs(24 * 3_600);
+pub(crate) const WAIT_MAX: Span = Span::from_secs(24 * 3_600);
 /// The most work of one `run until`.
-pub const WORK_MAX: u64 = 1_000_000_000;
+pub(crate) const WORK_MAX: u64 = 1_000_000_000;
 
 /// An error in a file, with its line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +53,7 @@ impl fmt::Display for ScenarioError {
 
 /// A line of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Step {
+pub(crate) struct Step {
     /// The line number, counted from 1.
     pub line: usize,
     /// The time at which it takes effect; `None`: when it is reached.
@@ -75,7 +75,7 @@ impl Step {
 
 /// The action of a line of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ScenarioAction {
+pub(crate) enum ScenarioAction {
     /// Gives a command.
     Do(Command),
     /// Lets time pass.
@@ -88,7 +88,7 @@ pub enum ScenarioAction {
 /// same moments: a line without a time when the `run` lines above it are over, a line with one when its
 /// time has come.
 #[derive(Clone, Debug)]
-pub struct ScheduledRun {
+pub(crate) struct ScheduledRun {
     /// The run.
     pub simulation: Simulation,
     /// Planned commands with their lines, the next one first; line 0: planned by hand.
@@ -128,7 +128,7 @@ pub struct ScheduledRun {
 
 /// A planned command that failed when its time came; it stays in the timetable.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Refused {
+pub(crate) struct Refused {
     /// The command and its time.
     pub given: TimedCommand,
     /// The reason, one sentence without a full stop.
@@ -143,7 +143,7 @@ pub struct Refused {
 
 /// The reason why a run stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StopReason {
+pub(crate) enum StopReason {
     /// It reached the deadline.
     Deadline,
     /// It used up its allowance of work.
@@ -155,7 +155,7 @@ pub enum StopReason {
 impl ScheduledRun {
     /// Returns a run with an empty timetable.
     #[must_use]
-    pub fn of(simulation: Simulation) -> Self {
+    pub(crate) fn of(simulation: Simulation) -> Self {
         Self {
             simulation,
             waiting: VecDeque::new(),
@@ -187,7 +187,7 @@ impl ScheduledRun {
     /// Returns the timetable for an earlier state of its run: planned commands that were given later are
     /// planned again, and what was still to come is still to come.
     #[must_use]
-    pub fn resumed_at(&self, simulation: Simulation) -> Self {
+    pub(crate) fn resumed_at(&self, simulation: Simulation) -> Self {
         let given = simulation.commands().len();
         self.resumed_with(simulation, given, 0)
     }
@@ -195,7 +195,12 @@ impl ScheduledRun {
     /// Returns the timetable as it was after `given` commands, for another run in place of its own, and
     /// without the next `without` commands.
     #[must_use]
-    pub fn resumed_with(&self, simulation: Simulation, given: usize, without: usize) -> Self {
+    pub(crate) fn resumed_with(
+        &self,
+        simulation: Simulation,
+        given: usize,
+        without: usize,
+    ) -> Self {
         let mut later = self.planned.clone();
         later.retain(|(place, _)| *place >= given.saturating_add(without));
         self.repeating(&later, simulation, given)
@@ -273,27 +278,24 @@ impl ScheduledRun {
     }
 
     /// Returns the number of lines and planned commands still to be done.
-    #[must_use]
-    pub fn left(&self) -> usize {
+    pub(crate) fn left(&self) -> usize {
         self.waiting.len() + self.steps.len()
     }
 
     /// Returns the planned commands, the next one first.
-    pub fn waiting(&self) -> impl DoubleEndedIterator<Item = (Moment, &Command)> {
+    pub(crate) fn waiting(&self) -> impl DoubleEndedIterator<Item = (Moment, &Command)> {
         self.waiting
             .iter()
             .map(|(_, given)| (given.moment, &given.command))
     }
 
     /// Returns the commands that failed when their time came, in order of time.
-    #[must_use]
-    pub fn refused(&self) -> &[Refused] {
+    pub(crate) fn refused(&self) -> &[Refused] {
         &self.refused
     }
 
     /// Returns whether commands are still to come, from the file or planned.
-    #[must_use]
-    pub fn has_more(&self) -> bool {
+    pub(crate) fn has_more(&self) -> bool {
         let is_command = |step: &Step| matches!(step.action, ScenarioAction::Do(_));
         !self.waiting.is_empty() || self.steps.iter().any(is_command)
     }
@@ -304,7 +306,7 @@ impl ScheduledRun {
     }
 
     /// Clears the timetable; the caller fills it anew.
-    pub fn clear_timetable(&mut self) {
+    pub(crate) fn clear_timetable(&mut self) {
         self.waiting.clear();
         self.refused.clear();
         self.retried.clear();
@@ -314,20 +316,18 @@ impl ScheduledRun {
     }
 
     /// Sets the known end of the run.
-    pub fn set_known_end(&mut self, moment: Moment) {
+    pub(crate) fn set_known_end(&mut self, moment: Moment) {
         self.goes_to = Some(moment);
     }
 
     /// Returns the known end of the run, if what was opened has one.
-    #[must_use]
-    pub fn goes_to(&self) -> Option<Moment> {
+    pub(crate) fn goes_to(&self) -> Option<Moment> {
         self.goes_to
     }
 
     /// Returns the file's line from which the run's command at that index came, or 0 if it was planned
     /// by hand; `None` if it was given directly.
-    #[must_use]
-    pub fn planned(&self, place: usize) -> Option<usize> {
+    pub(crate) fn planned(&self, place: usize) -> Option<usize> {
         let at = self
             .planned
             .binary_search_by_key(&place, |(place, _)| *place);
@@ -335,15 +335,13 @@ impl ScheduledRun {
     }
 
     /// Returns whether the run's command at that index came from the file.
-    #[must_use]
-    pub fn is_by_file(&self, place: usize) -> bool {
+    pub(crate) fn is_by_file(&self, place: usize) -> bool {
         self.planned(place).is_some_and(|line| line > 0)
     }
 
     /// Returns all commands to come whose time is known, in order of time: planned ones, and those after
     /// a `run` line whose end is known.
-    #[must_use]
-    pub fn to_come(&self) -> Vec<(Moment, &Command)> {
+    pub(crate) fn to_come(&self) -> Vec<(Moment, &Command)> {
         let mut all: Vec<(Moment, &Command)> = self.waiting().chain(self.steps_to_come()).collect();
         if !self.steps.is_empty() {
             sort::sort_by_key(&mut all, |(moment, _)| moment.at);
@@ -373,7 +371,7 @@ impl ScheduledRun {
 
     /// Returns the commands still to come, with their times if they have one; those that wait for their
     /// time come first.
-    pub fn commands_left(&self) -> impl Iterator<Item = (Option<Moment>, &Command)> {
+    pub(crate) fn commands_left(&self) -> impl Iterator<Item = (Option<Moment>, &Command)> {
         let waiting = self
             .waiting()
             .map(|(moment, command)| (Some(moment), command));
@@ -384,8 +382,7 @@ impl ScheduledRun {
     }
 
     /// Returns the time of the last command still to come, if any time is known.
-    #[must_use]
-    pub fn last_to_come(&self) -> Option<SimTime> {
+    pub(crate) fn last_to_come(&self) -> Option<SimTime> {
         let waiting = self.waiting.back().map(|(_, given)| given.moment.at);
         let steps = self.steps_to_come().map(|(moment, _)| moment.at).max();
         waiting.max(steps)
@@ -393,8 +390,7 @@ impl ScheduledRun {
 
     /// Returns whether a command is to come whose time is unknown, because it follows a `run` line that
     /// waits for a condition.
-    #[must_use]
-    pub fn is_open_ended(&self) -> bool {
+    pub(crate) fn is_open_ended(&self) -> bool {
         let waits = |action: &ScenarioAction| match action {
             ScenarioAction::Run(until) => !matches!(until, Until::For(_) | Until::To(_)),
             ScenarioAction::Do(_) => false,
@@ -409,8 +405,7 @@ impl ScheduledRun {
     }
 
     /// Returns the whole timetable of the run: commands given, failed and planned, and how far it went.
-    #[must_use]
-    pub fn recording(&self) -> Recording {
+    pub(crate) fn recording(&self) -> Recording {
         let mut recording = self.simulation.recording();
         let steps = self.steps_before_commands();
         for refused in self.refused.iter().rev() {

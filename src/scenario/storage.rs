@@ -12,11 +12,11 @@ use crate::scenario::link::{Link, LinkError};
 pub(crate) mod backend;
 
 /// The prefix of all keys. The first version used the prefix alone as the key of its only run.
-pub const PREFIX: &str = "watercooler.run";
+pub(crate) const PREFIX: &str = "watercooler.run";
 /// The most bytes of all kept runs. Browsers allow about five million, and drafts need room too.
 const BYTES_MAX: usize = 2_000_000;
 /// The most runs kept in all, of all pages, however small they are: each is read whenever one is stored.
-pub const IN_ALL_MAX: usize = 500;
+pub(crate) const IN_ALL_MAX: usize = 500;
 /// The version of the format.
 const VERSION: u32 = 2;
 /// The most bytes of a story that is kept with its run.
@@ -24,7 +24,7 @@ const STORY_CHARS_MAX: usize = 20_000;
 
 /// A saved run.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
-pub struct SavedRun {
+pub(crate) struct SavedRun {
     version: u32,
     /// A serial number: older runs have smaller ones.
     #[serde(default)]
@@ -44,7 +44,7 @@ pub struct SavedRun {
 
 /// The saved runs, the oldest first, each with its key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct SavedRuns {
+pub(crate) struct SavedRuns {
     runs: Vec<(String, SavedRun)>,
     /// The keys of runs saved by a newer version of Watercooler; they are left alone.
     newer: Vec<String>,
@@ -66,22 +66,19 @@ struct VersionOnly {
 
 impl SavedRun {
     /// Returns the title and the time at which it was left.
-    #[must_use]
-    pub fn label(&self) -> String {
+    pub(crate) fn label(&self) -> String {
         let moment = Link::decode(&self.link).ok().and_then(|link| link.moment);
         let at = moment.map_or(String::new(), |moment| format!(", {}", tenths(moment.at)));
         format!("{}{at}", self.title)
     }
 
     /// Returns its JSON.
-    #[must_use]
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         serde_json::to_string(self).expect("BUG: numbers and texts can always be written")
     }
 
     /// Returns whether that page saved it.
-    #[must_use]
-    pub fn is_of(&self, page: &str) -> bool {
+    pub(crate) fn is_of(&self, page: &str) -> bool {
         self.page == page
     }
 
@@ -112,8 +109,7 @@ impl SavedRun {
 
 impl SavedRuns {
     /// Parses the storage's keys and values. Damaged runs are returned with the reason, so that the caller can remove them.
-    #[must_use]
-    pub fn read(all: Vec<(String, String)>) -> (Self, Vec<(String, String)>) {
+    pub(crate) fn read(all: Vec<(String, String)>) -> (Self, Vec<(String, String)>) {
         let mut shelf = Self::default();
         let mut damaged = Vec::new();
         for (key, text) in all {
@@ -130,20 +126,18 @@ impl SavedRuns {
     }
 
     /// Returns the number of runs saved by a newer version of Watercooler.
-    #[must_use]
-    pub fn newer(&self) -> usize {
+    pub(crate) fn newer(&self) -> usize {
         self.newer.len()
     }
 
     /// Returns whether a page may write to a key again: what it wrote there, the link `written`, is unchanged or gone.
-    #[must_use]
-    pub fn is_own(&self, key: &str, written: &str) -> bool {
+    pub(crate) fn is_own(&self, key: &str, written: &str) -> bool {
         let is_newer = self.newer.iter().any(|newer| newer == key);
         !is_newer && self.at(key).is_none_or(|kept| kept.link == written)
     }
 
     /// Returns the runs with their keys, the latest first.
-    pub fn latest(&self) -> impl Iterator<Item = (&str, &SavedRun)> {
+    pub(crate) fn latest(&self) -> impl Iterator<Item = (&str, &SavedRun)> {
         self.runs
             .iter()
             .rev()
@@ -151,8 +145,7 @@ impl SavedRuns {
     }
 
     /// Returns the runs other than the one at `open`, with their keys, the latest first and without duplicates.
-    #[must_use]
-    pub fn others(&self, open: Option<&str>) -> Vec<(&str, &SavedRun)> {
+    pub(crate) fn others(&self, open: Option<&str>) -> Vec<(&str, &SavedRun)> {
         let mut links: Vec<&str> = Vec::new();
         links.extend(
             open.and_then(|open| self.at(open))
@@ -168,15 +161,13 @@ impl SavedRuns {
     }
 
     /// Returns the run at a key.
-    #[must_use]
-    pub fn at(&self, key: &str) -> Option<&SavedRun> {
+    pub(crate) fn at(&self, key: &str) -> Option<&SavedRun> {
         let found = self.runs.iter().find(|(other, _)| other == key);
         found.map(|(_, kept)| kept)
     }
 
     /// Returns the run that a page had before the one at `open`; if that is not saved, the page's last.
-    #[must_use]
-    pub fn before(&self, page: &str, open: Option<&str>) -> Option<(&str, &SavedRun)> {
+    pub(crate) fn before(&self, page: &str, open: Option<&str>) -> Option<(&str, &SavedRun)> {
         let number = open.and_then(|open| self.at(open)).map(|kept| kept.number);
         self.latest()
             .filter(|(key, _)| Some(*key) != open)
@@ -185,8 +176,7 @@ impl SavedRuns {
 
     /// Adds a run: at `open` if it has a key already, or else at a new key, which `unlike` makes different from those of other pages.
     /// Returns the key, the text to write there, and the runs that must be removed, with their keys. `_is_left` has no effect.
-    #[must_use]
-    pub fn take(
+    pub(crate) fn take(
         &mut self,
         page: &str,
         open: Option<&str>,
@@ -245,7 +235,7 @@ impl SavedRuns {
     }
 
     /// Removes the oldest run for which `is_one` returns true, and returns it.
-    pub fn drop_oldest(
+    pub(crate) fn drop_oldest(
         &mut self,
         is_one: impl Fn(&str, &SavedRun) -> bool,
     ) -> Option<(String, SavedRun)> {

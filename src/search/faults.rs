@@ -49,7 +49,7 @@ impl FaultKind {
 
 /// A set of kinds of faults; by default those that a usual right protocol survives.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Faults {
+pub(crate) struct Faults {
     preset: Preset,
     /// A bit for each kind that it has beside those of the preset.
     kind_bits: u16,
@@ -88,7 +88,7 @@ const NONE_NAME: &str = "none";
 
 impl Faults {
     /// The names of all kinds.
-    pub const NAMES: [&'static str; 10] = [
+    pub(crate) const NAMES: [&'static str; 10] = [
         "loss",
         "duplicate",
         "reorder",
@@ -105,7 +105,7 @@ impl Faults {
     ///
     /// # Errors
     /// One sentence if a name is unknown.
-    pub fn parse(text: &str) -> Result<Self, String> {
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
         let all_names = joined(&Self::NAMES, "and");
         let text = text.to_ascii_lowercase();
         let mut words = text
@@ -169,14 +169,13 @@ impl Faults {
     }
 
     /// Returns whether it has the kind with that name.
-    #[must_use]
-    pub fn has(self, name: &str) -> bool {
+    pub(crate) fn has(self, name: &str) -> bool {
         self.kinds().any(|fault| fault.name() == name)
     }
 
     /// Returns it with the kind of that name added or taken away.
     #[must_use]
-    pub fn toggled(self, name: &str) -> Self {
+    pub(crate) fn toggled(self, name: &str) -> Self {
         let mut toggled = self.resolved(None);
         toggled.kind_bits ^= FaultKind::from_name(name).map_or(0, FaultKind::bit);
         toggled

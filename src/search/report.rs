@@ -57,7 +57,7 @@ const PASSING_ERRORS: &str = "The search does not look for passing errors: an ou
 /// A kind of bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum BugKind {
+pub(crate) enum BugKind {
     /// The running nodes never agree, although they are connected.
     Disagreement,
     /// A node replaces a version by an older one.
@@ -82,8 +82,7 @@ pub enum BugKind {
 
 impl BugKind {
     /// Returns it as a heading.
-    #[must_use]
-    pub fn title(self) -> &'static str {
+    pub(crate) fn title(self) -> &'static str {
         match self {
             Self::Disagreement => "The nodes never agree",
             Self::OlderVersion => "A node goes back to an older version",

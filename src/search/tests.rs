@@ -1,4 +1,4 @@
-//! Tests of the search's parts. Those of whole searches with planted bugs are in `tests/native/search.rs`.
+//! Tests of the search's parts. Those of whole searches with planted bugs are in `src/tests/search.rs`.
 
 use super::case::{CaseAction, TimedAction};
 use super::*;

@@ -77,10 +77,11 @@ pub(super) fn fingerprint_entry(
             u64::from(about.0) << 2 | *is as u64,
             reason_code(*because),
         ),
-        EventKind::Noted { text, place } => {
-            let line = place.map_or(0, |place| place.line as u64);
-            (54, hash_text(text), line)
-        }
+        // An error counts by its place, so that its words may change.
+        EventKind::Noted {
+            place: Some(place), ..
+        } => (54, place.column as u64, place.line as u64),
+        EventKind::Noted { text, place: None } => (54, hash_text(text), 0),
         EventKind::Scheduled(action) => {
             let code = schedule_result_code(&action.how);
             (40, u64::from(action.schedule) << 2 | code, 0)
@@ -181,7 +182,7 @@ fn schedule_result_code(result: &ScheduleResult) -> u64 {
     }
 }
 
-/// Returns a hash of a text that a script has noted.
+/// Returns a hash of a text that a script has printed.
 #[inline(always)]
 fn hash_text(text: &str) -> u64 {
     text.bytes()
@@ -202,4 +203,28 @@ pub(super) fn fingerprint_rumors(said: &Packet) -> u64 {
         ]
     });
     words.fold(0, |hash, word| mix(hash ^ word))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::rng::Seed;
+    use crate::message::Place;
+
+    #[test]
+    fn an_error_counts_by_its_place_and_a_print_by_its_words() {
+        let of = |text: &str, place: Option<(usize, usize)>| {
+            let noted = EventKind::Noted {
+                text: text.into(),
+                place: place.map(|(line, column)| Place { line, column }),
+            };
+            let mut fingerprint = Fingerprint::new(Seed(1));
+            fingerprint_entry(&mut fingerprint, SimTime::ZERO, NodeId(1), &noted);
+            fingerprint
+        };
+        assert_eq!(of("a", Some((1, 2))), of("b", Some((1, 2))));
+        assert_ne!(of("a", Some((1, 2))), of("a", Some((1, 3))));
+        assert_ne!(of("a", Some((1, 2))), of("a", Some((2, 2))));
+        assert_ne!(of("a", None), of("b", None));
+    }
 }

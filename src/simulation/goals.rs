@@ -8,7 +8,7 @@ use crate::message::{BookId, NodeId};
 
 /// A state that a run can wait for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Goal {
+pub(crate) enum Goal {
     /// None: the run waits for nothing.
     #[default]
     Nothing,
@@ -42,7 +42,7 @@ pub enum Goal {
 
 /// The condition on which a run stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StopCondition {
+pub(crate) enum StopCondition {
     /// At that moment.
     At(Moment),
     /// When that goal is reached.
@@ -54,7 +54,7 @@ impl Simulation {
     ///
     /// # Errors
     /// Returns one sentence if the time has passed, or a node or a book does not exist.
-    pub fn ending(&self, until: &Until) -> Result<StopCondition, String> {
+    pub(crate) fn ending(&self, until: &Until) -> Result<StopCondition, String> {
         let now = self.now();
         let at = |at: SimTime| Ok(StopCondition::At(Moment::end_of(at)));
         match until {
@@ -97,9 +97,8 @@ impl Simulation {
     }
 
     /// Returns whether a goal has been reached.
-    #[must_use]
     #[inline(always)]
-    pub fn is_reached(&self, goal: Goal) -> bool {
+    pub(crate) fn is_reached(&self, goal: Goal) -> bool {
         match goal {
             Goal::Nothing => false,
             Goal::Agreement => match self.script_question() {
@@ -115,8 +114,7 @@ impl Simulation {
 
     /// Returns a message for a goal that has already been reached, with a suggestion, as a sentence without a full
     /// stop.
-    #[must_use]
-    pub fn explain_reached(&self, goal: Goal) -> String {
+    pub(crate) fn explain_reached(&self, goal: Goal) -> String {
         let name = |id: NodeId| self.name(id);
         match goal {
             Goal::Agreement if self.script_question().is_some() => {
@@ -162,7 +160,12 @@ impl Simulation {
 
     /// Runs until one of the goals is reached, but not beyond `deadline` nor the work limit. Returns whether one was
     /// reached.
-    pub fn run_until_either(&mut self, goal: [Goal; 2], deadline: SimTime, work_max: u64) -> bool {
+    pub(crate) fn run_until_either(
+        &mut self,
+        goal: [Goal; 2],
+        deadline: SimTime,
+        work_max: u64,
+    ) -> bool {
         self.run_towards(goal, deadline, work_max);
         goal.into_iter().any(|goal| self.is_reached(goal))
     }

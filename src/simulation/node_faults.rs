@@ -44,7 +44,7 @@ impl FaultSet {
 
 /// The faults of a node, by origin. Most nodes never have one, so this costs them only a pointer.
 #[derive(Clone, Debug, Default)]
-pub struct Health(Option<Box<FaultSources>>);
+pub(crate) struct Health(Option<Box<FaultSources>>);
 
 /// The faults of a node that has had any.
 #[derive(Clone, Debug, Default)]
@@ -73,8 +73,7 @@ impl Health {
     }
 
     /// Returns the faults set by schedules, in the order in which they began.
-    #[must_use]
-    pub fn by_schedules(&self) -> &[(u32, NodeFault)] {
+    pub(crate) fn by_schedules(&self) -> &[(u32, NodeFault)] {
         self.0.as_ref().map_or(&[], |faults| &faults.by_schedules)
     }
 
@@ -90,7 +89,7 @@ impl Health {
 
 /// The first source of messages that may make nodes believe something false.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Forger {
+pub(crate) enum Forger {
     /// A person injected or edited a message in the name of a node.
     Hand,
     /// That node lies.

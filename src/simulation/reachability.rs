@@ -9,7 +9,7 @@ use crate::message::{BookId, NodeId};
 use crate::network::{LinkSetting, Loss};
 use crate::protocol::Retransmission;
 pub(crate) use barriers::Barrier;
-pub use islands::Islands;
+pub(crate) use islands::Islands;
 pub(crate) use joins::PendingJoin;
 pub(crate) use tellers::Tellers;
 pub(crate) use ways::{Block, Ways};

@@ -111,7 +111,7 @@ impl Simulation {
     }
 
     /// Returns all nodes that a reference names, in order of their numbers; a range of ports names those that exist.
-    pub fn find_some(&self, node: &NodeRef) -> Result<Vec<NodeId>, Refusal> {
+    pub(crate) fn find_some(&self, node: &NodeRef) -> Result<Vec<NodeId>, Refusal> {
         let mut ids = match node {
             NodeRef::Ports(from, to) => {
                 // In a crowd two nodes can share a port.
@@ -165,7 +165,7 @@ impl Simulation {
     }
 
     /// Returns the link or the two links that a command names.
-    pub fn find_links(&self, link: &LinkRef) -> Result<Vec<(NodeId, NodeId)>, Refusal> {
+    pub(crate) fn find_links(&self, link: &LinkRef) -> Result<Vec<(NodeId, NodeId)>, Refusal> {
         let from = self.find_some(&link.from)?;
         let to = self.find_some(&link.to)?;
         let count = from.len() * to.len();

@@ -23,7 +23,7 @@ mod strikes;
 
 /// A schedule of a recurring fault.
 #[derive(Clone, Debug)]
-pub struct Schedule {
+pub(crate) struct Schedule {
     /// Its number: the first in a run is 1, and numbers are never reused.
     pub number: u32,
     /// The scheduled fault.
@@ -43,7 +43,7 @@ pub struct Schedule {
 
 /// All schedules of a run.
 #[derive(Clone, Debug, Default)]
-pub struct Schedules {
+pub(crate) struct Schedules {
     /// In order of number; at most [`SCHEDULES_MAX`].
     schedules: Vec<Schedule>,
     numbered: u32,
@@ -84,14 +84,12 @@ enum ScheduledEvent {
 
 impl Schedules {
     /// Returns all schedules, in order of number.
-    #[must_use]
-    pub fn all(&self) -> &[Schedule] {
+    pub(crate) fn all(&self) -> &[Schedule] {
         &self.schedules
     }
 
     /// Returns the time of the next scheduled event.
-    #[must_use]
-    pub fn next_at(&self) -> Option<SimTime> {
+    pub(crate) fn next_at(&self) -> Option<SimTime> {
         self.next_at
     }
 
@@ -200,14 +198,12 @@ fn link_named(command: &Command) -> Option<&LinkRef> {
 
 impl Simulation {
     /// Returns the schedules.
-    #[must_use]
-    pub fn schedules(&self) -> &Schedules {
+    pub(crate) fn schedules(&self) -> &Schedules {
         &self.schedules
     }
 
     /// Returns the node that a reference names, if it exists.
-    #[must_use]
-    pub fn meant(&self, node: &NodeRef) -> Option<NodeId> {
+    pub(crate) fn meant(&self, node: &NodeRef) -> Option<NodeId> {
         self.find(node).ok()
     }
 
@@ -228,8 +224,7 @@ impl Simulation {
     }
 
     /// Returns whether a reference names a node, alone or with others.
-    #[must_use]
-    pub fn means(&self, node: &NodeRef, id: NodeId) -> bool {
+    pub(crate) fn means(&self, node: &NodeRef, id: NodeId) -> bool {
         self.find_some(node).is_ok_and(|ids| ids.contains(&id))
     }
 

@@ -11,11 +11,11 @@ use crate::directory::Directory;
 use crate::invariants::Invariants;
 use crate::journal::{ENTRIES_MAX, Journal};
 use crate::message::{BookId, NodeId};
-use crate::metrics::{Coverage, Series, Traffic, Usefulness};
+use crate::metrics::{Coverage, Series, Traffic};
 use crate::network::Network;
 use crate::node::{KnownBook, Node, Timer};
 use crate::node_map::NodeMap;
-use crate::protocol::script::{Diagnostic, Mistake, Program};
+use crate::protocol::script::{Diagnostic, Program};
 use crate::protocol::{Circumstances, Layer, Mark, ProtocolConfig};
 use crate::recording::{Recording, TimedCommand};
 use crate::settings::{GOSSIP, Rounds, Settings};
@@ -98,7 +98,9 @@ impl Simulation {
                     .heap_bytes_beside(theirs.map(|node| node.seen()))
         });
         nodes.sum::<usize>()
-            + self.network.heap_bytes_beside(other.map(Self::network))
+            + self
+                .network
+                .heap_bytes_beside(other.map(|other| &other.network))
             + self.journal.heap_bytes_beside(other.map(Self::journal))
             + self
                 .floods
@@ -118,8 +120,7 @@ impl Simulation {
     }
 
     /// Returns the time series of the run, at instants ever further apart.
-    #[must_use]
-    pub fn series(&self) -> &Series {
+    pub(crate) fn series(&self) -> &Series {
         &self.series
     }
 
@@ -130,20 +131,17 @@ impl Simulation {
     }
 
     /// Returns the settings.
-    #[must_use]
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 
     /// Returns the protocols that the nodes run.
-    #[must_use]
-    pub fn choice(&self) -> &ProtocolConfig {
+    pub(crate) fn choice(&self) -> &ProtocolConfig {
         &self.choice
     }
 
     /// Returns the topology for nodes created together.
-    #[must_use]
-    pub fn topology(&self) -> Topology {
+    pub(crate) fn topology(&self) -> Topology {
         self.topology
     }
 
@@ -170,14 +168,12 @@ impl Simulation {
     }
 
     /// Returns the nodes, in order of creation.
-    #[must_use]
-    pub fn members(&self) -> &NodeMap<NodeEntry> {
+    pub(crate) fn members(&self) -> &NodeMap<NodeEntry> {
         &self.members
     }
 
     /// Returns the nodes that have left, in the order in which they did.
-    #[must_use]
-    pub fn gone(&self) -> &NodeMap<DepartedNode> {
+    pub(crate) fn gone(&self) -> &NodeMap<DepartedNode> {
         &self.gone
     }
 
@@ -224,8 +220,18 @@ impl Simulation {
 
     /// Returns the network.
     #[must_use]
-    pub fn network(&self) -> &Network<Timer> {
+    pub fn network(&self) -> &Network<impl Clone> {
         &self.network
+    }
+
+    /// Returns the timers that are not yet due, with their nodes and times, unordered.
+    pub(crate) fn timers(&self) -> impl Iterator<Item = (NodeId, SimTime, &Timer)> {
+        self.network.all_timers()
+    }
+
+    /// Returns the timers of a node that are not yet due, with their times, unordered.
+    pub(crate) fn timers_of(&self, node: NodeId) -> impl Iterator<Item = (SimTime, &Timer)> {
+        self.network.timers(node)
     }
 
     /// Returns the network, for tests of states that commands cannot reach.
@@ -240,15 +246,8 @@ impl Simulation {
         &self.coverage
     }
 
-    /// Returns the counts of useful and useless messages.
-    #[must_use]
-    pub fn usefulness(&self) -> Usefulness {
-        self.usefulness
-    }
-
     /// Returns the journal of past events.
-    #[must_use]
-    pub fn journal(&self) -> &Journal {
+    pub(crate) fn journal(&self) -> &Journal {
         &self.journal
     }
 
@@ -265,8 +264,7 @@ impl Simulation {
     }
 
     /// Returns the latest script of the run.
-    #[must_use]
-    pub fn script(&self) -> Option<&Rc<Program>> {
+    pub(crate) fn script(&self) -> Option<&Rc<Program>> {
         self.script.as_ref()
     }
 
@@ -274,12 +272,6 @@ impl Simulation {
     #[must_use]
     pub fn mistakes(&self) -> u64 {
         self.mistakes
-    }
-
-    /// Returns the latest of these mistakes.
-    #[must_use]
-    pub fn latest_mistake(&self) -> Option<Mistake> {
-        self.latest_error().cloned().map(Mistake::from)
     }
 
     /// Returns the same with all that is known of it.

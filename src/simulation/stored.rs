@@ -7,7 +7,7 @@ use crate::node::Timer;
 
 /// A compact snapshot. Hundreds of them are kept.
 #[derive(Clone, Debug)]
-pub struct CompactRun {
+pub(crate) struct CompactRun {
     /// The run without its messages in flight.
     rest: Simulation,
     flights: Packed<Timer>,
@@ -17,7 +17,7 @@ impl CompactRun {
     /// Returns a snapshot with only the last `entries` journal entries. The restored run keeps up to `later` of them as
     /// it continues.
     #[must_use]
-    pub fn new(simulation: &mut Simulation, entries: u64, later: u64) -> Self {
+    pub(crate) fn new(simulation: &mut Simulation, entries: u64, later: u64) -> Self {
         let flights = simulation.network.take_flights();
         let mut rest = simulation.clone();
         rest.journal = simulation.journal.last(entries);
@@ -31,34 +31,29 @@ impl CompactRun {
     }
 
     /// Returns the run in the state of the snapshot.
-    #[must_use]
-    pub fn restored(&self) -> Simulation {
+    pub(crate) fn restored(&self) -> Simulation {
         let mut simulation = self.rest.clone();
         simulation.network.put_flights(self.flights.unpacked());
         simulation
     }
 
     /// Returns the simulated time of the snapshot.
-    #[must_use]
-    pub fn now(&self) -> SimTime {
+    pub(crate) fn now(&self) -> SimTime {
         self.rest.now()
     }
 
     /// Returns the number of steps before the snapshot.
-    #[must_use]
-    pub fn steps(&self) -> u64 {
+    pub(crate) fn steps(&self) -> u64 {
         self.rest.steps()
     }
 
     /// Returns its memory in bytes. Data shared with `other` is not counted.
-    #[must_use]
-    pub fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
+    pub(crate) fn heap_bytes_beside(&self, other: Option<&Self>) -> usize {
         self.rest.heap_bytes_beside(other.map(|other| &other.rest)) + self.flights.heap_bytes()
     }
 
     /// Returns its memory in bytes, without the journal and without sharing.
-    #[must_use]
-    pub fn heap_bytes_of_room(&self) -> usize {
+    pub(crate) fn heap_bytes_of_room(&self) -> usize {
         self.heap_bytes_beside(None) - self.rest.journal().heap_bytes_beside(None)
     }
 }

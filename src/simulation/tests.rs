@@ -40,7 +40,7 @@ impl Simulation {
     }
 
     /// Applies a command that must be refused without a trace, and returns the reason. Most refusals are in
-    /// `tests/native/simulation/faults/refusals.txt`.
+    /// `src/tests/simulation/faults/refusals.txt`.
     fn refused(&mut self, line: &str) -> String {
         let before = format!("{self:?}");
         let why = self.apply(&command(line)).expect_err(line);
@@ -488,8 +488,9 @@ fn messages_waiting_at_a_frozen_node_are_lost_when_it_is_killed() {
     let killed = entries(&run).pop().map(|entry| entry.what);
     assert_eq!(killed, Some(EventKind::Killed { waiting: 1 }));
     run.play("restart ada\nrun 1s");
-    assert!(
-        node(&run, "ada").books().is_empty(),
+    assert_eq!(
+        node(&run, "ada").books().len(),
+        0,
         "it received messages that waited before its death"
     );
 }
@@ -501,7 +502,7 @@ fn messages_to_an_earlier_incarnation_are_lost_and_counted() {
     );
     let mut run = room(&format!("{lines}\nrun 1s"));
     assert_eq!((run.summary().dead, run.summary().delivered), (1, 1));
-    assert!(node(&run, "bob").books().is_empty(), "it heard it");
+    assert_eq!(node(&run, "bob").books().len(), 0, "it heard it");
     let again = EXAMPLE.replace("asdijfaojf3232", "again");
     run.play(&format!("send ada {again}\nrun 1s"));
     assert_eq!((run.summary().dead, run.summary().delivered), (1, 3));
@@ -537,7 +538,7 @@ fn a_blank_restart_keeps_only_the_version_and_the_peers() {
          kill bob
          restart bob blank",
     );
-    assert!(node(&run, "bob").books().is_empty(), "it remembers");
+    assert_eq!(node(&run, "bob").books().len(), 0, "it remembers");
     assert_eq!(node(&run, "bob").version(), 2, "a version is used twice");
     assert_eq!(run.coverage().pairs(), (2, 4));
     run.play("run until converged");

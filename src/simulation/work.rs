@@ -15,7 +15,7 @@
 //! | two nodes are linked, cut, held; one is isolated; a partition names 3,000 | 195, 231, 351; 228; 116 |
 //! | a setting of one link, of all links | 186, 209 |
 //!
-//! `tests/native/simulation/hostile/work.rs` checks that these proportions stay.
+//! `src/tests/simulation/hostile/work.rs` checks that these proportions stay.
 
 use super::Simulation;
 use crate::command::{Command, MessageAction, NodeRef};

@@ -8,23 +8,21 @@ use std::sync::Arc;
 use crate::base::rng::Seed;
 use crate::base::text::is_blank;
 use crate::base::time::Span;
-use crate::base::time_slice::WORK_PER_LOOK;
 use crate::command::{Command, Setting, Statement, parse, statements};
 use crate::protocol::Question;
-use crate::protocol::script::{Mistake, Program, Tokens};
+use crate::protocol::script::{Diagnostic, Program, Tokens};
 use crate::scenario::file::ScenarioFile;
 use crate::search::Extreme;
 use challenges::Challenge;
 
-pub use reader::is_exercise;
-pub use room::RoomAttempt;
+pub(crate) use reader::is_exercise;
+pub(crate) use room::RoomAttempt;
 
 mod answer_delays;
 mod caveats;
 pub(crate) mod challenges;
 mod checks;
 mod forwarding;
-#[allow(dead_code, reason = "the page and the terminal each use a part")]
 pub(crate) mod grading;
 mod hints;
 mod inquiry;
@@ -36,15 +34,15 @@ mod search;
 mod traffic;
 
 /// The exercise of the page.
-pub const BUILT_IN_EXERCISE: &str = include_str!("../../lessons/write-it-yourself.txt");
+pub(crate) const BUILT_IN_EXERCISE: &str = include_str!("../../lessons/write-it-yourself.txt");
 /// The name of the learner's protocol.
-pub const PROTOCOL_NAME: &str = "mine";
+pub(crate) const PROTOCOL_NAME: &str = "mine";
 /// The number of seeds with which each room is run, unless the exercise says otherwise.
-pub const DEFAULT_SEED_COUNT: u64 = 20;
+pub(crate) const DEFAULT_SEED_COUNT: u64 = 20;
 
 /// An exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Exercise {
+pub(crate) struct Exercise {
     /// Its title.
     pub title: String,
     /// What it is about.
@@ -76,7 +74,7 @@ struct GradedSearch {
 
 /// A step of an exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ExerciseStep {
+pub(crate) struct ExerciseStep {
     /// Its title.
     pub title: String,
     /// What to write.
@@ -91,7 +89,7 @@ pub struct ExerciseStep {
 
 /// A check of single functions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Check {
+pub(crate) struct Check {
     /// The situation that it tests.
     pub title: String,
     /// The code, which calls `expect`.
@@ -102,7 +100,7 @@ pub struct Check {
 
 /// A room in which the protocol has to work.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct TestRoom {
+pub(crate) struct TestRoom {
     /// What happens in it.
     pub title: String,
     /// The time by which everyone has to know everything, or to be right about the question.
@@ -135,9 +133,9 @@ pub struct TestRoom {
 
 /// Why a check failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Failure {
+pub(crate) enum Failure {
     /// The code has an error.
-    Mistake(Mistake),
+    Mistake(Diagnostic),
     /// A result is not as expected.
     Unmet {
         /// What to think about.
@@ -164,7 +162,7 @@ impl Exercise {
     ///
     /// # Errors
     /// One sentence with the line that is wrong, and what it should look like.
-    pub fn read(text: &str) -> Result<Self, String> {
+    pub(crate) fn read(text: &str) -> Result<Self, String> {
         let scenario = ScenarioFile::parse(text).map_err(|error| error.to_string())?;
         let exercise = Self {
             title: scenario.title,
@@ -260,8 +258,7 @@ impl Exercise {
     }
 
     /// Returns the text of a scenario file that runs a room with the learner's protocol.
-    #[must_use]
-    pub fn scenario_text(&self, room: &TestRoom, code: &str, seed: u64) -> String {
+    pub(crate) fn scenario_text(&self, room: &TestRoom, code: &str, seed: u64) -> String {
         let script = Command::Script {
             name: PROTOCOL_NAME.to_owned(),
             text: code.to_owned(),
@@ -278,26 +275,18 @@ impl Exercise {
     ///
     /// # Errors
     /// A mistake in the protocol or in the room's commands.
-    pub fn attempt(&self, room: &TestRoom, code: &str, seed: u64) -> Result<RoomAttempt, String> {
+    pub(crate) fn attempt(
+        &self,
+        room: &TestRoom,
+        code: &str,
+        seed: u64,
+    ) -> Result<RoomAttempt, String> {
         RoomAttempt::start(
             &self.scenario_text(room, code, seed),
             room,
             self.question,
             seed,
         )
-    }
-
-    /// Runs a room with the learner's protocol to its end.
-    ///
-    /// # Errors
-    /// The same as for [`attempt`](Self::attempt), or the sentence about what the protocol has failed to do.
-    pub fn try_room(&self, room: &TestRoom, code: &str, seed: u64) -> Result<(), String> {
-        let mut attempt = self.attempt(room, code, seed)?;
-        loop {
-            if let Some(result) = attempt.advance(WORK_PER_LOOK) {
-                return result;
-            }
-        }
     }
 }
 
@@ -309,22 +298,6 @@ fn setup_commands(text: &str, seed: Option<Seed>) -> String {
     let commands = commands.filter(|command| !command.starts_with('#') && !is_seed(command));
     let commands = commands.filter(|command| !command.is_empty());
     Vec::from_iter(names_command.as_deref().into_iter().chain(commands)).join("\n")
-}
-
-impl ExerciseStep {
-    /// Runs the checks, and returns the index of the first that fails, and why. Code that does not compile fails at index 0. Adds what the
-    /// script prints up to there to `printed`.
-    #[must_use]
-    pub fn first_failure(&self, code: &str, printed: &mut Vec<String>) -> Option<(usize, Failure)> {
-        if let Err(mistake) = Program::compile(PROTOCOL_NAME, code) {
-            return Some((0, Failure::Mistake(mistake)));
-        }
-        let mut results = checks::run_all(&self.checks, code).enumerate();
-        results.find_map(|(index, result)| {
-            printed.extend(result.printed_lines);
-            Some((index, result.failure?))
-        })
-    }
 }
 
 impl TestRoom {

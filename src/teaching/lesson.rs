@@ -13,10 +13,12 @@ use crate::scenario::scheduled_run::ScenarioAction;
 use crate::simulation::Simulation;
 use crate::teaching::arrow::split_at_arrow;
 
-pub use built_in::{BuiltInLesson, FAILURE_LESSONS, LESSONS, find_built_in, restore_failure_story};
+pub(crate) use built_in::{
+    BuiltInLesson, FAILURE_LESSONS, LESSONS, find_built_in, restore_failure_story,
+};
 pub(crate) use count::format_run_time;
-pub use count::{Count, fill_placeholders, find_node, informed_nodes};
-pub use link::{LINK_PREFIX, decode_link_body, encode_link_body};
+pub(crate) use count::{Count, fill_placeholders, find_node, informed_nodes};
+pub(crate) use link::{LINK_PREFIX, encode_link_body};
 use puzzle::{Puzzle, is_puzzle};
 
 pub(crate) mod built_in;
@@ -55,7 +57,7 @@ impl Problem {
 
 /// A lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Lesson {
+pub(crate) struct Lesson {
     /// Its title.
     pub title: String,
     /// Why it matters, in a sentence or two: the first paragraph of the story.
@@ -92,7 +94,7 @@ pub struct Lesson {
 
 /// The report of a real failure.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct IncidentReport {
+pub(crate) struct IncidentReport {
     /// The systems it was reported for, and the year.
     pub whose: String,
     /// What happened.
@@ -103,7 +105,7 @@ pub struct IncidentReport {
 
 /// A moment at which playback stops.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Stop {
+pub(crate) struct Stop {
     /// The moment.
     pub at: SimTime,
     /// The caption, with `{placeholders}` for numbers.
@@ -114,7 +116,7 @@ pub struct Stop {
 
 /// A button and its commands.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct CommandButton {
+pub(crate) struct CommandButton {
     /// The label.
     pub label: String,
     /// The commands, separated by semicolons.
@@ -123,7 +125,7 @@ pub struct CommandButton {
 
 /// Something to try after the answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Try {
+pub(crate) struct Try {
     /// The button.
     pub order: CommandButton,
     /// Whether the run starts from the beginning; otherwise it continues from the answer.
@@ -133,8 +135,7 @@ pub struct Try {
 }
 
 /// Returns whether a text is a lesson and not only a scenario, whose comments may contain a question too.
-#[must_use]
-pub fn is_lesson(text: &str) -> bool {
+pub(crate) fn is_lesson(text: &str) -> bool {
     let has_any_key = |keys: &[&str]| {
         text.lines()
             .filter_map(KeyedLine::parse)
@@ -226,7 +227,8 @@ impl Lesson {
     ///
     /// # Errors
     /// One sentence with the line that is wrong, and what it should look like.
-    pub fn read_all(text: &str) -> Result<Vec<Self>, String> {
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
+    pub(crate) fn read_all(text: &str) -> Result<Vec<Self>, String> {
         let sections = lecture::sections(text)
             .into_iter()
             .filter(lecture::Section::has_lesson);
@@ -236,8 +238,7 @@ impl Lesson {
     }
 
     /// Returns a sentence that compares the lesson's number in two runs, each given with its name. `None` if the lesson counts nothing.
-    #[must_use]
-    pub fn comparison_sentence(&self, runs: [(&str, &Simulation); 2]) -> Option<String> {
+    pub(crate) fn comparison_sentence(&self, runs: [(&str, &Simulation); 2]) -> Option<String> {
         let count = self.count?;
         let [first, second] = runs.map(|(name, run)| {
             let (number, words) = count.format_value(run, self.about.as_deref());

@@ -14,7 +14,7 @@ use crate::simulation::Simulation;
 
 /// The lines of a script that ran for one event at a node, which the editor highlights.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Trace {
+pub(crate) struct Trace {
     /// The node.
     pub node: NodeId,
     /// The time of the event.
@@ -100,8 +100,7 @@ impl TraceTarget {
 }
 
 /// Returns the lines that ran for the user's selection, or without one in the latest step. `None` if no script ran, or no event is found.
-#[must_use]
-pub fn trace(history: &History, selection: Option<Pointed>) -> Option<Trace> {
+pub(crate) fn trace(history: &History, selection: Option<Pointed>) -> Option<Trace> {
     trace_with_notes(history, selection).map(|(trace, _)| trace)
 }
 

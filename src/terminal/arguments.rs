@@ -11,7 +11,8 @@ use crate::base::text::{nearest, printable};
 use crate::base::time::{SimTime, Span};
 use crate::check::safety::Rejoin;
 use crate::check::systems::SYSTEMS;
-use crate::command::{GRAMMAR, Moment, Variation, variation};
+use crate::command::parse::sweep::variation;
+use crate::command::{GRAMMAR, Moment, Variation};
 use crate::search::{DEFAULT_RUNS, Faults, RUNS_MAX};
 
 /// Simulates gossip protocols: run a scenario, or open a room and break it.

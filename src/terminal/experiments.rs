@@ -6,9 +6,8 @@ use super::output::VERSION;
 use super::parallel;
 use super::rows::{Cell, Format};
 use crate::base::stats::Estimate;
-use crate::experiments::lab::{
-    EXPERIMENTS, Experiment, PARAMETERS, Parameters, Trials, measure_called,
-};
+use crate::experiments::lab::catalog::EXPERIMENTS;
+use crate::experiments::lab::{Experiment, PARAMETERS, Parameters, Trials, measure_called};
 
 /// The number of runs of an experiment, unless the user chooses another.
 pub(super) const RUNS_USUAL: u64 = 200;

@@ -6,7 +6,8 @@ use super::arguments::Arguments;
 use super::interactive_run::{PROMPT_HELP, PROMPT_VERBS};
 use super::output::{print, print_by};
 use crate::base::text::nearest;
-use crate::command::{GRAMMAR, help};
+use crate::command::GRAMMAR;
+use crate::command::parse::grammar::help;
 use crate::experiments::lab::{PARAMETERS, Parameter};
 use crate::scenario::file::SCENARIOS;
 

@@ -11,9 +11,10 @@ use super::run::{
 };
 use crate::base::text::{printable, quoted};
 use crate::base::time::SimTime;
+use crate::command::parse::grammar::help;
 use crate::command::{
-    Command, Moment, Parsed, Piece, SplitTitle, Statement, Until, Vocabulary, help, parse,
-    split_titles, statements,
+    Command, Moment, Parsed, Piece, SplitTitle, Statement, Until, Vocabulary, parse, split_titles,
+    statements,
 };
 use crate::display::caption::{YOU, paused_caption};
 use crate::display::snapshot::Snapshotter;

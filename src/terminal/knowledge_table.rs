@@ -6,9 +6,9 @@ use unicode_width::{UnicodeWidthChar as _, UnicodeWidthStr as _};
 
 use crate::base::text::printable;
 use crate::base::time::seconds;
+use crate::display::notices::state;
 use crate::display::question::{AnswerView, QuestionView};
 use crate::message::{Liveness, NodeId};
-use crate::page::notices::state;
 use crate::protocol::{MemberView, Question};
 use crate::simulation::question::Poll;
 use crate::simulation::{NodeEntry, Simulation, Status};

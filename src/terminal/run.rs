@@ -14,10 +14,10 @@ use crate::analysis::measures::Values;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, seconds};
 use crate::command::{Command, Moment, Setting, Until, Variation};
+use crate::display::notices::{newcomers, of_late_answers};
 use crate::display::question::script::describe;
 use crate::display::snapshot::Snapshotter;
 use crate::message::NodeId;
-use crate::page::notices::{newcomers, of_late_answers};
 use crate::protocol::script::{Diagnostic, Finding};
 use crate::recording::TimedCommand;
 use crate::scenario::file::ScenarioFile;
@@ -188,9 +188,7 @@ pub(super) fn about_loners(run: &Simulation) -> Option<String> {
         return None;
     }
 
-    let notice = newcomers(&Snapshotter::default().snapshot(run, 0))?;
-    let commands: Vec<String> = notice.buttons.into_iter().map(|(line, _)| line).collect();
-    Some(format!("{} Type: {}", notice.text, commands.join("; ")))
+    newcomers(&Snapshotter::default().snapshot(run, 0))
 }
 
 /// Returns a note if the room has a storm, or had one when it reached a limit of the simulator.

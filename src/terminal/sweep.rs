@@ -22,9 +22,6 @@ pub(super) struct Shard {
 }
 
 impl Shard {
-    /// The only part.
-    pub(super) const WHOLE: Self = Self { part: 1, parts: 1 };
-
     /// Returns its numbers among so many runs.
     pub(super) fn of(self, runs: u64) -> Range<u64> {
         let bound = |nth: u64| (u128::from(runs) * u128::from(nth) / u128::from(self.parts)) as u64;

@@ -3,7 +3,7 @@
 use super::figures::settings;
 use super::output::VERSION;
 use super::rows::{Cell, Format, parts};
-use crate::analysis::measures::{self, MEASURES};
+use crate::analysis::measures::{self, MeasureId};
 use crate::base::ratio::Ratio;
 use crate::base::rng::{Fingerprint, Seed};
 use crate::base::time::Span;
@@ -16,8 +16,8 @@ const SCENARIO: &str = "scenario";
 /// The column with the release that computed a run.
 const VERSION_COLUMN: &str = "version";
 
-/// The number of measures that follow [`SCENARIO`], because files up to 1.1.0 lack them.
-const LATER_MEASURES: usize = measures::ALL.len() - MEASURES.len();
+/// The number of measures before the column [`VERSION_COLUMN`]. Files up to 1.1.0 have no others, so the rest follows [`SCENARIO`].
+const FIRST_MEASURES: usize = MeasureId::LastChange as usize;
 
 /// A row of a file of results.
 pub(super) struct StoredRow<'a> {
@@ -91,11 +91,15 @@ impl SweepTable {
             Kind::Seconds => format!("{}_s", axis.name),
             _ => axis.name.to_owned(),
         });
-        let measured = grid.heading().skip(axes.len()).map(str::to_owned);
-        let about = [VERSION_COLUMN, "settings", SCENARIO].map(str::to_owned);
-        let later = measures::ALL[MEASURES.len()..]
-            .iter()
-            .map(|measure| measure.name.to_owned());
+        let names = Vec::from_iter(measures::in_output().map(|measure| measure.name));
+        let (first, later) = names.split_at(FIRST_MEASURES);
+        let others = [
+            &["seed"],
+            first,
+            &[VERSION_COLUMN, "settings", SCENARIO],
+            later,
+        ]
+        .concat();
         let mut room = grid
             .script(0)?
             .begin(None, &[])
@@ -116,12 +120,14 @@ impl SweepTable {
         let scenarios: Result<_, String> = (0..grid.sweep().points()).map(scenario).collect();
         Ok(Self {
             format,
-            columns: varied.chain(measured).chain(about).chain(later).collect(),
+            columns: varied
+                .chain(others.into_iter().map(str::to_owned))
+                .collect(),
             kinds,
             fixed: fixed.collect(),
             protocols: (0..grid.sweep().points()).map(protocol).collect(),
             scenarios: scenarios?,
-            later_measures: LATER_MEASURES,
+            later_measures: later.len(),
         })
     }
 
@@ -167,7 +173,7 @@ impl SweepTable {
             .values
             .all()
             .map(|(measure, value)| Cell::measured(measure, value));
-        cells.extend(measured.by_ref().take(MEASURES.len()));
+        cells.extend(measured.by_ref().take(FIRST_MEASURES));
         let (point, _) = grid.run(row.run);
         cells.extend(self.about(point, &self.protocols[point as usize]));
         cells.extend(measured.take(self.later_measures));
@@ -226,7 +232,7 @@ impl SweepTable {
             (c == ',' && !is_quoted).then_some(at + 1)
         });
         let measures = cells.nth(self.kinds.len())?;
-        let version = cells.nth(MEASURES.len() - 1)?;
+        let version = cells.nth(FIRST_MEASURES - 1)?;
         let end = cells.next()?;
         let (_, row_end) = self.format.ends();
         let about = line[end..]

@@ -32,7 +32,7 @@ pub(super) fn log(run: &Simulation, format: Format) -> u64 {
     };
     let journal = run.journal();
     for entry in journal.entries() {
-        let row = narrator.row(0, entry);
+        let row = narrator.wording(entry).row(0, entry);
         let texts = [&*row.from, &*row.to, &row.said, &row.effect, &row.sentence];
         let mut cells = vec![Cell::seconds(row.at)];
         cells.extend(texts.map(|text| match text {

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use watercooler::internal::search::{DEFAULT_RUNS, Faults, Search};
-use watercooler::{Bug, BugSearch, CustomPacket, CustomProtocol, Host, NodeId, Seed};
+use watercooler::internal::search_script;
+use watercooler::{Bug, BugSearch, CustomPacket, CustomProtocol, Host, NodeId};
 
 /// A protocol with a bug.
 pub(crate) struct Planted {
@@ -88,10 +88,7 @@ impl Planted {
     /// Returns the bug that a search with that seed finds.
     pub(crate) fn search(&self, seed: u64) -> Option<Bug> {
         match self.protocol {
-            Code::Script(code) => {
-                let search = Search::of_script(code, Faults::default(), DEFAULT_RUNS, Seed(seed));
-                search.expect("a script").run_to_end().bug
-            }
+            Code::Script(code) => search_script(code, seed),
             Code::Rust(search) => search().seed(seed).run().err().map(|bug| *bug),
         }
     }

@@ -21,9 +21,6 @@ const LAYERS: [&str; 10] = [
     "components",
 ];
 
-/// The beginning of the only line by which a module may name `compat`: it exports the module's released names.
-const RELEASED_NAMES: &str = "pub use crate::compat::";
-
 /// Returns the layer of a module, or the module itself if it is in none.
 fn layer(module: &str) -> &str {
     module.split('/').next().unwrap_or_default()
@@ -48,6 +45,7 @@ impl Source {
     fn is_tests(&self) -> bool {
         self.path.contains("/tests/")
             || self.path.ends_with("tests.rs")
+            || self.path.starts_with("tests/")
             || layer(&self.path).starts_with("test_support")
     }
 
@@ -58,9 +56,7 @@ impl Source {
             let before = code.split(&format!("#[cfg(test)]\n{tests}")).next();
             before.unwrap_or_default()
         });
-        let lines = code
-            .lines()
-            .filter(|line| !line.starts_with(RELEASED_NAMES));
+        let lines = code.lines();
         let lines = lines.map(|line| line.split("//").next().unwrap_or_default());
         lines.collect::<Vec<_>>().join("\n")
     }
@@ -209,7 +205,7 @@ fn a_protocol_is_named_in_its_own_file_only() {
         ));
     }
     assert!(names.len() > 3, "only {names:?}");
-    for file in sources.iter().filter(|file| file.path != "internal.rs") {
+    for file in &sources {
         // Packets are exported for the tests of other modules.
         let code = file
             .code()
@@ -282,7 +278,7 @@ fn a_module_uses_only_those_before_it_in_the_map() {
             .unwrap_or_else(|| panic!("Add {module_name} to the map in ARCHITECTURE.md."));
         unseen.remove(name);
         for import in imports(&source.code()) {
-            // Anything that the map lacks is a name at the root, and so a released path.
+            // Anything that the map lacks is a name at the root.
             if map.get(layer(&import)).is_none_or(|other| other > place) {
                 violations += &format!("src/{} imports crate::{import}\n", source.path);
             }
@@ -364,88 +360,27 @@ fn assert_no_cycle(mut uses: BTreeMap<String, BTreeSet<String>>) {
 }
 
 #[test]
-fn only_the_tests_of_releases_use_earlier_names() {
-    let renamed = include_str!("../../src/compat/renamed.rs");
-    // The released names in modules that are still there, and the released modules at the root.
-    let mut earlier: Vec<(String, String)> = Vec::new();
-    for part in renamed.split("\npub(crate) mod ").skip(1) {
-        let module = identifier(part).replace('_', "::");
-        let modules = part.split("\n    pub mod ").skip(1);
-        let in_place = part.split("\n    pub mod ").next().unwrap_or_default();
-        let names = in_place
-            .split(" as ")
-            .skip(1)
-            .chain(modules)
-            .map(identifier);
-        earlier.extend(names.map(|name| (module.clone(), name)));
-    }
-    assert!(
-        earlier.contains(&("journal".to_owned(), "What".to_owned())),
-        "{earlier:?}"
-    );
-    let at_root = [
-        "session",
-        "views",
-        "lab",
-        "ground",
-        "seen",
-        "knobs",
-        "released",
-        "ScriptError",
-    ];
-    let mut violations = String::new();
-    for source in ["src", "tests", "examples"].into_iter().flat_map(files_in) {
-        if source.path.starts_with("compat") || source.path.contains("released") {
-            continue;
-        }
-        let text = source.text.replace("watercooler::", "crate::");
-        let paths = text.split("crate::").skip(1);
-        for path in paths.map(|rest| {
-            rest.split([';', '(', ')', '`', '"'])
-                .next()
-                .unwrap_or_default()
-        }) {
-            let is_earlier = |(module, name): &(String, String)| {
-                path.strip_prefix(&format!("{module}::"))
-                    .is_some_and(|rest| match rest.strip_prefix('{') {
-                        Some(group) => members(group).contains(name),
-                        None => identifier(rest) == *name,
-                    })
-            };
-            if at_root.contains(&identifier(path).as_str()) || earlier.iter().any(is_earlier) {
-                violations += &format!("{} names {path}\n", source.path);
-            }
-        }
-    }
-    assert!(
-        violations.is_empty(),
-        "{violations}Use today's name; src/compat/ says what it is."
-    );
-}
-
-#[test]
-fn the_documented_api_is_this_list() {
+fn the_manual_lists_all_that_is_exported() {
     let lib = include_str!("../../src/lib.rs");
-    let items = lib
+    let (_, exports) = lib.split_once("pub use self::{").expect("a list");
+    let (exports, _) = exports.split_once("};").expect("its end");
+    let manual = include_str!("../../docs/library.md");
+    let table = manual
         .split("\n\n")
-        .filter(|item| item.contains("\npub ") || item.starts_with("pub "));
-    let documented: String = items
-        .filter(|item| !item.contains("#[doc(hidden)]"))
-        .collect();
-    let documented = documented.split_once("pub ").map_or("", |(_, list)| list);
-    assert!(
-        !documented.contains("pub "),
-        "lib.rs documents more than one list"
-    );
-    let names: Vec<&str> = words(documented)
-        .into_iter()
-        .filter(|word| word.starts_with(char::is_uppercase))
-        .collect();
+        .find(|it| it.starts_with("| subject | items |"));
+    let types = |text| {
+        Vec::from_iter(
+            words(text)
+                .into_iter()
+                .filter(|word| word.starts_with(char::is_uppercase)),
+        )
+    };
+    assert_eq!(types(exports), types(table.expect("a table of the API")));
+
+    let modules = lib.lines().filter_map(|line| line.strip_prefix("pub mod "));
     assert_eq!(
-        names.join(" "),
-        "BookId Bug BugSearch Command Coverage CustomPacket CustomProtocol Host Invariant Invariants Message Moment NodeId Purpose \
-         Recording RecordingError Room ScenarioError Seed SimTime Simulation Span Status Stream Summary Tried",
-        "A documented name can never be taken back: export only what programs need."
+        Vec::from_iter(modules.map(identifier)),
+        ["arguments", "program", "internal"]
     );
 }
 
@@ -548,12 +483,10 @@ fn the_core_has_no_clock_no_entropy_and_no_page() {
         "Instant",
         "SystemTime",
     ];
-    const SHELL: [&str; 3] = ["app", "components", "main"];
+    const SHELL: [&str; 3] = ["app", "components", "program"];
     let mut violations = String::new();
     for source in sources() {
-        let has_released_components =
-            layer(source.module()) == "compat" && source.text.contains("-> Html");
-        if SHELL.contains(&layer(source.module())) || has_released_components {
+        if SHELL.contains(&layer(source.module())) {
             continue;
         }
         let code = source.code();

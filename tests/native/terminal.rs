@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::{Child, Command, Output, Stdio};
 
 use serde_json::{Value, json};
-use watercooler::base::rng::{Purpose, Seed, Stream};
+use watercooler::{Purpose, Seed, Stream};
 
 use crate::cases;
 
@@ -247,10 +247,18 @@ fn a_pipe_advises_quotes_and_a_link_names_what_it_leaves_out() {
 }
 
 #[test]
-fn every_verb_explains_itself() {
-    for form in watercooler::command::GRAMMAR {
-        let help = printed(&[form.verb, "--help"]);
-        assert!(help.contains(form.usage), "{}: {help}", form.verb);
+fn every_verb_of_the_manual_explains_itself() {
+    let manual = include_str!("../../docs/commands.md");
+    let table = manual
+        .split("\n## ")
+        .find(|it| it.starts_with("All commands"));
+    let rows = table.expect("a section").split("\n| `").skip(1);
+    let usages = Vec::from_iter(rows.filter_map(|row| row.split('`').next()));
+    assert!(usages.len() > 30, "{usages:?}");
+    for usage in usages {
+        let verb = usage.split(' ').next().expect(usage);
+        let help = printed(&[verb, "--help"]);
+        assert!(help.contains(&usage.replace("\\|", "|")), "{verb}: {help}");
     }
 }
 
@@ -495,10 +503,11 @@ fn a_scenario_opens_a_graph_and_its_link_contains_the_graph() {
 
 #[test]
 fn the_page_says_how_to_open_a_graph() {
-    let error =
-        watercooler::command::parse("open friends.csv").expect_err("no command of the page");
+    let error = "open friends.csv"
+        .parse::<watercooler::Command>()
+        .expect_err("no command of the page");
     assert_eq!(
-        error.sentence,
+        error,
         "there is no command open; to open a graph on the page, drop its file there; in the terminal, write open FILE on a line of its \
          own in a scenario; a lesson or an exercise needs new and link instead"
     );
@@ -582,7 +591,9 @@ fn an_interrupted_sweep_goes_on_where_it_stopped() {
 #[test]
 fn errors_say_what_to_try() {
     write("a file.txt", TWO);
-    cases::check("terminal/refused.txt", |line| refused(&arguments(line), ""));
+    cases::check("tests/native/terminal/refused.txt", |line| {
+        refused(&arguments(line), "")
+    });
 }
 
 #[test]
@@ -643,6 +654,34 @@ fn a_closed_pipe_is_no_error() {
             (output.status.code(), text(&output.stderr)),
             (Some(0), ""),
             "{arguments:?}"
+        );
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn each_symptom_has_a_command_that_shows_what_to_look_for() {
+    let command = env!("CARGO_BIN_EXE_watercooler");
+    let sections = Vec::from_iter(
+        include_str!("../../docs/symptoms.md")
+            .split("```sh\n")
+            .skip(1),
+    );
+    assert_eq!(sections.len(), 7);
+
+    for section in sections {
+        let (line, rest) = section.split_once("\n```\n\nLook for \"").expect(section);
+        let (wanted, _) = rest.split_once('"').expect(rest);
+        let line = line.replace("| watercooler", &format!("| '{command}'"));
+        let output = std::process::Command::new("sh")
+            .args(["-c", &line])
+            .output()
+            .expect("a shell");
+
+        let said = String::from_utf8_lossy(&output.stdout);
+        assert!(
+            matches!(output.status.code(), Some(0 | 1)) && said.contains(wanted),
+            "{line}: {said}"
         );
     }
 }

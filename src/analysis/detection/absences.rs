@@ -24,7 +24,7 @@ type Doubters = BTreeMap<NodeId, Suspicion>;
 
 /// A time during which a node was gone.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Absence {
+pub(crate) struct Absence {
     /// The node.
     pub node: NodeId,
     /// The cause.
@@ -39,7 +39,7 @@ pub struct Absence {
 
 /// A node's detection time for a failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Known {
+pub(crate) struct Known {
     /// The observer.
     pub by: NodeId,
     /// The time until it suspected the other or thought it dead; `None` if it did not.
@@ -50,7 +50,7 @@ pub struct Known {
 
 /// The failures and opinions in a journal.
 #[derive(Clone, Debug, Default)]
-pub struct Absences {
+pub(crate) struct Absences {
     pub(super) all: Vec<Absence>,
     /// The indexes of those that have not ended.
     pub(super) gone: BTreeMap<NodeId, usize>,
@@ -74,7 +74,7 @@ pub struct Absences {
 
 impl Absences {
     /// Reads the new entries of a run's journal, or all of them if the run has gone back.
-    pub fn read(&mut self, run: &Simulation) {
+    pub(crate) fn read(&mut self, run: &Simulation) {
         let journal = run.journal();
         // A run gets its whole journal back at the end of a seek.
         let is_restored = !self.is_complete() && journal.dropped() == 0;
@@ -169,8 +169,7 @@ impl Absences {
     }
 
     /// Returns the end of the last cut, and the time since which no running node has doubted another; `None` if nothing was healed.
-    #[must_use]
-    pub fn healing(&self) -> Option<(SimTime, Option<SimTime>)> {
+    pub(crate) fn healing(&self) -> Option<(SimTime, Option<SimTime>)> {
         self.healing
     }
 
@@ -248,33 +247,18 @@ impl Absences {
     }
 
     /// Returns a number that changes whenever there may be something new.
-    #[must_use]
-    pub fn revision(&self) -> u64 {
+    pub(crate) fn revision(&self) -> u64 {
         self.revision
     }
 
-    /// Forgets the false alarms before an instant.
-    pub fn forget_alarms_before(&mut self, instant: SimTime) {
-        self.alarms.retain(|(at, _)| *at >= instant);
-        self.false_deaths.retain(|at| *at >= instant);
-    }
-
     /// Returns the false alarms, in order of time, with the node that raised each by itself.
-    #[must_use]
-    pub fn alarms(&self) -> &[(SimTime, NodeId)] {
+    pub(crate) fn alarms(&self) -> &[(SimTime, NodeId)] {
         &self.alarms
     }
 
     /// Returns the times at which a node declared a living one dead by itself.
-    #[must_use]
-    pub fn false_deaths(&self) -> &[SimTime] {
+    pub(crate) fn false_deaths(&self) -> &[SimTime] {
         &self.false_deaths
-    }
-
-    /// Returns all failures, in order of time.
-    #[must_use]
-    pub fn all(&self) -> &[Absence] {
-        &self.all
     }
 
     /// Returns the node that most others doubt; the first one if there are several.
@@ -297,8 +281,11 @@ impl Absences {
     }
 
     /// Returns a suspicion level: that of the selected node, otherwise that of the node doubted by most; `None` if the protocol has none.
-    #[must_use]
-    pub fn doubted(&self, run: &Simulation, selected: Option<NodeId>) -> Option<SuspicionCurve> {
+    pub(crate) fn doubted(
+        &self,
+        run: &Simulation,
+        selected: Option<NodeId>,
+    ) -> Option<SuspicionCurve> {
         let members = run.members();
         let present = |id: &NodeId| members.get(*id).is_some();
         let about = selected.filter(present);
@@ -327,8 +314,7 @@ impl Absences {
     }
 
     /// Returns the detection times of the latest forty failures; `None` if there were none.
-    #[must_use]
-    pub fn detection(&self, run: &Simulation) -> Option<Detection> {
+    pub(crate) fn detection(&self, run: &Simulation) -> Option<Detection> {
         let latest = &self.all[self.all.len().saturating_sub(FAILURES_MAX)..];
         let directory = run.directory();
         let failures = latest.iter().map(|absence| Failure {

@@ -1,8 +1,16 @@
+use super::absences::Absence;
 use super::*;
 use crate::display::spread::FalseAlarms;
 use crate::journal::EventKind;
 use crate::message::Liveness;
 use crate::test_support::played;
+
+impl Absences {
+    /// Returns all failures, in order of time.
+    pub(crate) fn all(&self) -> &[Absence] {
+        &self.all
+    }
+}
 
 fn read(run: &Simulation) -> Absences {
     let mut absences = Absences::default();

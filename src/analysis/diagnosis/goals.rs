@@ -28,20 +28,13 @@ pub(crate) struct Explanation {
 impl Simulation {
     /// Returns why a goal can never be met without a command, if that is certain, and what to try. The text is a
     /// sentence without a full stop.
-    #[must_use]
-    pub fn why_unreachable(&self, goal: Goal) -> Option<String> {
+    pub(crate) fn why_unreachable(&self, goal: Goal) -> Option<String> {
         unreachable(self, goal).map(|explanation| explanation.sentence)
     }
 }
 
-/// Returns the reason why news has stopped spreading and a command that helps, in a sentence without a full stop; `None` if news spreads,
-/// or the reason is not known.
-#[must_use]
-pub fn stuck(run: &Simulation) -> Option<String> {
-    standstill(run).map(|explanation| explanation.sentence)
-}
-
 /// Returns the same with the command.
+#[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
 pub(crate) fn standstill(run: &Simulation) -> Option<Explanation> {
     let is_still =
         is_long_ago(run, run.coverage().progressed_at()) && run.schedules().all().is_empty();

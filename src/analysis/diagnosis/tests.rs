@@ -178,7 +178,8 @@ fn the_standstill_is_named_once_nothing_has_arrived_for_three_rounds() {
         ("new 5\nloss 100%\nrun 9s", "loss 0% lets them through"),
         ("new 2\nloss 99%\nrun 9s", "loss 0% lets them through"),
     ] {
-        let told = goals::stuck(&played(&format!("{LINE}{lines}"))).unwrap_or_default();
+        let told =
+            goals::standstill(&played(&format!("{LINE}{lines}"))).map_or_default(|it| it.sentence);
         assert!(
             told.contains(says) && told.is_empty() == says.is_empty(),
             "{lines}: {told}"

@@ -21,6 +21,14 @@ fn number(values: &Values, name: &str) -> f64 {
     value.unwrap_or_else(|| panic!("{name} has no value")) as f64 / 1e6
 }
 
+impl Values {
+    /// Returns the value of a measure by its name; `None` if the run has none.
+    pub(crate) fn get(&self, name: &str) -> Option<u64> {
+        let found = self.all().find(|(measure, _)| measure.name == name);
+        found.expect(name).1
+    }
+}
+
 #[test]
 fn a_crash_is_noticed_by_the_first_then_by_half_and_then_by_all() {
     let values = values("protocol mail over swim\nnew 8\nrun 3s\nkill 8003\nrun 20s");
@@ -82,7 +90,7 @@ fn a_log_that_dropped_unread_entries_gives_no_values_about_failures() {
     assert!(whole.get("false_suspicions_per_node_hour") > Some(0));
     let mut copy = CompactRun::new(&mut run, 50, 50).restored();
     let mut absences = Absences::default();
-    for ((measure, late), (_, whole)) in measured(&copy, &mut absences).iter().zip(whole.iter()) {
+    for ((measure, late), (_, whole)) in measured(&copy, &mut absences).all().zip(whole.all()) {
         let is_from_log = measure.is_about_failures || measure.name == "healed_s";
         assert_eq!(late, whole.filter(|_| !is_from_log), "{}", measure.name);
     }

@@ -2,14 +2,13 @@
 
 use std::rc::Rc;
 
-use super::Narrator;
 use crate::base::time::SimTime;
 use crate::journal::Entry;
 use crate::message::NodeId;
 
 /// The kind of an event, which decides its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tone {
+pub(crate) enum Tone {
     /// News.
     New,
     /// Nothing new.
@@ -24,8 +23,7 @@ pub enum Tone {
 
 impl Tone {
     /// Returns its name in CSS.
-    #[must_use]
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::New => "new",
             Self::Old => "old",
@@ -38,7 +36,7 @@ impl Tone {
 
 /// A row of the log.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LogRow {
+pub(crate) struct LogRow {
     /// The number of the entry.
     pub number: u64,
     /// Its time.
@@ -61,14 +59,6 @@ pub struct LogRow {
     pub tone: Tone,
     /// The complete sentence.
     pub sentence: String,
-}
-
-impl Narrator<'_> {
-    /// Returns a log entry in words, with its number.
-    #[must_use]
-    pub fn row(self, number: u64, entry: &Entry) -> LogRow {
-        self.wording(entry).row(number, entry)
-    }
 }
 
 impl super::Wording {

@@ -14,8 +14,7 @@ const TELLERS_MAX: usize = 6;
 /// Returns the reason for a node's opinion of another, and whether it is correct.
 ///
 /// Returns `None` if one of them is not in the room.
-#[must_use]
-pub fn why_alive(run: &Simulation, node: NodeId, about: NodeId) -> Option<Answer> {
+pub(crate) fn why_alive(run: &Simulation, node: NodeId, about: NodeId) -> Option<Answer> {
     let name = |id: NodeId| run.directory().label(id).to_string();
     let asked = run.members().get(node)?;
     run.members().get(about)?;
@@ -53,8 +52,7 @@ pub fn why_alive(run: &Simulation, node: NodeId, about: NodeId) -> Option<Answer
 }
 
 /// Returns the nodes that think a node dead, or else those that suspect it, and why; `None` if there are none.
-#[must_use]
-pub fn why_doubted(run: &Simulation, about: NodeId) -> Option<String> {
+pub(crate) fn why_doubted(run: &Simulation, about: NodeId) -> Option<String> {
     let up = run.members().iter();
     let up = up.filter(|(id, member)| member.status == Status::Up && *id != about);
     let beliefs = up.filter_map(|(id, _)| Some((id, belief(run, id, about)?)));

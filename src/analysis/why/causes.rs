@@ -12,7 +12,7 @@ use crate::simulation::Simulation;
 
 /// A cause.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cause {
+pub(crate) struct Cause {
     /// Its time.
     pub at: SimTime,
     /// The command, in its canonical form.

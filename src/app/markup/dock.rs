@@ -10,9 +10,9 @@ use crate::components::room::command_bar::{CommandBar, Echo};
 use crate::components::room::toolbar::StageTools;
 use crate::components::stage::Stage;
 use crate::components::time::playback::Transport;
+use crate::display::notices::switched;
 use crate::page::action::View;
 use crate::page::model::echo;
-use crate::page::notices::switched;
 
 impl Page {
     /// The dock. On a phone it stays at the bottom of the screen.

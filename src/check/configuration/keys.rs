@@ -6,29 +6,23 @@ use crate::check::amount::Amount;
 
 /// What a setting means, whatever a system calls it.
 #[derive(Debug)]
-pub struct Concept {
+pub(crate) struct Concept {
     /// Its name: `probe-interval`.
     pub name: &'static str,
     /// Its meaning.
     pub is: &'static str,
-    /// The effect of too low a value.
-    pub too_low: &'static str,
-    /// The effect of too high a value.
-    pub too_high: &'static str,
     /// The option of the simulated protocol that stands for it; empty if none does.
     pub(crate) option: &'static str,
 }
 
 /// The meanings of settings.
-pub static CONCEPTS: LazyLock<Vec<Concept>> = LazyLock::new(|| {
+pub(crate) static CONCEPTS: LazyLock<Vec<Concept>> = LazyLock::new(|| {
     let concept = |line: &'static str| {
         let mut cells = line.split('|').map(str::trim);
         let mut next = || cells.next().unwrap_or_default();
         Concept {
             name: next(),
             is: next(),
-            too_low: next(),
-            too_high: next(),
             option: next(),
         }
     };
@@ -39,7 +33,7 @@ pub static CONCEPTS: LazyLock<Vec<Concept>> = LazyLock::new(|| {
 
 /// A setting of a system.
 #[derive(Debug)]
-pub struct Key {
+pub(crate) struct Key {
     /// Its names.
     pub names: Vec<&'static str>,
     /// Its default.
@@ -61,8 +55,7 @@ impl PartialEq for Key {
 
 impl Key {
     /// Returns its meaning in words.
-    #[must_use]
-    pub fn is(&self) -> &'static str {
+    pub(crate) fn is(&self) -> &'static str {
         self.concept.map_or(self.note, |concept| concept.is)
     }
 

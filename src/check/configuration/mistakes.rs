@@ -8,7 +8,7 @@ use crate::check::amount::Amount;
 
 /// A known mistake.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Warning {
+pub(crate) struct Warning {
     /// What is wrong, and what to do.
     pub sentence: String,
     /// The address of a report or of the source code; empty if it follows from the runs.
@@ -109,9 +109,9 @@ impl std::fmt::Display for Effective {
 }
 
 impl Configuration {
-    /// Returns the known mistakes in it.
-    #[must_use]
-    pub fn warnings(&self) -> Vec<Warning> {
+    /// Returns the warnings that the file alone settles.
+    #[cfg(test)]
+    pub(crate) fn warnings(&self) -> Vec<Warning> {
         let all = self.mistakes().into_iter();
         let settled = all.filter(|it| it.severity != Severity::Unsettled);
         settled.map(|it| it.warning).collect()

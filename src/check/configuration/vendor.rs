@@ -32,7 +32,7 @@ pub(crate) struct Info {
     pub(crate) profile: &'static str,
     /// The simulated protocol that stands for it, as the arguments of the command `protocol`.
     pub(crate) protocol: &'static str,
-    /// The program that its model was measured against, in `tests/native/protocol/agents.rs`.
+    /// The program that its model was measured against, in `src/tests/protocol/agents.rs`.
     pub(crate) measured_against: Option<&'static str>,
     /// Words that tell its configuration from others, separated by commas: after `~` only weakly, after `=` as a path in HCL or JSON.
     pub(crate) marks: &'static str,
@@ -204,7 +204,7 @@ pub(crate) trait Vendor: Debug + Sync + RefUnwindSafe {
 
 /// A system that gossips.
 #[derive(Debug)]
-pub struct System {
+pub(crate) struct System {
     /// Its name.
     pub name: &'static str,
     /// The simulated protocol that stands for it, as the arguments of the command `protocol`.

@@ -30,7 +30,7 @@ pub(super) enum Failing {
 
 /// The figures for one value of a setting.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Figures {
+pub(crate) struct Figures {
     /// The number of runs.
     pub runs: usize,
     /// The number of pauses after which the node had been declared dead, or of messages that did not reach everyone; and of all.
@@ -253,19 +253,5 @@ impl Figures {
 
     pub(super) fn middle(&self, figure: Figure) -> Option<f64> {
         Some(self.estimate(figure)?.middle)
-    }
-
-    /// Returns an estimate by its name in `--json`; zero if there is none.
-    #[must_use]
-    pub fn get(&self, name: &str) -> Interval {
-        let found = self.estimates.iter().find(|(it, _)| *it == name);
-        found.map(|(_, estimate)| *estimate).unwrap_or_default()
-    }
-
-    /// Returns whether the longest pause is survived, crashes are noticed and splits are resolved, or every message reached everyone.
-    #[must_use]
-    pub fn is_safe(&self) -> bool {
-        let has_failed = self.failing.is_some() || self.split_stays || self.has_flaw;
-        self.runs > 0 && !has_failed && !self.is_inconclusive
     }
 }

@@ -9,7 +9,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use super::{Conditions, Rejoin, SafetyCheck};
+use super::{Conditions, Rejoin};
 use crate::base::rng::{Fingerprint, Seed};
 use crate::base::time::Span;
 use crate::check::amount::Amount;
@@ -20,7 +20,7 @@ use crate::check::configuration::facts::{DEFAULTS, STATED};
 use crate::check::configuration::names::has_word;
 
 /// The beginning of a link to a question.
-pub const LINK: &str = "check.";
+pub(crate) const LINK: &str = "check.";
 
 /// The version of the links that are written.
 const VERSION: u64 = 3;
@@ -32,7 +32,7 @@ const NEWER: &str = "the link to this check comes from a newer Watercooler; relo
 
 /// A question about settings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Question {
+pub(crate) struct Question {
     /// The configuration.
     pub text: String,
     /// The name of the system, if it was chosen.
@@ -84,13 +84,6 @@ impl Shared {
 }
 
 impl Question {
-    /// Returns it as a link, without the link's [beginning](LINK). The link has the system, the circumstances, the parsed values of the
-    /// known settings, and the names of other facts that the answer depends on. It has no text of the configuration.
-    #[must_use]
-    pub fn link(&self) -> String {
-        self.link_within(None)
-    }
-
     /// Returns the [link](Self::link) to it, with the time within which a crash has to be noticed.
     pub(crate) fn link_within(&self, detect_within: Option<Span>) -> String {
         let config = self.read().ok();
@@ -106,16 +99,6 @@ impl Question {
         };
         let json = serde_json::to_string(&shared);
         sealed(&json.expect("BUG: a question is numbers and texts"))
-    }
-
-    /// Returns the question in a link, without the link's [beginning](LINK). Its text has a line for each setting in the link.
-    ///
-    /// # Errors
-    /// One sentence if the link is damaged, or comes from a newer version.
-    pub fn of_link(link: &str) -> Result<Self, String> {
-        let (question, _) = Self::of_link_within(link)?;
-        let given = question.given.sized();
-        Ok(Self { given, ..question })
     }
 
     /// Returns the [question in a link](Self::of_link), and the time within which a crash has to be noticed.
@@ -163,17 +146,6 @@ impl Question {
             Err(_) if question.system.is_none() => Ok((question, shared.detect_within)),
             _ => Err(NEWER.to_owned()),
         }
-    }
-
-    /// Reads the configuration and prepares the runs. A configuration can be readable although it cannot be simulated.
-    ///
-    /// # Errors
-    /// One sentence for each that fails.
-    pub fn check(&self) -> (Result<Configuration, String>, Result<SafetyCheck, String>) {
-        let config = self.read();
-        let safety = config.as_ref().map_err(String::clone);
-        let safety = safety.and_then(|config| SafetyCheck::new(config, self.given));
-        (config, safety)
     }
 
     /// Takes a new text. The rejoin was stated for the old program, so it stays only if a single line without a `Join` has been

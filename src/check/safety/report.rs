@@ -1,11 +1,10 @@
 //! The answer in words, from the runs that are done.
 
-use super::estimates::{Failing, Figures};
+use super::estimates::Failing;
 use super::plan::PoolPlan;
 use super::verdict::Judgement;
 use super::{SafetyCheck, Tried};
 use crate::base::english::{capital, grouped};
-use crate::base::stats::Interval;
 use crate::base::text::joined;
 use crate::check::answer::{Advice, Answer, Headline, Pool, Verdict};
 use crate::check::configuration::Warning;
@@ -558,84 +557,6 @@ impl SafetyCheck {
             }
         }
         all
-    }
-
-    /// Returns the answer for the configuration, a sentence each: the verdict first. It is empty until there is a verdict.
-    #[must_use]
-    pub fn answer(&self) -> Vec<String> {
-        let answer = self.report();
-        if answer.verdict == Verdict::Running {
-            return Vec::new();
-        }
-        let mut said = vec![answer.conclusion()];
-        for pool in answer.pools {
-            for figure in &pool.figures {
-                let name = &pool.name;
-                let label = figure.label;
-                let detail = &figure.detail;
-                let value = figure.value.as_deref().unwrap_or_default();
-                let words = format!("{name} {label} {value} {detail}");
-                said.push(match figure.basis {
-                    Basis::Borrowed(..) => format!("{} ({}).", words.trim(), figure.basis.label()),
-                    Basis::Measured(_) | Basis::Modelled => format!("{}.", words.trim()),
-                });
-            }
-            said.extend(
-                pool.notes
-                    .into_iter()
-                    .chain(pool.method)
-                    .chain(pool.extrapolated),
-            );
-        }
-        said.push(format!("Tried: {}", answer.tried));
-        for advice in &answer.advice {
-            let pastes = advice.pastes();
-            let settings = pastes.map(|it| format!("{} to {}", it.name, it.value));
-            let settings = settings.collect::<Vec<_>>().join(" and ");
-            said.push(format!("Set {settings}. {}", advice.reason));
-        }
-        said
-    }
-
-    /// Returns the headings of the table of values.
-    #[must_use]
-    pub fn columns(&self) -> [&'static str; 3] {
-        if self.is_about_news {
-            ["Heard by all after", "Repeats", "Missed messages"]
-        } else {
-            ["Crash noticed after", "By all after", "False alarms"]
-        }
-    }
-
-    /// Returns the name of the figure in the first column.
-    pub(crate) fn time_figure(&self) -> Figure {
-        if self.is_about_news {
-            Figure::HeardByAll
-        } else {
-            Figure::FirstDetection
-        }
-    }
-
-    /// Returns the cells of a value under these headings.
-    #[must_use]
-    pub fn cells(&self, point: usize) -> [String; 3] {
-        let figures = self.figures(point);
-        let cell =
-            |figure, write: fn(f64) -> String| figures.middle(figure).map_or("-".into(), write);
-        let first = cell(self.time_figure(), time);
-        let (harmed, all) = figures.harmed;
-        let share = format!("{harmed} of {all}");
-        if self.is_about_news {
-            return [first, cell(Figure::RepeatsPerNews, number), share];
-        }
-        [first, cell(Figure::AllDetected, time), share + " pauses"]
-    }
-
-    /// Returns the bytes that a node sends in a second: for news those of the simulation, otherwise those of the real system, or `None`
-    /// if they are not known.
-    #[must_use]
-    pub fn bytes(&self, figures: &Figures) -> Option<Interval> {
-        figures.estimate(Figure::ByteRate)
     }
 
     /// Returns a word for what follows a split with the values of a point, as `--json` has it.

@@ -1,6 +1,9 @@
 use super::*;
+use crate::base::stats::Interval;
+use crate::check::amount::Amount;
 use crate::check::answer::Verdict::{self, Running, Safe, Unsafe};
 use crate::check::answer::chance;
+use crate::check::configuration::Configuration;
 use crate::check::configuration::keys::Role;
 use crate::check::configuration::setup::Values;
 use crate::check::systems::SYSTEMS;
@@ -14,6 +17,70 @@ mod figures;
 mod joins;
 mod places;
 mod timers;
+
+impl Figures {
+    /// Returns an estimate by its name in `--json`; zero if there is none.
+    pub(crate) fn get(&self, name: &str) -> Interval {
+        let found = self.estimates.iter().find(|(it, _)| *it == name);
+        found.expect(name).1
+    }
+
+    /// Returns whether the longest pause is survived, crashes are noticed and splits are resolved, or every message reached everyone.
+    pub(crate) fn is_safe(&self) -> bool {
+        let has_failed = self.failing.is_some() || self.split_stays || self.has_flaw;
+        self.runs > 0 && !has_failed && !self.is_inconclusive
+    }
+}
+
+impl SafetyCheck {
+    /// Returns the answer for the configuration, a sentence each: the verdict first. It is empty until there is a verdict.
+    pub(crate) fn answer(&self) -> Vec<String> {
+        let answer = self.report();
+        if answer.verdict == Verdict::Running {
+            return Vec::new();
+        }
+        let mut said = vec![answer.conclusion()];
+        for pool in answer.pools {
+            for figure in &pool.figures {
+                let name = &pool.name;
+                let label = figure.label;
+                let detail = &figure.detail;
+                let value = figure.value.as_deref().unwrap_or_default();
+                let words = format!("{name} {label} {value} {detail}");
+                said.push(match figure.basis {
+                    Basis::Borrowed(..) => format!("{} ({}).", words.trim(), figure.basis.label()),
+                    Basis::Measured(_) | Basis::Modelled => format!("{}.", words.trim()),
+                });
+            }
+            said.extend(
+                pool.notes
+                    .into_iter()
+                    .chain(pool.method)
+                    .chain(pool.extrapolated),
+            );
+        }
+        said.push(format!("Tried: {}", answer.tried));
+        for advice in &answer.advice {
+            let pastes = advice.pastes();
+            let settings = pastes.map(|it| format!("{} to {}", it.name, it.value));
+            let settings = settings.collect::<Vec<_>>().join(" and ");
+            said.push(format!("Set {settings}. {}", advice.reason));
+        }
+        said
+    }
+}
+
+impl SafetyCheck {
+    /// Returns the check of a configuration.
+    pub(crate) fn new(configuration: &Configuration, given: Conditions) -> Result<Self, String> {
+        given.check()?;
+        let check = Self::plan(configuration, given, None)?;
+        match check.pools.iter().find_map(|pool| pool.refusal.clone()) {
+            Some(why) if check.points.is_empty() => Err(why),
+            _ => Ok(check),
+        }
+    }
+}
 
 const RESOLVER: &str =
     "akka.cluster.downing-provider-class = \"akka.cluster.sbr.SplitBrainResolverProvider\"\n";
@@ -130,7 +197,7 @@ fn figures_follow_from_the_rules_of_each_system() {
 fn no_system_is_safe_if_nearly_all_messages_are_lost() {
     for system in SYSTEMS.iter() {
         let safety = begun(asked("", system.name, lossy(3, 990_000)));
-        assert!(safety.runs_before(1) <= RUNS, "{}", system.name);
+        assert!(safety.runs_before(1) <= 100, "{}", system.name);
         assert_ne!(safety.report().verdict, Safe, "{}", system.name);
     }
 }

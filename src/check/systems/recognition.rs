@@ -23,7 +23,7 @@ impl Configuration {
     ///
     /// # Errors
     /// One sentence if it is too large, or if nothing in it tells what it configures.
-    pub fn read(text: &str, system: Option<&str>) -> Result<Self, String> {
+    pub(crate) fn read(text: &str, system: Option<&str>) -> Result<Self, String> {
         let too_large =
             |most| format!("a configuration has at most {most}; paste only the part about gossip");
         if text.len() > BYTES_MAX {

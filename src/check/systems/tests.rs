@@ -2,7 +2,9 @@ use std::path::PathBuf;
 
 use super::prelude::*;
 use super::*;
+use crate::check::configuration::Found;
 use crate::check::configuration::keys::accepted;
+use crate::check::configuration::keys::{CONCEPTS, Concept};
 
 mod hostile;
 mod pasting;

@@ -13,7 +13,7 @@ use crate::topology::Topology;
 
 /// One command of the language.
 #[derive(Clone, Copy, Debug)]
-pub struct CommandForm {
+pub(crate) struct CommandForm {
     /// The word it begins with.
     pub verb: &'static str,
     /// The usage: capitals are placeholders, brackets mark optional parts, a bar separates alternatives.
@@ -54,7 +54,7 @@ fn done(command: Command) -> Read<Statement> {
 
 /// All commands, the most common ones first.
 #[rustfmt::skip]
-pub const GRAMMAR: &[CommandForm] = &[
+pub(crate) const GRAMMAR: &[CommandForm] = &[
     form("new", |r| done(r.new_node()?), "new NAME[:PORT] [book \"TITLE\"] [join NODE]", "creates a node, which can join the room through another one", "new jimmy:81 book \"gatsby\" join 8001"),
     more("new", "new COUNT [join NODE]", "creates several nodes, linked by the topology, or each joining through one node", "new 12"),
     form("kill", |r| done(Command::Kill(r.target("kill")?)), "kill WHOM", "crashes a node; messages to it are lost", "kill grace"),
@@ -172,7 +172,7 @@ pub(super) const MESSAGE_ACTIONS: [&str; 10] = [
 pub(in crate::command) const TOPOLOGY: &str = "topology";
 
 /// Returns the settings of the whole room: name, values, meaning.
-pub fn settings() -> impl Iterator<Item = (&'static str, String, String)> {
+pub(crate) fn settings() -> impl Iterator<Item = (&'static str, String, String)> {
     let settings = SETTINGS.iter().map(|setting| {
         let usual = setting.write(setting.usual);
         let mut meaning = format!("{}; default: {usual}", setting.what);
@@ -225,7 +225,7 @@ const fn append((mut text, written): ([u8; 500], usize), more: &str) -> ([u8; 50
 
 /// The settings of links: the verb, and its default, bounds and effect.
 #[rustfmt::skip]
-pub const LINK_SETTINGS: &[(&str, &str)] = &[
+pub(crate) const LINK_SETTINGS: &[(&str, &str)] = &[
     ("loss", "The share of messages that are lost at random: 0% to 100%, in bursts of 2 to 1000 messages; default: 0%. \
         Flooding hardly notices a small loss, because most news arrives on several paths."),
     ("duplicate", "The share of messages that are duplicated: 0% to 100%; default: 0%. Duplicates only cost traffic, \
@@ -240,8 +240,8 @@ pub const LINK_SETTINGS: &[(&str, &str)] = &[
 ];
 
 /// Explains the whole language, or one command of it; `None` if there is no such command.
-#[must_use]
-pub fn help(verb: Option<&str>) -> Option<String> {
+#[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
+pub(crate) fn help(verb: Option<&str>) -> Option<String> {
     let mut text = String::new();
     let forms = GRAMMAR
         .iter()

@@ -39,7 +39,8 @@ fn named(word: &str) -> Option<&'static str> {
 ///
 /// # Errors
 /// Returns one sentence if there is no such name or value.
-pub fn variation(name: &str, value: &str) -> Result<Variation, String> {
+#[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
+pub(crate) fn variation(name: &str, value: &str) -> Result<Variation, String> {
     match named(&name.to_lowercase()) {
         Some(name) => change(name, value),
         None => Err(match nearest(name, names()) {

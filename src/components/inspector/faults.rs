@@ -5,7 +5,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::links::LinksPanel;
-use super::panel::InspectorProps;
 use super::scheduled_faults::ScheduledFaultsPanel;
 use crate::command::{Command, Statement, parse};
 use crate::components::widgets::controls::{folded_section, paragraph, send_on_click};
@@ -17,19 +16,6 @@ use crate::page::action::Action;
 
 /// The most nodes that get a button in the form. All others are on the second side.
 const PARTITION_CHIPS_MAX: usize = 300;
-
-/// The faults as a panel of the inspector.
-pub fn faults_panel(props: &InspectorProps) -> Html {
-    let InspectorProps {
-        dispatch, snapshot, ..
-    } = props;
-    html! {
-        <>
-            { folded_section("Partition", html! { <PartitionForm {dispatch} nodes={snapshot.nodes.clone()} /> }) }
-            { fault_forms(dispatch, snapshot) }
-        </>
-    }
-}
 
 /// The forms for new faults, folded, and below them the current faults, so that the forms do not move.
 pub(crate) fn fault_forms(dispatch: &Callback<Action>, snapshot: &Rc<Snapshot>) -> Html {

@@ -2,7 +2,6 @@
 
 use yew::prelude::*;
 
-use super::panel::InspectorProps;
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, clock_label};
 use crate::components::widgets::controls::{button, paragraph, send_on_click};
@@ -35,11 +34,6 @@ pub(crate) fn runs_menu(dispatch: &Callback<Action>, runs: &PanelData) -> Html {
             { run_list(dispatch, runs) }
         </Popover>
     }
-}
-
-/// The runs as a panel of the inspector, with buttons that begin again with another setting.
-pub fn history_panel(props: &InspectorProps) -> Html {
-    html! { <>{ run_list(&props.dispatch, &props.panel) }{ variation_buttons(&props.dispatch, Side::Current) }</> }
 }
 
 /// A button for each of the [`VARIATIONS`]. The new run goes on the given `side` of the comparison.

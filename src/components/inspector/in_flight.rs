@@ -35,7 +35,7 @@ pub(super) fn in_flight_toggle(dispatch: &Callback<Action>, current_tab: Tab) ->
 }
 
 /// The messages in flight.
-pub fn in_flight_panel(props: &InspectorProps) -> Html {
+pub(crate) fn in_flight_panel(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
     let rows = &props.panel.flights;
     let total = props.panel.flights_total;

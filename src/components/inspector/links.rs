@@ -5,7 +5,8 @@ use std::rc::Rc;
 use web_sys::SubmitEvent;
 use yew::prelude::*;
 
-use crate::command::{CITIES_SOURCE, LINK_SETTINGS};
+use crate::command::CITIES_SOURCE;
+use crate::command::parse::grammar::LINK_SETTINGS;
 use crate::components::widgets::controls::{paragraph, send_on_click};
 use crate::components::widgets::handlers::{
     field_value, send_if_some, state_setter, target_selected_index, target_value,
@@ -115,7 +116,7 @@ const SCOPES: [(LinkScope, &str); 5] = [
 
 /// Properties of [`LinksPanel`].
 #[derive(PartialEq, Properties)]
-pub struct LinksPanelProps {
+pub(crate) struct LinksPanelProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// The nodes.
@@ -126,7 +127,7 @@ pub struct LinksPanelProps {
 
 /// The choice of links, and their settings.
 #[component]
-pub fn LinksPanel(props: &LinksPanelProps) -> Html {
+pub(crate) fn LinksPanel(props: &LinksPanelProps) -> Html {
     let chosen_scope = use_state_eq(|| LinkScope::Everywhere);
     let chosen_sender = use_state_eq(|| None);
     let chosen_recipient = use_state_eq(|| None);

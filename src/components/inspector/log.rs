@@ -25,7 +25,7 @@ const COLUMNS: [(&str, &str); 5] = [
 ];
 
 /// The log. Above it stand the answer to "Why?", and the facts about the selected node if the log is limited to that.
-pub fn log_panel(props: &InspectorProps) -> Html {
+pub(crate) fn log_panel(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
     let panel = &props.panel;
     let is_paused = props.is_held;
@@ -87,7 +87,7 @@ pub fn log_panel(props: &InspectorProps) -> Html {
 }
 
 /// A chip with the selected range of the run; a click removes the limit.
-pub fn range_chip(dispatch: &Callback<Action>, (from, until): (SimTime, SimTime)) -> Html {
+pub(crate) fn range_chip(dispatch: &Callback<Action>, (from, until): (SimTime, SimTime)) -> Html {
     // Tenths would not tell the ends of a short range apart.
     let format_time = if tenths(from) == tenths(until) {
         seconds

@@ -13,7 +13,7 @@ use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::Action;
 
 /// The answer to "Why?", if that was asked, and the facts about a node, if one is given. `_nodes` is unused, but part of the public API.
-pub fn node_panel(
+pub(crate) fn node_panel(
     dispatch: &Callback<Action>,
     node: Option<&NodeView>,
     _nodes: &[Rc<NodeView>],
@@ -78,7 +78,7 @@ fn warnings(node: &NodeView) -> Vec<String> {
 }
 
 /// The variables of a node whose protocol is a script.
-pub fn variables_table(node: &NodeView) -> Html {
+pub(crate) fn variables_table(node: &NodeView) -> Html {
     if node.variables.is_empty() {
         return Html::default();
     }

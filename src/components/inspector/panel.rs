@@ -15,7 +15,7 @@ use crate::page::panels::PanelData;
 
 /// A handwritten message in the Send tab, and what it would do.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct MessageDraft {
+pub(crate) struct MessageDraft {
     /// Its text.
     pub text: AttrValue,
     /// The node in the room that is its origin.
@@ -43,7 +43,7 @@ impl From<&HandwrittenMessage> for MessageDraft {
 
 /// Properties of the inspector and its panels.
 #[derive(PartialEq, Properties)]
-pub struct InspectorProps {
+pub(crate) struct InspectorProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// The open tab.
@@ -80,8 +80,7 @@ pub struct InspectorProps {
 
 impl InspectorProps {
     /// Returns the selected node.
-    #[must_use]
-    pub fn selected_node(&self) -> Option<&Rc<NodeView>> {
+    pub(crate) fn selected_node(&self) -> Option<&Rc<NodeView>> {
         self.snapshot.node(self.selected?)
     }
 }

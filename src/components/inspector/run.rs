@@ -10,11 +10,11 @@ use crate::base::english::percent;
 use crate::base::time::SimTime;
 use crate::components::question::use_question;
 use crate::components::widgets::controls::{button, paragraph, table_row};
+use crate::display::notices::state_with_question;
 use crate::display::snapshot::{Snapshot, Summary, TrafficView, bytes, seconds};
 use crate::history::runs::CheckpointUsage;
 use crate::history::timeline::Strip;
 use crate::page::action::{Action, View};
-use crate::page::notices::state_with_question;
 
 #[derive(PartialEq, Properties)]
 struct RoomStateProps {
@@ -34,7 +34,7 @@ fn RoomState(props: &RoomStateProps) -> Html {
 
 /// The Run tab. `switch_sentences` has a sentence for each change of protocol. `memory_usage` is that of the snapshots
 /// for going back, and the bytes of the whole page.
-pub fn run_panel(
+pub(crate) fn run_panel(
     dispatch: &Callback<Action>,
     snapshot: &Snapshot,
     (title, story, switch_sentences): (&str, &[String], &[String]),

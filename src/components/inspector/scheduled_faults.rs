@@ -59,7 +59,7 @@ const REPEATABLE_FAULTS: [(&str, &str, FaultTarget); 8] = [
 
 /// Properties of [`ScheduledFaultsPanel`].
 #[derive(PartialEq, Properties)]
-pub struct ScheduledFaultsPanelProps {
+pub(crate) struct ScheduledFaultsPanelProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// The run.
@@ -68,7 +68,7 @@ pub struct ScheduledFaultsPanelProps {
 
 /// The folded forms for scheduled faults and for the faults of one node, and the running schedules.
 #[component]
-pub fn ScheduledFaultsPanel(props: &ScheduledFaultsPanelProps) -> Html {
+pub(crate) fn ScheduledFaultsPanel(props: &ScheduledFaultsPanelProps) -> Html {
     let ScheduledFaultsPanelProps { dispatch, snapshot } = props;
     let schedules = snapshot.schedules.iter();
     let schedules = schedules.map(

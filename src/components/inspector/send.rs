@@ -20,7 +20,7 @@ use crate::page::action::{Action, DraftAction};
 const UNCHANGED_ROWS_MAX: usize = 5;
 
 /// The Send tab.
-pub fn send_panel(props: &InspectorProps) -> Html {
+pub(crate) fn send_panel(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
     let nodes = &props.snapshot.nodes;
     let draft = &props.draft;

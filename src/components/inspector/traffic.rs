@@ -9,9 +9,10 @@ use crate::components::widgets::controls::{
     BAR_LEVEL_MAX, paragraph, send_on_click, table_cell, table_head, table_row,
 };
 use crate::components::widgets::keys::key_of;
-use crate::display::snapshot::{
-    ACCOUNTS_MAX, Amount, LinkTraffic, NodeTraffic, TrafficView, bytes, seconds,
-};
+use crate::display::snapshot::traffic::ACCOUNTS_MAX;
+use crate::display::snapshot::traffic::LinkTraffic;
+use crate::display::snapshot::traffic::NodeTraffic;
+use crate::display::snapshot::{Amount, TrafficView, bytes, seconds};
 use crate::page::action::Action;
 
 /// The sort orders of the table of nodes.
@@ -41,7 +42,7 @@ const COLUMNS: [(SortOrder, &str, &str); 4] = [
 
 /// Properties of [`TrafficTables`].
 #[derive(PartialEq, Properties)]
-pub struct TrafficTablesProps {
+pub(crate) struct TrafficTablesProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// The traffic.
@@ -50,7 +51,7 @@ pub struct TrafficTablesProps {
 
 /// The traffic of a run.
 #[component]
-pub fn TrafficTables(props: &TrafficTablesProps) -> Html {
+pub(crate) fn TrafficTables(props: &TrafficTablesProps) -> Html {
     let sort_order = use_state_eq(|| SortOrder::Sent);
     let traffic = &*props.budget;
     let outcome_rows = traffic.ends().into_iter().map(|(name, amount)| {

@@ -9,7 +9,7 @@ use crate::display::snapshot::seconds;
 use crate::page::action::{Action, TimeAction};
 
 /// The answer, with a button to each instant it mentions.
-pub fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Html {
+pub(crate) fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Html {
     let seek_button = |label: String, time| {
         button(
             dispatch,

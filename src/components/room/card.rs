@@ -251,7 +251,7 @@ fn accessible_name(node: &NodeView, side: Option<u32>, shade: Shade) -> String {
 }
 
 /// Returns the CSS class for a side of a partition.
-pub fn side_class(side: u32) -> String {
+pub(crate) fn side_class(side: u32) -> String {
     /// The number of sides with a colour of their own.
     const SIDE_COLOUR_COUNT: u32 = 8;
     format!("side-{}", side % SIDE_COLOUR_COUNT)
@@ -427,14 +427,13 @@ fn compact_facts(node: &NodeView) -> Vec<String> {
 }
 
 /// Returns a node's name, marked if it has left.
-pub fn name_with_left_mark(name: &str, has_left: bool) -> String {
+pub(crate) fn name_with_left_mark(name: &str, has_left: bool) -> String {
     let left_suffix = if has_left { " (left)" } else { "" };
     format!("{name}{left_suffix}")
 }
 
 /// Returns the action that opens the node's menu below the clicked button.
-#[must_use]
-pub fn open_menu_below(event: &MouseEvent, node: NodeId) -> Action {
+pub(crate) fn open_menu_below(event: &MouseEvent, node: NodeId) -> Action {
     let button: web_sys::Element = event.target_unchecked_into();
     let bounds = button.get_bounding_client_rect();
     Action::Menu(Some(MenuAt {

@@ -14,7 +14,7 @@ use crate::page::model::echo;
 
 /// The feedback above the input line: a preview, an error or a result. Its names are public API.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub enum Echo {
+pub(crate) enum Echo {
     /// Nothing.
     #[default]
     Idle,
@@ -37,8 +37,7 @@ pub enum Echo {
 
 impl Echo {
     /// Returns its text.
-    #[must_use]
-    pub fn text(&self) -> AttrValue {
+    pub(crate) fn text(&self) -> AttrValue {
         match self {
             Self::Idle => AttrValue::default(),
             Self::Meaning(text)
@@ -50,8 +49,7 @@ impl Echo {
     }
 
     /// Returns the reason of a refusal.
-    #[must_use]
-    pub fn refused(&self) -> Option<&str> {
+    pub(crate) fn refused(&self) -> Option<&str> {
         match self {
             Self::Refused(reason) => Some(reason),
             _ => None,
@@ -78,7 +76,7 @@ impl From<&echo::Echo> for Echo {
 
 /// Properties of [`CommandBar`].
 #[derive(PartialEq, Properties)]
-pub struct CommandBarProps {
+pub(crate) struct CommandBarProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// The input line.
@@ -102,7 +100,7 @@ pub struct CommandBarProps {
 
 /// The command bar.
 #[component]
-pub fn CommandBar(props: &CommandBarProps) -> Html {
+pub(crate) fn CommandBar(props: &CommandBarProps) -> Html {
     let dispatch = &props.dispatch;
     let offered_line = props.offered_line.clone();
     let onsubmit = send_on_submit(dispatch, || Action::Bar(BarAction::Submit));

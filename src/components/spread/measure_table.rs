@@ -6,7 +6,7 @@ use crate::analysis::measures::{Values, rows};
 use crate::components::widgets::controls::number_row;
 
 /// The measures that at least one run has, with a column for each run.
-pub fn measure_table(run_names: &[String], measures_per_run: &[Values]) -> Html {
+pub(crate) fn measure_table(run_names: &[String], measures_per_run: &[Values]) -> Html {
     let column_headers = run_names.iter().map(|name| {
         html! { <th scope="col">{ name }</th> }
     });

@@ -25,7 +25,7 @@ pub(super) fn chart_table(curves: &Curves, chart: Chart) -> Html {
         Chart::Alarms => plain_table(alarms_table(curves)),
         Chart::Costs => plain_table(costs_table(curves)),
         Chart::Aftermath => plain_table(aftermath_table(curves)),
-        Chart::Load | Chart::Accusers | Chart::InDegree => chart::counted(curves, chart)
+        Chart::Load | Chart::Accusers | Chart::InDegree => chart::kinds::counted(curves, chart)
             .map_or_else(Html::default, |(ranking, labels)| {
                 node_table(ranking, labels.parts)
             }),

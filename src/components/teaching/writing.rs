@@ -66,18 +66,6 @@ pub(crate) struct EditorState {
 }
 
 impl EditorState {
-    /// Returns as much of it as the released view has.
-    pub(crate) fn from_view(view: &WritingView) -> Self {
-        Self {
-            report: task::report_from_view(view),
-            drafts: DraftsView {
-                code: view.loaded.clone(),
-                ..DraftsView::default()
-            },
-            ..Self::default()
-        }
-    }
-
     /// Returns whether the room runs a script that is not the code in the editor.
     fn is_room_outdated(&self) -> bool {
         self.room_runs_editor_code == Some(false)

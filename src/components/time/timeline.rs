@@ -24,7 +24,7 @@ const MARKER_WIDTH_MAX_PX: f64 = 64.0;
 
 /// Properties of [`Timeline`].
 #[derive(PartialEq, Properties)]
-pub struct TimelineProps {
+pub(crate) struct TimelineProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// The strip's data.
@@ -37,7 +37,7 @@ pub struct TimelineProps {
 
 /// The strip and the scrubber.
 #[component]
-pub fn Timeline(props: &TimelineProps) -> Html {
+pub(crate) fn Timeline(props: &TimelineProps) -> Html {
     let dispatch = &props.dispatch;
     let strip = &props.strip;
     let now = props.now;

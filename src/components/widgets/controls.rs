@@ -16,8 +16,7 @@ pub(crate) fn tab_index(is_tab_stop: bool) -> &'static str {
 }
 
 /// Returns a click handler that sends `action`.
-#[must_use]
-pub fn send_on_click(dispatch: &Callback<Action>, action: Action) -> Callback<MouseEvent> {
+pub(crate) fn send_on_click(dispatch: &Callback<Action>, action: Action) -> Callback<MouseEvent> {
     dispatch.reform(move |_: MouseEvent| action.clone())
 }
 
@@ -36,7 +35,7 @@ pub(crate) fn send_all_on_click(
 }
 
 /// A button with a text label. With another label it is another element: it never changes its meaning under the focus.
-pub fn button(
+pub(crate) fn button(
     dispatch: &Callback<Action>,
     class: &'static str,
     label: impl Into<AttrValue>,
@@ -55,7 +54,7 @@ pub(crate) fn folded_section(title: &'static str, content: Html) -> Html {
 }
 
 /// The buttons that save a picture as a file.
-pub fn save_picture_buttons(dispatch: &Callback<Action>, figure: Figure) -> Html {
+pub(crate) fn save_picture_buttons(dispatch: &Callback<Action>, figure: Figure) -> Html {
     let save_button = |label, format| {
         let kind = FileKind::Picture(figure, format);
         button(dispatch, "small", label, Action::Download(kind))
@@ -69,7 +68,7 @@ pub fn save_picture_buttons(dispatch: &Callback<Action>, figure: Figure) -> Html
 }
 
 /// A button that is on or off; without an action it is disabled. It is renewed like a [`button`].
-pub fn toggle_button(
+pub(crate) fn toggle_button(
     dispatch: &Callback<Action>,
     class: &'static str,
     label: impl Into<AttrValue>,
@@ -86,7 +85,7 @@ pub fn toggle_button(
 }
 
 /// A select with a label. `selected_index` is the index of the selected option, and `on_choice` gets that of a new one.
-pub fn labelled_select(
+pub(crate) fn labelled_select(
     id: &'static str,
     class: &'static str,
     label: &'static str,
@@ -152,7 +151,7 @@ fn Select(props: &SelectProps) -> Html {
 }
 
 /// A checkbox with a label.
-pub fn checkbox(
+pub(crate) fn checkbox(
     id: &'static str,
     label: &'static str,
     is_checked: bool,
@@ -168,7 +167,7 @@ pub fn checkbox(
 }
 
 /// The search field that filters the log and the messages in flight.
-pub fn log_filter_field(
+pub(crate) fn log_filter_field(
     dispatch: &Callback<Action>,
     id: &'static str,
     label: &'static str,
@@ -190,7 +189,7 @@ pub fn log_filter_field(
 }
 
 /// The column headers of a table.
-pub fn table_head(class: &'static str, labels: &[&'static str]) -> Html {
+pub(crate) fn table_head(class: &'static str, labels: &[&'static str]) -> Html {
     let labels = labels.iter().map(|label| {
         html! { <th scope="col">{ *label }</th> }
     });
@@ -206,7 +205,7 @@ pub(crate) fn named_table_head(columns: &[(&'static str, &'static str)]) -> Html
 }
 
 /// A table row: its header, then its cells, each with its CSS class. It has no key, because headers may repeat.
-pub fn table_row(
+pub(crate) fn table_row(
     class: &'static str,
     header: impl Into<AttrValue>,
     cells: impl IntoIterator<Item = (&'static str, AttrValue)>,
@@ -227,7 +226,7 @@ pub(crate) fn number_row(
 }
 
 /// A table row as in [`table_row`], with further cells at its end.
-pub fn table_row_with_last_cells(
+pub(crate) fn table_row_with_last_cells(
     class: &'static str,
     header: impl Into<AttrValue>,
     cells: impl IntoIterator<Item = (&'static str, AttrValue)>,
@@ -238,11 +237,11 @@ pub fn table_row_with_last_cells(
 }
 
 /// A table cell, given as CSS class and text. Its tooltip repeats the text, which may be cut off.
-pub fn table_cell((class, text): (&'static str, AttrValue)) -> Html {
+pub(crate) fn table_cell((class, text): (&'static str, AttrValue)) -> Html {
     html! { <td {class} title={text.clone()}>{ text }</td> }
 }
 
 /// A paragraph with a CSS class.
-pub fn paragraph(class: &'static str, text: impl Into<AttrValue>) -> Html {
+pub(crate) fn paragraph(class: &'static str, text: impl Into<AttrValue>) -> Html {
     html! { <p {class}>{ text.into() }</p> }
 }

@@ -13,7 +13,7 @@ const DEFAULT_TEXT_PERCENT: u32 = 100;
 
 /// Properties of [`ModalDialog`].
 #[derive(PartialEq, Properties)]
-pub struct ModalDialogProps {
+pub(crate) struct ModalDialogProps {
     /// The action callback.
     pub dispatch: Callback<Action>,
     /// Its CSS classes.
@@ -27,7 +27,7 @@ pub struct ModalDialogProps {
 
 /// A modal dialog: it takes the focus, keeps it and gives it back; Escape closes it.
 #[component]
-pub fn ModalDialog(props: &ModalDialogProps) -> Html {
+pub(crate) fn ModalDialog(props: &ModalDialogProps) -> Html {
     let dialog = use_node_ref();
     {
         let dialog = dialog.clone();

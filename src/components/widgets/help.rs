@@ -33,7 +33,7 @@ pub(crate) fn help_rows(dispatch: &Callback<Action>) -> Html {
 }
 
 /// The keys, or the help for one command.
-pub fn help_dialog(dispatch: &Callback<Action>, command_name: Option<&'static str>) -> Html {
+pub(crate) fn help_dialog(dispatch: &Callback<Action>, command_name: Option<&'static str>) -> Html {
     if command_name.is_some() {
         return commands_dialog(dispatch, command_name);
     }

@@ -5,8 +5,7 @@ use yew::prelude::*;
 use crate::display::snapshot::Status;
 
 /// Returns the word for a status. It is also a CSS class.
-#[must_use]
-pub fn status_word(status: Status) -> &'static str {
+pub(crate) fn status_word(status: Status) -> &'static str {
     match status {
         Status::Up => "up",
         Status::Frozen => "frozen",
@@ -15,7 +14,7 @@ pub fn status_word(status: Status) -> &'static str {
 }
 
 /// A node's status as a shape with a colour: a disc, two bars, a cross. Screen readers skip it, so callers have to give them the word.
-pub fn status_icon(status: Status) -> Html {
+pub(crate) fn status_icon(status: Status) -> Html {
     let shape = match status {
         Status::Up => html! { <circle cx="8" cy="8" r="5.5" /> },
         Status::Frozen => html! { <path d="M3 2.5h3.6v11H3zM9.4 2.5H13v11H9.4z" /> },
@@ -31,7 +30,7 @@ pub fn status_icon(status: Status) -> Html {
 }
 
 /// The logo: a drop.
-pub fn logo() -> Html {
+pub(crate) fn logo() -> Html {
     html! {
         <svg class="logo" viewBox="0 0 24 24" aria-hidden="true" focusable="false">
             <path d="M12 22a7 7 0 0 0 7-7c0-2-1-3.9-3-5.5s-3.5-4-4-6.5c-.5 2.5-2 4.9-4 6.5S5 13 5 15a7 7 0 0 0 7 7" />

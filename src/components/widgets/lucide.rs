@@ -10,12 +10,9 @@ pub(crate) const BOOK: &str =
     "M4 19.5v-15A2.5 2.5 0 0 1 6.5 2H19a1 1 0 0 1 1 1v18a1 1 0 0 1-1 1H6.5a1 1 0 0 1 0-5H20";
 pub(crate) const BOOKMARK: &str = "M17 3a2 2 0 0 1 2 2v15a1 1 0 0 1-1.496.868l-4.512-2.578a2 2 0 0 0-1.984 0l-4.512 \
     2.578A1 1 0 0 1 5 20V5a2 2 0 0 1 2-2z";
-pub(crate) const BOOKMARK_X: &str = "m14.5 7.5-5 5M17 3a2 2 0 0 1 2 2v15a1 1 0 0 1-1.496.868l-4.512-2.578a2 2 0 0 \
-    0-1.984 0l-4.512 2.578A1 1 0 0 1 5 20V5a2 2 0 0 1 2-2zM0 0m9.5 7.5 5 5";
 pub(crate) const CHECK: &str = "M20 6 9 17l-5-5";
 pub(crate) const CHEVRON_LEFT: &str = "m15 18-6-6 6-6";
 pub(crate) const CHEVRON_RIGHT: &str = "m9 18 6-6-6-6";
-pub(crate) const CIRCLE: &str = "M2 12a10 10 0 1 0 20 0a10 10 0 1 0 -20 0";
 pub(crate) const CIRCLE_HELP: &str =
     "M2 12a10 10 0 1 0 20 0a10 10 0 1 0 -20 0M9 9.5a3 2.5 0 0 1 6 0c0 2-2 2-3 3.5M12 17h.01";
 pub(crate) const CLOCK: &str = "M2 12a10 10 0 1 0 20 0a10 10 0 1 0 -20 0M12 6v6l4 2";
@@ -62,9 +59,6 @@ pub(crate) const SCISSORS: &str = "M3 6a3 3 0 1 0 6 0a3 3 0 1 0 -6 0M8.12 8.12 1
     0a3 3 0 1 0 -6 0M14.8 14.8 20 20";
 pub(crate) const SHARE: &str = "M15 5a3 3 0 1 0 6 0a3 3 0 1 0 -6 0M3 12a3 3 0 1 0 6 0a3 3 0 1 0 -6 0M15 19a3 3 0 1 0 6 \
     0a3 3 0 1 0 -6 0M8.59 13.51L15.42 17.49M15.41 6.51L8.59 10.49";
-pub(crate) const SKIP_BACK: &str = "M17.971 4.285A2 2 0 0 1 21 6v12a2 2 0 0 1-3.029 1.715l-9.997-5.998a2 2 0 0 1-.003-3.432zM3 20V4";
-pub(crate) const SKIP_FORWARD: &str =
-    "M21 4v16M6.029 4.285A2 2 0 0 0 3 6v12a2 2 0 0 0 3.029 1.715l9.997-5.998a2 2 0 0 0 .003-3.432z";
 pub(crate) const SNOWFLAKE: &str = "m10 20-1.25-2.5L6 18M10 4 8.75 6.5 6 6M0 0m14 20 1.25-2.5L18 18M0 0m14 4 1.25 \
     2.5L18 6M0 0m17 21-3-6h-4M0 0m17 3-3 6 1.5 3M2 12h6.5L10 9M0 0m20 10-1.5 2 1.5 2M22 12h-6.5L14 15M0 0m4 10 1.5 2L4 \
     14M0 0m7 21 3-6-1.5-3M0 0m7 3 3 6h4";
@@ -79,6 +73,6 @@ pub(crate) const UNDO: &str =
 pub(crate) const X: &str = "M18 6 6 18M6 6l12 12";
 
 /// An icon. Its meaning is beside it, or in the name of its button.
-pub fn icon(path_data: &'static str) -> Html {
+pub(crate) fn icon(path_data: &'static str) -> Html {
     html! { <svg class="lucide" viewBox="0 0 24 24" aria-hidden="true" focusable="false"><path d={path_data} /></svg> }
 }

@@ -14,7 +14,7 @@ use super::handlers::consume_event;
 
 /// Properties of [`Popover`].
 #[derive(PartialEq, Properties)]
-pub struct PopoverProps {
+pub(crate) struct PopoverProps {
     /// Its CSS classes.
     #[prop_or_default]
     pub class: Classes,
@@ -31,7 +31,7 @@ pub struct PopoverProps {
 
 /// The button and its panel.
 #[component]
-pub fn Popover(props: &PopoverProps) -> Html {
+pub(crate) fn Popover(props: &PopoverProps) -> Html {
     let root = use_node_ref();
     let disclosure = use_disclosure(&root);
     let is_open = disclosure.is_open;

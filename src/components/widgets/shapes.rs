@@ -6,7 +6,7 @@ use crate::display::geometry::{Seating, Size, on_circle, px, segment};
 use crate::display::svg::Shape;
 
 /// The SVG elements of shapes, which are given from the back to the front.
-pub fn shape_elements(shapes: &[Shape]) -> Html {
+pub(crate) fn shape_elements(shapes: &[Shape]) -> Html {
     shapes.iter().map(shape_element).collect()
 }
 

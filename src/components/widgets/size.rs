@@ -9,7 +9,7 @@ use crate::display::geometry::Size;
 
 /// Returns the width and height of the element behind `element_ref`, in CSS pixels; zero until it is on the screen.
 #[hook]
-pub fn use_size(element_ref: &NodeRef) -> Size {
+pub(crate) fn use_size(element_ref: &NodeRef) -> Size {
     let size = use_state_eq(|| (0.0, 0.0));
     {
         let size = size.clone();

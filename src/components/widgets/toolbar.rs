@@ -11,7 +11,7 @@ use super::size::use_size;
 
 /// Properties of [`Toolbar`].
 #[derive(PartialEq, Properties)]
-pub struct ToolbarProps {
+pub(crate) struct ToolbarProps {
     /// Its CSS classes.
     #[prop_or_default]
     pub class: Classes,
@@ -23,7 +23,7 @@ pub struct ToolbarProps {
 
 /// The toolbar.
 #[component]
-pub fn Toolbar(props: &ToolbarProps) -> Html {
+pub(crate) fn Toolbar(props: &ToolbarProps) -> Html {
     let bar = use_node_ref();
     {
         let bar = bar.clone();

@@ -8,7 +8,6 @@ use crate::display::spread::Curves;
 use crate::display::svg::Shape;
 
 /// Returns the texts of the chart of detection times.
-#[must_use]
 pub(super) fn about_detection(curves: &Curves) -> Caption {
     let Some(detection) = &curves.detection else {
         return Caption::default();
@@ -38,7 +37,6 @@ pub(super) fn about_detection(curves: &Curves) -> Caption {
 }
 
 /// Returns the chart of detection times: the share of the observers that know, by the time since the failure.
-#[must_use]
 pub(super) fn detection(curves: &Curves, plot: &Plot) -> Vec<Shape> {
     let Some(detection) = &curves.detection else {
         return Vec::new();
@@ -64,7 +62,6 @@ pub(super) fn detection(curves: &Curves, plot: &Plot) -> Vec<Shape> {
 }
 
 /// Returns the texts of the chart of a suspicion level.
-#[must_use]
 pub(super) fn about_doubt(curves: &Curves) -> Caption {
     let Some(doubted) = &curves.doubt else {
         return Caption::default();
@@ -93,7 +90,6 @@ pub(super) fn about_doubt(curves: &Curves) -> Caption {
 }
 
 /// Returns the chart of a suspicion level, up to one and a half times the threshold.
-#[must_use]
 pub(super) fn doubt(curves: &Curves, plot: &Plot) -> Vec<Shape> {
     let Some(doubted) = &curves.doubt else {
         return Vec::new();
@@ -165,8 +161,7 @@ pub(super) fn alarms_csv(curves: &Curves) -> String {
 }
 
 /// Returns the data of the false alarms as a table.
-#[must_use]
-pub fn alarms_table(curves: &Curves) -> Table {
+pub(crate) fn alarms_table(curves: &Curves) -> Table {
     let bars = curves.alarms.iter().flat_map(|alarms| &alarms.bars);
     let rows = bars.map(|(from, _, [worst, others])| {
         vec![seconds(*from), worst.to_string(), others.to_string()]
@@ -175,11 +170,10 @@ pub fn alarms_table(curves: &Curves) -> Table {
 }
 
 /// A table: its column heads and its rows.
-pub type Table = (&'static [&'static str], Vec<Vec<String>>);
+pub(crate) type Table = (&'static [&'static str], Vec<Vec<String>>);
 
 /// Returns the detection times as a table: each failure, and the time until the observers suspected the node.
-#[must_use]
-pub fn detection_table(curves: &Curves) -> Table {
+pub(crate) fn detection_table(curves: &Curves) -> Table {
     let failures = curves.detection.iter().flat_map(|it| &it.failures);
     let rows = failures.map(|failure| {
         let doubted = failure.times(Stage::Doubted);
@@ -210,8 +204,7 @@ pub fn detection_table(curves: &Curves) -> Table {
 }
 
 /// Returns the times at which a suspicion level crossed its threshold, as a table.
-#[must_use]
-pub fn doubt_table(curves: &Curves) -> Table {
+pub(crate) fn doubt_table(curves: &Curves) -> Table {
     let crossed = curves.doubt.iter().flat_map(|doubted| {
         let passed = doubted.doubt.crossed.iter();
         let by = &doubted.by;

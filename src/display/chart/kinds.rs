@@ -7,7 +7,7 @@ use crate::display::svg::{Shape, Svg};
 
 /// A chart that can be saved as a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Chart {
+pub(crate) enum Chart {
     /// Coverage.
     Share,
     /// Messages by outcome.
@@ -32,7 +32,7 @@ pub enum Chart {
 
 /// The text around a chart.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Caption {
+pub(crate) struct Caption {
     /// Its title.
     pub title: &'static str,
     /// Its key: class and label.
@@ -47,7 +47,7 @@ pub struct Caption {
 
 /// The texts of a chart that counts something per node.
 #[derive(Debug)]
-pub struct Counted {
+pub(crate) struct Counted {
     /// Its title.
     title: &'static str,
     /// The column heads of the table.
@@ -61,8 +61,7 @@ pub struct Counted {
 }
 
 /// Returns the data and the texts of a chart that counts something per node.
-#[must_use]
-pub fn counted(curves: &Curves, chart: Chart) -> Option<(&Ranking, &'static Counted)> {
+pub(crate) fn counted(curves: &Curves, chart: Chart) -> Option<(&Ranking, &'static Counted)> {
     Some(match chart {
         Chart::Load => (
             &curves.load,
@@ -101,8 +100,7 @@ pub fn counted(curves: &Curves, chart: Chart) -> Option<(&Ranking, &'static Coun
 }
 
 /// Returns the texts around a chart.
-#[must_use]
-pub fn caption(curves: &Curves, chart: Chart) -> Caption {
+pub(crate) fn caption(curves: &Curves, chart: Chart) -> Caption {
     match chart {
         Chart::Share => Caption {
             title: match curves.rumor {
@@ -175,8 +173,7 @@ None => "All books. News told the receiver something new, and a repeat did not. 
 }
 
 /// Returns a chart's data as comma-separated values, with a header line.
-#[must_use]
-pub fn csv(curves: &Curves, chart: Chart) -> String {
+pub(crate) fn csv(curves: &Curves, chart: Chart) -> String {
     let written = match chart {
         Chart::Share => Some(curves.share_csv()),
         Chart::Messages => Some(curves.messages_csv()),
@@ -193,8 +190,12 @@ pub fn csv(curves: &Curves, chart: Chart) -> String {
 }
 
 /// Returns a chart over time or over a share, from `top` down.
-#[must_use]
-pub fn drawn(curves: &Curves, chart: Chart, size: (f64, f64), top: f64) -> (Plot, Vec<Shape>) {
+pub(crate) fn drawn(
+    curves: &Curves,
+    chart: Chart,
+    size: (f64, f64),
+    top: f64,
+) -> (Plot, Vec<Shape>) {
     let (from, until) = match (chart, &curves.doubt, &curves.detection) {
         (Chart::Aftermath, ..) => overlay::shares(),
         (Chart::Doubt, Some(doubted), _) => doubted.window(),
@@ -218,8 +219,7 @@ pub fn drawn(curves: &Curves, chart: Chart, size: (f64, f64), top: f64) -> (Plot
 }
 
 /// Returns a chart as a file, under the run's title.
-#[must_use]
-pub fn sheet(curves: &Curves, chart: Chart, title: &str) -> Svg {
+pub(crate) fn sheet(curves: &Curves, chart: Chart, title: &str) -> Svg {
     const WIDTH: f64 = 760.0;
     const TOP: f64 = 70.0;
     let about = caption(curves, chart);
@@ -272,8 +272,7 @@ pub fn sheet(curves: &Curves, chart: Chart, title: &str) -> Svg {
 }
 
 /// Returns the key of the coverage chart: class and label.
-#[must_use]
-pub fn keys(curves: &Curves) -> Vec<(&'static str, String)> {
+pub(crate) fn keys(curves: &Curves) -> Vec<(&'static str, String)> {
     let what = if curves.rumor.is_some() {
         "this run"
     } else {

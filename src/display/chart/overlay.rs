@@ -10,7 +10,6 @@ use crate::display::svg::Shape;
 use super::detection::Table;
 
 /// Returns the texts of the chart of RMR and LDH.
-#[must_use]
 pub(super) fn about_costs(curves: &Curves) -> Caption {
     let last = curves.costs.last();
     let said = last.map_or(String::new(), |last| {
@@ -36,7 +35,6 @@ pub(super) fn about_costs(curves: &Curves) -> Caption {
 }
 
 /// Returns the chart of RMR and LDH, by the time at which the news started.
-#[must_use]
 pub(super) fn costs(curves: &Curves, plot: &Plot) -> Vec<Shape> {
     let costs = curves.costs.iter();
     let highs = costs
@@ -66,8 +64,7 @@ fn line(
 }
 
 /// Returns the data of the chart of RMR and LDH as a table.
-#[must_use]
-pub fn costs_table(curves: &Curves) -> Table {
+pub(crate) fn costs_table(curves: &Curves) -> Table {
     let rows = curves.costs.iter().map(|cost| {
         let redundancy = format!("{:.2}", cost.redundancy);
         vec![seconds(cost.at), redundancy, cost.hops.to_string()]
@@ -90,7 +87,6 @@ pub(super) fn costs_csv(curves: &Curves) -> String {
 }
 
 /// Returns the texts of the chart of the effect of failures.
-#[must_use]
 pub(super) fn about_aftermath(curves: &Curves) -> Caption {
     let Some(aftermath) = &curves.aftermath else {
         return Caption::default();
@@ -126,13 +122,11 @@ fn place(percent: u64) -> SimTime {
 }
 
 /// Returns the range of the horizontal axis.
-#[must_use]
 pub(super) fn shares() -> (SimTime, SimTime) {
     (place(0), place(100))
 }
 
 /// Returns the chart of the effect of failures, by the percentage of nodes that die.
-#[must_use]
 pub(super) fn aftermath(curves: &Curves, plot: &Plot) -> Vec<Shape> {
     let Some(aftermath) = &curves.aftermath else {
         return Vec::new();
@@ -154,8 +148,7 @@ pub(super) fn aftermath(curves: &Curves, plot: &Plot) -> Vec<Shape> {
 }
 
 /// Returns the data of the effect of failures as a table.
-#[must_use]
-pub fn aftermath_table(curves: &Curves) -> Table {
+pub(crate) fn aftermath_table(curves: &Curves) -> Table {
     let aftermath = curves.aftermath.iter();
     let rows = aftermath.flat_map(|aftermath| {
         aftermath.left.iter().map(|left| {

@@ -17,7 +17,7 @@ const APART_PX: f64 = 8.0;
 
 /// A protocol in the plot.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Mark {
+pub(crate) struct Mark {
     /// Its name.
     pub name: &'static str,
     /// The time until all nodes had heard; `None` if some never did.
@@ -40,8 +40,7 @@ fn power_of_ten(power: u32) -> String {
 }
 
 /// Returns the plot, in this size.
-#[must_use]
-pub fn contest(marks: &[Mark], (width, height): (f64, f64)) -> Vec<Shape> {
+pub(crate) fn contest(marks: &[Mark], (width, height): (f64, f64)) -> Vec<Shape> {
     let last = marks.iter().filter_map(|mark| mark.all_after).max();
     let until = SimTime::ZERO + last.unwrap_or(Span::from_secs(1));
     let most = marks.iter().map(|mark| mark.messages).max().unwrap_or(0);

@@ -5,11 +5,10 @@ use crate::base::time::{SimTime, Span};
 use crate::display::svg::Shape;
 
 /// A value of the setting, and three numbers for its results, in ascending order; `None` if there are none yet.
-pub type SweepPoint<'a> = (&'a str, Option<[f64; 3]>);
+pub(crate) type SweepPoint<'a> = (&'a str, Option<[f64; 3]>);
 
 /// Returns the plot, in this size: a band from the first to the third number, and a line along the second. `write` formats a number.
-#[must_use]
-pub fn sweep(
+pub(crate) fn sweep(
     tried: &[SweepPoint<'_>],
     write: &dyn Fn(f64) -> String,
     size: (f64, f64),
@@ -20,8 +19,7 @@ pub fn sweep(
 }
 
 /// Returns the same plot with a vertical axis that reaches `most`.
-#[must_use]
-pub fn up_to(
+pub(crate) fn up_to(
     most: f64,
     tried: &[SweepPoint<'_>],
     write: &dyn Fn(f64) -> String,

@@ -36,7 +36,7 @@ const NAME_GAP_PX: f64 = 10.0;
 
 /// The tree's horizontal axis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Across {
+pub(crate) enum Across {
     /// The number of links that the rumor had crossed.
     #[default]
     Hops,
@@ -46,7 +46,7 @@ pub enum Across {
 
 /// The positions of a tree's nodes.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Drawn {
+pub(crate) struct Drawn {
     /// Its width and height, in pixels.
     pub size: (f64, f64),
     /// The position of each seat of the layout, in its order.
@@ -63,7 +63,7 @@ pub struct Drawn {
 impl Drawn {
     /// Returns the positions for a space of this size, from `top` down. The result may be larger than the space.
     #[must_use]
-    pub fn new(
+    pub(crate) fn new(
         tree: &Tree,
         layout: &TreeLayout,
         across: Across,
@@ -164,8 +164,7 @@ impl Drawn {
     }
 
     /// Returns the left edge and the largest width of a seat's name, so that it does not cover the next node on its right.
-    #[must_use]
-    pub fn name_room(&self, seat: usize) -> (f64, f64) {
+    pub(crate) fn name_room(&self, seat: usize) -> (f64, f64) {
         let (x, y) = self.places[seat];
         let is_next = |&&(right, high): &&(f64, f64)| right > x && (high - y).abs() < NAME_HIGH_PX;
         let next = self.places.iter().filter(is_next);
@@ -175,8 +174,7 @@ impl Drawn {
     }
 
     /// Returns the path from a seat's parent to the seat; `None` if the parent is not drawn.
-    #[must_use]
-    pub fn branch(&self, tree: &Tree, layout: &TreeLayout, seat: usize) -> Option<String> {
+    pub(crate) fn branch(&self, tree: &Tree, layout: &TreeLayout, seat: usize) -> Option<String> {
         let parent = tree.nodes[layout.seats[seat].place].parent?;
         let above = layout.seats[..seat]
             .iter()
@@ -190,8 +188,7 @@ impl Drawn {
 }
 
 /// Returns a tree as a file, under the run's title: all of it or, for a large one, the number of nodes at each hop.
-#[must_use]
-pub fn sheet(tree: &Tree, across: Across, title: &str) -> Svg {
+pub(crate) fn sheet(tree: &Tree, across: Across, title: &str) -> Svg {
     const TOP: f64 = 54.0;
     let mut shapes = vec![
         Shape::text("heading", (14.0, 24.0), format!("{title}: {}", tree.words)),
@@ -230,8 +227,7 @@ pub fn sheet(tree: &Tree, across: Across, title: &str) -> Svg {
 }
 
 /// Returns a bar chart of the number of nodes at each hop.
-#[must_use]
-pub fn hops(tree: &Tree, width: f64, top: f64) -> Vec<Shape> {
+pub(crate) fn hops(tree: &Tree, width: f64, top: f64) -> Vec<Shape> {
     let counts = tree.by_hop();
     let most = counts.iter().copied().max().unwrap_or(0).max(1) as f64;
     let mut shapes = Vec::new();

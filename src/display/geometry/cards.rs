@@ -2,7 +2,7 @@
 
 /// The size of a card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Density {
+pub(crate) enum Density {
     /// A coloured square.
     Cell,
     /// Name, port, status, and how much the node knows.
@@ -15,11 +15,10 @@ pub enum Density {
 
 impl Density {
     /// All sizes, the largest first.
-    pub const ALL: [Self; 4] = [Self::Full, Self::Compact, Self::Tile, Self::Cell];
+    pub(crate) const ALL: [Self; 4] = [Self::Full, Self::Compact, Self::Tile, Self::Cell];
 
     /// Returns its name.
-    #[must_use]
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Full => "full",
             Self::Compact => "compact",
@@ -29,8 +28,7 @@ impl Density {
     }
 
     /// Returns the smallest width and height of a card, in CSS pixels at the default text size.
-    #[must_use]
-    pub fn size(self) -> (f64, f64) {
+    pub(crate) fn size(self) -> (f64, f64) {
         match self {
             Self::Full => (256.0, 252.0),
             Self::Compact => (188.0, 108.0),
@@ -40,8 +38,7 @@ impl Density {
     }
 
     /// Returns the number of books that the smallest card shows without scrolling.
-    #[must_use]
-    pub fn rows(self) -> usize {
+    pub(crate) fn rows(self) -> usize {
         match self {
             Self::Full => 5,
             Self::Compact | Self::Tile | Self::Cell => 0,
@@ -50,7 +47,7 @@ impl Density {
 }
 
 /// The gap between cards, in CSS pixels.
-pub const GAP: f64 = 8.0;
+pub(crate) const GAP: f64 = 8.0;
 
 /// The most nodes that get full cards.
 pub(crate) const FULL_CARDS_MAX: usize = 24;
@@ -59,8 +56,7 @@ pub(crate) const FULL_CARDS_MAX: usize = 24;
 pub(crate) const WHOLE_TABLES_MAX: usize = 12;
 
 /// Returns the number of columns that fit.
-#[must_use]
-pub fn columns(width: f64, density: Density) -> usize {
+pub(crate) fn columns(width: f64, density: Density) -> usize {
     let (card, _) = density.size();
     (((width + GAP) / (card + GAP)) as usize).max(1)
 }

@@ -1,11 +1,11 @@
 //! The seats of nodes in a picture.
 
 use super::viewport::{Direction, Viewport};
-use super::{Area, Seat, Spot, distance};
+use super::{Area, Seat, Spot};
 
 /// A group of nodes.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Cluster {
+pub(crate) struct Cluster {
     /// Its label.
     pub label: String,
     /// Its number of nodes.
@@ -16,7 +16,7 @@ pub struct Cluster {
 
 /// The positions of all nodes in a picture.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Seating {
+pub(crate) struct Seating {
     /// The positions, in the order of the nodes.
     pub seats: Vec<Seat>,
     /// The approximate distance between neighbours, in CSS pixels.
@@ -32,14 +32,13 @@ pub struct Seating {
 }
 
 /// The smallest and the largest radius of a disc.
-pub const DISC: (f64, f64) = (2.5, 28.0);
+pub(crate) const DISC: (f64, f64) = (2.5, 28.0);
 /// The smallest distance between nodes that leaves room for their names, unless they are on a ring.
 pub(crate) const NAMED_FROM: f64 = 40.0;
 
 impl Seating {
     /// Returns the radius of the discs: small enough that neighbours and their rings do not touch, and that the links show.
-    #[must_use]
-    pub fn disc(&self) -> f64 {
+    pub(crate) fn disc(&self) -> f64 {
         (self.spacing * self.disc_share()).clamp(DISC.0, DISC.1)
     }
 
@@ -78,7 +77,7 @@ impl Seating {
 
     /// Returns the positions as seen through a lens: they move apart, but discs grow only until they are readable.
     #[must_use]
-    pub fn seen_through(&self, lens: Viewport) -> Self {
+    pub(crate) fn seen_through(&self, lens: Viewport) -> Self {
         let seats = self.seats.iter().map(|seat| Seat {
             place: lens.see(seat.place),
             ..*seat
@@ -95,20 +94,8 @@ impl Seating {
         }
     }
 
-    /// Returns the nearest node, if it is within `reach` of a position.
-    #[must_use]
-    pub fn nearest(&self, to: Spot, reach: f64) -> Option<usize> {
-        let near = self.seats.iter().enumerate().filter_map(|(at, seat)| {
-            let away = distance(seat.place, to);
-            (away <= reach).then_some((away, at))
-        });
-        near.min_by(|(a, _), (b, _)| a.total_cmp(b))
-            .map(|(_, at)| at)
-    }
-
     /// Returns the node that an arrow key leads to: the nearest of its `peers` in that direction, otherwise the nearest node.
-    #[must_use]
-    pub fn neighbour(&self, from: usize, way: Direction, peers: &[usize]) -> Option<usize> {
+    pub(crate) fn neighbour(&self, from: usize, way: Direction, peers: &[usize]) -> Option<usize> {
         let here = self.seats.get(from)?.place;
         let toward = |other: usize, steepest: f64| {
             let there = self.seats.get(other)?.place;
@@ -129,22 +116,11 @@ impl Seating {
     }
 }
 
-/// The position of a horizontal name on a ring.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct LevelName {
-    /// The horizontal distance from the disc's centre to the text's centre, in CSS pixels.
-    pub x: f64,
-    /// The vertical distance from the disc's centre down to the text's baseline, in CSS pixels; negative above it.
-    pub y: f64,
-    /// It is where the name would be if it were alone.
-    pub is_usual: bool,
-}
-
 /// The outer radius of the ring around a disc, relative to the disc.
-pub const RIM: f64 = 1.34;
+pub(crate) const RIM: f64 = 1.34;
 /// The outer radius of the halo of a disc that is selected or on a side of a partition, relative to the disc. Names are outside it.
-pub const HALO: f64 = 1.7;
+pub(crate) const HALO: f64 = 1.7;
 /// The distance from a disc's ring down to its name, in CSS pixels.
-pub const NAME_BELOW: f64 = 3.0;
+pub(crate) const NAME_BELOW: f64 = 3.0;
 /// The most names below discs in a picture.
-pub const NAMES_BELOW_MAX: usize = 200;
+pub(crate) const NAMES_BELOW_MAX: usize = 200;

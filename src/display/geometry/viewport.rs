@@ -4,7 +4,7 @@ use super::{Area, Size, Spot};
 
 /// A direction on the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Direction {
+pub(crate) enum Direction {
     /// To the left.
     Left,
     /// To the right.
@@ -17,8 +17,7 @@ pub enum Direction {
 
 impl Direction {
     /// Returns the direction of an arrow key; `None` for other keys.
-    #[must_use]
-    pub fn of_key(key: &str) -> Option<Self> {
+    pub(crate) fn of_key(key: &str) -> Option<Self> {
         match key {
             "ArrowLeft" => Some(Self::Left),
             "ArrowRight" => Some(Self::Right),
@@ -29,8 +28,7 @@ impl Direction {
     }
 
     /// Returns the components of a step along this direction and across it.
-    #[must_use]
-    pub fn turned(self, x: f64, y: f64) -> (f64, f64) {
+    pub(crate) fn turned(self, x: f64, y: f64) -> (f64, f64) {
         match self {
             Self::Left => (-x, y),
             Self::Right => (x, y),
@@ -42,7 +40,7 @@ impl Direction {
 
 /// The zoom and the offset of a picture: a position in the whole picture appears at `place * zoom + shift`.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Viewport {
+pub(crate) struct Viewport {
     /// The magnification, from 1 for the whole picture to [`ZOOM_MAX`].
     pub zoom: f64,
     /// The position of the whole picture's top left corner, in CSS pixels; never inside the visible area.
@@ -50,7 +48,7 @@ pub struct Viewport {
 }
 
 /// The largest magnification.
-pub const ZOOM_MAX: f64 = 24.0;
+pub(crate) const ZOOM_MAX: f64 = 24.0;
 
 impl Default for Viewport {
     fn default() -> Self {
@@ -63,8 +61,7 @@ impl Default for Viewport {
 
 impl Viewport {
     /// Returns where a position of the whole picture appears.
-    #[must_use]
-    pub fn see(self, place: Spot) -> Spot {
+    pub(crate) fn see(self, place: Spot) -> Spot {
         Spot::at(
             place.x * self.zoom + self.shift.x,
             place.y * self.zoom + self.shift.y,
@@ -83,7 +80,7 @@ impl Viewport {
 
     /// Returns the lens magnified by a factor; the point at `around` stays in place.
     #[must_use]
-    pub fn zoomed(self, by: f64, around: Spot, size: Size) -> Self {
+    pub(crate) fn zoomed(self, by: f64, around: Spot, size: Size) -> Self {
         let zoom = (self.zoom * by).clamp(1.0, ZOOM_MAX);
         let by = zoom / self.zoom;
         Self {
@@ -98,7 +95,7 @@ impl Viewport {
 
     /// Returns the lens moved by a distance.
     #[must_use]
-    pub fn moved(self, x: f64, y: f64, size: Size) -> Self {
+    pub(crate) fn moved(self, x: f64, y: f64, size: Size) -> Self {
         Self {
             zoom: self.zoom,
             shift: Spot::at(self.shift.x + x, self.shift.y + y),
@@ -108,7 +105,7 @@ impl Viewport {
 
     /// Returns the lens moved as little as possible so that a position is well inside the visible area.
     #[must_use]
-    pub fn showing(self, place: Spot, (width, height): Size) -> Self {
+    pub(crate) fn showing(self, place: Spot, (width, height): Size) -> Self {
         const INSIDE: f64 = 40.0;
         let seen = self.see(place);
         let by = |at: f64, length: f64| {

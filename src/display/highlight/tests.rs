@@ -117,8 +117,7 @@ fn the_chain_of_an_answer_highlights_its_messages() {
     assert_eq!(lit.messages, [1, 3]);
     assert_eq!(lit.nodes, [ADA, BOB, CYD]);
     assert_eq!(lit.links, [(BOB, CYD)]);
-    assert!(lit.has_cell(CYD, ADA) && !lit.has_cell(BOB, ADA));
-    assert!(lit.has_message(3) && lit.has_node(BOB) && !lit.is_empty());
+    assert!(lit.has_message(3) && lit.has_node(BOB));
 }
 
 #[test]

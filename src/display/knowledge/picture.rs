@@ -16,7 +16,7 @@ const STYLE: &str = "\
 /// # Errors
 ///
 /// A sentence if there are more nodes than [`SHEET_MAX`].
-pub fn sheet(matrix: &Matrix, title: &str, at: SimTime) -> Result<Svg, String> {
+pub(crate) fn sheet(matrix: &Matrix, title: &str, at: SimTime) -> Result<Svg, String> {
     /// The most nodes whose names and versions are legible.
     const NAMED_MAX: usize = 60;
     const NAMES_PX: f64 = 110.0;

@@ -11,7 +11,7 @@ use crate::base::rng::mix;
 use crate::display::geometry::{Spot, distance};
 
 /// The number of pairs of nodes in a slice: a few milliseconds of work.
-pub const SLICE: usize = 1_000_000;
+pub(crate) const SLICE: usize = 1_000_000;
 /// The number of pivots.
 const PIVOTS: usize = 24;
 /// The number of power iterations that find the directions in which the shape is widest.
@@ -31,7 +31,7 @@ const WARM: f64 = 0.8;
 
 /// A running force layout.
 #[derive(Clone, Debug)]
-pub struct Force {
+pub(crate) struct Force {
     places: Vec<Spot>,
     /// The nodes that keep their positions.
     is_pinned: Vec<bool>,
@@ -47,7 +47,7 @@ pub struct Force {
 impl Force {
     /// Starts a layout of `n` nodes and their links. Nodes with known positions keep them; only the others move.
     #[must_use]
-    pub fn new(
+    pub(crate) fn new(
         n: usize,
         links: impl Iterator<Item = (usize, usize)>,
         known: &[Option<Spot>],
@@ -77,13 +77,12 @@ impl Force {
     }
 
     /// Returns whether the layout is finished.
-    #[must_use]
-    pub fn is_settled(&self) -> bool {
+    pub(crate) fn is_settled(&self) -> bool {
         self.round >= ROUNDS
     }
 
     /// Works until about `pairs` pairs were compared, or the layout is finished; returns whether it is.
-    pub fn work(&mut self, pairs: usize) -> bool {
+    pub(crate) fn work(&mut self, pairs: usize) -> bool {
         let mut left = pairs;
         while !self.is_settled() && left > 0 {
             let (push, looked_at) = self.push_on(self.at);
@@ -98,8 +97,7 @@ impl Force {
     }
 
     /// Returns the nodes' positions, in link lengths.
-    #[must_use]
-    pub fn places(&self) -> &[Spot] {
+    pub(crate) fn places(&self) -> &[Spot] {
         &self.places
     }
 

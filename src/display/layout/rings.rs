@@ -307,7 +307,7 @@ mod tests {
     }
 
     #[test]
-    fn two_branches_form_a_flat_v_with_room_for_names() {
+    fn two_branches_form_a_flat_v() {
         let line = Vec::from_iter((1..11).map(|node| (node - 1, node, true)));
         let seating = Rings::around(5, 11, &line)
             .seated((540.0, 340.0), 1.0)
@@ -317,10 +317,6 @@ mod tests {
                 .seats
                 .iter()
                 .all(|seat| (170.0..220.0).contains(&seat.place.y))
-        );
-        assert_eq!(
-            seating.names_below(&[30.0; 11], 15.0, (540.0, 340.0), &[]),
-            [true; 11]
         );
     }
 

@@ -171,24 +171,6 @@ mod tests {
     }
 
     #[test]
-    fn names_in_a_narrow_picture_stay_on_their_side_and_nearest_to_their_discs() {
-        let sides = [0, 0, 1, 2, 2, 2, 2, 2, 2, 2, 2, 2];
-        let size = (290.0, 310.0);
-        let seating = apart(&sides, size, 1.0);
-        let names = seating.names_level(&[44.0; 12], 17.0, size, &[]);
-        assert!(names.iter().flatten().count() >= 8, "{names:?}");
-        for (seat, name) in seating.seats.iter().zip(names) {
-            let Some(name) = name else { continue };
-            let middle = Spot::at(seat.place.x + name.x, seat.place.y + name.y - 4.25);
-            let ends = [-21.0, 21.0].map(|x| Spot::at(middle.x + x, middle.y));
-            assert_eq!(seating.wall_between(ends[0], ends[1]), None, "{seat:?}");
-            let away = |it: &Seat| away_from_line(it.place, ends.into());
-            let nearest = seating.seats.iter().map(away).fold(f64::MAX, f64::min);
-            assert!(name.is_usual || away(seat) <= nearest + 2.0, "{seat:?}");
-        }
-    }
-
-    #[test]
     fn a_way_meets_the_wall_where_it_stands() {
         let seating = apart(&[0, 1], (400.0, 300.0), 1.0);
         let ends = seating

@@ -6,14 +6,14 @@ use crate::base::sort;
 use crate::message::NodeId;
 
 /// The most nodes that each have their own lane. If there are more, [`INVOLVED_MAX`] do, and the others share one.
-pub const LANES_MAX: usize = 40;
+pub(crate) const LANES_MAX: usize = 40;
 /// The number of nodes with their own lanes if there are more than [`LANES_MAX`]: pinned ones, the selected one, its peers, then the
 /// first by the order.
-pub const INVOLVED_MAX: usize = 24;
+pub(crate) const INVOLVED_MAX: usize = 24;
 
 /// The place that the user has given a lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LaneSeat {
+pub(crate) enum LaneSeat {
     /// At the top.
     Pinned,
     /// In the shared lane.
@@ -24,7 +24,7 @@ pub enum LaneSeat {
 
 /// The order of lanes, which also decides which nodes get one if there are too many.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum LaneOrder {
+pub(crate) enum LaneOrder {
     /// By creation; the nodes with the most messages get lanes.
     #[default]
     Created,
@@ -38,11 +38,10 @@ pub enum LaneOrder {
 
 impl LaneOrder {
     /// All orders, in menu order.
-    pub const ALL: [Self; 4] = [Self::Created, Self::Heard, Self::Peers, Self::Lag];
+    pub(crate) const ALL: [Self; 4] = [Self::Created, Self::Heard, Self::Peers, Self::Lag];
 
     /// Returns its label.
-    #[must_use]
-    pub fn label(self) -> &'static str {
+    pub(crate) fn label(self) -> &'static str {
         match self {
             Self::Created => "by creation",
             Self::Heard => "first to hear first",
@@ -54,7 +53,7 @@ impl LaneOrder {
 
 /// The user's arrangement of the lanes, with at most one place per node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Arrangement {
+pub(crate) struct Arrangement {
     pub(super) seats: BTreeMap<NodeId, LaneSeat>,
     /// The order of the lanes.
     pub order: LaneOrder,
@@ -62,13 +61,12 @@ pub struct Arrangement {
 
 impl Arrangement {
     /// Returns the place that the user has given a node's lane; `None` if it is automatic.
-    #[must_use]
-    pub fn seat(&self, id: NodeId) -> Option<LaneSeat> {
+    pub(crate) fn seat(&self, id: NodeId) -> Option<LaneSeat> {
         self.seats.get(&id).copied()
     }
 
     /// Gives a node's lane a place, or makes it automatic again.
-    pub fn put(&mut self, id: NodeId, seat: Option<LaneSeat>) {
+    pub(crate) fn put(&mut self, id: NodeId, seat: Option<LaneSeat>) {
         match seat {
             Some(seat) => self.seats.insert(id, seat),
             None => self.seats.remove(&id),
@@ -76,13 +74,12 @@ impl Arrangement {
     }
 
     /// Makes all lanes with this place automatic again.
-    pub fn take_back(&mut self, seat: LaneSeat) {
+    pub(crate) fn take_back(&mut self, seat: LaneSeat) {
         self.seats.retain(|_, of| *of != seat);
     }
 
     /// Returns the number of lanes with this place.
-    #[must_use]
-    pub fn count(&self, seat: LaneSeat) -> usize {
+    pub(crate) fn count(&self, seat: LaneSeat) -> usize {
         self.seats.values().filter(|of| **of == seat).count()
     }
 }

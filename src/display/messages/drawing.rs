@@ -23,7 +23,7 @@ const IDLE_PX: f64 = 24.0;
 
 /// The emphasis of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tint {
+pub(crate) enum Tint {
     /// Faded, because another rumor is traced.
     Faded,
     /// In the future.
@@ -119,7 +119,7 @@ pub(crate) struct MessagePath {
 
 /// The size of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Plan {
+pub(crate) struct Plan {
     /// Its width without the names, in pixels.
     pub width: f64,
     /// The height of a lane, in pixels.
@@ -128,14 +128,12 @@ pub struct Plan {
 
 impl Plan {
     /// Returns the width of a thousandth, in pixels.
-    #[must_use]
-    pub fn px_per_thousandth(self) -> f64 {
+    pub(crate) fn px_per_thousandth(self) -> f64 {
         self.width / 1_000.0
     }
 
     /// Returns the height of all lanes.
-    #[must_use]
-    pub fn height(self, lanes: &Lanes) -> f64 {
+    pub(crate) fn height(self, lanes: &Lanes) -> f64 {
         self.lane * lanes.lanes.len().max(1) as f64
     }
 
@@ -144,8 +142,7 @@ impl Plan {
     }
 
     /// Returns the shapes of the diagram, from back to front. While a rumor is traced, all others are faded.
-    #[must_use]
-    pub fn shapes(self, lanes: &Lanes, following: Option<u64>) -> Vec<Shape> {
+    pub(crate) fn shapes(self, lanes: &Lanes, following: Option<u64>) -> Vec<Shape> {
         let mut shapes = self.background(lanes);
         shapes.extend(
             self.messages(lanes, following, &|_| None)
@@ -224,8 +221,7 @@ impl Plan {
     }
 
     /// Returns the shapes on top, which change more often: highlights, the selected event, and the current instant.
-    #[must_use]
-    pub fn marks(self, lanes: &Lanes, is_lit: &dyn Fn(u64) -> bool) -> Vec<Shape> {
+    pub(crate) fn marks(self, lanes: &Lanes, is_lit: &dyn Fn(u64) -> bool) -> Vec<Shape> {
         let mut shapes = Vec::new();
         let mut strokes = Strokes::default();
         for line in lanes.lines.iter().filter(|line| is_lit(line.number)) {
@@ -254,8 +250,7 @@ impl Plan {
     }
 
     /// Returns the time labels at a height.
-    #[must_use]
-    pub fn time_labels(self, lanes: &Lanes, y: f64) -> Vec<Shape> {
+    pub(crate) fn time_labels(self, lanes: &Lanes, y: f64) -> Vec<Shape> {
         let label = |at| {
             let x =
                 (lanes.x(at) * self.px_per_thousandth()).clamp(28.0, (self.width - 28.0).max(28.0));
@@ -425,8 +420,7 @@ const SHEET: Plan = Plan {
 const LEFT: f64 = 130.0;
 
 /// Returns the diagram as a file, with the names of the lanes and the times.
-#[must_use]
-pub fn sheet(lanes: &Lanes, title: &str, following: Option<u64>) -> Svg {
+pub(crate) fn sheet(lanes: &Lanes, title: &str, following: Option<u64>) -> Svg {
     const TOP: f64 = 58.0;
     let plan = SHEET;
     let heading = format!(

@@ -7,11 +7,11 @@ use crate::message::NodeId;
 use crate::simulation::Simulation;
 
 /// The most events in the table.
-pub const TOLD_MAX: usize = 200;
+pub(crate) const TOLD_MAX: usize = 200;
 
 /// A step among the events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EventStep {
+pub(crate) enum EventStep {
     /// To the first event.
     First,
     /// To the previous event.
@@ -24,7 +24,7 @@ pub enum EventStep {
 
 /// An event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Event {
+pub(crate) struct Event {
     /// The number of its log entry.
     pub number: u64,
     /// Its time.
@@ -40,14 +40,12 @@ pub struct Event {
 }
 
 /// Returns whether an entry concerns a node: the node did, received or sent something, or a command names it.
-#[must_use]
-pub fn is_of(entry: &Entry, node: NodeId) -> bool {
+pub(crate) fn is_of(entry: &Entry, node: NodeId) -> bool {
     entry.concerns(node)
 }
 
 /// Returns an event by its number; `None` if the log has no such entry.
-#[must_use]
-pub fn event(run: &Simulation, number: u64) -> Option<Event> {
+pub(crate) fn event(run: &Simulation, number: u64) -> Option<Event> {
     let entry = run.journal().get(number)?;
     let narrator = Narrator::of(run);
     Some(Event {
@@ -62,8 +60,7 @@ pub fn event(run: &Simulation, number: u64) -> Option<Event> {
 
 /// Returns the number of the event one step away from event `here`, or from the instant `now` if no event is selected, among the `wanted`
 /// ones of a range; `None` if there is none in that direction.
-#[must_use]
-pub fn step(
+pub(crate) fn step(
     run: &Simulation,
     (from, until): (SimTime, SimTime),
     wanted: &dyn Fn(&Entry) -> bool,

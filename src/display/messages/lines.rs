@@ -99,8 +99,7 @@ pub(super) fn ended(entry: &Entry) -> Option<(&Transit, MessageOutcome, Option<&
 }
 
 /// Returns the progress of a rumor in a sentence, as far as the diagram shows it; `None` if it shows nothing of it.
-#[must_use]
-pub fn followed(lanes: &Lanes, rumor: u64) -> Option<String> {
+pub(crate) fn followed(lanes: &Lanes, rumor: u64) -> Option<String> {
     let (_, words) = lanes.rumors.iter().find(|(key, _)| *key == rumor)?;
     if lanes.every.0 > 1 {
         return Some(format!("{words}: only some of its messages are drawn."));

@@ -13,7 +13,7 @@ const CACHE_SIZE: usize = 256;
 
 /// The ends of messages in a log, and the changes of nodes' states.
 #[derive(Clone, Debug, Default)]
-pub struct LaneLog {
+pub(crate) struct LaneLog {
     /// The ends, in log order.
     pub(super) ends: VecDeque<End>,
     /// The changes, in log order.
@@ -67,14 +67,14 @@ impl StatusChange {
 impl LaneLog {
     /// Reads a whole log.
     #[must_use]
-    pub fn of(journal: &Journal) -> Self {
+    pub(crate) fn of(journal: &Journal) -> Self {
         let mut log = Self::default();
         log.read(journal);
         log
     }
 
     /// Reads the new entries of the same run's log, and forgets those that the log has dropped; returns the number of entries read.
-    pub fn read(&mut self, journal: &Journal) -> u64 {
+    pub(crate) fn read(&mut self, journal: &Journal) -> u64 {
         let dropped = journal.dropped();
         while self.ends.front().is_some_and(|end| end.entry < dropped) {
             self.ends.pop_front();

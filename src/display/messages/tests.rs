@@ -1,3 +1,4 @@
+use super::arrangement::INVOLVED_MAX;
 use super::*;
 use crate::base::time::Span;
 use crate::display::svg::Shape;

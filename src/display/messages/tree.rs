@@ -19,17 +19,17 @@ use crate::message::{BookId, Message, NodeId};
 use crate::simulation::{Simulation, Status};
 
 /// The most nodes with a name in the drawing.
-pub const NAMED_MAX: usize = 60;
+pub(crate) const NAMED_MAX: usize = 60;
 /// The most nodes in a drawing; for larger trees the page shows the counts by hop and the nodes with the most children.
-pub const DRAWN_MAX: usize = 400;
+pub(crate) const DRAWN_MAX: usize = 400;
 /// The most repeats that are drawn as lines.
-pub const REPEATS_MAX: usize = 400;
+pub(crate) const REPEATS_MAX: usize = 400;
 /// The number of nodes in the list of those with the most children.
-pub const FERTILE: usize = 12;
+pub(crate) const FERTILE: usize = 12;
 
 /// A node that heard the rumor.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Heard {
+pub(crate) struct Heard {
     /// The node.
     pub id: NodeId,
     /// Its name.
@@ -52,7 +52,7 @@ pub struct Heard {
 
 /// The cost and the reach of a rumor.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Numbers {
+pub(crate) struct Numbers {
     /// The number of nodes that heard it, its origins included.
     pub reached: u64,
     /// The number of nodes in the room, also dead ones, and of removed ones that heard it.
@@ -76,7 +76,7 @@ pub struct Numbers {
 
 /// The tree.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Tree {
+pub(crate) struct Tree {
     /// The id used to trace the rumor; `None` if there is no rumor.
     pub rumor: Option<u64>,
     /// The rumor's description.
@@ -97,7 +97,7 @@ pub struct Tree {
 
 /// A node in the drawing.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct TreeSeat {
+pub(crate) struct TreeSeat {
     /// The index of the node in the tree.
     pub place: usize,
     /// Its vertical position in rows; the first leaf is at 0.
@@ -108,7 +108,7 @@ pub struct TreeSeat {
 
 /// The layout of a tree.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct TreeLayout {
+pub(crate) struct TreeLayout {
     /// The nodes, from top to bottom and from parent to child.
     pub seats: Vec<TreeSeat>,
     /// The number of rows.
@@ -204,7 +204,7 @@ impl Tree {
 
     /// Returns the tree of a rumor with `in_flight` copies in flight.
     #[must_use]
-    pub fn of(spread: &Spread, directory: &Directory, in_flight: u64) -> Self {
+    pub(crate) fn of(spread: &Spread, directory: &Directory, in_flight: u64) -> Self {
         let mut nodes: Vec<Heard> = Vec::new();
         let mut places: BTreeMap<NodeId, usize> = BTreeMap::new();
         let mut repeats = Vec::new();
@@ -277,14 +277,12 @@ impl Tree {
     }
 
     /// Returns the number of nodes that had heard it by an instant; they are the first in the list.
-    #[must_use]
-    pub fn heard_by(&self, instant: SimTime) -> usize {
+    pub(crate) fn heard_by(&self, instant: SimTime) -> usize {
         self.nodes.partition_point(|node| node.at <= instant)
     }
 
     /// Returns the number of nodes at each hop, from 0 on.
-    #[must_use]
-    pub fn by_hop(&self) -> Vec<u64> {
+    pub(crate) fn by_hop(&self) -> Vec<u64> {
         let mut counts = vec![0; self.numbers.last_hop as usize + 1];
         for node in &self.nodes {
             counts[node.hop as usize] += 1;
@@ -293,8 +291,7 @@ impl Tree {
     }
 
     /// Returns the indexes of the nodes with the most children, the most first; of equal ones the earlier.
-    #[must_use]
-    pub fn most_children(&self) -> Vec<usize> {
+    pub(crate) fn most_children(&self) -> Vec<usize> {
         let mut places: Vec<usize> = (0..self.nodes.len())
             .filter(|&at| self.nodes[at].children > 0)
             .collect();
@@ -306,8 +303,7 @@ impl Tree {
     }
 
     /// Returns the layout of the whole tree or of a subtree; `None` if that has more than [`DRAWN_MAX`] nodes.
-    #[must_use]
-    pub fn layout(&self, root: Option<usize>) -> Option<TreeLayout> {
+    pub(crate) fn layout(&self, root: Option<usize>) -> Option<TreeLayout> {
         let count = root.map_or(self.nodes.len(), |root| self.nodes[root].below as usize);
         if count > DRAWN_MAX {
             return None;
@@ -363,8 +359,7 @@ impl Tree {
     }
 
     /// Describes the tree in words, for screen readers.
-    #[must_use]
-    pub fn in_words(&self) -> String {
+    pub(crate) fn in_words(&self) -> String {
         let Some(root) = self.nodes.first() else {
             return "No rumor has spread yet.".to_owned();
         };
@@ -388,8 +383,7 @@ impl Tree {
     }
 
     /// Returns the cost and the reach of the rumor in one line.
-    #[must_use]
-    pub fn numbers_in_words(&self) -> String {
+    pub(crate) fn numbers_in_words(&self) -> String {
         let n = self.numbers;
         let rmr = n
             .redundancy
@@ -411,8 +405,7 @@ impl Tree {
     }
 
     /// Returns the tree as comma-separated values, with a header line.
-    #[must_use]
-    pub fn csv(&self) -> String {
+    pub(crate) fn csv(&self) -> String {
         let heading = [
             "node",
             "port",

@@ -3,13 +3,13 @@
 use crate::base::time::{SimTime, Span};
 
 /// A range of a run, its ends included.
-pub type Range = (SimTime, SimTime);
+pub(crate) type Range = (SimTime, SimTime);
 
 /// The shortest range.
 pub(super) const RANGE_MIN: Span = Span::from_millis(1);
 
 /// The spans to choose from, with their labels; `None` is the whole run up to its live edge.
-pub const SPANS: [(Option<Span>, &str); 5] = [
+pub(crate) const SPANS: [(Option<Span>, &str); 5] = [
     (Some(Span::from_secs(1)), "last second"),
     (Some(Span::from_secs(3)), "last 3 s"),
     (Some(Span::from_secs(10)), "last 10 s"),
@@ -19,7 +19,7 @@ pub const SPANS: [(Option<Span>, &str); 5] = [
 
 /// A change of the visible range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Zoom {
+pub(crate) enum Zoom {
     /// Shows half as much time, around an instant if one is given.
     In(Option<SimTime>),
     /// Shows twice as much time, around an instant if one is given.
@@ -33,8 +33,12 @@ pub enum Zoom {
 }
 
 /// Returns the visible range: the selected one, otherwise a span up to `now`, otherwise the run up to its live edge.
-#[must_use]
-pub fn window(range: Option<Range>, span: Option<Span>, now: SimTime, live_at: SimTime) -> Range {
+pub(crate) fn window(
+    range: Option<Range>,
+    span: Option<Span>,
+    now: SimTime,
+    live_at: SimTime,
+) -> Range {
     match (range, span) {
         (Some(range), _) => range,
         (None, Some(span)) => (now - span, now),
@@ -43,8 +47,7 @@ pub fn window(range: Option<Range>, span: Option<Span>, now: SimTime, live_at: S
 }
 
 /// Returns the range after a change to `window`; `None` is the whole run. If `now` is visible, it stays in place.
-#[must_use]
-pub fn zoomed(window: Range, zoom: Zoom, now: SimTime, live_at: SimTime) -> Option<Range> {
+pub(crate) fn zoomed(window: Range, zoom: Zoom, now: SimTime, live_at: SimTime) -> Option<Range> {
     let (from, until) = window;
     let width = until.since(from).as_micros();
     let around = |at: Option<SimTime>| {
@@ -84,8 +87,7 @@ fn inside(from: SimTime, width: u64, live_at: SimTime) -> Option<Range> {
 }
 
 /// Returns round instants in a range, at most about `most` of them.
-#[must_use]
-pub fn ticks(from: SimTime, until: SimTime, most: u64) -> Vec<SimTime> {
+pub(crate) fn ticks(from: SimTime, until: SimTime, most: u64) -> Vec<SimTime> {
     let whole = until.since(from).as_micros();
     let mut step = 1_000;
     let mut factors = [2, 5, 10].into_iter().cycle();

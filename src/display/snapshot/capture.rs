@@ -33,7 +33,7 @@ struct Newest {
 
 /// Takes snapshots, and reuses the parts that have not changed since the last one.
 #[derive(Clone, Debug, Default)]
-pub struct Snapshotter {
+pub(crate) struct Snapshotter {
     nodes: Vec<KeptView>,
     newest: Vec<Newest>,
     /// The newest favourites by index of the node, as version and book; `None` for dead nodes.
@@ -110,7 +110,7 @@ impl Snapshotter {
     }
 
     /// Makes the next snapshot read everything again, because the run has jumped in time. Equal values still keep their `Rc`.
-    pub fn forget(&mut self) {
+    pub(crate) fn forget(&mut self) {
         for kept in &mut self.nodes {
             kept.revision = u64::MAX;
         }
@@ -119,8 +119,7 @@ impl Snapshotter {
     }
 
     /// Takes a snapshot; every node lists at most `book_rows` books.
-    #[must_use]
-    pub fn snapshot(&mut self, simulation: &Simulation, book_rows: usize) -> Rc<Snapshot> {
+    pub(crate) fn snapshot(&mut self, simulation: &Simulation, book_rows: usize) -> Rc<Snapshot> {
         let newest = newest(simulation);
         let flapping = nemesis::flapping(simulation);
         let first = simulation.members().ids().first();
@@ -388,8 +387,7 @@ impl Snapshotter {
     }
 
     /// Returns one node in full, with its whole table of books.
-    #[must_use]
-    pub fn detail(&self, simulation: &Simulation, id: NodeId) -> Option<Rc<NodeView>> {
+    pub(crate) fn detail(&self, simulation: &Simulation, id: NodeId) -> Option<Rc<NodeView>> {
         let member = simulation.members().get(id)?;
         Some(self.capture(simulation, id, member, usize::MAX).view)
     }

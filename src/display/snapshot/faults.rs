@@ -9,7 +9,7 @@ pub(crate) const TOLD_MAX: usize = 40;
 
 /// A network fault that the user has caused.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fault {
+pub(crate) struct Fault {
     /// Its description.
     pub what: String,
     /// The command that undoes it.
@@ -18,7 +18,6 @@ pub struct Fault {
 
 /// Returns the current faults: the partition first, then isolated nodes, cuts and holds; then settings of single links and nodes, and
 /// settings for all links that differ from the default, except for the latency.
-#[must_use]
 pub(super) fn faults(run: &Simulation) -> Vec<Fault> {
     let cuts = &run.network().links.cuts;
     let mut faults = Vec::new();

@@ -9,11 +9,11 @@ use crate::network::Flight;
 use crate::simulation::{Simulation, Status};
 
 /// The most rows in the list.
-pub const FLIGHT_ROWS_MAX: usize = 100;
+pub(crate) const FLIGHT_ROWS_MAX: usize = 100;
 
 /// A row of the list of messages in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FlightRow {
+pub(crate) struct FlightRow {
     /// Its number.
     pub number: u64,
     /// Its sender.
@@ -36,7 +36,7 @@ pub struct FlightRow {
 
 /// A message in flight in full.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FlightDetail {
+pub(crate) struct FlightDetail {
     /// Its row in the list.
     pub row: FlightRow,
     /// The number of links that its news will have crossed on arrival.
@@ -48,8 +48,7 @@ pub struct FlightDetail {
 }
 
 /// Returns the messages in flight that were sent first, and the total number.
-#[must_use]
-pub fn flights(simulation: &Simulation, filter: &str) -> (Vec<FlightRow>, usize) {
+pub(crate) fn flights(simulation: &Simulation, filter: &str) -> (Vec<FlightRow>, usize) {
     let all: Vec<&Flight> = simulation.network().flights_unsorted().collect();
     let mut order: Vec<(u64, u32)> = all.iter().map(|flight| flight.number).zip(0..).collect();
     order.sort_unstable();
@@ -107,8 +106,7 @@ pub(crate) fn flight_row(simulation: &Simulation, flight: &Flight) -> FlightRow 
 }
 
 /// Returns how far a message has come, 0 to 1.
-#[must_use]
-pub fn progress(sent_at: SimTime, arrives_at: SimTime, now: SimTime) -> f64 {
+pub(crate) fn progress(sent_at: SimTime, arrives_at: SimTime, now: SimTime) -> f64 {
     if now >= arrives_at {
         return 1.0;
     }

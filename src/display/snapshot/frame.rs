@@ -18,7 +18,7 @@ const OTHERS_MAX: usize = 6;
 
 /// A message in the picture.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Dot {
+pub(crate) struct Dot {
     /// Its number.
     pub number: u64,
     /// The index of its sender.
@@ -41,7 +41,7 @@ pub struct Dot {
 
 /// The moving part of the picture.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Frame {
+pub(crate) struct Frame {
     /// The instant.
     pub now: SimTime,
     /// The messages to draw: first the lost ones, then those in flight, at most `DOTS_MAX` of each.
@@ -107,8 +107,7 @@ impl FrameShare {
 }
 
 /// Returns the moving part of the picture: the messages in flight, and those that were lost since `lost_since`.
-#[must_use]
-pub fn frame(simulation: &Simulation, lost_since: SimTime) -> Frame {
+pub(crate) fn frame(simulation: &Simulation, lost_since: SimTime) -> Frame {
     frame_following(simulation, lost_since, None)
 }
 

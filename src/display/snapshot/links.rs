@@ -8,7 +8,7 @@ use crate::simulation::trail::SPARE;
 
 /// The state of a link's two directions.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LinkMark {
+pub(crate) struct LinkMark {
     /// The index of the link.
     pub link: usize,
     /// The direction from its first node to its second, and the opposite one.
@@ -17,20 +17,17 @@ pub struct LinkMark {
 
 impl LinkMark {
     /// Returns whether either direction is cut.
-    #[must_use]
-    pub fn is_cut(&self) -> bool {
+    pub(crate) fn is_cut(&self) -> bool {
         self.ways.iter().any(|way| way.is_cut)
     }
 
     /// Returns whether messages are held in either direction.
-    #[must_use]
-    pub fn is_held(&self) -> bool {
+    pub(crate) fn is_held(&self) -> bool {
         self.ways.iter().any(|way| way.is_held)
     }
 
     /// Returns the protocol's role for the link in a word, if links differ: the more important of its two directions.
-    #[must_use]
-    pub fn role(&self) -> Option<&'static str> {
+    pub(crate) fn role(&self) -> Option<&'static str> {
         let [there, back] = [0, 1].map(|way| self.ways[way].role);
         let of_use = |role: &&str| *role != SPARE;
         there
@@ -41,27 +38,24 @@ impl LinkMark {
     }
 
     /// Returns whether news travels on it, if it does not travel on all links.
-    #[must_use]
-    pub fn is_of_use(&self) -> bool {
+    pub(crate) fn is_of_use(&self) -> bool {
         self.role().is_some_and(|role| role != SPARE)
     }
 
     /// Returns whether it is a reserve for when another link breaks.
-    #[must_use]
-    pub fn is_spare(&self) -> bool {
+    pub(crate) fn is_spare(&self) -> bool {
         self.role() == Some(SPARE)
     }
 
     /// Returns whether it has a latency of its own.
-    #[must_use]
-    pub fn is_slow(&self) -> bool {
+    pub(crate) fn is_slow(&self) -> bool {
         self.ways.iter().any(|way| way.latency.is_some())
     }
 }
 
 /// The state of one direction of a link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct WayMark {
+pub(crate) struct WayMark {
     /// It is cut, for whatever reason.
     pub is_cut: bool,
     /// Messages are held on it.

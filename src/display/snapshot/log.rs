@@ -15,7 +15,7 @@ const LOG_SEARCH_MAX: usize = 20_000;
 
 /// A filter for the log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LogFilter {
+pub(crate) struct LogFilter {
     /// Only entries that this node did, sent or received.
     pub node: Option<NodeId>,
     /// Only rows that contain this text, ignoring case.
@@ -26,37 +26,21 @@ pub struct LogFilter {
     pub range: Option<(SimTime, SimTime)>,
 }
 
-/// Returns the latest matching rows, latest first, at most `max`.
-#[must_use]
-pub fn log(simulation: &Simulation, filter: &LogFilter, max: usize) -> Vec<Rc<LogRow>> {
-    matching_rows(simulation, filter, max, row_of)
+/// Returns the row of an entry, with the words of the cards for its effect.
+fn log_row(simulation: &Simulation, number: u64, entry: &Entry) -> LogRow {
+    let mut wording = Narrator::of(simulation).wording(entry);
+    wording.ttl = wording.ttl.filter(|_| simulation.choice().about().floods);
+
+    let (effect, tone) = outcome_of_entry(simulation, number, entry, &wording);
+    LogRow {
+        effect,
+        tone,
+        ..wording.row(number, entry)
+    }
 }
 
-/// Returns the [`log`] with the words of the cards for its effects.
-pub(crate) fn brief_log(
-    simulation: &Simulation,
-    filter: &LogFilter,
-    max: usize,
-) -> Vec<Rc<LogRow>> {
-    matching_rows(simulation, filter, max, |simulation, number, entry| {
-        let mut wording = Narrator::of(simulation).wording(entry);
-        wording.ttl = wording.ttl.filter(|_| simulation.choice().about().floods);
-
-        let (effect, tone) = outcome_of_entry(simulation, number, entry, &wording);
-        LogRow {
-            effect,
-            tone,
-            ..wording.row(number, entry)
-        }
-    })
-}
-
-fn matching_rows(
-    simulation: &Simulation,
-    filter: &LogFilter,
-    max: usize,
-    row_of: fn(&Simulation, u64, &Entry) -> LogRow,
-) -> Vec<Rc<LogRow>> {
+/// Returns the latest rows of the log that match a filter, latest first, at most `max`.
+pub(crate) fn log(simulation: &Simulation, filter: &LogFilter, max: usize) -> Vec<Rc<LogRow>> {
     let text = filter.text.to_lowercase();
     let is_about = |entry: &Entry| filter.node.is_none_or(|node| entry.concerns(node));
     let contains = |row: &LogRow| {
@@ -75,7 +59,7 @@ fn matching_rows(
         .take_while(|(_, entry)| is_late_enough(entry))
         .take(LOG_SEARCH_MAX)
         .filter(|(_, entry)| is_about(entry))
-        .map(|(number, entry)| row_of(simulation, number, entry))
+        .map(|(number, entry)| log_row(simulation, number, entry))
         .filter(contains)
         .take(max)
         .map(Rc::new)
@@ -101,8 +85,11 @@ pub(super) fn row_of(simulation: &Simulation, number: u64, entry: &Entry) -> Log
 }
 
 /// Returns the log as text, oldest entry first, one sentence per line, each with its time: of the whole run or of a range.
-#[must_use]
-pub fn story(simulation: &Simulation, title: &str, range: Option<(SimTime, SimTime)>) -> String {
+pub(crate) fn story(
+    simulation: &Simulation,
+    title: &str,
+    range: Option<(SimTime, SimTime)>,
+) -> String {
     let narrator = Narrator::of(simulation);
     let journal = simulation.journal();
     let (from, until) = range.unwrap_or((SimTime::ZERO, simulation.now()));
@@ -128,8 +115,7 @@ pub fn story(simulation: &Simulation, title: &str, range: Option<(SimTime, SimTi
 }
 
 /// Returns the sentence of the most important event since entry `since`, with its time, and the current number of entries.
-#[must_use]
-pub fn caption(simulation: &Simulation, since: u64) -> (Option<String>, u64) {
+pub(crate) fn caption(simulation: &Simulation, since: u64) -> (Option<String>, u64) {
     let told = telling_entry(simulation, since).map(|entry| Narrator::of(simulation).timed(entry));
     (told, simulation.journal().length())
 }

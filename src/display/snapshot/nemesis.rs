@@ -11,7 +11,7 @@ use crate::simulation::{FaultSet, NodeEntry, Simulation, Status};
 
 /// An active schedule.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ScheduleView {
+pub(crate) struct ScheduleView {
     /// Its number.
     pub number: u32,
     /// The command that created it.
@@ -32,7 +32,7 @@ pub struct ScheduleView {
 
 /// A fault of a running node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FaultBadge {
+pub(crate) struct FaultBadge {
     /// Its name, in a word.
     pub word: &'static str,
     /// Its description, without a subject and a full stop: `needs 300ms for each message`.
@@ -41,7 +41,7 @@ pub struct FaultBadge {
 
 /// The faults of a node, and their causes. Its fields are released: a further fault adds to `signs`, and to nothing else here.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct HealthView {
+pub(crate) struct HealthView {
     /// All its faults, whatever caused them.
     pub signs: Vec<FaultBadge>,
     /// The processing time set by the user, in the command language: `off` or a time.
@@ -96,7 +96,6 @@ impl ManualFaults {
 }
 
 /// Returns the active schedules, in order of number.
-#[must_use]
 pub(super) fn schedules(run: &Simulation) -> Vec<ScheduleView> {
     let all = run.schedules().all().iter();
     all.map(|schedule| ScheduleView {
@@ -113,7 +112,6 @@ pub(super) fn schedules(run: &Simulation) -> Vec<ScheduleView> {
 }
 
 /// Returns the nodes with a flapping connection and their schedules, in order of schedule.
-#[must_use]
 pub(super) fn flapping(run: &Simulation) -> Vec<(NodeId, u32)> {
     let all = run.schedules().all().iter();
     let nodes = all.flat_map(|schedule| match &schedule.plan {
@@ -130,7 +128,6 @@ pub(super) fn flapping(run: &Simulation) -> Vec<(NodeId, u32)> {
 }
 
 /// Returns the faults of a node.
-#[must_use]
 pub(super) fn health(
     run: &Simulation,
     id: NodeId,

@@ -12,7 +12,7 @@ use crate::simulation::Simulation;
 
 /// The effect of a handwritten message on a node, real or predicted.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Preview {
+pub(crate) struct Preview {
     /// The node before.
     pub before: Rc<NodeView>,
     /// The node after.
@@ -23,7 +23,7 @@ pub struct Preview {
 
 /// A fact about a node, before and after.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Change {
+pub(crate) struct Change {
     /// Its name.
     pub what: String,
     /// Its value before; empty if there was none.
@@ -34,8 +34,7 @@ pub struct Change {
 
 impl Change {
     /// Returns whether the two values differ.
-    #[must_use]
-    pub fn is_change(&self) -> bool {
+    pub(crate) fn is_change(&self) -> bool {
         self.before != self.after
     }
 }
@@ -58,8 +57,7 @@ impl Preview {
     }
 
     /// Returns the node's state before and after: its books, its peers, the messages it remembers and those that wait for it.
-    #[must_use]
-    pub fn comparisons(&self) -> Vec<Change> {
+    pub(crate) fn comparisons(&self) -> Vec<Change> {
         let mut changes = Vec::new();
         let mut compare = |what: &str, of: &dyn Fn(&NodeView) -> String| {
             changes.push(Change {
@@ -90,25 +88,16 @@ impl Preview {
     }
 }
 
-/// Tries a command that delivers a handwritten message to one node, on a copy of the run.
-///
-/// # Errors
-///
-/// A sentence if the run would refuse it.
-pub fn preview(
-    simulation: &Simulation,
-    id: NodeId,
-    command: &crate::command::Command,
-) -> Result<Preview, String> {
-    Preview::of(simulation, id, command, false)
-}
-
 /// Returns the effect that such a command has had.
 ///
 /// # Errors
 ///
 /// A sentence if there is no such node.
-pub fn happened(before: &Simulation, after: &Simulation, id: NodeId) -> Result<Preview, String> {
+pub(crate) fn happened(
+    before: &Simulation,
+    after: &Simulation,
+    id: NodeId,
+) -> Result<Preview, String> {
     let (mut happened, entry) = transition(before, after, id)?;
     happened.reason = entry.map_or(String::new(), |entry| {
         Narrator::of(after).timed(entry) + &remedy(entry)
@@ -198,7 +187,7 @@ mod tests {
             else {
                 panic!("{line}")
             };
-            let reason = preview(&run, NodeId(1), &command)
+            let reason = Preview::of(&run, NodeId(1), &command, false)
                 .expect("it is delivered")
                 .reason;
             assert!(reason.ends_with(ending), "{reason}");

@@ -6,19 +6,19 @@ use crate::base::sort;
 use crate::base::time::Span;
 use crate::message::NodeId;
 use crate::metrics::Traffic;
-pub use crate::network::{ACCOUNTS_MAX, Account, Amount};
+pub(crate) use crate::network::{ACCOUNTS_MAX, Account, Amount};
 use crate::simulation::Simulation;
 
 /// The most links in the list.
-pub const LINKS_LISTED_MAX: usize = 12;
+pub(crate) const LINKS_LISTED_MAX: usize = 12;
 /// The most nodes in the list.
-pub const NODES_LISTED_MAX: usize = 200;
+pub(crate) const NODES_LISTED_MAX: usize = 200;
 /// The most periods in the list.
-pub const SPANS_LISTED_MAX: usize = 12;
+pub(crate) const SPANS_LISTED_MAX: usize = 12;
 
 /// The traffic of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct TrafficView {
+pub(crate) struct TrafficView {
     /// All messages, handwritten ones included.
     pub all: Account,
     /// The handwritten messages.
@@ -41,7 +41,7 @@ pub struct TrafficView {
 
 /// The traffic on a node's links; handwritten messages count as sent to the node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NodeTraffic {
+pub(crate) struct NodeTraffic {
     /// The node.
     pub id: NodeId,
     /// Its name.
@@ -54,7 +54,7 @@ pub struct NodeTraffic {
 
 /// The traffic on a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LinkTraffic {
+pub(crate) struct LinkTraffic {
     /// Its sender.
     pub from: Rc<str>,
     /// Its receiver.
@@ -66,8 +66,7 @@ pub struct LinkTraffic {
 }
 
 /// Returns the traffic of a run.
-#[must_use]
-pub fn traffic(run: &Simulation) -> TrafficView {
+pub(crate) fn traffic(run: &Simulation) -> TrafficView {
     let members = run.members();
     let label = |id: NodeId| run.directory().label(id);
     let mut nodes: Vec<NodeTraffic> = members
@@ -155,8 +154,7 @@ fn joined(span: Span, spans: &[Traffic]) -> (Span, Vec<Traffic>) {
 
 impl TrafficView {
     /// Returns all messages by outcome, in the order on display; outcomes that did not occur are left out, except for the first two.
-    #[must_use]
-    pub fn ends(&self) -> Vec<(&'static str, Amount)> {
+    pub(crate) fn ends(&self) -> Vec<(&'static str, Amount)> {
         let Account {
             sent,
             riders,
@@ -193,8 +191,7 @@ impl TrafficView {
 }
 
 /// Formats a number of bytes: `840 B`, `12.3 kB`, `4.5 MB`.
-#[must_use]
-pub fn bytes(bytes: u64) -> String {
+pub(crate) fn bytes(bytes: u64) -> String {
     let tenths = |unit: u64, name: &str| {
         let tenths = bytes / (unit / 10);
         format!("{}.{} {name}", tenths / 10, tenths % 10)

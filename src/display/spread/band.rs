@@ -9,7 +9,7 @@ use crate::simulation::Simulation;
 
 /// The results of the same scenario with other seeds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Band {
+pub(crate) struct Band {
     /// At each instant the 5th percentile, the median and the 95th, in parts per million.
     pub points: Vec<(SimTime, [u32; 3])>,
     /// The number of runs.
@@ -20,7 +20,7 @@ pub struct Band {
 
 /// The effects of failures, measured in copies of a run.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct ResilienceCurve {
+pub(crate) struct ResilienceCurve {
     /// The time of the failures.
     pub at: SimTime,
     /// The mean number of links per node before.
@@ -31,7 +31,7 @@ pub struct ResilienceCurve {
 
 /// The effect of a failure.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct ResiliencePoint {
+pub(crate) struct ResiliencePoint {
     /// The share of the nodes that died at once, in percent.
     pub percent: u64,
     /// The share of the survivors in the largest connected part right after it, 0 to 1.
@@ -42,15 +42,14 @@ pub struct ResiliencePoint {
 
 impl ResilienceCurve {
     /// Returns the theoretical value for as many random links without repair, if this share of the nodes dies.
-    #[must_use]
-    pub fn bound(&self, dead: f64) -> f64 {
+    pub(crate) fn bound(&self, dead: f64) -> f64 {
         theory::survivors(self.links, dead)
     }
 }
 
 /// The coverage of a run over time.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct CoverageCurve {
+pub(crate) struct CoverageCurve {
     /// The run's name.
     pub name: String,
     /// Its coverage, in order of time; the last point may be earlier than its end.
@@ -64,7 +63,7 @@ pub struct CoverageCurve {
 impl CoverageCurve {
     /// Returns the coverage of a run, with this name.
     #[must_use]
-    pub fn of(name: &str, run: &Simulation) -> Self {
+    pub(crate) fn of(name: &str, run: &Simulation) -> Self {
         Self {
             name: name.to_owned(),
             points: run.series().points(),
@@ -74,8 +73,7 @@ impl CoverageCurve {
     }
 
     /// Returns the coverage at an instant, 0 to 1; `None` if the run has not reached it.
-    #[must_use]
-    pub fn at(&self, instant: SimTime) -> Option<f64> {
+    pub(crate) fn at(&self, instant: SimTime) -> Option<f64> {
         if instant > self.end {
             return None;
         }

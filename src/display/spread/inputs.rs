@@ -15,7 +15,7 @@ const ACCUSERS_MAX: usize = 20;
 
 /// The inputs of the charts.
 #[derive(Clone, Copy, Debug)]
-pub struct ChartInputs<'a> {
+pub(crate) struct ChartInputs<'a> {
     /// The run at its live edge.
     pub live: &'a Simulation,
     /// The rumor; `None`: all news.
@@ -28,8 +28,7 @@ pub struct ChartInputs<'a> {
 
 impl ChartInputs<'_> {
     /// Returns the range of time in the charts: the selected one, or the time in which something happens.
-    #[must_use]
-    pub fn window(&self) -> (SimTime, SimTime) {
+    pub(crate) fn window(&self) -> (SimTime, SimTime) {
         if let Some(range) = self.range {
             return range;
         }
@@ -49,8 +48,7 @@ impl ChartInputs<'_> {
     }
 
     /// Returns the data of the charts, without theory; `rumors` are those to choose from.
-    #[must_use]
-    pub fn curves(&self, words: String, rumors: Vec<(u64, String)>) -> Curves {
+    pub(crate) fn curves(&self, words: String, rumors: Vec<(u64, String)>) -> Curves {
         let (from, until) = self.window();
         let (per, mut words_per) = stretch(from, until, self.live.round());
         if self.live.settings().gossip().is_none() && per >= self.live.round() {

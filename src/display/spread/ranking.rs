@@ -12,7 +12,7 @@ const BINS_MAX: u64 = 12;
 
 /// A count for a node, in two parts.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NodeCount {
+pub(crate) struct NodeCount {
     /// The node.
     pub id: NodeId,
     /// Its name.
@@ -23,15 +23,14 @@ pub struct NodeCount {
 
 impl NodeCount {
     /// Returns the sum of both parts.
-    #[must_use]
-    pub fn all(&self) -> u64 {
+    pub(crate) fn all(&self) -> u64 {
         self.parts[0] + self.parts[1]
     }
 }
 
 /// A bar of a distribution: the number of nodes in a range of counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Bin {
+pub(crate) struct Bin {
     /// The smallest count.
     pub from: u64,
     /// The largest count, included.
@@ -42,7 +41,7 @@ pub struct Bin {
 
 /// A count for each node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Ranking {
+pub(crate) struct Ranking {
     /// The nodes, the largest count first.
     pub nodes: Vec<NodeCount>,
 }
@@ -62,8 +61,7 @@ impl Ranking {
     }
 
     /// Returns the largest total, the mean and the standard deviation.
-    #[must_use]
-    pub fn numbers(&self) -> (u64, f64, f64) {
+    pub(crate) fn numbers(&self) -> (u64, f64, f64) {
         let all = || self.nodes.iter().map(NodeCount::all);
         let count = self.nodes.len().max(1) as f64;
         let mean = all().sum::<u64>() as f64 / count;
@@ -73,8 +71,7 @@ impl Ranking {
 
     /// Returns the distribution: a bar for each number if they are small, otherwise at most twelve equal ranges, from zero to the largest
     /// total.
-    #[must_use]
-    pub fn bins(&self) -> Vec<Bin> {
+    pub(crate) fn bins(&self) -> Vec<Bin> {
         let (most, ..) = self.numbers();
         let wide = if most < BARS_MAX {
             1
@@ -95,8 +92,7 @@ impl Ranking {
     }
 
     /// Returns the counts as comma-separated values, with a header line; `parts` names the columns.
-    #[must_use]
-    pub fn csv(&self, parts: &[&str]) -> String {
+    pub(crate) fn csv(&self, parts: &[&str]) -> String {
         let rows = self.nodes.iter().map(|node| {
             let port = node.id.port().unwrap_or_default();
             let mut cells = vec![node.name.to_string(), port.to_string()];

@@ -1,7 +1,15 @@
+use super::ranking::NodeCount;
 use super::*;
 use crate::analysis::prediction::predict;
 use crate::analysis::spread::Spread;
 use crate::test_support::{at, latest_spread, played, rumors};
+
+impl Bar {
+    /// Returns the number of messages in it.
+    pub(crate) fn all(&self) -> u64 {
+        self.news + self.repeats + self.lost
+    }
+}
 
 fn point(millis: u64, coverage_ppm: u32, new: u64, repeats: u64, lost: u64) -> Point {
     Point {

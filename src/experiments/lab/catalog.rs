@@ -7,7 +7,7 @@ use super::{
 
 /// All parameters, in the order in which they are printed.
 #[rustfmt::skip]
-pub const PARAMETERS: &[Parameter] = &[
+pub(crate) const PARAMETERS: &[Parameter] = &[
     number("n", "nodes", 2, 100_000),
     number("k", "rumors: useless contacts before a node stops, or a 1 in k chance to stop; failure detection: \
         indirect probes, or confirmations expected", 0, 1_000),
@@ -51,7 +51,7 @@ const fn measure(name: &'static str, brief: &'static str, is: &'static str) -> L
 
 /// All measures.
 #[rustfmt::skip]
-pub const MEASURES: &[LabMeasure] = &[
+pub(crate) const MEASURES: &[LabMeasure] = &[
     measure("s", "never heard", "share of the nodes that never heard the news"),
     measure("m", "messages per node", "messages with news, per node"),
     measure("t_last", "last heard in round", "round in which the last node heard; without rounds, the number of hops"),
@@ -81,8 +81,7 @@ pub const MEASURES: &[LabMeasure] = &[
 ///
 /// # Panics
 /// If there is none; experiments use only the names of [`MEASURES`].
-#[must_use]
-pub fn measure_called(name: &str) -> &'static LabMeasure {
+pub(crate) fn measure_called(name: &str) -> &'static LabMeasure {
     let found = MEASURES.iter().find(|measure| measure.name == name);
     found.expect("BUG: something is measured that has no name")
 }
@@ -90,7 +89,7 @@ pub fn measure_called(name: &str) -> &'static LabMeasure {
 const EPIDEMIC: &[&str] = &["s", "m", "t_last", "t_ave"];
 
 /// All experiments.
-pub const EXPERIMENTS: &[Experiment] = &[
+pub(crate) const EXPERIMENTS: &[Experiment] = &[
     Experiment {
         name: "demers-table-1",
         is: "push rumors: a node stops after k useless contacts in a row (Demers 1987, table 1)",
@@ -345,8 +344,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
 ];
 
 /// Returns the experiment with that name.
-#[must_use]
-pub fn experiment(name: &str) -> Option<&'static Experiment> {
+pub(crate) fn experiment(name: &str) -> Option<&'static Experiment> {
     EXPERIMENTS
         .iter()
         .find(|experiment| experiment.name == name)

@@ -7,7 +7,7 @@
 use crate::base::stats::Estimate;
 /// The exact result of an experiment, and its spread over single trials.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct ExactResult {
+pub(crate) struct ExactResult {
     /// The mean.
     pub mean: f64,
     /// The standard deviation of one trial.
@@ -16,7 +16,7 @@ pub struct ExactResult {
 
 /// A paper's results for one experiment in several settings.
 #[derive(Debug)]
-pub struct Table {
+pub(crate) struct Table {
     /// The title.
     pub title: &'static str,
     /// A description of one to three sentences.
@@ -29,7 +29,7 @@ pub struct Table {
 
 /// The results for one setting.
 #[derive(Debug)]
-pub struct Row {
+pub(crate) struct Row {
     /// The parameters that differ from the defaults.
     pub set: &'static [(&'static str, &'static str)],
     /// The results.
@@ -38,7 +38,7 @@ pub struct Row {
 
 /// One result.
 #[derive(Debug)]
-pub struct Cell {
+pub(crate) struct Cell {
     /// The name of the measure.
     pub measure: &'static str,
     /// The result as the paper prints it, a number or a formula; empty if it prints none.
@@ -67,7 +67,7 @@ macro_rules! rows {
 }
 
 /// All results that the lab is checked against.
-pub const TABLES: &[Table] = &[
+pub(crate) const TABLES: &[Table] = &[
     Table {
         title: "Demers 1987, table 1",
         is: "Each node with a rumor pushes it to another node once a round, and stops after k useless contacts in a \
@@ -247,8 +247,7 @@ pub const TABLES: &[Table] = &[
 impl Estimate {
     /// Returns whether the mean agrees with the exact value, within four standard errors. The exact value has an error
     /// too: it is known from 20,000 trials. Returns `None` while there are too few trials.
-    #[must_use]
-    pub fn agrees(&self, truth: &ExactResult) -> Option<bool> {
+    pub(crate) fn agrees(&self, truth: &ExactResult) -> Option<bool> {
         const TRIALS_MIN: u64 = 30;
         let count = self.count as f64;
         let allowed = 4.0 * truth.deviation * (1.0 / count + 1.0 / 20_000.0).sqrt();

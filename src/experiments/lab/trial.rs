@@ -19,7 +19,7 @@ const ROUND: Span = Span::from_secs(1);
 
 /// The result of a trial.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Outcome {
+pub(crate) struct Outcome {
     /// The measured values, in the order of the experiment's measures.
     pub measures: Vec<f64>,
     /// The number of violated identities and invariants; anything but 0 is a bug in Watercooler.
@@ -28,7 +28,7 @@ pub struct Outcome {
 
 /// A run that is being measured.
 #[derive(Debug)]
-pub struct Trial {
+pub(crate) struct Trial {
     run: Simulation,
     experiment: &'static Experiment,
     settings: Parameters,
@@ -57,7 +57,7 @@ pub struct Trial {
 ///
 /// # Panics
 /// If a running node cannot be killed, which never happens.
-pub fn kill_percent(run: &mut Simulation, percent: u64) {
+pub(crate) fn kill_percent(run: &mut Simulation, percent: u64) {
     let all = run.ids_where(|member| member.status == Status::Up);
     let dying = all.len() * percent as usize / 100;
     let random = Stream::new(run.seed(), Purpose::Choice, u64::MAX);
@@ -77,7 +77,7 @@ impl Trial {
     ///
     /// # Errors
     /// One sentence if the settings cannot be combined.
-    pub fn begin(
+    pub(crate) fn begin(
         experiment: &'static Experiment,
         settings: &Parameters,
         seed: Seed,
@@ -116,7 +116,7 @@ impl Trial {
     }
 
     /// Advances the trial by at most `work_max` [work](Simulation::work); returns the outcome when the trial is over.
-    pub fn advance(&mut self, work_max: u64) -> Option<Outcome> {
+    pub(crate) fn advance(&mut self, work_max: u64) -> Option<Outcome> {
         let enough = self.run.work().saturating_add(work_max);
         loop {
             // Rounds begin on full seconds.

@@ -62,7 +62,7 @@ mod tests {
 
     #[test]
     fn the_violations_of_all_trials_add_up() {
-        let experiment = &crate::experiments::lab::EXPERIMENTS[0];
+        let experiment = &crate::experiments::lab::catalog::EXPERIMENTS[0];
         let mut trials = Trials::new(experiment, Parameters::of(experiment));
         for violations in [2, 1, 0] {
             trials.add(&Outcome {

@@ -27,10 +27,7 @@ impl Effects {
     /// Adds a result. The order of the results does not matter.
     pub(crate) fn add(&mut self, grid: &Grid, row: &RunResult) {
         let (point, seed) = grid.run(row.run);
-        let results = row
-            .values
-            .iter()
-            .map(|(_, value)| value.unwrap_or(u64::MAX));
+        let results = row.values.all().map(|(_, value)| value.unwrap_or(u64::MAX));
         let results = results.fold(mix(seed.0), |hash, value| mix(hash ^ value));
 
         for (axis, at) in grid.places(point) {

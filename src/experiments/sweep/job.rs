@@ -1,7 +1,6 @@
 //! A sweep in progress, as a job whose pieces are runs.
 
 use super::{Contrast, Effects, Gauge, Grid, GridPoint, RunResult, SAFE, SweptRun};
-use crate::analysis::measures::MEASURES;
 use crate::analysis::measures::MeasureId;
 use crate::base::time_slice::WORK_PER_LOOK;
 use crate::base::{csv, sort};
@@ -13,7 +12,7 @@ use crate::scenario::scheduled_run::ScenarioError;
 
 /// A sweep in progress and its results so far.
 #[derive(Debug)]
-pub struct SweepJob {
+pub(crate) struct SweepJob {
     /// The grid.
     pub grid: Grid,
     /// The reason why it cannot go on, one sentence without a full stop.
@@ -85,7 +84,7 @@ impl JobSpec for SweepJob {
 impl SweepJob {
     /// Starts a sweep.
     #[must_use]
-    pub fn of(grid: Grid) -> Self {
+    pub(crate) fn of(grid: Grid) -> Self {
         let points = grid.sweep.points() as usize;
         Self {
             effects: Effects::of(&grid),
@@ -98,20 +97,17 @@ impl SweepJob {
     }
 
     /// Returns the results of each point so far.
-    #[must_use]
-    pub fn points(&self) -> &[GridPoint] {
+    pub(crate) fn points(&self) -> &[GridPoint] {
         &self.points
     }
 
     /// Returns the number of runs done, and the number of all.
-    #[must_use]
-    pub fn progress(&self) -> (u64, u64) {
+    pub(crate) fn progress(&self) -> (u64, u64) {
         (self.rows.len() as u64, self.grid.sweep.runs())
     }
 
     /// Says that convergence does not separate the settings, if that is so, as a sentence without a full stop; only once all runs are done.
-    #[must_use]
-    pub fn why_no_contrast(&self) -> Option<String> {
+    pub(crate) fn why_no_contrast(&self) -> Option<String> {
         let mut contrast = Contrast::default();
         for point in &self.points {
             contrast.add(point.agreed(), point.runs);
@@ -130,10 +126,10 @@ impl SweepJob {
     }
 
     /// Returns the quantities that have a value at some point.
-    #[must_use]
-    pub fn gauges(&self) -> Vec<Gauge> {
-        // Runs with a refused command are not counted.
-        let measures = (0..MEASURES.len()).filter(|at| MEASURES[*at].name != "refused");
+    pub(crate) fn gauges(&self) -> Vec<Gauge> {
+        // Runs with a refused command are not counted. The page puts the later measures first, where they suit the room.
+        let measures =
+            (0..MeasureId::LastChange as usize).filter(|at| *at != MeasureId::Refused as usize);
         let has_value = |gauge: &Gauge| {
             let mut points = self.points.iter();
             points.any(|point| gauge.of(point).is_some())
@@ -143,15 +139,13 @@ impl SweepJob {
     }
 
     /// Returns the number of runs with a failed command.
-    #[must_use]
-    pub fn refused(&self) -> u64 {
+    pub(crate) fn refused(&self) -> u64 {
         self.points.iter().map(|point| point.refused).sum()
     }
 
     /// Returns the two neighbouring values between which runs become safe or stop being safe: the first such pair, if a
     /// single setting is varied and all runs are done.
-    #[must_use]
-    pub fn limit(&self) -> Option<(&str, &str)> {
+    pub(crate) fn limit(&self) -> Option<(&str, &str)> {
         let [axis] = &self.grid.sweep.axes[..] else {
             return None;
         };
@@ -166,8 +160,7 @@ impl SweepJob {
 
     /// Returns a narrower sweep around the limit, in the syntax of `sweep`. Returns `None` if no value lies between, or
     /// if the confidence intervals on both sides overlap.
-    #[must_use]
-    pub fn closer(&self) -> Option<String> {
+    pub(crate) fn closer(&self) -> Option<String> {
         let (one, other) = self.limit()?;
         let axis = self.grid.sweep.axes.first()?;
         let at = axis.values.iter().position(|value| value.text == one)?;
@@ -181,17 +174,15 @@ impl SweepJob {
     }
 
     /// Returns the finished runs as comma-separated values, one row each.
-    #[must_use]
-    pub fn table(&self) -> String {
+    pub(crate) fn table(&self) -> String {
         let mut rows = self.rows.clone();
         sort::sort_by_key(&mut rows, |row| row.run);
-        let heading: Vec<&str> = self.grid.full_heading().collect();
-        csv::table(&heading, rows.iter().map(|row| self.grid.full_cells(row)))
+        let heading: Vec<&str> = self.grid.heading().collect();
+        csv::table(&heading, rows.iter().map(|row| self.grid.cells(row)))
     }
 
     /// Returns a run of a point as a file: the first that did not converge, or else the first.
-    #[must_use]
-    pub fn one_of(&self, point: u64) -> String {
+    pub(crate) fn one_of(&self, point: u64) -> String {
         let of_variant = || {
             self.rows
                 .iter()

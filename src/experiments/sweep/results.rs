@@ -13,18 +13,18 @@ use crate::simulation::Simulation;
 
 /// The results of the runs at one point.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct GridPoint {
+pub(crate) struct GridPoint {
     /// The number of runs without a failed command.
     pub runs: u64,
     /// The number of runs with a failed command. They are not the run that the file describes, and nothing else of them is counted.
     pub refused: u64,
     /// The values of each measure, sorted.
-    pub(crate) values: [Vec<u64>; measures::TABLE.len()],
+    pub(crate) values: [Vec<u64>; measures::MEASURES.len()],
 }
 
 impl GridPoint {
     /// Adds a result.
-    pub fn add(&mut self, row: &RunResult) {
+    pub(crate) fn add(&mut self, row: &RunResult) {
         if row.values.value(MeasureId::Refused) > Some(0) {
             self.refused += 1;
             return;
@@ -44,21 +44,19 @@ impl GridPoint {
     }
 
     /// Returns the number of runs that converged.
-    #[must_use]
-    pub fn agreed(&self) -> u64 {
+    pub(crate) fn agreed(&self) -> u64 {
         self.values[MeasureId::Agreed as usize].len() as u64
     }
 
     /// Returns the share of the runs that converged, and its 95% confidence interval.
-    #[must_use]
-    pub fn share(&self) -> (f64, [f64; 2]) {
+    pub(crate) fn share(&self) -> (f64, [f64; 2]) {
         share(self.agreed(), self.runs)
     }
 }
 
 /// A test of whether the points of a grid differ in their share of converged runs.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Contrast {
+pub(crate) struct Contrast {
     /// The number of points, and below it the numbers of their runs and converged runs.
     points: u64,
     runs: u64,
@@ -69,7 +67,7 @@ pub struct Contrast {
 
 impl Contrast {
     /// Adds a point by its numbers of converged and of all runs.
-    pub fn add(&mut self, agreed: u64, runs: u64) {
+    pub(crate) fn add(&mut self, agreed: u64, runs: u64) {
         if runs == 0 {
             return;
         }
@@ -88,8 +86,7 @@ impl Contrast {
     }
 
     /// Says that the points do not differ, if that is so, as a sentence without a full stop.
-    #[must_use]
-    pub fn why_none(&self, sweep: &Sweep) -> Option<String> {
+    pub(crate) fn why_none(&self, sweep: &Sweep) -> Option<String> {
         let is_separated = self.ends.is_none_or(|[low, high]| low > high);
         if is_separated || self.points < 2 {
             return None;
@@ -120,7 +117,7 @@ impl Contrast {
 
 /// A quantity of the points of a sweep that can be displayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Gauge {
+pub(crate) enum Gauge {
     /// The share of the runs that converged.
     Share,
     /// A measure, by its place in [`MEASURES`](measures::MEASURES).
@@ -178,22 +175,20 @@ impl Gauge {
     }
 
     /// Returns its name and its description.
-    #[must_use]
-    pub fn about(self) -> (&'static str, &'static str) {
+    pub(crate) fn about(self) -> (&'static str, &'static str) {
         match self {
             Self::Share => (
                 "Runs that converged",
                 "the share of the runs in which everyone agreed within ten minutes",
             ),
-            Self::Measure(at) => (measures::TABLE[at].label, measures::TABLE[at].is),
+            Self::Measure(at) => (measures::MEASURES[at].label, measures::MEASURES[at].is),
         }
     }
 
     /// Returns three numbers of a point in ascending order: for the share, its confidence interval and the share
     /// between; for a measure, the values that 50%, 90% and 99% of the runs do not exceed. Shares go from 0 to 1, and
     /// times are in seconds. Returns `None` if no run has a value.
-    #[must_use]
-    pub fn of(self, point: &GridPoint) -> Option<[f64; 3]> {
+    pub(crate) fn of(self, point: &GridPoint) -> Option<[f64; 3]> {
         match self {
             Self::Share => {
                 let (share, [least, most]) = point.share();
@@ -208,8 +203,7 @@ impl Gauge {
     }
 
     /// Returns the lower edge of a chart's band, its line and its upper edge. The line is the share or the median.
-    #[must_use]
-    pub fn drawn(self, point: &GridPoint) -> Option<[f64; 3]> {
+    pub(crate) fn drawn(self, point: &GridPoint) -> Option<[f64; 3]> {
         let [first, second, third] = self.of(point)?;
         Some(match self {
             Self::Share => [first, second, third],
@@ -218,8 +212,7 @@ impl Gauge {
     }
 
     /// Formats such a number.
-    #[must_use]
-    pub fn write(self, number: f64) -> String {
+    pub(crate) fn write(self, number: f64) -> String {
         let (unit, parts) = self.unit();
         unit.write((number * parts).round() as u64)
     }
@@ -228,7 +221,7 @@ impl Gauge {
     fn unit(self) -> (Unit, f64) {
         let unit = match self {
             Self::Share => Unit::Share,
-            Self::Measure(at) => measures::TABLE[at].unit,
+            Self::Measure(at) => measures::MEASURES[at].unit,
         };
         (unit, if unit == Unit::Count { 1.0 } else { 1e6 })
     }

@@ -6,6 +6,17 @@ use crate::message::NodeId;
 use crate::simulation::Simulation;
 use crate::test_support::sessions::{command, done, done_in_slices, finished, ms, script};
 
+impl Grid {
+    /// Returns the grid over a recorded run: the commands of the recording, and then `until`.
+    pub(crate) fn of_recording(
+        recording: Recording,
+        sweep: Sweep,
+        until: Until,
+    ) -> Result<Self, String> {
+        Self::with_runs(recording, sweep, vec![until])
+    }
+}
+
 fn grid(text: &str) -> Result<Grid, ScenarioError> {
     Grid::of(&script(text))
 }

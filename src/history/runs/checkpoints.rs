@@ -8,12 +8,12 @@ use crate::base::time::SimTime;
 use crate::simulation::{CompactRun, Simulation};
 
 /// The most checkpoints of a run.
-pub const CHECKPOINTS_MAX: usize = 512;
+pub(crate) const CHECKPOINTS_MAX: usize = 512;
 /// The most bytes that the checkpoints of all runs of a session may take together; shared data counts
 /// once.
-pub const CHECKPOINTS_BYTES_MAX: usize = 100_000_000;
+pub(crate) const CHECKPOINTS_BYTES_MAX: usize = 100_000_000;
 /// That limit for the smallest rooms, in bytes.
-pub const CHECKPOINTS_BYTES_LEAST: usize = 12_000_000;
+pub(crate) const CHECKPOINTS_BYTES_LEAST: usize = 12_000_000;
 /// In between, the limit is this many times the size of the room: with more checkpoints of a small room,
 /// going back would hardly be faster.
 pub(super) const ROOMS_OF_COPIES: usize = 48;
@@ -21,7 +21,7 @@ pub(super) const ROOMS_OF_COPIES: usize = 48;
 pub(super) const ENTRIES_OF_A_COPY: u64 = 32;
 /// The least number of entries that a run resumed from a checkpoint keeps. Usually the live run still
 /// has more, and they are copied from there.
-pub const ENTRIES_KEPT: u64 = 4_096;
+pub(crate) const ENTRIES_KEPT: u64 = 4_096;
 /// The least number of steps between checkpoints at first. It grows as checkpoints are dropped. With
 /// this value a browser can replay to any instant of ten minutes with fifty nodes within a frame.
 pub(super) const SPACING: u64 = 700;
@@ -156,8 +156,7 @@ impl Checkpoints {
 
 impl History {
     /// Returns the memory used by checkpoints.
-    #[must_use]
-    pub fn held(&self) -> CheckpointUsage {
+    pub(crate) fn held(&self) -> CheckpointUsage {
         let run = self.current();
         CheckpointUsage {
             copies: run.checkpoints.copies.len(),

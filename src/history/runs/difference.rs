@@ -1,6 +1,6 @@
 //! The first difference between two runs, found by replaying both.
 
-use super::{COMPARED_STEPS_MAX, History, Run, RunId};
+use super::{COMPARED_STEPS_MAX, History, Run};
 use crate::analysis::narration::Narrator;
 use crate::base::time::SimTime;
 use crate::base::time_slice::in_slices;
@@ -11,7 +11,7 @@ use crate::simulation::Simulation;
 
 /// The first difference between two runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Difference {
+pub(crate) enum Difference {
     /// None up to the end of the shorter run.
     None,
     /// Too far into the runs to be searched for.
@@ -28,21 +28,6 @@ pub enum Difference {
 }
 
 impl History {
-    /// Returns the first difference in what happened in two runs; the commands themselves are not
-    /// compared.
-    #[must_use]
-    pub fn compare(&self, first: RunId, second: RunId) -> Difference {
-        let (Some(a), Some(b)) = (self.run(first), self.run(second)) else {
-            return Difference::None;
-        };
-        let mut comparing = DifferenceSearch::new(self, a, b);
-        loop {
-            if let Some(difference) = comparing.advance(a, b, &|| false) {
-                return difference;
-            }
-        }
-    }
-
     /// Returns the number of steps that two runs certainly share: those before the earliest fork between
     /// them.
     fn shared_steps(&self, a: &Run, b: &Run) -> u64 {
@@ -69,7 +54,7 @@ impl History {
 
 /// A comparison of two runs in progress.
 #[derive(Clone, Debug)]
-pub struct DifferenceSearch {
+pub(crate) struct DifferenceSearch {
     walks: [Walk; 2],
     /// The number of steps that both certainly share.
     shared: u64,
@@ -79,7 +64,7 @@ pub struct DifferenceSearch {
 impl DifferenceSearch {
     /// Starts to compare two runs of a history, or copies of them that have gone on.
     #[must_use]
-    pub fn new(history: &History, a: &Run, b: &Run) -> Self {
+    pub(crate) fn new(history: &History, a: &Run, b: &Run) -> Self {
         let shared = history.shared_steps(a, b);
         let is_shared = |_, steps| steps <= shared;
         let walk = |run: &Run| Walk {
@@ -94,7 +79,12 @@ impl DifferenceSearch {
     }
 
     /// Goes on with the same runs until the first difference is known or `is_late` returns true.
-    pub fn advance(&mut self, a: &Run, b: &Run, is_late: &dyn Fn() -> bool) -> Option<Difference> {
+    pub(crate) fn advance(
+        &mut self,
+        a: &Run,
+        b: &Run,
+        is_late: &dyn Fn() -> bool,
+    ) -> Option<Difference> {
         /// The number of steps between two looks at the clock.
         const PER_LOOK: u64 = 100;
         in_slices(is_late, || (0..PER_LOOK).find_map(|_| self.step(a, b)))

@@ -1,7 +1,7 @@
 //! The list of what a visitor did to a run, and the page's *Undo* and *Redo*.
 //!
 //! An [`Edit`] has the commands that one action added to the run's timetable, and those that it dropped by forking in the past. *Undo*
-//! and *Redo* exchange the two, and replay the run from a checkpoint. They keep no second run, unlike the library's `undo.rs`.
+//! and *Redo* exchange the two, and replay the run from a checkpoint. They keep no second run.
 //!
 //! A restart with other commands is an action too. It changes no timetable, but adds a run, which *Undo* removes.
 
@@ -62,8 +62,11 @@ impl Edit {
 
     /// Returns the action of commands whose origin is not known.
     pub(crate) fn of_commands(commands: &[TimedCommand]) -> Option<Self> {
-        let label =
-            super::undo::undone_in_words(commands.first()?.command.to_string(), commands.len());
+        let first = &commands.first()?.command;
+        let label = match commands.len() {
+            1 => first.to_string(),
+            count => format!("{count} commands, starting with {first}"),
+        };
         let added = commands.iter().map(|given| Slot {
             given: given.clone(),
             rank: Slot::LAST,
@@ -222,12 +225,12 @@ impl History {
         })
     }
 
-    pub(crate) fn can_redo_edit(&self) -> bool {
+    pub(crate) fn can_redo(&self) -> bool {
         !self.current().undone_edits.is_empty()
     }
 
     /// Takes the last action back, and starts the seek to the same time without it. Returns its name.
-    pub(crate) fn begin_undo_edit(&mut self) -> Option<String> {
+    pub(crate) fn begin_undo(&mut self) -> Option<String> {
         if let Some(run) = self.restart_to_undo() {
             return self.undo_restart(run.id);
         }
@@ -264,7 +267,7 @@ impl History {
     }
 
     /// Does the action again that was taken back last, and starts the seek to the same time with it. Returns its name.
-    pub(crate) fn begin_redo_edit(&mut self) -> Option<String> {
+    pub(crate) fn begin_redo(&mut self) -> Option<String> {
         match self.current_mut().undone_edits.pop()? {
             Undone::Edit { edit, run, live_at } => Some(self.redo_edit(edit, run, live_at)),
             Undone::Restart { run, was_current } => Some(self.redo_restart(*run, was_current)),

@@ -20,7 +20,8 @@ impl History {
     ///
     /// # Errors
     /// One sentence if the command is refused; nothing has changed then.
-    pub fn apply(&mut self, command: &Command) -> Result<Option<String>, String> {
+    #[cfg(any(test, feature = "internal"))]
+    pub(crate) fn apply(&mut self, command: &Command) -> Result<Option<String>, String> {
         let name = self.begin(command)?;
         self.advance_command(u64::MAX);
         Ok(name)
@@ -30,7 +31,7 @@ impl History {
     ///
     /// # Errors
     /// As [`apply`](Self::apply).
-    pub fn begin(&mut self, command: &Command) -> Result<Option<String>, String> {
+    pub(crate) fn begin(&mut self, command: &Command) -> Result<Option<String>, String> {
         let mut name = None;
         if !self.is_live() {
             // Checked first, so that a refusal creates no run.
@@ -42,13 +43,12 @@ impl History {
         let live = &mut self.current_mut().live;
         live.simulation.begin(command)?;
         live.loosen(live.simulation.now());
-        self.undone.clear();
         Ok(name)
     }
 
     /// Goes on with the command in progress until about `work_max` work is done; returns whether it is
     /// finished.
-    pub fn advance_command(&mut self, work_max: u64) -> bool {
+    pub(crate) fn advance_command(&mut self, work_max: u64) -> bool {
         match &mut self.past {
             Some(past) => past.advance_command(past.work().saturating_add(work_max)),
             None => self.current_mut().live.advance_command(work_max),
@@ -60,7 +60,7 @@ impl History {
     ///
     /// # Errors
     /// One sentence if the time has passed; nothing has changed then.
-    pub fn schedule(
+    pub(crate) fn schedule(
         &mut self,
         moment: Moment,
         command: Command,
@@ -84,7 +84,6 @@ impl History {
             Some(self.add(live, format!("at {moment} {}", given.command), place))
         };
         self.current_mut().plans.push((steps, given));
-        self.undone.clear();
         Ok(name)
     }
 
@@ -94,13 +93,13 @@ impl History {
     ///
     /// # Errors
     /// One sentence if one of the commands fails; there is no new run then.
-    pub fn begin_variation(&mut self, under: &RestartCommands) -> Result<String, String> {
+    pub(crate) fn begin_variation(&mut self, under: &RestartCommands) -> Result<String, String> {
         let now = self.simulation().now();
         let left = self.current;
         let past = self.past.clone();
         self.add_varied(under)?;
         self.seek_plan = SeekPlan {
-            pending: [SeekStep::Until(now), SeekStep::ClearRedo].into(),
+            pending: [SeekStep::Until(now)].into(),
             left: Some(left),
             past,
             ..SeekPlan::default()
@@ -108,23 +107,12 @@ impl History {
         Ok(self.current().name.clone())
     }
 
-    /// Restarts the current run with other commands and replays it to the current time; returns the new
-    /// run's name.
-    ///
-    /// # Errors
-    /// As [`begin_variation`](Self::begin_variation), or if a later command fails.
-    pub fn vary(&mut self, under: &RestartCommands) -> Result<String, String> {
-        let name = self.begin_variation(under)?;
-        self.arrive()?;
-        Ok(name)
-    }
-
     /// Restarts the current run with other commands without changing the position; returns the new run,
     /// which is at its beginning.
     ///
     /// # Errors
     /// As [`begin_variation`](Self::begin_variation).
-    pub fn vary_aside(&mut self, under: &RestartCommands) -> Result<RunId, String> {
+    pub(crate) fn vary_aside(&mut self, under: &RestartCommands) -> Result<RunId, String> {
         let here = self.current;
         let past = self.past.clone();
         self.add_varied(under)?;
@@ -240,7 +228,11 @@ impl History {
     ///
     /// # Errors
     /// The reason, if a planned command fails or the moment does not exist.
-    pub fn run_to_in(&mut self, moment: Moment, work_max: u64) -> Result<bool, ScenarioError> {
+    pub(crate) fn run_to_in(
+        &mut self,
+        moment: Moment,
+        work_max: u64,
+    ) -> Result<bool, ScenarioError> {
         let is_before = |run: &Simulation| {
             let has_fewer = |events| run.events_at(moment.at) < events;
             run.next_at() == Some(moment.at) && moment.events.is_none_or(has_fewer)
@@ -265,14 +257,14 @@ impl History {
     ///
     /// # Errors
     /// The reason, if one fails; it no longer waits.
-    pub fn catch_up_in(&mut self, work_max: u64) -> Result<bool, ScenarioError> {
+    pub(crate) fn catch_up_in(&mut self, work_max: u64) -> Result<bool, ScenarioError> {
         let is_done = self.current_mut().live.catch_up_in(work_max);
         self.keep_checkpoint();
         is_done
     }
 
     /// Forks a new run at the current position and moves to its live edge; returns its name.
-    pub fn branch(&mut self, why: String) -> String {
+    pub(crate) fn branch(&mut self, why: String) -> String {
         let here = self.simulation().clone();
         let place = (here.now(), here.steps());
         let live = self.current().live.resumed_at(here);
@@ -343,13 +335,12 @@ impl History {
         let is_parent = |id| self.runs.iter().any(|run| run.parent() == Some(id));
         let can_go = |run: &Run| run.id != self.current && !is_parent(run.id);
         if let Some(oldest) = self.runs.iter().position(can_go) {
-            let gone = self.runs.remove(oldest).id;
-            self.undone.retain(|id| *id != gone);
+            self.runs.remove(oldest);
         }
     }
 
     /// Starts a seek to another run, at the same instant, or at its live edge if that is earlier.
-    pub fn begin_switch(&mut self, id: RunId) {
+    pub(crate) fn begin_switch(&mut self, id: RunId) {
         if self.run(id).is_some() {
             let now = self.simulation().now();
             self.current = id;
@@ -358,27 +349,12 @@ impl History {
         }
     }
 
-    /// Moves to another run, at the same instant, or at its live edge if that is earlier.
-    pub fn switch(&mut self, id: RunId) {
-        self.begin_switch(id);
-        self.arrive().expect("BUG: a run does not follow itself");
-    }
-
     /// Renames the current run; an empty name changes nothing.
-    pub fn rename(&mut self, name: &str) {
+    pub(crate) fn rename(&mut self, name: &str) {
         let name: String = name.trim().chars().take(40).collect();
         if !name.is_empty() {
             self.current_mut().name = name;
         }
-    }
-
-    /// Deletes a run.
-    ///
-    /// # Errors
-    /// As [`begin_delete`](Self::begin_delete).
-    pub fn delete(&mut self, id: RunId) -> Result<(), String> {
-        self.begin_delete(id)?;
-        self.arrive()
     }
 
     /// Deletes a run; if it is the current one, starts a seek to the same instant of its parent, or else
@@ -386,7 +362,7 @@ impl History {
     ///
     /// # Errors
     /// One sentence if it is the only run.
-    pub fn begin_delete(&mut self, id: RunId) -> Result<(), String> {
+    pub(crate) fn begin_delete(&mut self, id: RunId) -> Result<(), String> {
         if self.runs.len() == 1 {
             return Err("you cannot delete the only run".to_owned());
         }
@@ -394,7 +370,6 @@ impl History {
             return Ok(());
         };
         let gone = self.runs.remove(at);
-        self.undone.retain(|other| *other != id);
         if self.current == id {
             let parent = gone.parent().filter(|id| self.run(*id).is_some());
             self.current = parent.unwrap_or(self.runs[0].id);

@@ -6,7 +6,7 @@ use crate::command::Command;
 
 /// A mark above the scrubber.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mark {
+pub(crate) struct Mark {
     /// The time of the mark.
     pub at: SimTime,
     /// Its kind.
@@ -19,7 +19,7 @@ pub struct Mark {
 
 /// The kind of a mark, most serious first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum MarkKind {
+pub(crate) enum MarkKind {
     /// An invariant was violated.
     Violation,
     /// A bookmark.
@@ -47,8 +47,7 @@ pub enum MarkKind {
 impl History {
     /// Returns the marks of the current run in order of time. Those of the same instant and kind are
     /// combined.
-    #[must_use]
-    pub fn marks(&self) -> Vec<Mark> {
+    pub(crate) fn marks(&self) -> Vec<Mark> {
         let run = self.current();
         let live = run.live();
         let mut marks: Vec<Mark> = Vec::new();

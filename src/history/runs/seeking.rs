@@ -8,7 +8,7 @@ use crate::simulation::{Goal, Simulation};
 impl History {
     /// Starts a seek to the end of an instant of the current run, or to the live edge if that is
     /// earlier. Moves to the checkpoint before it; [`advance`](Self::advance) replays the rest.
-    pub fn begin_seek(&mut self, instant: SimTime) {
+    pub(crate) fn begin_seek(&mut self, instant: SimTime) {
         self.seek_plan = SeekPlan::default();
         if instant >= self.live_at() {
             self.past = None;
@@ -36,7 +36,7 @@ impl History {
     /// Starts a seek back to the point where only `given` commands of the current run had been given;
     /// returns false if there are no more than that here. Stops at the state in which the run was
     /// opened.
-    pub fn begin_seek_before_command(&mut self, given: usize) -> bool {
+    pub(crate) fn begin_seek_before_command(&mut self, given: usize) -> bool {
         let Some((after, _)) = self.simulation().commands_after().nth(given) else {
             return false;
         };
@@ -57,29 +57,26 @@ impl History {
     }
 
     /// Returns whether a seek is in progress.
-    #[must_use]
-    pub fn is_seeking(&self) -> bool {
+    pub(crate) fn is_seeking(&self) -> bool {
         !self.seek_plan.pending.is_empty()
     }
 
     /// Returns the name that the next run will get.
-    #[must_use]
-    pub fn next_name(&self) -> String {
+    pub(crate) fn next_name(&self) -> String {
         run_name(self.made - self.unnamed)
     }
 
     /// Returns the instant that is being sought, if it is known.
-    #[must_use]
-    pub fn destination(&self) -> Option<SimTime> {
+    pub(crate) fn destination(&self) -> Option<SimTime> {
         let mut latest_first = self.seek_plan.pending.iter().rev();
         latest_first.find_map(|step| match step {
             SeekStep::Until(instant) | SeekStep::Back(instant) => Some(*instant),
-            SeekStep::Steps(_) | SeekStep::Without(..) | SeekStep::ClearRedo => None,
+            SeekStep::Steps(_) => None,
         })
     }
 
     /// Stops the seek at the current position.
-    pub fn cancel_seek(&mut self) {
+    pub(crate) fn cancel_seek(&mut self) {
         self.seek_plan = SeekPlan::default();
     }
 
@@ -87,7 +84,7 @@ impl History {
     ///
     /// # Errors
     /// One sentence if a command fails on the way; the position is then the one before the seek.
-    pub fn advance(&mut self, work_max: u64) -> Result<bool, String> {
+    pub(crate) fn advance(&mut self, work_max: u64) -> Result<bool, String> {
         while let Some(next_step) = self.seek_plan.pending.front().cloned() {
             match self.go(&next_step, work_max) {
                 Ok(true) => {
@@ -122,22 +119,6 @@ impl History {
                 self.begin_seek(*instant);
                 Ok(!self.is_seeking())
             }
-            SeekStep::Without(command, count) => {
-                self.seek_plan.left = Some(self.current);
-                self.undone.push(self.current);
-                let here = self.simulation().clone();
-                let given = here.commands().len();
-                let place = (here.now(), here.steps());
-                let mut live = self.current().live.resumed_with(here, given, *count);
-                live.loosen(place.0);
-                let end = self.destination().unwrap_or(place.0);
-                self.add_without(live, command, place, end);
-                Ok(true)
-            }
-            SeekStep::ClearRedo => {
-                self.undone.clear();
-                Ok(true)
-            }
         }
     }
 
@@ -168,7 +149,6 @@ impl History {
         if let Some(left) = left {
             let made = self.current;
             self.runs.retain(|run| run.id != made);
-            self.undone.retain(|id| *id != left);
             self.current = left;
             self.past = past;
         }
@@ -180,14 +160,8 @@ impl History {
         Ok(())
     }
 
-    /// Moves to the end of an instant of the current run, or to the live edge if that is earlier.
-    pub fn seek(&mut self, instant: SimTime) {
-        self.begin_seek(instant);
-        self.arrive().expect("BUG: a run does not follow itself");
-    }
-
     /// Moves to the point after so many steps of the current run, or to the live edge if it has fewer.
-    pub fn seek_steps(&mut self, steps: u64) {
+    pub(crate) fn seek_steps(&mut self, steps: u64) {
         self.begin_seek_to_step(steps);
         self.arrive().expect("BUG: a run does not follow itself");
     }
@@ -199,26 +173,25 @@ impl History {
     }
 
     /// Returns whether the position is at the start of the current run, or before it.
-    #[must_use]
-    pub fn is_at_start(&self) -> bool {
+    pub(crate) fn is_at_start(&self) -> bool {
         self.simulation().steps() <= self.start()
             && self.simulation().now() == self.beginning().now()
     }
 
     /// Moves to the start of the current run.
-    pub fn seek_start(&mut self) {
+    pub(crate) fn seek_start(&mut self) {
         // The first checkpoint is there, so there is almost nothing to replay.
         self.seek_steps(self.start());
     }
 
     /// Moves to the live edge of the current run.
-    pub fn seek_live(&mut self) {
+    pub(crate) fn seek_live(&mut self) {
         self.cancel_seek();
         self.past = None;
     }
 
     /// Starts a seek one step back, to before the last event or command. Returns whether there was one.
-    pub fn begin_step_back(&mut self) -> bool {
+    pub(crate) fn begin_step_back(&mut self) -> bool {
         let steps = self.simulation().steps();
         let is_beyond = steps > self.start();
         if is_beyond {
@@ -227,19 +200,12 @@ impl History {
         is_beyond
     }
 
-    /// Moves one step back; returns whether there was one.
-    pub fn step_back(&mut self) -> bool {
-        let has_one = self.begin_step_back();
-        self.arrive().expect("BUG: a run does not follow itself");
-        has_one
-    }
-
     /// Takes one step: in the past the next event or command of the run, otherwise the next thing due.
     /// Returns whether there was one.
     ///
     /// # Errors
     /// The reason, if the step was a planned command that failed.
-    pub fn step(&mut self) -> Result<bool, ScenarioError> {
+    pub(crate) fn step(&mut self) -> Result<bool, ScenarioError> {
         let stepped = self.begin_step();
         self.advance_command(u64::MAX);
         self.keep_checkpoint();
@@ -250,7 +216,7 @@ impl History {
     ///
     /// # Errors
     /// As [`step`](Self::step).
-    pub fn begin_step(&mut self) -> Result<bool, ScenarioError> {
+    pub(crate) fn begin_step(&mut self) -> Result<bool, ScenarioError> {
         let place = self.place(self.current);
         let live_steps = self.runs[place].live().steps();
         // If only time has passed since the last step, the next one is beyond the live edge.
@@ -271,17 +237,11 @@ impl History {
     }
 
     /// Starts a seek to the beginning of this round, or of the previous one if this one has just begun.
-    pub fn begin_round_back(&mut self) {
+    pub(crate) fn begin_round_back(&mut self) {
         let now = self.simulation().now().as_micros();
         let round = self.simulation().round().as_micros();
         let to = now.saturating_sub(1) / round * round;
         self.begin_seek(SimTime::from_micros(to));
-    }
-
-    /// Moves to the beginning of this round, or of the previous one if this one has just begun.
-    pub fn round_back(&mut self) {
-        self.begin_round_back();
-        self.arrive().expect("BUG: a run does not follow itself");
     }
 
     /// Lets time pass up to `deadline`, until about `work_max` work is done or the `awaited` goal is
@@ -289,7 +249,7 @@ impl History {
     ///
     /// # Errors
     /// The reason, if a planned command fails.
-    pub fn run_until(
+    pub(crate) fn run_until(
         &mut self,
         deadline: SimTime,
         work_max: u64,

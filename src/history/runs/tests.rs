@@ -9,6 +9,85 @@ use crate::test_support::sessions::{
     assert_same, command, give, history, in_words, ms, plan, run_to, timetable,
 };
 
+impl History {
+    /// Takes the last action back at once, and returns its name.
+    pub(crate) fn undo(&mut self) -> Option<String> {
+        let label = self.begin_undo()?;
+        self.arrive().expect("no planned command fails");
+        Some(label)
+    }
+
+    /// Repeats the action that was taken back last, and returns its name.
+    pub(crate) fn redo(&mut self) -> Option<String> {
+        let label = self.begin_redo()?;
+        self.arrive().expect("no planned command fails");
+        Some(label)
+    }
+
+    /// Moves to the end of an instant of the current run, or to the live edge if that is earlier.
+    pub(crate) fn seek(&mut self, instant: SimTime) {
+        self.begin_seek(instant);
+        self.arrive().expect("BUG: a run does not follow itself");
+    }
+
+    /// Moves one step back; returns whether there was one.
+    pub(crate) fn step_back(&mut self) -> bool {
+        let has_one = self.begin_step_back();
+        self.arrive().expect("BUG: a run does not follow itself");
+        has_one
+    }
+
+    /// Moves to the beginning of this round, or of the previous one if this one has just begun.
+    pub(crate) fn round_back(&mut self) {
+        self.begin_round_back();
+        self.arrive().expect("BUG: a run does not follow itself");
+    }
+
+    /// Restarts the current run with other commands and replays it to the current time; returns the new
+    /// run's name.
+    pub(crate) fn vary(&mut self, under: &RestartCommands) -> Result<String, String> {
+        let name = self.begin_variation(under)?;
+        self.arrive()?;
+        Ok(name)
+    }
+
+    /// Moves to another run, at the same instant, or at its live edge if that is earlier.
+    pub(crate) fn switch(&mut self, id: RunId) {
+        self.begin_switch(id);
+        self.arrive().expect("BUG: a run does not follow itself");
+    }
+
+    /// Deletes a run.
+    pub(crate) fn delete(&mut self, id: RunId) -> Result<(), String> {
+        self.begin_delete(id)?;
+        self.arrive()
+    }
+
+    /// Returns the first difference in what happened in two runs; the commands themselves are not
+    /// compared.
+    pub(crate) fn compare(&self, first: RunId, second: RunId) -> Difference {
+        let (Some(a), Some(b)) = (self.run(first), self.run(second)) else {
+            return Difference::None;
+        };
+        let mut comparing = DifferenceSearch::new(self, a, b);
+        loop {
+            if let Some(difference) = comparing.advance(a, b, &|| false) {
+                return difference;
+            }
+        }
+    }
+
+    /// Returns the current run as it was at the end of an instant.
+    pub(crate) fn past_view(&self, instant: SimTime) -> Simulation {
+        let mut glimpse = self.begin_past_view(instant);
+        loop {
+            if let Some(seen) = glimpse.advance(self, u64::MAX) {
+                return seen;
+            }
+        }
+    }
+}
+
 fn lossy() -> History {
     history(SCENARIOS[4].text)
 }
@@ -278,58 +357,20 @@ fn undo_is_a_run_without_the_command_and_redo_goes_back() {
     give(&mut history, "book 8002 \"Emma\"");
     run_to(&mut history, 5_000);
     let whole = history.simulation().fingerprint();
-    assert_eq!(history.undo(), Ok("book 8002 \"Emma\"".to_owned()));
+    assert_eq!(history.undo(), Some("book 8002 \"Emma\"".to_owned()));
     assert_eq!(history.simulation().now(), ms(5_000), "time has not moved");
-    assert_eq!(history.undo(), Ok("kill 8001".to_owned()));
+    assert_eq!(history.undo(), Some("kill 8001".to_owned()));
     let mut without = lossy();
     run_to(&mut without, 5_000);
     assert_eq!(
         history.simulation().fingerprint(),
         without.simulation().fingerprint()
     );
-    assert_eq!(
-        history.undo(),
-        Err("there is nothing to undo".to_owned()),
-        "the set-up stays"
-    );
-    assert_eq!(history.redo(), Ok("B".to_owned()));
-    assert_eq!(history.redo(), Ok("A".to_owned()));
+    assert_eq!(history.undo(), None, "the set-up stays");
+    assert_eq!(history.redo(), Some("kill 8001".to_owned()));
+    assert_eq!(history.redo(), Some("book 8002 \"Emma\"".to_owned()));
     assert_eq!(history.simulation().fingerprint(), whole);
-    assert_eq!(history.redo(), Err("there is nothing to redo".to_owned()));
-}
-
-#[test]
-fn commands_given_as_one_are_undone_as_one() {
-    let mut history = history("new 3");
-    for (line, millis) in [
-        ("freeze 8001", 1_000),
-        ("kill 8002", 2_000),
-        ("loss 10%", 3_000),
-    ] {
-        give(&mut history, line);
-        run_to(&mut history, millis);
-    }
-    let undone = history.undo_last(3);
-    assert_eq!(
-        undone.as_deref(),
-        Ok("3 commands, starting with freeze 8001")
-    );
-    assert_eq!(history.simulation().commands().len(), 1);
-    assert_eq!(history.simulation().now(), ms(3_000));
-    assert_eq!(history.redo().as_deref(), Ok("A"));
-}
-
-#[test]
-fn undo_in_the_past_removes_an_earlier_command() {
-    let mut history = lossy();
-    run_to(&mut history, 1_000);
-    give(&mut history, "kill 8001");
-    run_to(&mut history, 2_000);
-    give(&mut history, "kill 8002");
-    run_to(&mut history, 3_000);
-    history.seek(ms(1_500));
-    assert_eq!(history.undo(), Ok("kill 8001".to_owned()));
-    assert_eq!(history.simulation().summary().up, 12);
+    assert_eq!(history.redo(), None);
 }
 
 #[test]
@@ -588,19 +629,6 @@ fn runs_differ_in_events_and_not_in_commands() {
 }
 
 #[test]
-fn the_fork_of_a_programs_undo_is_a_mark() {
-    let mut history = lossy();
-    run_to(&mut history, 1_000);
-    give(&mut history, "freeze 8001");
-    run_to(&mut history, 2_000);
-    history.undo().expect("a command to undo");
-    history.switch(RunId(0));
-
-    let has_fork = |marks: Vec<Mark>| marks.iter().any(|mark| mark.kind == MarkKind::Fork);
-    assert!(has_fork(history.marks()));
-}
-
-#[test]
 fn the_timeline_marks_commands_forks_and_bookmarks() {
     let mut history = lossy();
     run_to(&mut history, 1_000);
@@ -764,8 +792,8 @@ fn every_seek_in_slices_ends_where_the_direct_one_does() {
         (|h| assert!(h.begin_step_back()), |h| assert!(h.step_back())),
         (History::begin_round_back, History::round_back),
         (
-            |h| assert!(h.begin_undo(1).is_ok()),
-            |h| assert!(h.undo().is_ok()),
+            |h| assert!(h.begin_undo().is_some()),
+            |h| assert!(h.undo().is_some()),
         ),
         (
             |h| assert!(h.begin_variation(&[(None, command("loss 50%"))]).is_ok()),
@@ -790,7 +818,9 @@ fn a_seek_can_be_stopped_and_nothing_is_lost() {
     let mut history = with_a_past();
     let edge = history.current().live().fingerprint();
     let runs = history.runs().len();
-    history.begin_undo(1).expect("something was done");
+    history
+        .begin_variation(&[(None, command("loss 50%"))])
+        .expect("a valid command");
     assert_eq!(history.advance(50), Ok(false));
     assert!(history.is_seeking());
     history.cancel_seek();
@@ -803,53 +833,6 @@ fn a_seek_can_be_stopped_and_nothing_is_lost() {
 }
 
 // -- the timetable --
-
-#[test]
-fn planned_commands_are_in_the_timetable_and_are_undone_in_turn() {
-    let mut history = history("new 4");
-    give(&mut history, "loss 5%");
-    plan(&mut history, "5s", "partition 8001 | 8002");
-    plan(&mut history, "15s", "heal");
-    run_to(&mut history, 1_000);
-    give(&mut history, "freeze 8003");
-    plan(&mut history, "8s", "thaw 8003");
-    let whole = timetable(&history).split_off(1);
-    assert_eq!(
-        whole,
-        [
-            "0s loss 5%",
-            "1s freeze 8003",
-            "5s partition 8001 | 8002",
-            "8s thaw 8003",
-            "15s heal"
-        ]
-    );
-    // Undo takes the latest first, in the order in which they were entered.
-    for (said, left) in [
-        ("at 8s thaw 8003", 4),
-        ("freeze 8003", 3),
-        ("at 15s heal", 2),
-        ("at 5s partition 8001 | 8002", 1),
-        ("loss 5%", 0),
-    ] {
-        assert!(history.can_undo());
-        assert_eq!(history.undo().as_deref(), Ok(said));
-        assert_eq!(timetable(&history)[1..].len(), left, "{said}");
-        assert_eq!(history.simulation().now(), ms(1_000));
-    }
-    assert!(!history.can_undo());
-    for _ in 0..5 {
-        history.redo().expect("it was undone");
-    }
-    assert_eq!(timetable(&history)[1..], whole);
-    run_to(&mut history, 20_000);
-    assert_eq!(timetable(&history)[1..], whole, "past commands stay");
-    // A past command is undone at its own time; the later ones are repeated.
-    history.seek(ms(10_000));
-    assert_eq!(history.undo().as_deref(), Ok("thaw 8003"));
-    assert_eq!(timetable(&history)[1..].len(), 4);
-    assert_eq!(timetable(&history)[4], "15s heal");
-}
 
 #[test]
 fn a_plan_in_the_past_keeps_later_commands() {
@@ -984,7 +967,7 @@ fn a_restart_whose_setting_was_undone_keeps_the_next_command_in_another_restart(
     history.vary(&[(None, command("loss 50%"))]).unwrap();
     // Without its parent, Undo cannot leave the restart.
     history.delete(RunId(0)).unwrap();
-    assert!(history.begin_undo_edit().is_some());
+    assert!(history.begin_undo().is_some());
     history.arrive().unwrap();
 
     give(&mut history, "kill 8001");

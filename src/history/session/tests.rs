@@ -1,4 +1,5 @@
 use super::*;
+use crate::analysis::narration::Narrator;
 use crate::command::Statement;
 use crate::test_support::sessions::{command, in_words, moment, ms, statement, timetable};
 
@@ -92,7 +93,7 @@ fn a_command_stops_a_seek_in_the_history_but_not_a_run_line() {
         let mut session = first_rumor();
         run(&mut session, "run 5s");
         give(&mut session, "kill grace");
-        session.history.begin_undo(1).expect("a command was given");
+        session.history.begin_undo().expect("a command was given");
         session.start_history_seek("Undoing".to_owned(), None);
         assert!(session.history.is_seeking());
         interrupt(&mut session);
@@ -549,7 +550,7 @@ fn time_stops_at_the_event_in_which_a_script_makes_a_mistake() {
         .next()
         .map(|(_, latest)| latest);
     assert_eq!(latest.map(|latest| latest.at), Some(run.now()));
-    let said = crate::display::caption::mistake(run).expect("a mistake");
+    let said = Narrator::of(run).timed(latest.expect("an entry"));
     let what = "protocol stopped at an error in line 2: there is no function nobody.";
     assert!(run.mistakes() == 1 && said.ends_with(what), "{said}");
 }

@@ -125,7 +125,6 @@ fn the_strip_contains_the_position() {
         (true, true, false)
     );
     assert_eq!(live.live_at, ms(2_000));
-    assert!(!live.points.is_empty());
     history.seek(ms(1_000));
     history.bookmark("here").expect("there is none");
     let past = strip(&history);

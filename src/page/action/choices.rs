@@ -7,7 +7,7 @@ use crate::scenario::link::Extent;
 
 /// The views of the stage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
-pub enum View {
+pub(crate) enum View {
     /// The cards and the picture, side by side.
     #[default]
     Both,
@@ -28,34 +28,9 @@ pub enum View {
 }
 
 impl View {
-    /// All views, in the order of their buttons and keys.
-    pub const ALL: [Self; 8] = [
-        Self::Both,
-        Self::Cards,
-        Self::Picture,
-        Self::Matrix,
-        Self::Lanes,
-        Self::Curves,
-        Self::Tree,
-        Self::Compare,
-    ];
-
-    /// The kinds of views, in the order of their buttons; [`Both`](Self::Both) stands for the room.
-    pub const KINDS: [Self; 6] = [
-        Self::Both,
-        Self::Matrix,
-        Self::Lanes,
-        Self::Curves,
-        Self::Tree,
-        Self::Compare,
-    ];
-
-    /// The ways to look at the room.
-    pub const ROOM: [Self; 3] = [Self::Both, Self::Cards, Self::Picture];
-
     /// Returns the member of [`KINDS`](Self::KINDS) that this view belongs to.
     #[must_use]
-    pub fn kind(self) -> Self {
+    pub(crate) fn kind(self) -> Self {
         match self {
             Self::Both | Self::Cards | Self::Picture => Self::Both,
             other => other,
@@ -63,8 +38,7 @@ impl View {
     }
 
     /// Returns the button label of its kind.
-    #[must_use]
-    pub fn kind_label(self) -> &'static str {
+    pub(crate) fn kind_label(self) -> &'static str {
         match self.kind() {
             Self::Both => "Room",
             kind => kind.label(),
@@ -72,8 +46,7 @@ impl View {
     }
 
     /// Returns the question that its kind answers, as a tooltip.
-    #[must_use]
-    pub fn meaning(self) -> &'static str {
+    pub(crate) fn meaning(self) -> &'static str {
         match self.kind() {
             Self::Matrix => "Who knows what?",
             Self::Lanes => "Who told whom, and when?",
@@ -85,8 +58,7 @@ impl View {
     }
 
     /// Returns its button label.
-    #[must_use]
-    pub fn label(self) -> &'static str {
+    pub(crate) fn label(self) -> &'static str {
         match self {
             Self::Both => "Both",
             Self::Cards => "Cards",
@@ -102,7 +74,7 @@ impl View {
 
 /// One of two runs side by side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Side {
+pub(crate) enum Side {
     /// The open run, which commands act on.
     Current,
     /// The run shown beside it for comparison.
@@ -111,7 +83,7 @@ pub enum Side {
 
 /// A direction in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Travel {
+pub(crate) enum Travel {
     /// Forward.
     On,
     /// Backward.
@@ -120,7 +92,7 @@ pub enum Travel {
 
 /// The tabs of the inspector.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Tab {
+pub(crate) enum Tab {
     /// The story of the scenario and the numbers of the run.
     #[default]
     Run,
@@ -132,49 +104,28 @@ pub enum Tab {
     Flights,
     /// The editor for a handwritten message.
     Send,
-    /// The network's faults and schedules.
-    Faults,
-    /// The runs of this session, and how they differ.
-    History,
 }
 
 impl Tab {
-    /// All tabs, in order.
-    pub const ALL: [Self; 7] = [
-        Self::Run,
-        Self::Node,
-        Self::Log,
-        Self::Flights,
-        Self::Send,
-        Self::Faults,
-        Self::History,
-    ];
-
     /// Returns its label.
-    #[must_use]
-    pub fn label(self) -> &'static str {
+    pub(crate) fn label(self) -> &'static str {
         match self {
             Self::Run => "Run",
             Self::Node => "Node",
             Self::Log => "Log",
             Self::Flights => "In flight",
             Self::Send => "Send",
-            Self::Faults => "Faults",
-            Self::History => "History",
         }
     }
 
     /// Returns its name in element ids.
-    #[must_use]
-    pub fn slug(self) -> &'static str {
+    pub(crate) fn slug(self) -> &'static str {
         match self {
             Self::Run => "run",
             Self::Node => "node",
             Self::Log => "log",
             Self::Flights => "flights",
             Self::Send => "send",
-            Self::Faults => "faults",
-            Self::History => "history",
         }
     }
 }
@@ -182,7 +133,7 @@ impl Tab {
 /// A colour theme.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Theme {
+pub(crate) enum Theme {
     /// Follows the system's setting.
     #[default]
     System,
@@ -194,11 +145,10 @@ pub enum Theme {
 
 impl Theme {
     /// All themes, in menu order.
-    pub const ALL: [Self; 3] = [Self::System, Self::Light, Self::Dark];
+    pub(crate) const ALL: [Self; 3] = [Self::System, Self::Light, Self::Dark];
 
     /// Returns its name in CSS and in storage.
-    #[must_use]
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::System => "system",
             Self::Light => "light",
@@ -210,7 +160,7 @@ impl Theme {
 /// Display preferences, kept by the browser.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(default)]
-pub struct Display {
+pub(crate) struct Display {
     /// The colour theme.
     pub theme: Theme,
     /// The text size in percent: 100, 125, 150 or 175.
@@ -233,11 +183,11 @@ impl Default for Display {
 }
 
 /// The available text sizes in percent.
-pub const TEXT_SIZES: [u32; 4] = [100, 125, 150, 175];
+pub(crate) const TEXT_SIZES: [u32; 4] = [100, 125, 150, 175];
 
 /// A dialog over the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Dialog {
+pub(crate) enum Dialog {
     /// Display preferences.
     Display,
     /// The run as a link or a file, and how much of it.
@@ -256,8 +206,6 @@ pub enum Dialog {
     Safety,
     /// The same rumor among 10, 1,000 and 100,000.
     Crowd,
-    /// Real failures.
-    Failures,
     /// The first steps and the keys, or the help for one command.
     Help(Option<&'static str>),
     /// The search for a bug in a built-in protocol.
@@ -268,7 +216,7 @@ pub enum Dialog {
 
 /// A kind of file to download.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FileKind {
+pub(crate) enum FileKind {
     /// A recording in JSON.
     Recording,
     /// The command language.
@@ -287,7 +235,7 @@ pub enum FileKind {
 
 /// A view that can be saved as a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Figure {
+pub(crate) enum Figure {
     /// The space-time diagram.
     Lanes,
     /// The knowledge matrix.
@@ -300,7 +248,7 @@ pub enum Figure {
 
 /// A picture format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Format {
+pub(crate) enum Format {
     /// Vector graphics.
     Svg,
     /// Pixels.
@@ -309,8 +257,7 @@ pub enum Format {
 
 impl FileKind {
     /// Returns the suffix after the run's title in the file name, so that the files of one run sort together.
-    #[must_use]
-    pub fn part(self) -> &'static str {
+    pub(crate) fn part(self) -> &'static str {
         match self {
             Self::Recording | Self::Scenario => "",
             Self::Story => "-story",
@@ -334,8 +281,7 @@ impl FileKind {
     }
 
     /// Returns the file name's extension and the media type.
-    #[must_use]
-    pub fn ending(self) -> (&'static str, &'static str) {
+    pub(crate) fn ending(self) -> (&'static str, &'static str) {
         match self {
             Self::Recording => ("json", "application/json"),
             Self::Scenario => ("txt", "text/plain"),

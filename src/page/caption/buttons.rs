@@ -5,10 +5,10 @@ use super::parts::Button;
 use crate::analysis::diagnosis::{Barrier, Blockage, Cause, Finding, Remedy};
 use crate::analysis::news::Audience;
 use crate::base::time::Span;
+use crate::display::joining::called;
 use crate::display::snapshot::{NodeView, Status};
 use crate::message::NodeId;
 use crate::page::action::{Action, BugAction, RoomAction, WriteAction};
-use crate::page::joining::called;
 use crate::page::room::prospect::Stop;
 use crate::page::room::switches::Rule;
 

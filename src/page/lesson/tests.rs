@@ -6,6 +6,7 @@ use crate::display::snapshot::titles::{Titles, ttl_titles};
 use crate::display::snapshot::{Snapshotter, frame};
 use crate::history::session::Session;
 use crate::page::figure::{Figure, Stroke, Subject, Theme, Tone};
+use crate::teaching::lesson::FAILURE_LESSONS;
 
 /// Everything on the screen at a stop.
 #[derive(Debug, PartialEq)]

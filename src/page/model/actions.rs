@@ -7,7 +7,6 @@ use super::overlays::Modal;
 use super::state::{Author, LOG_ROWS, LOG_ROWS_MAX};
 use crate::base::rng::Seed;
 use crate::base::text::printable;
-use crate::base::time::SimTime;
 use crate::command::Until;
 use crate::display::geometry::Density;
 use crate::display::highlight::Pointed;
@@ -73,7 +72,6 @@ impl Model {
             Action::Copy(text) => self.effects.push(Effect::Copy(text)),
             Action::AskForFile => self.effects.push(Effect::AskForFile),
             Action::Download(kind) => self.download(kind),
-            Action::Reset => self.reset_run(),
             Action::Scenario(scenario) => self.choose_scenario(scenario),
             Action::Seed(text) => self.use_typed_seed(&text),
             Action::FreshSeed => self.use_fresh_seed(),
@@ -83,7 +81,6 @@ impl Model {
             Action::Catch(Some(number)) => self.open_message_by_number(number),
             Action::Catch(None) => drop(self.close_message()),
             Action::Range(range) => self.select_range(range),
-            Action::AllNews(shows_all_news) => self.all_news(shows_all_news),
             Action::Seeds(runs_other_seeds) => self.seeds(runs_other_seeds),
             Action::Across(tree_axis) => self.across(tree_axis),
             Action::Follow(rumor) => {
@@ -168,15 +165,6 @@ impl Model {
         self.story.pacer.interrupt();
         self.apply_display();
         self.changed(Change::Run);
-    }
-
-    /// Starts a built-in scenario again with the same seed. Any other run goes back to its beginning.
-    fn reset_run(&mut self) {
-        if self.session.scenario.is_some() {
-            self.reseed(self.session.seed());
-        } else {
-            self.seek(SimTime::ZERO);
-        }
     }
 
     /// Starts the scenario again with a seed that the user has typed.
@@ -329,11 +317,6 @@ impl Model {
                 self.typed(line);
                 self.focus_element("command-input");
             }
-            BarAction::Run(line) => {
-                self.bar.is_open = true;
-                self.apply_all(&line);
-            }
-            BarAction::Try(line) => self.try_line(line),
             BarAction::Type(text) => self.typed(text),
             BarAction::Submit => self.submit(),
             BarAction::Paste(text) => self.apply_all(&text),

@@ -26,7 +26,7 @@ use crate::history::log_replay::{LogDigest, LogReplay};
 use crate::history::rumor_replay::RumorReplay;
 use crate::history::runs::{History, PastView, RunId};
 use crate::message::NodeId;
-use crate::page::action::{RoomAction, View};
+use crate::page::action::View;
 use crate::page::panels::SeedRunsStatus;
 use crate::simulation::Simulation;
 
@@ -484,15 +484,6 @@ impl Model {
             charts.follow(Some(spread));
             charts.tree_of = None;
             self.changed(Change::Charts);
-        }
-    }
-
-    /// Shows all news in the charts, or the rumor that spread last.
-    pub(super) fn all_news(&mut self, is_all: bool) {
-        if is_all {
-            self.act_on_room(RoomAction::FollowAll);
-        } else {
-            self.choose_rumor(self.charts.offered.first().map(|(rumor, _)| *rumor));
         }
     }
 

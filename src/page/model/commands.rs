@@ -16,11 +16,11 @@ use crate::command::{
     UsualLine, complete, parse, split_titles, statements,
 };
 use crate::display::geometry::FULL_CARDS_MAX;
+use crate::display::joining::{called, introducer, join_of_newest};
 use crate::display::snapshot;
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::Action;
 use crate::page::env::Effect;
-use crate::page::joining::{called, introducer, join_of_newest};
 use crate::page::keys::TimeWord;
 use crate::page::room::lasting_faults::repair_commands;
 use crate::page::room::rehearsal::{Growth, growth};

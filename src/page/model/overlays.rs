@@ -62,7 +62,6 @@ impl Overlays {
             Some(Dialog::Help(verb)) => Some(Modal::Help(verb)),
             Some(Dialog::Commands) => Some(Modal::Commands),
             Some(Dialog::Safety) => return Some(Request::Go(Place::Check.into())),
-            Some(Dialog::Failures) => return Some(Request::Go(Place::Learn.into())),
             Some(experiment) => {
                 return Some(Request::Go(Route::Experiment(ExperimentPage::of(
                     experiment,

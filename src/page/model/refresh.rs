@@ -51,13 +51,12 @@ impl Model {
     /// Updates the timeline's strip, with its marks and the name of the run.
     pub(super) fn refresh_strip(&mut self) {
         let history = &self.session.history;
-        let mut strip = timeline::strip_without_points(history);
+        let mut strip = timeline::strip(history);
         strip.before = self.stored_runs.before().map(str::to_owned);
         // *Undo* is named after the stored run before this one only if it leads there.
         let is_unnamed = |run: &ParkedRun| strip.before.is_none() || run.stored_at.is_none();
-        strip.can_undo =
-            history.next_to_undo().is_some() || self.restarts.latest().is_some_and(is_unnamed);
-        strip.can_redo = history.can_redo_edit() || !self.restarts.undone.is_empty();
+        strip.can_undo |= self.restarts.latest().is_some_and(is_unnamed);
+        strip.can_redo |= !self.restarts.undone.is_empty();
         keep_if_equal(&mut self.strip, strip);
     }
 
@@ -123,7 +122,6 @@ impl Model {
         let run = self.session.run();
         let panel = &mut self.inspector.panel;
         match tab {
-            Tab::Faults | Tab::History => {}
             Tab::Node => panel.detail = selected.and_then(|id| self.snapshotter.detail(run, id)),
             Tab::Log => self.refresh_log_tab(selected),
             Tab::Run => {
@@ -152,7 +150,7 @@ impl Model {
             .and_then(|id| self.snapshotter.detail(run, id));
 
         // One extra row tells whether there are more.
-        let mut rows = snapshot::brief_log(run, &log.filter, log.rows + 1);
+        let mut rows = snapshot::log(run, &log.filter, log.rows + 1);
         panel.log_has_more = rows.len() > log.rows && log.rows < LOG_ROWS_MAX;
         rows.truncate(log.rows);
         panel.log = Rc::new(rows);

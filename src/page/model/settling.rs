@@ -71,7 +71,7 @@ impl Model {
 
     fn is_edited(&self) -> bool {
         let history = &self.session.history;
-        !history.is_untouched() || history.can_redo_edit()
+        !history.is_untouched() || history.can_redo()
     }
 
     /// Writes the link to the run into the address. If it is too long for that, the address gets no link.

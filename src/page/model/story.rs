@@ -147,7 +147,6 @@ impl Model {
                 return self.tell_choice();
             }
             RoomAction::Follow { holder, origin } => follow(News::in_table(run, holder, origin)),
-            RoomAction::FollowPointed => return,
             RoomAction::LeaveExchange => Some(Choice::Automatic),
             RoomAction::ReplayExchange => return self.replay_exchange(),
             RoomAction::ShowRules(is_wanted) => {

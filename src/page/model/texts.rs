@@ -3,10 +3,10 @@
 use super::Model;
 use super::echo::Echo;
 use crate::base::english::capital;
+use crate::display::notices;
 use crate::display::question::QuestionView;
 use crate::page::caption::Notice;
 use crate::page::caption::RECORDING_ENDS;
-use crate::page::notices;
 use std::rc::Rc;
 
 /// The longest error about something that cannot be opened, in characters.

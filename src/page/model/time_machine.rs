@@ -161,7 +161,7 @@ impl Model {
 
     /// Takes the visitor's last action back. If the run has none, goes back to the run before it.
     pub(super) fn undo(&mut self) {
-        if let Some(label) = self.session.history.begin_undo_edit() {
+        if let Some(label) = self.session.history.begin_undo() {
             self.change_past(
                 format!("Running again without {label}"),
                 format!("undid {label}"),
@@ -172,7 +172,7 @@ impl Model {
     }
 
     pub(super) fn redo(&mut self) {
-        if let Some(label) = self.session.history.begin_redo_edit() {
+        if let Some(label) = self.session.history.begin_redo() {
             self.change_past(
                 format!("Running again with {label}"),
                 format!("redid {label}"),

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use crate::base::names::SHELF;
 use crate::command::{Command, NodeRef, Target};
+use crate::display::joining::called;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
-use crate::page::joining::called;
 use crate::simulation::Simulation;
 
 /// The title that a node is given first.

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use crate::base::english::capital;
 use crate::base::text::{composed, is_blank, is_name, quoted};
 use crate::command::{Command, NodeRef, parse};
+use crate::display::joining::introducer;
 use crate::display::snapshot::{Snapshot, Status};
-use crate::page::joining::introducer;
 use crate::simulation::Simulation;
 
 /// The most nodes in the list of introducers.

@@ -7,7 +7,7 @@ use crate::base::time::Span;
 use crate::command::{Command, Setting, command_of, statements};
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::message::NodeId;
-use crate::page::joining::welcome;
+use crate::page::room::welcome::welcome;
 use crate::protocol::ProtocolConfig;
 use crate::settings::EXPIRE;
 use crate::simulation::{Simulation, Status, Tellers, Ways};

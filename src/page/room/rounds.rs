@@ -46,8 +46,7 @@ impl RoundBars {
             nodes.contains(&node) && member.is_some_and(|it| it.node.round_timer() == timer)
         };
         let due: Vec<_> = run
-            .network()
-            .all_timers()
+            .timers()
             .filter(|(node, _, timer)| is_round_timer(*node, **timer))
             .collect();
 

@@ -149,8 +149,6 @@ impl WriteScreen {
 
     pub(crate) fn update(&mut self, action: &WriteAction, cx: &mut Cx<'_>) {
         match action {
-            WriteAction::Open => cx.go(Place::Write),
-            WriteAction::Close => cx.go(Place::Playground),
             WriteAction::Bugs(BugAction::Search) if !bugs::has_search(cx.route) => {
                 self.search_script_of_room(cx);
             }

@@ -166,7 +166,7 @@ impl<'a> Actions<'a> {
 
     /// Returns how many nodes the last action has added; `None` if it was another action.
     ///
-    /// *Add node* gives several commands at one instant (`joining::welcome`), in this order: `new`; in a split room `partition`, perhaps
+    /// *Add node* gives several commands at one instant (`room/welcome.rs`), in this order: `new`; in a split room `partition`, perhaps
     /// `set`, and `join`; perhaps `link`. They count as one action.
     pub(crate) fn newcomer_count(self) -> Option<u32> {
         let instant = self.last()?.moment.at;

@@ -24,7 +24,7 @@ pub(crate) struct Features {
     not(all(target_arch = "wasm32", feature = "ui")),
     allow(unreachable_pub)
 )]
-pub fn freeze_or_thaw_command(node: &NodeView) -> String {
+pub(crate) fn freeze_or_thaw_command(node: &NodeView) -> String {
     match node.status {
         Status::Frozen => format!("thaw {}", node.name),
         Status::Up | Status::Dead => format!("freeze {}", node.name),
@@ -37,7 +37,7 @@ pub fn freeze_or_thaw_command(node: &NodeView) -> String {
     not(all(target_arch = "wasm32", feature = "ui")),
     allow(unreachable_pub)
 )]
-pub fn kill_or_restart_command(node: &NodeView) -> String {
+pub(crate) fn kill_or_restart_command(node: &NodeView) -> String {
     match node.status {
         Status::Dead => format!("restart {}", node.name),
         Status::Up | Status::Frozen => format!("kill {}", node.name),

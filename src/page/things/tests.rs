@@ -191,7 +191,7 @@ fn a_host_replaces_all_actions() {
         thing,
         icon: Icon::Delay,
         label: "Later".to_owned(),
-        effect: Effect::Send(Action::Reset),
+        effect: Effect::Send(Action::FreshSeed),
     }];
     let actions = |thing| keyboard_menu(&run, thing, Some(&allowed)).map(|menu| menu.actions);
 

@@ -1,6 +1,6 @@
 //! Checks that the reference (docs/language.md), from which the editor also completes names, agrees with the engine.
 
-use crate::protocol::script::HOOKS;
+use crate::protocol::script::language::HOOKS;
 use crate::scenario::file::ScenarioFile;
 
 const PAGE: &str = include_str!("../../../docs/language.md");
@@ -32,7 +32,7 @@ fn run(code: &str) -> Result<(), String> {
     let run = ScenarioFile::parse(&text).and_then(|file| file.begin(None, &[]));
     let mut run = run.map_err(|why| why.sentence)?;
     run.finish().map_err(|why| why.sentence)?;
-    let mistake = run.simulation.latest_mistake();
+    let mistake = run.simulation.latest_error().cloned();
     mistake.map_or(Ok(()), |mistake| Err(mistake.sentence))
 }
 

@@ -47,11 +47,6 @@ fn a_beginner_gets_from_the_first_step_to_the_last() {
         view.is_done && !view.is_trying && view.hint.is_none(),
         "{view:?}"
     );
-    assert_eq!(writing.stored(), format!("1\n{TELLS}"));
-    assert_eq!(
-        Writing::restored(&writing.stored()).code().lines().next(),
-        TELLS.lines().next()
-    );
 }
 
 #[test]

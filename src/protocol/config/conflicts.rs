@@ -57,8 +57,7 @@ impl ProtocolConfig {
     }
 
     /// Returns the first conflict between its numbers and a suggestion, in one sentence without a full stop.
-    #[must_use]
-    pub fn conflict(&self) -> Option<String> {
+    pub(crate) fn conflict(&self) -> Option<String> {
         let clash = self.clash(true)?;
         let (word, number) = clash.adjustment();
         let kept = clash.words[1 - clash.adjusted_index];
@@ -66,8 +65,7 @@ impl ProtocolConfig {
     }
 
     /// Returns it without conflicting numbers, and a note for each changed number, in one sentence without a full stop.
-    #[must_use]
-    pub fn settled(mut self) -> (Self, Vec<String>) {
+    pub(crate) fn settled(mut self) -> (Self, Vec<String>) {
         let mut notes = Vec::new();
         let mut may_be_lowered = true;
         while let Some(clash) = self.clash(may_be_lowered) {

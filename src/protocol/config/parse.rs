@@ -8,7 +8,7 @@ use crate::protocol::{Dissemination, Membership, ProtocolInfo};
 
 /// An error in the arguments of `protocol`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ConfigError {
+pub(crate) struct ConfigError {
     /// The index of the wrong word. If a word is missing at the end, it is the number of words.
     pub word: usize,
     /// The problem and its solution in one sentence, without a full stop.
@@ -47,7 +47,7 @@ pub(super) fn names(all: &[ProtocolInfo]) -> String {
 }
 
 /// Returns every form of the command `protocol` with its description.
-pub fn forms() -> impl Iterator<Item = (String, &'static str)> {
+pub(crate) fn forms() -> impl Iterator<Item = (String, &'static str)> {
     let form = |before: &str, about: &ProtocolInfo| {
         let options = about.options.iter();
         let options: String = options
@@ -64,13 +64,13 @@ pub fn forms() -> impl Iterator<Item = (String, &'static str)> {
 }
 
 /// Returns the protocols that have their own round length, like `swim 1s`.
-pub fn own_rounds() -> impl Iterator<Item = String> {
+pub(crate) fn own_rounds() -> impl Iterator<Item = String> {
     let all = Dissemination::ALL.iter().chain(Membership::ALL);
     all.filter_map(|about| Some(format!("{} {}", about.name, about.round?)))
 }
 
 /// Returns the option words that a number follows. A word occurs once for each protocol that has it.
-pub fn numbered_words() -> impl Iterator<Item = &'static str> {
+pub(crate) fn numbered_words() -> impl Iterator<Item = &'static str> {
     let all = Dissemination::ALL.iter().chain(Membership::ALL);
     let options = all.flat_map(|about| about.options);
     let numbered = options.filter(|option| option.number.is_some());
@@ -78,8 +78,7 @@ pub fn numbered_words() -> impl Iterator<Item = &'static str> {
 }
 
 /// Returns the words that can follow `protocol` and these words.
-#[must_use]
-pub fn words_after(words: &[&str]) -> Vec<&'static str> {
+pub(crate) fn words_after(words: &[&str]) -> Vec<&'static str> {
     let names = |all: &'static [ProtocolInfo]| all.iter().map(|about| about.name).collect();
     let Some((name, mut rest)) = words.split_first() else {
         return names(Dissemination::ALL);
@@ -139,7 +138,7 @@ impl ProtocolConfig {
     ///
     /// # Errors
     /// Returns the first invalid word with the possible ones.
-    pub fn read(words: &[&str]) -> Result<Self, ConfigError> {
+    pub(crate) fn read(words: &[&str]) -> Result<Self, ConfigError> {
         let wrong = |word, sentence| ConfigError { word, sentence };
         let (name, version) = split_version(words.first().copied().unwrap_or_default());
         let Some(which) = named(Dissemination::ALL_WITH_CUSTOM, name) else {

@@ -1,5 +1,6 @@
 //! Tests of the command `protocol`.
 
+use super::parse::ConfigError;
 use super::parse::{named, names};
 use super::*;
 

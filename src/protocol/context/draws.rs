@@ -11,7 +11,7 @@ const CUSTOM: u8 = 13;
 
 /// The key of a random draw. Equal keys give equal results, whatever else happens, so each key must serve one purpose only.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct DrawKey {
+pub(crate) struct DrawKey {
     /// The purpose, a number that the protocol chooses.
     pub what: u8,
     /// The origin of the news that the draw is about, or the node itself for a draw about a round.
@@ -28,7 +28,7 @@ const PARTNERS: u8 = 0;
 impl DrawKey {
     /// Returns the key of a draw about a rumor.
     #[must_use]
-    pub fn about(what: u8, rumor: &Message) -> Self {
+    pub(crate) fn about(what: u8, rumor: &Message) -> Self {
         Self {
             what,
             whose: rumor.origin,
@@ -164,21 +164,18 @@ impl Context<'_> {
     }
 
     /// Returns the random number below `bound` for this key. Each key must be drawn only once.
-    #[must_use]
-    pub fn draw(&self, key: DrawKey, bound: u32) -> u32 {
+    pub(crate) fn draw(&self, key: DrawKey, bound: u32) -> u32 {
         self.draws(self.protocol).draw(key, bound)
     }
 
     /// Returns the random number below `bound` for this key that is the same at all nodes.
-    #[must_use]
-    pub fn common_draw(&self, key: DrawKey, bound: u32) -> u32 {
+    pub(crate) fn common_draw(&self, key: DrawKey, bound: u32) -> u32 {
         let stream = self.draws(self.protocol).stream(u64::MAX, key);
         stream.draw(key.draw.into()).below(bound)
     }
 
     /// Returns the key of a draw about the current round.
-    #[must_use]
-    pub fn round_key(&self, what: u8) -> DrawKey {
+    pub(crate) fn round_key(&self, what: u8) -> DrawKey {
         DrawKey {
             what,
             whose: self.me.id,
@@ -188,8 +185,7 @@ impl Context<'_> {
     }
 
     /// Returns the partner of this round, picked uniformly from the nodes that this node can contact.
-    #[must_use]
-    pub fn partner(&self) -> Option<NodeId> {
+    pub(crate) fn partner(&self) -> Option<NodeId> {
         let draws = self.draws(self.protocol);
         let key = self.round_key(PARTNERS);
         let others = Some(draws.others(self.pool())).filter(|others| *others > 0)?;
@@ -198,22 +194,19 @@ impl Context<'_> {
 
     /// Returns `count` distinct partners for this round, picked uniformly, or all nodes if there are fewer. The first one is the
     /// [partner](Self::partner) of this round.
-    #[must_use]
-    pub fn partners(&self, count: u32) -> Vec<NodeId> {
+    pub(crate) fn partners(&self, count: u32) -> Vec<NodeId> {
         self.some_others(count, self.round_key(PARTNERS))
     }
 
     /// Returns `count` distinct other nodes, picked uniformly, or all if there are fewer. Uses one draw for each, from `key.draw` on.
     /// That is peer sampling.
-    #[must_use]
-    pub fn some_others(&self, count: u32, key: DrawKey) -> Vec<NodeId> {
+    pub(crate) fn some_others(&self, count: u32, key: DrawKey) -> Vec<NodeId> {
         self.draws(self.protocol)
             .some_others(self.pool(), count, key)
     }
 
     /// Returns `count` elements in random order, picked uniformly, or all if there are fewer. Uses one draw for each, from 0 on.
-    #[must_use]
-    pub fn sample<T>(&self, mut all: Vec<T>, count: usize, key: DrawKey) -> Vec<T> {
+    pub(crate) fn sample<T>(&self, mut all: Vec<T>, count: usize, key: DrawKey) -> Vec<T> {
         let count = count.min(all.len());
         for index in 0..count {
             let draw = u32::try_from(index).unwrap_or(u32::MAX);
@@ -228,8 +221,7 @@ impl Context<'_> {
     }
 
     /// Returns a random node, picked uniformly from the node itself and all nodes that it can contact.
-    #[must_use]
-    pub fn anybody(&self, key: DrawKey) -> Option<NodeId> {
+    pub(crate) fn anybody(&self, key: DrawKey) -> Option<NodeId> {
         let pool = self.pool();
         let has_me = self.env.everybody.is_some();
         let all = pool.len() + usize::from(!has_me);

@@ -11,7 +11,7 @@ use crate::protocol::Reason;
 /// The number in the first three variants is a token: the node increments it whenever it sets that timer anew, and ignores a
 /// timer with an older token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// Begins the next round.
     Gossip(u32),
     /// Picks a new favourite.
@@ -24,7 +24,7 @@ pub enum Timer {
 
 /// A timer that a protocol has set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ProtocolTimer {
+pub(crate) struct ProtocolTimer {
     /// The number of the protocol, as in its packet kinds.
     pub protocol: u8,
     /// The purpose, a number that the protocol chooses. [`ProtocolTimer::BROKEN`] is reserved for the network.
@@ -40,7 +40,7 @@ pub struct ProtocolTimer {
 impl ProtocolTimer {
     /// The purpose of a notice that a packet to that node found it dead or the link cut. A sender with a connection gets this
     /// notice.
-    pub const BROKEN: u8 = u8::MAX;
+    pub(crate) const BROKEN: u8 = u8::MAX;
     /// The purpose of a request to a script, whose value is `nth`. As a timer it waits while the node is frozen.
     pub(crate) const REQUEST: u8 = u8::MAX - 1;
     /// The purpose of a notice that a peer whose connection had closed is running again.
@@ -49,7 +49,7 @@ impl ProtocolTimer {
 
 /// An output of a node, carried out by the simulation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Output {
+pub(crate) enum Output {
     /// Sends a packet to another node.
     Send {
         /// The receiver; never the node itself.
@@ -85,7 +85,7 @@ pub enum Output {
 
 /// A report on how a node handled an input.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Report {
+pub(crate) enum Report {
     /// It processed a rumor that arrived.
     Heard {
         /// The rumor as it arrived.
@@ -162,7 +162,7 @@ pub enum Report {
 
 /// The result of a rumor at the node that received it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// It was newer than the node's record of that origin, and replaced it.
     New {
         /// The version in the replaced record, if there was one.
@@ -185,7 +185,7 @@ pub enum Verdict {
 
 /// The forwarding of a rumor by the node that received it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Forwarding {
+pub(crate) enum Forwarding {
     /// It was forwarded to these peers, in order of number.
     Forwarded(Rc<[NodeId]>),
     /// It was not forwarded because its TTL is spent.

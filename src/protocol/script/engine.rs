@@ -13,7 +13,7 @@ use rhai::{
 
 use super::books::PendingBookWrites;
 use super::language::{HOOKS, SOURCE_BYTES_MAX};
-use super::mistake::{Diagnostic, Mistake, SCRIPT_START, to_place};
+use super::mistake::{Diagnostic, SCRIPT_START, to_place};
 use super::tokens::{Tokens, normalize_invisible_chars};
 use super::tutor::{self, explain_parse_error, explain_runtime_error, top_level_variable_mistake};
 use crate::base::rng::Seed;
@@ -65,7 +65,7 @@ const OTHER_ERROR_WORK: u64 = 100_000;
 /// The number of explained errors that are cached.
 const CACHED_EXPLANATIONS_MAX: usize = 64;
 /// The most bytes of a script, not counting comments and spaces.
-pub const CODE_BYTES_MAX: usize = 16_000;
+pub(crate) const CODE_BYTES_MAX: usize = 16_000;
 /// How deep expressions may be nested.
 const NESTING_MAX: usize = 64;
 /// The most items in one list.
@@ -79,7 +79,7 @@ const OUTPUTS_MAX: usize = 1_000;
 
 /// A message that a script has sent, before it is checked.
 #[derive(Clone, Debug)]
-pub struct UncheckedMessage {
+pub(crate) struct UncheckedMessage {
     /// The receiver's port, as the script wrote it.
     pub to: Dynamic,
     /// The message.
@@ -108,7 +108,7 @@ pub(super) struct IdSource {
 
 /// The environment of one call of a script (random draws, peers, time), and the effects that the call has requested.
 #[derive(Clone, Debug, Default)]
-pub struct CallState {
+pub(crate) struct CallState {
     /// The random draws of the node; `None` outside a room.
     pub(super) draws: Option<Draws>,
     /// The key of the first random choice of peers.
@@ -142,7 +142,7 @@ pub struct CallState {
 
 /// An expectation of an exercise that was not met.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct UnmetExpectation {
+pub(crate) struct UnmetExpectation {
     /// The actual value and the expected one, in this order.
     pub values: [String; 2],
     /// A hint.
@@ -150,7 +150,7 @@ pub struct UnmetExpectation {
 }
 
 /// A compiled script.
-pub struct Program {
+pub(crate) struct Program {
     name: String,
     source: Rc<str>,
     engine: Engine,
@@ -208,7 +208,7 @@ struct ReturnValue {
 
 /// A recorded call of a script, with everything that is needed to repeat it.
 #[derive(Clone, Debug)]
-pub struct Call {
+pub(crate) struct Call {
     /// The name of the function.
     pub function: String,
     arguments: Vec<Dynamic>,
@@ -218,8 +218,7 @@ pub struct Call {
 
 impl Call {
     /// Returns the node; `None` outside a room.
-    #[must_use]
-    pub fn node(&self) -> Option<NodeId> {
+    pub(crate) fn node(&self) -> Option<NodeId> {
         self.call_state.id_source.map(|id_source| id_source.node)
     }
 }
@@ -231,16 +230,8 @@ impl fmt::Debug for Program {
 }
 
 impl Program {
-    /// Compiles a script.
-    ///
-    /// # Errors
-    /// Returns the first mistake.
-    pub fn compile(name: &str, source: &str) -> Result<Self, Mistake> {
-        Ok(Self::compile_diagnosed(name, source)?)
-    }
-
-    /// Like [`compile`](Self::compile), with all that is known of the mistake.
-    pub(crate) fn compile_diagnosed(name: &str, source: &str) -> Result<Self, Diagnostic> {
+    /// Compiles a script, or returns its first mistake.
+    pub(crate) fn compile(name: &str, source: &str) -> Result<Self, Diagnostic> {
         Self::compile_for_run(name, source, false)
     }
 
@@ -372,14 +363,12 @@ impl Program {
     }
 
     /// Returns its name.
-    #[must_use]
-    pub fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         &self.name
     }
 
     /// Returns its text.
-    #[must_use]
-    pub fn source(&self) -> &Rc<str> {
+    pub(crate) fn source(&self) -> &Rc<str> {
         &self.source
     }
 
@@ -400,26 +389,12 @@ impl Program {
     }
 
     /// Returns whether it defines a hook: one of the [`HOOKS`], or `on_request` if its question has requests.
-    #[must_use]
-    pub fn has_hook(&self, hook: &str) -> bool {
+    pub(crate) fn has_hook(&self, hook: &str) -> bool {
         self.hooks.contains(&hook)
     }
 
-    /// Calls a function with `state` as `this`. Returns the effects that it has requested, up to its mistake if it made one. Inside
-    /// [`record_calls`](Self::record_calls) the call is also recorded.
-    pub fn call(
-        &self,
-        function: &str,
-        arguments: Vec<Dynamic>,
-        state: &mut Dynamic,
-        call_state: CallState,
-    ) -> (CallState, Result<(), Mistake>) {
-        let (call_state, result) = self.call_diagnosed(function, arguments, state, call_state);
-        (call_state, result.map_err(Mistake::from))
-    }
-
-    /// Like [`call`](Self::call), with all that is known of the mistake.
-    pub(crate) fn call_diagnosed(
+    /// Calls a function of the script with `state` as `this`.
+    pub(crate) fn call(
         &self,
         function: &str,
         arguments: Vec<Dynamic>,
@@ -439,7 +414,7 @@ impl Program {
         {
             let (call_state, result) = traced
                 .prepared_to(Purpose::Reverse(condition))
-                .call_diagnosed(function, arguments, state, call_state);
+                .call(function, arguments, state, call_state);
             self.unreported_steps
                 .set(self.unreported_steps.get() + call_state.work / STEP_WORK);
             return (call_state, result);
@@ -684,12 +659,12 @@ impl Program {
     }
 
     /// Returns the work since the last call of this function, in steps. Going through a long list or text counts as many.
-    pub fn take_steps(&self) -> u64 {
+    pub(crate) fn take_steps(&self) -> u64 {
         self.unreported_steps.take()
     }
 
     /// Runs `action`, and returns the calls of this script that happen meanwhile.
-    pub fn record_calls(&self, action: impl FnOnce()) -> Vec<Call> {
+    pub(crate) fn record_calls(&self, action: impl FnOnce()) -> Vec<Call> {
         self.recorded_calls.replace(Some(Vec::new()));
         action();
         self.recorded_calls.take().unwrap_or_default()

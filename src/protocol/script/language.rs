@@ -4,7 +4,7 @@
 pub(crate) const BUILT_IN_FIELDS: [&str; 4] = ["port", "peers", "books", "seen"];
 
 /// The functions that the simulator calls for the events of any script, with their parameters.
-pub const HOOKS: [(&str, &[&str]); 6] = [
+pub(crate) const HOOKS: [(&str, &[&str]); 6] = [
     ("on_start", &["book"]),
     ("on_message", &["m", "from"]),
     ("on_timer", &[]),
@@ -26,7 +26,7 @@ pub(crate) const CLOCK_CAVEAT: &str =
     "a script's clock cannot be wrong here, because the command clock does not move now()";
 
 /// The most steps of one call.
-pub const STEPS_MAX: u64 = 50_000;
+pub(crate) const STEPS_MAX: u64 = 50_000;
 /// The most bytes of a script with its comments and spaces.
 pub(super) const SOURCE_BYTES_MAX: usize = 64_000;
 /// How deep functions may call each other.

@@ -5,7 +5,7 @@ use rhai::{Dynamic, Map};
 
 use super::engine::{Program, UncheckedMessage, invalid_receiver_mistake};
 use super::json::{AsJson, Purpose};
-use super::mistake::{Diagnostic, Mistake};
+use super::mistake::Diagnostic;
 use super::values::{describe_for_error, integer, port_of, to_json};
 use crate::base::text::quoted;
 use crate::directory::Directory;
@@ -55,12 +55,7 @@ pub(super) fn prepare_message<'a>(
     cx: &Context<'_>,
 ) -> Result<(NodeId, MessageContent), Diagnostic> {
     let UncheckedMessage { to, message, place } = unchecked;
-    let mistake_here = |sentence: String| {
-        Diagnostic::from(Mistake {
-            place: *place,
-            sentence,
-        })
-    };
+    let mistake_here = |sentence: String| Diagnostic::verbatim(*place, sentence);
     let Some(port) = port_of(to) else {
         return Err(invalid_receiver_mistake(unchecked));
     };

@@ -1,4 +1,4 @@
-//! An error or a warning in a script: as the crate passes it on, and as its API returns it.
+//! An error or a warning in a script.
 
 use std::fmt;
 
@@ -15,32 +15,12 @@ const CLAUSE_CHARS_MAX: usize = 500;
 /// The place of a mistake that concerns the whole script.
 pub(super) const SCRIPT_START: Place = Place { line: 1, column: 1 };
 
-/// A mistake in a script: what is wrong, in one sentence without a full stop, and where.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mistake {
-    /// The place in the script.
-    pub place: Place,
-    /// The sentence.
-    pub sentence: String,
-}
-
-impl std::error::Error for Mistake {}
-
-impl fmt::Display for Mistake {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Place { line, column } = self.place;
-        write!(f, "{} (line {line}, column {column})", self.sentence)
-    }
-}
-
-/// A [`Mistake`] with what the tutor has found out about it.
+/// A mistake in a script: what is wrong and where, with what the tutor has found out about it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Diagnostic {
     pub(crate) place: Place,
-    /// The sentence that is shown.
+    /// One sentence without a full stop.
     pub(crate) sentence: String,
-    /// The sentence that a run logs, if it is another.
-    logged_sentence: Option<Box<str>>,
     pub(super) idiom: Option<Box<Idiom>>,
     /// Whether it is a note of *Apply*, which only asks for a look at a line.
     pub(crate) is_note: bool,
@@ -62,36 +42,22 @@ impl Diagnostic {
             line if line.is_empty() => "the script stopped with throw".to_owned(),
             line => line,
         };
-        Mistake { place, sentence }.into()
+        Self::verbatim(place, sentence)
     }
 
-    /// Adds a clause that is shown, and stays out of the log and the fingerprint.
+    /// Returns one with a sentence that is known to be short and printable.
+    pub(super) fn verbatim(place: Place, sentence: String) -> Self {
+        Self {
+            place,
+            sentence,
+            idiom: None,
+            is_note: false,
+        }
+    }
+
+    /// Adds a clause to the sentence.
     pub(super) fn add(&mut self, clause: &str) {
-        self.logged_sentence
-            .get_or_insert_with(|| self.sentence.as_str().into());
         self.sentence += &continuation(&self.sentence, &one_line(clause, CLAUSE_CHARS_MAX));
-    }
-
-    /// Shows another sentence. The log and the fingerprint keep the first.
-    pub(super) fn shown_as(self, sentence: &str) -> Self {
-        Self {
-            logged_sentence: Some(self.logged_sentence().into()),
-            sentence: one_line(sentence, SENTENCE_CHARS_MAX),
-            ..self
-        }
-    }
-
-    /// Keeps its sentence out of the log and the fingerprint, which get that of another.
-    pub(super) fn logged_as(self, other: &Self) -> Self {
-        Self {
-            logged_sentence: Some(other.logged_sentence().into()),
-            ..self
-        }
-    }
-
-    /// Returns the sentence that a run logs.
-    pub(super) fn logged_sentence(&self) -> &str {
-        self.logged_sentence.as_deref().unwrap_or(&self.sentence)
     }
 
     /// Returns the sentence with its line and column "of the script", for a script inside a file whose lines count differently.
@@ -106,29 +72,8 @@ impl Diagnostic {
 
 impl fmt::Display for Diagnostic {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        Mistake::from(self.clone()).fmt(f)
-    }
-}
-
-impl From<Mistake> for Diagnostic {
-    fn from(Mistake { place, sentence }: Mistake) -> Self {
-        Self {
-            place,
-            sentence,
-            logged_sentence: None,
-            idiom: None,
-            is_note: false,
-        }
-    }
-}
-
-impl From<Diagnostic> for Mistake {
-    fn from(
-        Diagnostic {
-            place, sentence, ..
-        }: Diagnostic,
-    ) -> Self {
-        Self { place, sentence }
+        let Place { line, column } = self.place;
+        write!(f, "{} (line {line}, column {column})", self.sentence)
     }
 }
 

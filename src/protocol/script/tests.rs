@@ -221,7 +221,8 @@ fn the_log_does_not_call_an_older_version_newer() {
         .journal()
         .entries()
         .filter(|entry| matches!(entry.what, EventKind::Heard { .. }));
-    let prediction = Narrator::of(&run).predicted(heard_entries.last().expect("the older rumor"));
+    let prediction = Narrator::of(&run)
+        .predicted_delivery(heard_entries.last().expect("the older rumor"), false);
     assert!(prediction.contains("it replaces version 2"), "{prediction}");
 }
 
@@ -258,7 +259,7 @@ fn mistakes_are_explained_with_their_place() {
     for (text, expected) in [
         (
             "let x = this.a.b;",
-            "the field a is missing, but .b needs a value; set it first, or check with == () (column",
+            "the field a is missing or holds (), but .b needs a value; set it first, or check with == () (column",
         ),
         (
             "loop { }",
@@ -380,7 +381,10 @@ fn hostile_scripts_end_in_a_sentence() {
             run
         };
         let run = run_to_first_mistake(20);
-        let Some(Mistake { place, sentence }) = run.latest_mistake() else {
+        let Some(Diagnostic {
+            place, sentence, ..
+        }) = run.latest_error().cloned()
+        else {
             scripts_without_mistake.push(excerpt);
             continue;
         };
@@ -429,7 +433,7 @@ fn a_room_stops_a_script_at_its_limits() {
     ] {
         let mut run = scripted_room(1, "mine", &text, "set topology complete\nnew 12");
         run.run("to 20s").expect("time passes");
-        let last_sentence = run.latest_mistake().expect(&text).sentence;
+        let last_sentence = run.latest_error().cloned().expect(&text).sentence;
         assert!(last_sentence.starts_with("the script was stopped") && last_sentence.contains(expected), "{text}: {last_sentence}");
         assert_eq!(run.network().in_flight(), 0, "{text}");
         assert_eq!(run.invariants().violations().count(), 0, "{text}");
@@ -447,7 +451,7 @@ fn a_copy_of_a_run_has_its_own_budget() {
     run.run("to 100ms").expect("time passes");
     let mut copy = (*run).clone();
     run.run("to 3s").expect("time passes");
-    let last_sentence = run.latest_mistake().expect("a mistake").sentence;
+    let last_sentence = run.latest_error().cloned().expect("a mistake").sentence;
     assert!(
         last_sentence.starts_with("the script was stopped"),
         "{last_sentence}"
@@ -476,7 +480,7 @@ fn an_oversized_message_is_a_mistake() {
     let mut run = scripted_room(1, "mine", text, "new 2");
     run.run("to 3s").expect("time passes");
     assert_eq!(
-        run.latest_mistake().expect("a mistake").sentence,
+        run.latest_error().cloned().expect("a mistake").sentence,
         "a message has at most 250 kB"
     );
 }

@@ -9,17 +9,16 @@ use super::json::{AsJson, Purpose, exactly_whole, parse_lossy};
 
 use crate::base::heap::RC_OVERHEAD;
 use crate::base::text::{printable, quoted};
-pub use crate::compat::renamed::protocol_script_values::*;
 use crate::message::NodeId;
 
 /// Returns a node as a value of a script: the text of its port, or `()` if it has none.
-pub fn port_text(node: NodeId) -> Dynamic {
+pub(crate) fn port_text(node: NodeId) -> Dynamic {
     node.port()
         .map_or(Dynamic::UNIT, |port| port.to_string().into())
 }
 
 /// Returns the port in a value, which may be a text or a number.
-pub fn port_of(value: &Dynamic) -> Option<u16> {
+pub(crate) fn port_of(value: &Dynamic) -> Option<u16> {
     match value.as_int() {
         Ok(port) => u16::try_from(port).ok(),
         Err(_) => value.as_immutable_string_ref().ok()?.parse().ok(),
@@ -27,7 +26,7 @@ pub fn port_of(value: &Dynamic) -> Option<u16> {
 }
 
 /// Returns a number as a value of a script, which is at most `i64::MAX`.
-pub fn integer(value: u64) -> Dynamic {
+pub(crate) fn integer(value: u64) -> Dynamic {
     i64::try_from(value).unwrap_or(i64::MAX).into()
 }
 
@@ -87,8 +86,7 @@ pub(super) fn heap_bytes(value: &Dynamic) -> usize {
 }
 
 /// Returns a value as JSON.
-#[must_use]
-pub fn to_json(value: &Dynamic) -> Value {
+pub(crate) fn to_json(value: &Dynamic) -> Value {
     serde_json::to_value(AsJson::new(value)).unwrap_or_default()
 }
 
@@ -103,8 +101,7 @@ pub(super) fn comparable_json(value: &Dynamic) -> Value {
 }
 
 /// Returns a value as JSON in one line, or `nothing` for `()`.
-#[must_use]
-pub fn json_text(value: &Dynamic) -> String {
+pub(crate) fn json_text(value: &Dynamic) -> String {
     if value.is_unit() {
         "nothing".to_owned()
     } else {
@@ -124,8 +121,7 @@ pub(super) fn describe_for_error(value: &Dynamic) -> String {
 
 /// Returns a value in a notation close to Rhai's, shortened to about `chars_max` characters: the first entries of a map,
 /// and the last items of a list, which are the latest.
-#[must_use]
-pub fn brief(value: &Value, chars_max: usize) -> String {
+pub(crate) fn brief(value: &Value, chars_max: usize) -> String {
     /// Takes texts until no characters are left, and ends with the number of those that are left out.
     fn texts_that_fit(
         candidates: impl ExactSizeIterator<Item = String>,
@@ -167,8 +163,7 @@ pub fn brief(value: &Value, chars_max: usize) -> String {
 }
 
 /// Returns the fields of a node's `state` for display, as names and shortened values.
-#[must_use]
-pub fn brief_fields(state: &Value) -> Vec<(String, String)> {
+pub(crate) fn brief_fields(state: &Value) -> Vec<(String, String)> {
     /// The length of a value, in characters.
     const VALUE_CHARS_MAX: usize = 200;
     let fields = state.as_object().into_iter().flatten();

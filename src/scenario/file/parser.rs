@@ -9,7 +9,7 @@ use crate::scenario::scheduled_run::{ScenarioAction, ScenarioError, Step};
 
 /// A file that is being parsed, time-sliced.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ScenarioParser {
+pub(crate) struct ScenarioParser {
     text: String,
     /// The number of bytes parsed.
     read: usize,
@@ -31,7 +31,7 @@ impl ScenarioParser {
     ///
     /// # Errors
     /// If it is too long.
-    pub fn new(text: String) -> Result<Self, ScenarioError> {
+    pub(crate) fn new(text: String) -> Result<Self, ScenarioError> {
         if text.len() > FILE_BYTES_MAX {
             let limit = FILE_BYTES_MAX / 1_000_000;
             let sentence = format!("the file is larger than {limit} MB, the limit");
@@ -59,7 +59,7 @@ impl ScenarioParser {
     ///
     /// # Errors
     /// The first invalid line, and why.
-    pub fn advance(&mut self, work_max: u64) -> Result<bool, ScenarioError> {
+    pub(crate) fn advance(&mut self, work_max: u64) -> Result<bool, ScenarioError> {
         let enough = self.work.saturating_add(work_max);
         while self.read < self.text.len() {
             if self.work >= enough {
@@ -86,26 +86,23 @@ impl ScenarioParser {
     ///
     /// # Errors
     /// The first invalid line, and why.
-    pub fn finish(mut self) -> Result<ScenarioFile, ScenarioError> {
+    pub(crate) fn finish(mut self) -> Result<ScenarioFile, ScenarioError> {
         while !self.advance(u64::MAX)? {}
         Ok(self.script)
     }
 
     /// Returns the parsed share of the text in percent.
-    #[must_use]
-    pub fn percent(&self) -> u64 {
+    pub(crate) fn percent(&self) -> u64 {
         (self.read * 100 / self.text.len().max(1)) as u64
     }
 
     /// Returns the work done so far.
-    #[must_use]
-    pub fn work(&self) -> u64 {
+    pub(crate) fn work(&self) -> u64 {
         self.work
     }
 
     /// Takes out what has been parsed.
-    #[must_use]
-    pub fn script(&mut self) -> ScenarioFile {
+    pub(crate) fn script(&mut self) -> ScenarioFile {
         std::mem::take(&mut self.script)
     }
 }

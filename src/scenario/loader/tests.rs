@@ -6,6 +6,30 @@ use crate::recording::BYTES_MAX;
 use crate::scenario::link::{Extent, sealed};
 use crate::test_support::sessions::{assert_same, command, finished, ms, pass, script};
 
+impl LoadedRun {
+    /// Opens a file, given as bytes, without time slices.
+    pub(crate) fn bytes(name: &str, bytes: &[u8]) -> Result<Self, String> {
+        Loader::bytes(name, bytes)?.finish()
+    }
+
+    /// Opens a graph of the given format without time slices.
+    pub(crate) fn graph(name: &str, form: graph::GraphForm, text: &str) -> Result<Self, String> {
+        Loader::content(name, Content::of_graph(name, form, text)?)?.finish()
+    }
+}
+
+impl Loader {
+    /// Starts opening a file, given as bytes.
+    pub(crate) fn bytes(name: &str, bytes: &[u8]) -> Result<Self, String> {
+        Self::decoded(name, decoded(name, bytes)?)
+    }
+
+    /// Returns the work done so far.
+    pub(crate) fn worked(&self) -> u64 {
+        self.worked
+    }
+}
+
 const FILE: &str = "# Five in a ring\n#\n# A story\n# of two lines.\n#\n# And another.\n\nseed 5\nset topology ring\n\
     new 5\nat 3s kill 8002\nrun 4s\nbook 8001 \"Emma\"\nrun 2s\n";
 

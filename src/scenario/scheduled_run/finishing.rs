@@ -12,7 +12,7 @@ impl ScheduledRun {
     /// # Errors
     /// The first line that fails, and why; or one that waits for a time after the end of the file, or
     /// for a condition that is not met after [`WAIT_MAX`](super::WAIT_MAX) or [`WORK_MAX`].
-    pub fn finish(&mut self) -> Result<(), ScenarioError> {
+    pub(crate) fn finish(&mut self) -> Result<(), ScenarioError> {
         self.finish_in_pieces(u64::MAX, &mut |_| {})
     }
 
@@ -20,7 +20,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// As [`finish`](Self::finish); also if a condition can no longer be met.
-    pub fn finish_in_pieces(
+    pub(crate) fn finish_in_pieces(
         &mut self,
         work: u64,
         see: &mut dyn FnMut(&Simulation),
@@ -33,7 +33,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// The first line that fails, and why.
-    pub fn finish_or_give_up(
+    pub(crate) fn finish_or_give_up(
         &mut self,
         work: u64,
         see: &mut dyn FnMut(&Simulation),
@@ -134,7 +134,11 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// The first line that cannot be done, and why.
-    pub fn finish_within(&mut self, patience: Span, work_max: u64) -> Result<bool, ScenarioError> {
+    pub(crate) fn finish_within(
+        &mut self,
+        patience: Span,
+        work_max: u64,
+    ) -> Result<bool, ScenarioError> {
         let enough = self.work().saturating_add(work_max);
         loop {
             if !self.set_up_until(enough)? {

@@ -15,7 +15,11 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// One sentence if the time has passed.
-    pub fn schedule(&mut self, moment: Moment, command: Command) -> Result<(), ScenarioError> {
+    pub(crate) fn schedule(
+        &mut self,
+        moment: Moment,
+        command: Command,
+    ) -> Result<(), ScenarioError> {
         self.check_time(0, moment)?;
         self.wait(0, TimedCommand { moment, command });
         Ok(())
@@ -91,7 +95,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// As [`schedule`](Self::schedule).
-    pub fn plan(&mut self, given: &TimedCommand) -> Result<(), ScenarioError> {
+    pub(crate) fn plan(&mut self, given: &TimedCommand) -> Result<(), ScenarioError> {
         self.schedule_typed(given.moment, given.command.clone())?;
         // It keeps the moment that was asked for; those after it can no longer rely on theirs.
         let place = self
@@ -108,7 +112,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// One sentence naming the earliest whose time has passed; none after it is planned then.
-    pub fn schedule_all(&mut self, commands: &[TimedCommand]) -> Result<(), ScenarioError> {
+    pub(crate) fn schedule_all(&mut self, commands: &[TimedCommand]) -> Result<(), ScenarioError> {
         // Sorted first, so that each is appended instead of moving thousands of others.
         let mut commands: Vec<&TimedCommand> = commands.iter().collect();
         sort::sort_by_key(&mut commands, |given| given.moment.at);
@@ -240,7 +244,7 @@ impl ScheduledRun {
 
     /// Removes the last command planned by hand for that moment, waiting or failed; returns whether
     /// there was one.
-    pub fn take_back(&mut self, given: &TimedCommand) -> bool {
+    pub(crate) fn take_back(&mut self, given: &TimedCommand) -> bool {
         let refused = self.refused.iter().rposition(|other| other.given == *given);
         if let Some(place) = refused {
             self.refused.remove(place);
@@ -255,20 +259,20 @@ impl ScheduledRun {
     }
 
     /// Returns the commands planned by hand that still wait.
-    pub fn planned_by_hand(&self) -> impl DoubleEndedIterator<Item = TimedCommand> {
+    pub(crate) fn planned_by_hand(&self) -> impl DoubleEndedIterator<Item = TimedCommand> {
         let planned = self.waiting.iter().filter(|(line, _)| *line == 0);
         planned.map(|(_, given)| given.clone())
     }
 
     /// Forgets which of the run's commands from that index on were planned: others have taken their
     /// places.
-    pub fn forget_plans_from(&mut self, place: usize) {
+    pub(crate) fn forget_plans_from(&mut self, place: usize) {
         self.planned.retain(|(other, _)| *other < place);
     }
 
     /// Moves planned commands from the middle of an instant to its end, from that time on: after a
     /// change, an instant may have fewer events.
-    pub fn loosen(&mut self, from: SimTime) {
+    pub(crate) fn loosen(&mut self, from: SimTime) {
         let waiting = self.waiting.iter_mut().map(|(_, given)| &mut given.moment);
         for moment in waiting.filter(|moment| moment.at >= from) {
             moment.events = None;

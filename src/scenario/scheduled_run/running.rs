@@ -12,8 +12,7 @@ const JUST_BEFORE: Span = Span::from_micros(1);
 impl ScheduledRun {
     /// Returns the work done so far, the unit of time slices: the run's [work](crate::simulation::Simulation::work) plus
     /// the lines read.
-    #[must_use]
-    pub fn work(&self) -> u64 {
+    pub(crate) fn work(&self) -> u64 {
         self.simulation.work() + self.lines
     }
 
@@ -21,7 +20,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// The first line that cannot be done, and why; those before it have been.
-    pub fn set_up(&mut self) -> Result<(), ScenarioError> {
+    pub(crate) fn set_up(&mut self) -> Result<(), ScenarioError> {
         self.set_up_in(u64::MAX).map(|_| ())
     }
 
@@ -30,7 +29,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// As [`set_up`](Self::set_up).
-    pub fn set_up_in(&mut self, work_max: u64) -> Result<bool, ScenarioError> {
+    pub(crate) fn set_up_in(&mut self, work_max: u64) -> Result<bool, ScenarioError> {
         self.set_up_until(self.work().saturating_add(work_max))
     }
 
@@ -78,7 +77,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// The first that fails, and why; it no longer waits.
-    pub fn catch_up_in(&mut self, work_max: u64) -> Result<bool, ScenarioError> {
+    pub(crate) fn catch_up_in(&mut self, work_max: u64) -> Result<bool, ScenarioError> {
         self.catch_up_until(usize::MAX, work_max)
     }
 
@@ -113,13 +112,12 @@ impl ScheduledRun {
 
     /// Goes on with the command in progress until about `work_max` work is done; returns whether it is
     /// finished.
-    pub fn advance_command(&mut self, work_max: u64) -> bool {
+    pub(crate) fn advance_command(&mut self, work_max: u64) -> bool {
         self.finish_command_until(self.work().saturating_add(work_max))
     }
 
     /// Returns the moment of the next planned command if it is due now.
-    #[must_use]
-    pub fn is_due(&self) -> Option<Moment> {
+    pub(crate) fn is_due(&self) -> Option<Moment> {
         let (_, TimedCommand { moment, .. }) = self.waiting.front()?;
         (moment.at <= self.simulation.now()).then_some(*moment)
     }
@@ -143,7 +141,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// The first command that fails, and why; it no longer waits.
-    pub fn run_until(
+    pub(crate) fn run_until(
         &mut self,
         deadline: SimTime,
         work_max: u64,
@@ -274,7 +272,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// The first command that fails, and why, or that the moment has passed.
-    pub fn run_to(&mut self, moment: Moment) -> Result<(), ScenarioError> {
+    pub(crate) fn run_to(&mut self, moment: Moment) -> Result<(), ScenarioError> {
         while !self.run_to_in(moment, u64::MAX)? {}
         Ok(())
     }
@@ -284,7 +282,11 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// As [`run_to`](Self::run_to).
-    pub fn run_to_in(&mut self, moment: Moment, work_max: u64) -> Result<bool, ScenarioError> {
+    pub(crate) fn run_to_in(
+        &mut self,
+        moment: Moment,
+        work_max: u64,
+    ) -> Result<bool, ScenarioError> {
         let enough = self.work().saturating_add(work_max);
         let before = match moment.events {
             None => Some(moment.at),
@@ -335,8 +337,7 @@ impl ScheduledRun {
     }
 
     /// Returns the time of the next event or line of the file, if it is known.
-    #[must_use]
-    pub fn next_at(&self) -> Option<SimTime> {
+    pub(crate) fn next_at(&self) -> Option<SimTime> {
         let line = self.next_moment().map(|moment| moment.at);
         let event = self.simulation.next_at();
         [line, event].into_iter().flatten().min()
@@ -346,7 +347,8 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// The reason, if it was a command that failed; it no longer waits.
-    pub fn step(&mut self) -> Result<bool, ScenarioError> {
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
+    pub(crate) fn step(&mut self) -> Result<bool, ScenarioError> {
         let stepped = self.begin_step();
         self.finish_command_until(u64::MAX);
         stepped
@@ -356,7 +358,7 @@ impl ScheduledRun {
     ///
     /// # Errors
     /// As [`step`](Self::step).
-    pub fn begin_step(&mut self) -> Result<bool, ScenarioError> {
+    pub(crate) fn begin_step(&mut self) -> Result<bool, ScenarioError> {
         self.finish_command_until(u64::MAX);
         let before = self.simulation.steps();
         loop {

@@ -151,7 +151,7 @@ fn a_message_with_infinity_is_a_mistake() {
         "fn on_start(book) { send(random_peer(), #{ shares: [1 / 0.0] }); }",
         "run 1s",
     );
-    let sentence = run.latest_mistake().expect("a mistake").sentence;
+    let sentence = run.latest_error().cloned().expect("a mistake").sentence;
     assert!(
         sentence.starts_with("this message has infinity"),
         "{sentence}"

@@ -13,7 +13,7 @@ const ACQUAINTED_MAX: usize = 1_000;
 
 /// The groups of nodes that can hear of each other, directly or through others.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Islands {
+pub(crate) struct Islands {
     /// The group of each node, by index in order of creation; `None` if the node is dead.
     on: Vec<Option<u32>>,
     /// The number of groups.
@@ -23,15 +23,13 @@ pub struct Islands {
 }
 
 impl Islands {
-    /// Returns the number of groups.
-    #[must_use]
-    pub fn count(&self) -> u32 {
+    #[cfg(test)]
+    pub(crate) fn count(&self) -> u32 {
         self.count
     }
 
     /// Returns the group of a node, by its index in order of creation; `None` if the node is dead or does not exist.
-    #[must_use]
-    pub fn of(&self, place: usize) -> Option<u32> {
+    pub(crate) fn of(&self, place: usize) -> Option<u32> {
         self.on.get(place).copied().flatten()
     }
 
@@ -56,8 +54,7 @@ impl Simulation {
     /// Returns the groups of up nodes that can hear of each other, ignoring cuts and other obstacles. Two nodes are in
     /// one group if one may write to the other, or if an introduction is in flight. If there are schedules, dead nodes are
     /// included, because a schedule may restart them.
-    #[must_use]
-    pub fn islands(&self) -> Islands {
+    pub(crate) fn islands(&self) -> Islands {
         if self.everybody.is_some() {
             let on: Vec<_> = self.present().map(|is| is.then_some(0)).collect();
             let count = u32::from(on.iter().any(Option::is_some));

@@ -1,4 +1,4 @@
-//! Islands. The explanations of impossible goals are in `tests/native/simulation/faults/goals.txt`.
+//! Islands. The explanations of impossible goals are in `src/tests/simulation/faults/goals.txt`.
 
 use crate::simulation::tests::room;
 

@@ -117,8 +117,7 @@ impl Simulation {
     }
 
     /// Returns the link settings made by a person, without those of schedules. Its cuts are meaningless.
-    #[must_use]
-    pub fn links_by_hand(&self) -> &Links {
+    pub(crate) fn links_by_hand(&self) -> &Links {
         let manual_links = self.schedules.manual_links.as_deref();
         manual_links.unwrap_or(&self.network.links)
     }

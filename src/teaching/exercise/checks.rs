@@ -21,8 +21,6 @@ const FINISHED_FIELD: &str = "__finished";
 #[derive(Debug, Default)]
 pub(super) struct CheckResult {
     pub(super) failure: Option<Failure>,
-    /// The error that has ended it, with all that is known of it.
-    pub(super) error: Option<Diagnostic>,
     pub(super) printed_lines: Vec<String>,
     /// The warnings about the learner's lines.
     pub(super) warnings: Vec<Diagnostic>,
@@ -39,7 +37,7 @@ pub(super) fn run_all<'a>(
     // The learner's lines come first and keep their numbers.
     let learner_line_count = code.lines().count();
     let compile = move |functions: &str| {
-        Program::compile_diagnosed(PROTOCOL_NAME, &format!("{code}\n{helpers}\n{functions}"))
+        Program::compile(PROTOCOL_NAME, &format!("{code}\n{helpers}\n{functions}"))
     };
     // One program serves all checks, unless it is too long or one of them has a mistake.
     let all_functions: String = checks.iter().enumerate().map(check_as_source).collect();
@@ -79,7 +77,7 @@ pub(super) fn run_all<'a>(
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) fn syntax_error(check: &Check) -> Option<String> {
     let source = format!("{}\n{}", check.helpers, check_as_source((0, check)));
-    let error = Program::compile_diagnosed(PROTOCOL_NAME, &source).err()?;
+    let error = Program::compile(PROTOCOL_NAME, &source).err()?;
     (error.place.line > check.helpers.split('\n').count()).then_some(error.sentence)
 }
 
@@ -95,14 +93,12 @@ fn check_as_source((index, check): (usize, &Check)) -> String {
 fn run_check(program: &Program, index: usize, learner_line_count: usize) -> CheckResult {
     let mut state = Dynamic::from(Map::new());
     let name = format!("__check{index}");
-    let (call_state, result) =
-        program.call_diagnosed(&name, Vec::new(), &mut state, CallState::default());
+    let (call_state, result) = program.call(&name, Vec::new(), &mut state, CallState::default());
     let is_finished = state
         .as_map_ref()
         .is_ok_and(|state| state.contains_key(FINISHED_FIELD));
     let mut warnings = call_state.warnings;
     warnings.retain(|warning| warning.place.line <= learner_line_count);
-    let error = result.clone().err();
     let failure = match (call_state.unmet, result) {
         (Some(UnmetExpectation { values, hint }), _) => {
             // "Expected true, got false" would add nothing to the hint.
@@ -118,7 +114,7 @@ fn run_check(program: &Program, index: usize, learner_line_count: usize) -> Chec
                 "The exercise's check has stopped: {sentence}"
             ))))
         }
-        (None, Err(mistake)) => Some(Failure::Mistake(mistake.into())),
+        (None, Err(mistake)) => Some(Failure::Mistake(mistake)),
         (None, Ok(())) if is_finished => None,
         (None, Ok(())) => Some(failure_with_hint(
             "The script ended the check with exit. Use return instead.".to_owned(),
@@ -126,7 +122,6 @@ fn run_check(program: &Program, index: usize, learner_line_count: usize) -> Chec
     };
     CheckResult {
         failure,
-        error,
         printed_lines: call_state.printed,
         warnings,
     }

@@ -28,6 +28,7 @@ pub(crate) enum Scope {
     /// The step with that index, and all before it.
     UpTo(usize),
     /// All steps.
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
     All,
     /// The rooms alone, for any protocol: without the rules and hints that are about the protocol that the exercise asks for.
     Rooms,
@@ -166,7 +167,7 @@ impl Scope {
 impl Grading {
     /// Runs the checks of the scope. The rooms wait for [`advance`](Self::advance), unless nothing can run.
     pub(crate) fn new(exercise: &Exercise, code: &str, scope: Scope) -> Self {
-        let program = Program::compile_diagnosed(PROTOCOL_NAME, code);
+        let program = Program::compile(PROTOCOL_NAME, code);
         let static_warnings = program.as_ref().map_or(&[][..], Program::warnings).to_vec();
         let reason_nothing_runs = match &program {
             Ok(program) => exercise
@@ -242,9 +243,9 @@ impl Grading {
             let mut item = self.new_item(step_index, &check.title);
             if let Some(mut result) = results.as_mut().and_then(Iterator::next) {
                 result.warnings.extend_from_slice(static_warnings);
-                let report = result.failure.map(|failure| match (failure, result.error) {
-                    (Failure::Mistake(_), Some(error)) => FailureReport::from_mistake(error),
-                    (failure, _) => {
+                let report = result.failure.map(|failure| match failure {
+                    Failure::Mistake(error) => FailureReport::from_mistake(error),
+                    failure @ Failure::Unmet { .. } => {
                         FailureReport::from_description(failure.to_string(), &result.warnings)
                     }
                 });
@@ -416,6 +417,7 @@ impl Grading {
     }
 
     /// Returns why the first room without a result has none. The script then gets no points, not even 0.
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
     pub(crate) fn reason_not_graded(&self) -> Option<&str> {
         self.items.iter().find_map(GradedItem::reason_not_graded)
     }
@@ -505,6 +507,7 @@ impl GradedItem {
     }
 
     /// Returns why it has ended without a result, if it has.
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
     pub(crate) fn reason_not_graded(&self) -> Option<&str> {
         self.failure_report()?.reason_not_graded.as_deref()
     }

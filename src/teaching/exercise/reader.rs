@@ -273,8 +273,7 @@ fn comment_lines(text: &str) -> impl Iterator<Item = CommentLine<'_>> {
 }
 
 /// Returns whether a text is an exercise.
-#[must_use]
-pub fn is_exercise(text: &str) -> bool {
+pub(crate) fn is_exercise(text: &str) -> bool {
     // A scenario's story may have steps too, but no checks.
     let has_any_key = |keys: &[Key]| {
         comment_lines(text)

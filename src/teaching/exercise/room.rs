@@ -33,7 +33,7 @@ const EVENTS_PER_CONVERGENCE_TEST: u64 = 32;
 
 /// A room in which the learner's protocol runs.
 #[derive(Debug)]
-pub struct RoomAttempt {
+pub(crate) struct RoomAttempt {
     scheduled_run: ScheduledRun,
     /// The lines that change a message in flight. Whether that exists is up to the learner.
     message_lines: Vec<usize>,
@@ -135,19 +135,6 @@ impl RoomAttempt {
             calm_rounds: if seed == 1 { CALM_ROUNDS } else { 0 },
             converged_since: None,
         })
-    }
-
-    /// Runs until about `work_max` work is done. Returns the result once the room is over: what went wrong, if anything did.
-    pub fn advance(&mut self, work_max: u64) -> Option<Result<(), String>> {
-        Some(
-            self.advance_with_details(work_max)?
-                .map_err(|failure| match failure.kind {
-                    FailureKind::ForbiddenAnswer { hint } => {
-                        format!("{}. {hint}", failure.sentence)
-                    }
-                    _ => failure.sentence,
-                }),
-        )
     }
 
     /// Like [`advance`](Self::advance), with the details of a failure.

@@ -1,8 +1,56 @@
 //! Tests of the grader: right solutions in many styles pass, and wrong ones get the hint that names their cause.
 
 use super::grading::{FailureReport, Grading, Scope};
+use super::room::FailureKind;
 use super::*;
+use crate::base::time_slice::WORK_PER_LOOK;
 use crate::scenario::link::Link;
+
+impl RoomAttempt {
+    /// Runs until about `work_max` work is done. Returns the result once the room is over: what went wrong, if anything did.
+    pub(crate) fn advance(&mut self, work_max: u64) -> Option<Result<(), String>> {
+        Some(
+            self.advance_with_details(work_max)?
+                .map_err(|failure| match failure.kind {
+                    FailureKind::ForbiddenAnswer { hint } => {
+                        format!("{}. {hint}", failure.sentence)
+                    }
+                    _ => failure.sentence,
+                }),
+        )
+    }
+}
+
+impl Exercise {
+    /// Runs a room with the learner's protocol to its end.
+    pub(crate) fn try_room(&self, room: &TestRoom, code: &str, seed: u64) -> Result<(), String> {
+        let mut attempt = self.attempt(room, code, seed)?;
+        loop {
+            if let Some(result) = attempt.advance(WORK_PER_LOOK) {
+                return result;
+            }
+        }
+    }
+}
+
+impl ExerciseStep {
+    /// Runs the checks, and returns the index of the first that fails, and why. Code that does not compile fails at index 0. Adds what the
+    /// script prints up to there to `printed`.
+    pub(crate) fn first_failure(
+        &self,
+        code: &str,
+        printed: &mut Vec<String>,
+    ) -> Option<(usize, Failure)> {
+        if let Err(mistake) = Program::compile(PROTOCOL_NAME, code) {
+            return Some((0, Failure::Mistake(mistake)));
+        }
+        let mut results = checks::run_all(&self.checks, code).enumerate();
+        results.find_map(|(index, result)| {
+            printed.extend(result.printed_lines);
+            Some((index, result.failure?))
+        })
+    }
+}
 
 const SOLUTION: &str = include_str!("../../../tests/scripts/solution.rhai");
 

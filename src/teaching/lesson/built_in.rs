@@ -11,7 +11,7 @@ use crate::simulation::Simulation;
 
 /// A built-in lesson: its name in addresses, and its file.
 #[derive(Clone, Copy, Debug)]
-pub struct BuiltInLesson {
+pub(crate) struct BuiltInLesson {
     /// The name in `?lesson=NAME`.
     pub slug: &'static str,
     /// The text of its file.
@@ -20,15 +20,13 @@ pub struct BuiltInLesson {
 
 impl BuiltInLesson {
     /// Returns its title.
-    #[must_use]
-    pub fn title(&self) -> String {
+    pub(crate) fn title(&self) -> String {
         let first_line = self.text.lines().next().unwrap_or_default();
         first_line.trim_start_matches("# ").to_owned()
     }
 
     /// Returns the systems for which the failure was reported, and the year; empty if the lesson is no real failure.
-    #[must_use]
-    pub fn reported_for(&self) -> &'static str {
+    pub(crate) fn reported_for(&self) -> &'static str {
         values(self.text, "reported for").next().unwrap_or_default()
     }
 
@@ -48,8 +46,7 @@ impl BuiltInLesson {
     ///
     /// # Panics
     /// Not for [`LESSONS`] and [`FAILURE_LESSONS`]: a test reads them all.
-    #[must_use]
-    pub fn lesson(&self) -> Lesson {
+    pub(crate) fn lesson(&self) -> Lesson {
         Lesson::read(self.text, 0).expect("a test reads every built-in lesson")
     }
 
@@ -57,8 +54,7 @@ impl BuiltInLesson {
     ///
     /// # Panics
     /// Not for [`LESSONS`] and [`FAILURE_LESSONS`]: a test reads them all.
-    #[must_use]
-    pub fn scenario(&self) -> ScenarioFile {
+    pub(crate) fn scenario(&self) -> ScenarioFile {
         ScenarioFile::parse(self.text).expect("a test reads every built-in lesson")
     }
 }
@@ -70,10 +66,12 @@ macro_rules! lessons {
 }
 
 /// The lessons for newcomers, in order.
-pub const LESSONS: &[BuiltInLesson] = lessons!("lessons": "gossip" "memory" "ttl" "loss" "cost" "rumor" "partition" "detector" "race");
+pub(crate) const LESSONS: &[BuiltInLesson] = lessons!(
+    "lessons": "gossip" "memory" "ttl" "loss" "cost" "rumor" "partition" "detector" "race"
+);
 
 /// Real failures of gossip systems, in order. Each is a scenario that fails in the same way, with a command that fixes it.
-pub const FAILURE_LESSONS: &[BuiltInLesson] = lessons!(
+pub(crate) const FAILURE_LESSONS: &[BuiltInLesson] = lessons!(
     "scenarios/incidents":
     "the-slow-accuser" "the-message-that-never-dies" "one-flipped-bit" "restart-with-amnesia" "the-split-that-never-heals"
     "waiting-for-a-coin" "the-dead-return" "the-blast-amplifier" "deleted-data-returns" "graft-and-prune-for-ever"
@@ -114,8 +112,7 @@ pub(crate) fn named_in_line(
 }
 
 /// Finds the built-in lesson with that slug. Returns its series ([`LESSONS`], [`FAILURE_LESSONS`] or the puzzles) and its index there.
-#[must_use]
-pub fn find_built_in(slug: &str) -> Option<(&'static [BuiltInLesson], usize)> {
+pub(crate) fn find_built_in(slug: &str) -> Option<(&'static [BuiltInLesson], usize)> {
     let find_in = |series: &'static [BuiltInLesson]| {
         let index = series.iter().position(|lesson| lesson.slug == slug)?;
         Some((series, index))
@@ -126,7 +123,7 @@ pub fn find_built_in(slug: &str) -> Option<(&'static [BuiltInLesson], usize)> {
 }
 
 /// Gives a run from a link the title and the story of the real failure that it repeats, if it does: links contain no story.
-pub fn restore_failure_story(loaded_run: &mut LoadedRun) {
+pub(crate) fn restore_failure_story(loaded_run: &mut LoadedRun) {
     if !loaded_run.story.is_empty() || loaded_run.scenario.is_some() {
         return;
     }

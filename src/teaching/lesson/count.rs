@@ -11,7 +11,7 @@ use crate::simulation::{NodeEntry, Simulation, Status};
 
 /// What a lesson counts in its run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Count {
+pub(crate) enum Count {
     /// The same number as [`Heard`](Self::Heard), worded for a room where people know earlier favourites.
     Know,
     /// The other nodes that have heard the news.
@@ -122,8 +122,11 @@ impl Count {
 
     /// Formats its value in a run for the screen, as the number and the words after it: `("3 of 7", "have heard")`. `about` is the name of
     /// the node that the lesson is about.
-    #[must_use]
-    pub fn format_value(self, run: &Simulation, about: Option<&str>) -> (String, &'static str) {
+    pub(crate) fn format_value(
+        self,
+        run: &Simulation,
+        about: Option<&str>,
+    ) -> (String, &'static str) {
         let number = self.number(run, about);
         let wording = WORDINGS.iter().find(|wording| wording.count == self);
         let words = wording.map_or("", |wording| {
@@ -164,8 +167,7 @@ impl Count {
     }
 
     /// Returns its value in a run. `about` is the name of the node that the lesson is about.
-    #[must_use]
-    pub fn number(self, run: &Simulation, about: Option<&str>) -> u64 {
+    pub(crate) fn number(self, run: &Simulation, about: Option<&str>) -> u64 {
         let summary = run.summary();
         let subject = find_node(run, about);
 
@@ -254,8 +256,7 @@ fn false_alarm_count(accuser: &NodeEntry) -> u64 {
 }
 
 /// Returns the nodes that are not dead and know the newest favourite of the node named `about`, with that node itself, sorted by ID.
-#[must_use]
-pub fn informed_nodes(run: &Simulation, about: Option<&str>) -> Vec<NodeId> {
+pub(crate) fn informed_nodes(run: &Simulation, about: Option<&str>) -> Vec<NodeId> {
     let Some((origin, (book, version))) =
         find_node(run, about).and_then(|origin| Some((origin, run.favourite_of(origin)?)))
     else {
@@ -274,8 +275,7 @@ pub fn informed_nodes(run: &Simulation, about: Option<&str>) -> Vec<NodeId> {
 
 /// Replaces the `{placeholders}` of a caption by the numbers of a run: each [`Count`], `{missing}`, `{unreached}` and `{time}`.
 /// After the number 1, the words of its count become singular.
-#[must_use]
-pub fn fill_placeholders(text: &str, run: &Simulation, about: Option<&str>) -> String {
+pub(crate) fn fill_placeholders(text: &str, run: &Simulation, about: Option<&str>) -> String {
     let mut filled = text.to_owned();
     for Wording {
         count,
@@ -353,8 +353,7 @@ pub(crate) fn format_run_time(run: &Simulation) -> String {
 }
 
 /// Finds a node by its name or its port.
-#[must_use]
-pub fn find_node(run: &Simulation, name_or_port: Option<&str>) -> Option<NodeId> {
+pub(crate) fn find_node(run: &Simulation, name_or_port: Option<&str>) -> Option<NodeId> {
     let name_or_port = name_or_port?;
     run.directory()
         .named(name_or_port)

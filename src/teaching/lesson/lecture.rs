@@ -160,7 +160,7 @@ pub(crate) fn read_parts(file: &str) -> Result<Vec<Part>, String> {
 
 /// Returns the text of the first lesson of a file that is split; `None` if the file is that lesson. Empty lines stand for those before it,
 /// so that an error names the line of the file.
-#[cfg_attr(target_arch = "wasm32", allow(dead_code))]
+#[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn first_lesson_if_several(file: &str) -> Option<String> {
     let all = Some(sections(file)).filter(|all| all.len() > 1 && is_lesson(file))?;
     all.into_iter()

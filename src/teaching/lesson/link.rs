@@ -10,7 +10,7 @@ use crate::scenario::link::checksum;
 use crate::teaching::exercise::{Exercise, is_exercise};
 
 /// The beginning of a link to a lesson or an exercise.
-pub const LINK_PREFIX: &str = "lesson.";
+pub(crate) const LINK_PREFIX: &str = "lesson.";
 /// The version that is written.
 const VERSION: u32 = 2;
 
@@ -23,8 +23,7 @@ const MAY_BE_CUT_WARNING: &str =
     "the link ends in the middle of a line, so a part may be missing; copy it again, whole";
 
 /// Encodes the text of a file for a link, without the link's [beginning](LINK_PREFIX).
-#[must_use]
-pub fn encode_link_body(text: &str) -> String {
+pub(crate) fn encode_link_body(text: &str) -> String {
     let text_checksum = checksum(VERSION, text);
     format!("{VERSION}.{}.{text_checksum}", BASE64.encode(text))
 }
@@ -33,7 +32,7 @@ pub fn encode_link_body(text: &str) -> String {
 ///
 /// # Errors
 /// One sentence if the link is cut off, damaged, or of a later version.
-pub fn decode_link_body(body: &str) -> Result<String, String> {
+pub(crate) fn decode_link_body(body: &str) -> Result<String, String> {
     let decode = |payload: &str| {
         let bytes = BASE64.decode(payload).ok();
         let text = bytes.and_then(|bytes| String::from_utf8(bytes).ok());

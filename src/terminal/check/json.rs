@@ -4,10 +4,11 @@ use serde_json::{Map, Value, json};
 
 use crate::base::text::printable;
 use crate::check::answer::{Advice, Answer, Evidence, Pool, Verdict};
+use crate::check::configuration::Found;
 use crate::check::configuration::paste::Destination;
 use crate::check::figure::{Basis, Figure};
 use crate::check::safety::SafetyCheck;
-use crate::check::systems::{Configuration, Found, Warning};
+use crate::check::systems::{Configuration, Warning};
 use crate::terminal::output::VERSION;
 
 /// Returns what was read from a configuration, and the results of the runs.

@@ -12,10 +12,9 @@ use chitchat::{
     spawn_chitchat,
 };
 use tokio::time::{Instant, sleep};
-use watercooler::base::time::Span;
-use watercooler::message::NodeId;
+use watercooler::{NodeId, Seed, Simulation, Span};
 
-use crate::runs::{give, set_up};
+use crate::give;
 
 const NODES: u16 = 20;
 /// The number of clusters, and of the updates that spread in each, one after the other.
@@ -35,7 +34,8 @@ fn ours(loss: u32, run: u64) -> Vec<f64> {
     let lines = format!(
         "latency 0s\nloss {loss}%\nprotocol scuttlebutt over everyone\nset gossip 333ms\nnew {NODES}"
     );
-    let mut room = set_up(run, &lines);
+    let mut room = Simulation::new(Seed(run));
+    give(&mut room, &lines);
     room.run_until(room.now() + Span::from_millis(SETTLING_MS), u64::MAX);
 
     let spread = |update| {

@@ -3,13 +3,8 @@
 //! Whenever one of our nodes has a round and its messages arrive, the crate's replica of the receiver merges that of the sender.
 
 use crdts::{CmRDT, CvRDT, GSet, LWWReg, Orswot, PNCounter};
-use watercooler::base::rng::{Purpose, Seed, Stream};
-use watercooler::base::time::{SimTime, Span};
-use watercooler::directory::Directory;
-use watercooler::message::{BookId, NodeId, Packet};
-use watercooler::node::{Input, Node, NodeEnv, Output};
-use watercooler::protocol::{Answer, ProtocolConfig};
-use watercooler::settings::Settings;
+use watercooler::internal::{Replicas, ReplicatedValue};
+use watercooler::{BookId, NodeId, Purpose, Seed, SimTime, Span, Stream};
 
 const TYPES: [&str; 4] = ["g-set", "pn-counter", "lww", "or-set"];
 const NODES: u32 = 4;
@@ -55,69 +50,24 @@ impl Theirs {
         self.set.merge(other.set);
     }
 
-    fn value(&self, kind: &str) -> Answer {
+    fn value(&self, kind: &str) -> ReplicatedValue {
         let books = |mut all: Vec<u32>| {
             all.sort_unstable();
-            Answer::Books(all.into_iter().map(BookId).collect())
+            ReplicatedValue::Set(all.into_iter().map(BookId).collect())
         };
         match kind {
             "g-set" => books(Vec::from_iter(self.all.read())),
-            "pn-counter" => Answer::Count(
+            "pn-counter" => ReplicatedValue::Counter(
                 self.counter
                     .read()
                     .try_into()
                     .expect("each deletion follows a favourite"),
             ),
-            "lww" => Answer::Register {
-                book: BookId(self.register.val),
-                writer: NodeId(self.register.marker.1),
-            },
+            "lww" => {
+                ReplicatedValue::Register(BookId(self.register.val), NodeId(self.register.marker.1))
+            }
             _ => books(Vec::from_iter(self.set.read().val)),
         }
-    }
-}
-
-/// Our nodes without a network.
-struct Ours {
-    nodes: Vec<Node>,
-    config: ProtocolConfig,
-    directory: Directory,
-    seed: Seed,
-    now: SimTime,
-}
-
-impl Ours {
-    /// Gives a node an input, and returns what it sends to whom.
-    fn handle(&mut self, node: NodeId, input: Input<'_>) -> Vec<(NodeId, Packet)> {
-        let everybody: Vec<NodeId> = (1..=NODES).map(NodeId).collect();
-        let env = NodeEnv {
-            seed: self.seed,
-            rules: &Settings::default(),
-            choice: &self.config,
-            directory: &self.directory,
-            everybody: Some(&everybody),
-            custom: None,
-        };
-        let mut outputs = Vec::new();
-        self.nodes[place(node)].handle(self.now, input, env, &mut outputs);
-
-        let sent = outputs.into_iter().filter_map(|output| match output {
-            Output::Send { to, packet, .. } => Some((to, packet)),
-            _ => None,
-        });
-        sent.collect()
-    }
-
-    fn deliver(&mut self, from: NodeId, to: NodeId, packet: &Packet) -> Vec<(NodeId, Packet)> {
-        self.handle(
-            to,
-            Input::Receive {
-                from: Some(from),
-                copy: 1,
-                hops: 1,
-                packet,
-            },
-        )
     }
 }
 
@@ -132,20 +82,11 @@ fn agreeing(kind: &str, way: &str, loss: u32, seed: u64) -> usize {
     let mut draws = (0..).map(|nth| stream.draw(nth));
     let mut below = |bound| draws.next().expect("there is no end").below(bound);
 
-    let config =
-        ProtocolConfig::read(&["crdt", kind, way, "over", "everyone"]).expect("a protocol");
-    let mut ours = Ours {
-        nodes: Vec::new(),
-        config,
-        directory: Directory::default(),
-        seed: Seed(seed),
-        now: SimTime::ZERO,
-    };
+    let favourites = Vec::from_iter((0..NODES).map(|_| BookId(below(BOOKS))));
+    let protocol = ["crdt", kind, way, "over", "everyone"];
+    let mut ours = Replicas::new(&protocol, Seed(seed), &favourites);
     let mut theirs = vec![Theirs::default(); NODES as usize];
-    for node in (1..=NODES).map(NodeId) {
-        let book = BookId(below(BOOKS));
-        ours.nodes.push(Node::new(node, book));
-        ours.handle(node, Input::Start);
+    for (node, book) in (1..).map(NodeId).zip(favourites) {
         theirs[place(node)].pick(node, book, book, ours.now);
     }
 
@@ -153,7 +94,7 @@ fn agreeing(kind: &str, way: &str, loss: u32, seed: u64) -> usize {
     for _ in 0..STEPS {
         ours.now = ours.now + Span::from_secs(1);
         let node = NodeId(1 + below(NODES));
-        let before = ours.nodes[place(node)].favourite();
+        let before = ours.favourite(node);
         if below(2) == 0 {
             let is_deletion = before != BookId::GONE && below(2) == 0;
             let book = if is_deletion {
@@ -161,24 +102,24 @@ fn agreeing(kind: &str, way: &str, loss: u32, seed: u64) -> usize {
             } else {
                 BookId(below(BOOKS))
             };
-            ours.handle(node, Input::Pick(book));
+            ours.pick(node, book);
             theirs[place(node)].pick(node, before, book, ours.now);
         } else {
-            let sent = ours.handle(node, Input::Round);
+            let sent = ours.round(node);
             let is_lost = below(100) < loss;
-            for (to, packet) in sent.into_iter().filter(|_| !is_lost) {
-                for (_, acknowledgement) in ours.deliver(node, to, &packet) {
+            for message in sent.into_iter().filter(|_| !is_lost) {
+                for acknowledgement in ours.deliver(&message) {
                     if below(100) >= loss {
-                        ours.deliver(to, node, &acknowledgement);
+                        ours.deliver(&acknowledgement);
                     }
                 }
                 let state = theirs[place(node)].clone();
-                theirs[place(to)].merge(state);
+                theirs[place(message.to)].merge(state);
             }
         }
 
-        for ((agrees, ours), theirs) in agrees.iter_mut().zip(&ours.nodes).zip(&theirs) {
-            *agrees &= ours.dissemination().answer() == Some(theirs.value(kind));
+        for node in (1..=NODES).map(NodeId) {
+            agrees[place(node)] &= ours.value(node) == Some(theirs[place(node)].value(kind));
         }
     }
     agrees.into_iter().filter(|agrees| *agrees).count()

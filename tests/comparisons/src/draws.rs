@@ -3,7 +3,7 @@
 use std::convert::Infallible;
 
 use rand_core::TryRng;
-use watercooler::base::rng::Stream;
+use watercooler::Stream;
 
 /// The random draws of one node.
 #[derive(Debug)]

@@ -15,14 +15,9 @@ use foca::{
 };
 use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
-use watercooler::base::quantile::log2;
-use watercooler::base::rng::{Purpose, Seed, Stream};
-use watercooler::base::time::Span;
-use watercooler::message::{Kind, Liveness, NodeId, Packet};
-use watercooler::network::{
-    Latency, LinkSelector, LinkSetting, Network, NetworkEvent, OutgoingMessage, Ratio,
-};
-use watercooler::simulation::Simulation;
+use watercooler::arguments::{Latency, Ratio};
+use watercooler::internal::{Belief, Wire, WireEvent, belief, times_log10};
+use watercooler::{NodeId, Purpose, Seed, Simulation, Span, Stream};
 
 use crate::Draws;
 
@@ -73,7 +68,7 @@ trait Room {
     fn pass(&mut self, span: Span);
     fn inject(&mut self, fault: Fault);
     /// Returns a node's beliefs about all nodes, in order.
-    fn beliefs(&self, of: usize) -> Vec<Option<Liveness>>;
+    fn beliefs(&self, of: usize) -> Vec<Option<Belief>>;
     /// Gives the first node news that rides on the probes.
     fn publish(&mut self);
     /// Returns the number of nodes that have that news.
@@ -123,13 +118,13 @@ impl Ours {
     }
 
     fn give(&mut self, line: &str) {
-        crate::runs::give(&mut self.0, line);
+        crate::give(&mut self.0, line);
     }
 }
 
 impl Room for Ours {
     fn size(&self) -> usize {
-        self.0.members().len()
+        self.0.summary().nodes
     }
 
     fn pass(&mut self, span: Span) {
@@ -168,13 +163,9 @@ impl Room for Ours {
         self.0.coverage().holders(port(0)) as usize
     }
 
-    fn beliefs(&self, of: usize) -> Vec<Option<Liveness>> {
-        let member = self.0.members().get(port(of)).expect("it is in the room");
-        let members = member.node.membership().members();
-        let members = members.expect("SWIM keeps watch");
-        let all = (0..self.size()).map(|about| members.get(port(about)));
-        all.map(|belief| belief.map(|belief| belief.said.is))
-            .collect()
+    fn beliefs(&self, of: usize) -> Vec<Option<Belief>> {
+        let of_node = |about| belief(&self.0, port(of), port(about));
+        (0..self.size()).map(of_node).collect()
     }
 }
 
@@ -246,10 +237,8 @@ struct Theirs {
     seed: Seed,
     config: Config,
     /// The simulated network. Its timers carry foca's timers; `None` starts a node.
-    network: Network<Option<Timer<Name>>>,
+    network: Wire<Option<Timer<Name>>>,
     nodes: Vec<Node>,
-    /// The datagrams by number. The simulated network carries no bytes, so its packets contain the number.
-    sent: Vec<Vec<u8>>,
     holders: Rc<Cell<usize>>,
 }
 
@@ -258,8 +247,8 @@ impl Theirs {
         let seed = Seed(seed);
         let period = Duration::from_micros(PERIOD.as_micros());
         let count = |count: usize| NonZeroUsize::new(count).expect("more than none");
-        let log = |n: u64| log2(1, n).unsigned_abs();
-        let suspicion = period.as_micros() as u64 * SUSPICION * log(size as u64) / log(10);
+        let suspicion = Span::from_micros(PERIOD.as_micros() * SUSPICION);
+        let suspicion = times_log10(suspicion, size as u64).as_micros();
         let tries = PeriodicParams {
             frequency: period * u32::try_from(retry).expect("a few periods"),
             num_members: count(1),
@@ -278,22 +267,16 @@ impl Theirs {
         let mut room = Self {
             seed,
             config,
-            network: Network::new(seed),
+            network: Wire::new(seed, LATENCY),
             nodes: Vec::new(),
-            sent: Vec::new(),
             holders: Rc::default(),
         };
-        let latency = LinkSetting::Latency(Some(LATENCY));
-        let now = room.network.now();
-        room.network
-            .links
-            .set(LinkSelector::Everywhere, latency, now);
         for place in 0..size {
             room.add();
             let phase = Stream::new(seed, Purpose::Phase, place as u64).draw(0);
             let phase = phase.below(PERIOD.as_micros() as u32);
             let phase = Span::from_micros(phase.into());
-            room.network.wake(port(place), phase, None);
+            room.network.set_timer(port(place), phase, None);
         }
         room
     }
@@ -322,21 +305,12 @@ impl Theirs {
         let mut out = AccumulatingRuntime::new();
         act(&mut self.nodes[place], &mut out).expect("valid input");
         while let Some((to, datagram)) = out.to_send() {
-            let number = u32::try_from(self.sent.len()).expect("runs are short");
-            self.sent.push(datagram.to_vec());
-            self.network.send(OutgoingMessage {
-                parent: 0,
-                from: port(place),
-                to: port(to.place),
-                packet: Packet::Opinions(Kind::RUMOR, number, [].into()),
-                bytes: u32::try_from(datagram.len()).expect("a datagram"),
-                hops: 1,
-            });
+            self.network.send(port(place), port(to.place), &datagram);
         }
         while let Some((after, timer)) = out.to_schedule() {
             let after = u64::try_from(after.as_micros()).expect("runs are short");
             let after = Span::from_micros(after);
-            self.network.wake(port(place), after, Some(timer));
+            self.network.set_timer(port(place), after, Some(timer));
         }
     }
 }
@@ -348,43 +322,35 @@ impl Room for Theirs {
 
     fn pass(&mut self, span: Span) {
         let end = self.network.now() + span;
-        while let Some(event) = self.network.next(end, |_, _| ()) {
+        while let Some((who, event)) = self.network.next(end) {
+            let who = place(who);
             match event {
-                NetworkEvent::Woken(who, Some(timer)) => {
-                    self.with(place(who), |node, out| node.handle_timer(timer, out));
+                WireEvent::Timer(Some(timer)) => {
+                    self.with(who, |node, out| node.handle_timer(timer, out))
                 }
-                NetworkEvent::Woken(who, None) => {
-                    let others = (0..self.nodes.len()).filter(|other| *other != place(who));
+                WireEvent::Timer(None) => {
+                    let others = (0..self.nodes.len()).filter(|other| *other != who);
                     let others = others.map(|other| Member::alive(Name::first(other)));
-                    self.with(place(who), |node, out| node.apply_many(others, false, out));
+                    self.with(who, |node, out| node.apply_many(others, false, out));
                 }
-                NetworkEvent::Arrived(flight) => {
-                    let Packet::Opinions(_, number, _) = flight.packet else {
-                        panic!("unexpected packet {:?}", flight.packet);
-                    };
-                    let datagram = std::mem::take(&mut self.sent[number as usize]);
-                    self.with(place(flight.to), |node, out| {
-                        node.handle_data(&datagram, out)
-                    });
+                WireEvent::Datagram(datagram) => {
+                    self.with(who, |node, out| node.handle_data(&datagram, out))
                 }
-                // The receiver is frozen or dead.
-                _ => {}
             }
         }
-        self.network.advance_past(end);
     }
 
     fn inject(&mut self, fault: Fault) {
         match fault {
-            Fault::Kill(one) => drop(self.network.close(port(one))),
-            Fault::Freeze(one) => self.network.pause(port(one)),
-            Fault::Thaw(one) => self.network.resume(port(one)),
-            Fault::Slow(one) => self.network.set_pace(port(one), Span::from_millis(400)),
+            Fault::Kill(one) => self.network.kill(port(one)),
+            Fault::Freeze(one) => self.network.freeze(port(one)),
+            Fault::Thaw(one) => self.network.thaw(port(one)),
+            Fault::Slow(one) => self.network.slow(port(one), Span::from_millis(400)),
             Fault::Split => {
                 let halves = halves(self.size());
-                self.network.links.cuts.partition(&halves);
+                self.network.partition(&halves);
             }
-            Fault::Heal => self.network.links.cuts.heal(),
+            Fault::Heal => self.network.heal(),
             Fault::Join(count) => {
                 for _ in 0..count {
                     self.add();
@@ -392,11 +358,7 @@ impl Room for Theirs {
                     self.with(newcomer, |node, out| node.announce(Name::first(0), out));
                 }
             }
-            Fault::Loss(percent) => {
-                let loss = LinkSetting::Loss(Some(Ratio::from_ppm(percent * 10_000).into()));
-                let now = self.network.now();
-                self.network.links.set(LinkSelector::Everywhere, loss, now);
-            }
+            Fault::Loss(percent) => self.network.loss(Ratio::from_ppm(percent * 10_000)),
         }
     }
 
@@ -408,13 +370,13 @@ impl Room for Theirs {
         self.holders.get()
     }
 
-    fn beliefs(&self, of: usize) -> Vec<Option<Liveness>> {
+    fn beliefs(&self, of: usize) -> Vec<Option<Belief>> {
         let mut all = vec![None; self.size()];
         for member in self.nodes[of].iter_membership_state() {
             all[member.id().place] = Some(match member.state() {
-                State::Alive => Liveness::Alive,
-                State::Suspect => Liveness::Suspect,
-                State::Down => Liveness::Dead,
+                State::Alive => Belief::Alive,
+                State::Suspect => Belief::Suspect,
+                State::Down => Belief::Dead,
             });
         }
         all
@@ -450,7 +412,7 @@ fn until(room: &mut dyn Room, is_so: impl Fn(&dyn Room) -> bool) -> f64 {
 }
 
 /// Counts the pairs of nodes of which the first has this belief about the second.
-fn count(room: &dyn Room, is: Liveness) -> usize {
+fn count(room: &dyn Room, is: Belief) -> usize {
     let of = |of: usize| {
         let beliefs = room.beliefs(of).into_iter().enumerate();
         let others = beliefs.filter(|(about, _)| *about != of);
@@ -460,11 +422,11 @@ fn count(room: &dyn Room, is: Liveness) -> usize {
 }
 
 fn all_know_all(room: &dyn Room) -> bool {
-    count(room, Liveness::Alive) == room.size() * (room.size() - 1)
+    count(room, Belief::Alive) == room.size() * (room.size() - 1)
 }
 
 /// Runs for some periods and returns each new suspicion or declaration of death: the accuser, the accused and the belief.
-fn accusations(room: &mut dyn Room, periods: u64) -> Vec<(usize, usize, Liveness)> {
+fn accusations(room: &mut dyn Room, periods: u64) -> Vec<(usize, usize, Belief)> {
     let look =
         |room: &dyn Room| -> Vec<_> { (0..room.size()).map(|of| room.beliefs(of)).collect() };
     let mut before = look(room);
@@ -474,7 +436,7 @@ fn accusations(room: &mut dyn Room, periods: u64) -> Vec<(usize, usize, Liveness
         let now = look(room);
         for (of, (now, before)) in now.iter().zip(&before).enumerate() {
             for (about, (now, before)) in now.iter().zip(before).enumerate() {
-                let is = now.filter(|is| *is != Liveness::Alive && Some(*is) != *before);
+                let is = now.filter(|is| *is != Belief::Alive && Some(*is) != *before);
                 all.extend(is.map(|is| (of, about, is)));
             }
         }
@@ -490,7 +452,7 @@ fn a_crash_is_detected_as_fast_as_in_foca_and_known_to_all_sooner() {
     let means = means("crash: first, all", 12, |swim, seed| {
         let mut room = room(swim, NODES, RETRY, seed);
         room.inject(Fault::Kill(0));
-        let knows = |room: &dyn Room, of| room.beliefs(of)[0] == Some(Liveness::Dead);
+        let knows = |room: &dyn Room, of| room.beliefs(of)[0] == Some(Belief::Dead);
         let first = until(&mut *room, |room| (1..NODES).any(|of| knows(room, of)));
         let rest = until(&mut *room, |room| (1..NODES).all(|of| knows(room, of)));
         [first, first + rest]
@@ -513,12 +475,8 @@ fn a_node_frozen_for_less_than_the_suspicion_timeout_is_suspected_but_not_declar
         room.inject(Fault::Thaw(0));
         all.extend(accusations(&mut *room, 12));
         let how_often = |is| all.iter().filter(|change| change.2 == is).count() as f64;
-        let alive = count(&*room, Liveness::Alive) as f64;
-        [
-            how_often(Liveness::Suspect),
-            how_often(Liveness::Dead),
-            alive,
-        ]
+        let alive = count(&*room, Belief::Alive) as f64;
+        [how_often(Belief::Suspect), how_often(Belief::Dead), alive]
     });
     for [suspected, dead, alive] in means {
         // About half of the other nodes suspect it at least once, and few of them twice.
@@ -535,16 +493,16 @@ fn a_slow_node_suspects_as_many_others_as_in_foca_and_few_with_lifeguard() {
         let mut room = room(swim, NODES, RETRY, seed);
         room.inject(Fault::Slow(0));
         let all = accusations(&mut *room, 20);
-        let how_often = |is_it: fn(usize, usize, Liveness) -> bool| {
+        let how_often = |is_it: fn(usize, usize, Belief) -> bool| {
             let all = all
                 .iter()
                 .filter(|change| is_it(change.0, change.1, change.2));
             all.count() as f64
         };
         [
-            how_often(|of, _, is| of == 0 && is == Liveness::Suspect),
-            how_often(|of, about, is| of != 0 && about != 0 && is == Liveness::Dead),
-            how_often(|_, about, is| about == 0 && is == Liveness::Dead),
+            how_often(|of, _, is| of == 0 && is == Belief::Suspect),
+            how_often(|of, about, is| of != 0 && about != 0 && is == Belief::Dead),
+            how_often(|_, about, is| about == 0 && is == Belief::Dead),
         ]
     });
     let [plain, lifeguard, foca] = means;
@@ -567,7 +525,7 @@ fn a_partition_heals_as_fast_as_in_foca_if_nodes_retry_the_dead() {
     let means = means("split: apart, together", 6, |swim, seed| {
         let mut room = room(swim, NODES, RETRY, seed);
         room.inject(Fault::Split);
-        let is_apart = |room: &dyn Room| count(room, Liveness::Dead) == NODES * NODES / 2;
+        let is_apart = |room: &dyn Room| count(room, Belief::Dead) == NODES * NODES / 2;
         let apart = until(&mut *room, is_apart);
         // Heals at a different time between two retries for each seed.
         room.pass(Span::from_millis(seed * 731 % 5_000));
@@ -595,7 +553,7 @@ fn a_partition_never_heals_if_nodes_do_not_retry_the_dead() {
         room.pass(Span::from_secs(60));
         room.inject(Fault::Heal);
         room.pass(Span::from_secs(30));
-        let dead = count(&*room, Liveness::Dead);
+        let dead = count(&*room, Belief::Dead);
         assert_eq!(dead, NODES * NODES / 2, "{swim:?}");
     }
 }

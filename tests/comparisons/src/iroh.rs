@@ -13,10 +13,8 @@ use iroh_gossip::proto::Scope;
 use iroh_gossip::proto::state::MessageKind;
 use iroh_gossip::proto::topic::{Command, Config, Event, InEvent, OutEvent, State};
 use rayon::prelude::*;
-use watercooler::base::rng::{Purpose, Seed, Stream};
-use watercooler::base::time::Span;
-use watercooler::message::NodeId;
-use watercooler::simulation::{NodeEntry, Simulation, Status};
+use watercooler::internal::{hops_of_newest, spare_count};
+use watercooler::{NodeId, Purpose, Seed, Status, Stream};
 
 use crate::Draws;
 
@@ -71,7 +69,7 @@ trait Room {
 // -- ours --
 
 struct Ours {
-    run: Simulation,
+    room: watercooler::Room,
     origin: u32,
     /// The number of messages with payloads before the last broadcast.
     before: u64,
@@ -84,11 +82,10 @@ fn port(node: u32) -> u32 {
 impl Ours {
     fn new(seed: u64) -> Self {
         let mut ours = Self {
-            run: Simulation::new(Seed(seed)),
+            room: watercooler::Room::new(seed),
             origin: 0,
             before: 0,
         };
-        ours.run.disable_log();
         // Nodes start without news and without peers.
         ours.give(&format!("latency {}ms", LATENCY.as_millis()));
         ours.give("set repick off");
@@ -104,21 +101,18 @@ impl Ours {
     }
 
     fn give(&mut self, line: &str) {
-        crate::runs::give(&mut self.run, line);
+        self.room.tell(line).expect(line);
     }
 
     fn payloads(&self) -> u64 {
-        let network = self.run.network();
-        network.tally().sent - network.control().messages
+        let summary = self.room.summary();
+        summary.sent - summary.control
     }
 
-    fn up(&self) -> impl Iterator<Item = (u32, &NodeEntry)> {
-        let all = (0..).zip(self.run.members().values());
-        all.filter(|(_, member)| member.status == Status::Up)
-    }
-
-    fn id(&self, node: u32) -> NodeId {
-        self.run.members().ids()[node as usize]
+    /// Returns the index and the name of each running node.
+    fn up(&self) -> impl Iterator<Item = (u32, &str)> {
+        let all = (0..).zip(self.room.names());
+        all.filter(|(_, name)| self.room.status(name) == Some(Status::Up))
     }
 }
 
@@ -128,9 +122,7 @@ impl Room for Ours {
     }
 
     fn pass(&mut self, time: Duration) {
-        let time = u64::try_from(time.as_micros()).expect("a short time");
-        let end = self.run.now() + Span::from_micros(time);
-        self.run.run_until(end, u64::MAX);
+        self.give(&format!("run {}us", time.as_micros()));
     }
 
     fn news(&mut self, origin: u32) {
@@ -140,11 +132,9 @@ impl Room for Ours {
     }
 
     fn result(&self) -> Broadcast {
-        let origin = self.id(self.origin);
-        let (_, version) = self.run.favourite_of(origin).expect("it has news");
-        let rows = self.up().map(|(_, member)| member.node.books().get(origin));
-        let heard = rows.flatten().filter(|row| row.version == version);
-        let hops: Vec<u32> = heard.map(|row| row.hops).collect();
+        let origin = NodeId(port(self.origin));
+        let hops_at = |(node, _)| hops_of_newest(&self.room, NodeId(port(node)), origin);
+        let hops: Vec<u32> = self.up().filter_map(hops_at).collect();
         Broadcast {
             payloads: (self.payloads() - self.before) as u32,
             reached: hops.len() as u32 + 1,
@@ -169,15 +159,10 @@ impl Room for Ours {
     }
 
     fn views(&self) -> Views {
-        let place = |id: &NodeId| self.run.members().place(*id).expect("a peer is there") as u32;
-        let views = self.up().map(|(node, member)| {
-            let facts = member.node.membership().facts(&member.node);
-            let passive = facts.iter().find(|(name, _)| *name == "remembers");
-            let (_, passive) = passive.expect("a fact of HyParView");
-            let passive = passive.trim_end_matches(|c: char| !c.is_ascii_digit());
-            let passive = passive.parse().expect("a number");
-            let active = member.node.peers().iter().map(place).collect();
-            (node, (active, passive))
+        let views = self.up().map(|(node, name)| {
+            let active = self.room.peers(name).iter().map(|peer| peer.0 - port(0));
+            let passive = spare_count(&self.room, NodeId(port(node)));
+            (node, (active.collect(), passive))
         });
         views.collect()
     }

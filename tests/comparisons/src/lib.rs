@@ -11,6 +11,11 @@ mod draws;
 mod foca;
 #[cfg(test)]
 mod iroh;
+
+/// Applies commands, one in each line, all of which must be accepted.
 #[cfg(test)]
-#[path = "../../native/runs.rs"]
-mod runs;
+fn give(run: &mut watercooler::Simulation, lines: &str) {
+    for line in lines.lines() {
+        run.apply(&line.parse().expect(line)).expect(line);
+    }
+}

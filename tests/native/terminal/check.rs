@@ -4,8 +4,16 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use serde_json::{Value, json};
-use watercooler::internal::check::safety::{LINK, Question};
+
+/// Returns the content of a link to a check.
+fn question(link: &str) -> Value {
+    let rest = link.strip_prefix("check.3.").expect(link);
+    let (body, _checksum) = rest.split_once('.').expect(link);
+    serde_json::from_slice(&BASE64.decode(body).expect(link)).expect(link)
+}
 
 /// Checks a configuration in a file of that name; returns the exit status, the output and the errors.
 fn check(name: &str, text: &str, options: &str) -> (Option<i32>, String, String) {
@@ -27,12 +35,12 @@ fn a_link_has_the_question_and_no_text_of_the_file() {
     let text = "requirepass invented\ncluster-enabled yes\ncluster-node-timeout 500\n";
     let (status, link, errors) = check("check-link.conf", text, "--link --nodes 6");
     assert_eq!((status, &*errors), (Some(0), ""));
-    let link = link.trim_end().strip_prefix(LINK).expect("a link");
-    let question = Question::of_link(link).expect("it is whole");
-    let settings: Vec<&str> = question.text.lines().skip(1).collect();
-    assert_eq!(settings, ["cluster-node-timeout = 500"]);
-    assert_eq!(question.system.as_deref(), Some("Redis, Valkey"));
-    assert_eq!(question.given.nodes, 6);
+    let expected = json!({
+        "system": "Redis, Valkey",
+        "given": { "nodes": 6, "latency": 1_000, "loss": 0, "pause": 2_000_000 },
+        "settings": [["cluster-node-timeout", "500"]],
+    });
+    assert_eq!(question(&link), expected);
 }
 
 #[test]
@@ -40,7 +48,7 @@ fn a_link_is_printed_even_if_nothing_can_be_simulated() {
     let text = "gossip_lan { probe_interval = \"8h\" }";
     let (status, link, errors) = check("check-link.hcl", text, "--link");
     assert_eq!((status, &*errors), (Some(0), ""));
-    assert!(link.starts_with(LINK), "{link}");
+    assert!(link.starts_with("check."), "{link}");
 }
 
 #[test]
@@ -179,8 +187,8 @@ fn a_loss_or_a_rejoin_with_one_meaning_is_taken() {
     let given = |options: &str| {
         let text = "c := memberlist.DefaultLANConfig()";
         let (_, link, errors) = check("check-given.go", text, &format!("--link {options}"));
-        let link = link.trim_end().strip_prefix(LINK).expect(&errors);
-        json!(Question::of_link(link).expect("it is whole").given)
+        assert_eq!(errors, "");
+        question(&link)["given"].take()
     };
     for (loss, ppm) in [
         ("0.4%", 4_000),

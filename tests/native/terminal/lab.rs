@@ -148,7 +148,7 @@ fn an_invalid_sweep_gives_an_error_message() {
 
 #[test]
 fn invalid_arguments_give_an_error_message() {
-    crate::cases::check("terminal/lab/refused.txt", refused);
+    crate::cases::check("tests/native/terminal/lab/refused.txt", refused);
 }
 
 #[test]

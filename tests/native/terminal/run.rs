@@ -216,7 +216,7 @@ fn the_error_for_an_unreadable_file_names_it() {
 
 #[test]
 fn the_error_for_an_invalid_file_names_it() {
-    cases::check("terminal/run/files.txt", |content| {
+    cases::check("tests/native/terminal/run/files.txt", |content| {
         let file = file("invalid.txt", content);
         let why = refused(&[&file]);
         why.strip_prefix(&format!("{file}: "))
@@ -363,7 +363,7 @@ fn budget_prints_the_traffic_of_each_node_and_link() {
 fn invalid_options_and_links_give_an_error_message() {
     let good = link(&[&file("options.txt", LIVELY)]);
     file("options.json", recording());
-    cases::check("terminal/run/refused.txt", |line| {
+    cases::check("tests/native/terminal/run/refused.txt", |line| {
         refused(&arguments(&line.replace("LINK", &good)))
     });
     let cut = |chars: usize| refused(&[&good[..good.len() - chars]]);

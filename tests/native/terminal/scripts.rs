@@ -166,7 +166,9 @@ fn a_mistake_stops_time_at_the_prompt() {
 #[test]
 fn each_example_learns_a_rumor_that_a_person_hands_over() {
     let send = r#"send 8001 {"uuid": "a1", "address": "127.0.0.1", "port": "80", "version": 3, "ttl": 4, "payload": "Handed over"}"#;
-    for (name, script) in watercooler::protocol::script::EXAMPLES {
+    for name in ["flooding", "infect-and-die", "anti-entropy"] {
+        let path = format!("{}/protocols/{name}.rhai", env!("CARGO_MANIFEST_DIR"));
+        let script = &std::fs::read_to_string(path).expect(name);
         let (status, printed, notes) = run(
             script,
             &format!("run 1s\n{send}\nrun 20s"),

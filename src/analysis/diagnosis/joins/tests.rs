@@ -1,7 +1,7 @@
 //! Tests of requests to join that fail, and of their repeats.
 
 use super::advice;
-use crate::analysis::diagnosis::goals::stuck;
+use crate::analysis::diagnosis::goals::standstill;
 use crate::simulation::Goal;
 use crate::test_support::played;
 
@@ -59,7 +59,12 @@ fn a_lost_request_is_named_with_the_setting_that_mends_it() {
                     set retry-join on lets newcomers ask again";
 
     assert_eq!(advice(&played(&lines)).unwrap(), sentence);
-    assert!(stuck(&played(&lines)).unwrap().ends_with(sentence));
+    assert!(
+        standstill(&played(&lines))
+            .map(|it| it.sentence)
+            .unwrap()
+            .ends_with(sentence)
+    );
     assert!(played(&format!("{lines}\nset retry-join on\nrun 10s")).is_reached(Goal::Agreement));
 }
 

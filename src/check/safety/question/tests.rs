@@ -2,8 +2,32 @@ use std::collections::BTreeSet;
 
 use super::*;
 use crate::check::configuration::{Doubt, Key};
+use crate::check::safety::SafetyCheck;
 use crate::check::systems::tests::examples;
 use crate::check::systems::{SYSTEMS, System};
+
+impl Question {
+    /// Returns it as a link, without the link's [beginning](LINK). The link has the system, the circumstances, the parsed values of the
+    /// known settings, and the names of other facts that the answer depends on. It has no text of the configuration.
+    pub(crate) fn link(&self) -> String {
+        self.link_within(None)
+    }
+
+    /// Returns the question in a link, without the link's [beginning](LINK). Its text has a line for each setting in the link.
+    pub(crate) fn of_link(link: &str) -> Result<Self, String> {
+        let (question, _) = Self::of_link_within(link)?;
+        let given = question.given.sized();
+        Ok(Self { given, ..question })
+    }
+
+    /// Reads the configuration and prepares the runs. A configuration can be readable although it cannot be simulated.
+    pub(crate) fn check(&self) -> (Result<Configuration, String>, Result<SafetyCheck, String>) {
+        let config = self.read();
+        let safety = config.as_ref().map_err(String::clone);
+        let safety = safety.and_then(|config| SafetyCheck::new(config, self.given));
+        (config, safety)
+    }
+}
 
 /// Ways to write the setting `NAME` with the value `VALUE`.
 const SYNTAXES: [&str; 13] = [

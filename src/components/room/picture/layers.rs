@@ -55,7 +55,6 @@ struct LayerConfig {
 
 impl Layers {
     /// Draws the messages of every frame until the returned value is dropped.
-    #[must_use]
     pub(super) fn subscribe(&self, animation: &Animation) -> Subscription {
         self.state.borrow_mut().animation = animation.clone();
         let layers = self.clone();

@@ -4,7 +4,8 @@ use yew::prelude::*;
 
 use super::PictureProps;
 use crate::display::bodies::Bodies;
-use crate::display::geometry::{Area, NAMED_FROM, Size, Spot, Viewport, px, width_of};
+use crate::display::geometry::seating::NAMED_FROM;
+use crate::display::geometry::{Area, Size, Spot, Viewport, px, width_of};
 use crate::display::labels;
 use crate::display::people::{name_in_picture, name_scale};
 use crate::display::snapshot::NodeView;

@@ -314,7 +314,7 @@ impl NodeLayout {
         let Some((nodes, force)) = &mut self.force_layout else {
             return;
         };
-        if force.work(layout::SLICE) {
+        if force.work(layout::force::SLICE) {
             let positions = force.places().iter().copied();
             self.resting_positions = nodes.iter().copied().zip(positions).collect();
             self.force_layout = None;

@@ -220,26 +220,3 @@ fn result_item(dispatch: &Callback<Action>, row: &Row, is_hint_open: bool) -> Ht
         </li>
     }
 }
-
-/// Returns as much of a report as a view has, for a panel without a [`EditorState`](super::EditorState).
-pub(super) fn report_from_view(view: &WritingView) -> Report {
-    let checks = view.checks.iter().map(|(title, passes)| Row {
-        title: title.clone(),
-        passes: *passes,
-        hint: view.hint.clone().filter(|_| *passes == Some(false)),
-        ..Row::default()
-    });
-    let rooms = view.rooms.iter().enumerate();
-    let rooms = rooms.map(|(room_index, (title, trial))| Row {
-        title: title.clone(),
-        passes: (trial.rooms > 0 && !view.is_trying).then_some(trial.failed.is_none()),
-        hint: trial.failed.clone().map(|(_, reason)| reason),
-        room: trial.failed.as_ref().map(|_| room_index),
-        ..Row::default()
-    });
-    Report {
-        rows: checks.chain(rooms).collect(),
-        rooms: view.rooms.len() as u64,
-        ..Report::default()
-    }
-}

@@ -80,7 +80,6 @@ fn it_belongs_to_the_bare_address_stays_closed_and_help_brings_it_back() {
     assert_eq!(step(&browser.open("?explore")), None);
 
     let mut tab = browser.open("");
-    tab.act(Action::Reset);
     tab.act(Action::Lesson(LessonAction::Open(0)));
     tab.act(Action::Go(Place::Playground));
     assert_eq!(step(&tab), Some(Step::Spread));

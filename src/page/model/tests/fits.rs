@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use super::{Tab, UNDO, caption, open};
 use crate::base::time::Span;
+use crate::display::joining::add_node_command;
 use crate::display::snapshot::Status;
 use crate::page::action::{Action, PageAction, RoomAction, TimeAction, View};
-use crate::page::joining::add_node_command;
 use crate::page::model::Event;
 use crate::page::room::fit::{FITTED_MAX, fitted_config};
 use crate::page::room::lasting_faults::{open_end, repair_commands};

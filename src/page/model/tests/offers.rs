@@ -4,6 +4,7 @@ use super::scenario;
 use crate::base::time::SimTime;
 use crate::check::safety::{Conditions, Fault, Question};
 use crate::check::systems::SYSTEMS;
+use crate::display::joining::add_node_command;
 use crate::message::NodeId;
 use crate::page::action::{
     Action, BarAction, Dialog, Display, DraftAction, DraftsAction, FileKind, FormAction,
@@ -11,7 +12,6 @@ use crate::page::action::{
     SweepAction, Tab, TimeAction, View, WriteAction,
 };
 use crate::page::first_minute::{self, Step};
-use crate::page::joining::add_node_command;
 use crate::page::model::Model;
 use crate::page::model::overlays::Modal;
 use crate::page::room::fit::fitted_config;
@@ -333,11 +333,7 @@ fn of_time(model: &Model) -> Vec<Action> {
         actions.extend([TimeAction::Undo, TimeAction::Undo]);
     }
     actions.extend(strip.can_redo.then_some(TimeAction::Redo));
-    actions
-        .into_iter()
-        .map(Action::Time)
-        .chain([Action::Reset])
-        .collect()
+    actions.into_iter().map(Action::Time).collect()
 }
 
 fn of_room(model: &Model) -> Vec<Action> {

@@ -36,7 +36,7 @@ fn a_chart_that_is_opened_late_equals_one_that_was_opened_early() {
         for action in [
             Action::View(View::Tree),
             Action::View(View::Curves),
-            Action::AllNews(true),
+            Action::Room(crate::page::action::RoomAction::FollowAll),
         ] {
             for tab in [&mut early, &mut late] {
                 tab.act(action.clone());

@@ -58,7 +58,11 @@ fn undo_brings_the_previous_run_back_also_after_a_reload() {
     tab.give("run 9s; freeze grace");
     let own = link(&tab);
 
-    for leave in [Action::Reset, Action::FreshSeed, scenario("lossy-room")] {
+    for leave in [
+        Action::Seed("5".to_owned()),
+        Action::FreshSeed,
+        scenario("lossy-room"),
+    ] {
         tab.act(leave);
         assert!(
             echo(&tab).ends_with("; Undo brings back the previous run"),

@@ -8,9 +8,9 @@ use crate::base::rng::mix;
 use crate::display::bodies::Bodies;
 use crate::display::geometry::{Size, Spot};
 use crate::display::highlight::Highlights;
+use crate::display::joining::add_node_command;
 use crate::display::layout::untangle::{Pair, crossings, movement};
 use crate::page::action::Action;
-use crate::page::joining::add_node_command;
 use crate::test_support::cases;
 
 const SIZE: Size = (560.0, 440.0);

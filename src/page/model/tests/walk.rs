@@ -219,7 +219,7 @@ fn visits_that_once_failed_keep_every_promise() {
         vec![
             Open("?scenario=lossy-room"),
             paste("run 2s"),
-            Press(Action::Reset),
+            Press(Action::FreshSeed),
             paste("run 2s"),
             Reload,
         ],

@@ -72,7 +72,7 @@ impl Played {
         }
         let run = room.simulation;
         assert_eq!(
-            (run.latest_mistake(), run.script_warnings().len()),
+            (run.latest_error().cloned(), run.script_warnings().len()),
             (None, 0),
             "{}",
             protocol.title()

@@ -21,7 +21,6 @@ use crate::base::time::Span;
 use crate::message::NodeId;
 use crate::protocol::script::PURPOSE_RUMOR_PEERS;
 use crate::protocol::script::language::{CALL_DEPTH_MAX, FRACTION_FUNCTIONS, STEPS_MAX};
-use crate::protocol::script::mistake::Mistake;
 use crate::protocol::script::values::{
     comparable_json, describe_for_error, json_text, map_of, port_of, port_text,
 };
@@ -388,10 +387,7 @@ pub(in crate::protocol::script) fn invalid_receiver_mistake(
         let to = describe_for_error(to);
         format!("the function send needs the port of a peer, like \"8002\", not {to}")
     };
-    let mut mistake = Diagnostic::from(Mistake {
-        place: *place,
-        sentence,
-    });
+    let mut mistake = Diagnostic::verbatim(*place, sentence);
     if to.is_unit() {
         mistake.add("random_peer() gives nothing if this.peers.is_empty()");
     }

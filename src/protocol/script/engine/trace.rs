@@ -176,8 +176,7 @@ impl Program {
     }
 
     /// Repeats a call, and returns the numbers of the lines that run in it.
-    #[must_use]
-    pub fn executed_lines(&self, call: &Call) -> BTreeSet<usize> {
+    pub(crate) fn executed_lines(&self, call: &Call) -> BTreeSet<usize> {
         let (_, recorder) = self.repeat_traced(call, Purpose::StopAfter(usize::MAX));
         recorder.events.iter().map(TraceEvent::line).collect()
     }

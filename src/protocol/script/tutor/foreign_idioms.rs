@@ -43,10 +43,7 @@ pub(super) fn explain(
     let found = Match::around(tokens, mistake_index, sections)?;
     let precise = table::section("precise")
         .find_map(|row| Match::at(tokens, row, found.start, None).filter(Match::is_safe));
-    Some(match precise {
-        Some(precise) => precise.diagnostic().logged_as(&found.diagnostic()),
-        None => found.diagnostic(),
-    })
+    Some(precise.unwrap_or(found).diagnostic())
 }
 
 /// Returns the warning for an idiom at a token that compiles, but probably does not do what was meant.

@@ -217,8 +217,7 @@ pub(in crate::protocol::script) fn explain_runtime_error(
         Error::ErrorMismatchDataType(expected, actual, _)
             if expected == "i64" && actual == "f64" =>
         {
-            let mistake = site.mistake(&runtime_error_sentence(error));
-            Some(mistake.shown_as(FRACTION_SENTENCE))
+            Some(site.mistake(FRACTION_SENTENCE))
         }
         Error::ErrorTooManyOperations(_) => site.explain_costly_function(),
         Error::ErrorFor(_) => site
@@ -350,18 +349,12 @@ impl<'a> ErrorSite<'a> {
                 type_in_words(type_name)
             )
         });
-        Some(match idiom {
-            // A number has no length under any name.
-            Some(idiom)
-                if matches!(
-                    (field, type_name),
-                    ("size" | "length", "i64" | "f64" | "bool")
-                ) =>
-            {
-                plain.logged_as(&idiom)
-            }
-            idiom => idiom.unwrap_or(plain),
-        })
+        // A number has no length under any name.
+        let has_no_length = matches!(
+            (field, type_name),
+            ("size" | "length", "i64" | "f64" | "bool")
+        );
+        Some(idiom.filter(|_| !has_no_length).unwrap_or(plain))
     }
 
     /// Explains `value[…]` for a value that is `()`. Rhai reports it either at the end of the value or inside the brackets.
@@ -531,7 +524,7 @@ impl<'a> ErrorSite<'a> {
         let takes_position =
             call.first_type() == "array" && METHODS_WITH_POSITIONS.contains(&call.name);
         if takes_position && call.argument_types.contains(&"f64") {
-            return self.mistake(FRACTION_SENTENCE).logged_as(&mistake);
+            return self.mistake(FRACTION_SENTENCE);
         }
         mistake
     }

@@ -194,13 +194,11 @@ impl MissingValue {
             (None, _) => "check with == () first, or give a default with ??".to_owned(),
         };
         let need = format!("but {operation} needs a value; {advice}");
-        let diagnostic = Diagnostic::new(place, &format!("{subject}, {need}"));
 
         // Reading a field gives `()` in both cases. A misspelt field is one that the script never sets.
-        if matches!(self, Self::Field(_)) && suggestion.is_none() {
-            return diagnostic.shown_as(&format!("{subject} or holds (), {need}"));
-        }
-        diagnostic
+        let may_hold_nothing = matches!(self, Self::Field(_)) && suggestion.is_none();
+        let or = if may_hold_nothing { " or holds ()" } else { "" };
+        Diagnostic::new(place, &format!("{subject}{or}, {need}"))
     }
 }
 

@@ -127,16 +127,13 @@ mod tests {
     /// Returns what `on_timer` prints, or its mistake as a run logs it.
     fn run(body: &str) -> String {
         let program = Program::compile("mine", &format!("fn on_timer() {{ {body} }}")).expect(body);
-        let (call, result) = program.call_diagnosed(
+        let (call, result) = program.call(
             "on_timer",
             Vec::new(),
             &mut rhai::Map::new().into(),
             CallState::default(),
         );
-        result.map_or_else(
-            |it| it.logged_sentence().to_owned(),
-            |()| call.printed.join(" "),
-        )
+        result.map_or_else(|it| it.sentence, |()| call.printed.join(" "))
     }
 
     #[test]

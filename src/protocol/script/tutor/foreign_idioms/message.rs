@@ -8,7 +8,7 @@ impl Match<'_> {
     pub(super) fn diagnostic(&self) -> Diagnostic {
         let start = self.tokens.all[self.start].place;
         let mut diagnostic =
-            Diagnostic::new(start, &self.parts_of(&self.logged_template()).concat());
+            Diagnostic::new(start, &self.parts_of(&self.advice_template()).concat());
         diagnostic.idiom = Some(Box::new(Idiom {
             row_index: self.row.index,
             start,
@@ -21,13 +21,13 @@ impl Match<'_> {
 
     /// Returns the whole message: prose and code in turn, prose first.
     pub(super) fn sentence_parts(&self) -> Vec<String> {
-        let template = self.logged_template();
+        let template = self.advice_template();
         let addition = self.added_template().map(|it| continuation(&template, &it));
         self.parts_of(&(template + &addition.unwrap_or_default()))
     }
 
-    /// Returns the part of the message that a run logs.
-    fn logged_template(&self) -> String {
+    /// Returns the part of the message that says what to write.
+    fn advice_template(&self) -> String {
         let has_return = self.loop_body().any(|it| self.tokens.text(it) == "return");
         let remarks = [
             Some(self.row.remark).filter(|it| !it.is_empty()),
@@ -46,7 +46,7 @@ impl Match<'_> {
         )
     }
 
-    /// Returns the part that is only shown.
+    /// Returns the remarks that follow it.
     fn added_template(&self) -> Option<String> {
         let addition = Some(self.row.addition.to_owned()).filter(|it| !it.is_empty());
         addition

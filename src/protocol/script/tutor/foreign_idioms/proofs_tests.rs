@@ -216,12 +216,11 @@ impl Language {
 
 /// Returns the result of a script and its printed lines, or its first mistake or warning.
 fn run(source: &str) -> Result<Value, Diagnostic> {
-    let program = Program::compile_diagnosed("mine", source)?;
+    let program = Program::compile("mine", source)?;
     let mut state: Dynamic = json::parse_lossy(
         br#"{"port": "8001", "peers": ["8003", "8002"], "books": {"8001": 1, "8002": 2}}"#,
     );
-    let (call, result) =
-        program.call_diagnosed("on_timer", Vec::new(), &mut state, CallState::default());
+    let (call, result) = program.call("on_timer", Vec::new(), &mut state, CallState::default());
     result?;
     program
         .warnings()

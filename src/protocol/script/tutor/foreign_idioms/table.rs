@@ -23,7 +23,7 @@ pub(super) struct Row {
     pub(super) guards: Vec<&'static str>,
     /// May be empty.
     pub(super) remark: &'static str,
-    /// A further remark that stays out of the log; may be empty.
+    /// A remark after the advice; may be empty.
     pub(super) addition: &'static str,
 }
 

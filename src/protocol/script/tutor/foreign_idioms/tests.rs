@@ -21,10 +21,10 @@ const PRELUDE: &str = concat!(
 
 /// Returns the value of `r`, or the first mistake or warning.
 fn value_of_r(source: &str) -> Result<String, Diagnostic> {
-    let program = Program::compile_diagnosed("mine", source)?;
+    let program = Program::compile("mine", source)?;
     let mut state = Dynamic::from(Map::new());
     let (call_state, result) =
-        program.call_diagnosed("on_timer", Vec::new(), &mut state, CallState::default());
+        program.call("on_timer", Vec::new(), &mut state, CallState::default());
     result?;
     let warning = program.warnings().first().or(call_state.warnings.first());
     warning.cloned().map_or(Ok(()), Err)?;
@@ -60,10 +60,15 @@ fn applied(source: &str, mistake: &Diagnostic) -> Option<String> {
 
 /// Returns a script in which the advice of a mistake has been followed in its place.
 fn followed_by_hand(source: &str, mistake: &Diagnostic) -> Option<String> {
-    let (_, advice) = mistake.logged_sentence().rsplit_once("write ")?;
-    let (replacement, typed) = advice.split_once(" instead of ")?;
+    let (advice, typed) = mistake.sentence.split_once(" instead of ")?;
+    let (_, replacement) = advice.rsplit_once("write ")?;
     let tokens = Tokens::new(source);
     let (before, rest) = source.split_at(tokens.all[tokens.index_at(mistake.place)].offset);
+    // Remarks may follow, each after a semicolon, and the quoted code may have semicolons too.
+    let ends = typed.rmatch_indices("; ").map(|(end, _)| &typed[..end]);
+    let typed = std::iter::once(typed)
+        .chain(ends)
+        .find(|it| rest.contains(it))?;
     Some(format!("{before}{}", rest.replacen(typed, replacement, 1)))
 }
 
@@ -187,14 +192,14 @@ fn learn(value, sender) {
 fn noted_lines(typed: &str, is_by_steps: bool) -> Vec<(String, String)> {
     let mut source = typed.to_owned();
     while is_by_steps
-        && let Err(mistake) = Program::compile_diagnosed("mine", &source)
+        && let Err(mistake) = Program::compile("mine", &source)
         && let Some(next) = changed(&source, &mistake.advice(&source).changes)
     {
         source = next;
     }
     let source = changed(&source, &all_safe_changes(&source)).unwrap_or(source);
 
-    let program = Program::compile_diagnosed("mine", &source).expect(&source);
+    let program = Program::compile("mine", &source).expect(&source);
     let next_line = |line: usize| {
         source
             .lines()
@@ -291,7 +296,7 @@ fn apply_all_is_not_offered_for_a_body_that_is_not_indented() {
 fn apply_all_goes_past_a_mistake_that_has_no_button() {
     let source =
         "import random\ndef on_timer(self):\n    self.pair = (1, None)\n    self.done = True\n";
-    let mistake = Program::compile_diagnosed("mine", source).expect_err("Python");
+    let mistake = Program::compile("mine", source).expect_err("Python");
     assert!(mistake.advice(source).changes.is_empty() && has_safe_advice(source, None));
 
     let mended = changed(source, &all_safe_changes(source)).expect("changes");
@@ -328,10 +333,10 @@ fn apply_all_changes_nothing_in_our_own_scripts() {
 }
 
 #[test]
-fn what_is_added_to_an_error_of_a_call_stays_out_of_the_log() {
+fn a_remark_follows_the_advice_on_a_call() {
     let program =
         Program::compile("mine", &script_with_line("r = list(known ?? xs);")).expect("a script");
-    let (_, result) = program.call_diagnosed(
+    let (_, result) = program.call(
         "on_timer",
         Vec::new(),
         &mut Map::new().into(),
@@ -339,15 +344,8 @@ fn what_is_added_to_an_error_of_a_call_stays_out_of_the_log() {
     );
     let mistake = result.expect_err("a mistake");
     assert_eq!(
-        mistake.logged_sentence(),
-        "write ((known ?? xs) + []) instead of list(known ?? xs)"
-    );
-    assert_eq!(
         mistake.sentence,
-        format!(
-            "{}; for a map write (known ?? xs).keys()",
-            mistake.logged_sentence()
-        )
+        "write ((known ?? xs) + []) instead of list(known ?? xs); for a map write (known ?? xs).keys()"
     );
 }
 
@@ -454,7 +452,7 @@ fn a_truncated_case_reports_its_mistake_on_line_one() {
                 case[..end].to_owned(),
                 format!("fn f() {{ {}\n\n", &case[..end]),
             ] {
-                if let Err(mistake) = Program::compile_diagnosed("mine", &source) {
+                if let Err(mistake) = Program::compile("mine", &source) {
                     assert_eq!(mistake.place.line, 1, "{source}: {mistake}");
                     assert_ne!(
                         changed(&source, &all_safe_changes(&source)).as_ref(),

@@ -1,0 +1,159 @@
+//! The commands that bring newcomers into a room: into its largest group.
+
+use crate::display::snapshot::{NodeView, Snapshot, Status};
+use crate::protocol::{Membership, ProtocolConfig};
+
+/// A room in several groups with no link between them.
+pub(crate) struct Joining<'a> {
+    /// The member of the largest group through which others join.
+    pub introducer: &'a NodeView,
+    /// The nodes that know nobody, and that nobody knows.
+    pub newcomers: Vec<&'a NodeView>,
+    config: &'a ProtocolConfig,
+}
+
+impl<'a> Joining<'a> {
+    /// Returns `None` if no link is missing.
+    pub(crate) fn of(snapshot: &'a Snapshot) -> Option<Self> {
+        let groups = snapshot.islands.unlinked()?;
+        let node = |index: &usize| &*snapshot.nodes[*index];
+
+        let introducer = groups[0]
+            .iter()
+            .map(node)
+            .min_by_key(|member| member.status != Status::Up)?;
+        let alone = groups
+            .iter()
+            .filter(|group| group.len() == 1)
+            .flatten()
+            .map(node);
+        let newcomers = alone
+            .filter(|node| node.peer_count() == 0 && node.status != Status::Dead)
+            .collect();
+
+        Some(Self {
+            introducer,
+            newcomers,
+            config: &snapshot.choice,
+        })
+    }
+
+    /// Returns the command that gives a newcomer its first peer; `None` for the introducer, and for a node that is no newcomer.
+    pub(crate) fn command(&self, node: &NodeView) -> Option<String> {
+        let is_newcomer = self.newcomers.iter().any(|newcomer| newcomer.id == node.id);
+        (is_newcomer && node.id != self.introducer.id)
+            .then(|| format!("link {} {}", called(node), called(self.introducer)))
+    }
+
+    /// Returns the command that the page offers for a newcomer: a `join` where that gets it in, or else its [link](Self::command).
+    pub(crate) fn offer(&self, node: &NodeView) -> Option<String> {
+        let link = self.command(node)?;
+        let can_join = node.status == Status::Up
+            && self.introducer.status == Status::Up
+            && !is_join_one_way(self.config);
+        Some(if can_join {
+            format!("join {} {}", called(node), called(self.introducer))
+        } else {
+            link
+        })
+    }
+}
+
+/// Returns the node through which a newcomer joins unless the user chooses another: one in the largest group, running if possible.
+pub(crate) fn introducer(snapshot: &Snapshot) -> Option<&NodeView> {
+    let living = snapshot
+        .nodes
+        .iter()
+        .filter(|node| node.status != Status::Dead);
+    let first = || {
+        living
+            .min_by_key(|node| node.status != Status::Up)
+            .map(|node| &**node)
+    };
+    Joining::of(snapshot)
+        .map(|joining| joining.introducer)
+        .or_else(first)
+}
+
+/// Returns the command of *Add node*. The topology alone could link the node to a small group.
+pub(crate) fn add_node_command(snapshot: &Snapshot) -> String {
+    match Joining::of(snapshot) {
+        Some(joining) => format!("new 1 join {}", called(joining.introducer)),
+        None => "new 1".to_owned(),
+    }
+}
+
+/// Returns the command by which the newest node joins the others; `None` unless it knows nobody and another node runs.
+pub(crate) fn join_of_newest(snapshot: &Snapshot) -> Option<String> {
+    let joining =
+        Joining::of(snapshot).filter(|joining| joining.introducer.status == Status::Up)?;
+    joining.offer(snapshot.nodes.last()?)
+}
+
+/// Returns whether a newcomer waits for its introducer's answer.
+fn is_join_answered(config: &ProtocolConfig) -> bool {
+    let (_, membership) = config.numbers();
+    Membership::new(membership).join_answer().is_some()
+}
+
+/// Returns whether an introducer never learns of its newcomer.
+pub(crate) fn is_join_one_way(config: &ProtocolConfig) -> bool {
+    let (_, membership) = config.numbers();
+    Membership::new(membership).is_idle(config)
+        && !is_join_answered(config)
+        && !config.knows_everybody()
+}
+
+/// Returns what a command calls a node: its name, or its port if the name could be taken for something else.
+pub(crate) fn called(node: &NodeView) -> String {
+    let is_plain = node.name.chars().all(char::is_alphanumeric);
+    let begins = node.name.chars().next().is_some_and(char::is_alphabetic);
+    if is_plain && begins && &*node.name != "all" {
+        node.name.to_string()
+    } else {
+        node.port.to_string()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::display::snapshot::Snapshotter;
+    use crate::test_support::played;
+
+    const PAIR: &str = "new ada\nnew bob\nlink ada bob";
+
+    #[test]
+    fn an_added_node_joins_a_running_member_of_the_largest_group() {
+        for (lines, command) in [
+            (String::new(), "new 1"),
+            (PAIR.to_owned(), "new 1"),
+            (format!("new jimmy\n{PAIR}\nnew tod"), "new 1 join ada"),
+            (format!("{PAIR}\nnew tod\nfreeze ada"), "new 1 join bob"),
+        ] {
+            let snapshot = Snapshotter::default().snapshot(&played(&lines), 0);
+            assert_eq!(add_node_command(&snapshot), command, "{lines}");
+        }
+    }
+
+    #[test]
+    fn one_command_for_each_newcomer_lets_all_hear_of_all() {
+        for membership in ["fixed", "swim", "memberlist", "hyparview", "cyclon", "phi"] {
+            let room = format!(
+                "protocol flooding over {membership}\nnew 5\nrun 5s\nnew jimmy:81\nnew tod:82\nrun 5s"
+            );
+            let snapshot = Snapshotter::default().snapshot(&played(&room), 0);
+            let joining = Joining::of(&snapshot).expect(membership);
+
+            let commands: Vec<String> = snapshot
+                .nodes
+                .iter()
+                .filter_map(|node| joining.offer(node))
+                .collect();
+            assert_eq!(commands.len(), 2, "{membership}");
+
+            let joined = played(&format!("{room}\n{}\nrun 60s", commands.join("\n")));
+            assert!(joined.summary().converged_at_us.is_some(), "{membership}");
+        }
+    }
+}

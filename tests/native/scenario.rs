@@ -1,4 +1,0 @@
-//! Tests of links, and of rooms for programs.
-
-mod links;
-mod room;

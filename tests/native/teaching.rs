@@ -1,3 +1,0 @@
-//! Tests of the real failures.
-
-mod failures;
