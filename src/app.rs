@@ -14,7 +14,7 @@ use yew::prelude::*;
 use crate::base::text::printable;
 use crate::components::essay;
 use crate::components::widgets::picture_controls::PictureControls;
-use crate::page::action::{Action, PageAction};
+use crate::page::action::{Action, BarAction};
 use crate::page::env::{Effect, Env, Stopwatch};
 use crate::page::model::keyboard::KeyMeaning;
 use crate::page::model::{Event, Model};
@@ -87,18 +87,10 @@ impl From<Action> for PageMsg {
     }
 }
 
-#[derive(Default, PartialEq, Properties)]
-pub(crate) struct PageProps {
-    /// Gets a callback for messages from outside, once.
-    pub on_mount: Callback<Callback<PageMsg>>,
-}
-
 /// The root component.
 pub(crate) struct Page {
     model: Model,
     env: Rc<BrowserEnv>,
-    act: Callback<PageAction>,
-    /// The same for components that send only released actions.
     dispatch: Callback<Action>,
     /// The picture's controls, for the toolbar.
     picture: Option<PictureControls>,
@@ -114,7 +106,7 @@ pub(crate) struct Page {
 
 impl Component for Page {
     type Message = PageMsg;
-    type Properties = PageProps;
+    type Properties = ();
 
     fn create(ctx: &Context<Self>) -> Self {
         let env = Rc::new(BrowserEnv::new());
@@ -128,7 +120,6 @@ impl Component for Page {
             model,
             env,
             dispatch: ctx.link().callback(PageMsg::from),
-            act: ctx.link().callback(Event::Act),
             picture: None,
             focus: focus::FocusKeeper::new(),
             waker,
@@ -137,9 +128,6 @@ impl Component for Page {
             leave_guard: None,
         };
         page.follow_model(ctx, true);
-        ctx.props()
-            .on_mount
-            .emit(ctx.link().callback(|msg: PageMsg| msg));
         page
     }
 
@@ -176,7 +164,7 @@ impl Page {
             // The content comes later, as `Event::Read`.
             PageMsg::Picked(file) => read_file(ctx, &file)
                 .err()
-                .map(|why| Event::Act(Action::Refuse(why).into())),
+                .map(|why| Event::Act(Action::Bar(BarAction::Refuse(why)).into())),
             PageMsg::Wake if self.model.is_busy() => self.env.now_ms().map(Event::Frame),
             PageMsg::Wake => None,
             PageMsg::Picture(controls) => {

@@ -12,7 +12,7 @@ use web_sys::{
 };
 
 use crate::components::widgets::size::may_move_focus;
-use crate::page::action::Action;
+use crate::page::action::{Action, SelectAction};
 use crate::page::keys::Focus;
 use crate::page::model::keyboard::KeyPress;
 use crate::page::model::state::Appearance;
@@ -164,7 +164,9 @@ pub(super) fn pointed(event: &Event) -> Option<Action> {
     let words = around.and_then(|element| element.get_attribute("data-point"));
     match words.as_deref() {
         Some("own") => None,
-        words => Some(Action::Point(words.and_then(|words| words.parse().ok()))),
+        words => Some(Action::Select(SelectAction::Point(
+            words.and_then(|words| words.parse().ok()),
+        ))),
     }
 }
 

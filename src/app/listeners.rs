@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::browser::window;
 use super::{Page, PageMsg, browser};
-use crate::page::action::PageAction;
+use crate::page::action::{Action, BarAction};
 use crate::page::lesson::progress;
 use crate::page::model::{self, Model};
 use crate::page::wins::is_of_win;
@@ -81,7 +81,9 @@ pub(super) fn listen(ctx: &Context<Page>, is_embedded: bool) -> Vec<EventListene
         on(&window(), "told", |event| {
             let told = js_sys::Reflect::get(event, &"detail".into());
             let commands = told.ok().and_then(|told| told.as_string());
-            model::Event::Act(PageAction::FrameCommands(commands.unwrap_or_default()))
+            model::Event::Act(Action::Bar(BarAction::FromFrame(
+                commands.unwrap_or_default(),
+            )))
         });
     }
     // The last chances to keep the run: a phone may end a hidden page without notice.

@@ -14,7 +14,7 @@ use crate::components::widgets::context::PageContext;
 use crate::components::widgets::controls::button;
 use crate::components::widgets::live_region::live_region;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::Action;
+use crate::page::action::{Action, SelectAction};
 
 use layout::PageLayout;
 
@@ -44,7 +44,7 @@ impl Page {
                 {class}
                 onpointerover={pointing::<PointerEvent>(ctx)}
                 onfocusin={pointing::<FocusEvent>(ctx)}
-                onpointerleave={dispatch.reform(|_| Action::Point(None))}
+                onpointerleave={dispatch.reform(|_| Action::Select(SelectAction::Point(None)))}
             >
                 { self.view_skip_links(layout.has_controls) }
                 if !model.mode.is_embedded && !layout.is_bare {
@@ -82,9 +82,8 @@ impl Page {
         let context = PageContext {
             snapshot: Rc::clone(&model.snapshot),
             question: layout.cards(model).question().cloned(),
-            manual_faults: Rc::clone(&room.manual_faults),
             has_inspector: room.has_inspector,
-            act: self.act.clone(),
+            dispatch: self.dispatch.clone(),
             on_picture: ctx.link().callback(PageMsg::Picture),
         };
         html! { <ContextProvider<PageContext> {context}>{ page }</ContextProvider<PageContext>> }
@@ -120,7 +119,7 @@ impl Page {
 
         html! {
             <RoomToolbar
-                act={&self.act}
+                dispatch={&self.dispatch}
                 scenario_index={model.session.scenario}
                 run_title={model.session.title.clone()}
                 seed={model.session.seed().to_string()}
@@ -165,5 +164,10 @@ fn picker(ctx: &Context<Page>) -> Html {
 
 /// A skip link for keyboard users, as a button because a link would leave a page with a base address.
 fn skip(dispatch: &Callback<Action>, label: &'static str, id: &'static str) -> Html {
-    button(dispatch, "skip", label, Action::Focus(id))
+    button(
+        dispatch,
+        "skip",
+        label,
+        Action::Select(SelectAction::Focus(id)),
+    )
 }

@@ -12,7 +12,7 @@ use super::inspector::send::send_panel;
 use super::widgets::controls::{index_or_zero, send_on_click};
 use super::widgets::handlers::send_on_key;
 use super::widgets::lucide::{self, icon};
-use crate::page::action::{Action, Tab};
+use crate::page::action::{Action, InspectorAction, Tab};
 
 pub(crate) mod faults;
 pub(crate) mod history;
@@ -53,7 +53,9 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
             "ArrowLeft" => selected_index + tab_count - 1,
             _ => return None,
         };
-        Some(Action::Tab(VISIBLE_TABS[target_index % tab_count]))
+        Some(Action::Inspector(InspectorAction::Tab(
+            VISIBLE_TABS[target_index % tab_count],
+        )))
     });
     let tabs = VISIBLE_TABS.into_iter().map(|tab| {
         let is_selected = tab == selected_tab;
@@ -64,7 +66,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
                 aria-selected={is_selected.to_string()}
                 aria-controls="panel"
                 tabindex={if is_selected { "0" } else { "-1" }}
-                onclick={send_on_click(dispatch, Action::Tab(tab))}
+                onclick={send_on_click(dispatch, Action::Inspector(InspectorAction::Tab(tab)))}
             >
                 { tab.label() }
             </button>
@@ -105,7 +107,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
                     class="quiet sign sheet-close"
                     aria-label="Close the inspector"
                     title="Close the inspector"
-                    onclick={send_on_click(dispatch, Action::Inspector)}
+                    onclick={send_on_click(dispatch, Action::Inspector(InspectorAction::Toggle))}
                 >
                     { icon(lucide::X) }
                 </button>

@@ -12,7 +12,7 @@ use crate::components::widgets::size::use_chart_size;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::knowledge::{Cell, Matrix, RowOrder, TITLED_MAX, Topic};
 use crate::message::{Liveness, NodeId};
-use crate::page::action::{Action, Figure};
+use crate::page::action::{Action, Figure, KnowledgeAction, SelectAction};
 use crate::page::side_views::RoomFacts;
 use crate::protocol::Question;
 use drawing::MatrixDrawing;
@@ -156,7 +156,7 @@ pub(crate) fn Knowledge(props: &KnowledgeProps) -> Html {
         question == Some(Question::Alive),
         move |is_about_liveness| {
             if *is_about_liveness {
-                dispatch.emit(Action::MatrixTopic(Topic::Alive));
+                dispatch.emit(Action::Knowledge(KnowledgeAction::Topic(Topic::Alive)));
             }
         },
     );
@@ -280,7 +280,7 @@ fn topic_switch(view: &KnowledgeProps) -> Html {
             "segment",
             label,
             topic == view.matrix.topic,
-            Some(Action::MatrixTopic(topic)),
+            Some(Action::Knowledge(KnowledgeAction::Topic(topic))),
         )
     });
     html! { <div class="views" role="group" aria-label="Topic">{ for buttons }</div> }
@@ -331,7 +331,7 @@ fn menu(view: &KnowledgeProps) -> Html {
             "",
             label,
             order == view.order,
-            Some(Action::MatrixOrder(order)),
+            Some(Action::Knowledge(KnowledgeAction::Order(order))),
         )
     });
     html! {
@@ -392,12 +392,12 @@ fn on_matrix_key(
 
         if let "Enter" | " " = key.as_str() {
             if let Some((node, origin)) = cell_nodes(&matrix, cursor) {
-                dispatch.emit(Action::Ask(node, origin));
+                dispatch.emit(Action::Knowledge(KnowledgeAction::Ask(node, origin)));
             }
         } else if let Some(target) = cell_after_key(&key, cursor, &matrix) {
             let pointed =
                 cell_nodes(&matrix, target).map(|(node, origin)| Pointed::Cell(node, origin));
-            dispatch.emit(Action::Point(pointed));
+            dispatch.emit(Action::Select(SelectAction::Point(pointed)));
             on_move.emit(target);
         } else {
             return;

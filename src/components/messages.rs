@@ -26,7 +26,7 @@ use crate::display::people::colour_class;
 use crate::display::snapshot::seconds;
 use crate::display::svg::Shape;
 use crate::message::NodeId;
-use crate::page::action::{Action, LanesAction, PageAction, TimeAction, View};
+use crate::page::action::{Action, LanesAction, RoomAction, SelectAction, TimeAction, View};
 use crate::page::side_views::{DiagramFacts, RoomFacts};
 
 mod tools;
@@ -49,7 +49,6 @@ const DRAG_THRESHOLD_PX: f64 = 4.0;
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct MessagesProps {
     pub dispatch: Callback<Action>,
-    pub act: Callback<PageAction>,
     pub lanes: Rc<Lanes>,
     /// The duration on display, as an index into [`SPANS`](crate::display::messages::SPANS), unless a range is selected.
     pub span: usize,
@@ -268,14 +267,16 @@ fn Diagram(props: &MessagesProps) -> Html {
             let nearest_line = line_at_pointer(&event);
             let rumor = nearest_line.and_then(|line| line.rumor);
             if rumor != Some(SUBJECT) {
-                dispatch.emit(Action::Follow(rumor));
+                dispatch.emit(Action::Room(RoomAction::FollowRumor(rumor)));
             }
             let entry_number = nearest_line.and_then(|line| line.entry);
             dispatch.emit(Action::Lanes(LanesAction::Event(entry_number)));
         })
     };
     let onpointermove = dispatch.reform(move |event: PointerEvent| {
-        Action::Point(line_at_pointer(&event).map(|line| Pointed::Message(line.number)))
+        Action::Select(SelectAction::Point(
+            line_at_pointer(&event).map(|line| Pointed::Message(line.number)),
+        ))
     });
     let names = lane_names(props, geometry.lane);
     let marks = geometry.marks(lanes, &|number| highlights.has_message(number));
@@ -348,7 +349,7 @@ fn lane_names(props: &MessagesProps, lane_height: f64) -> Html {
                     class="lane-name"
                     title={lane.name.to_string()}
                     aria-pressed={is_button.then(|| is_selected.to_string())}
-                    onclick={send_on_click(&props.dispatch, Action::Select(Some(id)))}
+                    onclick={send_on_click(&props.dispatch, Action::Select(SelectAction::Node(Some(id))))}
                 >
                     { pill(&lane.name, lane.status, props.room.hearers.contains(&id)) }
                     if lane.is_pinned {
@@ -404,7 +405,7 @@ fn on_diagram_key(
         let selected_index = nodes.iter().position(|id| Some(*id) == selected);
         let select_lane = |index: Option<usize>| {
             let id = index.and_then(|index| nodes.get(index)).copied();
-            Action::Select(id.or(selected))
+            Action::Select(SelectAction::Node(id.or(selected)))
         };
         let zoom = |zoom| Action::Lanes(LanesAction::Zoom(zoom));
         let step = |step| Action::Lanes(LanesAction::Step(step));
@@ -502,7 +503,10 @@ fn TimeAxis(props: &TimeAxisProps) -> Html {
             dispatch.emit(if (from - to).abs() < DRAG_THRESHOLD_PX {
                 Action::Time(TimeAction::Seek(time_at(to)))
             } else {
-                Action::Range(Some((time_at(from.min(to)), time_at(from.max(to)))))
+                Action::Select(SelectAction::Range(Some((
+                    time_at(from.min(to)),
+                    time_at(from.max(to)),
+                ))))
             });
         })
     };

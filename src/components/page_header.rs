@@ -11,7 +11,7 @@ use super::widgets::icons::logo;
 use super::widgets::lucide::{self, icon};
 use super::widgets::popover::Popover;
 use super::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, Dialog, LessonAction, Place};
+use crate::page::action::{Action, Dialog, LessonAction, Place, StageAction};
 use crate::page::lesson_plan::LessonPlan;
 use crate::page::route::Route;
 use crate::scenario::link::Extent;
@@ -39,7 +39,7 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
         let onclick = send_if_some(dispatch, move |event: MouseEvent| {
             (!event.ctrl_key() && !event.meta_key() && !event.shift_key()).then(|| {
                 event.prevent_default();
-                Action::Go(place)
+                Action::Go(place.into())
             })
         });
         let aria_current = (place == props.place).then_some("page");
@@ -62,7 +62,7 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
                 class="quiet"
                 title="Large and light, for a projector"
                 aria-pressed={props.is_presenting.to_string()}
-                onclick={send_on_click(dispatch, Action::Present)}
+                onclick={send_on_click(dispatch, Action::Stage(StageAction::Present))}
             >
                 { icon(lucide::PRESENTATION) }
                 <span>{ "Present" }</span>
@@ -111,7 +111,7 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
                     if props.way_back.is_some() {
                         { button(dispatch, "quiet", PLAYGROUND_LABEL, Action::Lesson(LessonAction::Leave)) }
                         <hr />
-                        { for Place::ALL.map(|place| button(dispatch, "quiet", place.label(), Action::Go(place))) }
+                        { for Place::ALL.map(|place| button(dispatch, "quiet", place.label(), Action::Go(place.into()))) }
                     }
                     { paragraph("group", "Help") }
                     { help_rows(dispatch) }

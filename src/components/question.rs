@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::base::time::clock_label;
-use crate::components::widgets::context::PageContext;
+use crate::components::widgets::context::use_page;
 use crate::components::widgets::controls::{send_on_click, table_head};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::view_box;
@@ -23,7 +23,7 @@ const TRACES_WITH_INITIAL_MAX: usize = 8;
 /// Returns the room's question, unless it is about books.
 #[hook]
 pub(crate) fn use_question() -> Option<Rc<QuestionView>> {
-    use_context::<PageContext>().and_then(|page| page.question)
+    use_page().question
 }
 
 /// The verdict on an answer in a word, with a tick if it is right.

@@ -7,7 +7,7 @@ use super::widgets::controls::{button, folded_section, paragraph, send_on_click,
 use super::widgets::dialogs::ModalDialog;
 use super::widgets::help::manual_link;
 use super::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, Dialog, FileKind};
+use crate::page::action::{Action, Dialog, FileKind, ShareAction};
 use crate::page::panels::ShareData;
 use crate::page::place::is_local;
 use crate::scenario::link::{CHARS_MAX, CHARS_SAFE, Extent};
@@ -90,8 +90,8 @@ fn run_files(dispatch: &Callback<Action>) -> Html {
     let files = html! {
         <>
             <p class="share-files">
-                { button(dispatch, "", "Download recording", Action::Download(FileKind::Recording)) }
-                { button(dispatch, "", "Download scenario", Action::Download(FileKind::Scenario)) }
+                { button(dispatch, "", "Download recording", Action::Share(ShareAction::Download(FileKind::Recording))) }
+                { button(dispatch, "", "Download scenario", Action::Share(ShareAction::Download(FileKind::Scenario))) }
             </p>
             { paragraph("note", "A recording replays the run exactly. A scenario is the same as text that you can \
                 edit. To open a file, drop it on the page, or use the scenario menu.") }
@@ -131,7 +131,7 @@ fn link_dialog(
                 aria-label="Embed code"
                 value={share.frame.clone()}
             />
-            { button(dispatch, "", "Copy embed code", Action::Copy(share.frame.clone())) }
+            { button(dispatch, "", "Copy embed code", Action::Share(ShareAction::Copy(share.frame.clone()))) }
         </>
     };
     html! {
@@ -143,7 +143,7 @@ fn link_dialog(
                 <button
                     type="button"
                     class="primary"
-                    onclick={send_on_click(dispatch, Action::Copy(share.address.clone()))}
+                    onclick={send_on_click(dispatch, Action::Share(ShareAction::Copy(share.address.clone())))}
                 >
                     { "Copy link" }
                 </button>
@@ -210,7 +210,7 @@ fn code_dialog(dispatch: &Callback<Action>, choice: Html, share: &ShareData) -> 
             { local_warning(&share.address) }
             { qr_code(&share.address) }
             if let Some(address) = typeable_address(&share.address) { <p class="code-address">{ address }</p> }
-            { button(dispatch, "", "Copy link", Action::Copy(share.address.clone())) }
+            { button(dispatch, "", "Copy link", Action::Share(ShareAction::Copy(share.address.clone()))) }
             <p class="copied" role="status">{ copy_status(share) }</p>
         </ModalDialog>
     }

@@ -2,14 +2,14 @@
 
 use yew::prelude::*;
 
-use crate::components::widgets::context::PageContext;
+use crate::components::widgets::context::use_page;
 use crate::components::widgets::controls::{button, send_all_on_click};
 use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::icons::status_word;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::display::snapshot::Status;
-use crate::page::action::{Action, PageAction, View};
+use crate::page::action::{Action, InspectorAction, SelectAction, StageAction, View};
 
 /// What a view says while a replay reads the part of a book's spread that the log has dropped.
 pub(super) const REPLAYING: &str = "Not complete yet: replaying what the log no longer has…";
@@ -50,11 +50,11 @@ pub(super) fn foot(legend: Html, menu: Html) -> Html {
 /// The last row of a view's menu, on a page that has an inspector.
 #[component]
 fn InspectorRow() -> Html {
-    let page = use_context::<PageContext>();
+    let page = use_page();
     html! {
-        if let Some(page) = page.filter(|page| page.has_inspector) {
+        if page.has_inspector {
             <hr />
-            { button(&page.act.reform(PageAction::from), "", "Inspector", Action::Inspector) }
+            { button(&page.dispatch, "", "Inspector", Action::Inspector(InspectorAction::Toggle)) }
         }
     }
 }
@@ -63,7 +63,7 @@ fn InspectorRow() -> Html {
 pub(super) fn ways_to_look(dispatch: &Callback<Action>, current: View) -> Html {
     let ways = [(View::Lanes, "over-time", "Over time"), (View::Tree, "as-tree", "As a tree")].map(|(view, id, label)| {
         // The other view has buttons of its own, so the focus has to follow.
-        let onclick = send_all_on_click(dispatch, [Action::View(view), Action::Focus(id)]);
+        let onclick = send_all_on_click(dispatch, [Action::Stage(StageAction::View(view)), Action::Select(SelectAction::Focus(id))]);
         html! {
             <button type="button" class="segment" {id} aria-pressed={(view == current).to_string()} {onclick}>
                 { label }

@@ -22,7 +22,9 @@ use crate::display::spread::Curves;
 use crate::display::svg::Shape;
 use crate::experiments::seeds::RUNS;
 use crate::message::NodeId;
-use crate::page::action::{Action, Figure, FileKind, TimeAction};
+use crate::page::action::{
+    Action, Figure, FileKind, SelectAction, ShareAction, SpreadAction, TimeAction,
+};
 use crate::page::panels::SeedRunsStatus;
 use crate::page::side_views::{BookFacts, RoomFacts};
 use crate::page::spread::book_curve::BookCurve;
@@ -271,7 +273,7 @@ fn export_row(props: &SpreadProps, chart: Chart) -> Html {
     html! {
         <div class="view-exports" role="group" aria-label={title}>
             <p>{ title }</p>
-            { button(&props.dispatch, "small", "Save as CSV", Action::Download(FileKind::Table(chart))) }
+            { button(&props.dispatch, "small", "Save as CSV", Action::Share(ShareAction::Download(FileKind::Table(chart)))) }
             { save_picture_buttons(&props.dispatch, Figure::Chart(chart)) }
         </div>
     }
@@ -299,8 +301,14 @@ pub(crate) fn replay_progress(replay_percent: Option<u64>) -> Html {
 
 /// The button that runs other seeds, and their progress.
 fn seeds_controls(dispatch: &Callback<Action>, status: &SeedRunsStatus) -> Html {
-    let run_button =
-        |label: String, should_run| button(dispatch, "small", label, Action::Seeds(should_run));
+    let run_button = |label: String, should_run| {
+        button(
+            dispatch,
+            "small",
+            label,
+            Action::Spread(SpreadAction::OtherSeeds(should_run)),
+        )
+    };
     let progress = |done: u64| {
         html! {
             <>
@@ -517,7 +525,7 @@ fn NodeChart(props: &NodeChartProps) -> Html {
                     y={px(y)}
                     width={px((width - 1.0).max(0.0))}
                     height={px(height)}
-                    onclick={send_on_click(dispatch, Action::Select(Some(node.id)))}
+                    onclick={send_on_click(dispatch, Action::Select(SelectAction::Node(Some(node.id))))}
                 >
                     <title>{ format!("{}: {}", node.name, counts.join(", ")) }</title>
                 </rect>

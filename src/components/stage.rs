@@ -30,7 +30,7 @@ use crate::display::snapshot::cards::CardViews;
 use crate::display::spread::Curves;
 use crate::history::comparison::Comparison;
 use crate::message::NodeId;
-use crate::page::action::{Action, PageAction, View};
+use crate::page::action::{Action, View};
 use crate::page::panels::{PanelData, SeedRunsStatus};
 use crate::page::room::node_form::NodeFormView;
 use crate::page::room::rounds::RoundBars;
@@ -101,7 +101,6 @@ pub(crate) struct PlaygroundData {
     /// The view has its question in place of two runs that were chosen by hand.
     pub asks_what_if: bool,
     pub what_if: Option<Rc<WhatIfView>>,
-    pub act: Callback<PageAction>,
     pub side_views: SideViews,
 }
 
@@ -215,10 +214,10 @@ impl Stage<'_> {
     }
 
     fn what_if_view(&self, dispatch: &Callback<Action>) -> Html {
-        let PlaygroundData {
-            act, what_if, runs, ..
-        } = &self.playground;
-        html! { <WhatIf {act} view={what_if.clone()} picture_props={self.picture_props(dispatch)} runs={runs.clone()} /> }
+        let PlaygroundData { what_if, runs, .. } = &self.playground;
+        html! {
+            <WhatIf {dispatch} view={what_if.clone()} picture_props={self.picture_props(dispatch)} runs={runs.clone()} />
+        }
     }
 
     /// The picture, the cards, or both.
@@ -263,7 +262,7 @@ impl Stage<'_> {
             html! { <PictureFrame {picture_props} room_view={room} /> }
         };
         let with_rules = |content: Html| {
-            html! { <WithRules {dispatch} act={&self.playground.act} {room} {text}>{ content }</WithRules> }
+            html! { <WithRules {dispatch} {room} {text}>{ content }</WithRules> }
         };
 
         match view {
@@ -356,7 +355,6 @@ impl Stage<'_> {
                 {dispatch}
                 room={&self.playground.room}
                 runs={self.playground.runs.clone()}
-                act={&self.playground.act}
                 {comparison}
                 refused={refused.clone()}
                 {current}
@@ -380,7 +378,6 @@ impl Stage<'_> {
         html! {
             <Messages
                 {dispatch}
-                act={&self.playground.act}
                 lanes={self.lanes}
                 aspect={self.lanes_aspect}
                 span={self.lane_span}

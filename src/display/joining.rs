@@ -28,7 +28,7 @@ impl<'a> Joining<'a> {
             .flatten()
             .map(node);
         let newcomers = alone
-            .filter(|node| node.peer_count() == 0 && node.status != Status::Dead)
+            .filter(|node| node.peer_count == 0 && node.status != Status::Dead)
             .collect();
 
         Some(Self {
@@ -131,7 +131,7 @@ mod tests {
             (format!("new jimmy\n{PAIR}\nnew tod"), "new 1 join ada"),
             (format!("{PAIR}\nnew tod\nfreeze ada"), "new 1 join bob"),
         ] {
-            let snapshot = Snapshotter::default().snapshot(&played(&lines), 0);
+            let snapshot = Snapshotter::default().snapshot(&played(&lines));
             assert_eq!(add_node_command(&snapshot), command, "{lines}");
         }
     }
@@ -142,7 +142,7 @@ mod tests {
             let room = format!(
                 "protocol flooding over {membership}\nnew 5\nrun 5s\nnew jimmy:81\nnew tod:82\nrun 5s"
             );
-            let snapshot = Snapshotter::default().snapshot(&played(&room), 0);
+            let snapshot = Snapshotter::default().snapshot(&played(&room));
             let joining = Joining::of(&snapshot).expect(membership);
 
             let commands: Vec<String> = snapshot

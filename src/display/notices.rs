@@ -133,7 +133,7 @@ mod tests {
     }
 
     fn room(lines: &str) -> Rc<Snapshot> {
-        Snapshotter::default().snapshot(&played(lines), 0)
+        Snapshotter::default().snapshot(&played(lines))
     }
 
     fn played(lines: &str) -> Simulation {

@@ -24,7 +24,6 @@ pub(crate) use self::{
     cuts::CutLinks,
     frame::frame_following,
     log::{log, telling_entry},
-    nemesis::ManualFaults,
 };
 pub(crate) use crate::analysis::narration::LogRow;
 pub(crate) use crate::base::time::seconds;
@@ -46,10 +45,6 @@ pub(crate) mod traffic;
 
 pub(crate) use capture::Snapshotter;
 
-/// The number of recent events in the view of a node.
-pub(crate) const LAST: usize = 3;
-/// The most nodes whose rings have a segment for each origin.
-pub(crate) const COLOURS_MAX: usize = 8;
 /// The most books in completions.
 const BOOKS_OFFERED_MAX: usize = 100;
 /// The most commands in a snapshot.
@@ -78,16 +73,8 @@ pub(crate) struct NodeView {
     pub knows: u32,
     /// The number of running nodes.
     pub of: u32,
-    /// Its knowledge of each node, in order of creation; only in rooms of at most [`COLOURS_MAX`].
-    pub segments: Vec<Knowledge>,
-    /// The books it knows, in order of port, at most as many as requested.
-    pub books: Vec<BookRow>,
-    /// The number of other books it knows.
-    pub more_books: usize,
-    /// Its peers, in order of port; only if books are listed too.
-    pub peers: Vec<PeerView>,
-    /// The number of other peers.
-    pub more_peers: usize,
+    /// The number of its peers.
+    pub peer_count: usize,
     /// It knows every other node without being told.
     pub knows_everybody: bool,
     /// Facts that its protocols add, each with the words before it, the most telling first.
@@ -102,11 +89,9 @@ pub(crate) struct NodeView {
     pub health: HealthView,
     /// The number of message ids it remembers, and the number it has forgotten because its memory is limited.
     pub seen: (usize, u64),
-    /// Its latest events, latest first.
-    pub last: Vec<Rc<LogRow>>,
-    /// The nodes that doubt it, and why; only with its whole table of books.
+    /// The nodes that doubt it, and why; only in its [detail](Snapshotter::detail).
     pub doubted: Option<String>,
-    /// The variables of its protocol, if that is a script: names and values; only with its whole table of books.
+    /// The variables of its protocol, if that is a script: names and values; only in its [detail](Snapshotter::detail).
     pub variables: Vec<(String, String)>,
 }
 
@@ -114,11 +99,6 @@ pub(crate) struct NodeView {
 const TTL_OFFERED: u8 = 4;
 
 impl NodeView {
-    /// Returns the number of its peers, listed or not.
-    pub(crate) fn peer_count(&self) -> usize {
-        self.peers.len() + self.more_peers
-    }
-
     /// Returns the message that tells of its current favourite.
     pub(crate) fn message(&self) -> WireMessage {
         WireMessage {
@@ -130,55 +110,6 @@ impl NodeView {
             payload: self.favourite.to_string(),
         }
     }
-}
-
-/// A node's knowledge of an origin.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Knowledge {
-    /// Nothing.
-    Nothing,
-    /// An older favourite.
-    Older,
-    /// The newest favourite.
-    Newest,
-}
-
-/// A peer of a node.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct PeerView {
-    /// The node.
-    pub id: NodeId,
-    /// Its name.
-    pub label: Rc<str>,
-    /// It has left for good.
-    pub has_left: bool,
-}
-
-/// A row of a table of books.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct BookRow {
-    /// The node whose favourite it is.
-    pub origin: NodeId,
-    /// Its name.
-    pub label: Rc<str>,
-    /// Its port.
-    pub port: u16,
-    /// It has left for good.
-    pub has_left: bool,
-    /// The book.
-    pub title: Rc<str>,
-    /// Its version.
-    pub version: u64,
-    /// The origin's current version, if the row is behind it or ahead of it.
-    pub newest: Option<u64>,
-    /// The time at which the node heard it; `None` for its own favourite.
-    pub heard_at: Option<SimTime>,
-    /// The node that told it.
-    pub source: Rc<str>,
-    /// The number of links that the news had crossed.
-    pub hops: u32,
-    /// The node heard it within the last round.
-    pub is_fresh: bool,
 }
 
 /// The state of a run at one instant.

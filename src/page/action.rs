@@ -16,6 +16,7 @@ use crate::experiments::sweep::Gauge;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
 pub(crate) use crate::page::place::Place;
+use crate::page::route::Route;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
 pub(crate) use choices::{
@@ -54,6 +55,14 @@ pub(crate) enum LanesAction {
     Leads(bool),
     /// Switches between diagram and table.
     Table(bool),
+    /// Sets how much time the diagram shows, by the index among the spans.
+    Span(usize),
+    /// Shows or hides the messages beside those of the followed book or exchange.
+    OtherTalk(bool),
+    /// Lets the diagram show the time of the followed book or exchange again.
+    FitSubject,
+    /// Sets the tree's horizontal axis.
+    Across(Across),
 }
 
 /// An action on the command bar.
@@ -73,6 +82,10 @@ pub(crate) enum BarAction {
     Complete,
     /// Opens or closes the bar on small screens.
     OpenOrClose,
+    /// Shows why a drawn line cannot be carried out.
+    Refuse(String),
+    /// Gives the commands in a message from the page around a frame.
+    FromFrame(String),
 }
 
 /// An action on the run's time.
@@ -123,6 +136,22 @@ pub(crate) enum RunAction {
     Compare(RunId),
     /// Starts the run again with these lines added, and compares: as the run on that side.
     Vary(Side, String),
+    /// Opens the run that the browser has stored.
+    OpenKept,
+    /// Cancels the opening of a run.
+    StopOpening,
+    /// Lets long work continue without a limit.
+    GoOn,
+    /// Opens the file picker.
+    AskForFile,
+    /// Opens a built-in scenario, by its index. During a lesson it closes the lesson and starts the scenario.
+    Scenario(usize),
+    /// Starts the scenario again with this seed, as typed.
+    Seed(String),
+    /// Starts the scenario again with a new random seed.
+    FreshSeed,
+    /// Begins the room again without what the visitor has done.
+    StartAfresh,
 }
 
 /// An action on the log.
@@ -369,6 +398,10 @@ pub(crate) enum MessageAction {
     },
     /// Shows another of those messages, by its number.
     Copy(u64),
+    /// Opens a message, without a place on the screen for its panel to stand beside.
+    OpenNumber(u64),
+    /// Closes the panel.
+    Close,
     /// Takes the message to the Send tab.
     Edit,
 }
@@ -391,7 +424,7 @@ pub(crate) enum PathAction {
 }
 
 /// An action on the story of the room.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum RoomAction {
     /// Gives these commands and lets time pass, so that their effect is seen.
     Try(String),
@@ -399,8 +432,8 @@ pub(crate) enum RoomAction {
     NewFavourite(NodeId),
     /// Gives a node a favourite that the user has typed, or without a title a random one.
     SetFavourite(NodeId, Option<String>),
-    /// Opens the whole log of a node, with the messages that its card leaves out. The number is ignored.
-    ToggleFold(NodeId, u64),
+    /// Opens the whole log of a node, with the messages that its card leaves out.
+    OpenLog(NodeId),
     /// Shows whole tables on all cards (`true`), or lets low cards shorten them.
     UnfoldTables(bool),
     /// Acts on the form for a new node.
@@ -427,8 +460,8 @@ pub(crate) enum RoomAction {
         /// The node that the row is about.
         origin: NodeId,
     },
-    /// Follows the exchange of the message with this number, or else its book.
-    FollowMessage(u64),
+    /// Follows the exchange of the open message, or else its book.
+    FollowMessage,
     /// Follows the latest change in a large room, and nothing in a small one.
     FollowLatest,
     /// Shows all news at once.
@@ -447,144 +480,141 @@ pub(crate) enum RoomAction {
     CardsInSight(std::ops::Range<usize>),
     /// Reports the new title in the field on a node's card, or that the field has none.
     TypeFavourite(NodeId, Option<String>),
+    /// Follows an exchange, and plays it from its beginning.
+    Watch(Target),
+    /// Reports that the user has clicked something in the picture.
+    PictureClicked,
+    /// Traces a rumor through diagram, charts and tree, or none.
+    FollowRumor(Option<u64>),
 }
 
-/// An action of the user.
+/// An action that takes something out of the page.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Action {
-    /// Runs this line, as if it had been typed.
-    Command(String),
-    /// Acts on the protocol that the user writes.
-    Write(WriteAction),
-    /// Acts on the command bar.
-    Bar(BarAction),
-    /// Acts on the run's time.
-    Time(TimeAction),
-    /// Splits the room in two halves.
-    Split,
-    /// Acts on the list of runs.
-    Runs(RunAction),
+pub(crate) enum ShareAction {
     /// Copies this text to the clipboard.
     Copy(String),
     /// Downloads the run or a view of it.
     Download(FileKind),
-    /// Opens the file picker.
-    AskForFile,
-    /// Opens the run that the browser has stored.
-    OpenKept,
-    /// Lets long work continue without a limit.
-    GoOn,
-    /// Cancels the opening of a run.
-    StopOpening,
-    /// Switches projector mode on or off.
-    Present,
-    /// Opens a built-in scenario, by its index. During a lesson it closes the lesson and starts the scenario.
-    Scenario(usize),
-    /// Starts the scenario again with this seed, as typed.
-    Seed(String),
-    /// Starts the scenario again with a new random seed.
-    FreshSeed,
-    /// Asks why the first node knows, or does not know, the second one's favourite.
-    Ask(NodeId, NodeId),
-    /// Closes that question.
-    Unask,
-    /// Highlights what the pointer is on, or nothing.
-    Point(Option<Pointed>),
-    /// Opens the message with this number, or closes the open one.
-    Catch(Option<u64>),
-    /// Limits log, diagram and charts to this part of the run, or removes the limit.
-    Range(Option<(SimTime, SimTime)>),
-    /// Traces a rumor through diagram, charts and tree, or none.
-    Follow(Option<u64>),
-    /// Runs the same scenario with other seeds, or stops.
-    Seeds(bool),
-    /// Sets the tree's horizontal axis.
-    Across(Across),
-    /// Acts on the space-time diagram.
-    Lanes(LanesAction),
-    /// Sets how much time the diagram shows, by the index among the spans.
-    LaneSpan(usize),
-    /// Orders the rows of the matrix.
-    MatrixOrder(RowOrder),
-    /// Sets the topic of the matrix.
-    MatrixTopic(Topic),
-    /// Selects a node, or none.
-    Select(Option<NodeId>),
-    /// Moves the selection and the focus by this many nodes, if there is one.
-    Walk(i32),
-    /// Selects this node and moves the focus to it, in the picture.
-    GoTo(NodeId),
-    /// Shows why a drawn line cannot be carried out.
-    Refuse(String),
-    /// Moves the focus to the element with this id.
-    Focus(&'static str),
-    /// Opens or closes a node's context menu.
-    Menu(Option<MenuAt>),
-    /// Changes the view.
-    View(View),
-    /// Sets the picture's layout; `None` chooses one that suits the room.
-    Layout(Option<Layout>),
-    /// Opens a tab of the inspector.
-    Tab(Tab),
-    /// Opens or closes the inspector.
-    Inspector,
-    /// Sets the size of the cards; `None` chooses one that suits the room.
-    Density(Option<Density>),
-    /// Acts on the log.
-    Log(LogAction),
-    /// Acts on the handwritten message.
-    Draft(DraftAction),
-    /// Acts on the published results.
-    Papers(PapersAction),
-    /// Acts on the comparison of all protocols.
-    Contest(ContestAction),
-    /// Acts on a sweep.
-    Sweep(SweepAction),
-    /// Acts on the check of settings.
-    Safety(SafetyAction),
-    /// Acts on the window of the crowds.
-    Crowd(CrowdAction),
-    /// Opens or closes a dialog.
-    Dialog(Option<Dialog>),
-    /// Changes the display preferences.
-    Display(Display),
-    /// Acts on the lessons.
-    Lesson(LessonAction),
-    /// Goes to one of the places in the header.
-    Go(Place),
-    /// Acts on the story of the room.
-    Room(RoomAction),
-    /// Acts on the open homework.
-    Homework(HomeworkAction),
 }
 
-/// An action of the page. [`Action`] is released, so a new control adds its variant here.
+/// An action on the faults of the whole room.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum PageAction {
-    Released(Action),
-    /// Begins the room again without what the visitor has done.
-    StartAfresh,
+pub(crate) enum FaultAction {
+    /// Splits the room in two halves.
+    Split,
+    /// Ends all faults of the network and of the nodes.
+    RepairEverything,
+}
+
+/// An action on the protocol and its rules.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum RulesAction {
     /// Starts a new run with the same people, in a room that suits this protocol with these options.
     Fit(Entry, Box<ProtocolConfig>),
     /// Opens a protocol's own scenario, with the options that the visitor has given it in their room.
     ShowMe(Entry),
-    /// Follows an exchange, and plays it from its beginning.
-    Watch(Target),
-    /// Ends all faults of the network and of the nodes.
-    RepairEverything,
-    /// Opens the dialog with all kinds of faults.
-    MoreFaults,
-    /// Reports that the user has clicked something in the picture.
-    PictureClicked,
     /// Stages the case that shows the use of the rule that was switched last.
     StageCase,
-    /// Shows or hides the messages beside those of the followed book or exchange.
-    OtherTalk(bool),
-    /// Lets the diagram show the time of the followed book or exchange again.
-    FitSubject,
-    /// Gives the commands in a message from the page around a frame.
-    FrameCommands(String),
+}
+
+/// An action on the view *Knowledge*.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum KnowledgeAction {
+    /// Asks why the first node knows, or does not know, the second one's favourite.
+    Ask(NodeId, NodeId),
+    /// Closes that question.
+    Unask,
+    /// Orders the rows of the matrix.
+    Order(RowOrder),
+    /// Sets the topic of the matrix.
+    Topic(Topic),
+}
+
+/// An action on the view *Spread*.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum SpreadAction {
+    /// Runs the same scenario with other seeds, or stops.
+    OtherSeeds(bool),
+}
+
+/// An action on the selection, the pointer or the focus.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum SelectAction {
+    /// Selects a node, or none.
+    Node(Option<NodeId>),
+    /// Highlights what the pointer is on, or nothing.
+    Point(Option<Pointed>),
+    /// Moves the selection and the focus by this many nodes, if there is one.
+    Walk(i32),
+    /// Selects this node and moves the focus to it, in the picture.
+    GoTo(NodeId),
+    /// Opens or closes a node's context menu.
+    Menu(Option<MenuAt>),
+    /// Limits log, diagram and charts to this part of the run, or removes the limit.
+    Range(Option<(SimTime, SimTime)>),
+    /// Moves the focus to the element with this id.
+    Focus(&'static str),
+}
+
+/// An action on what the stage shows, and how.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum StageAction {
+    /// Changes the view.
+    View(View),
+    /// Sets the picture's layout; `None` chooses one that suits the room.
+    Layout(Option<Layout>),
+    /// Sets the size of the cards; `None` chooses one that suits the room.
+    Density(Option<Density>),
+    /// Switches projector mode on or off.
+    Present,
+    /// Changes the display preferences.
+    Display(Display),
+}
+
+/// An action on the inspector.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum InspectorAction {
+    /// Opens a tab of the inspector.
+    Tab(Tab),
+    /// Opens or closes the inspector.
+    Toggle,
+    /// Acts on the log.
+    Log(LogAction),
+    /// Acts on the handwritten message.
+    Draft(DraftAction),
+}
+
+/// An action of the user: a command, or an action on one feature.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Action {
+    /// Runs this line, as if it had been typed.
+    Command(String),
+    /// Goes to a screen.
+    Go(Route),
+    /// Opens or closes a dialog.
+    Dialog(Option<Dialog>),
+    Bar(BarAction),
+    Runs(RunAction),
+    Lanes(LanesAction),
+    Room(RoomAction),
+    Share(ShareAction),
+    Faults(FaultAction),
+    Rules(RulesAction),
+    Knowledge(KnowledgeAction),
+    Spread(SpreadAction),
+    Select(SelectAction),
+    Stage(StageAction),
+    Inspector(InspectorAction),
+    Time(TimeAction),
     WhatIf(WhatIfAction),
+    Write(WriteAction),
+    Lesson(LessonAction),
+    Homework(HomeworkAction),
+    Safety(SafetyAction),
+    Papers(PapersAction),
+    Contest(ContestAction),
+    Sweep(SweepAction),
+    Crowd(CrowdAction),
 }
 
 /// What the height of a dot in *What if* stands for.
@@ -622,10 +652,4 @@ pub(crate) enum WhatIfAction {
     Keep,
     /// Starts a sweep over the question's values.
     Sweep,
-}
-
-impl From<Action> for PageAction {
-    fn from(action: Action) -> Self {
-        Self::Released(action)
-    }
 }

@@ -1,6 +1,5 @@
 //! The experiments that have a page of their own within a place, and their addresses.
 
-use super::action::Dialog;
 use super::place::Place;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,23 +58,14 @@ pub(super) const PAGES: [ExperimentPage; 5] = [
     CROWD_PAGE,
 ];
 
+impl Experiment {
+    pub(crate) fn page(self) -> &'static ExperimentPage {
+        let page = PAGES.iter().find(|page| page.experiment == self);
+        page.expect("BUG: an experiment has no page")
+    }
+}
+
 impl ExperimentPage {
-    /// Returns its name in released actions.
-    pub(crate) fn released_name(&self) -> Dialog {
-        match self.experiment {
-            Experiment::Sweep => Dialog::Sweep,
-            Experiment::Contest => Dialog::Contest,
-            Experiment::Papers => Dialog::Papers,
-            Experiment::Bugs => Dialog::Bugs,
-            Experiment::Crowd => Dialog::Crowd,
-        }
-    }
-
-    /// Returns the page that an action names.
-    pub(crate) fn of(dialog: Dialog) -> Option<&'static Self> {
-        PAGES.iter().find(|page| page.released_name() == dialog)
-    }
-
     /// Returns the page that a value of the option `experiments` leads to.
     pub(crate) fn named(value: &str) -> Option<&'static Self> {
         PAGES

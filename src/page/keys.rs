@@ -4,7 +4,10 @@ use std::borrow::Cow;
 
 use crate::base::time::SimTime;
 use crate::history::playback::SPEEDS;
-use crate::page::action::{Action, Dialog, LessonAction, TimeAction, Travel, View};
+use crate::page::action::{
+    Action, Dialog, InspectorAction, LessonAction, SelectAction, StageAction, TimeAction, Travel,
+    View,
+};
 use crate::scenario::link::Extent;
 
 /// The kind of element that has the focus when a key is pressed.
@@ -150,19 +153,19 @@ pub(crate) fn action(key: &str, situation: &KeyContext) -> Option<Action> {
         "M" => time(TimeAction::Mark(Travel::Back)),
         "[" => time(TimeAction::Speed(speed.saturating_sub(1))),
         "]" => time(TimeAction::Speed((speed + 1).min(SPEEDS.len() - 1))),
-        "1" => Some(Action::View(View::Both)),
-        "2" => Some(Action::View(View::Cards)),
-        "3" => Some(Action::View(View::Picture)),
-        "4" => Some(Action::View(View::Matrix)),
-        "5" => Some(Action::View(View::Lanes)),
-        "6" => Some(Action::View(View::Curves)),
-        "7" => Some(Action::View(View::Tree)),
-        "c" => Some(Action::View(View::Compare)),
-        "/" => Some(Action::Focus("command-input")),
+        "1" => Some(Action::Stage(StageAction::View(View::Both))),
+        "2" => Some(Action::Stage(StageAction::View(View::Cards))),
+        "3" => Some(Action::Stage(StageAction::View(View::Picture))),
+        "4" => Some(Action::Stage(StageAction::View(View::Matrix))),
+        "5" => Some(Action::Stage(StageAction::View(View::Lanes))),
+        "6" => Some(Action::Stage(StageAction::View(View::Curves))),
+        "7" => Some(Action::Stage(StageAction::View(View::Tree))),
+        "c" => Some(Action::Stage(StageAction::View(View::Compare))),
+        "/" => Some(Action::Select(SelectAction::Focus("command-input"))),
         "n" => Some(Action::Command("new 1".to_owned())),
-        "l" => Some(Action::Focus("log-filter")),
-        "i" => Some(Action::Inspector),
-        "p" => Some(Action::Present),
+        "l" => Some(Action::Select(SelectAction::Focus("log-filter"))),
+        "i" => Some(Action::Inspector(InspectorAction::Toggle)),
+        "p" => Some(Action::Stage(StageAction::Present)),
         "s" => Some(Action::Dialog(Some(Dialog::Share(Extent::default())))),
         "b" => time(TimeAction::Bookmark),
         "?" => Some(Action::Dialog(Some(Dialog::Help(None)))),
@@ -180,7 +183,7 @@ pub(crate) fn lesson_action(key: &str, focus: Focus) -> Option<Action> {
         "ArrowLeft" | "PageUp" => LessonAction::Back,
         "b" | "p" if focus == Focus::Field => return None,
         "b" => return Some(Action::Dialog(Some(Dialog::Code))),
-        "p" => return Some(Action::Present),
+        "p" => return Some(Action::Stage(StageAction::Present)),
         _ => return None,
     };
     Some(Action::Lesson(action))
@@ -337,7 +340,7 @@ mod tests {
             ("n", Action::Command("new 1".to_owned())),
             ("m", Action::Time(TimeAction::Mark(Travel::On))),
             ("M", Action::Time(TimeAction::Mark(Travel::Back))),
-            ("c", Action::View(View::Compare)),
+            ("c", Action::Stage(StageAction::View(View::Compare))),
         ] {
             assert_eq!(pressed(key, Focus::Page), Some(does), "{key:?}");
         }

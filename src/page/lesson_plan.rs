@@ -1,7 +1,7 @@
 //! A teacher's plan: lessons, puzzles, protocols and real failures in the order of a file, or of an address like
 //! `?lesson=gossip,bridge,swim&part=2`.
 
-use std::rc::Rc;
+use std::sync::Arc;
 
 use super::experiment::CROWD_PAGE;
 use super::lesson::worksheet::suits_paper;
@@ -55,7 +55,7 @@ pub(crate) struct LessonPlan {
     /// The index of the open part.
     pub at: usize,
     /// The link that contains its file, if it has one.
-    pub link: Option<Rc<str>>,
+    pub link: Option<Arc<str>>,
 }
 
 impl LessonPlan {

@@ -2,7 +2,8 @@
 
 use super::experiment::ExperimentPage;
 use super::lesson_plan::LessonPlan;
-use crate::page::action::{Dialog, Theme, View};
+use crate::page::action::{Theme, View};
+use crate::page::experiment::CROWD_PAGE;
 use crate::scenario::file::SCENARIOS;
 use crate::scenario::link::query_value;
 use crate::teaching::lesson::part::mistakes;
@@ -39,8 +40,8 @@ pub(crate) struct Mode {
     pub lesson: Option<&'static str>,
     /// The panel for writing a protocol is open.
     pub is_writing: bool,
-    /// The dialog to open.
-    pub dialog: Option<Dialog>,
+    /// The experiment to open.
+    pub experiment: Option<&'static ExperimentPage>,
     /// The address sets any of these or a place, or asks for the paused room: `?explore`.
     pub is_set: bool,
 }
@@ -95,11 +96,9 @@ impl Mode {
                     wrong("the name of a built-in scenario, like a-flood");
                 }
                 ("write", _) => mode.is_writing = true,
-                ("check", _) => mode.dialog = Some(Dialog::Safety),
-                ("crowd", _) => mode.dialog = Some(Dialog::Crowd),
-                ("experiments", name) => {
-                    mode.dialog = ExperimentPage::named(name).map(ExperimentPage::released_name);
-                }
+                ("check", _) => mode.experiment = None,
+                ("crowd", _) => mode.experiment = Some(&CROWD_PAGE),
+                ("experiments", name) => mode.experiment = ExperimentPage::named(name),
                 ("embed", "1") => mode.is_embedded = true,
                 ("embed", "0") => mode.is_embedded = false,
                 ("embed", _) => wrong("1"),

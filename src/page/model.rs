@@ -10,7 +10,7 @@ use crate::display::animation::Animation;
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::history::session::Session;
 use crate::history::timeline::Strip;
-use crate::page::action::{PageAction, Place};
+use crate::page::action::{Action, Place};
 use crate::page::env::{Effect, Env, Stopwatch, Visit};
 use crate::page::mode::Mode;
 use crate::page::route::{Address, Route, without_viewpoint};
@@ -70,7 +70,7 @@ const FIRST_LANE_SPAN: usize = 2;
 /// Something that has happened to the page.
 #[derive(Debug)]
 pub(crate) enum Event {
-    Act(PageAction),
+    Act(Action),
     /// An animation frame, with its time in milliseconds. While the model [is busy](Model::is_busy), the app may send more.
     Frame(f64),
     /// The system's theme or its reduced-motion setting changed, or another tab has stored a win.
@@ -168,7 +168,7 @@ impl Model {
             navigation: navigation::Navigation::new(&*env),
             address_link: String::new(),
             screens: Screens::new(&*env),
-            snapshot: Snapshotter::default().snapshot(session.run(), 0),
+            snapshot: Snapshotter::default().snapshot(session.run()),
             session,
             is_greeting: false,
             opening: None,

@@ -8,7 +8,7 @@ use crate::display::highlight::Highlights;
 use crate::display::labels::notes::NoteLine;
 use crate::display::question::Verdict;
 use crate::display::snapshot::cards::CardViews;
-use crate::display::snapshot::{CutLinks, ManualFaults, Snapshot, Status, keep_if_equal};
+use crate::display::snapshot::{CutLinks, Snapshot, Status, keep_if_equal};
 use crate::message::NodeId;
 use crate::page::race::Race;
 use crate::page::room::acting_rules::ActingRules;
@@ -108,8 +108,6 @@ pub(crate) struct RoomView {
     pub implied_links: Rc<Vec<(usize, usize)>>,
     /// The cuts, which decide the actions of a link.
     pub cuts: Rc<CutLinks>,
-    /// The faults that the user has set, which decide the actions of a node.
-    pub manual_faults: Rc<ManualFaults>,
 
     /// The verdict on each node's answer; empty unless the answers are single values.
     pub verdicts: Rc<Vec<Option<Verdict>>>,
@@ -200,7 +198,6 @@ impl RoomView {
         Features {
             has_books: self.has_books,
             has_inspector: self.has_inspector,
-            manual_faults: Rc::clone(&self.manual_faults),
         }
     }
 

@@ -1,9 +1,8 @@
 //! What is on the screen, and its address.
 
-use std::rc::Rc;
 use std::sync::Arc;
 
-use super::experiment::{CROWD_PAGE, ExperimentPage};
+use super::experiment::{CROWD_PAGE, Experiment, ExperimentPage};
 use super::lesson::OpenLesson;
 use super::lesson_plan::LessonPlan;
 use super::mode::{Mode, scenario_named};
@@ -29,7 +28,7 @@ pub(crate) enum Route {
     Lesson(&'static str),
     Puzzle(PuzzleRoom),
     /// The only lesson of a file, and the link that contains the file.
-    File(Arc<Lesson>, Rc<str>),
+    File(Arc<Lesson>, Arc<str>),
     /// A homework's list, or its puzzle with this index.
     Homework(Homework, Option<usize>),
     /// The teacher's view of a homework.
@@ -43,6 +42,12 @@ pub(crate) enum Route {
 impl From<Place> for Route {
     fn from(place: Place) -> Self {
         Self::Place(place)
+    }
+}
+
+impl From<Experiment> for Route {
+    fn from(experiment: Experiment) -> Self {
+        Self::Experiment(experiment.page())
     }
 }
 
@@ -80,7 +85,7 @@ impl Route {
     }
 
     /// Returns the link that contains its file, if it is from one.
-    pub(crate) fn link(&self) -> Option<&Rc<str>> {
+    pub(crate) fn link(&self) -> Option<&Arc<str>> {
         match self {
             Self::File(_, link) => Some(link),
             Self::Plan(plan) | Self::PlanEnd(plan) => plan.link.as_ref(),
@@ -298,9 +303,8 @@ impl Address {
     pub(crate) fn read(query: &str) -> Self {
         let (mode, mut notes) = Mode::parse(query);
         let (taught, refusal) = teaching_in(query, mode.lesson);
-        let experiment = mode.dialog.and_then(ExperimentPage::of);
 
-        let route = match (experiment, taught) {
+        let route = match (mode.experiment, taught) {
             (Some(&CROWD_PAGE), _) if let Some(title) = book_in(query, &mut notes) => {
                 Route::Crowd(title)
             }

@@ -118,7 +118,7 @@ mod tests {
     use crate::test_support::played;
 
     fn of(text: &str) -> Vec<Slider> {
-        let snapshot = Snapshotter::default().snapshot(&played(text), 0);
+        let snapshot = Snapshotter::default().snapshot(&played(text));
         sliders(&snapshot.settings, &snapshot.choice)
     }
 

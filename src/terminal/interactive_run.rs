@@ -109,13 +109,13 @@ impl InteractiveRun {
     /// Returns the names in the room, for completions.
     pub(super) fn vocabulary(&self) -> Vocabulary {
         Snapshotter::default()
-            .snapshot(self.simulation(), 0)
+            .snapshot(self.simulation())
             .vocabulary()
     }
 
     /// Returns the last command and its consequences in a sentence.
     pub(super) fn caption(&self) -> Option<String> {
-        let snapshot = Snapshotter::default().snapshot(self.simulation(), 0);
+        let snapshot = Snapshotter::default().snapshot(self.simulation());
         paused_caption(self.simulation(), &snapshot, 0, &|_| YOU)
     }
 

@@ -188,7 +188,7 @@ pub(super) fn about_loners(run: &Simulation) -> Option<String> {
         return None;
     }
 
-    newcomers(&Snapshotter::default().snapshot(run, 0))
+    newcomers(&Snapshotter::default().snapshot(run))
 }
 
 /// Returns a note if the room has a storm, or had one when it reached a limit of the simulator.

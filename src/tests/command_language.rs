@@ -131,7 +131,7 @@ fn lines_with_other_quotes_units_and_names_are_read() {
     assert_eq!(notes, [""; 0]);
     let (run, notes) = case("lines/caption-loss.txt", "run until converged");
     assert_eq!(notes, [""; 0]);
-    let caption = paused_caption(&run, &Snapshotter::default().snapshot(&run, 0), 0, &|_| YOU)
+    let caption = paused_caption(&run, &Snapshotter::default().snapshot(&run), 0, &|_| YOU)
         .expect("a paused run");
     let summary = run.summary();
     let lost = summary.lost;

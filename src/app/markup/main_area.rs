@@ -12,7 +12,7 @@ use crate::components::room::path::PathCaption;
 use crate::components::stage::{Charts, ComparisonData, PlaygroundData, Stage};
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::keys::key_of;
-use crate::page::action::{Action, PageAction, Place, View, WriteAction};
+use crate::page::action::{Action, Place, View, WriteAction};
 use crate::page::caption::Caption;
 use crate::page::model::Model;
 use crate::page::room_view::RoomView;
@@ -25,11 +25,7 @@ impl Page {
         room: &Rc<RoomView>,
         refusal: &'a AttrValue,
     ) -> Stage<'a> {
-        stage(
-            &self.model,
-            refusal,
-            playground(&self.model, layout, room, &self.act),
-        )
+        stage(&self.model, refusal, playground(&self.model, layout, room))
     }
 
     /// The lesson or the room, and a node's menu if one is open.
@@ -82,25 +78,20 @@ impl Page {
                 }
                 if let Some(steps) = caption.steps.clone() {
                     <PathCaption
-                        act={&self.act}
+                        dispatch={&self.dispatch}
                         {caption}
                         {steps}
                         typed_title={model.stage.typed_titles.first.clone()}
                     />
                 } else {
-                    { caption::caption(&self.act, &caption) }
+                    { caption::caption(&self.dispatch, &caption) }
                 }
             </div>
         }
     }
 }
 
-fn playground(
-    model: &Model,
-    layout: &PageLayout<'_>,
-    room: &Rc<RoomView>,
-    act: &Callback<PageAction>,
-) -> PlaygroundData {
+fn playground(model: &Model, layout: &PageLayout<'_>, room: &Rc<RoomView>) -> PlaygroundData {
     PlaygroundData {
         room: Rc::clone(room),
         cards: layout.cards(model),
@@ -110,7 +101,6 @@ fn playground(
         runs: Some(model.inspector.panel.clone()),
         asks_what_if: model.asks_what_if(),
         what_if: model.what_if.view.clone(),
-        act: act.clone(),
         side_views: model.side_views(room),
     }
 }

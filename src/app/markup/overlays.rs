@@ -12,8 +12,7 @@ use crate::components::share::{
 };
 use crate::components::widgets::dialogs::display_preferences_dialog;
 use crate::components::widgets::help::{commands_dialog, help_dialog};
-use crate::page::action::Place;
-use crate::page::model::overlays::Modal;
+use crate::page::action::{Dialog, Place};
 
 impl Page {
     pub(super) fn view_dialog(&self) -> Html {
@@ -21,49 +20,48 @@ impl Page {
         let dispatch = &self.dispatch;
         match model.overlays.dialog {
             None => Html::default(),
-            Some(Modal::Display) => {
+            Some(Dialog::Display) => {
                 display_preferences_dialog(dispatch, model.appearance.display, model.stage.density)
             }
-            Some(Modal::Share(_)) if model.shared_lecture().is_some() => share_screen_dialog(
+            Some(Dialog::Share(_)) if model.shared_lecture().is_some() => share_screen_dialog(
                 dispatch,
                 "the whole lecture, at its first part",
                 &model.overlays.shared,
             ),
-            Some(Modal::Share(_) | Modal::Code) if model.screens.lesson.puzzle.is_some() => {
+            Some(Dialog::Share(_) | Dialog::Code) if model.screens.lesson.puzzle.is_some() => {
                 self.view_share_puzzle()
             }
-            Some(Modal::Share(_)) if model.route.homework().is_some() => {
+            Some(Dialog::Share(_)) if model.route.homework().is_some() => {
                 qr_code_dialog(dispatch, &model.overlays.shared)
             }
-            Some(Modal::Share(_)) if model.place() == Place::Check => share_check_dialog(
+            Some(Dialog::Share(_)) if model.place() == Place::Check => share_check_dialog(
                 dispatch,
                 &model.screens.check.page,
                 model.overlays.shared.copied,
             ),
-            Some(Modal::Share(_)) if model.sweep_in_sight().is_some() => {
+            Some(Dialog::Share(_)) if model.sweep_in_sight().is_some() => {
                 share_sweep_dialog(dispatch, &model.overlays.shared)
             }
-            Some(Modal::Share(_)) if let Some(title) = model.roomless_title() => {
+            Some(Dialog::Share(_)) if let Some(title) = model.roomless_title() => {
                 share_screen_dialog(dispatch, &format!("“{title}”"), &model.overlays.shared)
             }
-            Some(Modal::Share(extent)) => share_dialog(dispatch, extent, &model.overlays.shared),
-            Some(Modal::Code) => qr_code_dialog(dispatch, &model.overlays.shared),
-            Some(Modal::Protocol) => {
+            Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &model.overlays.shared),
+            Some(Dialog::Code) => qr_code_dialog(dispatch, &model.overlays.shared),
+            Some(Dialog::Protocol) => {
                 html! {
                     <ProtocolDialog
                         {dispatch}
                         now={model.snapshot.choice}
-                        act={&self.act}
                         chosen={model.suited_protocol()}
                         node_count={model.snapshot.nodes.len()}
                     />
                 }
             }
-            Some(Modal::Faults) => {
+            Some(Dialog::Faults) => {
                 faults_dialog(dispatch, &model.snapshot, model.bar.echo.refused())
             }
-            Some(Modal::Help(verb)) => help_dialog(dispatch, verb),
-            Some(Modal::Commands) => commands_dialog(dispatch, None),
+            Some(Dialog::Help(verb)) => help_dialog(dispatch, verb),
+            Some(Dialog::Commands) => commands_dialog(dispatch, None),
         }
     }
 

@@ -30,20 +30,24 @@ impl Page {
                 .map(|hunt| model.hunt_view(hunt)),
             room_runs_editor_code: script.map(|script| writing.has_code(script.source())),
         };
-        html! { <WritingPanel dispatch={&self.dispatch} view={writing.view()} node={None} answer={None} {editor} /> }
+        html! { <WritingPanel dispatch={&self.dispatch} view={writing.view()} {editor} /> }
     }
 
     /// The node below the picture: the selected one, or else the first.
     pub(super) fn view_written_node(&self) -> Html {
         let model = &self.model;
         let panel = &model.inspector.panel;
-        let card = |node: &_| model.snapshotter.cards().get(*node).cloned();
+        let cards = model.snapshotter.cards();
+        let shown = panel
+            .detail
+            .as_ref()
+            .and_then(|node| Some((node, cards.get(node.id)?)));
         html! {
-            if let Some(node) = &panel.detail {
+            if let Some((node, card)) = shown {
                 <NodePanel
                     dispatch={&self.dispatch}
                     {node}
-                    card={card(&node.id)}
+                    {card}
                     memory={Rc::new(Memory::of(model.session.run(), node.id))}
                     why_answer={panel.answer.clone()}
                     typed_title={model.stage.typed_titles.favourites.get(&node.id).cloned()}

@@ -4,7 +4,8 @@ use yew::prelude::*;
 
 use crate::components::widgets::controls::{button, send_all_on_click};
 use crate::experiments::sweep::Gauge;
-use crate::page::action::{Action, BugAction, Dialog, SweepAction, View, WriteAction};
+use crate::page::action::{Action, BugAction, StageAction, SweepAction, View, WriteAction};
+use crate::page::experiment::Experiment;
 use crate::page::panels::EXAMPLE_SWEEP;
 use crate::protocol::Dissemination;
 
@@ -22,8 +23,8 @@ pub(crate) struct OverviewProps {
 #[component]
 pub(crate) fn Overview(props: &OverviewProps) -> Html {
     let dispatch = &props.dispatch;
-    let dialog_button = |class, label: &'static str, dialog| {
-        button(dispatch, class, label, Action::Dialog(Some(dialog)))
+    let page_button = |class, label: &'static str, experiment: Experiment| {
+        button(dispatch, class, label, Action::Go(experiment.into()))
     };
     // The gauge of time shows what loss costs. The share of runs that converge in the end would hide it.
     let sweep_actions = [
@@ -36,7 +37,7 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
         .iter()
         .position(|protocol| protocol.name == SEARCHED_PROTOCOL);
     let search_actions = [
-        Action::Dialog(Some(Dialog::Bugs)),
+        Action::Go(Experiment::Bugs.into()),
         Action::Write(WriteAction::Bugs(BugAction::Protocol(
             searched.map_or(0, |index| index + 1),
         ))),
@@ -52,7 +53,7 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
                         { "Run this sweep" }
                     </button>
                 },
-                dialog_button("quiet", "Try many settings", Dialog::Sweep),
+                page_button("quiet", "Try many settings", Experiment::Sweep),
             ],
         },
         ExperimentCard {
@@ -63,23 +64,27 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
                 dispatch,
                 "",
                 "Ask what if",
-                Action::View(View::Compare),
+                Action::Stage(StageAction::View(View::Compare)),
             )],
         },
         ExperimentCard {
             title: "Compare protocols",
             description: "Lets every protocol spread the same news among forty people, or in your room once you have changed it.",
             example_question: "Which is the fastest, and which needs the fewest messages?",
-            buttons: vec![dialog_button("", "Compare all protocols", Dialog::Contest)],
+            buttons: vec![page_button(
+                "",
+                "Compare all protocols",
+                Experiment::Contest,
+            )],
         },
         ExperimentCard {
             title: "Published results",
             description: "Repeats experiments from the papers with 1,000 nodes, and puts the results beside the printed ones.",
             example_question: "How many never hear a rumor, if its tellers lose interest?",
-            buttons: vec![dialog_button(
+            buttons: vec![page_button(
                 "",
                 "Check against published results",
-                Dialog::Papers,
+                Experiment::Papers,
             )],
         },
         ExperimentCard {

@@ -17,7 +17,7 @@ use crate::components::widgets::size::use_size;
 use crate::display::chart::sweep::{SweepPoint, sweep as sweep_plot, up_to};
 use crate::experiments::job::Job;
 use crate::experiments::sweep::{Gauge, GridPoint, SAFE, SweepJob};
-use crate::page::action::{Action, FileKind, SweepAction};
+use crate::page::action::{Action, FileKind, ShareAction, SweepAction};
 use crate::page::panels::SweepPageState;
 
 /// The size of the plot's coordinate system. A wider page enlarges the plot; a narrower one gets a narrower plot, with readable labels.
@@ -170,10 +170,15 @@ fn sweep_results(dispatch: &Callback<Action>, state: &SweepPageState, job: &Job<
                 { cell_explanation(gauge) }
             </p>
             <p class="option">
-                <button type="button" onclick={send_on_click(dispatch, Action::Copy(state.address.clone()))}>
+                <button
+                    type="button"
+                    onclick={send_on_click(dispatch, Action::Share(ShareAction::Copy(state.address.clone())))}
+                >
                     { "Copy link" }
                 </button>
-                if done > 0 { { button(dispatch, "", "Save as a table", Action::Download(FileKind::Sweep)) } }
+                if done > 0 {
+                    { button(dispatch, "", "Save as a table", Action::Share(ShareAction::Download(FileKind::Sweep))) }
+                }
             </p>
         </>
     }

@@ -10,7 +10,7 @@ use crate::components::widgets::controls::{
 use crate::components::widgets::handlers::open_message_action;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{FlightRow, progress, seconds};
-use crate::page::action::{Action, Tab};
+use crate::page::action::{Action, InspectorAction, Tab};
 
 /// The columns of the table, each with its CSS class.
 const COLUMNS: [(&str, &str); 5] = [
@@ -30,7 +30,7 @@ pub(super) fn in_flight_toggle(dispatch: &Callback<Action>, current_tab: Tab) ->
         "small",
         "In flight",
         is_on,
-        Some(Action::Tab(other_tab)),
+        Some(Action::Inspector(InspectorAction::Tab(other_tab))),
     )
 }
 

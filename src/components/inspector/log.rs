@@ -13,7 +13,9 @@ use crate::components::widgets::handlers::open_message_action;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::snapshot::{LogRow, seconds};
-use crate::page::action::{Action, FileKind, LogAction, Tab};
+use crate::page::action::{
+    Action, FileKind, InspectorAction, LogAction, SelectAction, ShareAction, Tab,
+};
 
 /// The columns of the table, each with its CSS class.
 const COLUMNS: [(&str, &str); 5] = [
@@ -32,6 +34,7 @@ pub(crate) fn log_panel(props: &InspectorProps) -> Html {
     let is_log_of_selected = props.is_log_of_selected;
     let selected_node = props.selected_node();
     let scope_label = selected_node.map_or(String::new(), |node| format!("Only {}", node.name));
+    let toggle_pause = Action::Inspector(InspectorAction::Log(LogAction::Hold(!is_paused)));
     let pause_label = match panel.log_held_back {
         0 => "Hold".to_owned(),
         new_count => format!("Hold ({new_count} new)"),
@@ -40,8 +43,11 @@ pub(crate) fn log_panel(props: &InspectorProps) -> Html {
         .log
         .iter()
         .map(|row| entry_row(row, &props.lit, dispatch));
-    let toggle_scope_action =
-        selected_node.map(|_| Action::Log(LogAction::OfSelected(!is_log_of_selected)));
+    let toggle_scope_action = selected_node.map(|_| {
+        Action::Inspector(InspectorAction::Log(LogAction::OfSelected(
+            !is_log_of_selected,
+        )))
+    });
     let node_detail = panel.detail.as_deref().filter(|_| is_log_of_selected);
     let empty_hint = match props.range {
         _ if !props.filter.is_empty() => "Nothing here matches the filter.",
@@ -50,7 +56,7 @@ pub(crate) fn log_panel(props: &InspectorProps) -> Html {
     };
     html! {
         <>
-            { node_panel(dispatch, node_detail, &props.snapshot.nodes, panel.answer.as_deref()) }
+            { node_panel(dispatch, node_detail, panel.answer.as_deref()) }
             <Toolbar class="tools" label="Log">
                 { log_filter_field(dispatch, "log-filter", "Filter the log", &props.filter) }
                 if selected_node.is_some() {
@@ -60,7 +66,7 @@ pub(crate) fn log_panel(props: &InspectorProps) -> Html {
                 <span
                     title="Keep the log as it is while you read"
                 >
-                    { toggle_button(dispatch, "small", pause_label, is_paused, Some(Action::Log(LogAction::Hold(!is_paused)))) }
+                    { toggle_button(dispatch, "small", pause_label, is_paused, Some(toggle_pause)) }
                 </span>
                 { in_flight_toggle(dispatch, Tab::Log) }
             </Toolbar>
@@ -76,10 +82,14 @@ pub(crate) fn log_panel(props: &InspectorProps) -> Html {
                 { paragraph("hint", empty_hint) }
             } else {
                 <p class="more">
-                    if panel.log_has_more { { button(dispatch, "small", "Show older", Action::Log(LogAction::More)) } }
+                    if panel.log_has_more {
+                        { button(dispatch, "small", "Show older", Action::Inspector(InspectorAction::Log(LogAction::More))) }
+                    }
                     { " " }
-                    { button(dispatch, "small", "Save as text", Action::Download(FileKind::Story)) }
-                    if panel.log_dropped > 0 { { format!(" The oldest {} entries were dropped.", panel.log_dropped) } }
+                    { button(dispatch, "small", "Save as text", Action::Share(ShareAction::Download(FileKind::Story))) }
+                    if panel.log_dropped > 0 {
+                        { format!(" The oldest {} entries were dropped.", panel.log_dropped) }
+                    }
                 </p>
             }
         </>
@@ -99,7 +109,7 @@ pub(crate) fn range_chip(dispatch: &Callback<Action>, (from, until): (SimTime, S
             type="button"
             class="chip range"
             title="Show the whole run again"
-            onclick={send_on_click(dispatch, Action::Range(None))}
+            onclick={send_on_click(dispatch, Action::Select(SelectAction::Range(None)))}
         >
             { format!("{} – {}", format_time(from), format_time(until)) }
             <span aria-hidden="true">{ " ✕" }</span>

@@ -1,7 +1,5 @@
 //! The facts about a node that its card does not show. They stand above its log.
 
-use std::rc::Rc;
-
 use yew::prelude::*;
 
 use super::why::answer_section;
@@ -12,11 +10,10 @@ use crate::components::widgets::icons::{status_icon, status_word};
 use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::Action;
 
-/// The answer to "Why?", if that was asked, and the facts about a node, if one is given. `_nodes` is unused, but part of the public API.
+/// The answer to "Why?", if that was asked, and the facts about a node, if one is given.
 pub(crate) fn node_panel(
     dispatch: &Callback<Action>,
     node: Option<&NodeView>,
-    _nodes: &[Rc<NodeView>],
     why_answer: Option<&Answer>,
 ) -> Html {
     html! {

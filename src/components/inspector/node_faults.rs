@@ -5,7 +5,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::command::{CITIES, NodeFault};
-use crate::components::widgets::context::PageContext;
 use crate::components::widgets::handlers::{target_value, use_select_synced_to};
 use crate::display::snapshot::NodeView;
 use crate::page::action::Action;
@@ -84,8 +83,7 @@ pub(super) struct FaultSelectsProps {
 /// The selects for the faults of a node.
 #[component]
 pub(super) fn FaultSelects(props: &FaultSelectsProps) -> Html {
-    let manual_faults = use_context::<PageContext>().map(|page| page.manual_faults);
-    let faults = manual_faults.unwrap_or_default().of_node(&props.node);
+    let faults = props.node.health.by_hand;
     let owner = FieldOwner {
         dispatch: &props.dispatch,
         id_prefix: props.id_prefix,

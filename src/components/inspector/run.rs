@@ -14,7 +14,7 @@ use crate::display::notices::state_with_question;
 use crate::display::snapshot::{Snapshot, Summary, TrafficView, bytes, seconds};
 use crate::history::runs::CheckpointUsage;
 use crate::history::timeline::Strip;
-use crate::page::action::{Action, View};
+use crate::page::action::{Action, StageAction, View};
 
 #[derive(PartialEq, Properties)]
 struct RoomStateProps {
@@ -74,7 +74,7 @@ pub(crate) fn run_panel(
                 <h3>{ "How it began" }</h3>
             }
             { for story.iter().map(|text| paragraph("story", text.clone())) }
-            <p>{ button(dispatch, "small", "Show as charts", Action::View(View::Curves)) }</p>
+            <p>{ button(dispatch, "small", "Show as charts", Action::Stage(StageAction::View(View::Curves))) }</p>
             { numbers_table(snapshot) }
             { for traffic.map(|traffic| html! { <TrafficTables {dispatch} budget={Rc::clone(traffic)} /> }) }
             <h3>{ "Invariants" }</h3>

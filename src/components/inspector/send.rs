@@ -14,7 +14,7 @@ use crate::components::widgets::controls::{
 use crate::components::widgets::handlers::{send_if_some, target_value};
 use crate::display::snapshot::{Preview, seconds};
 use crate::message::HOME;
-use crate::page::action::{Action, DraftAction};
+use crate::page::action::{Action, DraftAction, InspectorAction};
 
 /// The most unchanged rows in the comparison.
 const UNCHANGED_ROWS_MAX: usize = 5;
@@ -24,8 +24,11 @@ pub(crate) fn send_panel(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
     let nodes = &props.snapshot.nodes;
     let draft = &props.draft;
-    let oninput = dispatch
-        .reform(|event: InputEvent| Action::Draft(DraftAction::Write(target_value(&event))));
+    let oninput = dispatch.reform(|event: InputEvent| {
+        Action::Inspector(InspectorAction::Draft(DraftAction::Write(target_value(
+            &event,
+        ))))
+    });
     // In both selects, the first option is no node.
     let ids: Vec<_> = once(None)
         .chain(nodes.iter().map(|node| Some(node.id)))
@@ -45,9 +48,13 @@ pub(crate) fn send_panel(props: &InspectorProps) -> Html {
     let id_at = move |index: usize| ids.get(index).copied().flatten();
     let origin_at = id_at.clone();
     let on_origin = send_if_some(dispatch, move |index| {
-        Some(Action::Draft(DraftAction::About(origin_at(index)?)))
+        Some(Action::Inspector(InspectorAction::Draft(
+            DraftAction::About(origin_at(index)?),
+        )))
     });
-    let on_recipient = dispatch.reform(move |index| Action::Draft(DraftAction::To(id_at(index))));
+    let on_recipient = dispatch.reform(move |index| {
+        Action::Inspector(InspectorAction::Draft(DraftAction::To(id_at(index))))
+    });
     let recipient = props.selected_node();
     let deliver_label = recipient.map_or("Deliver".to_owned(), |node| {
         format!("Deliver to {}", node.name)
@@ -81,7 +88,7 @@ pub(crate) fn send_panel(props: &InspectorProps) -> Html {
                     <button
                         class="primary"
                         disabled={!matches!(draft.outcome, Some(Ok(_)))}
-                        onclick={send_on_click(dispatch, Action::Draft(DraftAction::Deliver))}
+                        onclick={send_on_click(dispatch, Action::Inspector(InspectorAction::Draft(DraftAction::Deliver)))}
                     >
                         { deliver_label }
                     </button>
@@ -125,7 +132,7 @@ fn outcome_view(
     let notes = notes
         .iter()
         .map(|note| paragraph("note", format!("Note: {note}.")));
-    let name = &preview.before.name;
+    let name = &preview.name;
     let Some((time, effect)) = delivery else {
         let caption = format!("{name} before and after; not delivered yet");
         return html! {
@@ -145,8 +152,8 @@ fn outcome_view(
 
 /// A node before and after, side by side, the changes first.
 fn before_and_after(preview: &Preview, caption: String) -> Html {
-    let comparisons = preview.comparisons();
-    let (changed, unchanged): (Vec<_>, Vec<_>) = comparisons
+    let (changed, unchanged): (Vec<_>, Vec<_>) = preview
+        .comparisons
         .iter()
         .partition(|comparison| comparison.is_change());
     let unlisted_count = unchanged.len().saturating_sub(UNCHANGED_ROWS_MAX);

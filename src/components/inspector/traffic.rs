@@ -13,7 +13,7 @@ use crate::display::snapshot::traffic::ACCOUNTS_MAX;
 use crate::display::snapshot::traffic::LinkTraffic;
 use crate::display::snapshot::traffic::NodeTraffic;
 use crate::display::snapshot::{Amount, TrafficView, bytes, seconds};
-use crate::page::action::Action;
+use crate::page::action::{Action, SelectAction};
 
 /// The sort orders of the table of nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -141,7 +141,7 @@ fn amount_cell(amount: Amount) -> (&'static str, AttrValue) {
 fn node_row(node: &NodeTraffic, dispatch: &Callback<Action>) -> Html {
     let mut undelivered = node.out.gone();
     undelivered += node.into.gone();
-    let on_select = send_on_click(dispatch, Action::Select(Some(node.id)));
+    let on_select = send_on_click(dispatch, Action::Select(SelectAction::Node(Some(node.id))));
     html! {
         <tr key={key_of(node.id)}>
             <th scope="row"><button type="button" class="why" onclick={on_select}>{ &*node.name }</button></th>

@@ -6,7 +6,7 @@ use crate::analysis::why::Answer;
 use crate::components::widgets::controls::{button, paragraph};
 use crate::display::highlight::Pointed;
 use crate::display::snapshot::seconds;
-use crate::page::action::{Action, TimeAction};
+use crate::page::action::{Action, KnowledgeAction, TimeAction};
 
 /// The answer, with a button to each instant it mentions.
 pub(crate) fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Html {
@@ -46,7 +46,7 @@ pub(crate) fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Ht
         <section class="answer" aria-label="Why">
             <div class="run-top">
                 <h2>{ &answer.question }</h2>
-                { button(dispatch, "small quiet", "Close answer", Action::Unask) }
+                { button(dispatch, "small quiet", "Close answer", Action::Knowledge(KnowledgeAction::Unask)) }
             </div>
             <p id="answer">{ &answer.sentence }</p>
             if !answer.chain.is_empty() {

@@ -17,7 +17,8 @@ use crate::display::highlight::Pointed;
 use crate::display::knowledge::{Cell, Matrix, Topic};
 use crate::display::snapshot::Status;
 use crate::message::NodeId;
-use crate::page::action::Action;
+use crate::page::action::KnowledgeAction;
+use crate::page::action::{Action, SelectAction};
 
 /// The most nodes in the ranking beside the drawing.
 const RANKING_ROWS_MAX: usize = 12;
@@ -136,7 +137,7 @@ fn follow_pointer(
     Callback::from(move |event: PointerEvent| {
         let target = cell_at_pointer(&matrix, cell_px, &event);
         let pointed = cell_nodes(&matrix, target).map(|(node, origin)| Pointed::Cell(node, origin));
-        dispatch.emit(Action::Point(pointed));
+        dispatch.emit(Action::Select(SelectAction::Point(pointed)));
         on_move.emit(target);
     })
 }
@@ -155,8 +156,8 @@ fn cell_at_pointer(matrix: &Matrix, cell_px: f64, event: &MouseEvent) -> CellInd
 ///
 /// It ignores the position of the click, because a pixel may hold several cells, and a click rounds differently.
 fn ask_on_click(props: &KnowledgeProps, cursor: CellIndex) -> Callback<MouseEvent> {
-    let why_action =
-        cell_nodes(&props.matrix, cursor).map(|(node, origin)| Action::Ask(node, origin));
+    let why_action = cell_nodes(&props.matrix, cursor)
+        .map(|(node, origin)| Action::Knowledge(KnowledgeAction::Ask(node, origin)));
     send_if_some(&props.dispatch, move |_: MouseEvent| why_action.clone())
 }
 

@@ -14,7 +14,7 @@ use crate::display::highlight::Pointed;
 use crate::display::knowledge::{Cell, Column, MatrixRow, Topic};
 use crate::display::people::shortened;
 use crate::message::NodeId;
-use crate::page::action::Action;
+use crate::page::action::{Action, KnowledgeAction};
 
 /// The most nodes whose rows have gaps and outlined pills, and the most letters of a title.
 const SPACIOUS_MAX: usize = 14;
@@ -176,7 +176,7 @@ fn TableRow(props: &TableRowProps) -> Html {
             <td
                 key={key_of(column.id)}
                 id={is_cursor.then_some("matrix-cursor")}
-                onclick={send_on_click(&props.dispatch, Action::Ask(row.id, column.id))}
+                onclick={send_on_click(&props.dispatch, Action::Knowledge(KnowledgeAction::Ask(row.id, column.id)))}
                 {title}
                 {class}
                 data-point={Pointed::Cell(row.id, column.id).to_string()}

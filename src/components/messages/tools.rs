@@ -8,14 +8,17 @@ use crate::components::widgets::controls::{
     send_on_click, toggle_button,
 };
 use crate::display::messages::{EventStep, LaneOrder, LaneSeat, SPANS, Zoom};
-use crate::page::action::{Action, Figure, LanesAction, PageAction};
+use crate::page::action::{Action, Figure, LanesAction};
 
 pub(super) fn menu(props: &MessagesProps) -> Html {
+    let on_other_talk = props
+        .dispatch
+        .reform(|it| Action::Lanes(LanesAction::OtherTalk(it)));
     html! {
         <>
             <div data-stays="">
                 if props.diagram.fits_subject.is_some() {
-                    { checkbox("other-talk", "Show other talk too", props.diagram.has_other_talk, props.act.reform(PageAction::OtherTalk)) }
+                    { checkbox("other-talk", "Show other talk too", props.diagram.has_other_talk, on_other_talk) }
                 }
                 { time_tools(props) }
                 { event_tools(props) }
@@ -43,15 +46,13 @@ fn time_tools(props: &MessagesProps) -> Html {
         props.span
     };
     let on_span = {
-        let dispatch = dispatch.clone();
-        let act = props.act.clone();
         let subject_index = props.diagram.fits_subject.map(|_| SPANS.len());
-        Callback::from(move |index| {
-            if Some(index) == subject_index {
-                act.emit(PageAction::FitSubject);
+        dispatch.reform(move |index| {
+            Action::Lanes(if Some(index) == subject_index {
+                LanesAction::FitSubject
             } else {
-                dispatch.emit(Action::LaneSpan(index));
-            }
+                LanesAction::Span(index)
+            })
         })
     };
     let zoom_actions = [

@@ -25,7 +25,7 @@ use crate::display::highlight::{Highlights, Pointed};
 use crate::display::messages::tree::{DRAWN_MAX, Heard, NAMED_MAX, Tree, TreeLayout};
 use crate::display::people::Colours;
 use crate::message::NodeId;
-use crate::page::action::{Action, Figure, FileKind, View};
+use crate::page::action::{Action, Figure, FileKind, LanesAction, SelectAction, ShareAction, View};
 use crate::page::side_views::{BookFacts, RoomFacts};
 
 const TITLE: &str = "Who first told whom";
@@ -174,7 +174,7 @@ fn menu(
             { menu_switch("Hops and redundancy", shows_measures) }
             { menu_switch("As a table", shows_table) }
             <div class="view-exports">
-                { button(&props.dispatch, "small", "Save as CSV", Action::Download(FileKind::TreeTable)) }
+                { button(&props.dispatch, "small", "Save as CSV", Action::Share(ShareAction::Download(FileKind::TreeTable))) }
                 { save_picture_buttons(&props.dispatch, Figure::Tree) }
             </div>
         </>
@@ -183,7 +183,7 @@ fn menu(
 
 /// The button that chooses what the horizontal axis shows.
 fn axis_toggle(props: &MessageTreeProps, label: &'static str, axis: Across) -> Html {
-    let action = Some(Action::Across(axis));
+    let action = Some(Action::Lanes(LanesAction::Across(axis)));
     toggle_button(
         &props.dispatch,
         "small",
@@ -490,7 +490,7 @@ fn act_on_key(
     Callback::from(move |event: KeyboardEvent| {
         let key = event.key();
         if matches!(key.as_str(), "Enter" | " ") {
-            dispatch.emit(Action::Select(Some(id)));
+            dispatch.emit(Action::Select(SelectAction::Node(Some(id))));
         } else if let Some(target) = layout_index_after_key(&tree, &layout, layout_index, &key) {
             let id = tree.nodes[layout.seats[target].place].id;
             focus.node.set(Some(id));
@@ -512,7 +512,7 @@ fn select_on_click(
     let focused_node = focus.node.clone();
     Callback::from(move |_: MouseEvent| {
         focused_node.set(Some(id));
-        dispatch.emit(Action::Select(Some(id)));
+        dispatch.emit(Action::Select(SelectAction::Node(Some(id))));
     })
 }
 

@@ -7,7 +7,7 @@ use web_sys::Node;
 use yew::prelude::*;
 
 use super::favourite_field::FavouriteField;
-use crate::components::widgets::context::PageContext;
+use crate::components::widgets::context::use_page;
 use crate::components::widgets::floating::{InSight, focus_first, use_placement};
 use crate::components::widgets::handlers::{consume_event, send_on_first_click, state_setter};
 use crate::components::widgets::lucide::{self, icon};
@@ -67,8 +67,8 @@ pub(crate) fn ActionPanel(props: &ActionPanelProps) -> Html {
     let root = use_state(|| props.root.clone());
     let root = &*root;
     let menu = &props.menu;
-    let room = use_context::<PageContext>();
-    let snapshot = room.as_ref().map(|room| &*room.snapshot);
+    let room = use_page();
+    let snapshot = &*room.snapshot;
 
     let content = use_state_eq(|| Content::Frequent);
     use_placement(root, &props.picture, props.anchor, props.clear_of.clone());
@@ -182,8 +182,8 @@ fn nearby_button(on_choice: &Callback<Choice>, thing: Thing, title: &str) -> Htm
 }
 
 /// The field for a node's new favourite.
-fn favourite_editor(props: &ActionPanelProps, snapshot: Option<&Snapshot>, id: NodeId) -> Html {
-    let node = snapshot.and_then(|snapshot| snapshot.node(id));
+fn favourite_editor(props: &ActionPanelProps, snapshot: &Snapshot, id: NodeId) -> Html {
+    let node = snapshot.node(id);
     let title = node.map(|node| node.favourite.to_string());
     let on_title = props
         .on_choice
@@ -198,11 +198,11 @@ fn favourite_editor(props: &ActionPanelProps, snapshot: Option<&Snapshot>, id: N
 /// The list of people to pick from, with a button for each.
 fn partner_list(
     on_choice: &Callback<Choice>,
-    snapshot: Option<&Snapshot>,
+    snapshot: &Snapshot,
     partners: &[(NodeId, Action)],
 ) -> Html {
     let buttons = partners.iter().take(PARTNERS_MAX).filter_map(|(id, action)| {
-        let node = snapshot?.node(*id)?;
+        let node = snapshot.node(*id)?;
         let onclick = send_on_first_click(on_choice, Choice::Send(action.clone()));
         Some(html! { <button type="button" class="quiet" translate="no" {onclick}>{ &*node.name }</button> })
     });

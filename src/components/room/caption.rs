@@ -9,16 +9,16 @@ use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, PageAction};
+use crate::page::action::Action;
 use crate::page::caption::parts::{Kind, LineStyle, Look};
 use crate::page::caption::{Button, Caption};
 
-pub(crate) fn caption(act: &Callback<PageAction>, caption: &Caption) -> Html {
-    caption_with(act, caption, buttons(act, caption))
+pub(crate) fn caption(dispatch: &Callback<Action>, caption: &Caption) -> Html {
+    caption_with(dispatch, caption, buttons(dispatch, caption))
 }
 
 /// The caption's two buttons.
-pub(crate) fn buttons(act: &Callback<PageAction>, caption: &Caption) -> Html {
+pub(crate) fn buttons(dispatch: &Callback<Action>, caption: &Caption) -> Html {
     let look = match caption.look {
         Look::Link => "inline",
         Look::Outlined => "",
@@ -28,7 +28,7 @@ pub(crate) fn buttons(act: &Callback<PageAction>, caption: &Caption) -> Html {
     let task = (caption.kind != Kind::Work).then_some("task");
     let other_button = caption.other_button.clone().map(|Button { label, action }| {
         html! {
-            <button type="button" class={classes!(task, "inline")} onclick={act.reform(move |_| action.clone())}>
+            <button type="button" class={classes!(task, "inline")} onclick={dispatch.reform(move |_| action.clone())}>
                 { label }
             </button>
         }
@@ -36,15 +36,15 @@ pub(crate) fn buttons(act: &Callback<PageAction>, caption: &Caption) -> Html {
 
     html! {
         <>
-            { for caption.button.iter().map(|button| first_button(act, classes!(task, look), button)) }
+            { for caption.button.iter().map(|button| first_button(dispatch, classes!(task, look), button)) }
             { for other_button }
         </>
     }
 }
 
-fn first_button(act: &Callback<PageAction>, class: Classes, button: &Button) -> Html {
+fn first_button(dispatch: &Callback<Action>, class: Classes, button: &Button) -> Html {
     // A command stays as it is typed.
-    let is_command = matches!(&button.action, PageAction::Released(Action::Command(line)) if *line == button.label);
+    let is_command = matches!(&button.action, Action::Command(line) if *line == button.label);
     renewed_with(
         "offer",
         html! {
@@ -53,7 +53,7 @@ fn first_button(act: &Callback<PageAction>, class: Classes, button: &Button) -> 
                 {class}
                 data-place="next-step"
                 translate={is_command.then_some("no")}
-                onclick={send_on_first_click(act, button.action.clone())}
+                onclick={send_on_first_click(dispatch, button.action.clone())}
             >
                 <span>{ sentence(&button.label) }</span>
             </button>
@@ -62,7 +62,7 @@ fn first_button(act: &Callback<PageAction>, class: Classes, button: &Button) -> 
 }
 
 /// The words of a caption, before some buttons.
-pub(crate) fn caption_with(act: &Callback<PageAction>, caption: &Caption, buttons: Html) -> Html {
+pub(crate) fn caption_with(dispatch: &Callback<Action>, caption: &Caption, buttons: Html) -> Html {
     let notes =
         html! { <ul>{ for caption.notes.iter().map(|note| html! { <li>{ note }</li> }) }</ul> };
     // A row of its own would move the room down. Only the notes on a file can be too many for the caption's.
@@ -72,7 +72,7 @@ pub(crate) fn caption_with(act: &Callback<PageAction>, caption: &Caption, button
         <div class="caption">
             <Fitted class="caption-text">
                 <p>if !caption.lead.is_empty() { <strong>{ prose(&caption.lead) }</strong> }{ prose(&caption.rest()) }</p>
-                if !caption.second_line.is_empty() { { second_line(act, caption) } }
+                if !caption.second_line.is_empty() { { second_line(dispatch, caption) } }
                 if caption.notes.len() == 1 { { notes.clone() } }
             </Fitted>
             <Toolbar class="caption-buttons" label="What to do next">{ buttons }</Toolbar>
@@ -81,7 +81,7 @@ pub(crate) fn caption_with(act: &Callback<PageAction>, caption: &Caption, button
     }
 }
 
-fn second_line(act: &Callback<PageAction>, caption: &Caption) -> Html {
+fn second_line(dispatch: &Callback<Action>, caption: &Caption) -> Html {
     let text = &caption.second_line;
     match caption.line_style.clone() {
         LineStyle::Plain => html! { <div class="caption-aside">{ prose(text) }</div> },
@@ -99,7 +99,7 @@ fn second_line(act: &Callback<PageAction>, caption: &Caption) -> Html {
         LineStyle::WithLink(Button { label, action }) => html! {
             <div class="greeting">
                 { format!("{text} ") }
-                <button type="button" class="inline" onclick={act.reform(move |_| action.clone())}>
+                <button type="button" class="inline" onclick={dispatch.reform(move |_| action.clone())}>
                     { label }
                     { icon(lucide::ARROW_RIGHT) }
                 </button>

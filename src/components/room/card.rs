@@ -21,7 +21,7 @@ use crate::display::people::colour_class;
 use crate::display::snapshot::cards::CardView;
 use crate::display::snapshot::{NodeView, Status};
 use crate::message::NodeId;
-use crate::page::action::{Action, MenuAt};
+use crate::page::action::{Action, MenuAt, SelectAction};
 use crate::page::room::shade::Shade;
 use crate::page::things::person::status_actions;
 use crate::page::things::{Effect, Icon, ThingAction};
@@ -169,7 +169,7 @@ fn head(props: &RoomCardProps) -> Html {
                 class="card-name"
                 {tabindex}
                 title={description.clone()}
-                onclick={send_on_click(&props.dispatch, Action::Select(Some(id)))}
+                onclick={send_on_click(&props.dispatch, Action::Select(SelectAction::Node(Some(id))))}
                 aria-pressed={props.is_selected.to_string()}
                 aria-label={(props.density == Density::Cell).then_some(description)}
             >
@@ -417,7 +417,7 @@ fn compact_facts(node: &NodeView) -> Vec<String> {
         if node.knows_everybody {
             "knows all".to_owned()
         } else {
-            counted(node.peer_count() as u64, "peer")
+            counted(node.peer_count as u64, "peer")
         }
     });
     vec![
@@ -436,9 +436,9 @@ pub(crate) fn name_with_left_mark(name: &str, has_left: bool) -> String {
 pub(crate) fn open_menu_below(event: &MouseEvent, node: NodeId) -> Action {
     let button: web_sys::Element = event.target_unchecked_into();
     let bounds = button.get_bounding_client_rect();
-    Action::Menu(Some(MenuAt {
+    Action::Select(SelectAction::Menu(Some(MenuAt {
         node,
         x: bounds.left(),
         y: bounds.bottom(),
-    }))
+    })))
 }

@@ -9,7 +9,6 @@ use yew::prelude::*;
 use super::card::RoomCard;
 use crate::base::english::grouped;
 use crate::base::names::PEOPLE;
-use crate::base::time::SimTime;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::{send_if_some, state_setter};
 use crate::components::widgets::keys::key_of;
@@ -25,9 +24,9 @@ use crate::display::highlight::Highlights;
 use crate::display::joining::add_node_command;
 use crate::display::people::colours;
 use crate::display::snapshot::Snapshot;
-use crate::display::snapshot::cards::{CardView, CardViews, Person};
+use crate::display::snapshot::cards::{CARDS_MAX, CardView, CardViews};
 use crate::message::NodeId;
-use crate::page::action::{Action, RoomAction};
+use crate::page::action::{Action, RoomAction, SelectAction};
 use crate::page::room::rounds::RoundBars;
 use crate::page::room_view::{NamedCard, RoomView, TypedTitles};
 use scrolling::{
@@ -61,9 +60,6 @@ pub(crate) struct CardsProps {
     #[prop_or_default]
     pub typed_titles: Rc<TypedTitles>,
 }
-
-/// The most cards that are listed in a size that the user has chosen; the picture has all nodes.
-const CARDS_MAX: usize = 300;
 
 /// The padding of the pane on two sides of its cards, together, in CSS pixels.
 const PANE_PADDING_PX: f64 = 6.0;
@@ -366,15 +362,7 @@ impl CardBuilder<'_> {
             .filter(|_| density == Density::Full);
         // A card that was not updated keeps its properties, and is not rendered again.
         let node = full_card.map_or(node, |card| &card.node);
-        let content = match full_card {
-            Some(card) => Some(Rc::clone(&card.content)),
-            // Outside the page there are no card views, so a full card shows what the snapshot has.
-            None if density == Density::Full => {
-                let room = Person::all(&props.snapshot);
-                Some(Rc::new(CardView::of(node, &room, SimTime::ZERO)))
-            }
-            None => None,
-        };
+        let content = full_card.map(|card| Rc::clone(&card.content));
 
         html! {
             <RoomCard
@@ -427,7 +415,7 @@ fn walk_on_arrow_keys(dispatch: &Callback<Action>, columns: usize) -> Callback<K
             _ => return None,
         };
         event.prevent_default();
-        Some(Action::Walk(offset))
+        Some(Action::Select(SelectAction::Walk(offset)))
     })
 }
 

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::sliders::Sliders;
 use crate::components::inspector::faults::{PartitionForm, fault_forms};
-use crate::components::widgets::context::PageContext;
+use crate::components::widgets::context::use_page;
 use crate::components::widgets::controls::{button, folded_section, send_on_click};
 use crate::components::widgets::dialogs::ModalDialog;
 use crate::components::widgets::keys::renewed_with;
@@ -14,7 +14,7 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::snapshot::{Snapshot, Status};
-use crate::page::action::{Action, PageAction};
+use crate::page::action::{Action, Dialog, FaultAction};
 use crate::page::room::lasting_faults::{LastingFault, open_end};
 
 /// The most chips. One more counts the other faults.
@@ -22,7 +22,7 @@ const CHIPS_MAX: usize = 3;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct FaultsMenuProps {
-    pub act: Callback<PageAction>,
+    pub dispatch: Callback<Action>,
     /// The faults that last.
     pub fault_count: usize,
     /// *Split*, for a toolbar that has no space for it.
@@ -33,7 +33,7 @@ pub(super) struct FaultsMenuProps {
 #[component]
 pub(super) fn FaultsMenu(
     FaultsMenuProps {
-        act,
+        dispatch,
         fault_count,
         children,
     }: &FaultsMenuProps,
@@ -56,7 +56,7 @@ pub(super) fn FaultsMenu(
             title="Loss, latency, splits and crashes"
             {face}
         >
-            <FaultRows {act} fault_count={*fault_count}>{ children.clone() }</FaultRows>
+            <FaultRows {dispatch} fault_count={*fault_count}>{ children.clone() }</FaultRows>
         </Popover>
     }
 }
@@ -65,25 +65,22 @@ pub(super) fn FaultsMenu(
 #[component]
 fn FaultRows(
     FaultsMenuProps {
-        act,
+        dispatch,
         fault_count,
         children,
     }: &FaultsMenuProps,
 ) -> Html {
-    let Some(PageContext {
-        snapshot,
-        manual_faults,
-        ..
-    }) = use_context::<PageContext>()
-    else {
-        return Html::default();
-    };
-    let dispatch = &act.reform(PageAction::from);
+    let snapshot = use_page().snapshot;
     let has = |status| snapshot.nodes.iter().any(|node| node.status == status);
     let command_row =
         |label, line: &str| button(dispatch, "", label, Action::Command(line.to_owned()));
-    let can_repair =
-        *fault_count > 0 || has(Status::Dead) || has(Status::Frozen) || !manual_faults.is_empty();
+    let can_repair = *fault_count > 0
+        || has(Status::Dead)
+        || has(Status::Frozen)
+        || snapshot
+            .nodes
+            .iter()
+            .any(|node| node.health.has_faults_by_hand());
 
     html! {
         <>
@@ -100,9 +97,15 @@ fn FaultRows(
             if has(Status::Dead) { { command_row("Restart all", "restart all") } }
             if has(Status::Up) && has(Status::Frozen) { { command_row("Freeze the others", "freeze") } }
             if has(Status::Frozen) { { command_row("Thaw all", "thaw") } }
-            <button type="button" onclick={act.reform(|_| PageAction::MoreFaults)}>{ "More faults…" }</button>
+            <button type="button" onclick={dispatch.reform(|_| Action::Dialog(Some(Dialog::Faults)))}>
+                { "More faults…" }
+            </button>
             <hr />
-            <button type="button" disabled={!can_repair} onclick={act.reform(|_| PageAction::RepairEverything)}>
+            <button
+                type="button"
+                disabled={!can_repair}
+                onclick={dispatch.reform(|_| Action::Faults(FaultAction::RepairEverything))}
+            >
                 { "Repair everything" }
             </button>
         </>
@@ -133,9 +136,6 @@ pub(super) struct FaultChipsProps {
 /// A chip for each lasting fault. A press gives the command that ends it.
 #[component]
 pub(super) fn FaultChips(FaultChipsProps { dispatch, faults }: &FaultChipsProps) -> Html {
-    let act = use_context::<PageContext>()
-        .map(|page| page.act)
-        .unwrap_or_default();
     let chip = |LastingFault { label, end }: &LastingFault| {
         let onclick = send_on_click(dispatch, Action::Command(end.clone()));
         let side_effect = if end == "heal" {
@@ -169,7 +169,11 @@ pub(super) fn FaultChips(FaultChipsProps { dispatch, faults }: &FaultChipsProps)
         <Toolbar class="fault-chips" label="Lasting faults">
             <>{ for faults[..shown_count].iter().map(chip) }</>
             if shown_count < faults.len() {
-                <button type="button" class="chip other-faults" onclick={act.reform(|_| PageAction::MoreFaults)}>
+                <button
+                    type="button"
+                    class="chip other-faults"
+                    onclick={dispatch.reform(|_| Action::Dialog(Some(Dialog::Faults)))}
+                >
                     { format!("{}{} more…", faults.len() - shown_count, open_end(faults.len())) }
                 </button>
             }

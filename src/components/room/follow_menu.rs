@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::picture::names::short_name;
-use crate::components::widgets::context::PageContext;
+use crate::components::widgets::context::use_page;
 use crate::components::widgets::controls::{
     button, folded_section, labelled_select, paragraph, toggle_button,
 };
@@ -11,7 +11,7 @@ use crate::components::widgets::popover::Popover;
 use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
 use crate::display::people::shortened;
 use crate::display::snapshot::Snapshot;
-use crate::page::action::{Action, RoomAction, View};
+use crate::page::action::{Action, RoomAction, StageAction, View};
 use crate::page::room::following::Choice;
 use crate::page::room_view::RoomView;
 
@@ -77,7 +77,7 @@ pub(crate) fn follow_menu(
                 { book_rows(dispatch, snapshot, room.follow_choice) }
                 if !waves.offered.is_empty() { { wave_field(dispatch, waves, wave_index) } }
                 <hr />
-                { button(dispatch, "", "Who heard it from whom, as a tree…", Action::View(View::Tree)) }
+                { button(dispatch, "", "Who heard it from whom, as a tree…", Action::Stage(StageAction::View(View::Tree))) }
             }
         </Popover>
     }
@@ -92,11 +92,11 @@ pub(super) struct FollowFoldProps {
 /// The books to follow, for a phone's menu. Its last row has no space for them while the run plays.
 #[component]
 pub(super) fn FollowFold(props: &FollowFoldProps) -> Html {
-    let page = use_context::<PageContext>();
-    let rows = page.map(|page| book_rows(&props.dispatch, &page.snapshot, props.choice));
+    let page = use_page();
+    let rows = book_rows(&props.dispatch, &page.snapshot, props.choice);
     html! {
         <div class="narrow-only">
-            { folded_section("Follow a book", html! { <div class="view-rows">{ for rows }</div> }) }
+            { folded_section("Follow a book", html! { <div class="view-rows">{ rows }</div> }) }
         </div>
     }
 }
@@ -126,11 +126,11 @@ fn wave_field(dispatch: &Callback<Action>, waves: &Waves<'_>, wave_index: Option
     let options = std::iter::once("all waves".into()).chain(labels).collect();
     let ids = Vec::from_iter(waves.offered.iter().map(|(id, _)| *id));
     let on_choice = dispatch.reform(move |index: usize| {
-        Action::Follow(
+        Action::Room(RoomAction::FollowRumor(
             index
                 .checked_sub(1)
                 .and_then(|index| ids.get(index).copied()),
-        )
+        ))
     });
     labelled_select(
         "rumor",

@@ -6,7 +6,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::caption::bind_units_to_numbers;
-use crate::components::widgets::context::PageContext;
+use crate::components::widgets::context::use_page;
 use crate::components::widgets::controls::{
     button, paragraph, send_on_click, table_head, toggle_button,
 };
@@ -45,7 +45,11 @@ pub(crate) fn MessagePanel(props: &MessagePanelProps) -> Html {
     let dispatch = &props.dispatch;
     let view = &*props.view;
     use_placement(&root, &NodeRef::default(), props.anchor, InSight::default());
-    use_dismiss(&root, true, dispatch.reform(|()| Action::Catch(None)));
+    use_dismiss(
+        &root,
+        true,
+        dispatch.reform(|()| Action::Room(RoomAction::Message(MessageAction::Close))),
+    );
     use_focus_return(&root);
     use_effect_with((root.clone(), props.anchor), |(root, _)| {
         if let Some(root) = root.cast::<Element>() {
@@ -83,7 +87,7 @@ pub(crate) fn MessagePanel(props: &MessagePanelProps) -> Html {
                     type="button"
                     class="quiet wordless"
                     aria-label="Close the message"
-                    onclick={send_on_click(dispatch, Action::Catch(None))}
+                    onclick={send_on_click(dispatch, Action::Room(RoomAction::Message(MessageAction::Close)))}
                 >
                     { icon(lucide::X) }
                 </button>
@@ -118,7 +122,7 @@ pub(crate) fn MessagePanel(props: &MessagePanelProps) -> Html {
             }
             <p class="message-buttons">
                 if props.has_actions && can_follow {
-                    { button(dispatch, "", "Follow it", Action::Room(RoomAction::FollowMessage(view.number))) }
+                    { button(dispatch, "", "Follow it", Action::Room(RoomAction::FollowMessage)) }
                 }
                 if let Some(wire) = &view.wire {
                     if props.can_send { { button(dispatch, "", "Edit and send", on_message(MessageAction::Edit)) } }
@@ -171,8 +175,8 @@ struct RedirectProps {
 /// The list of the other nodes that a message in flight can be sent to.
 #[component]
 fn Redirect(RedirectProps { dispatch, view }: &RedirectProps) -> Html {
-    let room = use_context::<PageContext>();
-    let nodes = room.iter().flat_map(|room| &room.snapshot.nodes);
+    let room = use_page();
+    let nodes = room.snapshot.nodes.iter();
     let others = nodes.filter(|node| node.id != view.receiver && node.status != Status::Dead);
     let options = others.take(RECEIVERS_MAX).map(|node| {
         html! { <option translate="no" value={node.name.to_string()}>{ &*node.name }</option> }

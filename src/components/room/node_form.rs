@@ -7,7 +7,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::command::NODES_MAX;
-use crate::components::widgets::context::PageContext;
+use crate::components::widgets::context::use_page;
 use crate::components::widgets::floating::focus_first;
 use crate::components::widgets::handlers::{
     send_on_submit, store_on_input, target_value, use_select_synced_to,
@@ -139,15 +139,11 @@ pub(super) struct ManyNodesFormProps {
 pub(super) fn ManyNodesForm(props: &ManyNodesFormProps) -> Html {
     let count = &props.count;
     let shape = use_node_ref();
-    let page = use_context::<PageContext>();
-    let space = page.as_ref().map(|page| {
-        (NODES_MAX as usize)
-            .saturating_sub(page.snapshot.nodes.len())
-            .to_string()
-    });
-    let current = page
-        .map(|page| page.snapshot.topology().to_owned())
-        .unwrap_or_default();
+    let page = use_page();
+    let space = (NODES_MAX as usize)
+        .saturating_sub(page.snapshot.nodes.len())
+        .to_string();
+    let current = page.snapshot.topology().to_owned();
 
     let onsubmit = {
         let (count, shape, current) = (count.clone(), shape.clone(), current.clone());

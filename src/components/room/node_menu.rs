@@ -8,7 +8,7 @@ use super::action_panel::{ActionPanel, Choice};
 use crate::components::widgets::floating::{use_dismiss, use_focus_return};
 use crate::display::geometry::Spot;
 use crate::display::snapshot::Snapshot;
-use crate::page::action::{Action, MenuAt};
+use crate::page::action::{Action, MenuAt, SelectAction};
 use crate::page::room_view::RoomView;
 use crate::page::things::menu::Menu;
 use crate::page::things::reach::Anchor;
@@ -28,11 +28,17 @@ pub(crate) fn NodeMenu(props: &NodeMenuProps) -> Html {
     let root = use_node_ref();
     let at = props.at;
     let features = props.room.features();
-    use_dismiss(&root, true, props.dispatch.reform(|()| Action::Menu(None)));
+    use_dismiss(
+        &root,
+        true,
+        props
+            .dispatch
+            .reform(|()| Action::Select(SelectAction::Menu(None))),
+    );
     use_focus_return(&root);
 
     let on_choice = use_callback(props.dispatch.clone(), |choice, dispatch| {
-        dispatch.emit(Action::Menu(None));
+        dispatch.emit(Action::Select(SelectAction::Menu(None)));
         if let Choice::Send(action) = choice {
             dispatch.emit(action);
         }

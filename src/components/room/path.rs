@@ -11,7 +11,7 @@ use crate::components::widgets::handlers::{
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, PageAction, PathAction};
+use crate::page::action::{Action, PathAction};
 use crate::page::caption::Caption;
 use crate::page::caption::parts::Steps;
 use crate::page::first_minute::{EXAMPLE_TITLE, Step, action};
@@ -58,7 +58,7 @@ pub(crate) fn path_steps(
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct PathCaptionProps {
-    pub act: Callback<PageAction>,
+    pub dispatch: Callback<Action>,
     pub caption: Caption,
     pub steps: Steps,
     /// The text that the field had when it was last seen.
@@ -68,7 +68,7 @@ pub(crate) struct PathCaptionProps {
 /// The caption on the path.
 #[component]
 pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
-    let dispatch = &props.act.reform(PageAction::from);
+    let dispatch = &props.dispatch;
     let Steps {
         current,
         request,
@@ -87,7 +87,7 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
 
     let next_steps = html! {
         if request.is_none() {
-            { buttons(&props.act, &props.caption) }
+            { buttons(&props.dispatch, &props.caption) }
             if let Some(step) = skip_to {
                 <button type="button" class="quiet skip-step" onclick={send_on_first_click(dispatch, step.action())}>
                     { "Skip" }
@@ -112,7 +112,7 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
         <>
             // A phone's header has no room for the name.
             <p class="site-name" translate="no" aria-hidden="true">{ "Watercooler" }</p>
-            { caption_with(&props.act, &props.caption, next_steps) }
+            { caption_with(&props.dispatch, &props.caption, next_steps) }
             <form class="path-field" hidden={request.is_none()} {onsubmit}>
                 <label for="path-title">{ sentence(request.as_deref().unwrap_or_default()) }</label>
                 <input

@@ -13,7 +13,7 @@ use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
 use crate::display::exchange::view::ExchangeView;
-use crate::page::action::{Action, PageAction, Place};
+use crate::page::action::{Action, Place, RulesAction};
 use crate::page::lesson::thumbnail::still;
 use crate::page::room::fit::{FITTED_MAX, fitted_config};
 use crate::page::room_view::RoomView;
@@ -26,7 +26,6 @@ pub(crate) struct ProtocolDialogProps {
     pub dispatch: Callback<Action>,
     /// The protocol that the nodes run now.
     pub now: ProtocolConfig,
-    pub act: Callback<PageAction>,
     /// The protocol that the room suits, if it is known.
     pub chosen: Option<Entry>,
     pub node_count: usize,
@@ -49,7 +48,7 @@ pub(crate) fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
                     { for Purpose::ALL.map(|purpose| purpose_group(props, purpose, &selection)) }
                     <div>
                         <h3>{ "Your own" }</h3>
-                        { button(dispatch, "quiet", "Write a protocol…", Action::Go(Place::Write)) }
+                        { button(dispatch, "quiet", "Write a protocol…", Action::Go(Place::Write.into())) }
                     </div>
                 </Toolbar>
                 { protocol_details(props, *selection) }
@@ -102,9 +101,11 @@ fn protocol_details(props: &ProtocolDialogProps, entry: Entry) -> Html {
 fn buttons(props: &ProtocolDialogProps, entry: Entry) -> Html {
     let config = fitted_config(entry, props.node_count);
     let on_use_in_room = props
-        .act
-        .reform(move |_| PageAction::Fit(entry, config.into()));
-    let on_open_showcase = props.act.reform(move |_| PageAction::ShowMe(entry));
+        .dispatch
+        .reform(move |_| Action::Rules(RulesAction::Fit(entry, config.into())));
+    let on_open_showcase = props
+        .dispatch
+        .reform(move |_| Action::Rules(RulesAction::ShowMe(entry)));
     html! {
         <p class="protocol-buttons">
             <strong>{ entry.guide.title }</strong>

@@ -14,7 +14,7 @@ use crate::components::widgets::size::{use_size, use_style_flag};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::geometry::Size;
 use crate::display::geometry::rules::rules_fit;
-use crate::page::action::{Action, PageAction, RoomAction, WhatIfAction};
+use crate::page::action::{Action, RoomAction, WhatIfAction};
 use crate::page::room::rule_numbers::{OtherOption, RuleNumber, RuleNumbers, RulePiece};
 use crate::page::room::switches::{Rule, Switch, Switches};
 use crate::page::room_view::{RoomView, RulesFold};
@@ -22,7 +22,6 @@ use crate::page::room_view::{RoomView, RulesFold};
 #[derive(PartialEq, Properties)]
 pub(crate) struct WithRulesProps {
     pub dispatch: Callback<Action>,
-    pub act: Callback<PageAction>,
     pub room: Rc<RoomView>,
     /// The factor by which text is scaled.
     pub text: f64,
@@ -34,7 +33,6 @@ pub(crate) struct WithRulesProps {
 pub(crate) fn WithRules(
     WithRulesProps {
         dispatch,
-        act,
         room,
         text,
         children,
@@ -57,7 +55,7 @@ pub(crate) fn WithRules(
     html! {
         <div class="rules-column" ref={column}>
             { children.clone() }
-            if has_rules { <Rules {dispatch} {act} {room} {is_open} /> }
+            if has_rules { <Rules {dispatch} {room} {is_open} /> }
         </div>
     }
 }
@@ -80,7 +78,6 @@ fn has_switches_in_front(room: &RoomView) -> bool {
 #[derive(PartialEq, Properties)]
 struct RulesProps {
     dispatch: Callback<Action>,
-    act: Callback<PageAction>,
     room: Rc<RoomView>,
     is_open: bool,
 }
@@ -90,7 +87,6 @@ struct RulesProps {
 fn Rules(
     RulesProps {
         dispatch,
-        act,
         room,
         is_open,
     }: &RulesProps,
@@ -109,7 +105,7 @@ fn Rules(
         Vec::from_iter(
             shown
                 .iter()
-                .map(|switch| switch_row(act, room, switches, switch)),
+                .map(|switch| switch_row(dispatch, room, switches, switch)),
         )
     };
 
@@ -128,8 +124,10 @@ fn Rules(
         _ if shows_more => Html::default(),
         _ => html! {
             <>
-                <ol>{ for (1..).zip(&room.rule_texts).map(|(number, text)| plain_rule(act, room, number, text)) }</ol>
-                { numbers_line(act, &room.numbers) }
+                <ol>
+                    { for (1..).zip(&room.rule_texts).map(|(number, text)| plain_rule(dispatch, room, number, text)) }
+                </ol>
+                { numbers_line(dispatch, &room.numbers) }
             </>
         },
     };
@@ -163,7 +161,7 @@ fn Rules(
                     }
                 </header>
                 { rules }
-                if *is_open && shows_more { { other_options(act, &room.numbers.more) } }
+                if *is_open && shows_more { { other_options(dispatch, &room.numbers.more) } }
             </Toolbar>
             if let Some(task) = room.done_task.filter(|_| *is_open) {
                 <p class="done-task">{ "You tried: " }<strong>{ task }</strong></p>
@@ -172,7 +170,12 @@ fn Rules(
     }
 }
 
-fn plain_rule(act: &Callback<PageAction>, room: &RoomView, number: u8, text: &'static str) -> Html {
+fn plain_rule(
+    dispatch: &Callback<Action>,
+    room: &RoomView,
+    number: u8,
+    text: &'static str,
+) -> Html {
     let exchange = room.exchange.as_deref();
     let is_lit = room.lit_rules.contains(&number)
         || room.acting_rules.lit.contains(&number)
@@ -182,7 +185,7 @@ fn plain_rule(act: &Callback<PageAction>, room: &RoomView, number: u8, text: &'s
     let with_numbers = room.numbers.rules.iter().find(|(rule, _)| *rule == number);
     let piece = |piece: &RulePiece| match piece {
         RulePiece::Words(words) => html! { { words } },
-        RulePiece::Number(number) => html! { <NumberField {act} number={number.clone()} /> },
+        RulePiece::Number(number) => html! { <NumberField {dispatch} number={number.clone()} /> },
     };
     html! {
         <li class={is_applied.then_some("applied")} aria-current={is_lit.then_some("step")}>
@@ -193,10 +196,10 @@ fn plain_rule(act: &Callback<PageAction>, room: &RoomView, number: u8, text: &'s
 }
 
 /// The partner, and the options that no rule holds. The tooltip explains each.
-fn other_options(act: &Callback<PageAction>, options: &[OtherOption]) -> Html {
+fn other_options(dispatch: &Callback<Action>, options: &[OtherOption]) -> Html {
     let row = |option: &OtherOption| {
         let fields = option.fields.iter().map(
-            |number| html! { <NumberField {act} number={number.clone()} has_question=false /> },
+            |number| html! { <NumberField {dispatch} number={number.clone()} has_question=false /> },
         );
         html! { <li title={option.is}><span>{ option.label }</span>{ for fields }</li> }
     };
@@ -204,7 +207,7 @@ fn other_options(act: &Callback<PageAction>, options: &[OtherOption]) -> Html {
 }
 
 /// The numbers that no rule has in its words.
-pub(super) fn numbers_line(act: &Callback<PageAction>, numbers: &RuleNumbers) -> Html {
+pub(super) fn numbers_line(dispatch: &Callback<Action>, numbers: &RuleNumbers) -> Html {
     let all = [
         ("A round every ", &numbers.round),
         ("Fanout ", &numbers.fanout),
@@ -212,13 +215,13 @@ pub(super) fn numbers_line(act: &Callback<PageAction>, numbers: &RuleNumbers) ->
     ];
     let fields = all.into_iter().filter_map(|(words, number)| {
         let number = number.clone()?;
-        Some(html! { <span>{ words }<NumberField {act} {number} /></span> })
+        Some(html! { <span>{ words }<NumberField {dispatch} {number} /></span> })
     });
     html! { <p class="rule-numbers">{ for fields }</p> }
 }
 
 fn switch_row(
-    act: &Callback<PageAction>,
+    dispatch: &Callback<Action>,
     room: &RoomView,
     switches: &Switches,
     switch: &Switch,
@@ -228,7 +231,7 @@ fn switch_row(
     let id = format!("rule-{}", rule as usize);
     let label = |words: String| html! { <label for={id.clone()}>{ words }</label> };
     let around = |before: &str, number: &RuleNumber, after: &str| {
-        html! { <>{ label(before.to_owned()) }<NumberField {act} number={number.clone()} />{ after }</> }
+        html! { <>{ label(before.to_owned()) }<NumberField {dispatch} number={number.clone()} />{ after }</> }
     };
     let words = match (rule, &room.numbers.round, &room.numbers.ttl) {
         (Rule::Rounds, Some(round), _) if switch.is_on => {
@@ -258,7 +261,7 @@ fn switch_row(
                 aria-label={rule.label()}
                 aria-checked={switch.is_on.to_string()}
                 title={switch.command.clone()}
-                onclick={send_on_click(&act.reform(PageAction::from), Action::Command(switch.command.clone()))}
+                onclick={send_on_click(&dispatch, Action::Command(switch.command.clone()))}
             />
             <span class="rule-words">{ words }</span>
             if let Some(field) = rule.field() { <code translate="no">{ field }</code> }
@@ -268,7 +271,7 @@ fn switch_row(
 
 #[derive(PartialEq, Properties)]
 struct NumberFieldProps {
-    act: Callback<PageAction>,
+    dispatch: Callback<Action>,
     number: RuleNumber,
     /// Its label names one question of *What if*, to which the last choice leads.
     #[prop_or(true)]
@@ -279,7 +282,7 @@ struct NumberFieldProps {
 #[component]
 fn NumberField(
     NumberFieldProps {
-        act,
+        dispatch,
         number,
         has_question,
     }: &NumberFieldProps,
@@ -294,13 +297,14 @@ fn NumberField(
     });
     let values = number.values.clone();
     let label = number.label;
-    let act = act.clone();
+    let dispatch = dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
         let chosen = values.get(target_selected_index(&event));
-        act.emit(chosen.map_or(
-            PageAction::WhatIf(WhatIfAction::AskAbout(label)),
-            |chosen| chosen.action.clone(),
-        ));
+        dispatch.emit(
+            chosen.map_or(Action::WhatIf(WhatIfAction::AskAbout(label)), |chosen| {
+                chosen.action.clone()
+            }),
+        );
     });
     html! {
         <select class="rule-value" ref={select} aria-label={number.label} {onchange}>

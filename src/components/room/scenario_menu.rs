@@ -8,7 +8,7 @@ use crate::components::widgets::handlers::send_on_submit;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::Action;
+use crate::page::action::{Action, RunAction};
 use crate::page::scenario_groups::{groups, leading};
 use crate::scenario::file::SCENARIOS;
 
@@ -31,12 +31,12 @@ pub(crate) fn ScenarioMenu(props: &ScenarioMenuProps) -> Html {
         let current_seed = props.seed.clone();
         send_on_submit(dispatch, move || {
             let Some(input) = seed_input.cast::<HtmlInputElement>() else {
-                return Action::Seed(String::new());
+                return Action::Runs(RunAction::Seed(String::new()));
             };
             let typed_seed = input.value();
             // The field shows the run's seed until a new one is accepted.
             input.set_value(&current_seed);
-            Action::Seed(typed_seed)
+            Action::Runs(RunAction::Seed(typed_seed))
         })
     };
     let button_content = html! {
@@ -73,12 +73,12 @@ pub(crate) fn ScenarioMenu(props: &ScenarioMenuProps) -> Html {
                         data-stays=""
                         aria-label="Random seed"
                         title="Pick a random seed"
-                        onclick={send_on_click(dispatch, Action::FreshSeed)}
+                        onclick={send_on_click(dispatch, Action::Runs(RunAction::FreshSeed))}
                     >
                         { icon(lucide::DICES) }
                     </button>
                 </form>
-                { button(dispatch, "", "Open a file…", Action::AskForFile) }
+                { button(dispatch, "", "Open a file…", Action::Runs(RunAction::AskForFile)) }
             </div>
         </Popover>
     }
@@ -96,7 +96,7 @@ fn ScenarioList(props: &ScenarioListProps) -> Html {
     let scenario_button = |index: usize| {
         let scenario = &SCENARIOS[index];
         let aria_pressed = (props.selected_index == Some(index)).to_string();
-        let onclick = send_on_click(&props.dispatch, Action::Scenario(index));
+        let onclick = send_on_click(&props.dispatch, Action::Runs(RunAction::Scenario(index)));
         html! {
             <button type="button" class="scenario" aria-pressed={aria_pressed} {onclick}>
                 <span>{ scenario.title() }</span>

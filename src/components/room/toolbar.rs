@@ -19,7 +19,9 @@ use crate::components::widgets::toolbar::Toolbar;
 use crate::display::joining::add_node_command;
 use crate::display::snapshot::Snapshot;
 use crate::history::timeline::Strip;
-use crate::page::action::{Action, Dialog, PageAction, RoomAction, TimeAction};
+use crate::page::action::{
+    Action, Dialog, FaultAction, RoomAction, RunAction, StageAction, TimeAction,
+};
 use crate::page::room::following::Choice;
 use crate::page::room::node_form::NodeFormView;
 use crate::page::room::rule_numbers::RuleNumbers;
@@ -86,7 +88,7 @@ pub(crate) struct UndoState {
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct RoomToolbarProps {
-    pub act: Callback<PageAction>,
+    pub dispatch: Callback<Action>,
     /// The index of the built-in scenario; `None` if the run was opened from elsewhere.
     pub scenario_index: Option<usize>,
     pub run_title: AttrValue,
@@ -106,7 +108,7 @@ pub(crate) struct RoomToolbarProps {
 /// The toolbar. Where it is narrow, the style sheet moves what is `wide-only` into a menu.
 #[component]
 pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
-    let dispatch = &*use_memo(props.act.clone(), |act| act.reform(PageAction::from));
+    let dispatch = &props.dispatch;
     let summary = &props.summary;
     let open_protocols = Action::Dialog(Some(Dialog::Protocol));
     let start_afresh = |class: &'static str| {
@@ -116,7 +118,7 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
                 {class}
                 title="Start afresh, without your changes. Undo brings them back"
                 disabled={!props.can_start_afresh}
-                onclick={props.act.reform(|_| PageAction::StartAfresh)}
+                onclick={props.dispatch.reform(|_| Action::Runs(RunAction::StartAfresh))}
             >
                 { icon(lucide::ROTATE_CCW) }
                 <span>{ "Start afresh" }</span>
@@ -145,7 +147,7 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
                 <AddNode {dispatch} summary={summary.clone()} />
                 { freeze_button(dispatch, summary, "freeze-all") }
                 { split_button(dispatch, summary, "split") }
-                <FaultsMenu act={&props.act} fault_count={summary.fault_count}>
+                <FaultsMenu dispatch={&props.dispatch} fault_count={summary.fault_count}>
                     { split_button(dispatch, summary, "split-row") }
                 </FaultsMenu>
                 { undo_buttons(dispatch, &summary.undo) }
@@ -157,7 +159,7 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
                     face={icon(lucide::ELLIPSIS)}
                 >
                     { button(dispatch, "", format!("Protocol: {}…", summary.protocol_label), open_protocols) }
-                    { for props.numbers.as_ref().map(|numbers| numbers_line(&props.act, numbers)) }
+                    { for props.numbers.as_ref().map(|numbers| numbers_line(&props.dispatch, numbers)) }
                     { freeze_button(dispatch, summary, "") }
                     if summary.undo.can_redo { { button(dispatch, "", "Redo", Action::Time(TimeAction::Redo)) } }
                     { start_afresh("") }
@@ -240,7 +242,7 @@ fn split_button(
     let (label, action) = if summary.is_partitioned {
         ("Heal", Action::Command("heal".to_owned()))
     } else {
-        ("Split", Action::Split)
+        ("Split", Action::Faults(FaultAction::Split))
     };
     let onclick = send_on_click(dispatch, action);
     html! {
@@ -323,7 +325,7 @@ pub(crate) fn StageTools(props: &StageToolsProps) -> Html {
                     type="button"
                     class="quiet"
                     title="Leave Present (Esc)"
-                    onclick={send_on_click(dispatch, Action::Present)}
+                    onclick={send_on_click(dispatch, Action::Stage(StageAction::Present))}
                 >
                     { "Leave" }
                 </button>

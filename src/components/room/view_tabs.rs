@@ -7,7 +7,7 @@ use crate::components::widgets::controls::{button, paragraph, send_on_click, tog
 use crate::components::widgets::picture_controls::PictureControls;
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, View};
+use crate::page::action::{Action, InspectorAction, StageAction, View};
 
 /// The views that have a tab beside the room's. The tree is a way to look at the messages.
 const OTHER_VIEWS: [View; 4] = [View::Matrix, View::Lanes, View::Curves, View::Compare];
@@ -47,7 +47,7 @@ pub(super) fn view_tabs(
                 class="segment"
                 title={view.meaning()}
                 aria-pressed={views.is_open(view).to_string()}
-                onclick={send_on_click(dispatch, Action::View(view))}
+                onclick={send_on_click(dispatch, Action::Stage(StageAction::View(view)))}
             >
                 { view.kind_label() }
             </button>
@@ -77,7 +77,7 @@ pub(super) fn view_rows(
             "",
             view.label(),
             views.is_open(view),
-            Some(Action::View(view)),
+            Some(Action::Stage(StageAction::View(view))),
         )
     };
     html! {
@@ -107,14 +107,17 @@ fn room_rows(
             "",
             label,
             view == views.current,
-            Some(Action::View(view)),
+            Some(Action::Stage(StageAction::View(view))),
         )
     });
     html! {
         <>
             <div class="view-rows">{ for rows }</div>
             { for picture.map(|picture| picture_rows(dispatch, picture, covers_picture)) }
-            if views.has_inspector { <hr />{ button(dispatch, "", "Inspector", Action::Inspector) } }
+            if views.has_inspector {
+                <hr />
+                { button(dispatch, "", "Inspector", Action::Inspector(InspectorAction::Toggle)) }
+            }
         </>
     }
 }

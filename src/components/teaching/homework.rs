@@ -7,7 +7,7 @@ use crate::base::english::whole;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::target_value;
 use crate::components::widgets::lucide::{self, icon};
-use crate::page::action::{Action, HomeworkAction};
+use crate::page::action::{Action, HomeworkAction, SelectAction};
 use crate::teaching::homework::Homework;
 use crate::teaching::homework::hand_in::HandIn;
 
@@ -44,7 +44,7 @@ pub(crate) fn HomeworkPage(props: &HomeworkPageProps) -> Html {
             hand_in.is_some_and(|hand_in| hand_in.moves.contains_key(room.puzzle().slug));
         let action = match hand_in {
             Some(_) => Action::Homework(HomeworkAction::Play(index)),
-            None => Action::Focus(NAME_FIELD),
+            None => Action::Select(SelectAction::Focus(NAME_FIELD)),
         };
         html! {
             <li>

@@ -10,7 +10,8 @@ use crate::components::widgets::deferred::use_deferred;
 use crate::components::widgets::help::{has_manual, manual_link};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
-use crate::page::action::{Action, Dialog, DraftsAction, LessonAction, Place, WriteAction};
+use crate::page::action::{Action, DraftsAction, LessonAction, Place, RunAction, WriteAction};
+use crate::page::experiment::Experiment;
 use crate::page::lesson::Series;
 use crate::page::lesson::progress::{CROWD, EXERCISE, next_lesson};
 use crate::page::lesson::worksheet::suits_paper;
@@ -96,7 +97,7 @@ pub(crate) fn Learn(props: &LearnProps) -> Html {
                 </div>
                 <div class="learn-actions">
                     <PrintControls series={Series::default()} />
-                    { button(dispatch, "", "Open a file…", Action::AskForFile) }
+                    { button(dispatch, "", "Open a file…", Action::Runs(RunAction::AskForFile)) }
                     { manual_link("manual-teachers.html", "For teachers") }
                     { for resume_button }
                 </div>
@@ -172,7 +173,7 @@ fn protocol_gallery(dispatch: &Callback<Action>, purpose: Purpose) -> Html {
                 picture: html! { <ProtocolThumbnail {showcase} /> },
                 ..Tile::plain(entry.guide.title, entry.guide.tagline)
             };
-            tile.into_list_item(dispatch, Action::Scenario(showcase.index))
+            tile.into_list_item(dispatch, Action::Runs(RunAction::Scenario(showcase.index)))
         });
     titled_gallery(purpose.heading(), tiles)
 }
@@ -187,7 +188,7 @@ fn crowd_tile(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html {
         is_done: is_done(CROWD, finished_slugs),
         ..Tile::plain(&Part::Crowd.title(), "How much longer than among 10?")
     };
-    tile.into_list_item(dispatch, Action::Dialog(Some(Dialog::Crowd)))
+    tile.into_list_item(dispatch, Action::Go(Experiment::Crowd.into()))
 }
 
 fn exercise_tile(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html {
@@ -195,7 +196,7 @@ fn exercise_tile(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html
         is_done: is_done(EXERCISE, finished_slugs),
         ..Tile::plain(&Part::Write.title(), "Five steps to your own protocol")
     };
-    tile.into_list_item(dispatch, Action::Go(Place::Write))
+    tile.into_list_item(dispatch, Action::Go(Place::Write.into()))
 }
 
 /// The tiles of the challenges. Each opens in Write.

@@ -19,7 +19,7 @@ use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
 use crate::display::people::{colour_class, initial};
-use crate::page::action::{Action, LessonAction, TimeAction};
+use crate::page::action::{Action, LessonAction, RunAction, TimeAction};
 use crate::page::figure::Figure;
 use crate::page::lesson::{LessonView, StepContext};
 use crate::scenario::showcase::Showcase;
@@ -342,12 +342,12 @@ fn usage_line(dispatch: &Callback<Action>, used_in: &UsedIn) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| match &commands {
         // The commands choose a protocol that has a scenario of its own.
         Some(commands) if let Some(showcase) = Showcase::for_commands(commands) => {
-            dispatch.emit(Action::Scenario(showcase.index));
+            dispatch.emit(Action::Runs(RunAction::Scenario(showcase.index)));
             dispatch.emit(Action::Time(TimeAction::Play));
         }
         // Other commands are given in the default room, which is the first scenario.
         Some(commands) => {
-            dispatch.emit(Action::Scenario(0));
+            dispatch.emit(Action::Runs(RunAction::Scenario(0)));
             for command in crate::command::statements(commands) {
                 dispatch.emit(Action::Command(command.text.trim().to_owned()));
             }

@@ -1,15 +1,11 @@
 //! The panel in which the user writes a protocol: the task or the search for a bug, and the editor.
 
-use std::rc::Rc;
-
 use yew::prelude::*;
 
-use crate::analysis::why::Answer;
 use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::snapshot::NodeView;
 use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
 use crate::page::writing::WritingView;
 use crate::page::writing::assignment::Assignment;
@@ -17,7 +13,6 @@ use crate::page::writing::bug_hunt::HuntView;
 use crate::page::writing::drafts::DraftsView;
 use crate::page::writing::report::{Problem, Report};
 use editor::{Editor, scroll_to_lines};
-use node::NodePanel;
 
 pub(crate) mod bug_hunt;
 pub(crate) mod case_diagram;
@@ -32,10 +27,6 @@ pub(crate) struct WritingPanelProps {
     pub dispatch: Callback<Action>,
     /// The state of the exercise and the editor.
     pub view: WritingView,
-    /// A node to show with it.
-    pub node: Option<Rc<NodeView>>,
-    /// The answer to why that node knows something, or does not, if that was asked.
-    pub answer: Option<Rc<Answer>>,
     pub editor: EditorState,
 }
 
@@ -72,7 +63,7 @@ impl EditorState {
     }
 }
 
-/// The task beside the code editor, with the reference and a node's panel if they are open.
+/// The task beside the code editor, with the reference if it is open.
 #[component]
 pub(crate) fn WritingPanel(props: &WritingPanelProps) -> Html {
     let dispatch = &props.dispatch;
@@ -113,9 +104,6 @@ pub(crate) fn WritingPanel(props: &WritingPanelProps) -> Html {
                 </div>
             </aside>
             if *shows_reference { { reference_pane(store_on_click(&shows_reference, false)) } }
-            if let Some(node) = &props.node {
-                <NodePanel {dispatch} {node} card={None} why_answer={props.answer.clone()} />
-            }
         </>
     }
 }

@@ -25,7 +25,7 @@ use crate::display::snapshot::Snapshot;
 use crate::history::comparison::{Comparison, message_counts};
 use crate::history::runs::RunId;
 use crate::message::NodeId;
-use crate::page::action::{Action, PageAction, RunAction, Side, TimeAction, WhatIfAction};
+use crate::page::action::{Action, BarAction, RunAction, Side, TimeAction, WhatIfAction};
 use crate::page::panels::PanelData;
 use crate::page::race::Race;
 use crate::page::room::following::UNFOLLOWED_MAX;
@@ -59,8 +59,6 @@ pub(crate) struct CompareViewProps {
     /// The data of the menu of all runs.
     #[prop_or_default]
     pub runs: Option<PanelData>,
-    #[prop_or_default]
-    pub act: Callback<PageAction>,
 }
 
 /// Two runs that were chosen by hand, side by side.
@@ -270,7 +268,7 @@ fn side_header(props: &CompareViewProps, side: Side, run_index: Option<usize>) -
     let on_choice = dispatch.reform(move |index: usize| match (side, ids.get(index)) {
         (Side::Current, Some(id)) => Action::Runs(RunAction::Switch(*id)),
         (Side::Other, Some(id)) => Action::Runs(RunAction::Compare(*id)),
-        (_, None) => Action::Refuse("that run was deleted".to_owned()),
+        (_, None) => Action::Bar(BarAction::Refuse("that run was deleted".to_owned())),
     });
     let (select_id, label) = match side {
         Side::Current => ("compare-current", "This run"),
@@ -293,7 +291,7 @@ fn side_header(props: &CompareViewProps, side: Side, run_index: Option<usize>) -
                 <button
                     type="button"
                     class="quiet to-question"
-                    onclick={props.act.reform(|_| PageAction::WhatIf(WhatIfAction::Open))}
+                    onclick={props.dispatch.reform(|_| Action::WhatIf(WhatIfAction::Open))}
                 >
                     { "Ask what if" }
                 </button>

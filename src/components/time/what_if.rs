@@ -10,7 +10,7 @@ use crate::components::room::picture::{PictureFrame, PictureProps};
 use crate::components::widgets::handlers::{target_selected_index, use_select_synced_to};
 use crate::components::widgets::keys::key_of;
 use crate::display::layout::{Layout, PLANNED_MAX};
-use crate::page::action::{PageAction, Side, WhatIfAction};
+use crate::page::action::{Action, Side, WhatIfAction};
 use crate::page::panels::PanelData;
 use crate::page::what_if::{ShownRoom, Values, WhatIfView};
 use dots::Dots;
@@ -19,7 +19,7 @@ mod dots;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct WhatIfProps {
-    pub act: Callback<PageAction>,
+    pub dispatch: Callback<Action>,
     /// `None` if the room allows no question.
     pub view: Option<Rc<WhatIfView>>,
     /// The look of the pictures. Each gets its own run.
@@ -31,13 +31,13 @@ pub(crate) struct WhatIfProps {
 #[component]
 pub(crate) fn WhatIf(
     WhatIfProps {
-        act,
+        dispatch,
         view,
         picture_props,
         runs,
     }: &WhatIfProps,
 ) -> Html {
-    let act = act.reform(PageAction::WhatIf);
+    let act = dispatch.reform(Action::WhatIf);
     let rooms = view.iter().flat_map(|view| &view.rooms).flatten();
     let has_crowd = rooms.clone().any(is_crowded);
     let pictures = rooms

@@ -2,24 +2,28 @@
 
 use std::rc::Rc;
 
-use yew::Callback;
+use yew::prelude::*;
 
 use super::picture_controls::PictureControls;
 use crate::display::question::QuestionView;
-use crate::display::snapshot::{ManualFaults, Snapshot};
-use crate::page::action::PageAction;
+use crate::display::snapshot::Snapshot;
+use crate::page::action::Action;
 
-/// Components also work without it, and then leave out what needs it.
 #[derive(Clone)]
 pub(crate) struct PageContext {
     pub snapshot: Rc<Snapshot>,
     /// The room's question, unless that is about books.
     pub question: Option<Rc<QuestionView>>,
-    pub manual_faults: Rc<ManualFaults>,
     pub has_inspector: bool,
-    pub act: Callback<PageAction>,
+    pub dispatch: Callback<Action>,
     /// Takes the picture's controls for the toolbar, or `None` when the picture goes.
     pub on_picture: Callback<Option<PictureControls>>,
+}
+
+/// Returns the facts about the run.
+#[hook]
+pub(crate) fn use_page() -> PageContext {
+    use_context().expect("BUG: only the page has this component")
 }
 
 impl PartialEq for PageContext {
@@ -27,7 +31,6 @@ impl PartialEq for PageContext {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.snapshot, &other.snapshot)
             && self.question.as_ref().map(Rc::as_ptr) == other.question.as_ref().map(Rc::as_ptr)
-            && Rc::ptr_eq(&self.manual_faults, &other.manual_faults)
             && self.has_inspector == other.has_inspector
     }
 }

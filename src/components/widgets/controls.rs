@@ -5,7 +5,9 @@ use yew::prelude::*;
 
 use super::handlers::{target_selected_index, target_value};
 use super::keys::{key_of, renewed_with};
-use crate::page::action::{Action, Figure, FileKind, Format, LogAction};
+use crate::page::action::{
+    Action, Figure, FileKind, Format, InspectorAction, LogAction, ShareAction,
+};
 
 /// The number of steps in which the style sheet fills a bar, by its attribute `data-level`.
 pub(crate) const BAR_LEVEL_MAX: u32 = 20;
@@ -57,7 +59,12 @@ pub(crate) fn folded_section(title: &'static str, content: Html) -> Html {
 pub(crate) fn save_picture_buttons(dispatch: &Callback<Action>, figure: Figure) -> Html {
     let save_button = |label, format| {
         let kind = FileKind::Picture(figure, format);
-        button(dispatch, "small", label, Action::Download(kind))
+        button(
+            dispatch,
+            "small",
+            label,
+            Action::Share(ShareAction::Download(kind)),
+        )
     };
     html! {
         <span class="saves">
@@ -173,8 +180,11 @@ pub(crate) fn log_filter_field(
     label: &'static str,
     text: &str,
 ) -> Html {
-    let oninput =
-        dispatch.reform(|event: InputEvent| Action::Log(LogAction::Filter(target_value(&event))));
+    let oninput = dispatch.reform(|event: InputEvent| {
+        Action::Inspector(InspectorAction::Log(LogAction::Filter(target_value(
+            &event,
+        ))))
+    });
     html! {
         <input
             {id}

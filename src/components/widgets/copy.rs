@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::components::widgets::lucide::{self, icon};
-use crate::page::action::Action;
+use crate::page::action::{Action, ShareAction};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct CopyButtonProps {
@@ -26,7 +26,7 @@ pub(crate) fn CopyButton(props: &CopyButtonProps) -> Html {
         let text = props.text.clone();
         move |_| {
             copied_text.set(Some(text.clone()));
-            Action::Copy(text.to_string())
+            Action::Share(ShareAction::Copy(text.to_string()))
         }
     });
     let (icon_path, label) = match props

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::controls::{button, checkbox, index_or_zero, labelled_select};
 use super::size::may_move_focus;
 use crate::display::geometry::Density;
-use crate::page::action::{Action, Display, TEXT_SIZES, Theme};
+use crate::page::action::{Action, Display, StageAction, TEXT_SIZES, Theme};
 
 /// The usual size of text, in percent.
 const DEFAULT_TEXT_PERCENT: u32 = 100;
@@ -70,40 +70,40 @@ pub(crate) fn display_preferences_dialog(
 ) -> Html {
     let on_theme = dispatch.reform(move |index: usize| {
         let theme = Theme::ALL.get(index).copied().unwrap_or_default();
-        Action::Display(Display {
+        Action::Stage(StageAction::Display(Display {
             theme,
             ..preferences
-        })
+        }))
     });
     let on_text_size = dispatch.reform(move |index: usize| {
         let text_percent = TEXT_SIZES
             .get(index)
             .copied()
             .unwrap_or(DEFAULT_TEXT_PERCENT);
-        Action::Display(Display {
+        Action::Stage(StageAction::Display(Display {
             text: text_percent,
             ..preferences
-        })
+        }))
     });
     // The first option is "automatic".
     let on_density = dispatch.reform(|index: usize| {
-        Action::Density(
+        Action::Stage(StageAction::Density(
             index
                 .checked_sub(1)
                 .and_then(|index| Density::ALL.get(index).copied()),
-        )
+        ))
     });
     let on_static_arrows = dispatch.reform(move |draws_static_arrows| {
-        Action::Display(Display {
+        Action::Stage(StageAction::Display(Display {
             still: draws_static_arrows,
             ..preferences
-        })
+        }))
     });
     let on_shortcuts = dispatch.reform(move |shortcuts| {
-        Action::Display(Display {
+        Action::Stage(StageAction::Display(Display {
             shortcuts,
             ..preferences
-        })
+        }))
     });
     let theme_labels = Theme::ALL.map(|theme| theme.name().into()).to_vec();
     let theme_index = index_or_zero(Theme::ALL, preferences.theme);

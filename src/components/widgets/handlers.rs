@@ -5,7 +5,7 @@ use web_sys::{HtmlSelectElement, SubmitEvent};
 use yew::prelude::*;
 
 use crate::message::NodeId;
-use crate::page::action::{Action, MenuAt, MessageAction, RoomAction};
+use crate::page::action::{Action, MenuAt, MessageAction, RoomAction, SelectAction};
 
 /// Returns a callback that stores its argument in a state.
 pub(crate) fn state_setter<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
@@ -80,7 +80,8 @@ pub(crate) fn select_node_on_key(
     node: NodeId,
 ) -> Callback<KeyboardEvent> {
     send_if_some(dispatch, move |event: KeyboardEvent| {
-        matches!(&*event.key(), "Enter" | " ").then_some(Action::Select(Some(node)))
+        matches!(&*event.key(), "Enter" | " ")
+            .then_some(Action::Select(SelectAction::Node(Some(node))))
     })
 }
 
@@ -104,7 +105,7 @@ pub(crate) fn has_shortcut_modifier(event: &KeyboardEvent) -> bool {
 pub(crate) fn context_menu_action(event: &MouseEvent, node: NodeId) -> Action {
     event.prevent_default();
     let (x, y) = (event.client_x().into(), event.client_y().into());
-    Action::Menu(Some(MenuAt { node, x, y }))
+    Action::Select(SelectAction::Menu(Some(MenuAt { node, x, y })))
 }
 
 /// Returns the action that opens the first of some messages at the line or the row that was pressed.

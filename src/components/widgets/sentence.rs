@@ -21,6 +21,7 @@ struct SentenceProps {
 
 #[component]
 fn Sentence(props: &SentenceProps) -> Html {
+    // The figures of *How gossip works* have sentences too, and no room.
     let room = use_context::<PageContext>();
     let marked = use_memo(props.text.clone(), |text| {
         let nodes = room

@@ -5,7 +5,7 @@ use crate::test_support::played;
 /// Runs commands, the first `opening` of which count as the scenario's, and returns the caption.
 fn said_after(opening: usize, lines: &str) -> Option<String> {
     let run = played(lines);
-    let snapshot = Snapshotter::default().snapshot(&run, 0);
+    let snapshot = Snapshotter::default().snapshot(&run);
     paused_caption(&run, &snapshot, opening, &|_| YOU)
 }
 

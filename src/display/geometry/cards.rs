@@ -36,14 +36,6 @@ impl Density {
             Self::Cell => (32.0, 32.0),
         }
     }
-
-    /// Returns the number of books that the smallest card shows without scrolling.
-    pub(crate) fn rows(self) -> usize {
-        match self {
-            Self::Full => 5,
-            Self::Compact | Self::Tile | Self::Cell => 0,
-        }
-    }
 }
 
 /// The gap between cards, in CSS pixels.

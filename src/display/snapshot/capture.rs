@@ -6,36 +6,23 @@ use super::cards::{CardViews, Logs};
 use super::faults::Fault;
 use super::keep_if_equal;
 use super::links::LinkMark;
-use super::log::row_of;
 use super::nemesis::ScheduleView;
-use super::{
-    BookRow, COLOURS_MAX, COMMANDS_MAX, Knowledge, LAST, NodeView, PeerView, Snapshot, faults,
-    links, nemesis,
-};
+use super::{COMMANDS_MAX, NodeView, Snapshot, faults, links, nemesis};
 use crate::analysis::why::why_doubted;
 use crate::base::time::SimTime;
 use crate::invariants::Invariant;
 use crate::message::{BookId, Liveness, NodeId};
 use crate::network::{Bandwidth, Order, Ratio};
-use crate::node::{KnownBook, Node, Source};
+use crate::node::{KnownBook, Node};
 use crate::protocol::MemberView;
 use crate::protocol::script::values::brief_fields;
 use crate::simulation::{Islands, Status};
 use crate::simulation::{NodeEntry, Simulation};
 
-/// The newest favourite of an origin.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Newest {
-    origin: NodeId,
-    version: u64,
-    book: BookId,
-}
-
 /// Takes snapshots, and reuses the parts that have not changed since the last one.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Snapshotter {
     nodes: Vec<KeptView>,
-    newest: Vec<Newest>,
     /// The newest favourites by index of the node, as version and book; `None` for dead nodes.
     newest_by_place: Vec<Option<(u64, BookId)>>,
     settings: Rc<Vec<(&'static str, String)>>,
@@ -50,10 +37,7 @@ pub(crate) struct Snapshotter {
     faults: Rc<Vec<Fault>>,
     schedules: Rc<Vec<ScheduleView>>,
     flapping: Vec<(NodeId, u32)>,
-    /// The number of nodes that had left at the last snapshot.
-    gone_count: usize,
     commands: Rc<Vec<(SimTime, String)>>,
-    book_rows: usize,
     /// The city of the first node, if latencies depend on cities. If this changes, all nodes are read again.
     first_city: Option<&'static str>,
     pub(super) cards: CardViews,
@@ -63,8 +47,6 @@ pub(crate) struct Snapshotter {
 #[derive(Clone, Debug)]
 struct KeptView {
     revision: u64,
-    /// The time at which the first of the view's fresh rows stops being fresh.
-    fresh_until: SimTime,
     view: Rc<NodeView>,
 }
 
@@ -100,15 +82,6 @@ pub(super) fn doubts(run: &Simulation) -> Vec<[u32; 2]> {
 }
 
 impl Snapshotter {
-    /// Returns a snapshotter for the details of single nodes, without a snapshot of the whole room.
-    pub(super) fn for_details(simulation: &Simulation) -> Self {
-        Self {
-            newest: newest(simulation),
-            newest_by_place: newest_by_place(simulation),
-            ..Self::default()
-        }
-    }
-
     /// Makes the next snapshot read everything again, because the run has jumped in time. Equal values still keep their `Rc`.
     pub(crate) fn forget(&mut self) {
         for kept in &mut self.nodes {
@@ -118,28 +91,23 @@ impl Snapshotter {
         self.logs = Logs::default();
     }
 
-    /// Takes a snapshot; every node lists at most `book_rows` books.
-    pub(crate) fn snapshot(&mut self, simulation: &Simulation, book_rows: usize) -> Rc<Snapshot> {
-        let newest = newest(simulation);
+    /// Takes a snapshot.
+    pub(crate) fn snapshot(&mut self, simulation: &Simulation) -> Rc<Snapshot> {
+        let newest = newest_by_place(simulation);
         let flapping = nemesis::flapping(simulation);
         let first = simulation.members().ids().first();
         let first_city = first.and_then(|id| simulation.network().links.place_name(*id));
         // A node's view also depends on these values, which can change while the node's revision stays the same.
-        let is_stale = newest != self.newest
-            || book_rows != self.book_rows
+        let is_stale = newest != self.newest_by_place
             || flapping != self.flapping
-            || simulation.gone().len() != self.gone_count
             || first_city != self.first_city;
         self.first_city = first_city;
-        self.gone_count = simulation.gone().len();
         let node_count_before = self.nodes.len();
         if is_stale || self.nodes.len() > simulation.members().len() {
             self.nodes.clear();
         }
-        self.newest = newest;
-        self.newest_by_place = newest_by_place(simulation);
+        self.newest_by_place = newest;
         self.flapping = flapping;
-        self.book_rows = book_rows;
         let mut has_node_changed = node_count_before != simulation.members().len();
         for (place, (id, member)) in simulation.members().iter().enumerate() {
             let waiting = simulation.network().waiting(id);
@@ -148,13 +116,15 @@ impl Snapshotter {
                     && kept.view.id == id
                     && kept.view.waiting == waiting
                     && kept.view.health.in_line == simulation.network().in_line(id)
-                    && simulation.now() < kept.fresh_until
             });
             if is_up_to_date {
                 continue;
             }
             has_node_changed = true;
-            let mut kept = self.capture(simulation, id, member, book_rows);
+            let mut kept = KeptView {
+                revision: member.revision,
+                view: Rc::new(self.capture(simulation, id, member)),
+            };
             match self.nodes.get_mut(place) {
                 Some(old) => {
                     // An equal view keeps its `Rc`, so that the page sees at once that the node has not changed.
@@ -236,33 +206,13 @@ impl Snapshotter {
         !are_same
     }
 
-    /// Builds the view of one node, with at most `rows` books. With 0 rows it also lists no peers and no recent events. With `usize::MAX`
-    /// it adds the details: who doubts the node, and its protocol's variables.
-    fn capture(
-        &self,
-        simulation: &Simulation,
-        id: NodeId,
-        member: &NodeEntry,
-        rows: usize,
-    ) -> KeptView {
+    /// Builds the view of one node.
+    fn capture(&self, simulation: &Simulation, id: NodeId, member: &NodeEntry) -> NodeView {
         let directory = simulation.directory();
         let node = &member.node;
         let knows = known_newest(simulation, member, &self.newest_by_place);
-        let is_small = simulation.members().len() <= COLOURS_MAX;
-        let segments = if is_small {
-            let ids = simulation.members().ids();
-            ids.iter()
-                .map(|&origin| self.knowledge_of(member, origin))
-                .collect()
-        } else {
-            Vec::new()
-        };
-        let (books, more_books, fresh_until) = self.book_rows(simulation, member, rows);
         let tally = simulation.network().port_tally(id);
-        let recent_event_count = if rows == 0 { 0 } else { LAST };
-        // If all of a thousand nodes know each other, their lists have a million entries.
-        let listed_peers = if rows == 0 { &[][..] } else { node.peers() };
-        let view = NodeView {
+        NodeView {
             id,
             name: directory.label(id),
             port: id.port().unwrap_or_default(),
@@ -275,18 +225,7 @@ impl Snapshotter {
             version: node.version(),
             knows: u32::try_from(knows).unwrap_or(u32::MAX),
             of: simulation.coverage().up(),
-            segments,
-            books,
-            more_books,
-            more_peers: node.peers().len() - listed_peers.len(),
-            peers: listed_peers
-                .iter()
-                .map(|&peer| PeerView {
-                    id: peer,
-                    label: directory.label(peer),
-                    has_left: simulation.gone().get(peer).is_some(),
-                })
-                .collect(),
+            peer_count: node.peers().len(),
             knows_everybody: simulation.choice().knows_everybody(),
             facts: facts(node),
             sent: tally.sent,
@@ -294,102 +233,19 @@ impl Snapshotter {
             waiting: simulation.network().waiting(id),
             health: nemesis::health(simulation, id, member, &self.flapping),
             seen: (node.seen().len(), node.seen().forgotten()),
-            last: simulation
-                .journal()
-                .of_node(member.last_entry)
-                .take(recent_event_count)
-                .map(|(number, entry)| Rc::new(row_of(simulation, number, entry)))
-                .collect(),
-            doubted: (rows == usize::MAX)
-                .then(|| why_doubted(simulation, id))
-                .flatten(),
-            variables: if rows == usize::MAX {
-                brief_fields(&node.dissemination().variables())
-            } else {
-                Vec::new()
-            },
-        };
-        KeptView {
-            revision: member.revision,
-            fresh_until,
-            view: Rc::new(view),
+            doubted: None,
+            variables: Vec::new(),
         }
     }
 
-    /// Returns whether a node knows the newest favourite of `origin`, an older one, or none.
-    fn knowledge_of(&self, member: &NodeEntry, origin: NodeId) -> Knowledge {
-        let newest = self.newest.iter().find(|newest| newest.origin == origin);
-        match (newest, member.node.known_version(origin)) {
-            (_, None) => Knowledge::Nothing,
-            (Some(newest), Some(_)) if holds_newest(member, newest) => Knowledge::Newest,
-            // A dead origin will have no newer favourite.
-            (None, Some(_)) => Knowledge::Newest,
-            (Some(_), Some(_)) => Knowledge::Older,
-        }
-    }
-
-    /// Returns the rows of a table of books, the node's own favourite first, the number of other books, and the time at which the next
-    /// row is no longer fresh.
-    fn book_rows(
-        &self,
-        simulation: &Simulation,
-        member: &NodeEntry,
-        max: usize,
-    ) -> (Vec<BookRow>, usize, SimTime) {
-        let directory = simulation.directory();
-        let node = &member.node;
-        let favourite = BookRow {
-            origin: node.id(),
-            label: directory.label(node.id()),
-            port: directory.address(node.id()).1,
-            has_left: false,
-            title: Rc::clone(directory.title(node.favourite())),
-            version: node.version(),
-            newest: None,
-            heard_at: None,
-            source: Rc::from("its own"),
-            hops: 0,
-            is_fresh: false,
-        };
-        let mut fresh_until = SimTime::MAX;
-        if max == 0 {
-            return (Vec::new(), node.books().len() + 1, fresh_until);
-        }
-        let mut rows = vec![favourite];
-        for (origin, row) in node.books().iter().take(max - 1) {
-            let ends = row.heard_at + simulation.round();
-            let is_fresh = simulation.now() < ends;
-            if is_fresh {
-                fresh_until = fresh_until.min(ends);
-            }
-            let newest = self.newest.binary_search_by_key(&origin, |n| n.origin);
-            let newest = newest.ok().map(|at| self.newest[at]);
-            let newest = newest.filter(|n| !row.is(n.version, n.book));
-            rows.push(BookRow {
-                origin,
-                label: directory.label(origin),
-                port: directory.address(origin).1,
-                has_left: directory.has_left(origin),
-                title: Rc::clone(directory.title(row.book)),
-                version: row.version,
-                newest: newest.map(|n| n.version),
-                heard_at: Some(row.heard_at),
-                source: match row.source {
-                    Source::Node(from) => directory.label(from),
-                    Source::Hand => Rc::from("by hand"),
-                },
-                hops: row.hops,
-                is_fresh,
-            });
-        }
-        let more = node.books().len() + 1 - rows.len();
-        (rows, more, fresh_until)
-    }
-
-    /// Returns one node in full, with its whole table of books.
+    /// Returns one node with its details: who doubts it, and its protocol's variables.
     pub(crate) fn detail(&self, simulation: &Simulation, id: NodeId) -> Option<Rc<NodeView>> {
         let member = simulation.members().get(id)?;
-        Some(self.capture(simulation, id, member, usize::MAX).view)
+        Some(Rc::new(NodeView {
+            doubted: why_doubted(simulation, id),
+            variables: brief_fields(&member.node.dissemination().variables()),
+            ..self.capture(simulation, id, member)
+        }))
     }
 }
 
@@ -399,22 +255,6 @@ pub(super) fn facts(node: &Node) -> Vec<(&'static str, String)> {
     // Failure detectors begin with what is usual: the nodes that are alive.
     facts.extend(node.membership().facts(node).into_iter().rev());
     facts
-}
-
-/// Returns the newest favourites of the running nodes, in order of id.
-fn newest(simulation: &Simulation) -> Vec<Newest> {
-    let members = simulation.members();
-    let all = members
-        .sorted_ids()
-        .iter()
-        .filter_map(|&id| Some((id, members.get(id)?)));
-    let up = all.filter(|(_, member)| member.status != Status::Dead);
-    up.map(|(origin, member)| Newest {
-        origin,
-        version: member.node.version(),
-        book: member.node.favourite(),
-    })
-    .collect()
 }
 
 /// Returns the newest favourites by index of the node, as version and book; `None` for dead nodes.
@@ -442,16 +282,6 @@ fn known_newest(
             && newest_of(origin).is_some_and(|(version, book)| row.is(version, book))
     };
     node.books().iter().filter(is_newest).count() + usize::from(newest_of(node.id()).is_some())
-}
-
-/// Returns whether a node has this newest favourite, as its own or in its table.
-fn holds_newest(member: &NodeEntry, newest: &Newest) -> bool {
-    let node = &member.node;
-    newest.origin == node.id()
-        || node
-            .books()
-            .get(newest.origin)
-            .is_some_and(|row| row.is(newest.version, newest.book))
 }
 
 /// Returns the settings of the run and of its links as names and values. Duplication, bandwidth and order are listed only if in use.

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use super::{BookRow, NodeView, Snapshot, Snapshotter};
+use super::{NodeView, Snapshot, Snapshotter};
 use crate::base::english::capital;
-use crate::base::sort::{sort, sort_by_key};
-use crate::base::time::{SimTime, Span};
+use crate::base::sort::sort;
+use crate::base::time::Span;
 use crate::display::geometry::{FULL_CARDS_MAX, WHOLE_TABLES_MAX};
 use crate::display::people::colours;
 use crate::display::question::{AnswerView, QuestionView};
@@ -17,7 +17,7 @@ use crate::simulation::question::Poll;
 use crate::simulation::{Simulation, Status};
 
 pub(crate) use line::LogLine;
-pub(super) use line::{NO_NEWS, outcome_of_entry};
+pub(super) use line::outcome_of_entry;
 pub(crate) use logs::LogFocus;
 pub(super) use logs::Logs;
 
@@ -28,6 +28,10 @@ mod sent;
 
 /// The most rows in a table.
 pub(crate) const TABLE_ROWS_MAX: usize = 300;
+/// The most books on the cards of a large room in which the user has chosen full cards for all.
+const LISTED_BOOKS_MAX: usize = 5;
+/// The most cards that are listed in a size that the user has chosen; the picture has all nodes.
+pub(crate) const CARDS_MAX: usize = 300;
 /// The most nodes that are named in a group of peers.
 const PEERS_MAX: usize = 50;
 /// The longest time for which a row counts as just learnt.
@@ -59,14 +63,15 @@ impl Person {
     }
 
     /// Returns the person with this id in the room, or else one without a colour.
-    fn find(room: &[Self], id: NodeId, name: &Rc<str>, has_left: bool) -> Self {
-        let found = room.iter().find(|person| person.id == id);
-        found.cloned().unwrap_or_else(|| Self {
+    fn find(run: &Simulation, room: &[Self], id: NodeId) -> Self {
+        let directory = run.directory();
+        let in_room = run.members().place(id).and_then(|place| room.get(place));
+        in_room.cloned().unwrap_or_else(|| Self {
             id,
-            name: Rc::clone(name),
+            name: directory.label(id),
             port: id.port(),
             colour: None,
-            has_left,
+            has_left: directory.has_left(id),
         })
     }
 }
@@ -155,6 +160,17 @@ pub(crate) struct PeerGroup {
     pub more: usize,
 }
 
+impl PeerGroup {
+    fn of(run: &Simulation, room: &[Person], label: &str, peers: &[NodeId]) -> Self {
+        let named = peers.iter().take(PEERS_MAX);
+        Self {
+            label: capital(label),
+            people: named.map(|id| Person::find(run, room, *id)).collect(),
+            more: peers.len().saturating_sub(PEERS_MAX),
+        }
+    }
+}
+
 /// The label of peers that the protocols do not tell apart.
 pub(crate) const PEERS: &str = "Peers";
 
@@ -187,80 +203,53 @@ pub(crate) struct CardView {
 }
 
 impl CardView {
-    /// Returns as much of a card as a snapshot has. Rows that were heard since `fresh_since` may count as just learnt.
-    pub(crate) fn of(node: &NodeView, room: &[Person], fresh_since: SimTime) -> Self {
-        let table = table(node, room, fresh_since);
-        let listed = table.iter().filter(|row| row.book.is_some()).count();
-        let peers = node.peers.iter().take(PEERS_MAX);
-        let peers = peers.map(|peer| Person::find(room, peer.id, &peer.label, peer.has_left));
-        let people: Vec<Person> = peers.collect();
-        let log_line = |row: &Rc<_>| Rc::new(LogLine::of(row, &node.name));
-        Self {
-            id: node.id,
+    /// Returns a node's card with at most `books_max` books, and without its log.
+    fn of(update: &CardUpdate<'_>, node: &Node, books_max: usize) -> Self {
+        let CardUpdate {
+            run, room, focus, ..
+        } = update;
+        let (table, more_books) = table(update, node, books_max);
+        let groups = peer_groups(run, node, room);
+        let mut card = Self {
+            id: node.id(),
             table: Rc::new(table),
-            overwritten_favourite: None,
-            more_books: node.books.len() + node.more_books - listed,
-            has_books: true,
-            keeps_watch: false,
-            has_marks: false,
-            answer: None,
-            peers: vec![PeerGroup {
-                label: PEERS.to_owned(),
-                more: node.peer_count() - people.len(),
-                people,
-            }],
-            facts: node.facts.iter().map(phrase).collect(),
-            log: node.last.iter().map(log_line).collect(),
+            overwritten_favourite: overwritten_row(run, node).map(|_| {
+                (
+                    Rc::clone(run.directory().title(node.favourite())),
+                    node.version(),
+                )
+            }),
+            more_books,
+            has_books: run.tells_favourites(),
+            keeps_watch: node.membership().members().is_some(),
+            has_marks: focus.front.is_some_and(|layer| marks_rows(run, layer)),
+            answer: update.answer_of(node.id()),
+            peers: Vec::new(),
+            facts: Vec::new(),
+            log: Vec::new(),
             news_line: None,
-        }
-    }
+        };
 
-    /// Adds what a snapshot does not have: the failure detector's opinions, the answer, the marks, the facts, the roles of peers, and
-    /// the node's own row if a script has overwritten it. In a room without books, it also removes the empty rows of the table.
-    fn complete(
-        &mut self,
-        run: &Simulation,
-        node: &Node,
-        room: &[Person],
-        answer: Option<AnswerView>,
-        front: Option<Layer>,
-    ) {
-        for row in Rc::make_mut(&mut self.table) {
-            let origin = row.person.id;
-            row.seems = Seems::of(run, node, origin);
-            // The book of a node in the room is either true or false.
-            if row.person.colour.is_none()
-                && node
-                    .books()
-                    .get(origin)
-                    .is_some_and(|known| rival_book(run, origin, known).is_some())
-            {
-                row.state = RowState::Disputed;
-            }
-            row.has_only_wrong_version = row.state == RowState::Wrong && has_true_title(run, row);
-        }
-        self.has_books = run.tells_favourites();
-        self.keeps_watch = node.membership().members().is_some();
-        self.answer = answer;
-        let mut groups = peer_groups(run, node, room);
-        if let Some(layer) = front {
-            self.add_marks(run, layer);
-        }
-        let are_marks_in_sight = front.is_some() && room.len() <= WHOLE_TABLES_MAX;
-        self.facts = self.facts_of(run, node, !groups.is_empty(), are_marks_in_sight);
-        // This comes after `facts_of`, because a script's own row adds a fact.
-        if self.has_books {
-            self.show_own_row_of_script(node);
-        } else {
-            Rc::make_mut(&mut self.table).retain(|row| row.book.is_some());
+        let is_whole = room.len() <= WHOLE_TABLES_MAX;
+        card.facts = card.facts_of(
+            run,
+            node,
+            !groups.is_empty(),
+            focus.front.is_some() && is_whole,
+        );
+        if let Some((title, version)) = &card.overwritten_favourite {
+            card.facts.insert(0, format!("likes {title} (v{version})"));
         }
         // In a room this large the table is cut short, so the line of peers lists who seems suspect, dead and alive.
-        if self.keeps_watch && room.len() > WHOLE_TABLES_MAX {
-            groups.splice(..0, self.opinions());
+        if card.keeps_watch && !is_whole {
+            card.peers = card.opinions().collect();
         }
-        if !groups.is_empty() {
-            self.peers = groups;
+        card.peers.extend(groups);
+        if card.peers.is_empty() {
+            card.peers
+                .push(PeerGroup::of(run, room, PEERS, node.peers()));
         }
+        card
     }
 
     /// Returns the card's small print: the facts from its two protocols. Beside an answer there are none, because they would repeat it.
@@ -296,62 +285,6 @@ impl CardView {
             .retain(|fact| !member_counts.contains(fact) && !is_in_rows(Layer::Membership));
         facts.extend(membership_facts.iter().map(phrase));
         facts
-    }
-
-    /// Adds the state of the protocol on a layer to the rows. A dead node has none.
-    fn add_marks(&mut self, run: &Simulation, layer: Layer) {
-        self.has_marks = marks_rows(run, layer);
-        if run
-            .members()
-            .get(self.id)
-            .is_none_or(|member| member.status == Status::Dead)
-        {
-            return;
-        }
-        for row in Rc::make_mut(&mut self.table) {
-            // A failure detector's level is the evidence of its opinion already.
-            let is_evidence =
-                |mark: &Mark| layer == Layer::Membership && matches!(mark, Mark::Level { .. });
-            let mark = run
-                .mark(self.id, layer, row.person.id)
-                .filter(|mark| !is_evidence(mark));
-            row.mark = mark.map(|mark| (layer, mark));
-        }
-    }
-
-    /// Marks the row of the node whose book the room follows. That row counts as old if it is behind, even if its node is dead.
-    fn mark_followed_row(&mut self, run: &Simulation, origin: NodeId) {
-        for row in Rc::make_mut(&mut self.table) {
-            row.is_followed = row.person.id == origin;
-            // Nobody is expected to keep up with the dead, unless the room is about their book.
-            if row.is_followed && is_behind(run, row) {
-                row.state = RowState::Old;
-            }
-        }
-    }
-
-    /// Where a script has overwritten the node's own row, shows what the row says, and the favourite beside it.
-    fn show_own_row_of_script(&mut self, node: &Node) {
-        let script = node.dissemination().script();
-        let Some(written) = script.and_then(|script| script.own_row(self.id)) else {
-            return;
-        };
-        let mut rows = Rc::make_mut(&mut self.table).iter_mut();
-        let Some(row) = rows.find(|row| row.person.id == self.id) else {
-            return;
-        };
-        let Some((title, version)) = row.book.take_if(|favourite| *favourite != written) else {
-            return;
-        };
-
-        row.state = if written.1 < version {
-            RowState::Old
-        } else {
-            RowState::Wrong
-        };
-        row.book = Some(written);
-        self.facts.insert(0, format!("likes {title} (v{version})"));
-        self.overwritten_favourite = Some((title, version));
     }
 
     /// Returns the number of lines that its answer adds to table, peers and log.
@@ -395,18 +328,6 @@ fn marks_rows(run: &Simulation, layer: Layer) -> bool {
     running(run.choice(), layer).is_some_and(|entry| entry.guide.marks_rows)
 }
 
-/// Returns whether a row has the title of its person's favourite.
-fn has_true_title(run: &Simulation, row: &TableRow) -> bool {
-    let both = row.book.as_ref().zip(run.members().get(row.person.id));
-    both.is_some_and(|((title, _), origin)| title == run.directory().title(origin.node.favourite()))
-}
-
-/// Returns whether a row's person has a newer favourite than the row.
-fn is_behind(run: &Simulation, row: &TableRow) -> bool {
-    let both = row.book.as_ref().zip(run.members().get(row.person.id));
-    both.is_some_and(|((_, version), origin)| *version < origin.node.version())
-}
-
 /// Returns another book that a living node has under the same origin and version as a row.
 pub(crate) fn rival_book(run: &Simulation, origin: NodeId, row: &KnownBook) -> Option<BookId> {
     let living = run
@@ -424,63 +345,112 @@ fn phrase((beginning, end): &(&str, String)) -> String {
 }
 
 impl TableRow {
-    /// Returns the row for a person's book, as far as a snapshot has it. [`CardView::complete`] adds the rest from the run.
-    fn of(person: Person, book: Option<&BookRow>, fresh_since: SimTime) -> Self {
+    /// Returns the row for a person in the table of `holder`.
+    fn of(update: &CardUpdate<'_>, holder: &Node, person: Person) -> Self {
+        let run = update.run;
+        let origin = person.id;
+        let is_followed = update
+            .focus
+            .book
+            .is_some_and(|(followed, _)| followed == origin);
+        let known = holder.row(origin);
+        let written = overwritten_row(run, holder).filter(|_| origin == holder.id());
+        let state = match (&written, &known) {
+            (Some((_, version)), _) if *version < holder.version() => RowState::Old,
+            (Some(_), _) => RowState::Wrong,
+            (None, Some(_)) if origin == holder.id() => RowState::Current,
+            (None, Some(known)) => RowState::of(run, origin, known, is_followed),
+            (None, None) => RowState::Missing,
+        };
+        let favourite = run.members().get(origin).map(|it| it.node.favourite());
+        let has_true_title = written.is_none() && known.map(|it| it.book) == favourite;
+        let heard = known.map(|it| (Rc::clone(run.directory().title(it.book)), it.version));
+
         Self {
+            book: written.or(heard),
+            state,
+            has_only_wrong_version: state == RowState::Wrong && has_true_title,
+            is_followed,
+            seems: Seems::of(run, holder, origin),
+            mark: update
+                .focus
+                .front
+                .and_then(|layer| Some((layer, mark_of(run, holder.id(), layer, origin)?))),
             person,
-            book: book.map(|book| (Rc::clone(&book.title), book.version)),
-            state: book.map_or(RowState::Missing, |book| RowState::of(book, fresh_since)),
-            has_only_wrong_version: false,
-            is_followed: false,
-            seems: None,
-            mark: None,
         }
     }
 }
 
 impl RowState {
-    /// Returns the state of a book that a node knows. The book has a `newest` version only if it is not its origin's favourite.
-    fn of(book: &BookRow, fresh_since: SimTime) -> Self {
-        match book.newest {
-            Some(newest) if book.version < newest => Self::Old,
-            Some(_) => Self::Wrong,
-            None if book.is_fresh && book.heard_at >= Some(fresh_since) => Self::JustLearnt,
-            None => Self::Current,
+    /// Returns the state of a book that a node has heard of.
+    fn of(run: &Simulation, origin: NodeId, known: &KnownBook, is_followed: bool) -> Self {
+        if let Some(member) = run.members().get(origin) {
+            let is_behind = known.version < member.node.version();
+            let is_false = member.status != Status::Dead
+                && !known.is(member.node.version(), member.node.favourite());
+            // Nobody is expected to keep up with the dead, unless the room is about their book.
+            if is_behind && (is_false || is_followed) {
+                return Self::Old;
+            }
+            if is_false {
+                return Self::Wrong;
+            }
+        } else if rival_book(run, origin, known).is_some() {
+            return Self::Disputed;
+        }
+
+        let age = run.now().since(known.heard_at);
+        if age < run.round() && age <= JUST_LEARNT {
+            Self::JustLearnt
+        } else {
+            Self::Current
         }
     }
 }
 
-/// Returns the rows of a node's table: one for each node of the room, then one for each other origin that it has heard of.
-fn table(node: &NodeView, room: &[Person], fresh_since: SimTime) -> Vec<TableRow> {
-    // A table may have thousands of rows, so both lists are sorted for a binary search.
-    let mut books: Vec<&BookRow> = node.books.iter().collect();
-    sort_by_key(&mut books, |book| book.origin);
-    let mut room_ids: Vec<NodeId> = room.iter().map(|person| person.id).collect();
-    sort(&mut room_ids);
-
-    let mut rows = Vec::new();
-    for person in room {
-        let index = books.binary_search_by_key(&person.id, |book| book.origin);
-        let book = index.ok().map(|index| books[index]);
-        // If the snapshot has left books out, this one may be among them: "not heard yet" could be false.
-        if book.is_some() || node.more_books == 0 {
-            rows.push(TableRow::of(person.clone(), book, fresh_since));
-        }
+/// Returns the state of a node's protocol on a layer with regard to another node. A dead node has none.
+fn mark_of(run: &Simulation, holder: NodeId, layer: Layer, about: NodeId) -> Option<Mark> {
+    if run.members().get(holder)?.status == Status::Dead {
+        return None;
     }
+    let mark = run.mark(holder, layer, about)?;
+    // A failure detector's level is the evidence of its opinion already.
+    let is_evidence = layer == Layer::Membership && matches!(mark, Mark::Level { .. });
+    (!is_evidence).then_some(mark)
+}
 
-    for book in node.books.iter() {
-        if room_ids.binary_search(&book.origin).is_err() {
-            let stranger = Person {
-                id: book.origin,
-                name: Rc::clone(&book.label),
-                port: Some(book.port),
-                colour: None,
-                has_left: book.has_left,
-            };
-            rows.push(TableRow::of(stranger, Some(book), fresh_since));
-        }
-    }
-    rows
+/// Returns the title and the version that a script has put into its node's own row, unless they are the node's favourite.
+fn overwritten_row(run: &Simulation, node: &Node) -> Option<(Rc<str>, u64)> {
+    let (title, version) = node.dissemination().script()?.own_row(node.id())?;
+    let is_favourite =
+        title == *run.directory().title(node.favourite()) && version == node.version();
+    (run.tells_favourites() && !is_favourite).then_some((title, version))
+}
+
+/// Returns the rows of a node's table, and the number of books that it leaves out. There is a row for each node of the room, then
+/// one for each other origin that it has heard of.
+fn table(update: &CardUpdate<'_>, node: &Node, books_max: usize) -> (Vec<TableRow>, usize) {
+    let run = update.run;
+    let heard = node.books().iter().map(|(origin, _)| origin);
+    let mut listed = Vec::from_iter(heard.take(books_max - 1));
+    let more_books = node.books().len() - listed.len();
+    listed.push(node.id());
+    sort(&mut listed);
+
+    // An empty row says "not heard yet", which could be false if books are left out.
+    let has_empty_rows = more_books == 0 && run.tells_favourites();
+    let members = update
+        .room
+        .iter()
+        .filter(|person| has_empty_rows || listed.binary_search(&person.id).is_ok());
+    let strangers = listed.iter().filter(|id| run.members().get(**id).is_none());
+    let strangers = strangers.map(|id| Person {
+        port: Some(run.directory().address(*id).1),
+        ..Person::find(run, &update.room, *id)
+    });
+    let people = members.cloned().chain(strangers);
+    let rows = people.map(|person| TableRow::of(update, node, person));
+    (rows.collect(), more_books)
 }
 
 /// Returns a node's peers by their roles, the most telling group first; empty if its protocol does not tell peers apart.
@@ -503,14 +473,7 @@ fn peer_groups(run: &Simulation, node: &Node, room: &[Person]) -> Vec<PeerGroup>
     if !roles.is_empty() && !others.is_empty() {
         roles.push(("Others", others));
     }
-    let directory = run.directory();
-    let person =
-        |&id: &NodeId| Person::find(room, id, &directory.label(id), directory.has_left(id));
-    let group = |(label, peers): (&str, Vec<NodeId>)| PeerGroup {
-        label: capital(label),
-        people: peers.iter().take(PEERS_MAX).map(person).collect(),
-        more: peers.len().saturating_sub(PEERS_MAX),
-    };
+    let group = |(label, peers): (&str, Vec<NodeId>)| PeerGroup::of(run, room, label, &peers);
     roles.into_iter().map(group).collect()
 }
 
@@ -573,6 +536,7 @@ struct CardUpdate<'a> {
     before: CardViews,
     /// `None` if all cards have to be exact.
     viewer: Option<Viewer<'a>>,
+    focus: &'a LogFocus,
     room: Vec<Person>,
     /// The answers to the room's question, if they are single values.
     poll: Option<Poll>,
@@ -596,10 +560,10 @@ impl CardUpdate<'_> {
     }
 
     /// Returns a node's answer to the room's question; `None` if it was not asked.
-    fn answer_of(&self, id: NodeId, is_under_judge: bool) -> Option<AnswerView> {
+    fn answer_of(&self, id: NodeId) -> Option<AnswerView> {
         let poll = self.poll.as_ref()?;
         let reply = poll.reply(id)?;
-        if is_under_judge {
+        if self.focus.is_under_judge {
             return Some(AnswerView::without_verdict(self.run, poll, reply));
         }
         AnswerView::of(self.run, poll, reply)
@@ -607,7 +571,8 @@ impl CardUpdate<'_> {
 }
 
 impl Snapshotter {
-    /// Updates the room's question and the cards for the latest snapshot: all in a room that has full cards, otherwise the `open` ones.
+    /// Updates the room's question and the cards for the latest snapshot: all in a room that has full cards, otherwise the `open` ones,
+    /// and with `lists_all` short ones of the others.
     ///
     /// With a `viewer`, cards out of sight stay as they are, and a log stays for as long as its new lines take to read. Without one, and
     /// after a command, all cards are exact.
@@ -616,6 +581,7 @@ impl Snapshotter {
         run: &Simulation,
         snapshot: &Snapshot,
         open: &[NodeId],
+        lists_all: bool,
         viewer: Option<Viewer<'_>>,
     ) {
         let before = std::mem::take(&mut self.cards);
@@ -629,14 +595,25 @@ impl Snapshotter {
         self.cards.commands_given = snapshot.commands_given;
 
         let is_small = snapshot.nodes.len() <= FULL_CARDS_MAX;
-        let ids = if is_small { run.members().ids() } else { open };
+        let listed = run.members().ids().iter().take(CARDS_MAX);
+        let mut books_max = Vec::new();
+        if is_small {
+            books_max.extend(listed.map(|id| (*id, TABLE_ROWS_MAX)));
+        } else {
+            books_max.extend(open.iter().map(|id| (*id, usize::MAX)));
+            let others = listed.filter(|id| lists_all && !open.contains(id));
+            books_max.extend(others.map(|id| (*id, LISTED_BOOKS_MAX)));
+        }
+        let ids = Vec::from_iter(books_max.iter().map(|(id, _)| *id));
         if ids.is_empty() {
             return;
         }
 
         let has_new_command = before.commands_given != snapshot.commands_given;
         let question = run.news_question();
+        let focus = self.logs.focus.clone();
         let update = CardUpdate {
+            focus: &focus,
             run,
             snapshot,
             before,
@@ -644,39 +621,30 @@ impl Snapshotter {
             room: Person::all(snapshot),
             poll: question.has_one_answer().then(|| run.poll(question)),
         };
-        let mut with_due_log = ids.to_vec();
+        let mut with_due_log = ids.clone();
         with_due_log.retain(|id| update.is_log_due(*id));
-        self.logs.catch_up(run, ids, &with_due_log);
+        self.logs.catch_up(run, &ids, &with_due_log);
 
-        let cards = ids.iter().filter_map(|id| self.updated_card(&update, *id));
+        let cards = books_max
+            .into_iter()
+            .filter_map(|(id, max)| self.updated_card(&update, id, max));
         self.cards.cards = Rc::new(cards.collect());
     }
 
     /// Returns a node's card after an update; `None` if the node is not in the room.
-    fn updated_card(&self, update: &CardUpdate<'_>, id: NodeId) -> Option<FullCard> {
+    fn updated_card(
+        &self,
+        update: &CardUpdate<'_>,
+        id: NodeId,
+        books_max: usize,
+    ) -> Option<FullCard> {
         if let Some(card) = update.card_out_of_sight(id) {
             return Some(card.clone());
         }
 
         let run = update.run;
-        // The snapshot of a large room has no tables.
-        let node = if update.snapshot.nodes.len() <= FULL_CARDS_MAX {
-            Rc::clone(update.snapshot.node(id)?)
-        } else {
-            self.detail(run, id)?
-        };
-        let mut content = CardView::of(&node, &update.room, run.now() - JUST_LEARNT);
-        let answer = update.answer_of(id, self.logs.focus.is_under_judge);
-        content.complete(
-            run,
-            &run.members().get(id)?.node,
-            &update.room,
-            answer,
-            self.logs.focus.front,
-        );
-        if let Some((origin, _)) = self.logs.focus.book {
-            content.mark_followed_row(run, origin);
-        }
+        let node = Rc::clone(update.snapshot.nodes.get(run.members().place(id)?)?);
+        let mut content = CardView::of(update, &run.members().get(id)?.node, books_max);
 
         let before = update.before.card(id);
         let shown_log = before.map_or(&[][..], |before| &before.content.log);

@@ -66,24 +66,6 @@ pub(crate) fn log(simulation: &Simulation, filter: &LogFilter, max: usize) -> Ve
         .collect()
 }
 
-/// Returns the row of an entry; the TTL only if the protocol uses one.
-pub(super) fn row_of(simulation: &Simulation, number: u64, entry: &Entry) -> LogRow {
-    let mut wording = Narrator::of(simulation).wording(entry);
-    wording.ttl = wording.ttl.filter(|_| simulation.choice().about().floods);
-    // A repeat of the current version is known, not stale.
-    if let EventKind::Heard {
-        message,
-        verdict: Verdict::Stale { known },
-        ..
-    } = &entry.what
-        && *known == message.version
-    {
-        wording.effect = super::cards::NO_NEWS.to_owned();
-        wording.detail = String::new();
-    }
-    wording.row(number, entry)
-}
-
 /// Returns the log as text, oldest entry first, one sentence per line, each with its time: of the whole run or of a range.
 pub(crate) fn story(
     simulation: &Simulation,

@@ -1,11 +1,8 @@
 //! Schedules and node faults in words, each with the command that undoes it.
 
-use std::collections::BTreeMap;
-
-use super::NodeView;
 use crate::base::ratio::ClockDrift;
 use crate::base::time::{SimTime, Span};
-use crate::command::{Flapping, Lie, Nemesis, NodeFault};
+use crate::command::{Flapping, Nemesis};
 use crate::message::NodeId;
 use crate::simulation::{FaultSet, NodeEntry, Simulation, Status};
 
@@ -39,59 +36,22 @@ pub(crate) struct FaultBadge {
     pub words: String,
 }
 
-/// The faults of a node, and their causes. Its fields are released: a further fault adds to `signs`, and to nothing else here.
+/// The faults of a node, and their causes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct HealthView {
     /// All its faults, whatever caused them.
     pub signs: Vec<FaultBadge>,
-    /// The processing time set by the user, in the command language: `off` or a time.
-    pub slow: String,
-    /// The clock error set by the user, in the command language.
-    pub drift: String,
-    /// The lie set by the user, in the command language; empty if it is honest.
-    pub lie: &'static str,
+    /// The faults that the user has set, for the controls that change them.
+    pub by_hand: FaultSet,
     /// The schedule that froze or killed it.
     pub by: Option<u32>,
     /// The number of messages that wait in line because it is slow.
     pub in_line: usize,
 }
 
-/// The faults that the user has given to the nodes of a run, for the controls that change them. Healthy nodes have no entry.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct ManualFaults(BTreeMap<NodeId, FaultSet>);
-
-impl ManualFaults {
-    pub(crate) fn of(run: &Simulation) -> Self {
-        let mut by_node = BTreeMap::new();
-        for member in run.members().values() {
-            let faults = member.health.manual_faults();
-            if faults != FaultSet::default() {
-                by_node.insert(member.node.id(), faults);
-            }
-        }
-        Self(by_node)
-    }
-
-    pub(crate) fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
-    /// Returns the faults of a node.
-    pub(crate) fn of_node(&self, node: &NodeView) -> FaultSet {
-        if let Some(faults) = self.0.get(&node.id) {
-            return *faults;
-        }
-
-        // A component outside the playground has no entries at all, but its view has the released faults as the words of commands.
-        let view = &node.health;
-        let lie = Lie::ALL.into_iter().find(|(word, _)| *word == view.lie);
-        let mut faults = FaultSet::default();
-        faults.set(NodeFault::Slow(Span::parse(&view.slow).unwrap_or_default()));
-        faults.set(NodeFault::Drift(
-            ClockDrift::parse(&view.drift).unwrap_or_default(),
-        ));
-        faults.set(NodeFault::Lie(lie.map(|(_, lie)| lie)));
-        faults
+impl HealthView {
+    pub(crate) fn has_faults_by_hand(&self) -> bool {
+        self.by_hand != FaultSet::default()
     }
 }
 
@@ -135,7 +95,6 @@ pub(super) fn health(
     flapping: &[(NodeId, u32)],
 ) -> HealthView {
     let now = member.health.faults();
-    let by_hand = member.health.manual_faults();
     let mut signs = Vec::new();
     let mut sign = |word, words| signs.push(FaultBadge { word, words });
     if now.slow > Span::ZERO {
@@ -157,9 +116,7 @@ pub(super) fn health(
     }
     HealthView {
         signs,
-        slow: NodeFault::Slow(by_hand.slow).value(),
-        drift: NodeFault::Drift(by_hand.drift).value(),
-        lie: by_hand.lie.map_or("", |lie| lie.word()),
+        by_hand: member.health.manual_faults(),
         by: member.by.filter(|_| member.status != Status::Up),
         in_line: run.network().in_line(id),
     }

@@ -2,21 +2,22 @@
 
 use std::rc::Rc;
 
-use super::{BookRow, NodeView, Snapshotter};
 use crate::analysis::narration::Narrator;
 use crate::base::english::counted;
 use crate::journal::{Entry, EventKind};
 use crate::message::NodeId;
+use crate::node::Node;
 use crate::protocol::Verdict;
 use crate::simulation::Simulation;
 
 /// The effect of a handwritten message on a node, real or predicted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Preview {
-    /// The node before.
-    pub before: Rc<NodeView>,
-    /// The node after.
-    pub after: Rc<NodeView>,
+    pub node: NodeId,
+    /// The node's name.
+    pub name: Rc<str>,
+    /// Its state before and after: its books, its peers, the messages it remembers and those that wait for it.
+    pub comparisons: Vec<Change>,
     /// The node's reaction and its reason, in one sentence.
     pub reason: String,
 }
@@ -40,7 +41,7 @@ impl Change {
 }
 
 impl Preview {
-    /// Returns the [`preview`] of a message that may have been delivered before.
+    /// Returns the effect that a command which delivers a message would have. It may have been delivered before.
     pub(crate) fn of(
         simulation: &Simulation,
         id: NodeId,
@@ -54,37 +55,6 @@ impl Preview {
             Narrator::of(&copy).predicted_delivery(entry, is_repeat) + &remedy(entry)
         });
         Ok(rehearsal)
-    }
-
-    /// Returns the node's state before and after: its books, its peers, the messages it remembers and those that wait for it.
-    pub(crate) fn comparisons(&self) -> Vec<Change> {
-        let mut changes = Vec::new();
-        let mut compare = |what: &str, of: &dyn Fn(&NodeView) -> String| {
-            changes.push(Change {
-                what: what.to_owned(),
-                before: of(&self.before),
-                after: of(&self.after),
-            });
-        };
-        let books = &self.before.books;
-        let is_new = |row: &&BookRow| books.iter().all(|other| other.origin != row.origin);
-        let book = |row: &BookRow| format!("{} (version {})", row.title, row.version);
-        for row in books.iter().chain(self.after.books.iter().filter(is_new)) {
-            compare(&format!("book of {}", row.label), &|view| {
-                let known = view.books.iter().find(|known| known.origin == row.origin);
-                known.map(book).unwrap_or_default()
-            });
-        }
-        compare("peers", &|view| {
-            let labels: Vec<&str> = view.peers.iter().map(|peer| &*peer.label).collect();
-            labels.join(", ")
-        });
-        let messages = |count: usize| counted(count as u64, "message");
-        compare("remembers", &|view| messages(view.seen.0));
-        if self.before.waiting + self.after.waiting > 0 {
-            compare("waiting for it", &|view| messages(view.waiting));
-        }
-        changes
     }
 }
 
@@ -122,16 +92,55 @@ fn remedy(entry: &Entry) -> String {
     }
 }
 
+/// Returns the facts about a node in two runs; `None` if one of them lacks the node.
+fn comparisons(before: &Simulation, after: &Simulation, id: NodeId) -> Option<Vec<Change>> {
+    let old = &before.members().get(id)?.node;
+    let new = &after.members().get(id)?.node;
+    let mut changes = Vec::new();
+    let mut compare = |what: &str, of: &dyn Fn(&Simulation, &Node) -> String| {
+        changes.push(Change {
+            what: what.to_owned(),
+            before: of(before, old),
+            after: of(after, new),
+        });
+    };
+
+    let known = old.books().iter().map(|(origin, _)| origin);
+    let learnt = new.books().iter().map(|(origin, _)| origin);
+    let learnt = learnt.filter(|origin| old.books().get(*origin).is_none());
+    for origin in [id].into_iter().chain(known).chain(learnt) {
+        let label = after.directory().label(origin);
+        compare(&format!("book of {label}"), &|run, node| {
+            let row = node.row(origin);
+            row.map_or_default(|row| {
+                format!(
+                    "{} (version {})",
+                    run.directory().title(row.book),
+                    row.version
+                )
+            })
+        });
+    }
+    compare("peers", &|run, node| {
+        let labels = node.peers().iter().map(|peer| run.directory().label(*peer));
+        Vec::from_iter(labels).join(", ")
+    });
+    let messages = |count: usize| counted(count as u64, "message");
+    compare("remembers", &|_, node| messages(node.seen().len()));
+    if before.network().waiting(id) + after.network().waiting(id) > 0 {
+        compare("waiting for it", &|run, _| {
+            messages(run.network().waiting(id))
+        });
+    }
+    Some(changes)
+}
+
 /// Compares a node before and after the delivery, and finds the log entry about it.
 fn transition<'a>(
     before: &Simulation,
     after: &'a Simulation,
     id: NodeId,
 ) -> Result<(Preview, Option<&'a Entry>), String> {
-    let view = |simulation: &Simulation| {
-        let view = Snapshotter::for_details(simulation).detail(simulation, id);
-        view.ok_or_else(|| "there is no such node".to_owned())
-    };
     let is_handed = |entry: &&Entry| {
         let transit = entry.what.transit();
         transit.is_some_and(|transit| transit.from.is_none() && transit.to == id)
@@ -145,8 +154,9 @@ fn transition<'a>(
         .map(|(_, entry)| entry)
         .find(is_handed);
     let rehearsal = Preview {
-        before: view(before)?,
-        after: view(after)?,
+        node: id,
+        name: after.directory().label(id),
+        comparisons: comparisons(before, after, id).ok_or("there is no such node")?,
         reason: String::new(),
     };
     Ok((rehearsal, entry))

@@ -1,9 +1,9 @@
 use super::*;
-use crate::simulation::{FaultSet, Simulation};
+use crate::simulation::Simulation;
 use crate::test_support::{at, give, played};
 
 fn see(run: &Simulation) -> Rc<Snapshot> {
-    Snapshotter::default().snapshot(run, 0)
+    Snapshotter::default().snapshot(run)
 }
 
 #[test]
@@ -139,23 +139,20 @@ fn a_log_file_has_the_sentences_in_order_of_time() {
 }
 
 #[test]
-fn the_users_faults_are_the_same_from_the_run_and_from_a_view_alone() {
+fn a_view_has_the_faults_that_the_user_has_set() {
     let run = played(
         "new ada\nnew tod\nslow tod 300ms\ndrift tod -50%\nlie tod ttl\nevery 1s for 500ms slow ada 2s\nrun 1.2s",
     );
     let snapshot = see(&run);
 
-    for faults in [ManualFaults::of(&run), ManualFaults::default()] {
-        assert_eq!(
-            faults.of_node(&snapshot.nodes[0]),
-            FaultSet::default(),
-            "a schedule is not the user"
-        );
-        let tod = faults.of_node(&snapshot.nodes[1]);
-        assert_eq!(tod.slow.to_string(), "300ms");
-        assert_eq!(tod.drift.to_string(), "-50%");
-        assert_eq!(tod.lie, Some(crate::command::Lie::Ttl));
-    }
+    assert!(
+        !snapshot.nodes[0].health.has_faults_by_hand(),
+        "a schedule is not the user"
+    );
+    let tod = snapshot.nodes[1].health.by_hand;
+    assert_eq!(tod.slow.to_string(), "300ms");
+    assert_eq!(tod.drift.to_string(), "-50%");
+    assert_eq!(tod.lie, Some(crate::command::Lie::Ttl));
 }
 
 #[test]
@@ -165,7 +162,7 @@ fn faults_and_schedules_are_described_in_words() {
          lie tod ttl\nflap tod up 4s down 1s\nevery 1s for 500ms freeze ada\nevery 1s for 500ms slow ada 2s\nrun 1.2s",
     );
     let mut snapshotter = Snapshotter::default();
-    let snapshot = snapshotter.snapshot(&run, 0);
+    let snapshot = snapshotter.snapshot(&run);
     let words = |place: usize| {
         let signs = snapshot.nodes[place].health.signs.iter();
         signs
@@ -183,11 +180,7 @@ fn faults_and_schedules_are_described_in_words() {
     );
     assert_eq!(words(0), ["slow needs 2s for each message"]);
     let ada = &snapshot.nodes[0].health;
-    assert_eq!(
-        (ada.by, &*ada.slow),
-        (Some(2), "off"),
-        "the user has not made it slow"
-    );
+    assert_eq!(ada.by, Some(2));
     let states = snapshot.schedules.iter();
     let states = states.map(|it| (it.number, &*it.line, it.in_force_since, it.next_at));
     let since = Some(at(1_000));
@@ -202,12 +195,12 @@ fn faults_and_schedules_are_described_in_words() {
     );
     // An unchanged list keeps its `Rc`, and the end of a schedule shows.
     assert!(Rc::ptr_eq(
-        &snapshotter.snapshot(&run, 0).nodes[0],
+        &snapshotter.snapshot(&run).nodes[0],
         &snapshot.nodes[0]
     ));
     let mut run = run;
     give(&mut run, "calm");
-    let calm = snapshotter.snapshot(&run, 0);
+    let calm = snapshotter.snapshot(&run);
     assert_eq!(calm.schedules.len(), 0);
     assert_eq!(calm.nodes[0].health.signs, []);
     assert_eq!(
@@ -297,54 +290,11 @@ fn the_sides_are_known_while_there_is_a_partition() {
 #[test]
 fn an_empty_room_has_no_links() {
     let mut snapshotter = Snapshotter::default();
-    let before = snapshotter.snapshot(&room("cut ada -> bob\n"), 0);
+    let before = snapshotter.snapshot(&room("cut ada -> bob\n"));
     assert!(!before.links.is_empty());
     let empty = Simulation::new(crate::base::rng::Seed(1));
-    let snapshot = snapshotter.snapshot(&empty, 0);
+    let snapshot = snapshotter.snapshot(&empty);
     assert!(snapshot.links.is_empty() && snapshot.marks.is_empty());
-}
-
-#[test]
-fn peers_and_books_of_a_removed_node_are_marked() {
-    let text = "set gossip 200ms\nset topology line\nlatency 10ms\nnew 3\nrun 2s\nkill 8003\n";
-    let mut run = played(text);
-    let mut snapshotter = Snapshotter::default();
-    let has_left = |snapshot: &Snapshot| {
-        let node = &snapshot.nodes[1];
-        let peers = node.peers.iter().map(|peer| peer.has_left);
-        let books = node.books.iter().map(|book| book.has_left);
-        (peers.collect::<Vec<_>>(), books.collect::<Vec<_>>())
-    };
-    let before = snapshotter.snapshot(&run, 9);
-    assert_eq!(has_left(&before), (vec![false; 2], vec![false; 3]));
-    give(&mut run, "remove 8003");
-    let after = snapshotter.snapshot(&run, 9);
-    assert_eq!(after.nodes.len(), 2);
-    assert_eq!(
-        has_left(&after),
-        (vec![false, true], vec![false, false, true]),
-        "although nothing else about the others has changed"
-    );
-    assert_eq!(after.links.len(), 1);
-    give(&mut run, "new 1");
-    let again = snapshotter.snapshot(&run, 9);
-    assert_eq!(
-        (again.nodes[2].port, again.nodes[2].id == NodeId(8003)),
-        (8003, false)
-    );
-}
-
-#[test]
-fn where_books_are_not_listed_peers_are_counted_and_not_listed() {
-    let run = played("set topology complete\nnew 40");
-    let shown = |rows| {
-        let snapshot = Snapshotter::default().snapshot(&run, rows);
-        let node = &snapshot.nodes[7];
-        (node.peers.len(), node.peer_count())
-    };
-    // Among a thousand nodes that all know each other there would be a million.
-    assert_eq!(shown(0), (0, 39));
-    assert_eq!(shown(5), (39, 39));
 }
 
 #[test]

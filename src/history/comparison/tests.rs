@@ -211,7 +211,7 @@ fn settings_for_new_nodes_are_varied_before_the_nodes_are_created() {
         ]
     );
     let names = |run: &Run| -> Vec<Rc<str>> {
-        let seen = Snapshotter::default().snapshot(run.live(), 0);
+        let seen = Snapshotter::default().snapshot(run.live());
         seen.nodes
             .iter()
             .map(|node| Rc::clone(&node.name))
@@ -219,7 +219,7 @@ fn settings_for_new_nodes_are_varied_before_the_nodes_are_created() {
     };
     assert_eq!(names(&history.runs()[0]), names(&history.runs()[1]));
     let links = |run: &Run| {
-        let links = Snapshotter::default().snapshot(run.live(), 0).links.len();
+        let links = Snapshotter::default().snapshot(run.live()).links.len();
         (run.live().now(), links)
     };
     assert_eq!(
@@ -333,7 +333,7 @@ fn the_differences_of_two_runs_are_described() {
         parted.contains(". In A: ") && parted.contains(". In B: "),
         "{parted}"
     );
-    let [x, y] = [a.live(), b.live()].map(|run| Snapshotter::default().snapshot(run, 0));
+    let [x, y] = [a.live(), b.live()].map(|run| Snapshotter::default().snapshot(run));
     let said = current_difference(names, [&x, &y]);
     let sent = y.summary.sent;
     let lost = y.summary.lost;

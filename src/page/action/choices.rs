@@ -185,7 +185,7 @@ impl Default for Display {
 /// The available text sizes in percent.
 pub(crate) const TEXT_SIZES: [u32; 4] = [100, 125, 150, 175];
 
-/// A dialog over the page.
+/// A dialog above a screen. The screens themselves are routes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Dialog {
     /// Display preferences.
@@ -196,20 +196,10 @@ pub(crate) enum Dialog {
     Code,
     /// The choice of protocol.
     Protocol,
-    /// Published results beside ours.
-    Papers,
-    /// All protocols in the same room.
-    Contest,
-    /// The same room over a grid of settings.
-    Sweep,
-    /// Whether the settings of a configuration are safe.
-    Safety,
-    /// The same rumor among 10, 1,000 and 100,000.
-    Crowd,
+    /// All kinds of faults.
+    Faults,
     /// The first steps and the keys, or the help for one command.
     Help(Option<&'static str>),
-    /// The search for a bug in a built-in protocol.
-    Bugs,
     /// The list of all commands.
     Commands,
 }

@@ -6,7 +6,7 @@ use super::{books, rounds};
 use crate::analysis::news::{Audience, News};
 use crate::base::english::{counted, grouped};
 use crate::base::time::Span;
-use crate::page::action::{Action, PathAction};
+use crate::page::action::{Action, PathAction, RunAction};
 use crate::page::first_minute::{Path, Step, action, first_running};
 use crate::scenario::file::SCENARIOS;
 
@@ -19,9 +19,12 @@ pub(super) fn ending(facts: &Facts<'_>) -> Option<Headline> {
     let empty_room = SCENARIOS.iter().position(|it| it.slug == "empty-room");
     let headline = Headline::new("That is gossip: each tells a few, and a crowd finds out.")
         .button(Button::new("Back to five people", Step::Spread.action()))
-        .other_button(
-            empty_room.map(|index| Button::new("Build your own room", Action::Scenario(index))),
-        );
+        .other_button(empty_room.map(|index| {
+            Button::new(
+                "Build your own room",
+                Action::Runs(RunAction::Scenario(index)),
+            )
+        }));
     Some(headline.without_line().kind(Kind::Attempt))
 }
 

@@ -10,7 +10,7 @@ use crate::display::exchange::Target;
 use crate::display::joining::called;
 use crate::journal::EventKind;
 use crate::message::{Liveness, NodeId};
-use crate::page::action::{Action, PageAction};
+use crate::page::action::{Action, FaultAction, RoomAction};
 use crate::page::chosen::chosen_protocol;
 use crate::page::room::forecast::Change;
 use crate::protocol::Layer;
@@ -109,12 +109,15 @@ fn replay_of_join(facts: &Facts<'_>, entry: Entry, given: &TimedCommand) -> Opti
         at: given.moment.at,
     };
     (is_over && newcomer.node.introducer().is_some())
-        .then(|| Button::new(label, PageAction::Watch(target)))
+        .then(|| Button::new(label, Action::Room(RoomAction::Watch(target))))
 }
 
 fn replay(facts: &Facts<'_>, node: NodeId, at: SimTime) -> Button {
     let label = format!("Watch how {} found out", facts.name(node));
-    Button::new(label, PageAction::Watch(Target::Deed { node, at }))
+    Button::new(
+        label,
+        Action::Room(RoomAction::Watch(Target::Deed { node, at })),
+    )
 }
 
 /// Offers the fault that a protocol is there for, unless the visitor is still watching something else. A book is offered anyway.
@@ -147,7 +150,10 @@ fn experiment(facts: &Facts<'_>, entry: Entry) -> Option<Button> {
         Purpose::Detect => Some(kill()),
         Purpose::Connect if entry.about.has_partial_views() => Some(kill()),
         Purpose::Connect => Some(buttons::add_node("Add a node, and see whom it meets")),
-        Purpose::Repair if is_calm => Some(Button::new("Split the room", Action::Split)),
+        Purpose::Repair if is_calm => Some(Button::new(
+            "Split the room",
+            Action::Faults(FaultAction::Split),
+        )),
         Purpose::Repair | Purpose::Spread | Purpose::Compute => None,
     }
 }

@@ -6,7 +6,7 @@ use crate::base::english::capital;
 use crate::command::Command;
 use crate::display::caption;
 use crate::journal::EventKind;
-use crate::page::action::Action;
+use crate::page::action::{Action, RunAction};
 use crate::protocol::Verdict;
 
 pub(crate) const RECORDING_ENDS: &str = "The recording ends here; press Play to go on.";
@@ -18,7 +18,7 @@ pub(super) fn work(facts: &Facts<'_>) -> Option<Headline> {
     let stop = Button::new(*label, action.clone());
     let headline = if work.asks {
         Headline::plain(format!("This may take a while. {}", work.sentence))
-            .button(Button::new("Go on", Action::GoOn))
+            .button(Button::new("Go on", Action::Runs(RunAction::GoOn)))
             .look(Look::Strong)
             .other_button(stop)
     } else {
@@ -121,7 +121,7 @@ pub(super) fn shared_room(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
 
 /// Offers a returning visitor the run of the last visit.
 pub(super) fn welcome_back(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
-    let link = Button::new(facts.page.stored_run?, Action::OpenKept);
+    let link = Button::new(facts.page.stored_run?, Action::Runs(RunAction::OpenKept));
     Some(Line::new("Welcome back.").style(LineStyle::WithLink(link)))
 }
 

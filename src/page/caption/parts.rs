@@ -3,7 +3,7 @@
 use crate::analysis::news::News;
 use crate::base::text::printable;
 use crate::message::NodeId;
-use crate::page::action::{Action, PageAction, RoomAction};
+use crate::page::action::{Action, RoomAction};
 use crate::page::first_minute::Step;
 
 /// The most words for what was done, so that a headline has space left for the state of the room.
@@ -25,11 +25,11 @@ pub(super) fn fitting_after(lead: &str, wordings: impl IntoIterator<Item = Strin
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Button {
     pub label: String,
-    pub action: PageAction,
+    pub action: Action,
 }
 
 impl Button {
-    pub(crate) fn new(label: impl Into<String>, action: impl Into<PageAction>) -> Self {
+    pub(crate) fn new(label: impl Into<String>, action: impl Into<Action>) -> Self {
         Self {
             label: label.into(),
             action: action.into(),

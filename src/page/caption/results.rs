@@ -56,7 +56,7 @@ pub(crate) fn within<'a>(
 /// Returns the kind of result that the caption would tell after a jump from the `present` to another state of the run.
 fn ending_in(run: &Simulation, present: &Facts<'_>) -> Option<Ending> {
     // No rule reads the rows of the tables.
-    let snapshot = Snapshotter::default().snapshot(run, 0);
+    let snapshot = Snapshotter::default().snapshot(run);
     let subject = present.subject.after_jump(run, &snapshot);
     let page = PageFacts {
         // An event at which a paused run stands is no result.

@@ -5,7 +5,7 @@ use super::parts::{Button, Headline, Line, LineStyle, fitting_after};
 use crate::analysis::news::News;
 use crate::base::english::counted;
 use crate::command::{Command, Target};
-use crate::page::action::Action;
+use crate::page::action::{Action, RunAction};
 use crate::page::room::membership::Standing;
 use crate::page::subject::showcase::Progress;
 use crate::scenario::showcase::Showcase;
@@ -65,7 +65,7 @@ pub(super) fn onward(facts: &Facts<'_>, showcase: Showcase) -> Button {
     let next_protocol = || {
         Button::new(
             format!("Next: {}", next.guide.title),
-            Action::Scenario(Showcase::of(&next).index),
+            Action::Runs(RunAction::Scenario(Showcase::of(&next).index)),
         )
     };
     facts.page.next_part.clone().unwrap_or_else(next_protocol)

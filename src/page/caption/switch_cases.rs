@@ -9,7 +9,7 @@ use crate::base::english::{counted, grouped, listed};
 use crate::base::text::isolated;
 use crate::command::{Command, Setting};
 use crate::message::NodeId;
-use crate::page::action::{Action, PageAction, TimeAction};
+use crate::page::action::{Action, RulesAction, TimeAction};
 use crate::page::room::switches::Rule;
 use crate::page::subject::case::{Case, Harm};
 use crate::page::subject::cases::Staging;
@@ -114,7 +114,10 @@ pub(super) fn switch(facts: &Facts<'_>) -> Option<Headline> {
 
     let staging = facts.subject.cases.staging(run, facts.snapshot);
     let button = match staging {
-        Staging::Now(rule) => Some(Button::new(case_label(run, rule), PageAction::StageCase)),
+        Staging::Now(rule) => Some(Button::new(
+            case_label(run, rule),
+            Action::Rules(RulesAction::StageCase),
+        )),
         Staging::AfterRepair(_) | Staging::Impossible => None,
     };
     let line = match staging {

@@ -4,7 +4,7 @@ use super::*;
 use crate::base::time::Span;
 use crate::display::question::QuestionView;
 use crate::history::session::Session;
-use crate::page::action::{Action, PageAction, RoomAction, TimeAction};
+use crate::page::action::{Action, RoomAction, TimeAction};
 use crate::page::model::tests::browser::{Browser, Tab};
 use crate::page::subject::Subject;
 use crate::scenario::showcase::Showcase;
@@ -88,7 +88,7 @@ impl Visit {
         self.press(offer.expect("an offer").action)
     }
 
-    pub(crate) fn press(&mut self, action: impl Into<PageAction>) -> String {
+    pub(crate) fn press(&mut self, action: impl Into<Action>) -> String {
         self.tab.act(action);
         assert_eq!(self.tab.model.bar.echo.refused(), None);
         self.caption()

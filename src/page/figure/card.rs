@@ -83,7 +83,7 @@ mod tests {
 
     #[test]
     fn a_dead_person_is_called_dead() {
-        let snapshot = Snapshotter::default().snapshot(&played("new 2\nkill 8002"), 0);
+        let snapshot = Snapshotter::default().snapshot(&played("new 2\nkill 8002"));
 
         assert_eq!(faults(&snapshot, None), [None, Some("dead".to_owned())]);
     }

@@ -3,7 +3,7 @@
 use super::{Path, Step, action};
 use crate::analysis::news::{Audience, News};
 use crate::base::time::Span;
-use crate::page::action::{Action, PageAction, PathAction, TimeAction};
+use crate::page::action::{Action, PathAction, TimeAction};
 use crate::page::caption::tests::Visit;
 use crate::test_support::cases;
 
@@ -18,7 +18,7 @@ fn path(visit: &Visit) -> &Path {
     visit.tab.model.story.path.as_ref().expect("a path")
 }
 
-fn next_step(visit: &Visit) -> Option<PageAction> {
+fn next_step(visit: &Visit) -> Option<Action> {
     Some(visit.shown().button.clone()?.action)
 }
 
@@ -206,7 +206,7 @@ fn meddle(visit: &mut Visit, lines: &str) {
 }
 
 /// Waits as long as a visitor would have to, and returns the next step.
-fn wait_for_next_step(visit: &mut Visit) -> Option<PageAction> {
+fn wait_for_next_step(visit: &mut Visit) -> Option<Action> {
     (0..32).find_map(|_| {
         visit.wait(1);
         next_step(visit)

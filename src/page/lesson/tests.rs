@@ -68,7 +68,7 @@ impl Class {
             show: &self.open.show(),
             caption: &view.text,
             run,
-            snapshot: &Snapshotter::default().snapshot(run, 0),
+            snapshot: &Snapshotter::default().snapshot(run),
             dots: &frame(run, run.now()).dots,
         };
         let figure = Figure::of(&subject, &self.plan);

@@ -81,7 +81,7 @@ fn contrast(figure: &Figure) -> (bool, usize, usize) {
 }
 
 fn figure(lesson: &Lesson, run: &Simulation, show: &PictureOptions) -> Figure {
-    let snapshot = Snapshotter::default().snapshot(run, 0);
+    let snapshot = Snapshotter::default().snapshot(run);
     let figure = |show: &PictureOptions| {
         let subject = Subject {
             theme: Theme::of(lesson),
@@ -120,7 +120,7 @@ pub(crate) fn still(showcase: Showcase) -> Option<(Rc<Snapshot>, ExchangeView, S
     let exchange = find(&history, &target)?;
     let run = history.retrace(SimTime::ZERO, exchange.telling_moment());
     Some((
-        Snapshotter::default().snapshot(&run, 0),
+        Snapshotter::default().snapshot(&run),
         ExchangeView::of(&exchange, &run),
         SeatPlan::of(history.simulation()),
     ))
@@ -142,7 +142,7 @@ impl PuzzleStill {
         let game = Game::begin(lesson).ok()?;
         let run = game.run();
         let ids = run.members().ids();
-        let snapshot = Snapshotter::default().snapshot(run, 0);
+        let snapshot = Snapshotter::default().snapshot(run);
 
         let links = snapshot
             .links

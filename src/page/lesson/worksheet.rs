@@ -191,7 +191,7 @@ fn question_figure(lesson: &Lesson, question: &str, run: &Simulation) -> Figure 
         show: &LessonPresentation::of(lesson).question_picture,
         caption: question,
         run,
-        snapshot: &Snapshotter::default().snapshot(run, 0),
+        snapshot: &Snapshotter::default().snapshot(run),
         dots: &[],
     };
     Figure::of(&subject, &Plan::Ring)

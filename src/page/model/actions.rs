@@ -3,7 +3,6 @@
 use super::Model;
 use super::changes::Change;
 use super::echo::Echo;
-use super::overlays::Modal;
 use super::state::{Author, LOG_ROWS, LOG_ROWS_MAX};
 use crate::base::rng::Seed;
 use crate::base::text::printable;
@@ -15,94 +14,62 @@ use crate::display::messages::SPANS;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
 use crate::page::action::{
-    Action, BarAction, Dialog, DraftAction, LessonAction, LogAction, MenuAt, MessageAction,
-    PageAction, RunAction, Tab, TimeAction, Travel, View,
+    Action, BarAction, Dialog, DraftAction, FaultAction, InspectorAction, KnowledgeAction,
+    LessonAction, LogAction, MenuAt, RulesAction, RunAction, SelectAction, ShareAction,
+    SpreadAction, StageAction, Tab, TimeAction, Travel, View,
 };
 use crate::page::drawing::halves;
 use crate::page::env::Effect;
+use crate::page::screens::Request;
 
 impl Model {
-    /// Carries out an action of the page. Returns whether that may have changed anything.
-    pub(super) fn take_action(&mut self, action: PageAction) -> bool {
+    /// Carries out an action of the visitor. Returns whether that may have changed anything.
+    pub(super) fn take_action(&mut self, action: Action) -> bool {
         let is_in_puzzle = self.screens.lesson.puzzle.is_some();
         match action {
             // In a puzzle only its moves change the room.
-            PageAction::Released(Action::Menu(Some(_))) if is_in_puzzle => return false,
-            PageAction::Released(Action::Time(TimeAction::Undo)) if is_in_puzzle => {
+            Action::Select(SelectAction::Menu(Some(_))) if is_in_puzzle => return false,
+            Action::Time(TimeAction::Undo) if is_in_puzzle => {
                 self.act_on_lesson(&LessonAction::Back);
             }
-            PageAction::Released(Action::Time(TimeAction::Undo)) => {
+            Action::Time(TimeAction::Undo) => {
                 // The commands that still wait for a `run` belong to the action that is taken back.
                 self.instead_of_waiting(|model| model.act_on_time(TimeAction::Undo));
             }
             // The pointer often moves without leaving the thing that it points at.
-            PageAction::Released(Action::Point(pointed)) if pointed == self.selection.pointed => {
+            Action::Select(SelectAction::Point(pointed)) if pointed == self.selection.pointed => {
                 return false;
             }
-            PageAction::Released(action) => self.act(action),
-            PageAction::StartAfresh => self.start_afresh(),
-            PageAction::Fit(entry, config) => self.fit_room(entry, *config),
-            PageAction::ShowMe(entry) => self.show_protocol(entry),
-            PageAction::Watch(target) => self.watch_exchange(target),
-            PageAction::RepairEverything => self.repair_everything(),
-            PageAction::MoreFaults => self.open_faults(),
-            PageAction::PictureClicked => self.stage.has_clicked_picture = true,
-            PageAction::StageCase => self.stage_case(),
-            PageAction::OtherTalk(is_shown) => self.show_other_talk(is_shown),
-            PageAction::WhatIf(action) => self.act_on_what_if(action),
-            PageAction::FitSubject => self.fit_subject(),
-            PageAction::FrameCommands(text) => self.enter(&text, &text, Author::Program),
+            action => self.act(action),
         }
         true
     }
 
-    /// Passes a released action to the method or the screen that carries it out.
+    /// Passes an action to the feature that carries it out.
     pub(super) fn act(&mut self, action: Action) {
         match action {
             Action::Command(line) => self.press(&line),
-            Action::Split => self.split_room(),
-            Action::Room(action) => self.act_on_room(action),
+            Action::Go(route) => self.grant(Request::Go(route)),
+            Action::Dialog(dialog) => self.set_dialog(dialog),
             Action::Bar(action) => self.act_on_bar(action),
             Action::Time(action) => self.act_on_time(action),
             Action::Runs(action) => self.act_on_runs(action),
-            Action::OpenKept => self.open_last_run(),
-            Action::GoOn => self.continue_without_limit(),
-            Action::StopOpening => self.stop_opening(),
-            Action::Present => self.toggle_presenting(),
-            Action::Copy(text) => self.effects.push(Effect::Copy(text)),
-            Action::AskForFile => self.effects.push(Effect::AskForFile),
-            Action::Download(kind) => self.download(kind),
-            Action::Scenario(scenario) => self.choose_scenario(scenario),
-            Action::Seed(text) => self.use_typed_seed(&text),
-            Action::FreshSeed => self.use_fresh_seed(),
-            Action::Ask(node, origin) => self.ask_about_cell(node, origin),
-            Action::Unask => self.close_cell_answer(),
-            Action::Point(pointed) => self.point_at(pointed),
-            Action::Catch(Some(number)) => self.open_message_by_number(number),
-            Action::Catch(None) => drop(self.close_message()),
-            Action::Range(range) => self.select_range(range),
-            Action::Seeds(runs_other_seeds) => self.seeds(runs_other_seeds),
-            Action::Across(tree_axis) => self.across(tree_axis),
-            Action::Follow(rumor) => {
-                self.choose_rumor(rumor);
-            }
+            Action::Room(action) => self.act_on_room(action),
             Action::Lanes(action) => self.act_on_lanes(action),
-            Action::LaneSpan(span) => self.set_lane_span(span),
-            Action::MatrixOrder(order) => self.set_matrix_order(order),
-            Action::MatrixTopic(topic) => self.set_matrix_topic(topic),
-            Action::Select(node) => self.select(node),
-            Action::Walk(by) => self.walk(by),
-            Action::Refuse(why) => self.refuse(why),
-            Action::GoTo(node) => self.select_in_picture(node),
-            Action::Focus(id) => self.focus_element(id),
-            Action::Menu(at) => self.set_node_menu(at),
-            Action::View(view) => self.choose_view(view),
-            Action::Layout(layout) => self.stage.layout = layout,
-            Action::Tab(tab) => self.open_inspector_tab(tab),
-            Action::Inspector => self.toggle_inspector(),
-            Action::Density(density) => self.set_density(density),
-            Action::Log(action) => self.act_on_log(action),
-            Action::Draft(action) => self.act_on_draft(action),
+            Action::Select(action) => self.act_on_selection(action),
+            Action::Stage(action) => self.act_on_stage(action),
+            Action::Inspector(action) => self.act_on_inspector(action),
+            Action::Knowledge(action) => self.act_on_knowledge(action),
+            Action::Spread(SpreadAction::OtherSeeds(is_on)) => self.seeds(is_on),
+            Action::Share(ShareAction::Copy(text)) => self.effects.push(Effect::Copy(text)),
+            Action::Share(ShareAction::Download(kind)) => self.download(kind),
+            Action::Faults(FaultAction::Split) => self.split_room(),
+            Action::Faults(FaultAction::RepairEverything) => self.repair_everything(),
+            Action::Rules(RulesAction::Fit(entry, config)) => self.fit_room(entry, *config),
+            Action::Rules(RulesAction::ShowMe(entry)) => self.show_protocol(entry),
+            Action::Rules(RulesAction::StageCase) => self.stage_case(),
+            Action::WhatIf(action) => self.act_on_what_if(action),
+            Action::Lesson(action) => self.act_on_lesson(&action),
             Action::Papers(action) => {
                 self.with_screens(|screens, cx| screens.experiments.update_papers(action, cx));
             }
@@ -118,10 +85,6 @@ impl Model {
             Action::Sweep(action) => {
                 self.with_screens(|screens, cx| screens.experiments.update_sweep(action, cx));
             }
-            Action::Go(place) => self.go(place),
-            Action::Dialog(dialog) => self.set_dialog(dialog),
-            Action::Display(display) => self.set_display(display),
-            Action::Lesson(action) => self.act_on_lesson(&action),
             Action::Homework(action) => {
                 self.with_screens(|screens, cx| screens.homework.update(action, cx));
             }
@@ -131,10 +94,44 @@ impl Model {
         }
     }
 
-    fn open_faults(&mut self) {
-        // The dialog shows refusals, and an earlier one is not about its forms.
-        self.bar.echo = Echo::Idle;
-        self.overlays.dialog = Some(Modal::Faults);
+    fn act_on_selection(&mut self, action: SelectAction) {
+        match action {
+            SelectAction::Node(node) => self.select(node),
+            SelectAction::Point(pointed) => self.point_at(pointed),
+            SelectAction::Walk(by) => self.walk(by),
+            SelectAction::GoTo(node) => self.select_in_picture(node),
+            SelectAction::Menu(at) => self.set_node_menu(at),
+            SelectAction::Range(range) => self.select_range(range),
+            SelectAction::Focus(id) => self.focus_element(id),
+        }
+    }
+
+    fn act_on_stage(&mut self, action: StageAction) {
+        match action {
+            StageAction::View(view) => self.choose_view(view),
+            StageAction::Layout(layout) => self.stage.layout = layout,
+            StageAction::Density(density) => self.set_density(density),
+            StageAction::Present => self.toggle_presenting(),
+            StageAction::Display(display) => self.set_display(display),
+        }
+    }
+
+    fn act_on_inspector(&mut self, action: InspectorAction) {
+        match action {
+            InspectorAction::Tab(tab) => self.open_inspector_tab(tab),
+            InspectorAction::Toggle => self.toggle_inspector(),
+            InspectorAction::Log(action) => self.act_on_log(action),
+            InspectorAction::Draft(action) => self.act_on_draft(action),
+        }
+    }
+
+    fn act_on_knowledge(&mut self, action: KnowledgeAction) {
+        match action {
+            KnowledgeAction::Ask(node, origin) => self.ask_about_cell(node, origin),
+            KnowledgeAction::Unask => self.close_cell_answer(),
+            KnowledgeAction::Order(order) => self.set_matrix_order(order),
+            KnowledgeAction::Topic(topic) => self.set_matrix_topic(topic),
+        }
     }
 
     /// Gives the command that splits the room into two halves.
@@ -217,17 +214,8 @@ impl Model {
         self.changed(Change::Pointer);
     }
 
-    /// Opens the panel of a message, without a place on the screen for it to stand beside.
-    fn open_message_by_number(&mut self, number: u64) {
-        self.act_on_message(MessageAction::Open {
-            numbers: vec![number],
-            at: (0, 0),
-            width: 0,
-        });
-    }
-
     /// Sets how much time the space-time diagram shows, by an index of [`SPANS`].
-    fn set_lane_span(&mut self, span: usize) {
+    pub(super) fn set_lane_span(&mut self, span: usize) {
         // The index after the last of `SPANS` stands for the selected part of the run, which is set already.
         if span < SPANS.len() {
             self.lanes.span = span;
@@ -302,7 +290,11 @@ impl Model {
 
     /// Opens a dialog, or closes the open one.
     fn set_dialog(&mut self, dialog: Option<Dialog>) {
-        // A dialog may ask to pause or resume playback, or to go to a screen.
+        // That dialog shows refusals, and an earlier one is not about its forms.
+        if dialog == Some(Dialog::Faults) {
+            self.bar.echo = Echo::Idle;
+        }
+        // A dialog may ask to pause or resume playback.
         if let Some(request) = self.overlays.update(dialog, self.session.is_moving()) {
             self.grant(request);
         }
@@ -318,6 +310,8 @@ impl Model {
                 self.focus_element("command-input");
             }
             BarAction::Type(text) => self.typed(text),
+            BarAction::Refuse(why) => self.refuse(why),
+            BarAction::FromFrame(text) => self.enter(&text, &text, Author::Program),
             BarAction::Submit => self.submit(),
             BarAction::Paste(text) => self.apply_all(&text),
             BarAction::Recall(is_backwards) => self.recall(is_backwards),
@@ -381,6 +375,14 @@ impl Model {
                 self.session.history.rename(&printable(&name));
                 self.changed(Change::Run);
             }
+            RunAction::OpenKept => self.open_last_run(),
+            RunAction::GoOn => self.continue_without_limit(),
+            RunAction::StopOpening => self.stop_opening(),
+            RunAction::AskForFile => self.effects.push(Effect::AskForFile),
+            RunAction::Scenario(scenario) => self.choose_scenario(scenario),
+            RunAction::Seed(text) => self.use_typed_seed(&text),
+            RunAction::FreshSeed => self.use_fresh_seed(),
+            RunAction::StartAfresh => self.start_afresh(),
             RunAction::Delete(id) => self.delete_run(id),
             RunAction::Compare(other) => self.compare_with(other),
             RunAction::Vary(side, line) => self.vary(side, &line),

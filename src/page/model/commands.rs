@@ -5,7 +5,6 @@ use std::rc::Rc;
 use super::Model;
 use super::changes::Change;
 use super::echo::Echo;
-use super::overlays::Modal;
 use super::state::{Author, Input, Revision};
 use super::texts::short;
 use crate::base::english::plural;
@@ -19,7 +18,7 @@ use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::joining::{called, introducer, join_of_newest};
 use crate::display::snapshot;
 use crate::message::{NodeId, WireMessage};
-use crate::page::action::Action;
+use crate::page::action::{Action, Dialog};
 use crate::page::env::Effect;
 use crate::page::keys::TimeWord;
 use crate::page::room::lasting_faults::repair_commands;
@@ -311,9 +310,9 @@ impl Model {
             }
             (Statement::Help(verb), None) => {
                 let dialog = if verb.is_some() {
-                    Modal::Help(verb)
+                    Dialog::Help(verb)
                 } else {
-                    Modal::Commands
+                    Dialog::Commands
                 };
                 self.overlays.dialog = Some(dialog);
                 Ok("explained the commands".to_owned())

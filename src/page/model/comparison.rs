@@ -83,7 +83,7 @@ impl Other {
         let mut snapshotter = Snapshotter::default();
         Some(Self {
             of,
-            snapshot: snapshotter.snapshot(follower.simulation(), 0),
+            snapshot: snapshotter.snapshot(follower.simulation()),
             follower,
             snapshotter,
             animation: Animation::default(),
@@ -360,7 +360,7 @@ impl Model {
                 other.snapshotter.forget();
                 other.prospects = Prospects::default();
             }
-            other.snapshot = other.snapshotter.snapshot(follower.simulation(), 0);
+            other.snapshot = other.snapshotter.snapshot(follower.simulation());
             let line = CoverageCurve::of(&follower.run().name, follower.run().live());
             comparison.until = comparison.until.max(line.end);
             comparison.lines.push(line);

@@ -9,7 +9,7 @@ use crate::base::text::printable;
 use crate::base::time::{SimTime, Span};
 use crate::display::exchange::Stride;
 use crate::message::PAYLOAD_CHARS_MAX;
-use crate::page::action::{Action, PathAction, Place, View};
+use crate::page::action::{Action, PathAction, Place, StageAction, View};
 use crate::page::env::Effect;
 use crate::page::first_minute::{EXAMPLE_TITLE, Path, Step};
 use crate::page::room::following::Choice;
@@ -71,7 +71,7 @@ impl Model {
     fn open_path(&mut self) {
         self.env.shared_storage().remove(CLOSED_KEY);
         if self.mode.is_presenting {
-            self.act(Action::Present);
+            self.act(Action::Stage(StageAction::Present));
         }
         if self.session.scenario != Some(0) || self.route.has_lesson() {
             self.choose_scenario(0);

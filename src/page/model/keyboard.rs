@@ -1,9 +1,11 @@
 //! The meaning of a key on the screen that is open.
 
 use super::Model;
-use super::overlays::Modal;
 use crate::experiments::crowd::CrowdConditions;
-use crate::page::action::{Action, BarAction, CrowdAction, Dialog, RoomAction, TimeAction};
+use crate::page::action::{
+    Action, BarAction, CrowdAction, Dialog, InspectorAction, MessageAction, RoomAction,
+    SelectAction, StageAction, TimeAction,
+};
 use crate::page::keys::{self, Focus, KeyContext};
 use crate::page::things::person;
 
@@ -53,11 +55,11 @@ impl Model {
         }
 
         Some(if self.inspector.is_open {
-            Action::Inspector
+            Action::Inspector(InspectorAction::Toggle)
         } else if self.stage.shows_more || self.bar.is_open {
             Action::Room(RoomAction::ShowMore(false))
         } else {
-            Action::Present
+            Action::Stage(StageAction::Present)
         })
     }
 
@@ -108,11 +110,15 @@ impl Model {
         let is_roomless = !self.place().has_room() && !self.route.has_lesson();
         let is_covered = self.overlays.cover_page();
         match key {
-            "Escape" if self.overlays.menu.is_some() => return Some(Action::Menu(None)),
-            "Escape" if self.overlays.message.is_some() => return Some(Action::Catch(None)),
+            "Escape" if self.overlays.menu.is_some() => {
+                return Some(Action::Select(SelectAction::Menu(None)));
+            }
+            "Escape" if self.overlays.message.is_some() => {
+                return Some(Action::Room(RoomAction::Message(MessageAction::Close)));
+            }
             "Escape" if self.overlays.dialog.is_some() => return Some(Action::Dialog(None)),
             // The key that shows the code also hides it.
-            "b" if self.overlays.dialog == Some(Modal::Code) => return Some(Action::Dialog(None)),
+            "b" if self.overlays.dialog == Some(Dialog::Code) => return Some(Action::Dialog(None)),
             "PageDown" | "b"
                 if self.screens.experiments.crowd.is_some() && !is_command && !is_covered =>
             {
@@ -122,7 +128,7 @@ impl Model {
             other if is_roomless && (is_command || !matches!(other, "?" | "p" | "s")) => {
                 return None;
             }
-            "k" if is_command => return Some(Action::Focus("command-input")),
+            "k" if is_command => return Some(Action::Select(SelectAction::Focus("command-input"))),
             // In a text field the browser handles it.
             "z" if is_command && press.focus != Focus::Field => {
                 return Some(if press.shift {

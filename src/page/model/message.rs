@@ -6,7 +6,7 @@ use super::Model;
 use super::changes::Change;
 use super::overlays::OpenMessage;
 use crate::display::geometry::Spot;
-use crate::page::action::{Action, DraftAction, MessageAction, Place, Tab};
+use crate::page::action::{Action, DraftAction, InspectorAction, MessageAction, Place, Tab};
 use crate::page::env::Effect;
 use crate::page::message::{MessageView, Opening};
 use crate::page::things::reach::Anchor;
@@ -35,6 +35,12 @@ impl Model {
                     anchor,
                 });
             }
+            MessageAction::OpenNumber(number) => self.act_on_message(MessageAction::Open {
+                numbers: vec![number],
+                at: (0, 0),
+                width: 0,
+            }),
+            MessageAction::Close => drop(self.close_message()),
             MessageAction::Copy(number) => {
                 if let Some(open) = &self.overlays.message {
                     self.open_message(Opening {
@@ -48,9 +54,13 @@ impl Model {
                     return;
                 };
                 if let Some(wire) = &view.wire {
-                    self.act(Action::Tab(Tab::Send));
-                    self.act(Action::Draft(DraftAction::Write(wire.over_lines())));
-                    self.act(Action::Draft(DraftAction::To(Some(view.receiver))));
+                    self.act(Action::Inspector(InspectorAction::Tab(Tab::Send)));
+                    self.act(Action::Inspector(InspectorAction::Draft(
+                        DraftAction::Write(wire.over_lines()),
+                    )));
+                    self.act(Action::Inspector(InspectorAction::Draft(DraftAction::To(
+                        Some(view.receiver),
+                    ))));
                     self.effects.push(Effect::Focus("send-text".to_owned()));
                 }
             }

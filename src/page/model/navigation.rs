@@ -1,7 +1,7 @@
 //! The browser's history: which entry is the current one, what Back and Forward lead to, and when a new entry is due.
 
 use std::collections::BTreeMap;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use super::state::ParkedRun;
 use crate::check::safety::LINK as CHECK;
@@ -39,7 +39,7 @@ pub(super) struct Navigation {
     /// The options of the route that the entry stands for.
     options: String,
     /// The link to that route's file.
-    file: Option<Rc<str>>,
+    file: Option<Arc<str>>,
     query: String,
     /// The number of the entry's room. Each choice of a scenario counts on.
     pub room: u32,

@@ -12,7 +12,7 @@ use crate::base::english::{capital, counted};
 use crate::check::safety::{LINK as CHECK, Question};
 use crate::display::snapshot::seconds;
 use crate::history::session::Session;
-use crate::page::action::{Action, Place, SafetyAction, TimeAction};
+use crate::page::action::{Action, Place, RunAction, SafetyAction, TimeAction};
 use crate::page::caption::Notice;
 use crate::page::caption::Work;
 use crate::page::env::{Stopwatch, Visit};
@@ -311,7 +311,7 @@ impl Model {
             let (doing, percent) = opening.progress();
             let title = short(opening.title());
             let sentence = format!("Opening {title}. {doing}: {percent}%.");
-            let stop = ("Stop opening", Action::StopOpening);
+            let stop = ("Stop opening", Action::Runs(RunAction::StopOpening));
             (sentence, opening.asks(), stop)
         } else {
             let (what, percent) = self.session.progress()?;

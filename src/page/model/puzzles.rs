@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use super::Model;
-use super::overlays::Modal;
 use crate::base::english::counted;
 use crate::display::snapshot::{CutLinks, keep_if_equal};
 use crate::page::action::{Dialog, View};
@@ -202,7 +201,7 @@ impl Model {
     pub(crate) fn shared_moves(&self) -> Option<String> {
         let moves = self
             .own_solution()
-            .filter(|_| self.overlays.dialog == Some(Modal::Share(SHARED_SOLUTION)))?;
+            .filter(|_| self.overlays.dialog == Some(Dialog::Share(SHARED_SOLUTION)))?;
         Some(format!("moves={moves}"))
     }
 

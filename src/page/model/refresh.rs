@@ -8,10 +8,10 @@ use super::state::LOG_ROWS_MAX;
 use super::state::ParkedRun;
 use crate::analysis::why::{why, why_alive};
 use crate::base::time::{SimTime, Span};
-use crate::display::geometry::{Density, FULL_CARDS_MAX};
+use crate::display::geometry::Density;
 use crate::display::highlight::{Highlights, Pointed};
 use crate::display::knowledge::{Matrix, Topic, matrix};
-use crate::display::snapshot::cards::{LogFocus, TABLE_ROWS_MAX, Viewer};
+use crate::display::snapshot::cards::{LogFocus, Viewer};
 use crate::display::snapshot::{self, Frame, keep_if_equal};
 use crate::history::timeline;
 use crate::message::{HOME, NodeId, WireMessage};
@@ -29,14 +29,9 @@ const MATRIX_AT_ONCE_MAX: usize = 500;
 const MATRIX_MS: f64 = 1_000.0;
 
 impl Model {
-    /// Takes a snapshot of the run, with as many rows of each table as the cards can show. An embedded page reports its summary.
+    /// Takes a snapshot of the run. An embedded page reports its summary.
     pub(super) fn refresh_snapshot(&mut self) {
-        let rows = if self.session.run().members().len() <= FULL_CARDS_MAX {
-            TABLE_ROWS_MAX
-        } else {
-            self.stage.density.map_or(0, Density::rows)
-        };
-        self.snapshot = self.snapshotter.snapshot(self.session.run(), rows);
+        self.snapshot = self.snapshotter.snapshot(self.session.run());
 
         if self.mode.is_embedded {
             let summary = &self.snapshot.summary;
@@ -168,15 +163,18 @@ impl Model {
             return;
         }
 
-        let open = &self.story.room.full_card_nodes;
+        let mut open = self.story.room.full_card_nodes.to_vec();
+        // Beside the editor, the selected node has a panel with its card's content.
+        open.extend(selected.filter(|id| self.place() == Place::Write && !open.contains(id)));
         let in_sight = self.nodes_with_cards_in_sight(selected);
         let viewer = self.session.playback.is_playing.then_some(Viewer {
             now_ms: self.pace.refreshed_ms,
             in_sight: &in_sight,
         });
+        let lists_all = self.stage.density == Some(Density::Full);
         self.snapshotter.focus_logs(self.log_focus());
         self.snapshotter
-            .update_cards(run, &self.snapshot, open, viewer);
+            .update_cards(run, &self.snapshot, &open, lists_all, viewer);
         let cards = self.snapshotter.cards();
         self.story.room.update_verdicts(&cards);
 
@@ -262,7 +260,7 @@ impl Model {
     fn delivery_in_sight(&self) -> Option<(SimTime, Rc<snapshot::Preview>)> {
         let (run_id, delivered_at, happened) = self.send_panel.delivered.as_ref()?;
         let is_in_sight = *run_id == self.session.history.current().id
-            && Some(happened.before.id) == self.selection.node
+            && Some(happened.node) == self.selection.node
             && *delivered_at <= self.session.run().now();
         is_in_sight.then(|| (*delivered_at, Rc::clone(happened)))
     }

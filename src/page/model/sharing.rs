@@ -2,7 +2,6 @@
 
 use super::Model;
 use super::echo::Echo;
-use super::overlays::Modal;
 use crate::command::Sweep;
 use crate::display::chart;
 use crate::display::knowledge;
@@ -10,7 +9,7 @@ use crate::display::messages;
 use crate::display::snapshot::story;
 use crate::display::svg::Svg;
 use crate::experiments::sweep::SweepJob;
-use crate::page::action::{Figure, FileKind, Format, Place};
+use crate::page::action::{Dialog, Figure, FileKind, Format, Place};
 use crate::page::caption;
 use crate::page::env::Effect;
 use crate::page::experiment::Experiment;
@@ -47,7 +46,7 @@ impl Model {
 
     /// Returns that plan while all of it is being shared. The code for phones and a solution are about the open part alone.
     pub(crate) fn shared_lecture(&self) -> Option<&LessonPlan> {
-        let is_sharing = matches!(self.overlays.dialog, Some(Modal::Share(_)));
+        let is_sharing = matches!(self.overlays.dialog, Some(Dialog::Share(_)));
         self.lecture()
             .filter(|_| is_sharing && self.shared_moves().is_none())
     }
@@ -101,7 +100,7 @@ impl Model {
     fn viewpoint_option(&self, extent: Extent) -> Option<String> {
         let is_of_moment = extent == Extent::Moment
             && self.route == Place::Playground.into()
-            && !matches!(self.overlays.dialog, Some(Modal::Code));
+            && !matches!(self.overlays.dialog, Some(Dialog::Code));
         let viewpoint =
             is_of_moment.then(|| self.with_facts(None, caption::viewpoint_for_others))?;
         (!viewpoint.is_plain()).then(|| format!("seen={}", viewpoint.encode()))
@@ -237,8 +236,8 @@ impl Model {
         }
 
         let extent = match self.overlays.dialog {
-            Some(Modal::Share(extent)) => extent,
-            Some(Modal::Code) => Extent::default(),
+            Some(Dialog::Share(extent)) => extent,
+            Some(Dialog::Code) => Extent::default(),
             _ => return,
         };
         let copied = self.overlays.shared.copied;

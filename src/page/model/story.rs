@@ -11,7 +11,7 @@ use crate::command::{Statement, parse, statements};
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::geometry::card::SHARED_ROW_COUNT;
 use crate::display::geometry::pane::open_cards;
-use crate::display::snapshot::{CutLinks, ManualFaults, keep_if_equal};
+use crate::display::snapshot::{CutLinks, keep_if_equal};
 use crate::message::NodeId;
 use crate::page::action::{RoomAction, Tab, View};
 use crate::page::caption::switch_cases::case_label;
@@ -107,7 +107,7 @@ impl Model {
                 self.story.cards_fit = count;
                 return self.changed(Change::Panel);
             }
-            RoomAction::ToggleFold(node, _) => {
+            RoomAction::OpenLog(node) => {
                 self.selection.node = Some(node);
                 return self.open_inspector_tab(Tab::Node);
             }
@@ -127,6 +127,15 @@ impl Model {
             RoomAction::ShowMore(is_shown) => {
                 self.stage.shows_more = is_shown;
                 self.bar.is_open = is_shown;
+                return;
+            }
+            RoomAction::PictureClicked => {
+                self.stage.has_clicked_picture = true;
+                return;
+            }
+            RoomAction::Watch(target) => return self.watch_exchange(target),
+            RoomAction::FollowRumor(rumor) => {
+                self.choose_rumor(rumor);
                 return;
             }
             // A lesson has its own story.
@@ -156,7 +165,7 @@ impl Model {
                 }
                 return self.changed(Change::Run);
             }
-            RoomAction::FollowMessage(_) => {
+            RoomAction::FollowMessage => {
                 let Some(message) = self.close_message() else {
                     return;
                 };
@@ -354,10 +363,6 @@ impl Model {
         keep_if_equal(&mut room.suspicions, lines.unwrap_or_default());
         keep_if_equal(&mut room.implied_links, implied_links(self.session.run()));
         keep_if_equal(&mut room.cuts, CutLinks::of(self.session.run()));
-        keep_if_equal(
-            &mut room.manual_faults,
-            ManualFaults::of(self.session.run()),
-        );
 
         if !self.mode.is_embedded {
             keep_if_equal(

@@ -1,6 +1,6 @@
 //! Tests that drive the real model in a fake browser.
 
-use crate::page::action::{Action, TimeAction};
+use crate::page::action::{Action, RunAction, TimeAction};
 use crate::page::caption::Caption;
 use crate::scenario::file::SCENARIOS;
 use crate::simulation::Status;
@@ -48,7 +48,7 @@ fn open(address: &str) -> Tab {
 
 fn scenario(slug: &str) -> Action {
     let index = SCENARIOS.iter().position(|scenario| scenario.slug == slug);
-    Action::Scenario(index.expect(slug))
+    Action::Runs(RunAction::Scenario(index.expect(slug)))
 }
 
 fn caption(tab: &Tab) -> String {

@@ -161,6 +161,10 @@ impl Model {
                 return self.select_range(range);
             }
             LanesAction::Step(step) => return self.go_to_event(step),
+            LanesAction::Span(span) => return self.set_lane_span(span),
+            LanesAction::OtherTalk(is_shown) => return self.show_other_talk(is_shown),
+            LanesAction::FitSubject => return self.fit_subject(),
+            LanesAction::Across(axis) => return self.across(axis),
             LanesAction::Seat(id, seat) => self.aspect().arrangement.put(id, seat),
             LanesAction::TakeBack(seat) => self.aspect().arrangement.take_back(seat),
             LanesAction::Order(order) => self.aspect().arrangement.order = order,

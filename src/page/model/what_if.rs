@@ -13,7 +13,7 @@ use crate::experiments::job::{Job, JobSpec};
 use crate::experiments::what_if::{Reading, SeedSeries, Trial};
 use crate::history::runs::RunId;
 use crate::message::NodeId;
-use crate::page::action::{Action, Axis, PageAction, SweepAction, View, WhatIfAction};
+use crate::page::action::{Action, Axis, SweepAction, View, WhatIfAction};
 use crate::page::caption::parts::{LineStyle, Look};
 use crate::page::caption::{Button, Caption};
 use crate::page::room::fit::Fitted;
@@ -156,7 +156,7 @@ impl Inquiry {
         };
         caption.button = Some(Button::new(
             "Keep this change",
-            PageAction::WhatIf(WhatIfAction::Keep),
+            Action::WhatIf(WhatIfAction::Keep),
         ));
         caption.look = Look::Strong;
         caption.line_style = LineStyle::Plain;

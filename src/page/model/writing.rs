@@ -5,7 +5,7 @@ use super::changes::Change;
 use super::echo::Echo;
 use crate::command::Command;
 use crate::display::highlight::Pointed;
-use crate::page::action::{Action, Place, View};
+use crate::page::action::{Action, KnowledgeAction, Place, View};
 use crate::page::env::Effect;
 use crate::page::screens::write::{Arrival, ShownRuling, WriteRequest};
 use crate::page::writing::Writing;
@@ -236,7 +236,7 @@ impl Model {
             }
             (Arrival::Node(missed), Some(node)) => {
                 if let Some(origin) = missed {
-                    self.act(Action::Ask(node, origin));
+                    self.act(Action::Knowledge(KnowledgeAction::Ask(node, origin)));
                 }
                 self.trace(Some(Pointed::Node(node)));
             }

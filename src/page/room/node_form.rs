@@ -129,7 +129,7 @@ mod tests {
             introducer: introducer.map(str::to_owned),
         };
         let run = played(room);
-        NodeFormView::of(&draft, &run, &Snapshotter::default().snapshot(&run, 0))
+        NodeFormView::of(&draft, &run, &Snapshotter::default().snapshot(&run))
     }
 
     #[test]

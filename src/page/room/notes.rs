@@ -140,7 +140,7 @@ mod tests {
 
     fn beside_bob(then: &str, shade: Shade) -> Vec<String> {
         let run = played(&format!("{ROOM}\n{then}"));
-        let node = &Snapshotter::default().snapshot(&run, 0).nodes[1];
+        let node = &Snapshotter::default().snapshot(&run).nodes[1];
         let belief = belief(
             &run,
             node.id,

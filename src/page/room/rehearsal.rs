@@ -61,7 +61,7 @@ impl Rehearsal {
     }
 
     pub(crate) fn snapshot(&self) -> Rc<Snapshot> {
-        Snapshotter::default().snapshot(&self.run, 0)
+        Snapshotter::default().snapshot(&self.run)
     }
 
     /// Goes back to the protocols that a room begins with.

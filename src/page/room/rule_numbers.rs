@@ -4,7 +4,7 @@ use crate::base::english::grouped;
 use crate::base::sort;
 use crate::base::time::{Span, elapsed};
 use crate::command::{Command, Setting};
-use crate::page::action::{Action, PageAction};
+use crate::page::action::{Action, RulesAction};
 use crate::page::chosen::chosen_protocol;
 use crate::page::room::rounds::has_rounds;
 use crate::protocol::guide::{Entry, Piece, entries, running};
@@ -33,7 +33,7 @@ pub(crate) struct NumberValue {
     pub words: String,
     /// The change itself, and the action that makes it in the visitor's room.
     pub command: Command,
-    pub action: PageAction,
+    pub action: Action,
 }
 
 /// The numbers that act in a room.
@@ -127,7 +127,7 @@ impl RuleNumber {
             let (words, command) = describe(value)?;
             let action = match (refitted, &command) {
                 (Some(entry), Command::Protocol(config)) => {
-                    PageAction::Fit(entry, Box::new(*config))
+                    Action::Rules(RulesAction::Fit(entry, Box::new(*config)))
                 }
                 _ => Action::Command(command.to_string()).into(),
             };
@@ -428,7 +428,7 @@ mod tests {
                     "{number:?}"
                 );
                 for NumberValue { value, action, .. } in &number.values {
-                    let PageAction::Released(Action::Command(line)) = action else {
+                    let Action::Command(line) = action else {
                         panic!("{action:?}")
                     };
                     let after = all(of(&format!("{room}\n{line}"), entry.layer));

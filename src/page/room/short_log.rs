@@ -31,8 +31,8 @@ mod tests {
     fn the_news_takes_the_last_place_in_sight_and_no_line_is_lost() {
         let run = played("new 5\nrun 20s");
         let mut snapshotter = Snapshotter::default();
-        let snapshot = snapshotter.snapshot(&run, 5);
-        snapshotter.update_cards(&run, &snapshot, &[], None);
+        let snapshot = snapshotter.snapshot(&run);
+        snapshotter.update_cards(&run, &snapshot, &[], false, None);
         let lines = snapshotter.cards().get(NodeId(8001)).expect("a card").log[..4].to_vec();
 
         let order = |news: usize, line_count| {

@@ -11,7 +11,8 @@ use crate::experiments::sweep::{Gauge, Grid, SweepJob};
 use crate::experiments::what_if::ROUNDS_MAX;
 use crate::history::session::Session;
 use crate::page::action::{
-    Action, ContestAction, CrowdAction, PapersAction, RunAction, Side, SweepAction, View,
+    Action, ContestAction, CrowdAction, PapersAction, RunAction, Side, StageAction, SweepAction,
+    View,
 };
 use crate::page::env::Env;
 use crate::page::experiment::{Experiment, ExperimentPage, SWEEP_PAGE};
@@ -259,7 +260,9 @@ impl Experiments {
                 if let Some(measured) = measured_room(cx.session, &self.contest_without) {
                     cx.ask(Request::Begin(Box::new(measured)));
                 }
-                cx.ask(Request::Act(Action::View(View::Compare)));
+                cx.ask(Request::Act(Action::Stage(StageAction::View(
+                    View::Compare,
+                ))));
                 if let Some(entrant) = contest.work.entrants().get(index) {
                     let vary = RunAction::Vary(Side::Other, format!("protocol {}", entrant.choice));
                     cx.ask(Request::Act(Action::Runs(vary)));

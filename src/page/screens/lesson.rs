@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::{Cx, Request};
 use crate::base::time::SimTime;
-use crate::page::action::{Action, HomeworkAction, LessonAction, Place};
+use crate::page::action::{Action, HomeworkAction, LessonAction, Place, RunAction};
 use crate::page::env::Env;
 use crate::page::figure::Figure;
 use crate::page::lesson::puzzle::OpenPuzzle;
@@ -84,7 +84,7 @@ impl LessonScreen {
         }
         // The last button of the last lesson.
         if *action == LessonAction::Next && cues == [Cue::Leave] {
-            return cx.ask(Request::Act(Action::Scenario(0)));
+            return cx.ask(Request::Act(Action::Runs(RunAction::Scenario(0))));
         }
 
         *lesson = next;

@@ -7,7 +7,7 @@ use super::{Icon, Thing, ThingAction, person};
 use crate::base::english::{counted, listed};
 use crate::display::snapshot::{CutLinks, Dot, Snapshot, Status};
 use crate::message::NodeId;
-use crate::page::action::Action;
+use crate::page::action::{Action, MessageAction, RoomAction};
 use crate::page::room::implied_links::is_implied;
 
 /// The most messages that the menu of a link leads to.
@@ -209,9 +209,7 @@ impl Things<'_> {
         };
         let in_words = |(person, others): (usize, &BTreeSet<usize>)| match others.len() {
             0 if nodes[person].knows_everybody => "knows everyone".to_owned(),
-            0 if nodes[person].peer_count() > 0 => {
-                counted(nodes[person].peer_count() as u64, "peer")
-            }
+            0 if nodes[person].peer_count > 0 => counted(nodes[person].peer_count as u64, "peer"),
             0 => "no links".to_owned(),
             1..=NAMED_MAX => format!(
                 "linked to {}",
@@ -312,6 +310,11 @@ fn message_actions(number: u64) -> Vec<ThingAction> {
         action(Icon::Drop, "Drop", "drop"),
         action(Icon::Delay, "Delay by 2 s", "delay 2s"),
         action(Icon::Duplicate, "Duplicate", "duplicate"),
-        ThingAction::sending(thing, Icon::Details, "Details", Action::Catch(Some(number))),
+        ThingAction::sending(
+            thing,
+            Icon::Details,
+            "Details",
+            Action::Room(RoomAction::Message(MessageAction::OpenNumber(number))),
+        ),
     ]
 }

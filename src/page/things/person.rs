@@ -1,12 +1,10 @@
 //! The actions on a node: the same in the picture, on its card and on keys.
 
-use std::rc::Rc;
-
 use super::{Effect, Icon, Thing, ThingAction};
 use crate::base::ratio::ClockDrift;
 use crate::base::time::Span;
-use crate::display::snapshot::{ManualFaults, NodeView, Snapshot, Status};
-use crate::page::action::{Action, RoomAction, Tab};
+use crate::display::snapshot::{NodeView, Snapshot, Status};
+use crate::page::action::{Action, InspectorAction, RoomAction, SelectAction, Tab};
 
 const RESTART_AT_ONE: &str = "Restart at version 1";
 
@@ -15,15 +13,9 @@ const RESTART_AT_ONE: &str = "Restart at version 1";
 pub(crate) struct Features {
     pub has_books: bool,
     pub has_inspector: bool,
-    pub manual_faults: Rc<ManualFaults>,
 }
 
 /// Returns the command that freezes a node, or thaws it if it is frozen.
-#[must_use]
-#[cfg_attr(
-    not(all(target_arch = "wasm32", feature = "ui")),
-    allow(unreachable_pub)
-)]
 pub(crate) fn freeze_or_thaw_command(node: &NodeView) -> String {
     match node.status {
         Status::Frozen => format!("thaw {}", node.name),
@@ -32,11 +24,6 @@ pub(crate) fn freeze_or_thaw_command(node: &NodeView) -> String {
 }
 
 /// Returns the command that kills a node, or restarts it if it is dead.
-#[must_use]
-#[cfg_attr(
-    not(all(target_arch = "wasm32", feature = "ui")),
-    allow(unreachable_pub)
-)]
 pub(crate) fn kill_or_restart_command(node: &NodeView) -> String {
     match node.status {
         Status::Dead => format!("restart {}", node.name),
@@ -73,9 +60,14 @@ pub(super) fn actions(
         ThingAction::command(thing, icon, label, format!("{verb} {name}{end}"))
     };
     let in_inspector = |icon, label, tab| {
-        features
-            .has_inspector
-            .then(|| ThingAction::sending(thing, icon, label, Action::Tab(tab)))
+        features.has_inspector.then(|| {
+            ThingAction::sending(
+                thing,
+                icon,
+                label,
+                Action::Inspector(InspectorAction::Tab(tab)),
+            )
+        })
     };
     let with_effect = |icon, label: &str, effect| ThingAction {
         thing,
@@ -93,7 +85,7 @@ pub(super) fn actions(
             thing,
             Icon::Inspect,
             "Go to its card",
-            Action::Walk(0),
+            Action::Select(SelectAction::Walk(0)),
         ));
     }
     let remove = command(Icon::Drop, "Remove for good", "remove", "");
@@ -148,7 +140,7 @@ pub(super) fn actions(
         frequent.push(command(Icon::Gossip, "Gossip", "gossip", ""));
     }
 
-    let faults = features.manual_faults.of_node(node);
+    let faults = node.health.by_hand;
     rest.extend([
         command(Icon::Cut, "Isolate", "isolate", ""),
         command(Icon::Cut, "Flap its links", "flap", " up 4s down 1s"),

@@ -4,9 +4,9 @@ use super::menu::{Menu, Things};
 use super::reach::{Anchor, FINGER_REACH, MOUSE_REACH, Outline, nearest};
 use super::{Effect, Icon, Thing, ThingAction};
 use crate::display::geometry::{Area, Spot};
-use crate::display::snapshot::{CutLinks, ManualFaults, Snapshotter, frame};
+use crate::display::snapshot::{CutLinks, Snapshotter, frame};
 use crate::message::NodeId;
-use crate::page::action::Action;
+use crate::page::action::{Action, RunAction};
 use crate::page::room::implied_links::implied_links;
 use crate::simulation::Simulation;
 use crate::test_support::{give, played};
@@ -30,7 +30,7 @@ fn with_things<T>(
 ) -> T {
     let things = Things {
         labels: &[],
-        snapshot: &Snapshotter::default().snapshot(run, 0),
+        snapshot: &Snapshotter::default().snapshot(run),
         dots: &frame(run, run.now()).dots,
         implied_links: &implied_links(run),
         cuts: &CutLinks::of(run),
@@ -38,7 +38,6 @@ fn with_things<T>(
         features: super::person::Features {
             has_books: true,
             has_inspector: true,
-            manual_faults: ManualFaults::of(run).into(),
         },
     };
     read(&things)
@@ -191,7 +190,7 @@ fn a_host_replaces_all_actions() {
         thing,
         icon: Icon::Delay,
         label: "Later".to_owned(),
-        effect: Effect::Send(Action::FreshSeed),
+        effect: Effect::Send(Action::Runs(RunAction::FreshSeed)),
     }];
     let actions = |thing| keyboard_menu(&run, thing, Some(&allowed)).map(|menu| menu.actions);
 
@@ -266,7 +265,7 @@ fn a_panel_leaves_a_short_link_in_sight_and_stays_near_the_click_on_a_long_one()
 #[test]
 fn a_fault_in_both_directions_counts_once() {
     let mut run = room("cut ada <-> bob\ncut cyd -> ada\nhold cyd <-> bob\nloss 5% ada <-> cyd");
-    let faults = Snapshotter::default().snapshot(&run, 0).faults.clone();
+    let faults = Snapshotter::default().snapshot(&run).faults.clone();
     let told: Vec<&str> = faults.iter().map(|fault| &*fault.what).collect();
     assert_eq!(
         told,
@@ -279,7 +278,7 @@ fn a_fault_in_both_directions_counts_once() {
     );
 
     faults.iter().for_each(|fault| give(&mut run, &fault.undo));
-    assert_eq!(*Snapshotter::default().snapshot(&run, 0).faults, []);
+    assert_eq!(*Snapshotter::default().snapshot(&run).faults, []);
 }
 
 #[test]

@@ -206,7 +206,7 @@ fn counted_from(room: &Simulation, focus: Focus, at: SimTime) -> String {
 fn added_event(room: &Simulation, focus: Focus) -> Option<(Command, String)> {
     let (command, node, deed) = match focus {
         Focus::Book(owner) => {
-            let snapshot = Snapshotter::default().snapshot(room, 0);
+            let snapshot = Snapshotter::default().snapshot(room);
             (
                 command_of(&favourite::command(room, &snapshot, owner)?)?,
                 owner,

@@ -93,7 +93,7 @@ impl Side {
         let focus = self.plan.focus;
         let picture = self.picture.get_or_insert_with(|| {
             (
-                Snapshotter::default().snapshot(&trial.run, 0),
+                Snapshotter::default().snapshot(&trial.run),
                 Rc::new(room_view(trial, focus)),
             )
         });

@@ -299,7 +299,7 @@ fn check_preview(
         && happened
             .reason
             .starts_with(&format!("At {} ", seconds(run.now())));
-    if !is_described || preview.comparisons() != happened.comparisons() {
+    if !is_described || preview.comparisons != happened.comparisons {
         return Err(format!("{preview:?} and {happened:?}"));
     }
     Ok(())
@@ -334,14 +334,14 @@ fn sentences_about_a_run_are_true() {
                 // A refused command changes nothing.
                 let given = command(&line);
                 if run.apply(&given).is_ok() {
-                    let snapshot = snapshotter.snapshot(&run, 0);
+                    let snapshot = snapshotter.snapshot(&run);
                     commands::check(&run, &snapshot, &given, &mut seen.borrow_mut())
                         .map_err(|why| TestCaseError::fail(format!("{line}: {why}")))?;
                 }
             }
             let deadline = run.now() + Span::from_millis(step.4);
             run.run_until(deadline, 3_000);
-            let snapshot = snapshotter.snapshot(&run, 0);
+            let snapshot = snapshotter.snapshot(&run);
             let send = "{\"uuid\": \"z\", \"address\": \"196.18.1.0\", \"port\": \"80\", \"ttl\": 4, \"payload\": \"gatsby\"}";
             let ids = run.members().ids();
             let id = ids[step.1 % ids.len()];

@@ -121,7 +121,7 @@ fn peers_line(props: &RoomCardProps, content: &CardView, has_status: bool) -> Ht
                     class="whole-log inline"
                     tabindex="-1"
                     title={format!("The card has the newest event and the latest changes. Open the whole log of {}", node.name)}
-                    onclick={send_on_click(&props.dispatch, Action::Room(RoomAction::ToggleFold(node.id, 0)))}
+                    onclick={send_on_click(&props.dispatch, Action::Room(RoomAction::OpenLog(node.id)))}
                 >
                     { "Log" }
                 </button>

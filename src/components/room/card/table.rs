@@ -17,7 +17,7 @@ use crate::display::people::colour_class;
 use crate::display::snapshot::Status;
 use crate::display::snapshot::cards::{RowState, TableRow};
 use crate::message::NodeId;
-use crate::page::action::{Action, RoomAction};
+use crate::page::action::{Action, KnowledgeAction, RoomAction, SelectAction};
 use crate::page::room::opinion::Opinion;
 use crate::page::room::row_state::StateNote;
 
@@ -322,7 +322,7 @@ fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
 
     // The selected node keeps its card, even in a large room.
     let onclick = set_editing.reform(move |_: MouseEvent| {
-        dispatch.emit(Action::Select(Some(holder)));
+        dispatch.emit(Action::Select(SelectAction::Node(Some(holder))));
         true
     });
     // Closing the field drops the typed text. If the field had the focus, the cell's button gets it.
@@ -399,7 +399,7 @@ fn why_button(props: &BooksTableProps, row: &TableRow) -> Html {
             type="button"
             class="inline"
             aria-label={format!("{question} {} about {}", props.holder_name, row.person.name)}
-            onclick={send_on_click(&props.dispatch, Action::Ask(props.holder, row.person.id))}
+            onclick={send_on_click(&props.dispatch, Action::Knowledge(KnowledgeAction::Ask(props.holder, row.person.id)))}
         >
             { question }
         </button>

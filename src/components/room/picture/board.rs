@@ -149,8 +149,8 @@ pub(super) struct InteractivePicture {
     choosing: Choosing,
     /// The playground's time waits for the user's choice.
     does_time_wait: bool,
-    /// The way to the page; `None` in another program.
-    page: Option<PageContext>,
+    /// Hands the controls to the toolbar.
+    on_picture: Callback<Option<PictureControls>>,
     on_request: Callback<Request>,
     /// The controls as the page's toolbar has them.
     lent_controls: Option<PictureControls>,
@@ -171,7 +171,12 @@ impl Component for InteractivePicture {
 
     fn create(ctx: &Context<Self>) -> Self {
         let mut picture = Self {
-            page: ctx.link().context(Callback::noop()).map(|(page, _)| page),
+            on_picture: ctx
+                .link()
+                .context::<PageContext>(Callback::noop())
+                .expect("BUG: only the page has a picture")
+                .0
+                .on_picture,
             on_request: ctx.link().callback(PictureMsg::Request),
             ..Self::default()
         };
@@ -485,7 +490,7 @@ impl InteractivePicture {
     }
 
     fn has_toolbar(&self, ctx: &Context<Self>) -> bool {
-        self.page.is_some() && !ctx.props().room_view.is_in_frame
+        !ctx.props().room_view.is_in_frame
     }
 
     fn controls(&self, ctx: &Context<Self>) -> PictureControls {
@@ -501,12 +506,8 @@ impl InteractivePicture {
 
     /// Gives the page's toolbar the controls if they have changed, or takes them back.
     fn lend_controls(&mut self, controls: Option<PictureControls>) {
-        if let Some(page) = self
-            .page
-            .as_ref()
-            .filter(|_| controls != self.lent_controls)
-        {
-            page.on_picture.emit(controls.clone());
+        if controls != self.lent_controls {
+            self.on_picture.emit(controls.clone());
             self.lent_controls = controls;
         }
     }

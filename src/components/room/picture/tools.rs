@@ -7,7 +7,7 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::picture_controls::{PictureControls, Request};
 use crate::components::widgets::popover::Popover;
 use crate::display::layout::Layout;
-use crate::page::action::{Action, RoomAction};
+use crate::page::action::{Action, RoomAction, StageAction};
 use crate::page::room_view::{RoomView, RulesFold};
 
 /// The controls, as rows of a menu. It stays open for several steps of zoom, unless it `covers_picture`.
@@ -26,7 +26,9 @@ pub(crate) fn picture_rows(
         .chosen_layout
         .map_or(0, |layout| index_or_zero(Layout::ALL, layout) + 1);
     let on_layout = dispatch.reform(|index: usize| {
-        Action::Layout(index.checked_sub(1).map(|index| Layout::ALL[index]))
+        Action::Stage(StageAction::Layout(
+            index.checked_sub(1).map(|index| Layout::ALL[index]),
+        ))
     });
 
     let zoom_button = |label: &'static str,

@@ -14,7 +14,7 @@ use crate::display::messages::{MessageOutcome, Plan};
 use crate::display::people::{colour_class, own_colour};
 use crate::display::svg::Shape;
 use crate::message::NodeId;
-use crate::page::action::{Action, BugAction, WriteAction};
+use crate::page::action::{Action, BugAction, SelectAction, WriteAction};
 use crate::page::writing::bug_hunt::Case;
 
 /// The height of the row of numbers, in CSS pixels.
@@ -53,7 +53,7 @@ fn lane_names(props: &CaseDiagramProps, lane_height: f64) -> Html {
                         type="button"
                         class="quiet small"
                         aria-pressed={(lane.id == props.selected).to_string()}
-                        onclick={send_on_click(&props.dispatch, Action::Select(lane.id))}
+                        onclick={send_on_click(&props.dispatch, Action::Select(SelectAction::Node(lane.id)))}
                     >
                         { name }
                     </button>

@@ -6,7 +6,7 @@ use crate::components::teaching::storage_expiry::storage_expiry;
 use crate::components::widgets::controls::{button, labelled_select, paragraph, send_on_click};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
-use crate::page::action::{Action, DraftsAction, WriteAction};
+use crate::page::action::{Action, DraftsAction, RunAction, WriteAction};
 use crate::page::writing::assignment::Assignment;
 use crate::page::writing::drafts::DraftsView;
 use crate::protocol::script::EXAMPLES;
@@ -64,7 +64,7 @@ pub(super) fn drafts_controls(dispatch: &Callback<Action>, view: &DraftsView) ->
                 >
                     { "Download" }
                 </button>
-                { button(dispatch, "", "Open…", Action::AskForFile) }
+                { button(dispatch, "", "Open…", Action::Runs(RunAction::AskForFile)) }
                 if matches!(view.assignment, Assignment::Challenge(_) | Assignment::File { .. }) {
                     <button
                         type="button"

@@ -7,7 +7,6 @@ use yew::prelude::*;
 
 use crate::analysis::why::Answer;
 use crate::base::english::counted;
-use crate::base::time::SimTime;
 use crate::components::inspector::why::answer_section;
 use crate::components::question::{RequestButton, card_answer};
 use crate::components::room::card::open_menu_below;
@@ -29,11 +28,10 @@ use crate::page::writing::memory::{MapTable, Memory};
 pub(crate) struct NodePanelProps {
     pub(crate) dispatch: Callback<Action>,
     pub(crate) node: Rc<NodeView>,
-    /// Its card, which also has the nodes that it has not heard of; `None` outside the page.
-    pub(crate) card: Option<Rc<CardView>>,
-    /// The fields of its script in full; `None` outside the page.
-    #[prop_or_default]
-    pub(crate) memory: Option<Rc<Memory>>,
+    /// Its card, which also has the nodes that it has not heard of.
+    pub(crate) card: Rc<CardView>,
+    /// The fields of its script in full.
+    pub(crate) memory: Rc<Memory>,
     /// The answer to why the node knows something, or does not, if that was asked.
     pub(crate) why_answer: Option<Rc<Answer>>,
     /// A favourite that the user has typed and not set yet.
@@ -59,15 +57,12 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
     let scroll_area = use_node_ref();
     use_scroll_to_answer(props, &scroll_area, current_tab.setter());
 
-    let fallback_card = || Rc::new(CardView::of(node, &[], SimTime::ZERO));
-    let card = props.card.clone().unwrap_or_else(fallback_card);
+    let card = &props.card;
     let row_of_node = card.table.iter().find(|row| row.person.id == node.id);
     let colour = row_of_node
         .and_then(|row| row.person.colour)
         .map(colour_class);
-    let memory = props.memory.as_deref();
-    let values = memory.map_or(&node.variables, |memory| &memory.values);
-    let tables: &[MapTable] = memory.map_or(&[][..], |memory| &memory.tables[..]);
+    let Memory { values, tables } = &*props.memory;
     let has_maps = !tables.is_empty();
 
     html! {
@@ -95,7 +90,7 @@ pub(crate) fn NodePanel(props: &NodePanelProps) -> Html {
                     if let Some(why_answer) = &props.why_answer { { answer_section(dispatch, why_answer) } }
                     <>{ for tables.iter().map(map_table) }</>
                     if let Some((title, version)) = &card.overwritten_favourite { { overwritten_note(title, *version) } }
-                    if card.has_books { { known_books(props, &card) } }
+                    if card.has_books { { known_books(props, card) } }
                 }
             </div>
         </section>

@@ -1,7 +1,7 @@
 //! A line of the log on a card: something that the node has sent, received or decided.
 
 use super::sent::{Burst, Content};
-use crate::analysis::narration::{LogRow, Narrator, Tone, Wording};
+use crate::analysis::narration::{Narrator, Tone, Wording};
 use crate::base::english::listed;
 use crate::base::time::{SimTime, seconds};
 use crate::journal::note::Note;
@@ -13,7 +13,7 @@ use crate::simulation::Simulation;
 /// The most receivers that a line names.
 const NAMED_MAX: usize = 2;
 /// The outcome of a new message with nothing new in it.
-pub(in crate::display::snapshot) const NO_NEWS: &str = "no news";
+pub(super) const NO_NEWS: &str = "no news";
 /// The outcome of messages that a node sent. It does not learn what becomes of them.
 const SENT: &str = "sent";
 
@@ -80,24 +80,6 @@ impl LogLine {
     /// Returns the id of the incoming line for the entry with this number.
     pub(super) fn id_of_entry(number: u64) -> u64 {
         number * 2
-    }
-
-    /// Returns a row of the log as the node of this name sees it, for a card that has only a snapshot.
-    pub(super) fn of(row: &LogRow, node: &str) -> Self {
-        let is_outgoing = *row.from == *node;
-        Self {
-            number: row.number,
-            messages: row.message.into_iter().collect(),
-            at: row.at,
-            is_outgoing,
-            partner: if is_outgoing { &row.to } else { &row.from }.to_string(),
-            content: row.said.clone(),
-            outcome: row.effect.clone(),
-            tone: row.tone,
-            fate: None,
-            is_print: false,
-            sentence: row.sentence.clone(),
-        }
     }
 
     /// Returns the line for messages that a node sent together.

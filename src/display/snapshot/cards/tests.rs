@@ -14,9 +14,9 @@ fn cards(lines: &str, selected: Option<NodeId>) -> CardViews {
 fn focused(lines: &str, selected: Option<NodeId>, focus: LogFocus) -> CardViews {
     let run = played(lines);
     let mut snapshotter = Snapshotter::default();
-    let snapshot = snapshotter.snapshot(&run, TABLE_ROWS_MAX);
+    let snapshot = snapshotter.snapshot(&run);
     snapshotter.focus_logs(focus);
-    snapshotter.update_cards(&run, &snapshot, selected.as_slice(), None);
+    snapshotter.update_cards(&run, &snapshot, selected.as_slice(), false, None);
     snapshotter.cards()
 }
 
@@ -182,8 +182,8 @@ fn a_log_that_is_kept_equals_a_new_one() {
     let mut snapshotter = Snapshotter::default();
     for lines in [lines, &format!("{lines}\nrun 1s")] {
         let run = played(lines);
-        let snapshot = snapshotter.snapshot(&run, TABLE_ROWS_MAX);
-        snapshotter.update_cards(&run, &snapshot, &[], None);
+        let snapshot = snapshotter.snapshot(&run);
+        snapshotter.update_cards(&run, &snapshot, &[], false, None);
         assert_eq!(snapshotter.cards(), cards(lines, None));
     }
 }
@@ -196,12 +196,13 @@ fn during_playback_only_cards_in_sight_change_and_their_logs_keep_a_pace() {
     let mut snapshotter = Snapshotter::default();
     let mut update = |lines: &str, now_ms: Option<f64>| {
         let run = played(lines);
-        let snapshot = snapshotter.snapshot(&run, TABLE_ROWS_MAX);
+        let snapshot = snapshotter.snapshot(&run);
         let in_sight = &[seen];
         snapshotter.update_cards(
             &run,
             &snapshot,
             &[],
+            false,
             now_ms.map(|now_ms| Viewer { now_ms, in_sight }),
         );
         let shown = snapshotter.cards();
@@ -545,12 +546,47 @@ fn a_log_gets_its_history_back_when_the_journal_does() {
     let log_after = |runs: &[&Simulation]| {
         let mut snapshotter = Snapshotter::default();
         for run in runs {
-            let snapshot = snapshotter.snapshot(run, TABLE_ROWS_MAX);
-            snapshotter.update_cards(run, &snapshot, &[], None);
+            let snapshot = snapshotter.snapshot(run);
+            snapshotter.update_cards(run, &snapshot, &[], false, None);
         }
         log(snapshotter.cards().get(NodeId(8001)).expect("it is there"))
     };
 
     assert_ne!(log_after(&[&checkpoint]), log_after(&[&whole]));
     assert_eq!(log_after(&[&checkpoint, &whole]), log_after(&[&whole]));
+}
+
+#[test]
+fn peers_and_books_of_a_removed_node_are_marked() {
+    let room = "set gossip 200ms\nset topology line\nlatency 10ms\nnew 3\nrun 2s\nkill 8003";
+    let has_left = |lines: &str| {
+        let card = card(lines, 8002);
+        let peers = card.peers[0].people.iter().map(|peer| peer.has_left);
+        let books = card.table.iter().map(|row| row.person.has_left);
+        (Vec::from_iter(peers), Vec::from_iter(books))
+    };
+    assert_eq!(has_left(room), (vec![false; 2], vec![false; 3]));
+    assert_eq!(
+        has_left(&format!("{room}\nremove 8003")),
+        (vec![false, true], vec![false, false, true])
+    );
+}
+
+#[test]
+fn a_large_room_has_whole_tables_on_its_open_cards_and_short_ones_on_those_that_are_listed() {
+    let run = played("set topology complete\nnew 30\nrun until converged");
+    let sizes = |lists_all| {
+        let mut snapshotter = Snapshotter::default();
+        let snapshot = snapshotter.snapshot(&run);
+        snapshotter.update_cards(&run, &snapshot, &[NodeId(8009)], lists_all, None);
+        let size = |port| {
+            snapshotter
+                .cards()
+                .get(NodeId(port))
+                .map(|card| (card.table.len(), card.more_books))
+        };
+        [8009, 8030].map(size)
+    };
+    assert_eq!(sizes(false), [Some((30, 0)), None]);
+    assert_eq!(sizes(true), [Some((30, 0)), Some((5, 25))]);
 }

@@ -57,7 +57,7 @@ impl CloseUp {
             show: &PictureOptions::default(),
             caption: "",
             run,
-            snapshot: &Snapshotter::default().snapshot(run, 0),
+            snapshot: &Snapshotter::default().snapshot(run),
             dots: &[],
         };
 

@@ -7,7 +7,7 @@ use crate::base::rng::{Seed, mix};
 use crate::base::time::SimTime;
 use crate::experiments::job::AnyJob;
 use crate::history::session::Session;
-use crate::page::action::{Action, BarAction, PageAction};
+use crate::page::action::{Action, BarAction};
 use crate::page::caption::Caption;
 use crate::page::env::{Device, Effect, Env, Location, Visit};
 use crate::page::keys::Focus;
@@ -193,7 +193,7 @@ impl Tab {
     }
 
     /// Sends an action, and waits until the room has followed it.
-    pub(crate) fn act(&mut self, action: impl Into<PageAction>) {
+    pub(crate) fn act(&mut self, action: impl Into<Action>) {
         self.send(Event::Act(action.into()));
         self.rest();
     }

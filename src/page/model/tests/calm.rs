@@ -1,7 +1,9 @@
 //! The parts of the playground that keep it calm: lasting faults, the rules' fold, the last command, and the first rumor's pace.
 
 use super::{Tab, UNDO, open};
-use crate::page::action::{Action, BarAction, PageAction, RoomAction, TimeAction, View};
+use crate::page::action::{
+    Action, BarAction, FaultAction, RoomAction, StageAction, TimeAction, View,
+};
 use crate::page::model::echo::Echo;
 use crate::page::room_view::RulesFold;
 
@@ -61,7 +63,7 @@ fn only_a_latency_that_the_visitor_has_chosen_is_a_fault() {
 fn repair_everything_ends_every_fault_in_one_step() {
     let mut tab = open("?explore");
     let before = tab.model.snapshot.clone();
-    tab.act(PageAction::RepairEverything);
+    tab.act(Action::Faults(FaultAction::RepairEverything));
     assert!(tab.model.bar.echo.refused().is_some());
 
     for line in [
@@ -76,13 +78,19 @@ fn repair_everything_ends_every_fault_in_one_step() {
     tab.give("kill grace; freeze leslie; slow ada 1s; drift edsger +10%; lie barbara ttl; run 1s");
     let broken = chips(&tab);
 
-    tab.act(PageAction::RepairEverything);
+    tab.act(Action::Faults(FaultAction::RepairEverything));
     let snapshot = &tab.model.snapshot;
     assert_eq!(
         (chips(&tab).len(), snapshot.summary.up, &snapshot.settings),
         (0, 5, &before.settings)
     );
-    assert!(tab.model.story.room.manual_faults.is_empty());
+    assert!(
+        !tab.model
+            .snapshot
+            .nodes
+            .iter()
+            .any(|node| node.health.has_faults_by_hand())
+    );
 
     tab.act(UNDO);
     assert_eq!(chips(&tab), broken);
@@ -110,19 +118,19 @@ fn the_rules_fold_where_the_picture_needs_the_space_or_is_hidden() {
     let fold = |tab: &Tab| tab.model.story.room.rules_fold;
     let mut tab = open("?explore");
     assert_eq!(fold(&tab), RulesFold::OpenIfTheyFit);
-    tab.act(Action::Present);
+    tab.act(Action::Stage(StageAction::Present));
     assert_eq!(fold(&tab), RulesFold::Folded);
-    tab.act(Action::Present);
+    tab.act(Action::Stage(StageAction::Present));
     tab.give("new 8");
     assert_eq!(fold(&tab), RulesFold::Folded);
 
-    tab.act(Action::View(View::Cards));
+    tab.act(Action::Stage(StageAction::View(View::Cards)));
     tab.act(Action::Room(RoomAction::ShowRules(true)));
     assert_eq!(
         (fold(&tab), tab.model.stage.view),
         (RulesFold::Open, View::Both)
     );
-    tab.act(Action::View(View::Cards));
+    tab.act(Action::Stage(StageAction::View(View::Cards)));
     assert_eq!(fold(&tab), RulesFold::Folded);
 
     assert_eq!(fold(&open("?embed")), RulesFold::Absent);
@@ -193,7 +201,7 @@ fn only_the_first_rumor_of_the_home_page_is_slowed_down() {
 fn a_loss_is_not_blamed_for_an_earlier_split() {
     let mut tab = open("?explore");
     tab.give("run 9s");
-    tab.act(Action::Split);
+    tab.act(Action::Faults(FaultAction::Split));
     click(&mut tab, "loss 20%");
     assert_eq!(
         tab.model.caption().headline(),

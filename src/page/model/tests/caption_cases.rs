@@ -6,7 +6,7 @@ use super::caption_rules::{FORGED, take};
 use super::{open, printed};
 use crate::analysis::why::why;
 use crate::message::NodeId;
-use crate::page::action::{Action, RoomAction, TimeAction};
+use crate::page::action::{Action, FaultAction, RoomAction, TimeAction};
 use crate::scenario::link::Extent;
 use crate::test_support::played;
 
@@ -14,7 +14,7 @@ fn after(address: &str, steps: &[&str]) -> Tab {
     let mut tab = open(address);
     for step in steps {
         match *step {
-            "Split" => tab.act(Action::Split),
+            "Split" => tab.act(Action::Faults(FaultAction::Split)),
             _ => take(&mut tab, step, &mut |_| {}),
         }
     }
@@ -397,7 +397,7 @@ fn each_fault_is_named_with_its_effect_on_the_protocol() {
                 .zip([effects.crash, effects.pause, effects.split, effects.heal])
         {
             match step {
-                "Split" => tab.act(Action::Split),
+                "Split" => tab.act(Action::Faults(FaultAction::Split)),
                 _ => tab.give(step),
             }
             assert_says(&tab, &[action, effect], &[]);

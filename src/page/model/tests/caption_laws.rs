@@ -9,7 +9,7 @@ use super::browser::{Browser, Tab};
 use super::player::{Move, Player};
 use super::printed;
 use crate::command::{Command, command_of, statements};
-use crate::page::action::{Action, PageAction, RoomAction};
+use crate::page::action::{Action, RoomAction};
 use crate::page::caption::parts::{HEADLINE_WORDS_MAX, LINE_WORDS_MAX};
 use crate::page::model::Model;
 use crate::protocol::guide::{Entry, entries};
@@ -216,7 +216,7 @@ fn blames_rightly(model: &Model) -> bool {
 
 fn is_button_accepted(model: &Model) -> bool {
     match model.caption().button.map(|button| button.action) {
-        Some(PageAction::Released(Action::Room(RoomAction::Try(line)) | Action::Command(line))) => {
+        Some(Action::Room(RoomAction::Try(line)) | Action::Command(line)) => {
             accepts(&mut model.session.run().clone(), &line)
         }
         _ => true,

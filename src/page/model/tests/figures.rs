@@ -3,7 +3,8 @@
 use super::browser::Tab;
 use super::open;
 use crate::experiments::sweep::Gauge;
-use crate::page::action::{Action, ContestAction, Dialog, SweepAction, View};
+use crate::page::action::{Action, ContestAction, FaultAction, SweepAction, View};
+use crate::page::experiment::Experiment;
 
 fn sweep(tab: &mut Tab, action: SweepAction) -> String {
     tab.act(Action::Sweep(action));
@@ -34,14 +35,14 @@ fn a_sweep_counts_from_the_book_and_says_so() {
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn experiments_name_a_split_and_run_without_it() {
     let mut tab = open("?explore");
-    tab.act(Action::Split);
+    tab.act(Action::Faults(FaultAction::Split));
     let commands = tab.model.session.run().commands().to_vec();
 
     assert!(sweep(&mut tab, begin()).contains("the room is split"));
     assert!(sweep(&mut tab, SweepAction::WithoutFaults).starts_with("Counted from the start"));
 
     for (action, words) in [
-        (Action::Dialog(Some(Dialog::Contest)), "the room is split"),
+        (Action::Go(Experiment::Contest.into()), "the room is split"),
         (
             Action::Contest(ContestAction::WithoutFaults),
             "Everyone heard soonest",
@@ -86,7 +87,7 @@ fn experiments_name_a_split_and_run_without_it() {
 #[test]
 fn an_experiment_without_the_split_is_shared_without_it() {
     let mut tab = open("?explore");
-    tab.act(Action::Split);
+    tab.act(Action::Faults(FaultAction::Split));
     sweep(&mut tab, begin());
     let conclusion = sweep(&mut tab, SweepAction::WithoutFaults);
 

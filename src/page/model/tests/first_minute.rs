@@ -2,7 +2,7 @@
 
 use super::browser::{BASE, Browser, Tab};
 use super::{UNDO, caption, open, scenario};
-use crate::page::action::{Action, Dialog, LessonAction, PathAction, Place};
+use crate::page::action::{Action, Dialog, LessonAction, PathAction, Place, RunAction};
 use crate::page::first_minute::{self, Step};
 use crate::scenario::link::Extent;
 
@@ -81,7 +81,7 @@ fn it_belongs_to_the_bare_address_stays_closed_and_help_brings_it_back() {
 
     let mut tab = browser.open("");
     tab.act(Action::Lesson(LessonAction::Open(0)));
-    tab.act(Action::Go(Place::Playground));
+    tab.act(Action::Go(Place::Playground.into()));
     assert_eq!(step(&tab), Some(Step::Spread));
 
     tab.act(Step::Grow.action());
@@ -102,7 +102,7 @@ fn it_belongs_to_the_bare_address_stays_closed_and_help_brings_it_back() {
 #[test]
 fn a_reload_elsewhere_keeps_the_greeting_for_the_way_back() {
     let mut tab = open("");
-    tab.act(Action::Go(Place::Learn));
+    tab.act(Action::Go(Place::Learn.into()));
 
     tab.reload();
     assert!(!tab.model.session.is_moving(), "the room is out of sight");
@@ -141,7 +141,7 @@ fn going_on_in_another_tab_keeps_the_steps() {
     first.wait(1_000);
 
     let mut second = browser.open("");
-    second.act(Action::OpenKept);
+    second.act(Action::Runs(RunAction::OpenKept));
     assert_eq!(step(&second), Some(Step::Spread));
     assert!(
         caption(&second).starts_with("Ada now likes Kim."),

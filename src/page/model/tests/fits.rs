@@ -6,7 +6,7 @@ use super::{Tab, UNDO, caption, open};
 use crate::base::time::Span;
 use crate::display::joining::add_node_command;
 use crate::display::snapshot::Status;
-use crate::page::action::{Action, PageAction, RoomAction, TimeAction, View};
+use crate::page::action::{Action, RoomAction, RulesAction, StageAction, TimeAction, View};
 use crate::page::model::Event;
 use crate::page::room::fit::{FITTED_MAX, fitted_config};
 use crate::page::room::lasting_faults::{open_end, repair_commands};
@@ -23,10 +23,10 @@ pub(super) fn named(name: &str) -> Entry {
 }
 
 pub(super) fn choose(tab: &mut Tab, entry: Entry) {
-    tab.act(PageAction::Fit(
+    tab.act(Action::Rules(RulesAction::Fit(
         entry,
         fitted_config(entry, tab.model.snapshot.nodes.len()).into(),
-    ));
+    )));
     assert_eq!(tab.model.bar.echo.refused(), None, "{}", entry.about.name);
 }
 
@@ -159,7 +159,13 @@ fn lasting_faults_come_along_and_undo_returns_to_the_old_run() {
             (were.clone(), faults.clone()),
             "{name}"
         );
-        assert!(!tab.model.story.room.manual_faults.is_empty());
+        assert!(
+            tab.model
+                .snapshot
+                .nodes
+                .iter()
+                .any(|node| node.health.has_faults_by_hand())
+        );
         assert_eq!(
             tab.model.session.run().round().to_string(),
             "5s",
@@ -349,7 +355,7 @@ fn a_room_that_has_grown_has_no_numbers_of_its_own_to_show() {
     let mut tab = open("?explore");
     choose(&mut tab, named("infect-and-die"));
     tab.give("new 3");
-    tab.act(PageAction::ShowMe(named("infect-and-die")));
+    tab.act(Action::Rules(RulesAction::ShowMe(named("infect-and-die"))));
     assert!(tab.model.showcase().is_some());
 }
 
@@ -367,7 +373,7 @@ fn repair_everything_ends_more_faults_than_are_listed() {
 fn another_number_leaves_the_view_and_the_rules_as_they_are() {
     let mut tab = open("?explore");
     choose(&mut tab, named("gossipsub"));
-    tab.act(Action::View(View::Picture));
+    tab.act(Action::Stage(StageAction::View(View::Picture)));
     tab.act(Action::Room(RoomAction::ShowRules(true)));
     let RulePiece::Number(number) = tab.model.story.room.numbers.rules[0].1[1].clone() else {
         panic!()

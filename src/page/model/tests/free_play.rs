@@ -7,7 +7,7 @@ use super::{UNDO, caption, open};
 use crate::analysis::diagnosis::missing;
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::display::joining::add_node_command;
-use crate::page::action::{Action, Dialog, PageAction, Place, RoomAction, WriteAction};
+use crate::page::action::{Action, Dialog, FaultAction, Place, RoomAction, RunAction, WriteAction};
 use crate::page::caption::Caption;
 use crate::page::first_minute::Step;
 use crate::page::room::forecast::Fate;
@@ -64,7 +64,7 @@ fn newcomers_get_in_whatever_was_lost_or_broken_when_they_came() {
             ("freeze grace,leslie", "thaw"),
         ] {
             let mut tab = open("");
-            tab.act(Action::Seed(seed.to_string()));
+            tab.act(Action::Runs(RunAction::Seed(seed.to_string())));
             tab.give(fault);
             for _ in 0..7 {
                 add_node(&mut tab);
@@ -86,7 +86,7 @@ fn a_join_brings_no_other_command_along() {
 #[test]
 fn a_node_that_is_added_during_a_split_is_on_its_introducers_side() {
     let mut tab = settled();
-    tab.act(Action::Split);
+    tab.act(Action::Faults(FaultAction::Split));
     add_node(&mut tab);
 
     assert!(
@@ -150,7 +150,7 @@ fn a_split_and_two_presses_show_halves_that_disagree_and_then_agree() {
     for address in ["", "?explore"] {
         let mut tab = open(address);
         tab.give("run 9s");
-        tab.act(Action::Split);
+        tab.act(Action::Faults(FaultAction::Split));
         assert!(
             caption(&tab)
                 .contains("cannot reach everyone. Edsger, Barbara and Leslie are cut off."),
@@ -233,7 +233,7 @@ fn start_afresh_brings_the_first_room_and_undo_the_changed_one() {
         tab.give("run 3s; new 2; run 3s");
         assert!(tab.model.can_start_afresh());
 
-        tab.act(PageAction::StartAfresh);
+        tab.act(Action::Runs(RunAction::StartAfresh));
         tab.give("run 10s");
         assert_eq!(
             (tab.model.snapshot.nodes.len(), tab.model.can_start_afresh()),
@@ -255,9 +255,9 @@ fn a_room_that_was_built_is_shared_at_this_moment() {
 #[test]
 fn a_script_that_sends_nothing_is_named_with_the_way_back() {
     let mut tab = settled();
-    tab.act(Action::Go(Place::Write));
+    tab.act(Action::Go(Place::Write.into()));
     tab.act(Action::Write(WriteAction::Run));
-    tab.act(Action::Go(Place::Playground));
+    tab.act(Action::Go(Place::Playground.into()));
     tab.give("book ada Holes; run 7s");
 
     assert_eq!(story(&tab).lead, "Your script has sent nothing.");
@@ -284,7 +284,7 @@ fn a_cluster_that_has_not_formed_says_so() {
 fn a_heal_that_does_not_reunite_says_so_and_offers_what_does() {
     let mut tab = open("#protocol flooding over swim; new ada; new 4 join ada");
     tab.give("run 20s");
-    tab.act(Action::Split);
+    tab.act(Action::Faults(FaultAction::Split));
     tab.give("run 30s; heal; run 1s");
     assert!(
         story(&tab)
@@ -303,7 +303,7 @@ fn a_heal_that_does_not_reunite_says_so_and_offers_what_does() {
 fn after_random_play(membership: &str, seed: u64, mut after_each: impl FnMut(&mut Tab)) -> Tab {
     let dice = Stream::new(Seed(seed), Purpose::Topology, 0);
     let mut tab = open("");
-    tab.act(Action::Seed(seed.to_string()));
+    tab.act(Action::Runs(RunAction::Seed(seed.to_string())));
     tab.give(&format!(
         "latency uniform 20ms..200ms; set gossip 2s; protocol flooding over {membership}; run 9s"
     ));
@@ -313,7 +313,7 @@ fn after_random_play(membership: &str, seed: u64, mut after_each: impl FnMut(&mu
         let [a, b] = [1, 2].map(|nth| 8001 + draw(nth, tab.model.snapshot.nodes.len()));
         match draw(0, 10) {
             0..3 => add_node(&mut tab),
-            3 => tab.act(Action::Split),
+            3 => tab.act(Action::Faults(FaultAction::Split)),
             4 => tab.act(Action::Command(format!("kill {a}"))),
             5 => tab.act(Action::Command(format!("freeze {a}"))),
             6 => tab.act(Action::Command(format!("cut {a} <-> {b}"))),
@@ -388,7 +388,7 @@ fn a_forecast_comes_true_when_it_is_tried_out() {
 #[test]
 fn an_action_is_named_even_if_the_book_stays_stuck() {
     let mut tab = settled();
-    tab.act(Action::Split);
+    tab.act(Action::Faults(FaultAction::Split));
     for line in [
         "book ada Solaris",
         "run 9s",
@@ -441,7 +441,7 @@ fn a_fault_that_still_holds_is_named_after_another_action() {
 fn a_dead_node_is_not_blamed_for_sides_that_have_given_each_other_up() {
     let mut tab = open("?scenario=ping-ask-suspect");
     tab.give("run 36s");
-    tab.act(Action::Split);
+    tab.act(Action::Faults(FaultAction::Split));
     tab.give("run 30s");
     tab.give("heal");
     let said = format!("{} {}", caption(&tab), story(&tab).second_line);
@@ -465,7 +465,7 @@ fn a_rumor_that_has_died_out_is_not_blamed_on_the_dead() {
     let mut died_out = 0;
     for seed in 1..=20 {
         let mut tab = open("");
-        tab.act(Action::Seed(seed.to_string()));
+        tab.act(Action::Runs(RunAction::Seed(seed.to_string())));
         tab.give("run 10s; protocol rumor; run 9s; kill grace; run 8s; book ada Solaris");
         for _ in 0..12 {
             tab.give("run 5s");

@@ -9,7 +9,7 @@ use crate::display::geometry::table::TableColumns;
 use crate::display::joining::add_node_command;
 use crate::display::snapshot::cards::CardView;
 use crate::journal::note::Note;
-use crate::page::action::{Action, PageAction, View};
+use crate::page::action::{Action, FaultAction, RoomAction, RulesAction, StageAction, View};
 use crate::page::caption::Button;
 use crate::page::model::Event;
 use crate::page::room::row_state::StateNote;
@@ -131,7 +131,7 @@ fn in_the_routine_each_rule_acts() {
                 "run 10 rounds; freeze 8003; book 8001 Kim; run 4 rounds; thaw 8003; run 6 rounds",
             );
             tab.give("kill 8002; book 8003 Middlemarch; run 20 rounds");
-            tab.act(Action::Split);
+            tab.act(Action::Faults(FaultAction::Split));
             tab.give("book 8001 Ulysses; run 2 rounds; heal; run 10 rounds");
 
             let history = &tab.model.session.history;
@@ -323,7 +323,7 @@ fn a_partner_has_lines_and_arrows_only_where_it_brings_news() {
 fn messages_has_the_causes_of_a_delivery() {
     let assert_words = |tab: &mut Tab, expected: &[&str]| {
         tab.give("run 10 rounds");
-        tab.act(Action::View(View::Lanes));
+        tab.act(Action::Stage(StageAction::View(View::Lanes)));
         let words = super::side_views::words(tab).join(" | ");
         assert!(expected.iter().all(|word| words.contains(word)), "{words}");
     };
@@ -388,7 +388,7 @@ fn a_profile_brings_its_numbers() {
 fn show_me_keeps_the_visitors_numbers() {
     let entry = named("infect-and-die");
     let shown = |tab: &mut Tab| {
-        tab.act(PageAction::ShowMe(entry));
+        tab.act(Action::Rules(RulesAction::ShowMe(entry)));
         let snapshot = &tab.model.snapshot;
         (
             snapshot.choice.option(entry.layer, 0).1,
@@ -429,7 +429,7 @@ fn every_scenario_opens_with_other_numbers() {
                 .clone(),
         );
 
-        tab.act(PageAction::ShowMe(entry));
+        tab.act(Action::Rules(RulesAction::ShowMe(entry)));
         assert_eq!(
             tab.model.session.title, "Your numbers",
             "{}",
@@ -444,7 +444,7 @@ fn assert_replay(tab: &mut Tab, entry: Entry) {
     let name = entry.about.name;
     let offer = offer(tab);
     assert!(
-        matches!(offer.action, PageAction::Watch(_)),
+        matches!(offer.action, Action::Room(RoomAction::Watch(_))),
         "{name}: {}",
         caption(tab)
     );
@@ -549,7 +549,7 @@ fn a_forecast_follows_the_failure_detector_at_once() {
 fn sides_that_think_each_other_dead_are_offered_a_link() {
     for name in ["heartbeat", "swim"] {
         let mut tab = settled(named(name));
-        tab.act(Action::Split);
+        tab.act(Action::Faults(FaultAction::Split));
         tab.give("run 25s");
         tab.give("book ada Kim; run 5s; heal; run 10s");
         assert_eq!(offer(&tab).label, "Link Ada and Edsger", "{name}");
@@ -577,7 +577,7 @@ fn shorter_rounds_do_not_add_to_those_that_have_passed() {
 #[test]
 fn a_share_that_has_dwindled_is_no_division_by_zero() {
     let mut tab = settled(named("push-sum"));
-    tab.act(Action::Split);
+    tab.act(Action::Faults(FaultAction::Split));
     tab.give("run 100s");
     for card in cards(&tab) {
         let detail = card.answer.unwrap().detail;
@@ -588,7 +588,7 @@ fn a_share_that_has_dwindled_is_no_division_by_zero() {
 #[test]
 fn a_split_is_not_told_as_one_node_that_is_cut_off() {
     let mut tab = settled(named("memberlist"));
-    tab.act(Action::Split);
+    tab.act(Action::Faults(FaultAction::Split));
     tab.give("run 25s");
     assert!(
         caption(&tab).contains("The room is split."),
@@ -635,7 +635,7 @@ fn an_overlay_that_has_fallen_apart_is_drawn_so_and_offered_a_book() {
     let mut tab = settled(named("hyparview"));
     click(&mut tab, "book barbara Kim");
     tab.give("run 10s");
-    tab.act(Action::Split);
+    tab.act(Action::Faults(FaultAction::Split));
     tab.give("run 16s");
     click(&mut tab, "heal");
 

@@ -7,13 +7,14 @@ use crate::check::systems::SYSTEMS;
 use crate::display::joining::add_node_command;
 use crate::message::NodeId;
 use crate::page::action::{
-    Action, BarAction, Dialog, Display, DraftAction, DraftsAction, FileKind, FormAction,
-    HomeworkAction, LessonAction, MenuAt, PageAction, PathAction, Place, RoomAction, SafetyAction,
-    SweepAction, Tab, TimeAction, View, WriteAction,
+    Action, BarAction, Dialog, Display, DraftAction, DraftsAction, FaultAction, FileKind,
+    FormAction, HomeworkAction, InspectorAction, LessonAction, MenuAt, MessageAction, PathAction,
+    Place, RoomAction, RulesAction, RunAction, SafetyAction, SelectAction, ShareAction,
+    StageAction, SweepAction, Tab, TimeAction, View, WriteAction,
 };
+use crate::page::experiment::Experiment;
 use crate::page::first_minute::{self, Step};
 use crate::page::model::Model;
-use crate::page::model::overlays::Modal;
 use crate::page::room::fit::fitted_config;
 use crate::page::route::Route;
 use crate::page::things::menu::Menu;
@@ -54,13 +55,16 @@ pub(super) fn buttons(model: &Model) -> Vec<Vec<Action>> {
         return groups;
     }
 
-    let places = Place::ALL.map(Action::Go).to_vec();
+    let places = Place::ALL.map(|place| Action::Go(place.into())).to_vec();
     let dialogs = [model.share_dialog(), Dialog::Help(None), Dialog::Display];
     let dialogs = dialogs
         .into_iter()
         .chain(model.mode.is_presenting.then_some(Dialog::Code));
     let mut header: Vec<_> = dialogs.map(Some).map(Action::Dialog).collect();
-    header.extend([Action::Present, Action::Present]);
+    header.extend([
+        Action::Stage(StageAction::Present),
+        Action::Stage(StageAction::Present),
+    ]);
     header.extend(model.way_back().map(|(_, action)| action));
 
     let mut groups = vec![places, header];
@@ -88,27 +92,27 @@ pub(super) fn buttons(model: &Model) -> Vec<Vec<Action>> {
 }
 
 /// Returns the buttons in sight whose actions are not released.
-pub(super) fn private_buttons(model: &Model) -> Vec<PageAction> {
+pub(super) fn private_buttons(model: &Model) -> Vec<Action> {
     let has_toolbar = model.overlays.dialog.is_none() && model.route == Place::Playground.into();
     let mut actions = Vec::new();
-    if model.overlays.dialog == Some(Modal::Protocol) {
+    if model.overlays.dialog == Some(Dialog::Protocol) {
         let others = entries().filter(|entry| Some(*entry) != model.suited_protocol());
         actions.extend(others.map(|entry| {
-            PageAction::Fit(
+            Action::Rules(RulesAction::Fit(
                 entry,
                 fitted_config(entry, model.snapshot.nodes.len()).into(),
-            )
+            ))
         }));
     }
     if has_toolbar && model.can_start_afresh() {
-        actions.push(PageAction::StartAfresh);
+        actions.push(Action::Runs(RunAction::StartAfresh));
     }
     if has_toolbar && !model.story.room.faults.is_empty() {
-        actions.push(PageAction::RepairEverything);
+        actions.push(Action::Faults(FaultAction::RepairEverything));
     }
     if has_toolbar {
         let offered = offered_by_story(model);
-        actions.extend(offered.filter(|action| !matches!(action, PageAction::Released(_))));
+        actions.extend(offered.filter(|action| !matches!(action, _)));
     }
     actions
 }
@@ -126,12 +130,14 @@ pub(super) fn typings(model: &Model) -> Vec<Vec<Action>> {
         groups.push(vec![
             Action::Bar(BarAction::Type("book ada Half a ti".to_owned())),
             Action::Room(RoomAction::Form(FormAction::Name("tod".to_owned()))),
-            Action::Draft(DraftAction::Write("{\"ttl\":".to_owned())),
+            Action::Inspector(InspectorAction::Draft(DraftAction::Write(
+                "{\"ttl\":".to_owned(),
+            ))),
             Action::Room(RoomAction::TypeFavourite(
                 NodeId(8001),
                 Some("Em".to_owned()),
             )),
-            Action::Seed("7".to_owned()),
+            Action::Runs(RunAction::Seed("7".to_owned())),
         ]);
     }
     if model.path_in_sight().is_some() {
@@ -183,48 +189,50 @@ pub(super) fn winning_move(model: &Model) -> Option<LessonAction> {
 }
 
 /// The buttons of a dialog, except *Close*.
-fn of_dialog(model: &Model, dialog: Modal) -> Vec<Action> {
+fn of_dialog(model: &Model, dialog: Dialog) -> Vec<Action> {
     let all_commands = Action::Dialog(Some(Dialog::Commands));
-    let copy = Action::Copy(model.overlays.shared.address.clone());
+    let copy = Action::Share(ShareAction::Copy(model.overlays.shared.address.clone()));
     let share = |extent| Action::Dialog(Some(Dialog::Share(extent)));
     let display = model.appearance.display;
 
     match dialog {
-        Modal::Share(_) | Modal::Code if model.own_solution().is_some() => {
+        Dialog::Share(_) | Dialog::Code if model.own_solution().is_some() => {
             vec![
                 copy,
                 share(Extent::Commands),
                 Action::Dialog(Some(Dialog::Code)),
             ]
         }
-        Modal::Share(_) if model.place().has_room() => vec![
+        Dialog::Share(_) if model.place().has_room() => vec![
             copy,
             share(Extent::Setup),
             share(Extent::Moment),
-            Action::Download(FileKind::Recording),
-            Action::Download(FileKind::Scenario),
+            Action::Share(ShareAction::Download(FileKind::Recording)),
+            Action::Share(ShareAction::Download(FileKind::Scenario)),
         ],
-        Modal::Share(_) | Modal::Code => vec![copy],
-        Modal::Help(None) => vec![all_commands, first_minute::action(PathAction::Open)],
-        Modal::Help(Some(_)) => vec![all_commands],
-        Modal::Display => vec![
-            Action::Display(Display {
+        Dialog::Share(_) | Dialog::Code => vec![copy],
+        Dialog::Help(None) => vec![all_commands, first_minute::action(PathAction::Open)],
+        Dialog::Help(Some(_)) => vec![all_commands],
+        Dialog::Display => vec![
+            Action::Stage(StageAction::Display(Display {
                 still: !display.still,
                 ..display
-            }),
-            Action::Display(Display {
+            })),
+            Action::Stage(StageAction::Display(Display {
                 text: 150,
                 ..display
-            }),
+            })),
         ],
-        Modal::Protocol => of_protocols(),
+        Dialog::Protocol => of_protocols(),
         _ => Vec::new(),
     }
 }
 
 fn of_protocols() -> Vec<Action> {
-    let mut actions = vec![Action::Go(Place::Write)];
-    actions.extend(entries().map(|entry| Action::Scenario(Showcase::of(&entry).index)));
+    let mut actions = vec![Action::Go(Place::Write.into())];
+    actions.extend(
+        entries().map(|entry| Action::Runs(RunAction::Scenario(Showcase::of(&entry).index))),
+    );
     actions
 }
 
@@ -298,7 +306,7 @@ fn of_lesson(model: &Model) -> Vec<Action> {
         .collect()
 }
 
-fn offered_by_story(model: &Model) -> impl Iterator<Item = PageAction> {
+fn offered_by_story(model: &Model) -> impl Iterator<Item = Action> {
     let caption = model.story.pacer.shown();
     let offers = caption.button.iter().chain(&caption.other_button);
     offers.map(|offer| offer.action.clone())
@@ -307,12 +315,17 @@ fn offered_by_story(model: &Model) -> impl Iterator<Item = PageAction> {
 fn of_caption(model: &Model) -> Vec<Action> {
     let mut actions = Vec::new();
     for action in offered_by_story(model) {
-        if let PageAction::Released(action) = action {
+        if let action = action {
             actions.push(action);
         }
     }
 
-    actions.extend(model.last_run_offer.as_ref().map(|_| Action::OpenKept));
+    actions.extend(
+        model
+            .last_run_offer
+            .as_ref()
+            .map(|_| Action::Runs(RunAction::OpenKept)),
+    );
     if model.path_in_sight().is_some() {
         actions.extend(Step::ALL.map(Step::action));
     }
@@ -338,15 +351,22 @@ fn of_time(model: &Model) -> Vec<Action> {
 
 fn of_room(model: &Model) -> Vec<Action> {
     let mut actions = SCENARIO_SLUGS.map(scenario).to_vec();
-    actions.extend([View::Both, View::Matrix, View::Lanes, View::Tree].map(Action::View));
+    actions.extend(
+        [View::Both, View::Matrix, View::Lanes, View::Tree]
+            .map(|it| Action::Stage(StageAction::View(it))),
+    );
     actions.extend([PathAction::Open, PathAction::Close].map(first_minute::action));
     actions.push(Action::Dialog(Some(Dialog::Share(Extent::Commands))));
     actions.push(Action::Command(add_node_command(&model.snapshot)));
-    actions.extend((model.snapshot.nodes.len() > 1).then_some(Action::Split));
+    actions.extend((model.snapshot.nodes.len() > 1).then_some(Action::Faults(FaultAction::Split)));
     actions.extend([Some(Dialog::Protocol); 2].map(Action::Dialog));
     let switches = model.story.room.switches.iter().flat_map(|it| &it.numbered);
     actions.extend(switches.map(|switch| Action::Command(switch.command.clone())));
-    actions.extend(model.has_inspector().then_some(Action::Tab(Tab::Log)));
+    actions.extend(
+        model
+            .has_inspector()
+            .then_some(Action::Inspector(InspectorAction::Tab(Tab::Log))),
+    );
     actions
 }
 
@@ -368,11 +388,11 @@ fn of_nodes(model: &Model) -> Vec<Action> {
                 .take(menu.frequent_count)
                 .flat_map(sent_by),
         );
-        actions.push(Action::Menu(Some(MenuAt {
+        actions.push(Action::Select(SelectAction::Menu(Some(MenuAt {
             node,
             x: 0.0,
             y: 0.0,
-        })));
+        }))));
         actions.push(Action::Room(RoomAction::Follow {
             holder: node,
             origin: node,
@@ -383,7 +403,7 @@ fn of_nodes(model: &Model) -> Vec<Action> {
     let open_message = frame
         .dots
         .first()
-        .map(|dot| Action::Catch(Some(dot.number)));
+        .map(|dot| Action::Room(RoomAction::Message(MessageAction::OpenNumber(dot.number))));
     actions.extend(open_message.iter().cycle().take(4).cloned());
     actions
 }
@@ -419,13 +439,13 @@ fn of_place(model: &Model) -> Vec<Action> {
             lessons
                 .map(Action::Lesson)
                 .into_iter()
-                .chain([Action::Dialog(Some(Dialog::Crowd))])
+                .chain([Action::Go(Experiment::Crowd.into())])
                 .collect()
         }
         Route::Place(Place::Check) => of_check(model),
         Route::Place(Place::Experiments) => vec![
-            Action::Dialog(Some(Dialog::Sweep)),
-            Action::Dialog(Some(Dialog::Bugs)),
+            Action::Go(Experiment::Sweep.into()),
+            Action::Go(Experiment::Bugs.into()),
             Action::Sweep(SweepAction::Begin("loss 0%, 20%, seeds 1".to_owned())),
         ],
         Route::Homework(_, None) if model.screens.homework.student().is_some() => {

@@ -2,12 +2,12 @@
 
 use super::browser::Tab;
 use super::{UNDO, open};
-use crate::page::action::{Action, TimeAction, View};
+use crate::page::action::{Action, SelectAction, StageAction, TimeAction, View};
 
 /// Returns a room in which Kim has spread at about 12 s, and whose log no longer has that.
 fn long_after_kim(settings: &str, view: View) -> Tab {
     let mut tab = open(&format!("#{settings}; new 24"));
-    tab.act(Action::View(view));
+    tab.act(Action::Stage(StageAction::View(view)));
     tab.give("run 9s; kill 8009; run 1s; book 8001 Kim");
     let length = tab.model.session.run().journal().length();
     while tab.model.session.run().journal().dropped() < length + 20_000 {
@@ -34,8 +34,8 @@ fn a_chart_that_is_opened_late_equals_one_that_was_opened_early() {
         let mut late = long_after_kim(settings, View::Both);
 
         for action in [
-            Action::View(View::Tree),
-            Action::View(View::Curves),
+            Action::Stage(StageAction::View(View::Tree)),
+            Action::Stage(StageAction::View(View::Curves)),
             Action::Room(crate::page::action::RoomAction::FollowAll),
         ] {
             for tab in [&mut early, &mut late] {
@@ -48,7 +48,7 @@ fn a_chart_that_is_opened_late_equals_one_that_was_opened_early() {
                 late.model.charts.tree, early.model.charts.tree,
                 "{settings}"
             );
-            if action != Action::View(View::Tree) {
+            if action != Action::Stage(StageAction::View(View::Tree)) {
                 assert_eq!(
                     late.model.charts.curves, early.model.charts.curves,
                     "{settings}: {action:?}"
@@ -63,7 +63,7 @@ fn a_chart_that_is_opened_late_equals_one_that_was_opened_early() {
 fn a_playing_room_shows_no_tree_until_it_has_the_true_one() {
     let mut tab = long_after_kim("set ttl 12", View::Both);
     tab.act(Action::Time(TimeAction::Play));
-    tab.act(Action::View(View::Tree));
+    tab.act(Action::Stage(StageAction::View(View::Tree)));
     assert!(tab.model.charts.tree.nodes.is_empty());
 
     finish_replays(&mut tab);
@@ -77,7 +77,9 @@ fn cards_keep_the_arrival_of_the_followed_book_through_undo() {
     let mut tab = long_after_kim("set ttl 12", View::Both);
     tab.give("kill 8005; run 2s");
     tab.act(UNDO);
-    tab.act(Action::Select(Some(crate::message::NodeId(8003))));
+    tab.act(Action::Select(SelectAction::Node(Some(
+        crate::message::NodeId(8003),
+    ))));
 
     let cards = tab.model.snapshotter.cards();
     let card = cards.get(crate::message::NodeId(8003)).unwrap();

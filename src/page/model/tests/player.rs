@@ -3,7 +3,7 @@
 use super::browser::Tab;
 use super::{UNDO, open};
 use crate::base::rng::{Purpose, Seed, Stream};
-use crate::page::action::{Action, PageAction, RoomAction, TimeAction};
+use crate::page::action::{Action, FaultAction, RoomAction, TimeAction};
 use crate::page::room::switches::Rule;
 use crate::protocol::guide::Entry;
 use crate::simulation::Status;
@@ -43,7 +43,7 @@ const LINES: [&str; 20] = [
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Move {
     /// A click or a typed line that gives commands.
-    Change(PageAction),
+    Change(Action),
     /// A press of the caption's button.
     Accept,
     /// Watching for so many rounds, and then pausing.
@@ -94,7 +94,9 @@ impl Player {
             3 => command("new 1".to_owned()),
             4..6 => command(format!("kill {}", port(a))),
             6..8 => command(format!("freeze {}", port(a))),
-            8..10 if run.network().links.is_whole() => Move::Change(Action::Split.into()),
+            8..10 if run.network().links.is_whole() => {
+                Move::Change(Action::Faults(FaultAction::Split).into())
+            }
             8..10 => command("heal".to_owned()),
             10 if let Some(dead) = pick(3, Status::Dead) => {
                 command(format!("restart {}", port(dead)))

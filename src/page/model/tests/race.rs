@@ -5,7 +5,7 @@ use super::open;
 use crate::base::time::SimTime;
 use crate::message::NodeId;
 use crate::page::action::{
-    Action, LessonAction, Place, RoomAction, RunAction, Side, TimeAction, View,
+    Action, LessonAction, Place, RoomAction, RunAction, Side, StageAction, TimeAction, View,
 };
 use crate::page::race::{Race, Runner};
 
@@ -152,7 +152,7 @@ fn the_race_and_the_list_of_runs_belong_to_compare() {
     assert_eq!(tab.model.inspector.panel.runs.len(), 2);
     assert!(tab.model.story.room.race.is_some());
 
-    tab.act(Action::View(View::Both));
+    tab.act(Action::Stage(StageAction::View(View::Both)));
     assert_eq!(tab.model.story.room.race, None);
 }
 
@@ -222,7 +222,7 @@ fn the_curves_of_a_race_part_only_where_the_runs_do() {
         tab.give("run 7s");
         tab.act(Action::Time(TimeAction::Seek(forked_at)));
         tab.give(&format!("{fault}; run 1s"));
-        tab.act(Action::View(View::Compare));
+        tab.act(Action::Stage(StageAction::View(View::Compare)));
         tab.wait(2_000);
 
         let [ours, theirs] = race(&tab).sides.each_ref().map(|runner| &runner.counts[..]);

@@ -7,7 +7,7 @@ use crate::base::time::Span;
 use crate::command::Command;
 use crate::display::snapshot::cards::RowState;
 use crate::message::NodeId;
-use crate::page::action::{Action, PageAction, TimeAction};
+use crate::page::action::{Action, RulesAction, TimeAction};
 use crate::page::caption::Caption;
 use crate::page::room::switches::{Rule, Switch};
 use crate::page::room_view::RulesFold;
@@ -15,7 +15,7 @@ use crate::recording::TimedCommand;
 use crate::simulation::{Simulation, Status};
 use crate::test_support::{cases, played};
 
-const STAGE: PageAction = PageAction::StageCase;
+const STAGE: Action = Action::Rules(RulesAction::StageCase);
 
 fn settled() -> Tab {
     let mut tab = open("");

@@ -59,8 +59,8 @@ fn undo_brings_the_previous_run_back_also_after_a_reload() {
     let own = link(&tab);
 
     for leave in [
-        Action::Seed("5".to_owned()),
-        Action::FreshSeed,
+        Action::Runs(RunAction::Seed("5".to_owned())),
+        Action::Runs(RunAction::FreshSeed),
         scenario("lossy-room"),
     ] {
         tab.act(leave);
@@ -99,7 +99,7 @@ fn undo_brings_the_previous_run_back_also_after_a_reload() {
 #[test]
 fn a_reload_at_once_keeps_another_seed() {
     let mut tab = open("?explore");
-    tab.act(Action::Seed("7".to_owned()));
+    tab.act(Action::Runs(RunAction::Seed("7".to_owned())));
 
     tab.reload();
     assert_eq!(tab.model.session.seed().0, 7);
@@ -130,7 +130,7 @@ fn a_stored_run_offers_no_task_that_its_room_would_refuse() {
         first.wait(1_000);
 
         let mut second = browser.open("?explore");
-        second.act(Action::OpenKept);
+        second.act(Action::Runs(RunAction::OpenKept));
         assert_eq!(second.model.open_task().is_some(), is_offered, "{line}");
     }
 }
@@ -224,7 +224,7 @@ fn undo_brings_back_the_run_that_was_on_the_screen_last() {
     };
     let replacements: [&dyn Fn(&mut super::Tab); 3] = [
         &|tab| tab.act(scenario("a-slow-line")),
-        &|tab| tab.act(Action::FreshSeed),
+        &|tab| tab.act(Action::Runs(RunAction::FreshSeed)),
         &to_lessons_room,
     ];
 
@@ -418,7 +418,7 @@ fn after_the_owners_command_enter_takes_the_join_and_typing_replaces_it() {
         Some("join tod jimmy")
     );
     assert_eq!(enter(&mut tab, ""), None);
-    assert_eq!(tab.model.snapshot.nodes[1].peer_count(), 1);
+    assert_eq!(tab.model.snapshot.nodes[1].peer_count, 1);
 
     assert_eq!(enter(&mut tab, "new ann join tod"), None);
     assert_eq!(

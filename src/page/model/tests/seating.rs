@@ -10,7 +10,7 @@ use crate::display::geometry::{Size, Spot};
 use crate::display::highlight::Highlights;
 use crate::display::joining::add_node_command;
 use crate::display::layout::untangle::{Pair, crossings, movement};
-use crate::page::action::Action;
+use crate::page::action::{Action, FaultAction, RunAction};
 use crate::test_support::cases;
 
 const SIZE: Size = (560.0, 440.0);
@@ -55,7 +55,7 @@ fn touched(bodies: &Bodies, links: &[Pair]) -> usize {
 
 fn seeded(seed: u64) -> Tab {
     let mut tab = open("");
-    tab.act(Action::Seed(seed.to_string()));
+    tab.act(Action::Runs(RunAction::Seed(seed.to_string())));
     // Books would only take time.
     tab.give("set ttl 1");
     tab
@@ -196,7 +196,7 @@ fn in_a_small_room_no_link_across_a_wall_runs_through_a_person() {
         let mut tab = seeded(seed);
         grow(&mut tab, seed);
         tab.give("link ada edsger");
-        tab.act(Action::Split);
+        tab.act(Action::Faults(FaultAction::Split));
         assert_eq!(touched(&picture(&tab), &links(&tab)), 0, "seed {seed}");
     }
 }
@@ -211,7 +211,7 @@ fn trees_have_no_crossings_and_a_split_adds_none_to_rings_and_grids() {
     for (topology, count) in trees.chain(rings).chain(grids) {
         let mut tab = open(&format!("#set ttl 1; set topology {topology}; new {count}"));
         if topology != "tree" {
-            tab.act(Action::Split);
+            tab.act(Action::Faults(FaultAction::Split));
         }
         let found = crossings(&picture(&tab).spots(), &links(&tab));
         if found > 0 {

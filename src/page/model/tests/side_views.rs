@@ -10,14 +10,14 @@ use crate::display::messages::subject::SUBJECT;
 use crate::display::messages::{EventStep, MessageOutcome, Plan, Zoom};
 use crate::display::spread::band::Band;
 use crate::display::svg::Shape;
-use crate::page::action::{Action, LanesAction, PageAction, RoomAction, View};
+use crate::page::action::{Action, LanesAction, RoomAction, SpreadAction, StageAction, View};
 use crate::page::race::Runner;
 use crate::page::room::prospect::Prospects;
 use crate::page::spread::book_chart;
 use crate::page::spread::book_curve::BookCurve;
 
 fn show(tab: &mut Tab, view: View) {
-    tab.act(Action::View(view));
+    tab.act(Action::Stage(StageAction::View(view)));
     while tab.model.book.is_replaying() {
         tab.frame();
     }
@@ -226,11 +226,11 @@ fn messages_tells_the_spread_and_stays_there() {
             .sentence
             .contains("Kim")
     );
-    tab.act(PageAction::OtherTalk(true));
+    tab.act(Action::Lanes(LanesAction::OtherTalk(true)));
     assert!(tab.model.lanes.seen.lines.len() > spread.lines.len());
-    tab.act(Action::LaneSpan(0));
+    tab.act(Action::Lanes(LanesAction::Span(0)));
     assert!(tab.model.lanes.seen.from > spread.until);
-    tab.act(PageAction::FitSubject);
+    tab.act(Action::Lanes(LanesAction::FitSubject));
     assert_eq!(tab.model.lanes.seen.from, spread.from);
 }
 
@@ -243,7 +243,7 @@ fn the_views_follow_a_book_until_a_wave_or_everything_is_chosen() {
     assert_eq!(tab.model.lanes.emphasized, Some(SUBJECT));
 
     let (wave, _) = tab.model.charts.offered[0];
-    tab.act(Action::Follow(Some(wave)));
+    tab.act(Action::Room(RoomAction::FollowRumor(Some(wave))));
     assert!(
         tab.model
             .lanes
@@ -272,7 +272,7 @@ fn the_views_mark_the_hearers_of_the_book_unless_they_show_one_wave() {
     assert_eq!(of_book, (Some(8001), followed.audience.heard));
 
     let (wave, _) = tab.model.charts.offered[0];
-    tab.act(Action::Follow(Some(wave)));
+    tab.act(Action::Room(RoomAction::FollowRumor(Some(wave))));
     assert_eq!(marks_in(&mut tab, View::Lanes), (None, 0));
     assert_eq!(marks_in(&mut tab, View::Matrix), of_book);
 }
@@ -376,7 +376,7 @@ fn other_seeds_wait_until_somebody_pulls_the_book() {
 /// Returns the curve of Spread with the band of other seeds.
 fn with_other_seeds(tab: &mut Tab) -> (Rc<BookCurve>, Rc<Band>) {
     show(tab, View::Curves);
-    tab.act(Action::Seeds(true));
+    tab.act(Action::Spread(SpreadAction::OtherSeeds(true)));
     while tab.model.is_working() {
         tab.frame();
     }
@@ -489,7 +489,7 @@ fn the_curve_says_who_has_lost_the_book_and_when_fewer_are_alive() {
 fn a_spread_that_the_log_has_dropped_is_replayed() {
     let [early, late] = [View::Lanes, View::Both].map(|view| {
         let mut tab = open("#set ttl 12; new 26");
-        tab.act(Action::View(view));
+        tab.act(Action::Stage(StageAction::View(view)));
         tab.give("run 4s; freeze 8009; run 1s; book 8001 Kim; run 4s; thaw 8009; run 2s");
         while tab
             .model

@@ -2,7 +2,9 @@
 
 use super::browser::Tab;
 use super::{caption, open};
-use crate::page::action::{Action, BarAction, PageAction, PathAction, RoomAction, TimeAction};
+use crate::page::action::{
+    Action, BarAction, PathAction, RoomAction, SelectAction, StageAction, TimeAction,
+};
 use crate::page::env::Effect;
 use crate::page::first_minute;
 use crate::page::model::Event;
@@ -13,7 +15,7 @@ fn pictured(tab: &Tab) -> Option<(&str, usize)> {
     Some((&audience.title, audience.heard))
 }
 
-fn offer(tab: &Tab) -> (String, PageAction) {
+fn offer(tab: &Tab) -> (String, Action) {
     let story = tab.model.story.pacer.shown();
     let offer = story.button.clone().expect("an offer");
     (offer.label, offer.action)
@@ -143,7 +145,7 @@ fn the_caption_says_when_forgotten_ids_cost_messages() {
 #[test]
 fn present_gives_the_keys_to_the_stage() {
     let mut model = open("?explore").model;
-    model.update(Event::Act(Action::Present.into()));
+    model.update(Event::Act(Action::Stage(StageAction::Present).into()));
     assert!(
         model
             .take_effects()
@@ -167,7 +169,7 @@ fn only_the_first_example_of_check_takes_the_focus_to_its_answer() {
 #[test]
 fn on_the_stage_the_command_bar_closes_after_a_command_that_worked() {
     let mut tab = open("?present=1");
-    tab.act(Action::Focus("command-input"));
+    tab.act(Action::Select(SelectAction::Focus("command-input")));
     enter(&mut tab, "frieze ada");
     assert!(tab.model.bar.is_open);
 
@@ -199,7 +201,7 @@ fn a_node_without_peers_is_announced_and_then_introduced() {
         let (label, action) = offer(&tab);
         assert_eq!(label, "Let Jimmy join through Ada", "at {address:?}");
         tab.act(action);
-        assert_eq!(tab.model.snapshot.nodes[5].peer_count(), 1);
+        assert_eq!(tab.model.snapshot.nodes[5].peer_count, 1);
     }
 }
 
@@ -334,7 +336,7 @@ fn the_card_beside_an_exchange_is_of_the_node_that_acts_unless_one_is_selected()
 
     let edsger = tab.model.snapshot.nodes[2].id;
     assert_ne!(*tab.model.story.room.full_card_nodes, [edsger]);
-    tab.act(Action::Select(Some(edsger)));
+    tab.act(Action::Select(SelectAction::Node(Some(edsger))));
     assert_eq!(*tab.model.story.room.full_card_nodes, [edsger]);
 
     tab.act(super::scenario("lossy-room"));

@@ -7,7 +7,7 @@ use super::{UNDO, caption, open, scenario};
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::display::snapshot::cards::RowState;
 use crate::message::NodeId;
-use crate::page::action::{Action, RoomAction, TimeAction};
+use crate::page::action::{Action, RoomAction, StageAction, TimeAction};
 use crate::page::caption::parts::Look;
 use crate::page::first_minute::Step;
 use crate::test_support::played;
@@ -476,7 +476,7 @@ fn the_cards_call_a_followed_book_old_even_if_its_owner_is_dead() {
 #[test]
 fn the_first_screen_gives_way_to_a_choice_and_keeps_its_book_on_the_stage() {
     let mut tab = playing("");
-    tab.act(Action::Present);
+    tab.act(Action::Stage(StageAction::Present));
     tab.act(Action::Time(TimeAction::Pause));
     assert_eq!(subject(&tab), Some(8001));
 

@@ -7,7 +7,7 @@ use super::browser::Tab;
 use super::{open, printed, scenario};
 use crate::base::english::percent;
 use crate::base::time::{SimTime, tenths};
-use crate::page::action::{Action, PageAction, TimeAction};
+use crate::page::action::{Action, TimeAction};
 use crate::page::first_minute::Step;
 use crate::page::model::Model;
 use crate::protocol::guide::entries;
@@ -105,7 +105,7 @@ impl Transcript {
         self.read();
     }
 
-    fn press(&mut self, label: &str, action: impl Into<PageAction>) {
+    fn press(&mut self, label: &str, action: impl Into<Action>) {
         self.tab.act(action);
         self.note(label);
     }

@@ -195,7 +195,7 @@ fn start_afresh_is_undone_with_its_forks_and_redone_with_what_followed() {
         SimTime::ZERO + Span::from_secs(2),
     )));
     tab.give("kill leslie");
-    tab.act(crate::page::action::PageAction::StartAfresh);
+    tab.act(crate::page::action::Action::Runs(RunAction::StartAfresh));
     tab.give("book ada Mine");
 
     tab.act(UNDO);

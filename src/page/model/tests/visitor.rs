@@ -7,8 +7,8 @@ use super::offers::{buttons, private_buttons, typings, winning_move};
 use crate::base::rng::Stream;
 use crate::command::Moment;
 use crate::page::action::{
-    Action, BarAction, DraftAction, FormAction, LessonAction, PageAction, PathAction, Place,
-    RoomAction, TimeAction, View, WriteAction,
+    Action, BarAction, DraftAction, FormAction, InspectorAction, LessonAction, PathAction, Place,
+    RoomAction, RunAction, TimeAction, View, WriteAction,
 };
 use crate::page::caption::parts::Kind;
 use crate::page::first_minute;
@@ -49,7 +49,7 @@ pub(super) enum Step {
     Switch(usize),
     Press(Action),
     /// Presses a button whose action is not released.
-    PressPrivate(PageAction),
+    PressPrivate(Action),
     Type(Action),
     /// Wins a puzzle that takes one move. Random moves hardly ever do.
     Win,
@@ -261,7 +261,7 @@ fn is_free_play(model: &Model) -> bool {
 }
 
 fn opens_stored_run(model: &Model, action: &Action) -> bool {
-    *action == Action::OpenKept
+    *action == Action::Runs(RunAction::OpenKept)
         || *action == Action::Time(TimeAction::Undo) && !model.strip.can_undo
 }
 
@@ -520,7 +520,9 @@ impl Typed {
         match action.clone() {
             Action::Bar(BarAction::Type(line) | BarAction::Fill(line)) => self.line = line,
             Action::Room(RoomAction::Form(FormAction::Name(name))) => self.name = name,
-            Action::Draft(DraftAction::Write(message)) => self.message = message,
+            Action::Inspector(InspectorAction::Draft(DraftAction::Write(message))) => {
+                self.message = message
+            }
             Action::Room(RoomAction::Path(PathAction::Type(title))) => self.titles.first = title,
             Action::Room(RoomAction::TypeFavourite(node, Some(title))) => {
                 drop(self.titles.favourites.insert(node, title));

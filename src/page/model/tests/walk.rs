@@ -13,8 +13,8 @@ use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::message::NodeId;
 use crate::page::action::{
-    Action, BarAction, Dialog, Display, HomeworkAction, LessonAction, PageAction, PathAction,
-    Place, RoomAction, TimeAction, View, WriteAction,
+    Action, BarAction, Dialog, Display, HomeworkAction, LessonAction, PathAction, Place,
+    RoomAction, RunAction, StageAction, TimeAction, View, WriteAction,
 };
 use crate::test_support::cases;
 
@@ -174,7 +174,7 @@ fn random_visits_reach_and_keep_every_promise() {
 
 #[test]
 fn a_kept_case_fails_at_a_step_that_is_not_offered() {
-    let edit = Step::Type(Action::Seed("7".to_owned()));
+    let edit = Step::Type(Action::Runs(RunAction::Seed("7".to_owned())));
     for step in [
         Step::Press(UNDO),
         edit,
@@ -193,7 +193,7 @@ fn visits_that_once_failed_keep_every_promise() {
 
     let command = |line: &str| Press(Action::Command(line.to_owned()));
     let paste = |line: &str| Step::Type(Action::Bar(BarAction::Paste(line.to_owned())));
-    let go = |place| Press(Action::Go(place));
+    let go = |place: Place| Press(Action::Go(place.into()));
     let to_start = || Press(Action::Time(TimeAction::Seek(SimTime::ZERO)));
     let try_line = |line: &str| Press(Action::Room(RoomAction::Try(line.to_owned())));
     let visits = [
@@ -219,7 +219,7 @@ fn visits_that_once_failed_keep_every_promise() {
         vec![
             Open("?scenario=lossy-room"),
             paste("run 2s"),
-            Press(Action::FreshSeed),
+            Press(Action::Runs(RunAction::FreshSeed)),
             paste("run 2s"),
             Reload,
         ],
@@ -245,10 +245,10 @@ fn visits_that_once_failed_keep_every_promise() {
         vec![
             Open("?explore"),
             Press(Action::Dialog(Some(Dialog::Display))),
-            Press(Action::Display(Display {
+            Press(Action::Stage(StageAction::Display(Display {
                 still: true,
                 ..Display::default()
-            })),
+            }))),
             Open(""),
             Press(Action::Dialog(Some(Dialog::Display))),
         ],
@@ -264,7 +264,7 @@ fn visits_that_once_failed_keep_every_promise() {
         vec![
             Open("?scenario=lossy-room"),
             Step::Wait(700),
-            Press(Action::View(View::Tree)),
+            Press(Action::Stage(StageAction::View(View::Tree))),
             try_line("loss 50%"),
             Step::Wait(700),
             Press(Action::Dialog(Some(Dialog::Help(None)))),
@@ -277,7 +277,7 @@ fn visits_that_once_failed_keep_every_promise() {
                 holder: NodeId(8005),
                 origin: NodeId(8005),
             })),
-            Step::PressPrivate(PageAction::StartAfresh),
+            Step::PressPrivate(Action::Runs(RunAction::StartAfresh)),
             Press(UNDO),
         ],
         vec![
@@ -292,7 +292,7 @@ fn visits_that_once_failed_keep_every_promise() {
             Press(Action::Room(RoomAction::Path(PathAction::Step(2)))),
             to_start(),
             Reload,
-            Step::Type(Action::Seed("7".to_owned())),
+            Step::Type(Action::Runs(RunAction::Seed("7".to_owned()))),
             Press(UNDO),
             command("set gossip off"),
             Press(UNDO),

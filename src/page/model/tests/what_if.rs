@@ -5,7 +5,7 @@ use super::{Tab, UNDO, caption, open};
 use crate::base::time::SimTime;
 use crate::experiments::sweep::Gauge;
 use crate::page::action::{
-    Action, PageAction, RunAction, Side, SweepAction, TimeAction, View, WhatIfAction,
+    Action, RunAction, Side, StageAction, SweepAction, TimeAction, View, WhatIfAction,
 };
 use crate::page::what_if::WhatIfView;
 
@@ -18,7 +18,7 @@ fn finish(tab: &mut Tab) {
 }
 
 fn act(tab: &mut Tab, action: WhatIfAction) {
-    tab.act(PageAction::WhatIf(action));
+    tab.act(Action::WhatIf(action));
     finish(tab);
 }
 
@@ -181,9 +181,9 @@ fn the_work_can_be_stopped_and_ends_with_the_view() {
     act(&mut tab, WhatIfAction::Run(true));
     assert_eq!(view(&tab).progress, None);
 
-    tab.act(PageAction::WhatIf(WhatIfAction::Choose(0)));
+    tab.act(Action::WhatIf(WhatIfAction::Choose(0)));
     assert!(tab.model.is_working());
-    tab.act(Action::View(View::Both));
+    tab.act(Action::Stage(StageAction::View(View::Both)));
     assert!(!tab.model.is_working() && !caption(&tab).starts_with("With"));
 }
 
@@ -199,7 +199,7 @@ fn both_pictures_replay_from_the_event_to_the_result() {
                 .map_or(0, |followed| followed.audience.heard)
         })
     };
-    tab.act(PageAction::WhatIf(WhatIfAction::Replay));
+    tab.act(Action::WhatIf(WhatIfAction::Replay));
     tab.wait(300);
     assert_eq!(heard(&tab), [1, 1]);
     finish(&mut tab);
@@ -229,12 +229,12 @@ fn a_fork_is_shown_beside_its_parent_until_the_visitor_asks_a_question() {
         5_000_000,
     ))));
     tab.give("kill grace");
-    tab.act(Action::View(View::Compare));
+    tab.act(Action::Stage(StageAction::View(View::Compare)));
     assert!(tab.model.what_if.view.is_none() && tab.model.comparison.other_room().is_some());
 
     act(&mut tab, WhatIfAction::Open);
-    tab.act(Action::View(View::Both));
-    tab.act(Action::View(View::Compare));
+    tab.act(Action::Stage(StageAction::View(View::Both)));
+    tab.act(Action::Stage(StageAction::View(View::Compare)));
     assert!(tab.model.what_if.view.is_some() && tab.model.comparison.other_room().is_none());
 }
 

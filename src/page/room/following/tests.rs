@@ -24,7 +24,7 @@ impl Watched {
 
     /// Returns the port of the followed origin after an update.
     fn origin(&mut self, cue: Cue) -> Option<u32> {
-        let snapshot = self.snapshotter.snapshot(&self.run, 0);
+        let snapshot = self.snapshotter.snapshot(&self.run);
         self.follower.update(&self.run, &snapshot, cue);
         Some(self.follower.followed()?.audience.news.origin.0)
     }
@@ -102,7 +102,7 @@ fn nodes_keep_their_seats_while_the_protocol_changes_their_links() {
     let links = Rc::clone(&room.follower.links);
     room.pass(3_000);
     assert!(Rc::ptr_eq(&first, &room.rings(Cue::Time).expect("rings")));
-    assert_ne!(room.snapshotter.snapshot(&room.run, 0).links, links);
+    assert_ne!(room.snapshotter.snapshot(&room.run).links, links);
 }
 
 #[test]

@@ -35,7 +35,7 @@ struct Picture {
 impl Picture {
     fn of(run: &Simulation, plan: &SeatPlan, size: Size) -> Self {
         let ids = run.members().ids();
-        let snapshot = Snapshotter::default().snapshot(run, 0);
+        let snapshot = Snapshotter::default().snapshot(run);
         let seating = if snapshot.sides.is_empty() {
             plan.seated(ids, size, 1.0, size == BESIDE_RULES)
         } else {

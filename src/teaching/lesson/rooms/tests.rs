@@ -26,7 +26,7 @@ fn begin(room: PuzzleRoom) -> Game {
 
 /// Returns whether no links cross or touch a person, and all have space for a message, on a phone and on a laptop.
 fn is_drawn_clearly(game: &Game) -> bool {
-    let snapshot = Snapshotter::default().snapshot(game.run(), 0);
+    let snapshot = Snapshotter::default().snapshot(game.run());
     let links: Vec<_> = snapshot.links.iter().map(|&(a, b, _)| (a, b)).collect();
     let plan = SeatPlan::of(game.run());
 

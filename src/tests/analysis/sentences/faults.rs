@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::command::NodeFault;
 use crate::display::snapshot::{NodeView, ScheduleView, Snapshot, Snapshotter};
 use crate::journal::{EventKind, ScheduleResult};
 use crate::message::NodeId;
@@ -84,7 +85,7 @@ fn check_faults(run: &Simulation, snapshot: &Snapshot, seen: &mut Seen) -> Resul
         undone
             .apply(&command(&fault.undo))
             .map_err(|why| format!("{what}: {}: {why}", fault.undo))?;
-        let after = Snapshotter::default().snapshot(&undone, 0);
+        let after = Snapshotter::default().snapshot(&undone);
         if after.faults.iter().any(|after| after.what == what) {
             return Err(format!("after {} there is still: {what}", fault.undo));
         }
@@ -189,14 +190,18 @@ fn check_health(
     let now = latest.map_or(hand.clone(), |(_, value)| value);
     let slow = is("slow").map(|sign| &*sign.words);
     let expected = (now != "off").then(|| format!("needs {now} for each message"));
-    if (slow, &health.slow) != (expected.as_deref(), &hand) {
+    if (slow, &NodeFault::Slow(health.by_hand.slow).value()) != (expected.as_deref(), &hand) {
         return Err(format!(
             "{}: {health:?}, but slow {now}, by command {hand}",
             node.name
         ));
     }
     let lie = by_hand("lie").filter(|lie| lie != "off");
-    if (is("lies").is_some(), health.lie) != (lie.is_some(), lie.as_deref().unwrap_or("")) {
+    if (
+        is("lies").is_some(),
+        health.by_hand.lie.map_or("", |lie| lie.word()),
+    ) != (lie.is_some(), lie.as_deref().unwrap_or(""))
+    {
         return Err(format!(
             "{}: {health:?}, but it lies about {lie:?}",
             node.name

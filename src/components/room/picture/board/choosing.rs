@@ -19,7 +19,7 @@ use crate::display::geometry::{Area, Spot};
 use crate::display::layout::untangle::NAME_HEIGHT;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
-use crate::page::action::{Action, MessageAction, PageAction, RoomAction, Side, TimeAction};
+use crate::page::action::{Action, MessageAction, RoomAction, SelectAction, Side, TimeAction};
 use crate::page::things::Thing;
 use crate::page::things::menu::Menu;
 use crate::page::things::reach::Anchor;
@@ -95,19 +95,18 @@ impl InteractivePicture {
         let dispatch = &ctx.props().picture_props.dispatch;
         let before = std::mem::take(&mut self.choosing);
         if thing.is_none() && clicked_at.is_some() && is_playground(ctx) {
-            dispatch.emit(Action::Select(None));
+            dispatch.emit(Action::Select(SelectAction::Node(None)));
         }
         let is_second_click = before.thing() == thing && clicked_at.is_some();
         let Some(thing) = thing.filter(|_| !is_second_click) else {
             return;
         };
 
-        if let Some(page) = self
-            .page
-            .as_ref()
-            .filter(|_| !ctx.props().room_view.has_clicked_picture)
-        {
-            page.act.emit(PageAction::PictureClicked);
+        if !ctx.props().room_view.has_clicked_picture {
+            ctx.props()
+                .picture_props
+                .dispatch
+                .emit(Action::Room(RoomAction::PictureClicked));
         }
 
         if let Choosing::Picking { partners, .. } = &before {
@@ -120,14 +119,17 @@ impl InteractivePicture {
         }
 
         if let Thing::Person(id) = thing {
-            dispatch.emit(Action::Select(Some(id)));
+            dispatch.emit(Action::Select(SelectAction::Node(Some(id))));
         }
         if is_playground(ctx) || ctx.props().room_view.allowed_actions.is_some() {
             self.open_menu(ctx, thing, clicked_at);
         } else if let Thing::Message(number) = thing {
             // The other run of a comparison has its own messages under the same numbers.
             if ctx.props().picture_props.side != Some(Side::Other) {
-                self.send(ctx, Action::Catch(Some(number)));
+                self.send(
+                    ctx,
+                    Action::Room(RoomAction::Message(MessageAction::OpenNumber(number))),
+                );
             }
         }
 
@@ -215,7 +217,9 @@ impl InteractivePicture {
     fn send(&mut self, ctx: &Context<Self>, action: Action) {
         let props = &ctx.props().picture_props;
         let action = match action {
-            Action::Catch(Some(number)) => self.open_message_action(ctx, number).unwrap_or(action),
+            Action::Room(RoomAction::Message(MessageAction::OpenNumber(number))) => {
+                self.open_message_action(ctx, number).unwrap_or(action)
+            }
             other => other,
         };
         if let Action::Command(line) = &action

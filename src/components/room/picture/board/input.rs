@@ -17,7 +17,7 @@ use crate::display::bodies::OUTLINE_PX;
 use crate::display::geometry::{Direction, Spot, Viewport, distance};
 use crate::display::highlight::Pointed;
 use crate::message::NodeId;
-use crate::page::action::Action;
+use crate::page::action::{Action, SelectAction};
 use crate::page::things::Thing;
 
 /// The distance that turns a click into a drag, in CSS pixels.
@@ -211,7 +211,10 @@ impl InteractivePicture {
 
     pub(super) fn clear_hover(&mut self, ctx: &Context<Self>) {
         if self.hover.take().is_some() {
-            ctx.props().picture_props.dispatch.emit(Action::Point(None));
+            ctx.props()
+                .picture_props
+                .dispatch
+                .emit(Action::Select(SelectAction::Point(None)));
         }
     }
 
@@ -231,7 +234,7 @@ impl InteractivePicture {
         ctx.props()
             .picture_props
             .dispatch
-            .emit(Action::Point(pointed));
+            .emit(Action::Select(SelectAction::Point(pointed)));
         true
     }
 
@@ -329,7 +332,9 @@ impl InteractivePicture {
         if let Some(seat) = self.node_layout.unzoomed_seating.seats.get(to_index) {
             self.viewport = self.viewport.showing(seat.place, ctx.props().size);
         }
-        picture_props.dispatch.emit(Action::GoTo(node.id));
+        picture_props
+            .dispatch
+            .emit(Action::Select(SelectAction::GoTo(node.id)));
     }
 
     /// Zooms around the pointer.

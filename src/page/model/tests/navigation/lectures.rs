@@ -1,6 +1,6 @@
 //! Tests of lectures from files, and of the remote in a plan.
 
-use crate::page::action::{Action, Dialog, LessonAction, PageAction, Place};
+use crate::page::action::{Action, Dialog, LessonAction, Place, RunAction, StageAction};
 use crate::page::model::Event;
 use crate::page::model::tests::browser::{BASE, Tab};
 use crate::page::model::tests::{UNDO, caption, open, status};
@@ -74,7 +74,7 @@ fn every_part_shares_the_whole_file_and_outlasts_a_reload_and_back() {
         assert_eq!(tab.model.route, route);
     }
 
-    tab.act(Action::Go(Place::Playground));
+    tab.act(Action::Go(Place::Playground.into()));
     assert_eq!(status(&tab, 8003), Status::Dead);
 }
 
@@ -92,7 +92,7 @@ fn the_code_for_phones_has_only_the_open_part() {
 fn a_single_lesson_has_an_entry_of_its_own() {
     let mut tab = open("?explore");
     tab.give("kill 8003");
-    tab.act(Action::Go(Place::Learn));
+    tab.act(Action::Go(Place::Learn.into()));
     drop_file(&mut tab, LESSON);
     let route = tab.model.route.clone();
 
@@ -162,7 +162,7 @@ fn a_reload_keeps_a_lecture_in_present_or_out_of_it() {
     let mut tab = open("?learn");
     drop_file(&mut tab, "# part: ttl, swim");
     for is_presenting in [true, false] {
-        tab.act(Action::Present);
+        tab.act(Action::Stage(StageAction::Present));
         tab.reload();
         assert_eq!(
             (tab.model.mode.is_presenting, tab.model.route.has_lesson()),
@@ -250,7 +250,7 @@ fn a_race_has_the_total_of_its_picture() {
 fn start_afresh_can_be_undone_in_a_plan() {
     let mut tab = open("?lesson=swim&present=1");
     tab.give("kill 8002");
-    tab.act(PageAction::StartAfresh);
+    tab.act(Action::Runs(RunAction::StartAfresh));
     assert_eq!(tab.model.snapshot.nodes[1].status, Status::Up);
 
     tab.act(UNDO);

@@ -3,9 +3,8 @@
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 
-use crate::page::action::Place;
+use crate::page::action::{Dialog, Place};
 use crate::page::model::Model;
-use crate::page::model::overlays::Modal;
 use crate::page::route::Route;
 
 const PROMISES: [&str; 24] = [
@@ -126,11 +125,11 @@ impl Checklist {
 /// Returns the dialog, menu or message that lies above the screen.
 pub(super) fn panel_of(model: &Model) -> Option<&'static str> {
     match model.overlays.dialog {
-        Some(Modal::Share(_) | Modal::Code) => Some("Share"),
-        Some(Modal::Help(_) | Modal::Commands) => Some("Help"),
-        Some(Modal::Faults) => Some("More faults"),
-        Some(Modal::Display) => Some("Display"),
-        Some(Modal::Protocol) => Some("the choice of protocol"),
+        Some(Dialog::Share(_) | Dialog::Code) => Some("Share"),
+        Some(Dialog::Help(_) | Dialog::Commands) => Some("Help"),
+        Some(Dialog::Faults) => Some("More faults"),
+        Some(Dialog::Display) => Some("Display"),
+        Some(Dialog::Protocol) => Some("the choice of protocol"),
         None if model.overlays.menu.is_some() => Some("a node's menu"),
         None => model.overlays.message.as_ref().map(|_| "a message"),
     }
