@@ -213,7 +213,7 @@ impl MatrixRow {
             let count = self
                 .codes
                 .iter()
-                .filter(|code| codes.contains(code))
+                .filter(|code| codes.contains(*code))
                 .count();
             (count > 0).then(|| format!("{count} {word}"))
         }));

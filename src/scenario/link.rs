@@ -16,6 +16,7 @@ use std::str::FromStr;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
+use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 use crate::base::rng::{Fingerprint, Seed};
 use crate::base::sort;
@@ -486,7 +487,9 @@ fn version_number(text: &str) -> Option<u32> {
 
 /// Returns the commands in a link that was written by hand, with or without the address before it; `None` if it is another link.
 pub(crate) fn commands(link: &str) -> Option<String> {
-    let text = percent_decoded(link.trim());
+    let text = percent_decode_str(link.trim())
+        .decode_utf8_lossy()
+        .into_owned();
     let is_of_commands = |text: &str| {
         let line = text.lines().next().unwrap_or_default();
         let word = line.split(['.', ' ']).next().unwrap_or_default();
@@ -508,33 +511,12 @@ pub(crate) fn query_value(address: &str, name: &str) -> Option<String> {
     let mut options = address.split('#').next()?.rsplit(['?', '&']);
     options
         .find_map(|option| option.strip_prefix(name)?.strip_prefix('='))
-        .map(percent_decoded)
+        .map(|value| percent_decode_str(value).decode_utf8_lossy().into_owned())
 }
 
 /// Encodes a text as the value of an option in an address.
 pub(crate) fn percent_encoded(text: &str) -> String {
-    let encoded = |byte: u8| {
-        if byte.is_ascii_alphanumeric() {
-            char::from(byte).to_string()
-        } else {
-            format!("%{byte:02X}")
-        }
-    };
-    text.bytes().map(encoded).collect()
-}
-
-/// Decodes `%20` and the like. Browsers leave a percent sign as it is, so one without two hexadecimal digits behind it stays.
-fn percent_decoded(text: &str) -> String {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.as_bytes();
-    while let [first, after @ ..] = rest {
-        let digits = after.first_chunk().filter(|_| *first == b'%');
-        let digits = digits.and_then(|digits: &[u8; 2]| std::str::from_utf8(digits).ok());
-        let byte = digits.and_then(|digits| u8::from_str_radix(digits, 16).ok());
-        bytes.push(byte.unwrap_or(*first));
-        rest = &after[if byte.is_some() { 2 } else { 0 }..];
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
+    utf8_percent_encode(text, NON_ALPHANUMERIC).to_string()
 }
 
 /// Checks the length, the version and the checksum of a link; returns its version and its text.
