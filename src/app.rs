@@ -83,7 +83,7 @@ impl From<Event> for PageMsg {
 
 impl From<Action> for PageMsg {
     fn from(action: Action) -> Self {
-        Self::Model(Event::Act(action.into()))
+        Self::Model(Event::Act(action))
     }
 }
 
@@ -158,13 +158,11 @@ impl Page {
                 }
                 Some(event)
             }
-            PageMsg::Key(event) => self
-                .take_key(&event)
-                .map(|action| Event::Act(action.into())),
+            PageMsg::Key(event) => self.take_key(&event).map(Event::Act),
             // The content comes later, as `Event::Read`.
             PageMsg::Picked(file) => read_file(ctx, &file)
                 .err()
-                .map(|why| Event::Act(Action::Bar(BarAction::Refuse(why)).into())),
+                .map(|why| Event::Act(Action::Bar(BarAction::Refuse(why)))),
             PageMsg::Wake if self.model.is_busy() => self.env.now_ms().map(Event::Frame),
             PageMsg::Wake => None,
             PageMsg::Picture(controls) => {

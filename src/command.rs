@@ -9,12 +9,18 @@ use std::fmt;
 use crate::base::rng::Seed;
 use crate::base::text::{escaped, printable};
 use crate::base::time::{SimTime, Span};
+use crate::directory::Directory;
+use crate::message::NodeId;
 use crate::message::WireMessage;
 use crate::settings::SettingId;
 use crate::topology::Topology;
 
-#[cfg(target_arch = "wasm32")]
-pub(crate) use crate::network::{CITIES, CITIES_SOURCE};
+// The values in commands, for components, which do not import the network.
+#[cfg(all(target_arch = "wasm32", feature = "ui"))]
+pub(crate) use crate::network::{
+    Bandwidth, CITIES, CITIES_SOURCE, City, Latency, LinkSelector, LinkSetting, Loss, Order,
+    QUEUE_USUAL,
+};
 pub(crate) use crate::protocol::Memory;
 pub use commands::Command;
 pub(crate) use commands::REQUEST_VALUE_MAX;
@@ -75,6 +81,25 @@ pub enum NodeRef {
 }
 
 impl NodeRef {
+    /// Refers to all ports from the first to the last of some ascending ones.
+    ///
+    /// # Panics
+    /// Without a port.
+    pub(crate) fn spanning(ports: &[u16]) -> Self {
+        match *ports {
+            [first, .., last] => Self::Ports(first, last),
+            _ => Self::Port(ports[0]),
+        }
+    }
+
+    /// Refers to all of some nodes, in the form in which their line is read back.
+    pub(crate) fn all_of(nodes: impl IntoIterator<Item = Self>) -> Self {
+        match <[Self; 1]>::try_from(Vec::from_iter(nodes)) {
+            Ok([only]) => only,
+            Err(nodes) => Self::Several(nodes),
+        }
+    }
+
     /// Returns the maximum number of nodes that the reference can match.
     pub(crate) fn count(&self) -> usize {
         match self {
@@ -82,6 +107,24 @@ impl NodeRef {
             Self::Ports(from, to) => usize::from(to.saturating_sub(*from)) + 1,
             Self::Several(all) => all.iter().map(Self::count).sum(),
         }
+    }
+}
+
+impl Directory {
+    /// Returns a node by its name, for a command.
+    pub(crate) fn by_name(&self, id: NodeId) -> NodeRef {
+        NodeRef::Name(self.label(id).to_string())
+    }
+
+    /// Returns a node by its port, for a command.
+    pub(crate) fn by_port(&self, id: NodeId) -> NodeRef {
+        NodeRef::Port(self.address(id).1)
+    }
+}
+
+impl From<NodeRef> for Target {
+    fn from(node: NodeRef) -> Self {
+        Self::Node(node)
     }
 }
 
@@ -103,6 +146,24 @@ pub struct LinkRef {
     pub to: NodeRef,
     /// Whether it includes the opposite direction.
     pub both_ways: bool,
+}
+
+impl LinkRef {
+    pub(crate) fn one_way(from: NodeRef, to: NodeRef) -> Self {
+        Self {
+            from,
+            to,
+            both_ways: false,
+        }
+    }
+
+    pub(crate) fn both_ways(from: NodeRef, to: NodeRef) -> Self {
+        Self {
+            from,
+            to,
+            both_ways: true,
+        }
+    }
 }
 
 /// The links that a setting applies to. Later variants are more specific and take precedence.
@@ -285,6 +346,20 @@ pub(crate) struct CommandLine {
     pub at: Option<Moment>,
     /// The content.
     pub statement: Statement,
+}
+
+impl From<Command> for CommandLine {
+    fn from(command: Command) -> Self {
+        Self {
+            at: None,
+            statement: Statement::Do(command),
+        }
+    }
+}
+
+/// Writes several commands on one line.
+pub(crate) fn one_line<T: fmt::Display>(commands: impl IntoIterator<Item = T>) -> String {
+    Vec::from_iter(commands.into_iter().map(|command| command.to_string())).join("; ")
 }
 
 /// Writes a text in double quotes, escaped as in JSON.

@@ -105,3 +105,9 @@ pub(crate) fn texts(shapes: &[Shape]) -> impl Iterator<Item = (&str, Pair, &str)
         _ => None,
     })
 }
+
+/// Returns the commands of a line that has several.
+pub(crate) fn commands_in(line: &str) -> Vec<Command> {
+    let commands = crate::command::statements(line).map(|piece| piece.text.parse().expect(line));
+    commands.collect()
+}

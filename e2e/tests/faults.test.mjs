@@ -122,6 +122,10 @@ test("faults: every field about links gives its command", async ({ newPage }) =>
   assert.deepEqual(await shares(), ["0%"], "the loss of all links is set in the menu");
   await panel.locator("#fault-scope").selectOption("one way");
   assert.deepEqual(await shares(), ["0%", "0%"]);
+  await panel.locator("#share-loss").fill("25");
+  await becomes(shares, ["25%", "0%"]);
+  await panel.locator("#fault-scope").selectOption("both ways");
+  await becomes(shares, ["mixed", "0%"]);
   await button(panel, "Close").click();
 
   await assertLines(page, [

@@ -6,9 +6,8 @@
 pub(crate) use self::log_row::{LogRow, Tone};
 pub(crate) use self::wording::{Sentence, Wording};
 use crate::base::english::{counted, grouped, listed, plural};
-use crate::base::text::{joined, printable};
+use crate::base::text::joined;
 use crate::base::time::{SimTime, seconds};
-use crate::command::{Statement, parse_recorded};
 use crate::directory::Directory;
 use crate::journal::note::{Items, Outline};
 use crate::journal::{Entry, EventKind};
@@ -123,15 +122,6 @@ impl MessageOutcomes {
             0 => String::new(),
             _ => format!(": {}", joined(&ends, "and")),
         }
-    }
-}
-
-/// Returns the command in a line of the log in the past tense.
-pub(crate) fn past_tense(line: &str) -> String {
-    let parsed = parse_recorded(line).ok().flatten();
-    match parsed.map(|parsed| parsed.line.statement) {
-        Some(Statement::Do(command)) => command.past_tense(),
-        _ => format!("gave the command {}", printable(line)),
     }
 }
 
@@ -317,6 +307,7 @@ impl<'a> Narrator<'a> {
 
 #[cfg(test)]
 mod tests {
+    use crate::command::Command;
     use std::rc::Rc;
 
     use super::*;
@@ -411,9 +402,8 @@ mod tests {
                 "scheduled every 5s for 1s kill ada",
             ),
             ("calm 2", "ended schedule 2"),
-            ("whatever it is", "gave the command whatever it is"),
         ] {
-            assert_eq!(past_tense(line), said);
+            assert_eq!(line.parse::<Command>().expect(line).past_tense(), said);
         }
     }
 
@@ -585,7 +575,7 @@ mod tests {
             "At 1.811 s you held message 7 on its way from you to Jimmy."
         );
         let line = crate::journal::CommandLine {
-            text: "isolate Jimmy".to_owned(),
+            command: "isolate Jimmy".parse().expect("a command"),
             nodes: vec![NodeId(81)],
             ways: Vec::new(),
         };

@@ -27,6 +27,10 @@ impl Ratio {
         }
     }
 
+    pub(crate) const fn percent(percent: u32) -> Self {
+        Self::from_ppm(percent * 10_000)
+    }
+
     /// Returns the parts per million.
     #[must_use]
     pub const fn ppm(self) -> u32 {
@@ -67,6 +71,10 @@ impl ClockDrift {
     pub(crate) const MIN: Self = Self(-900_000);
     /// 1000% longer.
     pub(crate) const MAX: Self = Self(10_000_000);
+
+    pub(crate) const fn percent(percent: i32) -> Self {
+        Self(percent * 10_000)
+    }
 
     /// Returns the real length of a timer that this clock sets for `span`: rounded down to whole
     /// microseconds, and at least one unless `span` is zero.

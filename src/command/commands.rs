@@ -8,8 +8,13 @@ use super::{
 use crate::base::text::{escaped, printable};
 use crate::base::time::Span;
 use crate::message::WireMessage;
+use crate::network::Latency;
+use crate::network::Loss;
 use crate::network::{City, LinkSetting};
 use crate::protocol::{Memory, ProtocolConfig};
+use crate::settings::GOSSIP;
+use crate::settings::SettingId;
+use crate::settings::period;
 
 /// A change to a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -146,6 +151,47 @@ pub enum Command {
 
 /// The highest value of a request.
 pub(crate) const REQUEST_VALUE_MAX: u32 = 1_000_000_000;
+
+/// Short ways to build the commands that many buttons give.
+impl Command {
+    pub(crate) const HEAL: Self = Self::Heal(None);
+    pub(crate) const CALM: Self = Self::Nemesis(Nemesis::Calm(None));
+
+    pub(crate) fn new_nodes(count: u32) -> Self {
+        Self::NewMany { count, join: None }
+    }
+
+    pub(crate) fn restart(target: impl Into<Target>, memory: Memory) -> Self {
+        Self::Restart {
+            target: target.into(),
+            memory,
+        }
+    }
+
+    pub(crate) fn set(setting: SettingId, value: impl Into<u64>) -> Self {
+        Self::Set(Setting::Number(setting, value.into()))
+    }
+
+    pub(crate) fn set_gossip(round: Span) -> Self {
+        Self::set(GOSSIP, period(Some(round)))
+    }
+
+    pub(crate) fn latency(latency: Latency) -> Self {
+        Self::Links(LinkSetting::Latency(Some(latency)), Scope::Everywhere)
+    }
+
+    pub(crate) fn loss(loss: Loss) -> Self {
+        Self::Links(LinkSetting::Loss(Some(loss)), Scope::Everywhere)
+    }
+
+    pub(crate) fn message(number: u64, action: MessageAction) -> Self {
+        Self::Message { number, action }
+    }
+
+    pub(crate) fn end_schedule(number: u32) -> Self {
+        Self::Nemesis(Nemesis::Calm(Some(number)))
+    }
+}
 
 impl Command {
     /// Returns the words of the command's line in canonical form. The parser reads them back as the same command.

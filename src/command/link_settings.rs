@@ -2,7 +2,9 @@
 
 use std::fmt;
 
-use super::Scope;
+use super::{LinkRef, NodeRef, Scope};
+use crate::message::NodeId;
+use crate::network::LinkSelector;
 use crate::network::{Bandwidth, CITIES_SOURCE, Latency, LinkSetting, Loss, Order};
 
 impl fmt::Display for LinkSetting {
@@ -20,6 +22,17 @@ impl LinkSetting {
     /// Returns its value as its command writes it.
     pub(crate) fn value(&self) -> &dyn fmt::Display {
         words(self).1.unwrap_or(&"default")
+    }
+
+    /// Returns the setting that removes this one.
+    pub(crate) fn removal(&self) -> Self {
+        match self {
+            Self::Loss(_) => Self::Loss(None),
+            Self::Duplicate(_) => Self::Duplicate(None),
+            Self::Latency(_) => Self::Latency(None),
+            Self::Bandwidth(_) => Self::Bandwidth(None),
+            Self::Order(_) => Self::Order(None),
+        }
     }
 
     /// Returns whether it removes a setting, so that the default applies again.
@@ -43,6 +56,16 @@ fn words(setting: &LinkSetting) -> (&'static str, Option<&dyn fmt::Display>) {
 }
 
 impl Scope {
+    /// Returns the scope of some links, given what to call their nodes.
+    pub(crate) fn of(links: LinkSelector, called: impl Fn(NodeId) -> NodeRef) -> Self {
+        match links {
+            LinkSelector::Everywhere => Self::Everywhere,
+            LinkSelector::To(to) => Self::To(called(to)),
+            LinkSelector::From(from) => Self::From(called(from)),
+            LinkSelector::Link(from, to) => Self::Link(LinkRef::one_way(called(from), called(to))),
+        }
+    }
+
     /// Returns its links in words, like `on every link to ada`.
     pub(crate) fn on_links(&self) -> String {
         match self {

@@ -21,7 +21,7 @@ pub(crate) mod sweep;
 mod topology;
 
 /// The maximum length of a line in bytes.
-const LINE_BYTES_MAX: usize = 20_000;
+pub(crate) const LINE_BYTES_MAX: usize = 20_000;
 /// The same for the command `script`: the longest script, with an escape for every character.
 const SCRIPT_LINE_BYTES_MAX: usize = 130_000;
 

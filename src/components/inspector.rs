@@ -14,6 +14,7 @@ use super::widgets::handlers::send_on_key;
 use super::widgets::lucide::{self, icon};
 use crate::page::action::{Action, InspectorAction, Tab};
 
+mod command_select;
 pub(crate) mod faults;
 pub(crate) mod history;
 pub(crate) mod in_flight;

@@ -14,7 +14,6 @@ use super::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, Dialog, LessonAction, Place, StageAction};
 use crate::page::lesson_plan::LessonPlan;
 use crate::page::route::Route;
-use crate::scenario::link::Extent;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct PageHeaderProps {
@@ -22,11 +21,8 @@ pub(crate) struct PageHeaderProps {
     pub(crate) place: Place,
     pub(crate) is_presenting: bool,
     /// The label and the action of the button that leaves the open lesson. On a phone it stands in for the places.
-    #[prop_or_default]
     pub(crate) way_back: Option<(String, Action)>,
-    #[prop_or(Dialog::Share(Extent::default()))]
     pub(crate) share_dialog: Dialog,
-    #[prop_or_default]
     pub(crate) plan: Option<LessonPlan>,
 }
 

@@ -5,6 +5,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::base::time::clock_label;
+use crate::command;
+use crate::command::Command;
 use crate::components::widgets::context::use_page;
 use crate::components::widgets::controls::{send_on_click, table_head};
 use crate::components::widgets::keys::key_of;
@@ -113,13 +115,17 @@ pub(crate) fn RequestButton(
     }: &RequestButtonProps,
 ) -> Html {
     let takes_requests = use_question().is_some_and(|view| view.takes_requests);
+    let request = Command::Request {
+        target: command::NodeRef::Name(node_name.to_string()).into(),
+        value: None,
+    };
     html! {
         if takes_requests {
             <button
                 type="button"
                 class="request"
                 aria-label={format!("Request: give {node_name} a value")}
-                onclick={send_on_click(dispatch, Action::Command(format!("request {node_name}")))}
+                onclick={send_on_click(dispatch, Action::from(request))}
             >
                 { "Request" }
             </button>

@@ -16,6 +16,7 @@ use super::spread::Spread;
 use super::time::comparison::CompareView;
 use super::time::what_if::WhatIf;
 use super::widgets::controls::button;
+use crate::command::Command;
 use crate::components::room::node_form::NodeForm;
 use crate::display::animation::Animation;
 use crate::display::chart::tree::Across;
@@ -88,8 +89,7 @@ pub(crate) struct Stage<'a> {
     pub playground: PlaygroundData,
 }
 
-/// The data that only the page has. A stage in another program gets the default.
-#[derive(Default)]
+/// The data of the room and of the views beside it.
 pub(crate) struct PlaygroundData {
     pub room: Rc<RoomView>,
     pub cards: CardViews,
@@ -132,16 +132,12 @@ pub(crate) struct Charts<'a> {
 
 /// The stage of a room without nodes, with the form and the buttons that add some.
 fn empty_stage(dispatch: &Callback<Action>, form: Option<Rc<NodeFormView>>) -> Html {
-    let command_button =
-        |label, command: &str| button(dispatch, "", label, Action::Command(command.to_owned()));
+    let add_button =
+        |label, count| button(dispatch, "", label, Action::from(Command::new_nodes(count)));
     html! {
         <div class="stage empty">
             <NodeForm {dispatch} view={form} />
-            <p>
-                { "Or begin with " }
-                { command_button("Five people", "new 5") }
-                { command_button("Twelve people", "new 12") }
-            </p>
+            <p>{ "Or begin with " }{ add_button("Five people", 5) }{ add_button("Twelve people", 12) }</p>
         </div>
     }
 }

@@ -287,9 +287,7 @@ impl Captioner<'_> {
             return None;
         }
         // Requests come all the time, and the story tells what became of them.
-        let command = done
-            .line
-            .command()
+        let command = Some(&done.line.command)
             .filter(|command| !matches!(command, Command::Request { .. }))?;
         let narrated = || Narrator::of(self.run).wording(entry).sentence;
         let none = Cuts::default();
@@ -298,13 +296,13 @@ impl Captioner<'_> {
         let cuts = cuts.map(|(_, cuts)| cuts).next().unwrap_or(&none);
         let sentence = match &done.how {
             ScheduleResult::Done => {
-                let (did, follows) = self.described(&command, Some(cuts));
+                let (did, follows) = self.described(command, Some(cuts));
                 Sentence::Plain(sentence(
                     &format!("schedule {} {did}", done.schedule),
                     &follows,
                 ))
             }
-            ScheduleResult::Undone => match self.after_undo(&command) {
+            ScheduleResult::Undone => match self.after_undo(command) {
                 follows if follows.is_empty() => narrated(),
                 follows => narrated().followed_by(&format!("{}.", capital(&follows))),
             },

@@ -1,5 +1,6 @@
 //! The commands that bring newcomers into a room: into its largest group.
 
+use crate::command::Command;
 use crate::display::snapshot::{NodeView, Snapshot, Status};
 use crate::protocol::{Membership, ProtocolConfig};
 
@@ -39,20 +40,23 @@ impl<'a> Joining<'a> {
     }
 
     /// Returns the command that gives a newcomer its first peer; `None` for the introducer, and for a node that is no newcomer.
-    pub(crate) fn command(&self, node: &NodeView) -> Option<String> {
+    pub(crate) fn command(&self, node: &NodeView) -> Option<Command> {
         let is_newcomer = self.newcomers.iter().any(|newcomer| newcomer.id == node.id);
         (is_newcomer && node.id != self.introducer.id)
-            .then(|| format!("link {} {}", called(node), called(self.introducer)))
+            .then(|| Command::Link(node.by_name(), self.introducer.by_name()))
     }
 
     /// Returns the command that the page offers for a newcomer: a `join` where that gets it in, or else its [link](Self::command).
-    pub(crate) fn offer(&self, node: &NodeView) -> Option<String> {
+    pub(crate) fn offer(&self, node: &NodeView) -> Option<Command> {
         let link = self.command(node)?;
         let can_join = node.status == Status::Up
             && self.introducer.status == Status::Up
             && !is_join_one_way(self.config);
         Some(if can_join {
-            format!("join {} {}", called(node), called(self.introducer))
+            Command::Join {
+                node: node.by_name(),
+                introducer: self.introducer.by_name(),
+            }
         } else {
             link
         })
@@ -76,15 +80,13 @@ pub(crate) fn introducer(snapshot: &Snapshot) -> Option<&NodeView> {
 }
 
 /// Returns the command of *Add node*. The topology alone could link the node to a small group.
-pub(crate) fn add_node_command(snapshot: &Snapshot) -> String {
-    match Joining::of(snapshot) {
-        Some(joining) => format!("new 1 join {}", called(joining.introducer)),
-        None => "new 1".to_owned(),
-    }
+pub(crate) fn add_node_command(snapshot: &Snapshot) -> Command {
+    let join = Joining::of(snapshot).map(|joining| joining.introducer.by_name());
+    Command::NewMany { count: 1, join }
 }
 
 /// Returns the command by which the newest node joins the others; `None` unless it knows nobody and another node runs.
-pub(crate) fn join_of_newest(snapshot: &Snapshot) -> Option<String> {
+pub(crate) fn join_of_newest(snapshot: &Snapshot) -> Option<Command> {
     let joining =
         Joining::of(snapshot).filter(|joining| joining.introducer.status == Status::Up)?;
     joining.offer(snapshot.nodes.last()?)
@@ -104,17 +106,6 @@ pub(crate) fn is_join_one_way(config: &ProtocolConfig) -> bool {
         && !config.knows_everybody()
 }
 
-/// Returns what a command calls a node: its name, or its port if the name could be taken for something else.
-pub(crate) fn called(node: &NodeView) -> String {
-    let is_plain = node.name.chars().all(char::is_alphanumeric);
-    let begins = node.name.chars().next().is_some_and(char::is_alphabetic);
-    if is_plain && begins && &*node.name != "all" {
-        node.name.to_string()
-    } else {
-        node.port.to_string()
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -132,7 +123,7 @@ mod tests {
             (format!("{PAIR}\nnew tod\nfreeze ada"), "new 1 join bob"),
         ] {
             let snapshot = Snapshotter::default().snapshot(&played(&lines));
-            assert_eq!(add_node_command(&snapshot), command, "{lines}");
+            assert_eq!(add_node_command(&snapshot).to_string(), command, "{lines}");
         }
     }
 
@@ -148,7 +139,7 @@ mod tests {
             let commands: Vec<String> = snapshot
                 .nodes
                 .iter()
-                .filter_map(|node| joining.offer(node))
+                .filter_map(|node| Some(joining.offer(node)?.to_string()))
                 .collect();
             assert_eq!(commands.len(), 2, "{membership}");
 

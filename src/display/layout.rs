@@ -7,6 +7,7 @@ pub(crate) use force::Force;
 use crate::display::geometry::{
     Area, Cluster, DISC, HALO, RIM, Seat, Seating, Size, Spot, nearest_gap, on_circle, oval, ring,
 };
+use crate::topology::Topology;
 
 pub(crate) mod figure;
 pub(crate) mod force;
@@ -208,11 +209,14 @@ pub(crate) fn crowded_ring(n: usize, size: Size, text: f64) -> Seating {
     ring
 }
 
-/// Returns the number of columns of `n` nodes, if that value of the setting `topology` links them as a grid.
-pub(crate) fn grid_columns(topology: &str, n: usize) -> Option<usize> {
+/// Returns the number of columns of `n` nodes, if the topology links them as a grid.
+pub(crate) fn grid_columns(topology: Topology, n: usize) -> Option<usize> {
     // The square root, rounded up.
-    matches!(topology, "grid" | "torus" | "imperfect")
-        .then(|| n.isqrt() + usize::from(n.isqrt().pow(2) < n))
+    matches!(
+        topology,
+        Topology::Grid | Topology::Torus | Topology::Imperfect
+    )
+    .then(|| n.isqrt() + usize::from(n.isqrt().pow(2) < n))
 }
 
 /// Centres the seats of a ring, and stretches them to the margins that an odd number of them leaves unused.

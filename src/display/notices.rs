@@ -2,6 +2,8 @@
 
 use crate::base::english::{capital, counted, listed, percent};
 use crate::base::time::{SimTime, Span};
+use crate::command::Command;
+use crate::command::one_line;
 use crate::display::joining::Joining;
 use crate::display::question::QuestionView;
 use crate::display::snapshot::{Snapshot, Summary, seconds};
@@ -88,13 +90,13 @@ pub(crate) fn newcomers(snapshot: &Snapshot) -> Option<String> {
     Some(format!(
         "{} {verb} nobody yet. Type: {}",
         listed(&names),
-        commands.join("; ")
+        one_line(&commands)
     ))
 }
 
 /// Returns the consequence of rounds that are shorter than a message and its answer, without a full stop, and the
 /// command that lengthens them.
-pub(crate) fn of_late_answers(most: Span, choice: &ProtocolConfig) -> (String, String) {
+pub(crate) fn of_late_answers(most: Span, choice: &ProtocolConfig) -> (String, Command) {
     let so = choice.of_late_answers();
     let so = so.unwrap_or("answers count in the next round");
     let enough = Span::from_secs(1 + most.as_micros() * 2 / 1_000_000);
@@ -102,7 +104,7 @@ pub(crate) fn of_late_answers(most: Span, choice: &ProtocolConfig) -> (String, S
         format!(
             "rounds are too short for a question and its answer, which take up to {most} each: {so}"
         ),
-        format!("set gossip {enough}"),
+        Command::set_gossip(enough),
     )
 }
 

@@ -6,15 +6,18 @@
 use std::rc::Rc;
 
 use crate::base::time::{SimTime, Span};
+use crate::command::NodeRef;
 use crate::command::Vocabulary;
 use crate::invariants::Invariant;
 use crate::message::{HOME, NodeId, WireMessage};
 use crate::protocol::ProtocolConfig;
+use crate::topology::Topology;
 
 pub(crate) use self::faults::Fault;
 pub(crate) use self::faults::TOLD_MAX as FAULTS_TOLD_MAX;
-pub(crate) use self::flight::{FlightDetail, FlightRow, flights, progress};
+pub(crate) use self::flight::{FlightRow, flights, progress};
 pub(crate) use self::frame::{Dot, Frame, frame};
+pub(crate) use self::link_settings::LinkSettings;
 pub(crate) use self::links::LinkMark;
 pub(crate) use self::log::{LogFilter, caption, story};
 pub(crate) use self::nemesis::{HealthView, ScheduleView};
@@ -36,6 +39,7 @@ mod cuts;
 mod faults;
 mod flight;
 mod frame;
+mod link_settings;
 pub(crate) mod links;
 mod log;
 mod nemesis;
@@ -112,6 +116,13 @@ impl NodeView {
     }
 }
 
+impl NodeView {
+    /// Returns it by its name, for a command.
+    pub(crate) fn by_name(&self) -> NodeRef {
+        NodeRef::Name(self.name.to_string())
+    }
+}
+
 /// The state of a run at one instant.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Snapshot {
@@ -146,6 +157,9 @@ pub(crate) struct Snapshot {
     pub outlasts: Option<Span>,
     /// The settings: names and values.
     pub settings: Rc<Vec<(&'static str, String)>>,
+    pub link_settings: Rc<LinkSettings>,
+    /// How nodes that are created together are linked.
+    pub topology: Topology,
     /// The state of the invariants.
     pub invariants: Vec<(Invariant, InvariantResult)>,
     /// The latest commands with their times, latest first; at most [`COMMANDS_MAX`].
@@ -155,12 +169,6 @@ pub(crate) struct Snapshot {
 }
 
 impl Snapshot {
-    /// Returns the topology of nodes that are created together, in the command language.
-    pub(crate) fn topology(&self) -> &str {
-        let setting = self.settings.iter().find(|(name, _)| *name == "topology");
-        setting.map_or("", |(_, value)| value)
-    }
-
     /// Returns a node by its id.
     pub(crate) fn node(&self, id: NodeId) -> Option<&Rc<NodeView>> {
         self.nodes.iter().find(|node| node.id == id)

@@ -31,8 +31,6 @@ pub(crate) struct Strip {
     pub before: Option<String>,
     /// Whether a command can be redone.
     pub can_redo: bool,
-    /// Whether there is a bookmark at the present position.
-    pub has_bookmark: bool,
 }
 
 /// Marks that are too close to each other to be drawn separately.
@@ -51,7 +49,6 @@ pub(crate) struct MarkGroup {
 /// Returns the strip of the current run.
 pub(crate) fn strip(history: &History) -> Strip {
     let run = history.current();
-    let now = history.simulation().now();
     Strip {
         live_at: history.live_at(),
         goes_to: run.goes_to(),
@@ -63,7 +60,6 @@ pub(crate) fn strip(history: &History) -> Strip {
         can_undo: history.next_to_undo().is_some(),
         before: None,
         can_redo: history.can_redo(),
-        has_bookmark: run.bookmarks.iter().any(|(at, _)| *at == now),
     }
 }
 

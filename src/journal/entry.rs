@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::base::heap::RC_OVERHEAD;
 use crate::base::time::{SimTime, Span};
+use crate::command::Command;
 use crate::message::{BookId, Kind, Liveness, Message, NodeId, Packet, Place};
 use crate::network::Flight;
 use crate::protocol::{Forwarding, Memory, Reason, Verdict};
@@ -60,8 +61,7 @@ pub(crate) const NAMED_MAX: usize = 256;
 /// A command with the nodes it names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct CommandLine {
-    /// The command in its canonical form.
-    pub text: String,
+    pub command: Command,
     /// The nodes it names, in order of their numbers, without repetition: at most [`NAMED_MAX`], or
     /// none.
     pub nodes: Vec<NodeId>,

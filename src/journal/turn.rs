@@ -1,7 +1,7 @@
 //! The entries with which a node's absence begins or ends.
 
-use super::{CommandLine, Entry, EventKind, ScheduleResult};
-use crate::command::{Command, Statement, parse_recorded};
+use super::{Entry, EventKind, ScheduleResult};
+use crate::command::Command;
 use crate::message::NodeId;
 
 /// The cause of a failure.
@@ -67,7 +67,7 @@ impl Entry {
 
 /// A command that was done or undone.
 pub(crate) struct Effect<'a> {
-    pub command: Command,
+    pub command: &'a Command,
     /// The nodes that it names.
     pub nodes: &'a [NodeId],
     pub is_done: bool,
@@ -84,20 +84,9 @@ impl EventKind {
             _ => return None,
         };
         Some(Effect {
-            command: line.command()?,
+            command: &line.command,
             nodes: &line.nodes,
             is_done,
         })
-    }
-}
-
-impl CommandLine {
-    /// Returns the command. The released struct has it only in its canonical form, which the command language reads.
-    #[inline(never)]
-    pub(crate) fn command(&self) -> Option<Command> {
-        match parse_recorded(&self.text).ok()??.line.statement {
-            Statement::Do(command) => Some(command),
-            _ => None,
-        }
     }
 }

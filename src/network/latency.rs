@@ -1,7 +1,7 @@
 //! Link latency: drawn from a distribution, interpolated from a table of quantiles, or given by two places.
 
 use std::fmt;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::base::quantile;
 use crate::base::ratio::Ratio;
@@ -57,7 +57,7 @@ pub(crate) const QUANTILES_MAX: usize = 32;
 
 /// A table of quantiles: each share of the messages, and the latency that it does not exceed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Quantiles(Rc<[(Ratio, Span)]>);
+pub struct Quantiles(Arc<[(Ratio, Span)]>);
 
 impl Quantiles {
     /// Returns a table of quantiles.
@@ -96,7 +96,7 @@ impl Quantiles {
                 "{longest} is too long for a latency; the maximum is {LATENCY_MAX}"
             ));
         }
-        Ok(Self(Rc::from(entries)))
+        Ok(Self(Arc::from(entries)))
     }
 
     /// Returns its entries, in order.

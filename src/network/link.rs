@@ -232,6 +232,17 @@ impl Links {
             || self.special().any(|(_, setting)| shapes(&setting));
     }
 
+    /// Returns the settings of all links.
+    pub(crate) fn general(&self) -> [LinkSetting; 5] {
+        [
+            LinkSetting::Loss(Some(self.loss)),
+            LinkSetting::Duplicate(Some(self.duplicate)),
+            LinkSetting::Latency(Some(self.latency.clone())),
+            LinkSetting::Bandwidth(Some(self.bandwidth)),
+            LinkSetting::Order(Some(self.order)),
+        ]
+    }
+
     /// Returns the settings that are not general: those of single links first, then from a node, then to a node, each
     /// in order.
     pub(crate) fn special(&self) -> impl Iterator<Item = (LinkSelector, LinkSetting)> {

@@ -48,6 +48,12 @@ pub enum Loss {
 /// The longest mean burst, in messages.
 pub(crate) const BURST_MAX: u32 = 1_000;
 
+/// Returns the shortest mean length of bursts that lose a share. Independent loss has runs of about that length.
+fn shortest_burst(share: Ratio) -> u32 {
+    let good = Ratio::ALL.ppm() - share.ppm();
+    Ratio::ALL.ppm().div_ceil(good.max(1)).max(2)
+}
+
 impl Loss {
     /// No loss.
     pub(crate) const NONE: Self = Self::Each(Ratio::NONE);
@@ -57,11 +63,10 @@ impl Loss {
     /// # Errors
     /// Returns one sentence if the combination is impossible.
     pub(crate) fn burst(share: Ratio, length: u32) -> Result<Self, String> {
-        let good = Ratio::ALL.ppm() - share.ppm();
-        if good == 0 {
+        if share == Ratio::ALL {
             return Err("a burst cannot lose 100% of the messages; write loss 100%".to_owned());
         }
-        let least = Ratio::ALL.ppm().div_ceil(good).max(2);
+        let least = shortest_burst(share);
         if least > BURST_MAX {
             return Err(format!(
                 "at {share} there are hardly any gaps between bursts; write loss {share}"
@@ -77,6 +82,24 @@ impl Loss {
             ));
         }
         Ok(Self::Burst { share, length })
+    }
+
+    /// Returns the share of lost messages.
+    pub(crate) fn share(self) -> Ratio {
+        let (Self::Each(share) | Self::Burst { share, .. }) = self;
+        share
+    }
+
+    /// Returns it with another share. Bursts stay if there can be any, and get longer if that share needs it.
+    #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
+    pub(crate) fn with_share(self, share: Ratio) -> Self {
+        let burst = match self {
+            Self::Burst { length, .. } => {
+                Self::burst(share, length.max(shortest_burst(share))).ok()
+            }
+            Self::Each(_) => None,
+        };
+        burst.unwrap_or(Self::Each(share))
     }
 
     /// Returns whether message number `nth` of a link is lost.

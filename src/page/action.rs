@@ -1,9 +1,10 @@
 //! The actions of the page as data: components send them, the model carries them out.
 //!
-//! Everything that changes the run is a line of the command language ([`Action::Command`]); the rest is about time and the display.
+//! Everything that changes the run is a [`Command`]; the rest is about time and the display.
 
 use crate::base::time::SimTime;
 use crate::check::safety::{Fault, Question};
+use crate::command::Command;
 use crate::display::chart::tree::Across;
 use crate::display::exchange::Target;
 use crate::display::geometry::Density;
@@ -72,8 +73,8 @@ pub(crate) enum BarAction {
     Fill(String),
     /// Reports the text now in the bar.
     Type(String),
-    /// Runs pasted commands, one after the other.
-    Paste(String),
+    /// Runs the commands in a text that was pasted, typed into a form, or read from a file.
+    Enter(String),
     /// Runs the line in the bar.
     Submit,
     /// Goes back (`true`) or forward in the bar's history.
@@ -427,7 +428,9 @@ pub(crate) enum PathAction {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum RoomAction {
     /// Gives these commands and lets time pass, so that their effect is seen.
-    Try(String),
+    Try(Vec<Command>),
+    /// Does the same with the commands of the scenario's task.
+    TryTask,
     /// Gives a node a new favourite, and hurries to its next round.
     NewFavourite(NodeId),
     /// Gives a node a favourite that the user has typed, or without a title a random one.
@@ -587,8 +590,8 @@ pub(crate) enum InspectorAction {
 /// An action of the user: a command, or an action on one feature.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Action {
-    /// Runs this line, as if it had been typed.
-    Command(String),
+    /// Gives commands, as one action.
+    Commands(Vec<Command>),
     /// Goes to a screen.
     Go(Route),
     /// Opens or closes a dialog.
@@ -652,4 +655,21 @@ pub(crate) enum WhatIfAction {
     Keep,
     /// Starts a sweep over the question's values.
     Sweep,
+}
+
+impl From<Command> for Action {
+    fn from(command: Command) -> Self {
+        Self::Commands(vec![command])
+    }
+}
+
+#[cfg(test)]
+pub(crate) mod tests {
+    use super::Action;
+    use crate::test_support::commands_in;
+
+    /// Returns the action of a button that gives the commands of a line.
+    pub(crate) fn pressed(line: &str) -> Action {
+        Action::Commands(commands_in(line))
+    }
 }

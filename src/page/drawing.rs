@@ -1,6 +1,8 @@
 //! The commands that split a room into sides.
 
 use crate::base::sort;
+use crate::command::Command;
+use crate::command::NodeRef;
 
 /// The most nodes in a partition that lists its nodes: its command line must stay short enough to be parsed.
 pub(crate) const NAMED_MAX: usize = 3_000;
@@ -10,25 +12,27 @@ pub(crate) const NAMED_MAX: usize = 3_000;
 /// # Errors
 ///
 /// A sentence if there are fewer than two nodes.
-pub(crate) fn halves(ports: &[u16]) -> Result<String, String> {
+pub(crate) fn halves(ports: &[u16]) -> Result<Command, String> {
     if ports.len() < 2 {
         return Err("splitting needs at least two nodes; add one with new 1".to_owned());
     }
     let mut ports = ports.to_vec();
     sort::sort(&mut ports);
     let (low, high) = ports.split_at(ports.len() / 2);
-    let side = |side: &[u16]| match side {
-        [first, .., last] => format!("{first}..{last}"),
-        _ => side.first().map_or(String::new(), u16::to_string),
-    };
-    Ok(format!("partition {} | {}", side(low), side(high)))
+    Ok(Command::Partition(vec![
+        vec![NodeRef::spanning(low)],
+        vec![NodeRef::spanning(high)],
+    ]))
 }
 
 /// Returns the command that splits the room into sides of nodes with equal marks.
-pub(crate) fn partition<T: PartialEq + Copy>(ports: &[u16], marks: &[T]) -> Result<String, String> {
-    let mut sides: Vec<(T, Vec<String>)> = Vec::new();
+pub(crate) fn partition<T: PartialEq + Copy>(
+    ports: &[u16],
+    marks: &[T],
+) -> Result<Command, String> {
+    let mut sides: Vec<(T, Vec<NodeRef>)> = Vec::new();
     for (mark, port) in marks.iter().zip(ports) {
-        let port = port.to_string();
+        let port = NodeRef::Port(*port);
         match sides.iter_mut().find(|(other, _)| other == mark) {
             Some((_, side)) => side.push(port),
             None => sides.push((*mark, vec![port])),
@@ -43,8 +47,9 @@ pub(crate) fn partition<T: PartialEq + Copy>(ports: &[u16], marks: &[T]) -> Resu
             ports.len()
         ));
     }
-    let sides: Vec<String> = sides.into_iter().map(|(_, side)| side.join(",")).collect();
-    Ok(format!("partition {}", sides.join(" | ")))
+    Ok(Command::Partition(
+        sides.into_iter().map(|(_, side)| side).collect(),
+    ))
 }
 
 #[cfg(test)]
@@ -55,7 +60,7 @@ mod tests {
     fn a_room_with_two_nodes_or_more_can_be_split_in_halves() {
         assert_eq!(
             halves(&[8001, 8002, 8003, 8004, 8005]),
-            Ok("partition 8001..8002 | 8003..8005".to_owned())
+            "partition 8001..8002 | 8003..8005".parse()
         );
         for few in [&[][..], &[8001]] {
             let why = halves(few).expect_err("the other side would be empty");
@@ -64,6 +69,6 @@ mod tests {
                 "{why}"
             );
         }
-        assert_eq!(halves(&[9, 81]), Ok("partition 9 | 81".to_owned()));
+        assert_eq!(halves(&[9, 81]), "partition 9 | 81".parse());
     }
 }

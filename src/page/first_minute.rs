@@ -7,14 +7,28 @@
 use serde::{Deserialize, Serialize};
 
 use crate::analysis::news::News;
+use crate::base::time::Span;
 use crate::command::Command;
+use crate::command::Setting;
 use crate::message::{BookId, NodeId};
+use crate::network::Latency;
 use crate::page::action::{Action, PathAction, RoomAction};
 use crate::page::room::favourite;
 use crate::page::room::rehearsal::Rehearsal;
 use crate::page::room::switches::Rule;
 use crate::page::subject::dare::Dare;
+use crate::settings::CACHE;
+use crate::settings::DEDUP;
+use crate::settings::EXPIRE;
+use crate::settings::FORGET;
+use crate::settings::FORWARD;
+use crate::settings::REPICK;
+use crate::settings::ROUNDS;
+use crate::settings::SettingId;
+use crate::settings::TTL;
+use crate::settings::VERSIONS;
 use crate::simulation::{Simulation, Status};
+use crate::topology::Topology;
 
 /// The title for a visitor who types none.
 pub(crate) const EXAMPLE_TITLE: &str = "Moby Dick";
@@ -25,12 +39,10 @@ const MANY: usize = 60;
 /// The number of newcomers that the origin gets as peers when the room grows.
 const FRIENDS: usize = 3;
 
-/// The settings on which the steps rely.
-const RULES: &str = "set rounds staggered; set repick off; set forget off; set cache 1000; \
-    set forward on; set dedup on; set expire on; set versions on";
-/// The pace of the first room, and that at which news takes five to ten seconds in the grown one.
-const PACE_OF_FEW: &str = "set gossip 6s; latency uniform 700ms..1.1s";
-const PACE_OF_MANY: &str = "set topology random 1; set gossip 12s; latency uniform 1.4s..1.8s";
+/// The settings whose usual values the steps rely on.
+const RULES: [SettingId; 8] = [
+    ROUNDS, REPICK, FORGET, CACHE, FORWARD, DEDUP, EXPIRE, VERSIONS,
+];
 /// A TTL for the grown room, with which the first wave reaches everyone.
 const TTL_OF_MANY: u8 = 12;
 
@@ -108,7 +120,7 @@ impl Path {
     }
 
     /// Goes on, and returns the commands to give.
-    pub(crate) fn act(&mut self, action: &PathAction, run: &Simulation) -> Vec<String> {
+    pub(crate) fn act(&mut self, action: &PathAction, run: &Simulation) -> Vec<Command> {
         let news = self
             .news(run)
             .filter(|news| self.step == Step::Spread && news.book != BookId::GONE);
@@ -138,7 +150,7 @@ impl Path {
             PathAction::Step(index) => self.begin(Step::ALL.get(*index).copied(), &mut rehearsal),
             PathAction::Open | PathAction::Close | PathAction::Type(_) => {}
         }
-        rehearsal.lines
+        rehearsal.given
     }
 
     fn begin(&mut self, step: Option<Step>, rehearsal: &mut Rehearsal) {
@@ -186,8 +198,10 @@ impl Path {
 
         rehearsal.end_faults();
         rehearsal.use_first_protocols();
-        rehearsal.set(RULES);
-        let has_repairs = !rehearsal.lines.is_empty();
+        for setting in RULES {
+            rehearsal.set(Command::set(setting, setting.info().usual));
+        }
+        let has_repairs = !rehearsal.given.is_empty();
 
         if is_growing && rehearsal.run.members().len() < MANY {
             let hops = first_running(&rehearsal.run)
@@ -196,20 +210,18 @@ impl Path {
                 .filter(|hops| *hops > 1)
                 .map(|hops| (rehearsal.run.members().len(), hops));
         }
-        rehearsal.set(if is_growing {
-            PACE_OF_MANY
-        } else {
-            PACE_OF_FEW
-        });
+        for command in pace(is_growing) {
+            rehearsal.set(command);
+        }
         if is_growing && ttl_before < TTL_OF_MANY {
-            rehearsal.give(&format!("set ttl {TTL_OF_MANY}"));
+            rehearsal.give(Command::set(TTL, TTL_OF_MANY));
         }
         grow(rehearsal, if is_growing { MANY } else { FEW });
         if let Some(origin) = first_running(&rehearsal.run) {
             rehearsal.clear_the_way(origin);
         }
         if let Some(ttl) = rehearsal.lacking_ttl() {
-            rehearsal.give(&format!("set ttl {ttl}"));
+            rehearsal.give(Command::set(TTL, ttl));
         }
 
         self.since = rehearsal.run.commands().len();
@@ -233,11 +245,11 @@ impl Path {
         self.since = rehearsal.run.commands().len();
 
         let book = book.or_else(|| Some((first_running(&rehearsal.run)?, self.title().to_owned())));
-        let line = book.and_then(|(origin, title)| {
-            favourite::typed_command(&rehearsal.snapshot(), origin, title)
+        let command = book.and_then(|(origin, title)| {
+            favourite::with_title(&rehearsal.snapshot(), origin, title)
         });
         // If it is refused, the command bar says why.
-        rehearsal.lines.extend(line);
+        rehearsal.given.extend(command);
     }
 
     /// Returns the latest favourite that was given in this step.
@@ -283,19 +295,38 @@ pub(crate) fn first_running(run: &Simulation) -> Option<NodeId> {
     members.find_map(|(id, member)| (member.status == Status::Up).then_some(id))
 }
 
+/// Returns the commands for the pace of the first room, or for that at which news takes five to ten seconds in the grown one.
+fn pace(is_grown: bool) -> Vec<Command> {
+    let latency = |min, max| {
+        Command::latency(Latency::Uniform {
+            min: Span::from_millis(min),
+            max: Span::from_millis(max),
+        })
+    };
+    if is_grown {
+        vec![
+            Command::Set(Setting::Topology(Topology::Random(1))),
+            Command::set_gossip(Span::from_secs(12)),
+            latency(1_400, 1_800),
+        ]
+    } else {
+        vec![Command::set_gossip(Span::from_secs(6)), latency(700, 1_100)]
+    }
+}
+
 /// Adds people up to a number, and makes some of them peers of the first node.
 fn grow(rehearsal: &mut Rehearsal, people: usize) {
     let present = rehearsal.run.members().len();
     if present >= people {
         return;
     }
-    rehearsal.give(&format!("new {}", people - present));
+    rehearsal.give(Command::new_nodes((people - present) as u32));
 
     let nodes = &rehearsal.snapshot().nodes;
     let apart = (people - present) / FRIENDS;
     if apart > 1 {
         for friend in nodes.iter().skip(present).step_by(apart).take(FRIENDS) {
-            rehearsal.give(&format!("link {} {}", nodes[0].name, friend.name));
+            rehearsal.give(Command::Link(nodes[0].by_name(), friend.by_name()));
         }
     }
 }

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use crate::base::time::SimTime;
+use crate::command::Command;
 use crate::history::playback::SPEEDS;
 use crate::page::action::{
     Action, Dialog, InspectorAction, LessonAction, SelectAction, StageAction, TimeAction, Travel,
@@ -33,7 +34,7 @@ pub(crate) struct KeyContext {
     /// The index of the current speed.
     pub speed: usize,
     /// The commands for the selected node, if there is one: freeze or thaw, and kill or restart.
-    pub selected: Option<(String, String)>,
+    pub selected: Option<(Command, Command)>,
     /// Projector mode is on.
     pub is_presenting: bool,
 }
@@ -162,15 +163,15 @@ pub(crate) fn action(key: &str, situation: &KeyContext) -> Option<Action> {
         "7" => Some(Action::Stage(StageAction::View(View::Tree))),
         "c" => Some(Action::Stage(StageAction::View(View::Compare))),
         "/" => Some(Action::Select(SelectAction::Focus("command-input"))),
-        "n" => Some(Action::Command("new 1".to_owned())),
+        "n" => Some(Command::new_nodes(1).into()),
         "l" => Some(Action::Select(SelectAction::Focus("log-filter"))),
         "i" => Some(Action::Inspector(InspectorAction::Toggle)),
         "p" => Some(Action::Stage(StageAction::Present)),
         "s" => Some(Action::Dialog(Some(Dialog::Share(Extent::default())))),
         "b" => time(TimeAction::Bookmark),
         "?" => Some(Action::Dialog(Some(Dialog::Help(None)))),
-        "f" => selected.clone().map(|(line, _)| Action::Command(line)),
-        "k" => selected.clone().map(|(_, line)| Action::Command(line)),
+        "f" => selected.clone().map(|(pause, _)| pause.into()),
+        "k" => selected.clone().map(|(_, power)| power.into()),
         _ => None,
     }
 }
@@ -251,6 +252,7 @@ pub(crate) const KEYS: [(&str, &str); 25] = [
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::test_support::commands_in;
 
     #[test]
     fn the_character_on_a_key_counts_before_its_position() {
@@ -317,7 +319,7 @@ mod tests {
             focus,
             has_shortcuts: true,
             speed: 4,
-            selected: Some(("freeze ada".to_owned(), "kill ada".to_owned())),
+            selected: Some(("freeze ada".parse().unwrap(), "kill ada".parse().unwrap())),
             is_presenting: false,
         };
         action(key, &situation)
@@ -335,9 +337,9 @@ mod tests {
             ("<", Action::Time(TimeAction::RoundBack)),
             ("[", Action::Time(TimeAction::Speed(3))),
             ("]", Action::Time(TimeAction::Speed(5))),
-            ("f", Action::Command("freeze ada".to_owned())),
-            ("k", Action::Command("kill ada".to_owned())),
-            ("n", Action::Command("new 1".to_owned())),
+            ("f", Action::Commands(commands_in("freeze ada"))),
+            ("k", Action::Commands(commands_in("kill ada"))),
+            ("n", Action::Commands(commands_in("new 1"))),
             ("m", Action::Time(TimeAction::Mark(Travel::On))),
             ("M", Action::Time(TimeAction::Mark(Travel::Back))),
             ("c", Action::Stage(StageAction::View(View::Compare))),

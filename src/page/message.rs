@@ -9,7 +9,10 @@ use std::rc::Rc;
 use crate::analysis::narration::Narrator;
 use crate::analysis::news::News;
 use crate::base::english::capital;
+use crate::base::time::Span;
 use crate::base::time::tenths;
+use crate::command::Command;
+use crate::command::MessageAction;
 use crate::display::exchange::Target;
 use crate::display::snapshot::Change;
 use crate::history::runs::History;
@@ -237,20 +240,19 @@ fn name(run: &Simulation, node: NodeId) -> String {
 fn interventions(flight: &Flight, wire: Option<&WireMessage>) -> Vec<(&'static str, Action)> {
     let number = flight.number;
     let hold_or_release = if flight.is_held() {
-        ("Release", "release")
+        ("Release", MessageAction::Release)
     } else {
-        ("Hold", "hold")
+        ("Hold", MessageAction::Hold)
     };
     let commands = [
-        ("Drop", "drop"),
-        ("Deliver now", "deliver"),
-        ("Delay 500 ms", "delay 500ms"),
+        ("Drop", MessageAction::Drop),
+        ("Deliver now", MessageAction::Deliver),
+        ("Delay 500 ms", MessageAction::Delay(Span::from_millis(500))),
         hold_or_release,
-        ("Duplicate", "duplicate"),
-        ("Swap with the next", "swap"),
+        ("Duplicate", MessageAction::Duplicate),
+        ("Swap with the next", MessageAction::Swap),
     ];
-    let commands =
-        commands.map(|(label, end)| (label, Action::Command(format!("message {number} {end}"))));
+    let commands = commands.map(|(label, action)| (label, Command::message(number, action).into()));
 
     let edit =
         wire.map(|wire| BarAction::Fill(format!("watercooler message {number} edit {wire}")));

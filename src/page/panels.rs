@@ -1,11 +1,11 @@
-//! The data that the page hands to dialogs, panels and the screens of experiments. Their fields are public API.
+//! The data that the page hands to dialogs, panels and the screens of experiments.
 
 use std::rc::Rc;
 
 use crate::analysis::why::Answer;
 use crate::check::safety::{Question, SafetyCheck};
 use crate::check::systems::Configuration;
-use crate::display::snapshot::{FlightDetail, FlightRow, LogRow, NodeView, TrafficView};
+use crate::display::snapshot::{FlightRow, LogRow, NodeView, TrafficView};
 use crate::experiments::crowd::Crowds;
 use crate::experiments::job::Job;
 use crate::experiments::sweep::{Gauge, SweepJob};
@@ -27,7 +27,7 @@ pub(crate) struct ShareData {
     pub copied: Option<Result<(), ()>>,
 }
 
-/// The data of the inspector's panels and of the menu of runs, computed only while they are open. Its names are public API.
+/// The data of the inspector's panels and of the menu of runs, computed only while they are open.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct PanelData {
     /// The selected node in full.
@@ -50,8 +50,6 @@ pub(crate) struct PanelData {
     pub budget: Option<Rc<TrafficView>>,
     /// The memory that the checkpoints for going back use, and the bytes that the whole page uses.
     pub held: Option<(CheckpointUsage, u64)>,
-    /// The selected message in flight.
-    pub caught: Option<Rc<FlightDetail>>,
     /// The runs stored by the browser: key and title.
     pub kept: Rc<Vec<(String, String)>>,
     /// The number of stored runs that need a newer version of Watercooler.
@@ -78,7 +76,7 @@ pub(crate) enum SeedRunsStatus {
     Refused(String),
 }
 
-/// The state of the page. Its names are public API.
+/// The state of *Check*.
 #[derive(Debug, Default)]
 pub(crate) struct CheckPageState {
     /// The question.
@@ -93,7 +91,7 @@ pub(crate) struct CheckPageState {
     pub job: Option<Job<SafetyCheck>>,
 }
 
-/// The state of the page.
+/// The state of the crowd's page.
 #[derive(Debug, Default)]
 pub(crate) struct CrowdPageState {
     /// The three rooms, with their results so far.
@@ -103,7 +101,7 @@ pub(crate) struct CrowdPageState {
 /// The sweep that Experiments offers, and that the form has at first.
 pub(crate) const EXAMPLE_SWEEP: &str = "loss 0%..80% by 20%, ttl 1..4, seeds 20";
 
-/// The state of the page.
+/// The state of the sweep's page.
 #[derive(Debug)]
 pub(crate) struct SweepPageState {
     /// The settings to vary, as written after the word `sweep`.

@@ -26,7 +26,7 @@ use crate::page::things::person::Features;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
 
-/// The playground's state that cards and picture show. A lesson, and a component outside the page, get the default.
+/// The playground's state that cards and picture show. A lesson gets the default.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct RoomView {
     /// Clicks on books and people have an effect.

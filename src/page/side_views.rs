@@ -36,20 +36,13 @@ pub(crate) struct RoomFacts {
 }
 
 impl RoomFacts {
-    /// Returns those of a stage in another program, which follows no book.
-    pub(crate) fn of_snapshot(snapshot: &Snapshot) -> Self {
-        Self {
-            colours: Colours::of(snapshot.nodes.iter().map(|node| (node.id, node.port))),
-            ..Self::default()
-        }
-    }
-
     pub(crate) fn of(snapshot: &Snapshot, room: &RoomView, follows_wave: bool) -> Self {
         let without_book = Self {
             lacks_books: !room.has_books,
             is_about_answers: room.is_about_answers(),
             follows_wave,
-            ..Self::of_snapshot(snapshot)
+            colours: Colours::of(snapshot.nodes.iter().map(|node| (node.id, node.port))),
+            ..Self::default()
         };
         if follows_wave {
             return without_book;

@@ -1,5 +1,6 @@
 //! The things in the picture that take a click, and their actions as data.
 
+use crate::command::Command;
 use crate::message::NodeId;
 use crate::page::action::Action;
 
@@ -47,8 +48,8 @@ impl ThingAction {
     }
 
     /// Returns a button that gives a command.
-    fn command(thing: Thing, icon: Icon, label: &str, line: String) -> Self {
-        Self::sending(thing, icon, label, Action::Command(line))
+    fn command(thing: Thing, icon: Icon, label: &str, command: Command) -> Self {
+        Self::sending(thing, icon, label, command.into())
     }
 }
 

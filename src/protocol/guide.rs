@@ -319,6 +319,13 @@ impl Entry {
             .collect()
     }
 
+    /// Returns the built-in protocol with a name that the program itself uses.
+    pub(crate) fn named(name: &str) -> Self {
+        let mut all = entries();
+        all.find(|entry| entry.about.name == name)
+            .expect("BUG: the protocol is built in")
+    }
+
     /// Returns whether a configuration runs it.
     pub(crate) fn is_in(&self, config: &ProtocolConfig) -> bool {
         let (dissemination, membership) = config.numbers();

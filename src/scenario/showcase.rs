@@ -5,6 +5,7 @@ use crate::base::comment::values;
 use crate::base::time::Span;
 use crate::command::{Command, Statement, parse, statements};
 use crate::display::exchange::Promise;
+use crate::network::Latency;
 use crate::protocol::guide::{Entry, Purpose, entries};
 use crate::protocol::{Layer, ProtocolConfig};
 use crate::settings::Settings;
@@ -157,8 +158,8 @@ pub(crate) struct Timing {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Objection {
     pub sentence: String,
-    /// The commands that give the room a timing that suits it, separated by semicolons.
-    pub commands: String,
+    /// The commands that give the room a timing that suits it.
+    pub commands: Vec<Command>,
 }
 
 impl Timing {
@@ -191,20 +192,13 @@ impl Timing {
             .chain(round)
             .min()
             .filter(|soon| self.is_late(*soon));
-        let latency = soon.map(|soon| {
-            format!(
-                "latency {}",
-                QUICK.min(Span::from_micros(soon.as_micros() / 4))
-            )
-        });
+        let latency = soon.map(|soon| QUICK.min(Span::from_micros(soon.as_micros() / 4)));
+        let latency = latency.map(Latency::Constant).map(Command::latency);
         let round = round.filter(|round| self.settings.gossip() != Some(*round));
-        let commands: Vec<String> = latency
-            .into_iter()
-            .chain(round.map(|round| format!("set gossip {round}")))
-            .collect();
+        let commands = latency.into_iter().chain(round.map(Command::set_gossip));
         Some(Objection {
             sentence,
-            commands: commands.join("; "),
+            commands: commands.collect(),
         })
     }
 

@@ -101,7 +101,7 @@ impl BugKind {
 /// A small run in which a protocol fails, and what happens in it. It is displayed as its title and its numbered explanation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Bug {
-    // The names of these fields are released: users can serialise it.
+    // Users can serialise it, so its fields keep their names.
     pub(crate) kind: BugKind,
     /// Its heading, if that of its kind would claim to know a right answer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -233,7 +233,7 @@ pub(super) fn scenario_text(
 /// What a search has tried. It is displayed as a few sentences.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tried {
-    // The names of these fields are released: users can serialise it.
+    // Users can serialise it, so its fields keep their names.
     pub(crate) runs: u64,
     /// The number of runs that could not be judged.
     pub(crate) unclear: u64,

@@ -109,7 +109,7 @@ impl Absences {
         }
         if let Some(effect) = entry.what.effect() {
             let is_cut = matches!(effect.command, Command::Isolate(_) | Command::Partition(_));
-            if is_cut || effect.command == Command::Heal(None) {
+            if is_cut || *effect.command == Command::HEAL {
                 self.healing = (is_cut != effect.is_done).then_some((at, None));
             }
         }

@@ -5,7 +5,7 @@
 
 use super::{Barrier, Cause, Diagnosis, Finding, Lack, Outlook, Remedy, diagnose};
 use crate::base::sort;
-use crate::command::{Command, NodeRef, Target, command_of, statements};
+use crate::command::{Command, NodeRef, Target};
 use crate::message::NodeId;
 use crate::simulation::{Ran, Simulation, Status};
 
@@ -271,8 +271,8 @@ impl Trials<'_> {
             .checked_sub(self.run.members().len() as u64)?;
         let mut copy = self.run.clone();
         // A schedule would bring its fault back. A command that the copy refuses has nothing to end.
-        for piece in statements(&format!("calm; {}", remedy.line(self.run))) {
-            let _ = command_of(piece.text).map(|command| copy.apply(&command));
+        for command in [vec![Command::CALM], remedy.commands(self.run)].concat() {
+            let _ = copy.apply(&command);
         }
         self.awaited.start(&mut copy);
 

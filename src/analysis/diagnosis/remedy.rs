@@ -3,10 +3,23 @@
 use super::joins::other_introducer;
 use super::{Barrier, Cause, Finding, Outlook, blame, thinks_dead};
 use crate::base::sort;
+use crate::base::time::Span;
+use crate::command::LinkRef;
+use crate::command::Memory;
+use crate::command::MessageAction;
+use crate::command::NodeFault;
+use crate::command::Scope;
+use crate::command::one_line;
 use crate::command::{Command, NodeRef, Target};
 use crate::message::{BookId, NodeId};
-use crate::network::{LinkSelector, Loss};
+use crate::network::LinkSetting;
+use crate::network::Loss;
+use crate::protocol::ProtocolConfig;
+use crate::protocol::guide::Entry;
 use crate::protocol::{FULL_MEMBERSHIP_PROTOCOL, Question, REPAIR_PROTOCOL};
+use crate::settings::FORWARD;
+use crate::settings::RETRY_JOIN;
+use crate::settings::TTL;
 use crate::simulation::{PendingJoin, Simulation, Status, Ways};
 
 /// The most nodes for which it is harmless if all begin to gossip.
@@ -151,30 +164,48 @@ fn let_in(run: &Simulation, join: PendingJoin) -> Option<Remedy> {
 }
 
 /// Returns the command that lets all running nodes join through the one with the lowest port.
-fn join_all_line(run: &Simulation) -> String {
+fn join_all(run: &Simulation) -> Command {
     let running = run.ids_where(|member| member.status == Status::Up);
     let mut ports = Vec::from_iter(running.into_iter().filter_map(NodeId::port));
     sort::sort(&mut ports);
     match ports[..] {
-        [first, second, .., last] => format!("join {second}..{last} {first}"),
+        [first, second, .., last] => Command::Join {
+            node: NodeRef::Ports(second, last),
+            introducer: NodeRef::Port(first),
+        },
         _ => unreachable!("BUG: a cluster of two has formed as soon as each node knows one"),
     }
 }
 
 /// Returns the commands that end all faults, with one for all frozen nodes and one for all dead ones.
-fn end_faults_line(run: &Simulation) -> String {
-    let mut lines = Vec::new();
+fn end_faults(run: &Simulation) -> Vec<Command> {
+    let mut commands = Vec::new();
     for (_, remedy) in blame::faults(run) {
-        let line = match remedy {
-            Remedy::Thaw(_) => Remedy::Thaw(None).line(run),
-            Remedy::Restart(_) => Remedy::Restart(None).line(run),
-            _ => remedy.line(run),
+        let remedy = match remedy {
+            Remedy::Thaw(_) => Remedy::Thaw(None),
+            Remedy::Restart(_) => Remedy::Restart(None),
+            _ => remedy,
         };
-        if !lines.contains(&line) {
-            lines.push(line);
+        for command in remedy.commands(run) {
+            if !commands.contains(&command) {
+                commands.push(command);
+            }
         }
     }
-    lines.join("; ")
+    commands
+}
+
+/// Writes a command as advice does: a protocol without its version, and `thaw` with whom it means.
+fn as_advised(command: &Command) -> String {
+    match command {
+        Command::Protocol(config) => format!(
+            "protocol {}{}",
+            config.about().name,
+            config.membership_words()
+        ),
+        Command::Thaw(Target::All) => "thaw all".to_owned(),
+        _ => command.to_string(),
+    }
 }
 
 /// Thaws the frozen ones among some nodes, or else restarts the dead ones.
@@ -224,61 +255,58 @@ impl Remedy {
         }
     }
 
-    /// Returns it as a line of the command language.
-    pub(crate) fn line(self, run: &Simulation) -> String {
-        // A name that could be taken for something else gives way to the port.
-        let name = |id: NodeId| {
-            let name = run.directory().label(id);
-            let is_plain = name.starts_with(char::is_alphabetic)
-                && name.chars().all(char::is_alphanumeric)
-                && &*name != "all";
-            id.port()
-                .filter(|_| !is_plain)
-                .map_or(name.to_string(), |port| port.to_string())
-        };
-        let target = |node: Option<NodeId>| node.map_or("all".to_owned(), name);
-        match self {
-            Self::Thaw(node) => format!("thaw {}", target(node)),
-            Self::Restart(node) => format!("restart {}", target(node)),
-            Self::Remove(Barrier::Cut) => "heal".to_owned(),
+    /// Returns the commands that carry it out.
+    pub(crate) fn commands(self, run: &Simulation) -> Vec<Command> {
+        let name = |id| run.directory().by_name(id);
+        let target = |node: Option<NodeId>| node.map_or(Target::All, |id| name(id).into());
+        let repairing = || Entry::named(REPAIR_PROTOCOL).applied_to(ProtocolConfig::default());
+        let command = match self {
+            Self::Thaw(node) => Command::Thaw(target(node)),
+            Self::Restart(node) => Command::restart(target(node), Memory::Books),
+            Self::Remove(Barrier::Cut) => Command::HEAL,
             Self::Remove(Barrier::Hold(from, to)) => {
-                format!("release {} -> {}", name(from), name(to))
+                Command::Release(LinkRef::one_way(name(from), name(to)))
             }
-            Self::Remove(Barrier::HeldMessage(number)) => format!("message {number} release"),
-            Self::Remove(Barrier::Loss(links)) => match links {
-                LinkSelector::Everywhere => "loss 0%".to_owned(),
-                LinkSelector::Link(from, to) => format!("loss 0% {} -> {}", name(from), name(to)),
-                LinkSelector::From(from) => format!("loss 0% from {}", name(from)),
-                LinkSelector::To(to) => format!("loss 0% to {}", name(to)),
+            Self::Remove(Barrier::HeldMessage(number)) => {
+                Command::message(number, MessageAction::Release)
+            }
+            Self::Remove(Barrier::Loss(links)) => {
+                Command::Links(LinkSetting::Loss(Some(Loss::NONE)), Scope::of(links, name))
+            }
+            Self::EndFaults => return end_faults(run),
+            Self::Link(from, to) => Command::Link(name(from), name(to)),
+            Self::Join(node, introducer) => Command::Join {
+                node: name(node),
+                introducer: name(introducer),
             },
-            Self::EndFaults => end_faults_line(run),
-            Self::Link(from, to) => format!("link {} {}", name(from), name(to)),
-            Self::Join(node, introducer) => format!("join {} {}", name(node), name(introducer)),
-            Self::JoinAll => join_all_line(run),
-            Self::Forward => "set forward on".to_owned(),
-            Self::RetryJoin => "set retry-join on".to_owned(),
+            Self::JoinAll => join_all(run),
+            Self::Forward => Command::set(FORWARD, true),
+            Self::RetryJoin => Command::set(RETRY_JOIN, true),
             Self::Renew {
                 origin,
                 book,
                 times,
             } => {
                 let command = Command::Book {
-                    target: Target::Node(NodeRef::Name(name(origin))),
+                    target: name(origin).into(),
                     title: run.directory().title(book).to_string(),
                 };
-                vec![command.to_string(); times as usize].join("; ")
+                return vec![command; times as usize];
             }
-            Self::MakeHonest(liar) => format!("honest {}", name(liar)),
-            Self::RaiseTtl(ttl) => format!("set ttl {ttl}"),
-            Self::StartGossip => "set gossip 1s".to_owned(),
+            Self::MakeHonest(liar) => Command::Fault(name(liar).into(), NodeFault::Lie(None)),
+            Self::RaiseTtl(ttl) => Command::set(TTL, ttl),
+            Self::StartGossip => Command::set_gossip(Span::from_secs(1)),
             Self::RepairAmongAll => {
-                format!("protocol {REPAIR_PROTOCOL} over {FULL_MEMBERSHIP_PROTOCOL}")
+                Command::Protocol(Entry::named(FULL_MEMBERSHIP_PROTOCOL).applied_to(repairing()))
             }
-            Self::Repair => format!(
-                "protocol {REPAIR_PROTOCOL}{}",
-                run.choice().membership_words()
-            ),
-        }
+            Self::Repair => Command::Protocol(repairing().over_that_of(run.choice())),
+        };
+        vec![command]
+    }
+
+    /// Returns it as a line to type.
+    pub(crate) fn line(self, run: &Simulation) -> String {
+        one_line(self.commands(run).iter().map(as_advised))
     }
 
     /// Returns its line and what that does: `heal repairs it`.

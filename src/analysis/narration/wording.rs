@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
-use super::{Narrator, Tone, names, past_tense};
+use super::{Narrator, Tone, names};
 use crate::base::english::{capital, counted};
 use crate::base::text::printable;
 use crate::base::time::{SimTime, seconds};
+use crate::command::Command;
 use crate::journal::{Entry, EventKind, NOBODY, ScheduleAction, ScheduleResult};
 use crate::message::{BookId, Kind, Liveness, Message, NodeId, Packet, Place};
 use crate::protocol::{Memory, Reason};
@@ -155,9 +156,9 @@ impl Writer<'_> {
             EventKind::Scheduled(action) => self.scheduled(action),
             EventKind::Commanded(line) => self.commanded(
                 "you",
-                &line.text,
+                &line.command,
                 "done",
-                format!("you {}.", past_tense(&line.text)),
+                format!("you {}.", line.command.past_tense()),
             ),
             EventKind::Picked { book, version } => self.picked(*book, *version),
             EventKind::Linked(peer) => self.to(
@@ -296,7 +297,7 @@ impl Writer<'_> {
     }
 
     /// Returns the words for a command of the user or of a schedule, on this node if there is one.
-    fn commanded(self, by: &str, line: &str, effect: &str, sentence: String) -> Wording {
+    fn commanded(self, by: &str, command: &Command, effect: &str, sentence: String) -> Wording {
         Wording {
             from: Rc::from(by),
             to: if self.id == NOBODY {
@@ -304,15 +305,17 @@ impl Writer<'_> {
             } else {
                 Rc::clone(self.node)
             },
-            ..self.alone(effect, Sentence::Plain(sentence)).saying(line)
+            ..self
+                .alone(effect, Sentence::Plain(sentence))
+                .saying(command.to_string())
         }
     }
 
     fn scheduled(self, action: &ScheduleAction) -> Wording {
         let by = format!("schedule {}", action.schedule);
-        let line = &*action.line.text;
+        let line = &action.line.command;
         let (effect, predicate) = match &action.how {
-            ScheduleResult::Done => ("done", past_tense(line)),
+            ScheduleResult::Done => ("done", line.past_tense()),
             ScheduleResult::Undone => ("undone", format!("undid: {line}")),
             ScheduleResult::Refused(why) => ("no effect", format!("had no effect: {line}; {why}")),
         };

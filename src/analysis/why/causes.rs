@@ -2,9 +2,9 @@
 //!
 //! Commands are found in the recording, which has all of them, actions of schedules in the journal.
 
-use crate::analysis::narration::past_tense;
 use crate::base::time::{SimTime, Span, seconds};
-use crate::command::{Command, LinkRef, NodeFault, NodeRef, Scope, Statement, Target, parse};
+use crate::command::MessageAction;
+use crate::command::{Command, LinkRef, NodeFault, NodeRef, Scope, Target};
 use crate::journal::{EventKind, Intervention, ScheduleResult, Transit};
 use crate::message::NodeId;
 use crate::network::{LinkSetting, Loss};
@@ -15,8 +15,7 @@ use crate::simulation::Simulation;
 pub(crate) struct Cause {
     /// Its time.
     pub at: SimTime,
-    /// The command, in its canonical form.
-    pub line: String,
+    pub command: Command,
     /// The schedule that gave it; `None` if it was the user.
     pub schedule: Option<u32>,
 }
@@ -24,7 +23,7 @@ pub(crate) struct Cause {
 impl Cause {
     /// Returns it as a clause: `, because at 5.000 s you cut ada -> tod`.
     fn because(&self) -> String {
-        let did = past_tense(&self.line);
+        let did = self.command.past_tense();
         let at = seconds(self.at);
         match self.schedule {
             None => format!(", because at {at} you {did}"),
@@ -50,7 +49,7 @@ impl ScheduledAction {
     fn cause(&self) -> Cause {
         Cause {
             at: self.from,
-            line: self.command.to_string(),
+            command: self.command.clone(),
             schedule: Some(self.schedule),
         }
     }
@@ -87,15 +86,12 @@ impl<'a> Causes<'a> {
                 ScheduleResult::Done => {
                     let at = ends.iter().rposition(|(n, _)| *n == action.schedule);
                     let to = at.map_or(SimTime::MAX, |at| ends.remove(at).1);
-                    let read = parse(&action.line.text).ok().flatten();
-                    if let Some(Statement::Do(command)) = read.map(|read| read.line.statement) {
-                        actions.push(ScheduledAction {
-                            from: entry.at,
-                            to,
-                            schedule: action.schedule,
-                            command,
-                        });
-                    }
+                    actions.push(ScheduledAction {
+                        from: entry.at,
+                        to,
+                        schedule: action.schedule,
+                        command: action.line.command.clone(),
+                    });
                 }
                 ScheduleResult::Refused(_) => {}
             }
@@ -154,7 +150,7 @@ impl<'a> Causes<'a> {
     fn by_hand(at: SimTime, command: &Command) -> Cause {
         Cause {
             at,
-            line: command.to_string(),
+            command: command.clone(),
             schedule: None,
         }
     }
@@ -307,7 +303,7 @@ impl<'a> Causes<'a> {
             };
             (held.number == transit.number).then(|| Cause {
                 at: entry.at,
-                line: format!("message {} hold", transit.number),
+                command: Command::message(transit.number, MessageAction::Hold),
                 schedule: None,
             })
         });

@@ -6,13 +6,12 @@ use super::layout::PageLayout;
 use crate::app::Page;
 use crate::components::inspector::Inspector;
 use crate::components::inspector::panel::MessageDraft;
-use crate::components::room::command_bar::{CommandBar, Echo};
+use crate::components::room::command_bar::CommandBar;
 use crate::components::room::toolbar::StageTools;
 use crate::components::stage::Stage;
 use crate::components::time::playback::Transport;
 use crate::display::notices::switched;
 use crate::page::action::View;
-use crate::page::model::echo;
 
 impl Page {
     /// The dock. On a phone it stays at the bottom of the screen.
@@ -120,10 +119,9 @@ impl Page {
             <CommandBar
                 {dispatch}
                 text={model.bar.text.clone()}
-                echo={Echo::from(&model.bar.echo)}
+                echo={model.bar.echo.clone()}
                 {completions}
                 is_open={model.bar.is_open}
-                is_routine={matches!(model.bar.echo, echo::Echo::Routine(_))}
                 last_line={model.bar.last_line.clone()}
                 offered_line={model.offered_line().map(str::to_owned)}
             />

@@ -6,7 +6,8 @@ use yew::prelude::*;
 
 use super::links::LinksPanel;
 use super::scheduled_faults::ScheduledFaultsPanel;
-use crate::command::{Command, Statement, parse};
+use crate::command;
+use crate::command::Command;
 use crate::components::widgets::controls::{folded_section, paragraph, send_on_click};
 use crate::components::widgets::handlers::send_on_submit;
 use crate::components::widgets::keys::{key_of, renewed_with};
@@ -20,7 +21,7 @@ const PARTITION_CHIPS_MAX: usize = 300;
 /// The forms for new faults, folded, and below them the current faults, so that the forms do not move.
 pub(crate) fn fault_forms(dispatch: &Callback<Action>, snapshot: &Rc<Snapshot>) -> Html {
     let nodes = &snapshot.nodes;
-    let settings = &snapshot.settings;
+    let settings = &snapshot.link_settings;
     html! {
         <>
             { folded_section("Links", html! { <LinksPanel {dispatch} nodes={nodes.clone()} {settings} /> }) }
@@ -35,15 +36,11 @@ pub(crate) fn fault_forms(dispatch: &Callback<Action>, snapshot: &Rc<Snapshot>) 
 
 /// A current fault, with the button that ends it.
 fn fault_item(dispatch: &Callback<Action>, fault: &Fault) -> Html {
-    let label = match parse(&fault.undo)
-        .ok()
-        .flatten()
-        .map(|parsed| parsed.line.statement)
-    {
-        Some(Statement::Do(Command::Release { .. })) => "Release",
+    let label = match fault.undo {
+        Command::Release(_) => "Release",
         // A split or an isolation cannot be healed alone.
-        Some(Statement::Do(Command::Heal(None))) => "Heal all cuts",
-        Some(Statement::Do(Command::Heal(Some(_)))) => "Heal",
+        Command::Heal(None) => "Heal all cuts",
+        Command::Heal(Some(_)) => "Heal",
         _ => "Undo",
     };
     let accessible_name = format!("{label}: {}", fault.what);
@@ -56,7 +53,7 @@ fn fault_item(dispatch: &Callback<Action>, fault: &Fault) -> Html {
                     type="button"
                     class="small"
                     aria-label={accessible_name}
-                    onclick={send_on_click(dispatch, Action::Command(fault.undo.clone()))}
+                    onclick={send_on_click(dispatch, Action::from(fault.undo.clone()))}
                 >
                     { label }
                 </button>
@@ -71,12 +68,6 @@ pub(crate) struct PartitionFormProps {
     pub nodes: Vec<Rc<NodeView>>,
 }
 
-/// Returns the ports of nodes, separated by commas.
-fn port_list(nodes: &[&Rc<NodeView>]) -> String {
-    let ports: Vec<String> = nodes.iter().map(|node| node.port.to_string()).collect();
-    ports.join(",")
-}
-
 /// The form that splits the room: its buttons choose the nodes of the first side.
 #[component]
 pub(crate) fn PartitionForm(props: &PartitionFormProps) -> Html {
@@ -86,12 +77,11 @@ pub(crate) fn PartitionForm(props: &PartitionFormProps) -> Html {
         .iter()
         .partition(|node| first_side_ids.contains(&node.id));
     let can_split = !first_side.is_empty() && !second_side.is_empty();
-    let command = format!(
-        "partition {} | {}",
-        port_list(&first_side),
-        port_list(&second_side)
-    );
-    let onsubmit = send_on_submit(&props.dispatch, move || Action::Command(command.clone()));
+    let ports = |side: Vec<&Rc<NodeView>>| {
+        Vec::from_iter(side.iter().map(|node| command::NodeRef::Port(node.port)))
+    };
+    let split = Command::Partition(vec![ports(first_side), ports(second_side)]);
+    let onsubmit = send_on_submit(&props.dispatch, move || split.clone().into());
     let chips = nodes.iter().take(PARTITION_CHIPS_MAX).map(|node| {
         let is_selected = first_side_ids.contains(&node.id);
         let onclick = {

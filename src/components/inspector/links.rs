@@ -5,7 +5,22 @@ use std::rc::Rc;
 use web_sys::SubmitEvent;
 use yew::prelude::*;
 
+use super::command_select::CommandOption;
+use super::command_select::CommandSelect;
+use crate::base::ratio::Ratio;
+use crate::base::time::Span;
+use crate::command;
+use crate::command::Bandwidth;
 use crate::command::CITIES_SOURCE;
+use crate::command::Command;
+use crate::command::Latency;
+use crate::command::LinkRef;
+use crate::command::LinkSelector;
+use crate::command::LinkSetting;
+use crate::command::Loss;
+use crate::command::Order;
+use crate::command::QUEUE_USUAL;
+use crate::command::Scope;
 use crate::command::parse::grammar::LINK_SETTINGS;
 use crate::components::widgets::controls::{paragraph, send_on_click};
 use crate::components::widgets::handlers::{
@@ -13,57 +28,73 @@ use crate::components::widgets::handlers::{
     use_select_synced_to,
 };
 use crate::components::widgets::keys::{key_of, renewed_with};
+use crate::display::snapshot::LinkSettings;
 use crate::display::snapshot::NodeView;
 use crate::message::NodeId;
 use crate::page::action::Action;
+use crate::page::action::BarAction;
+use web_sys::HtmlSelectElement;
 
-/// Latencies: value in the command language, and label.
-const LATENCIES: [(&str, &str); 9] = [
-    ("0s", "none"),
-    ("100ms", "100 ms, always"),
-    ("uniform 20ms..200ms", "20 to 200 ms, all equally likely"),
-    ("normal 100ms 30ms", "about 100 ms, more or less"),
-    ("exponential 100ms", "often short, sometimes long"),
+const fn millis(millis: u64) -> Span {
+    Span::from_millis(millis)
+}
+
+const LATENCIES: [(Latency, &str); 9] = [
+    (Latency::Constant(Span::ZERO), "none"),
+    (Latency::Constant(millis(100)), "100 ms, always"),
     (
-        "lognormal 80ms 500ms",
+        Latency::Uniform {
+            min: millis(20),
+            max: millis(200),
+        },
+        "20 to 200 ms, all equally likely",
+    ),
+    (
+        Latency::Normal {
+            mean: millis(100),
+            sd: millis(30),
+        },
+        "about 100 ms, more or less",
+    ),
+    (
+        Latency::Exponential { mean: millis(100) },
+        "often short, sometimes long",
+    ),
+    (
+        Latency::Lognormal {
+            median: millis(80),
+            p99: millis(500),
+        },
         "like the internet: 80 ms, 1 in 100 over 500 ms",
     ),
-    ("cities", "between ten real cities, as measured"),
-    ("regions", "between the largest cities, by distance"),
-    ("1s", "1 second, always"),
+    (Latency::Cities, "between ten real cities, as measured"),
+    (Latency::Regions, "between the largest cities, by distance"),
+    (Latency::Constant(millis(1_000)), "1 second, always"),
 ];
 
-/// Kinds of loss: the mean length of a burst, and the label.
-const BURST_LENGTHS: [(&str, &str); 4] = [
-    ("", "one by one"),
-    ("3", "in bursts of 3"),
-    ("10", "in bursts of 10"),
-    ("50", "in bursts of 50"),
+/// The mean lengths of bursts of losses to choose from.
+const BURST_LENGTHS: [u32; 3] = [3, 10, 50];
+
+const fn limited(rate: u64, queue: u32) -> Bandwidth {
+    Bandwidth::Limited { rate, queue }
+}
+
+const BANDWIDTHS: [(Bandwidth, &str); 6] = [
+    (Bandwidth::Unlimited, "unlimited"),
+    (limited(1_000_000, QUEUE_USUAL), "1 MB/s"),
+    (limited(64_000, QUEUE_USUAL), "64 kB/s"),
+    (limited(8_000, QUEUE_USUAL), "8 kB/s"),
+    (limited(1_000, QUEUE_USUAL), "1 kB/s"),
+    (limited(1_000, 3), "1 kB/s, queue of 3 messages"),
 ];
 
-/// Bandwidths: value and label.
-const BANDWIDTHS: [(&str, &str); 6] = [
-    ("off", "unlimited"),
-    ("1MB/s", "1 MB/s"),
-    ("64kB/s", "64 kB/s"),
-    ("8kB/s", "8 kB/s"),
-    ("1kB/s", "1 kB/s"),
-    ("1kB/s queue 3", "1 kB/s, queue of 3 messages"),
+const ORDERS: [(Order, &str); 2] = [
+    (Order::Free, "messages can overtake each other"),
+    (Order::Kept, "messages keep their order"),
 ];
 
-/// Whether links keep the order of messages: value and label.
-const MESSAGE_ORDERINGS: [(&str, &str); 2] = [
-    ("free", "messages can overtake each other"),
-    ("kept", "messages keep their order"),
-];
-
-/// The actions on the link or links between two nodes: label and command.
-const LINK_ACTIONS: [(&str, &str); 4] = [
-    ("Cut", "cut"),
-    ("Heal", "heal"),
-    ("Hold", "hold"),
-    ("Release", "release"),
-];
+/// What a field shows if the two ways of a link have different values.
+const MIXED: &str = "mixed";
 
 /// The links that a setting is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,14 +107,14 @@ enum LinkScope {
 }
 
 impl LinkScope {
-    /// Returns the end of a command that names these links, given the ports of the two chosen nodes.
-    fn command_suffix(self, from: u16, to: u16) -> String {
+    /// Returns the links, given the two chosen nodes: first those that a command names, then the way back if it includes that.
+    fn selectors(self, from: NodeId, to: NodeId) -> Vec<LinkSelector> {
         match self {
-            Self::Everywhere => String::new(),
-            Self::OneWay => format!(" {from} -> {to}"),
-            Self::BothWays => format!(" {from} <-> {to}"),
-            Self::AllFrom => format!(" from {from}"),
-            Self::AllTo => format!(" to {to}"),
+            Self::Everywhere => vec![LinkSelector::Everywhere],
+            Self::OneWay => vec![LinkSelector::Link(from, to)],
+            Self::BothWays => vec![LinkSelector::Link(from, to), LinkSelector::Link(to, from)],
+            Self::AllFrom => vec![LinkSelector::From(from)],
+            Self::AllTo => vec![LinkSelector::To(to)],
         }
     }
 
@@ -121,8 +152,7 @@ pub(crate) struct LinksPanelProps {
     pub dispatch: Callback<Action>,
     /// The nodes.
     pub nodes: Vec<Rc<NodeView>>,
-    /// The run's settings.
-    pub settings: Rc<Vec<(&'static str, String)>>,
+    pub settings: Rc<LinkSettings>,
 }
 
 /// The choice of links, and their settings.
@@ -134,8 +164,8 @@ pub(crate) fn LinksPanel(props: &LinksPanelProps) -> Html {
     let nodes = &props.nodes;
     let sender_port = port_of(nodes, *chosen_sender, 0);
     let recipient_port = port_of(nodes, *chosen_recipient, 1);
-    let sender_select = use_select_synced_to(sender_port.to_string(), true);
-    let recipient_select = use_select_synced_to(recipient_port.to_string(), true);
+    let sender_select = use_select_synced_to(sender_port.to_string());
+    let recipient_select = use_select_synced_to(recipient_port.to_string());
 
     let has_several_nodes = nodes.len() >= 2;
     let scope = if has_several_nodes {
@@ -143,8 +173,12 @@ pub(crate) fn LinksPanel(props: &LinksPanelProps) -> Html {
     } else {
         LinkScope::Everywhere
     };
-    let scope_suffix = scope.command_suffix(sender_port, recipient_port);
-    let fields = setting_fields(props, scope, &scope_suffix);
+    let [from, to] = [sender_port, recipient_port].map(|port| NodeId(port.into()));
+    let links = ChosenLinks {
+        dispatch: props.dispatch.clone(),
+        settings: Rc::clone(&props.settings),
+        selectors: scope.selectors(from, to),
+    };
 
     html! {
         <>
@@ -158,9 +192,9 @@ pub(crate) fn LinksPanel(props: &LinksPanelProps) -> Html {
                     { node_select(nodes, "way-to", "To", recipient_select, recipient_port, &chosen_recipient) }
                 }
             </p>
-            if scope.has_sender() && scope.has_recipient() { { link_actions(&props.dispatch, &scope_suffix) } }
+            if let Scope::Link(link) = links.scope() { { link_actions(&props.dispatch, &link) } }
             // The fields are created anew when other links are chosen.
-            { renewed_with(&scope_suffix, fields) }
+            { renewed_with(&links.scope().on_links(), setting_fields(&links)) }
             { paragraph("note", "If several settings fit a link, the most specific applies: one way, then all from, then \
                 all to, then everywhere.") }
         </>
@@ -224,276 +258,214 @@ fn node_select(
 }
 
 /// The buttons that act on the link or links between two nodes.
-fn link_actions(dispatch: &Callback<Action>, scope_suffix: &str) -> Html {
-    let action_buttons = LINK_ACTIONS.map(|(label, verb)| {
-        let action = Action::Command(format!("{verb}{scope_suffix}"));
-        html! { <button type="button" class="small" onclick={send_on_click(dispatch, action)}>{ label }</button> }
+fn link_actions(dispatch: &Callback<Action>, link: &LinkRef) -> Html {
+    let actions = [
+        ("Cut", Command::Cut(link.clone())),
+        ("Heal", Command::Heal(Some(link.clone()))),
+        ("Hold", Command::Hold(link.clone())),
+        ("Release", Command::Release(link.clone())),
+    ];
+    let buttons = actions.map(|(label, command)| {
+        html! {
+            <button type="button" class="small" onclick={send_on_click(dispatch, Action::from(command))}>
+                { label }
+            </button>
+        }
     });
-    html! { <p class="variations">{ for action_buttons }</p> }
+    html! { <p class="variations">{ for buttons }</p> }
 }
 
-/// The fields for the settings of the links in a scope.
-fn setting_fields(props: &LinksPanelProps, scope: LinkScope, scope_suffix: &str) -> Html {
-    let dispatch = &props.dispatch;
-    let is_everywhere = scope == LinkScope::Everywhere;
-    let uses_city_latencies = props
-        .settings
-        .iter()
-        .any(|(name, value)| *name == "latency" && value == "cities");
+/// The links that the fields are about.
+#[derive(Clone, PartialEq, Properties)]
+struct ChosenLinks {
+    dispatch: Callback<Action>,
+    settings: Rc<LinkSettings>,
+    selectors: Vec<LinkSelector>,
+}
+
+impl ChosenLinks {
+    fn scope(&self) -> Scope {
+        let mut scope = Scope::of(self.selectors[0], |id| {
+            command::NodeRef::Port(id.port().unwrap_or_default())
+        });
+        if let Scope::Link(link) = &mut scope {
+            link.both_ways = self.selectors.len() > 1;
+        }
+        scope
+    }
+
+    fn command(&self, setting: LinkSetting) -> Command {
+        Command::Links(setting, self.scope())
+    }
+
+    /// Returns their setting with that verb; `None` if the two ways differ.
+    fn setting(&self, verb: &str) -> Option<&LinkSetting> {
+        let mut ways = self
+            .selectors
+            .iter()
+            .map(|links| self.settings.on(*links, verb));
+        ways.next()
+            .filter(|first| ways.all(|other| other == *first))
+    }
+
+    fn value(&self, verb: &str) -> String {
+        self.setting(verb)
+            .map_or(MIXED.to_owned(), |setting| setting.value().to_string())
+    }
+
+    fn select(
+        &self,
+        verb: &'static str,
+        label: &'static str,
+        choices: &[(LinkSetting, &'static str)],
+    ) -> Html {
+        let options = Vec::from_iter(choices.iter().map(|(setting, label)| CommandOption {
+            value: setting.value().to_string(),
+            label,
+            command: self.command(setting.clone()),
+        }));
+        html! {
+            <CommandSelect
+                dispatch={&self.dispatch}
+                id={verb}
+                {label}
+                {options}
+                value={self.value(verb)}
+                explanation={explanation(verb)}
+            />
+        }
+    }
+
+    /// A slider from 0% to 100% for the share in a setting.
+    fn slider(
+        &self,
+        verb: &'static str,
+        label: &'static str,
+        setting_with: impl Fn(Ratio) -> LinkSetting + 'static,
+    ) -> Html {
+        let share = match self.setting(verb) {
+            Some(LinkSetting::Loss(loss)) => loss.map(Loss::share),
+            Some(LinkSetting::Duplicate(share)) => *share,
+            _ => None,
+        };
+        let links = self.clone();
+        let onchange = self.dispatch.reform(move |event: Event| {
+            let percent = target_value(&event).parse().unwrap_or_default();
+            links.command(setting_with(Ratio::percent(percent))).into()
+        });
+        html! {
+            <div class="fault">
+                <label for={format!("share-{verb}")} title={explanation(verb)}>{ label }</label>
+                <input
+                    id={format!("share-{verb}")}
+                    type="range"
+                    min="0"
+                    max="100"
+                    step="5"
+                    {onchange}
+                    aria-valuetext={self.value(verb)}
+                    value={(f64::from(share.unwrap_or_default().ppm()) / 1e4).round().to_string()}
+                    title={explanation(verb)}
+                    aria-describedby={format!("about-{verb}")}
+                />
+                <output>{ share.map_or(MIXED.to_owned(), |share| share.to_string()) }</output>
+                <span id={format!("about-{verb}")} class="unseen">{ explanation(verb) }</span>
+            </div>
+        }
+    }
+}
+
+/// The fields for the settings of some links. The share of losses on all links is among the menu's sliders.
+fn setting_fields(links: &ChosenLinks) -> Html {
+    let loss = links.settings.loss(links.selectors[0]);
+    let latencies = LATENCIES.map(|(latency, label)| (LinkSetting::Latency(Some(latency)), label));
+    let bandwidths =
+        BANDWIDTHS.map(|(bandwidth, label)| (LinkSetting::Bandwidth(Some(bandwidth)), label));
+    let orders = ORDERS.map(|(order, label)| (LinkSetting::Order(Some(order)), label));
 
     html! {
         <div>
-            <LossFields
-                {dispatch}
-                scope_suffix={scope_suffix.to_owned()}
-                value={known_value_or(props, scope, "loss", "0%")}
+            if links.selectors != [LinkSelector::Everywhere] {
+                { links.slider("loss", "Messages lost", move |share| LinkSetting::Loss(Some(loss.with_share(share)))) }
+            }
+            <BurstSelect
+                ..links.clone()
             />
-            <DuplicateSlider
-                {dispatch}
-                scope_suffix={scope_suffix.to_owned()}
-                value={known_value_or(props, scope, "duplicate", "0%")}
-            />
-            <SettingSelect
-                {dispatch}
-                setting="latency"
-                label="Latency"
-                options={&LATENCIES[..]}
-                scope_suffix={scope_suffix.to_owned()}
-                value={known_value(props, scope, "latency")}
-            />
-            <LatencyField {dispatch} scope_suffix={scope_suffix.to_owned()} />
-            if uses_city_latencies {
+            { links.slider("duplicate", "Duplicates", |share| LinkSetting::Duplicate(Some(share))) }
+            { links.select("latency", "Latency", &latencies) }
+            <LatencyField ..links.clone() />
+            if *links.settings.latency(LinkSelector::Everywhere) == Latency::Cities {
                 { paragraph("note", format!("Between cities a message takes half the {CITIES_SOURCE}. \
                         A node's city is under One node.")) }
             }
-            <SettingSelect
-                {dispatch}
-                setting="bandwidth"
-                label="Bandwidth"
-                options={&BANDWIDTHS[..]}
-                scope_suffix={scope_suffix.to_owned()}
-                value={is_everywhere.then(|| known_value_or(props, scope, "bandwidth", "off"))}
-            />
-            <SettingSelect
-                {dispatch}
-                setting="order"
-                label="Order"
-                options={&MESSAGE_ORDERINGS[..]}
-                scope_suffix={scope_suffix.to_owned()}
-                value={is_everywhere.then(|| known_value_or(props, scope, "order", "free"))}
-            />
+            { links.select("bandwidth", "Bandwidth", &bandwidths) }
+            { links.select("order", "Order", &orders) }
         </div>
     }
 }
 
-/// Returns the value of a setting in a scope. The panel knows only the values for all links, so any other scope gives `None`.
-fn known_value(props: &LinksPanelProps, scope: LinkScope, name: &str) -> Option<String> {
-    if scope != LinkScope::Everywhere {
-        return None;
-    }
-
-    let setting = props.settings.iter().find(|(setting, _)| *setting == name);
-    setting.map(|(_, value)| value.clone())
-}
-
-/// Returns the [`known_value`] of a setting, or else `default`.
-fn known_value_or(props: &LinksPanelProps, scope: LinkScope, name: &str, default: &str) -> String {
-    known_value(props, scope, name).unwrap_or_else(|| default.to_owned())
-}
-
 /// Returns the help text of a setting: its default, its bounds, and the effect of too little and too much.
-fn explanation(setting: &str) -> &'static str {
-    let entry = LINK_SETTINGS.iter().find(|(name, _)| *name == setting);
+fn explanation(verb: &str) -> &'static str {
+    let entry = LINK_SETTINGS.iter().find(|(name, _)| *name == verb);
     entry.map_or("", |(_, explanation)| *explanation)
 }
 
-/// The [`explanation`] of a setting for screen readers.
-fn screen_reader_explanation(setting: &str) -> Html {
-    html! { <span id={format!("about-{setting}")} class="unseen">{ explanation(setting) }</span> }
-}
-
-#[derive(PartialEq, Properties)]
-struct LinkFieldProps {
-    dispatch: Callback<Action>,
-    /// The end of the command, which names the links; empty for all links.
-    scope_suffix: String,
-    /// The setting's value for all links, or its default for fewer.
-    #[prop_or_default]
-    value: String,
-}
-
-/// Returns the share in a value such as `burst 10% 5`.
-fn percent_in(value: &str) -> &str {
-    value
-        .split(' ')
-        .find(|word| word.ends_with('%'))
-        .unwrap_or("0%")
-}
-
-/// Returns the length of the bursts in a value such as `burst 10% 5`; empty without bursts.
-fn burst_length_in(value: &str) -> &str {
-    let mut words = value.split(' ').skip_while(|word| *word != "burst");
-    words.nth(2).unwrap_or_default()
-}
-
-/// A slider from 0% to 100% for a setting that has this `value`.
-fn percent_slider(
-    setting: &'static str,
-    label: &'static str,
-    value: &str,
-    input: &NodeRef,
-    onchange: Callback<Event>,
-) -> Html {
-    let percent_text = percent_in(value);
-    let percent = percent_text.trim_end_matches('%').parse::<f64>();
-    html! {
-        <>
-            <label for={format!("share-{setting}")} title={explanation(setting)}>{ label }</label>
-            <input
-                ref={input}
-                id={format!("share-{setting}")}
-                type="range"
-                min="0"
-                max="100"
-                step="5"
-                {onchange}
-                aria-valuetext={value.to_owned()}
-                value={percent.unwrap_or(0.0).round().to_string()}
-                title={explanation(setting)}
-                aria-describedby={format!("about-{setting}")}
-            />
-            <output>{ percent_text.to_owned() }</output>
-            { screen_reader_explanation(setting) }
-        </>
-    }
-}
-
-/// The fields for the share of lost messages, and whether they are lost in bursts. The share for all links is among the menu's sliders.
+/// The select for whether messages are lost one by one or in bursts.
 #[component]
-fn LossFields(props: &LinkFieldProps) -> Html {
-    let percent_input = use_node_ref();
-    let burst_select = use_node_ref();
-    let onchange = {
-        let percent_input = percent_input.clone();
-        let burst_select = burst_select.clone();
-        let scope_suffix = props.scope_suffix.clone();
-        let current_percent = percent_in(&props.value).trim_end_matches('%').to_owned();
-        props.dispatch.reform(move |_: Event| {
-            let percent = if scope_suffix.is_empty() {
-                current_percent.clone()
-            } else {
-                field_value(&percent_input)
-            };
-            // If everything is lost, there are no bursts.
-            let burst_length = Some(field_value(&burst_select))
-                .filter(|burst_length| !burst_length.is_empty() && percent != "100");
-            Action::Command(match burst_length {
-                None => format!("loss {percent}%{scope_suffix}"),
-                Some(burst_length) => format!("loss burst {percent}% {burst_length}{scope_suffix}"),
-            })
-        })
+fn BurstSelect(links: &ChosenLinks) -> Html {
+    let loss = links.settings.loss(links.selectors[0]);
+    let current = match loss {
+        Loss::Each(_) => None,
+        Loss::Burst { length, .. } => Some(length),
     };
-    let burst_length = burst_length_in(&props.value);
-    let is_listed = BURST_LENGTHS
-        .iter()
-        .any(|(value, _)| *value == burst_length);
-    let options = BURST_LENGTHS.map(|(value, label)| {
-        html! { <option {value} selected={value == burst_length}>{ label }</option> }
-    });
-    html! {
-        <>
-            if !props.scope_suffix.is_empty() {
-                <div class="fault">
-                    { percent_slider("loss", "Messages lost", &props.value, &percent_input, onchange.clone()) }
-                </div>
+    let value_of =
+        |length: Option<u32>| length.map(|length| length.to_string()).unwrap_or_default();
+    let select = use_select_synced_to(value_of(current));
+    let chosen = links.clone();
+    let onchange = links.dispatch.reform(move |event: Event| {
+        let wanted = match target_value(&event).parse() {
+            Ok(length) => Loss::burst(loss.share(), length),
+            Err(_) => Ok(Loss::Each(loss.share())),
+        };
+        match wanted {
+            Ok(loss) => chosen.command(LinkSetting::Loss(Some(loss))).into(),
+            Err(why) => {
+                event
+                    .target_unchecked_into::<HtmlSelectElement>()
+                    .set_value(&value_of(current));
+                Action::Bar(BarAction::Refuse(why))
             }
-            <div
-                class="fault"
-            >
-                <label for="bursts">{ "Losses come" }</label>
-                <select id="bursts" ref={burst_select} {onchange}>
-                    { for options }
-                    if !is_listed {
-                        <option value={burst_length.to_owned()} selected=true>
-                            { format!("in bursts of {burst_length}") }
-                        </option>
-                    }
-                </select>
-            </div>
-        </>
-    }
-}
-
-/// The slider for the share of duplicated messages.
-#[component]
-fn DuplicateSlider(props: &LinkFieldProps) -> Html {
-    let scope_suffix = props.scope_suffix.clone();
-    let onchange = props.dispatch.reform(move |event: Event| {
-        Action::Command(format!("duplicate {}%{scope_suffix}", target_value(&event)))
+        }
     });
-    let input = use_node_ref();
-    html! { <div class="fault">{ percent_slider("duplicate", "Duplicates", &props.value, &input, onchange) }</div> }
-}
-
-#[derive(PartialEq, Properties)]
-struct SettingSelectProps {
-    dispatch: Callback<Action>,
-    setting: &'static str,
-    label: &'static str,
-    options: &'static [(&'static str, &'static str)],
-    scope_suffix: String,
-    /// The setting's current value; `None` selects nothing.
-    value: Option<String>,
-}
-
-/// A select that sets a setting to the chosen option.
-#[component]
-fn SettingSelect(props: &SettingSelectProps) -> Html {
-    let setting = props.setting;
-    let scope_suffix = props.scope_suffix.clone();
-    let onchange = send_if_some(&props.dispatch, move |event: Event| {
-        let value = target_value(&event);
-        (!value.is_empty()).then(|| Action::Command(format!("{setting} {value}{scope_suffix}")))
+    let unlisted = current.filter(|length| !BURST_LENGTHS.contains(length));
+    let bursts = BURST_LENGTHS.into_iter().chain(unlisted).map(Some);
+    let options = [None].into_iter().chain(bursts).map(|length| {
+        let label = length.map_or("one by one".to_owned(), |length| {
+            format!("in bursts of {length}")
+        });
+        html! { <option value={value_of(length)} selected={length == current}>{ label }</option> }
     });
-    let current_value = props.value.clone().unwrap_or_default();
-    let is_listed = props
-        .options
-        .iter()
-        .any(|(value, _)| *value == current_value);
-    let select = use_select_synced_to(current_value.clone(), is_listed);
-    let options = props.options.iter().map(|(value, label)| {
-        html! { <option value={*value} selected={*value == current_value}>{ *label }</option> }
-    });
-    let unlisted_label = props.value.clone().unwrap_or_else(|| "choose…".to_owned());
+
     html! {
         <div class="fault">
-            <label for={setting} title={explanation(setting)}>{ props.label }</label>
-            <select
-                id={setting}
-                ref={select}
-                {onchange}
-                title={explanation(setting)}
-                aria-describedby={format!("about-{setting}")}
-            >
-                if !is_listed { <option value="" selected=true>{ unlisted_label }</option> }
-                { for options }
-            </select>
-            { screen_reader_explanation(setting) }
+            <label for="bursts">{ "Losses come" }</label>
+            <select id="bursts" ref={select} {onchange}>{ for options }</select>
         </div>
     }
 }
 
 /// The text field for a latency in the command language.
 #[component]
-fn LatencyField(props: &LinkFieldProps) -> Html {
+fn LatencyField(links: &ChosenLinks) -> Html {
     let input = use_node_ref();
     let field = input.clone();
-    let scope_suffix = props.scope_suffix.clone();
-    let onsubmit = send_if_some(&props.dispatch, move |event: SubmitEvent| {
+    let scope = links.scope();
+    let onsubmit = send_if_some(&links.dispatch, move |event: SubmitEvent| {
         event.prevent_default();
         let text = field_value(&field);
         let text = text.trim();
-        (!text.is_empty()).then(|| Action::Command(format!("latency {text}{scope_suffix}")))
+        let line = format!("latency {text}{scope}");
+        (!text.is_empty()).then_some(Action::Bar(BarAction::Enter(line)))
     });
     html! {
         <form class="fault" {onsubmit}>

@@ -4,58 +4,85 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::node_faults::FaultSelects;
+use super::node_faults::fault_selects;
 use crate::base::english::counted;
+use crate::base::ratio::Ratio;
+use crate::base::time::Span;
 use crate::base::time::{SimTime, clock_label};
+use crate::command;
+use crate::command::Command;
+use crate::command::Latency;
+use crate::command::Loss;
+use crate::command::Nemesis;
+use crate::command::NodeFault;
+use crate::command::Per;
+use crate::command::Rate;
+use crate::command::Target;
 use crate::components::widgets::controls::{folded_section, paragraph, send_on_click};
 use crate::components::widgets::handlers::{
     field_value, send_on_submit, state_setter, store_on_input, target_selected_index,
     use_select_synced_to,
 };
 use crate::components::widgets::keys::key_of;
+use crate::components::widgets::keys::renewed_with;
 use crate::display::snapshot::{NodeView, ScheduleView, Snapshot};
 use crate::message::NodeId;
 use crate::page::action::Action;
+use crate::page::action::BarAction;
 use crate::page::drawing::halves;
+use crate::page::things::person::flap_command;
 
 /// The most nodes in a select.
 const NODE_OPTIONS_MAX: usize = 300;
 
-/// What a repeated fault acts on.
+/// How the command of a repeated fault is made.
 #[derive(Clone, Copy)]
-enum FaultTarget {
-    /// The chosen node, whose name is followed by these arguments.
-    Node { arguments: &'static str },
-    /// The two halves of the room.
+enum Repeatable {
+    /// For the chosen node.
+    OfNode(fn(command::NodeRef) -> Command),
     Halves,
-    /// All nodes, or all links.
-    Room,
+    OfRoom(fn() -> Command),
 }
 
-/// A chosen node, without further arguments.
-const ONE_NODE: FaultTarget = FaultTarget::Node { arguments: "" };
-
-/// The faults that can be repeated: command, label and target.
-const REPEATABLE_FAULTS: [(&str, &str, FaultTarget); 8] = [
-    ("isolate", "cut off", ONE_NODE),
-    ("freeze", "freeze", ONE_NODE),
-    ("kill", "kill", ONE_NODE),
+const REPEATABLE_FAULTS: [(&str, Repeatable); 8] = [
+    ("cut off", Repeatable::OfNode(Command::Isolate)),
     (
-        "slow",
+        "freeze",
+        Repeatable::OfNode(|node| Command::Freeze(node.into())),
+    ),
+    (
+        "kill",
+        Repeatable::OfNode(|node| Command::Kill(node.into())),
+    ),
+    (
         "slow down",
-        FaultTarget::Node {
-            arguments: " 300ms",
-        },
+        Repeatable::OfNode(|node| {
+            Command::Fault(node.into(), NodeFault::Slow(Span::from_millis(300)))
+        }),
     ),
-    ("partition", "split the room in two", FaultTarget::Halves),
-    ("loss 50%", "lose half of all messages", FaultTarget::Room),
+    ("split the room in two", Repeatable::Halves),
     (
-        "latency 1s",
-        "delay messages by a second",
-        FaultTarget::Room,
+        "lose half of all messages",
+        Repeatable::OfRoom(|| Command::loss(Loss::Each(Ratio::percent(50)))),
     ),
-    ("freeze", "freeze everyone", FaultTarget::Room),
+    (
+        "delay messages by a second",
+        Repeatable::OfRoom(|| Command::latency(Latency::Constant(Span::from_secs(1)))),
+    ),
+    (
+        "freeze everyone",
+        Repeatable::OfRoom(|| Command::Freeze(Target::All)),
+    ),
 ];
+
+/// Returns the number in a field. The browser lets no form through whose field is empty or out of its bounds.
+fn number_in(field: &str) -> f64 {
+    field.parse().unwrap_or_default()
+}
+
+fn seconds_in(field: &str) -> Span {
+    Span::from_micros((number_in(field) * 1e6).round() as u64)
+}
 
 /// Properties of [`ScheduledFaultsPanel`].
 #[derive(PartialEq, Properties)]
@@ -89,7 +116,7 @@ pub(crate) fn ScheduledFaultsPanel(props: &ScheduledFaultsPanelProps) -> Html {
                     type="button"
                     class="small"
                     title="This undoes their faults, but not yours"
-                    onclick={send_on_click(dispatch, Action::Command("calm".to_owned()))}
+                    onclick={send_on_click(dispatch, Action::from(Command::CALM))}
                 >
                     { "End all schedules" }
                 </button>
@@ -101,7 +128,7 @@ pub(crate) fn ScheduledFaultsPanel(props: &ScheduledFaultsPanelProps) -> Html {
 /// A schedule with its state, and the button that ends it.
 fn schedule_item(dispatch: &Callback<Action>, schedule: &ScheduleView) -> Html {
     let number = schedule.number;
-    let command = &schedule.line;
+    let command = &schedule.plan;
     let next_at = schedule.next_at;
     let state = match schedule.in_force_since {
         Some(since) => format!("active since {}", clock_label(since)),
@@ -115,7 +142,7 @@ fn schedule_item(dispatch: &Callback<Action>, schedule: &ScheduleView) -> Html {
     };
     let times = counted(schedule.strikes, "time");
     let accessible_name = format!("End schedule {number}: {command}");
-    let end_schedule = Action::Command(format!("calm {number}"));
+    let end_schedule = Action::from(Command::end_schedule(number));
     html! {
         <>
             <span class="schedule" title={schedule.meaning.clone()}>
@@ -156,33 +183,37 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
     let period_s = use_state(|| "5".to_owned());
     let duration_s = use_state(|| "2".to_owned());
     let node_select = use_node_ref();
-    let (command, _, target) = REPEATABLE_FAULTS[*fault_index];
+    let (_, fault) = REPEATABLE_FAULTS[*fault_index];
     let ports: Vec<u16> = props.nodes.iter().map(|node| node.port).collect();
-    let partition_command = halves(&ports).unwrap_or_default();
+    let period = seconds_in(&period_s);
+    let duration = seconds_in(&duration_s);
     let onsubmit = {
         let node_select = node_select.clone();
-        let period_s = period_s.clone();
-        let duration_s = duration_s.clone();
         send_on_submit(&props.dispatch, move || {
-            let fault = match target {
-                FaultTarget::Node { arguments } => {
-                    format!("{command} {}{arguments}", field_value(&node_select))
+            let command = match fault {
+                Repeatable::OfNode(command) => {
+                    Ok(command(command::NodeRef::Name(field_value(&node_select))))
                 }
-                FaultTarget::Halves => partition_command.clone(),
-                FaultTarget::Room => command.to_owned(),
+                Repeatable::Halves => halves(&ports),
+                Repeatable::OfRoom(command) => Ok(command()),
             };
-            Action::Command(format!("every {}s for {}s {fault}", *period_s, *duration_s))
+            match command.map(Box::new) {
+                Ok(command) => Command::Nemesis(Nemesis::Every {
+                    period,
+                    lasts: Some(duration),
+                    command,
+                })
+                .into(),
+                Err(why) => Action::Bar(BarAction::Refuse(why)),
+            }
         })
     };
-    let seconds = |text: &str| text.parse::<f64>().ok();
-    let is_too_long = seconds(&duration_s)
-        .zip(seconds(&period_s))
-        .is_some_and(|(duration, period)| duration > period);
+    let is_too_long = period > Span::ZERO && duration >= period;
     let onchange = state_setter(&fault_index).reform(|event: Event| target_selected_index(&event));
     let fault_options = REPEATABLE_FAULTS
         .iter()
         .enumerate()
-        .map(|(index, (_, label, _))| {
+        .map(|(index, (label, _))| {
             html! { <option selected={index == *fault_index}>{ *label }</option> }
         });
     html! {
@@ -222,7 +253,7 @@ fn RepeatedFaultForm(props: &NodeFormProps) -> Html {
                     <span class="unseen">{ "Fault" }</span>
                     <select id="repeated-fault" {onchange}>{ for fault_options }</select>
                 </label>
-                if matches!(target, FaultTarget::Node { .. }) {
+                if matches!(fault, Repeatable::OfNode(_)) {
                     <label>
                         <span class="unseen">{ "Node" }</span>
                         <select id="repeated-fault-node" ref={node_select}>{ for node_options(&props.nodes) }</select>
@@ -257,16 +288,14 @@ struct ChurnFormProps {
 fn ChurnForm(props: &ChurnFormProps) -> Html {
     let crashes_per_minute = use_state(|| "12".to_owned());
     let downtime_s = use_state(|| "5".to_owned());
-    let onsubmit = {
-        let crashes_per_minute = crashes_per_minute.clone();
-        let downtime_s = downtime_s.clone();
-        send_on_submit(&props.dispatch, move || {
-            Action::Command(format!(
-                "churn {}/min down {}s",
-                *crashes_per_minute, *downtime_s
-            ))
-        })
-    };
+    let churn = Command::Nemesis(Nemesis::Churn {
+        rate: Rate {
+            count: number_in(&crashes_per_minute) as u32,
+            per: Per::Minute,
+        },
+        down: seconds_in(&downtime_s),
+    });
+    let onsubmit = send_on_submit(&props.dispatch, move || churn.clone().into());
     html! {
         <form class="schedule-form" {onsubmit}>
             <p class="way">
@@ -314,18 +343,18 @@ fn NodeFaultsForm(props: &NodeFormProps) -> Html {
     let onchange = state_setter(&selected)
         .reform(move |event: Event| ids.get(target_selected_index(&event)).copied());
     let name = node.map_or(String::new(), |node| node.name.to_string());
-    let node_select = use_select_synced_to(name, true);
+    let node_select = use_select_synced_to(name);
     let Some(node) = node else {
         return Html::default();
     };
-    let flap_action = Action::Command(format!("flap {} up 4s down 1s", node.name));
+    let flap_action = Action::from(flap_command(node));
     html! {
         <>
             <div class="fault">
                 <label for="ailing">{ "Node" }</label>
                 <select id="ailing" ref={node_select} {onchange}>{ for node_options(&props.nodes) }</select>
             </div>
-            <FaultSelects key={key_of(node.id)} dispatch={&props.dispatch} id_prefix="ailing" node={Rc::clone(node)} />
+            { renewed_with(&node.name, fault_selects(&props.dispatch, node)) }
             <p class="tools">
                 <button type="button" class="small" onclick={send_on_click(&props.dispatch, flap_action)}>
                     { format!("Make {}'s connection flap", node.name) }

@@ -32,7 +32,7 @@ pub(crate) fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Ht
                 None => String::new(),
                 Some(number) => format!("schedule {number}: "),
             };
-            let label = format!("{} {schedule_prefix}{}", seconds(cause.at), cause.line);
+            let label = format!("{} {schedule_prefix}{}", seconds(cause.at), cause.command);
             html! { <span class="cause">{ seek_button(label, cause.at) }</span> }
         });
         html! {

@@ -7,6 +7,7 @@ use web_sys::Node;
 use yew::prelude::*;
 
 use super::favourite_field::FavouriteField;
+use crate::command::one_line;
 use crate::components::widgets::context::use_page;
 use crate::components::widgets::floating::{InSight, focus_first, use_placement};
 use crate::components::widgets::handlers::{consume_event, send_on_first_click, state_setter};
@@ -154,7 +155,9 @@ fn action_button(
     action: &ThingAction,
 ) -> Html {
     let title = match &action.effect {
-        Effect::Send(Action::Command(line)) => Some(format!("watercooler {line}")),
+        Effect::Send(Action::Commands(commands)) => {
+            Some(format!("watercooler {}", one_line(commands)))
+        }
         _ => None,
     };
     let onclick = match action.effect.clone() {

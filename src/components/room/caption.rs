@@ -43,8 +43,6 @@ pub(crate) fn buttons(dispatch: &Callback<Action>, caption: &Caption) -> Html {
 }
 
 fn first_button(dispatch: &Callback<Action>, class: Classes, button: &Button) -> Html {
-    // A command stays as it is typed.
-    let is_command = matches!(&button.action, Action::Command(line) if *line == button.label);
     renewed_with(
         "offer",
         html! {
@@ -52,7 +50,6 @@ fn first_button(dispatch: &Callback<Action>, class: Classes, button: &Button) ->
                 type="button"
                 {class}
                 data-place="next-step"
-                translate={is_command.then_some("no")}
                 onclick={send_on_first_click(dispatch, button.action.clone())}
             >
                 <span>{ sentence(&button.label) }</span>

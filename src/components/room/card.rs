@@ -50,37 +50,26 @@ pub(crate) struct RoomCardProps {
     /// The index of the node's colour.
     pub colour_index: usize,
     /// What a full card has room for.
-    #[prop_or(CardLines::ALL)]
     pub lines: CardLines,
     /// Time is passing.
-    #[prop_or_default]
     pub is_playing: bool,
     /// The nodes whose rows it shows below its own if its table is not whole.
-    #[prop_or_default]
     pub shared_rows: Option<Rc<Vec<NodeId>>>,
     /// The number of the message that is open.
-    #[prop_or_default]
     pub open_message: Option<u64>,
     /// What the node's colour stands for: the person, the followed news, or its answer.
-    #[prop_or_default]
     pub shade: Shade,
     /// It is a tile, and the node also has a full card.
-    #[prop_or_default]
     pub has_full_card: bool,
     /// It is the full card of a node that also has a tile. The tile has the element id.
-    #[prop_or_default]
     pub has_tile: bool,
 
-    #[prop_or_default]
     pub is_in_puzzle: bool,
     /// The page has an inspector, for the node's whole log.
-    #[prop_or_default]
     pub has_inspector: bool,
     /// The share of its round that has passed; `None` if it has no bar.
-    #[prop_or_default]
     pub round_share: Option<f64>,
     /// A favourite that the user has typed and not set yet.
-    #[prop_or_default]
     pub typed_title: Option<String>,
 }
 

@@ -51,13 +51,9 @@ pub(crate) struct CardsProps {
     pub lit: Rc<Highlights>,
     /// The cards are narrower and lower, so that more of them fit on a projector.
     pub is_presenting: bool,
-    #[prop_or_default]
     pub room: Rc<RoomView>,
-    #[prop_or_default]
     pub contents: CardViews,
-    #[prop_or_default]
     pub round_bars: RoundBars,
-    #[prop_or_default]
     pub typed_titles: Rc<TypedTitles>,
 }
 
@@ -325,7 +321,7 @@ impl CardBuilder<'_> {
     fn spare_cell(&self) -> Html {
         let onclick = send_on_click(
             &self.props.dispatch,
-            Action::Command(add_node_command(&self.props.snapshot)),
+            Action::from(add_node_command(&self.props.snapshot)),
         );
         // The keyboard has the same button in the toolbar.
         html! {

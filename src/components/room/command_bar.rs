@@ -10,69 +10,7 @@ use crate::components::widgets::handlers::{send_if_some, send_on_submit, target_
 use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::page::action::{Action, BarAction, TimeAction};
-use crate::page::model::echo;
-
-/// The feedback above the input line: a preview, an error or a result. Its names are public API.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) enum Echo {
-    /// Nothing.
-    #[default]
-    Idle,
-    /// The effect that the line would have.
-    Meaning(AttrValue),
-    /// How an unfinished line may continue.
-    Unfinished(AttrValue),
-    /// The error in the line.
-    Trouble {
-        /// The words with the error; empty if it concerns the whole line.
-        marked: AttrValue,
-        /// A sentence: what is wrong, and what to write instead.
-        sentence: AttrValue,
-    },
-    /// The effect of the last line.
-    Done(AttrValue),
-    /// The reason why the last line had no effect.
-    Refused(AttrValue),
-}
-
-impl Echo {
-    /// Returns its text.
-    pub(crate) fn text(&self) -> AttrValue {
-        match self {
-            Self::Idle => AttrValue::default(),
-            Self::Meaning(text)
-            | Self::Unfinished(text)
-            | Self::Done(text)
-            | Self::Refused(text) => text.clone(),
-            Self::Trouble { sentence, .. } => sentence.clone(),
-        }
-    }
-
-    /// Returns the reason of a refusal.
-    pub(crate) fn refused(&self) -> Option<&str> {
-        match self {
-            Self::Refused(reason) => Some(reason),
-            _ => None,
-        }
-    }
-}
-
-impl From<&echo::Echo> for Echo {
-    fn from(echo: &echo::Echo) -> Self {
-        let text = AttrValue::from(echo.text());
-        match echo {
-            echo::Echo::Idle => Self::Idle,
-            echo::Echo::Meaning(_) => Self::Meaning(text),
-            echo::Echo::Unfinished(_) => Self::Unfinished(text),
-            echo::Echo::Trouble { marked, .. } => Self::Trouble {
-                marked: marked.clone().into(),
-                sentence: text,
-            },
-            echo::Echo::Done(_) | echo::Echo::Routine(_) => Self::Done(text),
-            echo::Echo::Refused(_) => Self::Refused(text),
-        }
-    }
-}
+use crate::page::model::echo::Echo;
 
 /// Properties of [`CommandBar`].
 #[derive(PartialEq, Properties)]
@@ -87,14 +25,9 @@ pub(crate) struct CommandBarProps {
     pub completions: Vec<AttrValue>,
     /// On a small screen, it is open. On a large one it always is.
     pub is_open: bool,
-    /// The message says nothing that the page does not show anyway.
-    #[prop_or_default]
-    pub is_routine: bool,
     /// The latest command, whether it was clicked or typed.
-    #[prop_or_default]
     pub last_line: Option<String>,
     /// The line that Enter gives while nothing is typed.
-    #[prop_or_default]
     pub offered_line: Option<String>,
 }
 
@@ -170,7 +103,8 @@ fn command_line(props: &CommandBarProps, offered_line: Option<&str>) -> Html {
 fn act_on_key(props: &CommandBarProps) -> Callback<KeyboardEvent> {
     let has_completions = !props.completions.is_empty();
     // While a line is being edited, the browser's own undo restores its text.
-    let has_given_line = props.text.is_empty() && matches!(props.echo, Echo::Done(_));
+    let has_given_line =
+        props.text.is_empty() && matches!(props.echo, Echo::Done(_) | Echo::Routine(_));
     let is_open = props.is_open;
     send_if_some(&props.dispatch, move |event: KeyboardEvent| {
         let action = match event.key().as_str() {
@@ -206,14 +140,14 @@ fn run_pasted_lines(dispatch: &Callback<Action>) -> Callback<Event> {
         let text = clipboard.get_data("text/plain").ok()?;
         text.trim().contains('\n').then(|| {
             event.prevent_default();
-            Action::Bar(BarAction::Paste(text))
+            Action::Bar(BarAction::Enter(text))
         })
     })
 }
 
 /// The completions, and the message about the input line. Each new message is a new element, which the style sheet shows for a while.
 fn echo_line(props: &CommandBarProps) -> Html {
-    let is_quiet = props.is_routine || props.echo == Echo::Idle;
+    let is_quiet = matches!(props.echo, Echo::Idle | Echo::Routine(_));
     let stays = !props.text.is_empty() || props.offered_line.is_some();
     let class = classes!(
         "echo-line",
@@ -241,7 +175,7 @@ fn echo_class(echo: &Echo) -> &'static str {
         Echo::Meaning(_) => "meaning",
         Echo::Unfinished(_) => "unfinished",
         Echo::Trouble { .. } => "trouble",
-        Echo::Done(_) => "done",
+        Echo::Done(_) | Echo::Routine(_) => "done",
         Echo::Refused(_) => "refused",
     }
 }
@@ -256,6 +190,8 @@ fn echo_content(echo: &Echo) -> Html {
             <>if !marked.is_empty() { <mark translate="no">{ marked.clone() }</mark>{ " " } }{ sentence.clone() }</>
         },
         // It begins with the command.
-        Echo::Done(text) => html! { <span translate="no">{ text.clone() }</span> },
+        Echo::Done(text) | Echo::Routine(text) => {
+            html! { <span translate="no">{ text.clone() }</span> }
+        }
     }
 }

@@ -4,7 +4,10 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::sliders::Sliders;
+use super::sliders::link_sliders;
+use crate::command::Command;
+use crate::command::Memory;
+use crate::command::Target;
 use crate::components::inspector::faults::{PartitionForm, fault_forms};
 use crate::components::widgets::context::use_page;
 use crate::components::widgets::controls::{button, folded_section, send_on_click};
@@ -72,8 +75,7 @@ fn FaultRows(
 ) -> Html {
     let snapshot = use_page().snapshot;
     let has = |status| snapshot.nodes.iter().any(|node| node.status == status);
-    let command_row =
-        |label, line: &str| button(dispatch, "", label, Action::Command(line.to_owned()));
+    let command_row = |label, command: Command| button(dispatch, "", label, Action::from(command));
     let can_repair = *fault_count > 0
         || has(Status::Dead)
         || has(Status::Frozen)
@@ -84,19 +86,18 @@ fn FaultRows(
 
     html! {
         <>
-            <Sliders
-                {dispatch}
-                settings={&snapshot.settings}
-                protocol_config={snapshot.choice}
-                only={["loss", "latency"].as_slice()}
-            />
+            { link_sliders(dispatch, &snapshot.link_settings) }
             <hr />
             { children.clone() }
             { folded_section("Choose the sides of a split", html! { <PartitionForm {dispatch} nodes={snapshot.nodes.clone()} /> }) }
-            if has(Status::Up) || has(Status::Frozen) { { command_row("Kill all", "stop") } }
-            if has(Status::Dead) { { command_row("Restart all", "restart all") } }
-            if has(Status::Up) && has(Status::Frozen) { { command_row("Freeze the others", "freeze") } }
-            if has(Status::Frozen) { { command_row("Thaw all", "thaw") } }
+            if has(Status::Up) || has(Status::Frozen) { { command_row("Kill all", Command::Kill(Target::All)) } }
+            if has(Status::Dead) { { command_row("Restart all", Command::restart(Target::All, Memory::Books)) } }
+            if has(Status::Up) && has(Status::Frozen) {
+                { command_row("Freeze the others", Command::Freeze(Target::All)) }
+            }
+            if has(Status::Frozen) {
+                { command_row("Thaw all", Command::Thaw(Target::All)) }
+            }
             <button type="button" onclick={dispatch.reform(|_| Action::Dialog(Some(Dialog::Faults)))}>
                 { "More faults…" }
             </button>
@@ -137,8 +138,8 @@ pub(super) struct FaultChipsProps {
 #[component]
 pub(super) fn FaultChips(FaultChipsProps { dispatch, faults }: &FaultChipsProps) -> Html {
     let chip = |LastingFault { label, end }: &LastingFault| {
-        let onclick = send_on_click(dispatch, Action::Command(end.clone()));
-        let side_effect = if end == "heal" {
+        let onclick = send_on_click(dispatch, Action::from(end.clone()));
+        let side_effect = if *end == Command::HEAL {
             ", which ends every split, isolation and cut"
         } else {
             ""

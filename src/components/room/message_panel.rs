@@ -6,6 +6,8 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::caption::bind_units_to_numbers;
+use crate::command;
+use crate::command::Command;
 use crate::components::widgets::context::use_page;
 use crate::components::widgets::controls::{
     button, paragraph, send_on_click, table_head, toggle_button,
@@ -184,11 +186,11 @@ fn Redirect(RedirectProps { dispatch, view }: &RedirectProps) -> Html {
 
     let number = view.number;
     let onchange = dispatch.reform(move |event: Event| {
-        let line = format!("message {number} to {}", target_value(&event));
+        let receiver = command::NodeRef::Name(target_value(&event));
         event
             .target_unchecked_into::<web_sys::HtmlSelectElement>()
             .set_value("");
-        Action::Command(line)
+        Command::message(number, command::MessageAction::Redirect(receiver)).into()
     });
     html! {
         <select aria-label="Redirect" {onchange}>

@@ -6,7 +6,9 @@ use gloo_timers::callback::Timeout;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+use crate::command::Command;
 use crate::command::NODES_MAX;
+use crate::command::Setting;
 use crate::components::widgets::context::use_page;
 use crate::components::widgets::floating::focus_first;
 use crate::components::widgets::handlers::{
@@ -15,25 +17,26 @@ use crate::components::widgets::handlers::{
 use crate::components::widgets::keys::renewed_with;
 use crate::page::action::{Action, FormAction, RoomAction};
 use crate::page::room::node_form::NodeFormView;
+use crate::topology::Topology;
 
 /// The number of nodes that are added at once, unless the user types another.
-const USUAL_COUNT: &str = "12";
-/// The topologies to choose from: their words in a command, and their labels.
-const SHAPES: [(&str, &str); 8] = [
-    ("random 1", "ring with shortcuts"),
-    ("ring", "ring"),
-    ("line", "line"),
-    ("star", "star"),
-    ("tree", "tree"),
-    ("grid", "grid"),
-    ("complete", "all linked"),
-    ("bridge", "two linked halves"),
+const USUAL_COUNT: u32 = 12;
+/// The topologies to choose from, with their labels.
+const SHAPES: [(Topology, &str); 8] = [
+    (Topology::Random(1), "ring with shortcuts"),
+    (Topology::Ring, "ring"),
+    (Topology::Line, "line"),
+    (Topology::Star, "star"),
+    (Topology::Tree, "tree"),
+    (Topology::Grid, "grid"),
+    (Topology::Complete, "all linked"),
+    (Topology::Bridge, "two linked halves"),
 ];
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct NodeFormProps {
     pub dispatch: Callback<Action>,
-    /// `None` outside the page, where there is no form.
+    /// `None` until the model has computed it.
     pub view: Option<Rc<NodeFormView>>,
     #[prop_or_default]
     pub takes_focus: bool,
@@ -45,7 +48,7 @@ pub(crate) fn NodeForm(props: &NodeFormProps) -> Html {
     let root = use_node_ref();
     let view = props.view.clone();
     let introducer = view.as_ref().and_then(|view| view.introducer.clone());
-    let select = use_select_synced_to(introducer.as_deref().unwrap_or_default().to_owned(), true);
+    let select = use_select_synced_to(introducer.as_deref().unwrap_or_default().to_owned());
     use_effect_with((root.clone(), props.takes_focus), |(root, takes_focus)| {
         // The menu around the form opens only after its click has ended.
         let root = root.clone();
@@ -119,7 +122,7 @@ pub(crate) fn NodeForm(props: &NodeFormProps) -> Html {
             <button type="submit">{ "Add" }</button>
             <p class="form-command">
                 { match &view.command {
-                    Ok(line) => html! { <code translate="no">{ format!("watercooler {line}") }</code> },
+                    Ok(command) => html! { <code translate="no">{ format!("watercooler {command}") }</code> },
                     Err(sentence) => html! { <span class="refused" role="alert">{ sentence }</span> },
                 } }
             </p>
@@ -143,35 +146,36 @@ pub(super) fn ManyNodesForm(props: &ManyNodesFormProps) -> Html {
     let space = (NODES_MAX as usize)
         .saturating_sub(page.snapshot.nodes.len())
         .to_string();
-    let current = page.snapshot.topology().to_owned();
+    let current = page.snapshot.topology;
+    let mut shapes = Vec::from(SHAPES.map(|(topology, label)| (topology, label.to_owned())));
+    if shapes.iter().all(|(topology, _)| *topology != current) {
+        shapes.insert(0, (current, current.to_string()));
+    }
 
     let onsubmit = {
-        let (count, shape, current) = (count.clone(), shape.clone(), current.clone());
+        let (count, shape, shapes) = (count.clone(), shape.clone(), shapes.clone());
         send_on_submit(&props.dispatch, move || {
-            let typed = (*count).clone();
-            let new = format!(
-                "new {}",
-                if typed.is_empty() {
-                    USUAL_COUNT
-                } else {
-                    &typed
-                }
-            );
-            let chosen = shape
-                .cast::<HtmlSelectElement>()
-                .map(|select| select.value());
-            Action::Command(match chosen.filter(|chosen| *chosen != current) {
-                Some(topology) => format!("set topology {topology}; {new}"),
-                None => new,
-            })
+            // The browser has checked the field, which may say 1e2.
+            let count = count
+                .parse::<f64>()
+                .map_or(USUAL_COUNT, |count| count as u32);
+            let select = shape.cast::<HtmlSelectElement>();
+            let chosen = select
+                .and_then(|select| shapes.get(usize::try_from(select.selected_index()).ok()?));
+            let other = chosen
+                .map(|(topology, _)| *topology)
+                .filter(|topology| *topology != current);
+            let set_topology = other.map(Setting::Topology).map(Command::Set);
+            Action::Commands(
+                set_topology
+                    .into_iter()
+                    .chain([Command::new_nodes(count)])
+                    .collect(),
+            )
         })
     };
-    let unlisted = SHAPES
-        .iter()
-        .all(|(topology, _)| *topology != current)
-        .then_some((&*current, &*current));
-    let options = unlisted.into_iter().chain(SHAPES).map(|(topology, label)| {
-        html! { <option value={topology.to_owned()} selected={topology == current}>{ label }</option> }
+    let options = shapes.into_iter().map(|(topology, label)| {
+        html! { <option value={topology.to_string()} selected={topology == current}>{ label }</option> }
     });
 
     html! {
@@ -185,7 +189,7 @@ pub(super) fn ManyNodesForm(props: &ManyNodesFormProps) -> Html {
                     type="number"
                     min="1"
                     max={space}
-                    placeholder={USUAL_COUNT}
+                    placeholder={USUAL_COUNT.to_string()}
                 />
             </label>
             <label><span>{ "Shape" }</span><select ref={shape}>{ for options }</select></label>

@@ -17,7 +17,6 @@ use crate::page::things::reach::Anchor;
 pub(crate) struct NodeMenuProps {
     pub dispatch: Callback<Action>,
     pub at: MenuAt,
-    #[prop_or_default]
     pub room: Rc<RoomView>,
     pub snapshot: Rc<Snapshot>,
 }

@@ -80,7 +80,6 @@ const HEIGHT_FOR_TOOLS_PX: f64 = 210.0;
 #[derive(PartialEq, Properties)]
 pub(crate) struct PictureFrameProps {
     pub picture_props: PictureProps,
-    #[prop_or_default]
     pub room_view: Rc<RoomView>,
 }
 

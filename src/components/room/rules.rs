@@ -260,8 +260,8 @@ fn switch_row(
                 id={id.clone()}
                 aria-label={rule.label()}
                 aria-checked={switch.is_on.to_string()}
-                title={switch.command.clone()}
-                onclick={send_on_click(&dispatch, Action::Command(switch.command.clone()))}
+                title={switch.command.to_string()}
+                onclick={send_on_click(dispatch, Action::from(switch.command.clone()))}
             />
             <span class="rule-words">{ words }</span>
             if let Some(field) = rule.field() { <code translate="no">{ field }</code> }
@@ -287,7 +287,7 @@ fn NumberField(
         has_question,
     }: &NumberFieldProps,
 ) -> Html {
-    let select = use_select_synced_to(number.current.to_string(), true);
+    let select = use_select_synced_to(number.current.to_string());
     let options = number.values.iter().map(|it| {
         html! {
             <option key={key_of(it.value)} value={it.value.to_string()} selected={it.value == number.current}>

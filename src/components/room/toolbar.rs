@@ -11,6 +11,8 @@ use super::rules::numbers_line;
 use super::scenario_menu::ScenarioMenu;
 use super::view_tabs::{Views, view_rows, view_tabs};
 use crate::base::english::capital;
+use crate::command::Command;
+use crate::command::Target;
 use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::picture_controls::PictureControls;
@@ -28,11 +30,11 @@ use crate::page::room::rule_numbers::RuleNumbers;
 use crate::page::room_view::RoomView;
 
 /// What the toolbar shows of a run. It seldom changes, so the toolbar is seldom drawn.
-#[derive(Clone, Default, PartialEq)]
+#[derive(Clone, PartialEq)]
 pub(crate) struct ToolbarSummary {
     /// The name of the protocol, for its button.
     pub protocol_label: String,
-    pub add_node_command: String,
+    pub add_node_command: Command,
     pub node_form: Option<Rc<NodeFormView>>,
     pub has_nodes: bool,
     pub are_most_frozen: bool,
@@ -95,13 +97,10 @@ pub(crate) struct RoomToolbarProps {
     pub seed: AttrValue,
     pub summary: ToolbarSummary,
     pub views: Views,
-    #[prop_or_default]
     pub picture: Option<PictureControls>,
     /// The visitor has changed the room.
-    #[prop_or_default]
     pub can_start_afresh: bool,
     /// The numbers of the rules, if the screen has no rules for them.
-    #[prop_or_default]
     pub numbers: Option<Rc<RuleNumbers>>,
 }
 
@@ -197,7 +196,7 @@ fn AddNode(
             <button
                 type="button"
                 class="add-node"
-                onclick={send_on_click(dispatch, Action::Command(summary.add_node_command.clone()))}
+                onclick={send_on_click(dispatch, Action::from(summary.add_node_command.clone()))}
             >
                 { icon(lucide::PLUS) }
                 <span>{ "Add node" }</span>
@@ -220,12 +219,16 @@ fn freeze_button(
     summary: &ToolbarSummary,
     class: &'static str,
 ) -> Html {
-    let (icon_path, label, line) = if summary.are_most_frozen {
-        (lucide::FLAME, "Thaw all", "thaw")
+    let (icon_path, label, command) = if summary.are_most_frozen {
+        (lucide::FLAME, "Thaw all", Command::Thaw(Target::All))
     } else {
-        (lucide::SNOWFLAKE, "Freeze all", "freeze")
+        (
+            lucide::SNOWFLAKE,
+            "Freeze all",
+            Command::Freeze(Target::All),
+        )
     };
-    let onclick = send_on_click(dispatch, Action::Command(line.to_owned()));
+    let onclick = send_on_click(dispatch, Action::from(command));
     html! {
         <button type="button" {class} disabled={!summary.has_nodes} {onclick}>
             { icon(icon_path) }
@@ -240,7 +243,7 @@ fn split_button(
     class: &'static str,
 ) -> Html {
     let (label, action) = if summary.is_partitioned {
-        ("Heal", Action::Command("heal".to_owned()))
+        ("Heal", Command::HEAL.into())
     } else {
         ("Split", Action::Faults(FaultAction::Split))
     };

@@ -19,6 +19,7 @@ use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::display::animation::Animation;
 use crate::display::people::{colour_class, initial};
+use crate::page::action::BarAction;
 use crate::page::action::{Action, LessonAction, RunAction, TimeAction};
 use crate::page::figure::Figure;
 use crate::page::lesson::{LessonView, StepContext};
@@ -75,23 +76,16 @@ pub(crate) struct LessonPageProps {
     /// The reason why something was refused.
     pub refusal: Option<String>,
     /// What the page knows about the step beyond the public `view`.
-    #[prop_or_default]
     pub step_context: Rc<StepContext>,
-    #[prop_or_default]
     pub figure: Option<Rc<Figure>>,
     /// The picture of a room that is too large for a figure.
-    #[prop_or_default]
     pub large_room_picture: Option<Html>,
     /// The messages in flight.
-    #[prop_or_default]
     pub animation: Animation,
-    #[prop_or_default]
     pub is_motion_reduced: bool,
     /// The text size; 1 is the default.
-    #[prop_or(1.0)]
     pub text_scale: f64,
     /// The mistakes in the lesson's file.
-    #[prop_or_default]
     pub file_errors: Rc<[String]>,
 }
 
@@ -348,9 +342,7 @@ fn usage_line(dispatch: &Callback<Action>, used_in: &UsedIn) -> Html {
         // Other commands are given in the default room, which is the first scenario.
         Some(commands) => {
             dispatch.emit(Action::Runs(RunAction::Scenario(0)));
-            for command in crate::command::statements(commands) {
-                dispatch.emit(Action::Command(command.text.trim().to_owned()));
-            }
+            dispatch.emit(Action::Bar(BarAction::Enter(commands.clone())));
         }
         // Without commands, the lesson's own room opens.
         None => dispatch.emit(Action::Lesson(LessonAction::Leave)),

@@ -54,10 +54,8 @@ pub(crate) struct CompareViewProps {
     pub is_still: bool,
     /// The dark theme is on.
     pub is_dark: bool,
-    #[prop_or_default]
     pub room: Rc<RoomView>,
     /// The data of the menu of all runs.
-    #[prop_or_default]
     pub runs: Option<PanelData>,
 }
 

@@ -43,7 +43,6 @@ pub(crate) struct TransportProps {
     pub keeping: Option<AttrValue>,
     /// The play button is the page's primary button.
     pub is_primary: bool,
-    #[prop_or_default]
     pub room: Rc<RoomView>,
     /// The menu of what is followed.
     #[prop_or_default]

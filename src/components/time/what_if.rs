@@ -88,7 +88,7 @@ struct SentenceProps {
 /// The question, with a menu for its subject and one for its value.
 #[component]
 fn Sentence(SentenceProps { act, view }: &SentenceProps) -> Html {
-    let select = use_select_synced_to(view.subject.to_string(), true);
+    let select = use_select_synced_to(view.subject.to_string());
     let subjects = Vec::from_iter(view.subjects.iter().enumerate());
     let groups = subjects
         .chunk_by(|(_, one), (_, other)| one.0 == other.0)
@@ -126,7 +126,7 @@ struct ValueMenuProps {
 
 #[component]
 fn ValueMenu(ValueMenuProps { act, values }: &ValueMenuProps) -> Html {
-    let select = use_select_synced_to(values.asked.to_string(), true);
+    let select = use_select_synced_to(values.asked.to_string());
     let indexes = Vec::from_iter(values.others.iter().map(|(index, _)| *index));
     let onchange = act.filter_reform(move |event: Event| {
         indexes

@@ -155,13 +155,13 @@ pub(crate) fn target_selected_index(event: &Event) -> usize {
 }
 
 /// Returns a reference for a select, and keeps that on `value`: after the first choice by a user, a select ignores the `selected`
-/// attributes of its options. Unless the value `is_among_options`, the option with the empty value is selected.
+/// attributes of its options.
 #[hook]
-pub(crate) fn use_select_synced_to(value: String, is_among_options: bool) -> NodeRef {
+pub(crate) fn use_select_synced_to(value: String) -> NodeRef {
     let select = use_node_ref();
     use_effect_with((select.clone(), value), move |(select, value)| {
         if let Some(select) = select.cast::<HtmlSelectElement>() {
-            select.set_value(if is_among_options { value } else { "" });
+            select.set_value(value);
         }
     });
     select

@@ -16,7 +16,6 @@ use super::handlers::consume_event;
 #[derive(PartialEq, Properties)]
 pub(crate) struct PopoverProps {
     /// Its CSS classes.
-    #[prop_or_default]
     pub class: Classes,
     /// The button's accessible name, if its content has none.
     #[prop_or_default]

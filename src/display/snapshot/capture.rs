@@ -7,7 +7,7 @@ use super::faults::Fault;
 use super::keep_if_equal;
 use super::links::LinkMark;
 use super::nemesis::ScheduleView;
-use super::{COMMANDS_MAX, NodeView, Snapshot, faults, links, nemesis};
+use super::{COMMANDS_MAX, LinkSettings, NodeView, Snapshot, faults, links, nemesis};
 use crate::analysis::why::why_doubted;
 use crate::base::time::SimTime;
 use crate::invariants::Invariant;
@@ -35,6 +35,7 @@ pub(crate) struct Snapshotter {
     sides: Rc<Vec<u32>>,
     islands: Rc<Islands>,
     faults: Rc<Vec<Fault>>,
+    link_settings: Rc<LinkSettings>,
     schedules: Rc<Vec<ScheduleView>>,
     flapping: Vec<(NodeId, u32)>,
     commands: Rc<Vec<(SimTime, String)>>,
@@ -154,6 +155,10 @@ impl Snapshotter {
             keep_if_equal(&mut self.islands, simulation.islands());
         }
         keep_if_equal(&mut self.settings, settings(simulation));
+        keep_if_equal(
+            &mut self.link_settings,
+            LinkSettings::of(&simulation.network().links),
+        );
         keep_if_equal(&mut self.commands, commands(simulation));
         Rc::new(Snapshot {
             now: simulation.now(),
@@ -175,6 +180,8 @@ impl Snapshotter {
             choice: *simulation.choice(),
             outlasts: simulation.outlasts_a_round(),
             settings: Rc::clone(&self.settings),
+            link_settings: Rc::clone(&self.link_settings),
+            topology: simulation.topology(),
             invariants: Invariant::ALL
                 .iter()
                 .map(|&i| (i, simulation.invariants().standing(i).clone()))

@@ -1,5 +1,8 @@
 //! The current network faults in words, each with the command that undoes it.
 
+use crate::command::Command;
+use crate::command::LinkRef;
+use crate::command::Scope;
 use crate::message::NodeId;
 use crate::network::{LinkSelector, LinkSetting, Links};
 use crate::simulation::Simulation;
@@ -13,7 +16,7 @@ pub(crate) struct Fault {
     /// Its description.
     pub what: String,
     /// The command that undoes it.
-    pub undo: String,
+    pub undo: Command,
 }
 
 /// Returns the current faults: the partition first, then isolated nodes, cuts and holds; then settings of single links and nodes, and
@@ -26,10 +29,17 @@ pub(super) fn faults(run: &Simulation) -> Vec<Fault> {
     }
     faults.extend(cuts.isolated().iter().map(|id| Fault {
         what: format!("{} is isolated", run.directory().label(*id)),
-        undo: "heal".to_owned(),
+        undo: Command::HEAL,
     }));
-    faults.extend(closed_links(run, cuts.ways(), "cut", "heal"));
-    faults.extend(closed_links(run, run.network().holds(), "held", "release"));
+    faults.extend(closed_links(run, cuts.ways(), "cut", |link| {
+        Command::Heal(Some(link))
+    }));
+    faults.extend(closed_links(
+        run,
+        run.network().holds(),
+        "held",
+        Command::Release,
+    ));
     faults.extend(special_settings(run));
     faults.extend(settings_of_all_links(run.links_by_hand()));
     faults.truncate(TOLD_MAX);
@@ -66,23 +76,23 @@ fn partition(run: &Simulation) -> Fault {
                 sides.join(" and ")
             ),
         },
-        undo: "heal".to_owned(),
+        undo: Command::HEAL,
     }
 }
 
-/// Returns the faults of the links in `ways`, which are all in one `state`, such as "cut". `remedy` is the verb that undoes it.
+/// Returns the faults of the links in `ways`, which are all in one `state`, such as "cut". `undo` makes the command that ends it.
 fn closed_links(
     run: &Simulation,
     ways: &[(NodeId, NodeId)],
     state: &str,
-    remedy: &str,
+    undo: fn(LinkRef) -> Command,
 ) -> Vec<Fault> {
     let links = ways
         .iter()
         .filter_map(|&(from, to)| LinkName::of(run, from, to, ways.contains(&(to, from))));
     let faults = links.take(TOLD_MAX).map(|link| Fault {
         what: format!("{} is {state}", link.in_words),
-        undo: format!("{remedy} {}", link.in_command),
+        undo: undo(link.in_command),
     });
     faults.collect()
 }
@@ -90,32 +100,24 @@ fn closed_links(
 /// Returns the faults for the settings of single links and nodes.
 fn special_settings(run: &Simulation) -> Vec<Fault> {
     let name = |id| run.directory().label(id).to_string();
-    let port = |id| run.directory().address(id).1;
     let special: Vec<_> = run.links_by_hand().special().collect();
-    let settings = special.iter().filter_map(|(reach, setting)| {
-        let (on, scope) = match *reach {
-            LinkSelector::Everywhere => ("everywhere".to_owned(), String::new()),
+    let settings = special.iter().filter_map(|(links, setting)| {
+        let mut scope = Scope::of(*links, |id| run.directory().by_port(id));
+        let on = match *links {
+            LinkSelector::Everywhere => "everywhere".to_owned(),
             LinkSelector::Link(from, to) => {
                 let is_both_ways =
                     special.contains(&(LinkSelector::Link(to, from), setting.clone()));
                 let link = LinkName::of(run, from, to, is_both_ways)?;
-                (
-                    format!("on {}", link.in_words),
-                    format!(" {}", link.in_command),
-                )
+                scope = Scope::Link(link.in_command);
+                format!("on {}", link.in_words)
             }
-            LinkSelector::From(from) => (
-                format!("on all links from {}", name(from)),
-                format!(" from {}", port(from)),
-            ),
-            LinkSelector::To(to) => (
-                format!("on all links to {}", name(to)),
-                format!(" to {}", port(to)),
-            ),
+            LinkSelector::From(from) => format!("on all links from {}", name(from)),
+            LinkSelector::To(to) => format!("on all links to {}", name(to)),
         };
         Some(Fault {
             what: format!("{setting} {on}"),
-            undo: format!("{} default{scope}", setting.verb()),
+            undo: Command::Links(setting.removal(), scope),
         })
     });
     settings.take(TOLD_MAX).collect()
@@ -123,23 +125,13 @@ fn special_settings(run: &Simulation) -> Vec<Fault> {
 
 /// Returns the faults for the settings of all links that differ from the default, except for the latency.
 fn settings_of_all_links(links: &Links) -> Vec<Fault> {
-    let everywhere = [
-        LinkSetting::Loss(Some(links.loss)),
-        LinkSetting::Duplicate(Some(links.duplicate)),
-        LinkSetting::Bandwidth(Some(links.bandwidth())),
-        LinkSetting::Order(Some(links.order())),
-    ];
-    let at_first = Links::default();
-    let is_changed = [
-        links.loss != at_first.loss,
-        links.duplicate != at_first.duplicate,
-        links.bandwidth() != at_first.bandwidth(),
-        links.order() != at_first.order(),
-    ];
-    let changed = everywhere.iter().zip(is_changed).filter(|(_, is)| *is);
-    let faults = changed.map(|(setting, _)| Fault {
+    let at_first = Links::default().general();
+    let changed = links.general().into_iter().filter(|setting| {
+        !matches!(setting, LinkSetting::Latency(_)) && !at_first.contains(setting)
+    });
+    let faults = changed.map(|setting| Fault {
         what: format!("{setting} everywhere"),
-        undo: format!("{} default", setting.verb()),
+        undo: Command::Links(setting.removal(), Scope::Everywhere),
     });
     faults.collect()
 }
@@ -149,7 +141,7 @@ struct LinkName {
     /// For example, `ada ↔ tod`.
     in_words: String,
     /// For example, `8001 <-> 8002`.
-    in_command: String,
+    in_command: LinkRef,
 }
 
 impl LinkName {
@@ -158,16 +150,15 @@ impl LinkName {
         if is_both_ways && from > to {
             return None;
         }
-        let (sign, arrow) = if is_both_ways {
-            ("↔", "<->")
-        } else {
-            ("→", "->")
-        };
+        let sign = if is_both_ways { "↔" } else { "→" };
         let name = |id| run.directory().label(id);
-        let port = |id| run.directory().address(id).1;
         Some(Self {
             in_words: format!("{} {sign} {}", name(from), name(to)),
-            in_command: format!("{} {arrow} {}", port(from), port(to)),
+            in_command: LinkRef {
+                from: run.directory().by_port(from),
+                to: run.directory().by_port(to),
+                both_ways: is_both_ways,
+            },
         })
     }
 }

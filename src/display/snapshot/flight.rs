@@ -34,19 +34,6 @@ pub(crate) struct FlightRow {
     pub rests: &'static str,
 }
 
-/// A message in flight in full.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct FlightDetail {
-    /// Its row in the list.
-    pub row: FlightRow,
-    /// The number of links that its news will have crossed on arrival.
-    pub hops: u32,
-    /// Its JSON, as in the exercise; `None` if it is not a rumor.
-    pub json: Option<String>,
-    /// Its cause, in words.
-    pub cause: String,
-}
-
 /// Returns the messages in flight that were sent first, and the total number.
 pub(crate) fn flights(simulation: &Simulation, filter: &str) -> (Vec<FlightRow>, usize) {
     let all: Vec<&Flight> = simulation.network().flights_unsorted().collect();

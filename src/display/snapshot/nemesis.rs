@@ -2,7 +2,8 @@
 
 use crate::base::ratio::ClockDrift;
 use crate::base::time::{SimTime, Span};
-use crate::command::{Flapping, Nemesis};
+use crate::command::Flapping;
+use crate::command::Nemesis;
 use crate::message::NodeId;
 use crate::simulation::{FaultSet, NodeEntry, Simulation, Status};
 
@@ -12,7 +13,7 @@ pub(crate) struct ScheduleView {
     /// Its number.
     pub number: u32,
     /// The command that created it.
-    pub line: String,
+    pub plan: Nemesis,
     /// Its effect, in words.
     pub meaning: String,
     /// The time it was created.
@@ -60,7 +61,7 @@ pub(super) fn schedules(run: &Simulation) -> Vec<ScheduleView> {
     let all = run.schedules().all().iter();
     all.map(|schedule| ScheduleView {
         number: schedule.number,
-        line: schedule.plan.to_string(),
+        plan: schedule.plan.clone(),
         meaning: schedule.plan.meaning(),
         since: schedule.since,
         next_at: schedule.next_at,

@@ -47,8 +47,11 @@ fn faults_have_the_commands_that_undo_them() {
         .into_iter()
         .map(|fault| fault.undo);
     // A single `heal` ends the partition and the isolation.
-    for line in undo.skip(1).filter(|line| line != "heal 1 -> 3") {
-        give(run, &line);
+    for line in undo
+        .skip(1)
+        .filter(|line| line.to_string() != "heal 1 -> 3")
+    {
+        give(run, &line.to_string());
     }
     assert_eq!(super::faults::faults(run), []);
 }
@@ -182,15 +185,22 @@ fn faults_and_schedules_are_described_in_words() {
     let ada = &snapshot.nodes[0].health;
     assert_eq!(ada.by, Some(2));
     let states = snapshot.schedules.iter();
-    let states = states.map(|it| (it.number, &*it.line, it.in_force_since, it.next_at));
+    let states = states.map(|it| {
+        (
+            it.number,
+            it.plan.to_string(),
+            it.in_force_since,
+            it.next_at,
+        )
+    });
     let since = Some(at(1_000));
     let next = at(2_000);
     assert_eq!(
         states.collect::<Vec<_>>(),
         [
-            (1, "flap tod up 4s down 1s", None, at(4_000)),
-            (2, "every 1s for 500ms freeze ada", since, next),
-            (3, "every 1s for 500ms slow ada 2s", since, next),
+            (1, "flap tod up 4s down 1s".to_owned(), None, at(4_000)),
+            (2, "every 1s for 500ms freeze ada".to_owned(), since, next),
+            (3, "every 1s for 500ms slow ada 2s".to_owned(), since, next),
         ]
     );
     // An unchanged list keeps its `Rc`, and the end of a schedule shows.

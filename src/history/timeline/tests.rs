@@ -128,10 +128,7 @@ fn the_strip_contains_the_position() {
     history.seek(ms(1_000));
     history.bookmark("here").expect("there is none");
     let past = strip(&history);
-    assert_eq!(
-        (past.is_live, past.can_undo, past.has_bookmark),
-        (false, false, true)
-    );
+    assert_eq!((past.is_live, past.can_undo), (false, false));
     assert_eq!(past.live_at, live.live_at);
     let kinds: Vec<_> = past.marks.iter().map(|mark| mark.kind).collect();
     assert_eq!(kinds, [MarkKind::Spawn, MarkKind::Bookmark, MarkKind::Kill]);

@@ -4,10 +4,12 @@ use super::facts::Facts;
 use super::parts::Button;
 use crate::analysis::diagnosis::{Barrier, Blockage, Cause, Finding, Remedy};
 use crate::analysis::news::Audience;
+use crate::base::ratio::Ratio;
 use crate::base::time::Span;
-use crate::display::joining::called;
+use crate::command::Command;
 use crate::display::snapshot::{NodeView, Status};
 use crate::message::NodeId;
+use crate::network::Loss;
 use crate::page::action::{Action, BugAction, RoomAction, WriteAction};
 use crate::page::room::prospect::Stop;
 use crate::page::room::switches::Rule;
@@ -49,15 +51,16 @@ pub(super) fn new_favourite(facts: &Facts<'_>, preferred: Option<NodeId>) -> Opt
 
 /// Offers to lose messages, in a room without faults of the network.
 pub(super) fn loss(facts: &Facts<'_>) -> Option<Button> {
-    facts
-        .snapshot
-        .faults
-        .is_empty()
-        .then(|| Button::giving("Lose 30% of the messages", "loss 30%"))
+    facts.snapshot.faults.is_empty().then(|| {
+        Button::giving(
+            "Lose 30% of the messages",
+            [Command::loss(Loss::Each(Ratio::percent(30)))],
+        )
+    })
 }
 
 pub(super) fn add_node(label: &str) -> Button {
-    Button::giving(label, "new 1")
+    Button::giving(label, [Command::new_nodes(1)])
 }
 
 /// Offers a request for the first running node.
@@ -65,7 +68,10 @@ pub(super) fn request(facts: &Facts<'_>) -> Option<Button> {
     let node = running_node(facts, None)?;
     Some(Button::giving(
         format!("Give {} a request", facts.name(node.id)),
-        format!("request {}", called(node)),
+        [Command::Request {
+            target: node.by_name().into(),
+            value: None,
+        }],
     ))
 }
 
@@ -139,11 +145,11 @@ pub(super) fn remedy(facts: &Facts<'_>, remedy: Remedy) -> Button {
         Remedy::RepairAmongAll => "Let everyone compare with everyone".to_owned(),
         Remedy::Repair => "Switch to a protocol that repairs".to_owned(),
     };
-    let line = match remedy {
+    let commands = match remedy {
         Remedy::StartGossip if facts.run.choice().about().floods => {
-            Rule::Rounds.command(facts.run, true).to_string()
+            vec![Rule::Rounds.command(facts.run, true)]
         }
-        _ => remedy.line(facts.run),
+        _ => remedy.commands(facts.run),
     };
-    Button::giving(label, line)
+    Button::giving(label, commands)
 }

@@ -284,5 +284,5 @@ pub(super) fn repair_after(facts: &Facts<'_>, audience: &Audience) -> Option<But
         ),
         _ => return None,
     };
-    Some(Button::giving(label, opposite.to_string()))
+    Some(Button::giving(label, [opposite]))
 }

@@ -7,7 +7,6 @@ use crate::analysis::news::News;
 use crate::base::time::SimTime;
 use crate::command::Command;
 use crate::display::exchange::Target;
-use crate::display::joining::called;
 use crate::journal::EventKind;
 use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, FaultAction, RoomAction};
@@ -143,7 +142,7 @@ fn experiment(facts: &Facts<'_>, entry: Entry) -> Option<Button> {
         let node = running[running.len() / 2];
         Button::giving(
             format!("Kill {}, and see who notices", facts.name(node.id)),
-            format!("kill {}", called(node)),
+            [Command::Kill(node.by_name().into())],
         )
     };
     match entry.guide.purpose {

@@ -2,6 +2,7 @@
 
 use crate::analysis::news::News;
 use crate::base::text::printable;
+use crate::command::Command;
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
 use crate::page::first_minute::Step;
@@ -37,7 +38,7 @@ impl Button {
     }
 
     /// Returns a button that gives commands and lets time run, so that their effect is seen.
-    pub(crate) fn giving(label: impl Into<String>, commands: impl Into<String>) -> Self {
+    pub(crate) fn giving(label: impl Into<String>, commands: impl Into<Vec<Command>>) -> Self {
         Self::new(label, Action::Room(RoomAction::Try(commands.into())))
     }
 }

@@ -413,8 +413,7 @@ fn repair(facts: &Facts<'_>, rules: &[Rule]) -> Option<Button> {
         commands.push(command);
     }
 
-    let line = Vec::from_iter(commands.iter().map(Command::to_string)).join("; ");
-    Some(Button::giving(label, line))
+    Some(Button::giving(label, commands))
 }
 
 /// Returns the numbered rules that the visitor has switched off. A room that was set up without rounds stays so.

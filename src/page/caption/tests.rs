@@ -317,7 +317,7 @@ fn a_trouble_of_the_room_is_its_one_next_step_and_that_helps() {
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_button_that_grows_the_room_knows_a_ttl_that_reaches_everyone() {
     let ttl_after_growing = |run: &crate::simulation::Simulation, line| {
-        crate::page::room::rehearsal::growth(run, line)?.ttl
+        crate::page::room::rehearsal::growth(run, &crate::test_support::commands_in(line))?.ttl
     };
 
     let mut raised = 0;

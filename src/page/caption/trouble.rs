@@ -17,6 +17,9 @@ use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::protocol::{Forwarding, ProtocolConfig};
 use crate::scenario::showcase::Timing;
+use crate::settings::CACHE;
+use crate::settings::FORGET;
+use crate::settings::period;
 use crate::settings::{DEDUP, Settings};
 use crate::simulation::{Simulation, Status};
 
@@ -96,7 +99,7 @@ fn stranded(facts: &Facts<'_>) -> Option<Finding> {
 /// Tells of nodes that know nobody, and offers to introduce them.
 pub(super) fn loners(facts: &Facts<'_>) -> Option<Headline> {
     let joining = Joining::of(facts.snapshot).filter(|_| has_no_schedule(facts))?;
-    let (people, mut lines): (Vec<NodeId>, Vec<String>) = joining
+    let (people, mut joins): (Vec<NodeId>, Vec<Command>) = joining
         .newcomers
         .iter()
         .filter_map(|node| Some((node.id, joining.offer(node)?)))
@@ -107,7 +110,7 @@ pub(super) fn loners(facts: &Facts<'_>) -> Option<Headline> {
         _ if people.len() > INTRODUCED_MAX => format!("{INTRODUCED_MAX} of them"),
         _ => "them".to_owned(),
     };
-    lines.truncate(INTRODUCED_MAX);
+    joins.truncate(INTRODUCED_MAX);
 
     let label = format!(
         "Let {who} join through {}",
@@ -123,10 +126,7 @@ pub(super) fn loners(facts: &Facts<'_>) -> Option<Headline> {
         "{} nobody{yet}.",
         facts.names_with(&people, "knows", "know")
     );
-    Some(
-        action_and_trouble(facts, sentence)
-            .button(Button::new(label, Action::Command(lines.join("; ")))),
-    )
+    Some(action_and_trouble(facts, sentence).button(Button::new(label, Action::Commands(joins))))
 }
 
 /// Tells that no message has left under a script for books, although every node has had a round.
@@ -146,10 +146,10 @@ pub(super) fn silent_script(facts: &Facts<'_>) -> Option<Headline> {
         return None;
     }
 
-    let usual = ProtocolConfig::default().about().name;
+    let usual = ProtocolConfig::default().over_that_of(run.choice());
     let back = Button::giving(
-        format!("Go back to {usual}"),
-        format!("protocol {usual}{}", run.choice().membership_words()),
+        format!("Go back to {}", usual.about().name),
+        [Command::Protocol(usual)],
     );
     let book = facts.book.clone().or_else(|| books::rarest_book(run));
     let cause = book.as_ref().and_then(|book| {
@@ -221,7 +221,7 @@ pub(super) fn late_answers(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
     );
     Some(
         Line::fitting([whole(&consequence), brief])
-            .button(Button::giving("Make the rounds longer", command)),
+            .button(Button::giving("Make the rounds longer", [command])),
     )
 }
 
@@ -247,15 +247,15 @@ pub(super) fn forgotten_ids(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
 /// Offers to undo the settings that make nodes forget UUIDs; `None` if there are none, or UUIDs are not checked at all.
 pub(super) fn remembering(run: &Simulation) -> Option<Button> {
     let usual_cache = Settings::default().cache();
-    let mut lines = Vec::new();
+    let mut commands = Vec::new();
     if run.settings().forget().is_some() {
-        lines.push("set forget off".to_owned());
+        commands.push(Command::set(FORGET, period(None)));
     }
     if run.settings().cache() < usual_cache {
-        lines.push(format!("set cache {usual_cache}"));
+        commands.push(Command::set(CACHE, usual_cache));
     }
-    (!lines.is_empty() && !run.is_switched_off(DEDUP))
-        .then(|| Button::giving("Let them remember", lines.join("; ")))
+    (!commands.is_empty() && !run.is_switched_off(DEDUP))
+        .then(|| Button::giving("Let them remember", commands))
 }
 
 /// Says why a book is stuck, if the headline does not: it is about something else than books, or it only counts who has heard.

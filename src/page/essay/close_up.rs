@@ -5,6 +5,8 @@ use crate::analysis::news::{Audience, News};
 use crate::base::english::capital;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
+use crate::command::Command;
+use crate::command::LinkRef;
 use crate::experiments::essay::{SETTLED_AT, give, room};
 use crate::experiments::what_if::is_quiet;
 use crate::message::{Liveness, NodeId};
@@ -143,7 +145,7 @@ impl CloseUp {
     fn replay_to(&mut self, now: SimTime) {
         let mut run = self.start.clone();
         for (_, target) in self.faults.iter().filter(|(at, _)| *at == SETTLED_AT) {
-            give(&mut run, &command(*target));
+            give_fault(&mut run, *target);
         }
         // The flood has no rounds. It begins after these faults, so that a dead Ada tells nobody.
         if self.method == Method::Flooding && indexes(&run, Status::Up).contains(&0) {
@@ -225,7 +227,7 @@ fn advance(run: &mut Simulation, faults: &[(SimTime, Target)], until: SimTime) {
     let since = run.now();
     for (at, target) in faults.iter().filter(|(at, _)| since < *at && *at <= until) {
         run.run_until(*at, u64::MAX);
-        give(run, &command(*target));
+        give_fault(run, *target);
     }
     run.run_until(until, u64::MAX);
 }
@@ -235,11 +237,14 @@ fn id(index: usize) -> NodeId {
     NodeId(8001 + index as u32)
 }
 
-fn command(target: Target) -> String {
-    match target {
-        Target::Person(index) => format!("kill {}", id(index).0),
-        Target::Link(a, b) => format!("cut {} <-> {}", id(a).0, id(b).0),
-    }
+fn give_fault(run: &mut Simulation, target: Target) {
+    let node = |index| run.directory().by_port(id(index));
+    let fault = match target {
+        Target::Person(index) => Command::Kill(node(index).into()),
+        Target::Link(a, b) => Command::Cut(LinkRef::both_ways(node(a), node(b))),
+    };
+    run.apply(&fault)
+        .expect("BUG: a figure offers only faults that it can give");
 }
 
 fn indexes(run: &Simulation, status: Status) -> Vec<usize> {

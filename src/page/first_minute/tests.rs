@@ -227,7 +227,7 @@ fn finish_step(visit: &mut Visit, context: &str) -> Action {
         let Some(next) = wait_for_next_step(visit) else {
             panic!("no next step after {context}: {}", visit.caption());
         };
-        if next == onward.clone().into() {
+        if next == onward.clone() {
             return onward;
         }
 

@@ -48,7 +48,7 @@ impl Model {
     /// Passes an action to the feature that carries it out.
     pub(super) fn act(&mut self, action: Action) {
         match action {
-            Action::Command(line) => self.press(&line),
+            Action::Commands(commands) => self.press(commands),
             Action::Go(route) => self.grant(Request::Go(route)),
             Action::Dialog(dialog) => self.set_dialog(dialog),
             Action::Bar(action) => self.act_on_bar(action),
@@ -138,7 +138,7 @@ impl Model {
     fn split_room(&mut self) {
         let ports: Vec<u16> = self.snapshot.nodes.iter().map(|node| node.port).collect();
         match halves(&ports) {
-            Ok(line) => self.apply(&format!("watercooler {line}")),
+            Ok(split) => self.apply(split),
             Err(why) => self.refuse(why),
         }
     }
@@ -311,9 +311,9 @@ impl Model {
             }
             BarAction::Type(text) => self.typed(text),
             BarAction::Refuse(why) => self.refuse(why),
-            BarAction::FromFrame(text) => self.enter(&text, &text, Author::Program),
+            BarAction::FromFrame(text) => self.enter(&text, Author::Program),
             BarAction::Submit => self.submit(),
-            BarAction::Paste(text) => self.apply_all(&text),
+            BarAction::Enter(text) => self.apply_all(&text),
             BarAction::Recall(is_backwards) => self.recall(is_backwards),
             BarAction::Complete => {
                 if let Some(first) = self.bar.completions.first() {

@@ -4,6 +4,7 @@ use super::Model;
 use super::changes::Change;
 use crate::base::english::capital;
 use crate::base::time::SimTime;
+use crate::page::action::RoomAction;
 use crate::page::action::{Action, LessonAction, Place};
 use crate::page::caption::parts::Kind;
 use crate::page::caption::{Button, Caption, Facts, Halt, Notice, Opening, PageFacts};
@@ -192,8 +193,11 @@ impl Model {
     }
 
     pub(super) fn task_button(&self) -> Option<Button> {
-        let (label, line) = self.open_task()?;
-        Some(Button::giving(format!("Try: {label}"), line))
+        let (label, _) = self.open_task()?;
+        Some(Button::new(
+            format!("Try: {label}"),
+            Action::Room(RoomAction::TryTask),
+        ))
     }
 
     /// Returns the button to the next part of the lesson plan, if the page is in one.

@@ -1,21 +1,24 @@
-//! Carries out lines of the command language, and says beforehand what a typed line would do.
+//! Carries out the commands of buttons and typed lines, and says beforehand what a typed line would do.
 
 use std::rc::Rc;
 
 use super::Model;
 use super::changes::Change;
 use super::echo::Echo;
-use super::state::{Author, Input, Revision};
+use super::state::{Author, Input, Line, Revision};
 use super::texts::short;
 use crate::base::english::plural;
 use crate::base::text::printable;
 use crate::base::time::clock_label;
+use crate::command::CommandLine;
+use crate::command::one_line;
+use crate::command::parse::LINE_BYTES_MAX;
 use crate::command::{
     Command, Completion, Moment, NodeRef, ParseError, Parsed, SplitTitle, Statement, Target, Until,
     UsualLine, complete, parse, split_titles, statements,
 };
 use crate::display::geometry::FULL_CARDS_MAX;
-use crate::display::joining::{called, introducer, join_of_newest};
+use crate::display::joining::{introducer, join_of_newest};
 use crate::display::snapshot;
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::{Action, Dialog};
@@ -24,6 +27,8 @@ use crate::page::keys::TimeWord;
 use crate::page::room::lasting_faults::repair_commands;
 use crate::page::room::rehearsal::{Growth, growth};
 use crate::page::room_view::NamedCard;
+use crate::settings::TTL;
+use std::collections::VecDeque;
 
 /// The most lines in the command bar's history.
 const HISTORY_MAX: usize = 200;
@@ -79,7 +84,8 @@ impl Model {
 
     /// Offers the `join` that the newest node needs, if it knows nobody and another node runs.
     fn offer_join(&mut self) {
-        if let Some(line) = join_of_newest(&self.snapshot) {
+        if let Some(join) = join_of_newest(&self.snapshot) {
+            let line = join.to_string();
             self.add_to_echo(&format!("press Enter for {line}"));
             self.say_echo();
             self.bar.offer = Some((self.revision(), line));
@@ -93,26 +99,25 @@ impl Model {
     }
 
     /// Gives the commands of a button. If it adds nodes, it also gives what they need to hear and to be heard.
-    pub(super) fn press(&mut self, line: &str) {
-        let Some(Growth { lines, ttl }) = growth(self.session.run(), line) else {
-            return match statements(line).nth(1) {
-                Some(_) => self.apply_all(line),
-                None => self.apply(&format!("watercooler {line}")),
+    pub(super) fn press(&mut self, pressed: Vec<Command>) {
+        let Some(Growth { commands, ttl }) = growth(self.session.run(), &pressed) else {
+            return match <[Command; 1]>::try_from(pressed) {
+                Ok([only]) => self.apply(only),
+                Err(several) => self.give_all(several, None),
             };
         };
 
         let old_ttl = self.session.run().settings().ttl();
-        let all = ttl
-            .map(|ttl| format!("set ttl {ttl}"))
-            .into_iter()
-            .chain(lines.clone());
-        let text = Vec::from_iter(all.map(|line| format!("watercooler {line}"))).join("; ");
-        self.enter(&text, line, Author::Visitor);
+        let set_ttl = ttl.map(|ttl| Command::set(TTL, ttl));
+        self.give_all(
+            set_ttl.into_iter().chain(commands.clone()),
+            Some(&one_line(&pressed)),
+        );
 
-        if let [earlier @ .., _] = &lines[..]
+        if let [earlier @ .., _] = &commands[..]
             && !earlier.is_empty()
         {
-            self.add_to_echo(&format!("after {}", earlier.join("; ")));
+            self.add_to_echo(&format!("after {}", one_line(earlier)));
         }
         if let Some(ttl) = ttl {
             self.add_to_echo(&format!("with set ttl {ttl}"));
@@ -124,23 +129,25 @@ impl Model {
 
     /// Ends all faults, as one action.
     pub(super) fn repair_everything(&mut self) {
-        let lines = repair_commands(&self.session.history).join("; ");
-        if lines.is_empty() {
+        let commands = repair_commands(&self.session.history);
+        if commands.is_empty() {
             return self.refuse("there is no fault to repair".to_owned());
         }
-        self.enter(&lines, "“Repair everything”", Author::Visitor);
-        self.bar.last_line = Some(lines);
+        let line = one_line(&commands);
+        self.give_all(commands, Some("“Repair everything”"));
+        self.bar.last_line = Some(line);
     }
 
     /// Gives the visitor's commands in order; those after a `run` wait until it is over.
     pub(super) fn apply_all(&mut self, text: &str) {
-        self.enter(text, text, Author::Visitor);
+        self.enter(text, Author::Visitor);
     }
 
-    /// Gives a single line of the visitor's, which may have semicolons in it.
-    pub(super) fn apply(&mut self, line: &str) {
-        let earlier = std::mem::replace(&mut self.bar.input, Input::named(line, Author::Visitor));
-        self.apply_line(line);
+    /// Gives a single command of the visitor's. Unlike several, it leaves those in place that wait for a `run`.
+    pub(super) fn apply(&mut self, command: Command) {
+        let input = Input::named(&command.to_string(), Author::Visitor);
+        let earlier = std::mem::replace(&mut self.bar.input, input);
+        self.apply_given(command.into());
         // The rest of an earlier line still waits for its `run`, and becomes an action of its own.
         if !self.bar.queue.is_empty() {
             self.bar.input = Input {
@@ -156,7 +163,7 @@ impl Model {
         let are_visitors = self.bar.input.author == Author::Visitor && !self.route.has_lesson();
         act(self);
         if are_visitors && !waiting.is_empty() {
-            let lines = printable(&waiting.join("; ")).into_owned();
+            let lines = printable(&one_line(&waiting)).into_owned();
             let clause = format!("skipped what was still waiting: {lines}");
             self.add_to_echo(&clause);
             if let Some(done) = self.session.done_message() {
@@ -165,13 +172,33 @@ impl Model {
         }
     }
 
-    /// Gives the commands of a text as one action, which *Undo* calls by what was `meant`.
-    pub(super) fn enter(&mut self, text: &str, meant: &str, author: Author) {
+    /// Gives the visitor's commands as one action. *Undo* calls it by what was `meant`, or else by the commands.
+    pub(super) fn give_all(
+        &mut self,
+        commands: impl IntoIterator<Item = impl Into<CommandLine>>,
+        meant: Option<&str>,
+    ) {
         self.instead_of_waiting(|model| {
-            let is_one_line = text == meant && !text.trim().contains('\n');
+            model.bar.input = Input {
+                is_named_by_commands: meant.is_none(),
+                ..Input::named(meant.unwrap_or_default(), Author::Visitor)
+            };
+            model.apply_lines(
+                commands
+                    .into_iter()
+                    .map(|command| Line::Given(Box::new(command.into())))
+                    .collect(),
+            );
+        });
+    }
+
+    /// Gives the commands of a text as one action.
+    pub(super) fn enter(&mut self, text: &str, author: Author) {
+        self.instead_of_waiting(|model| {
+            let is_one_line = !text.trim().contains('\n');
             model.bar.input = Input {
                 is_named_by_commands: is_one_line && statements(text).nth(1).is_some(),
-                ..Input::named(meant, author)
+                ..Input::named(text, author)
             };
             model.apply_statements(text);
         });
@@ -193,27 +220,41 @@ impl Model {
             return;
         }
 
-        self.bar.queue = statements(text)
+        let mut lines: VecDeque<Line> = statements(text)
             .map(|piece| piece.text.trim().to_owned())
             .filter(|line| !line.is_empty() && !line.starts_with('#'))
+            .map(Line::Typed)
             .collect();
-        let first = self.bar.queue.pop_front();
-        self.apply_line(first.as_deref().unwrap_or(text));
-        self.drop_queue_if_refused();
-        self.apply_next();
+        if lines.is_empty() {
+            lines.push_back(Line::Typed(text.to_owned()));
+        }
+        self.apply_lines(lines);
         self.texts
             .notes
             .extend(split_title.map(|title| title.advice));
     }
 
+    /// Gives the first line at once, even if time is passing. The others wait for their turn.
+    fn apply_lines(&mut self, lines: VecDeque<Line>) {
+        self.bar.queue = lines;
+        self.apply_first_waiting();
+        self.apply_next();
+    }
+
     /// Gives the waiting commands up to one that lets time pass; an error drops the rest.
     pub(super) fn apply_next(&mut self) {
-        while !self.session.is_seeking()
-            && let Some(line) = self.bar.queue.pop_front()
-        {
-            self.apply_line(&line);
-            self.drop_queue_if_refused();
+        while !self.session.is_seeking() && !self.bar.queue.is_empty() {
+            self.apply_first_waiting();
         }
+    }
+
+    fn apply_first_waiting(&mut self) {
+        match self.bar.queue.pop_front() {
+            Some(Line::Typed(text)) => self.apply_typed(&text),
+            Some(Line::Given(line)) => self.apply_given(*line),
+            None => {}
+        }
+        self.drop_queue_if_refused();
     }
 
     /// Returns the current run with its number of commands so far.
@@ -237,8 +278,33 @@ impl Model {
         }
     }
 
-    /// Gives a line of the command language, and shows its outcome. A word such as `undo` acts on the run's time instead.
-    fn apply_line(&mut self, line: &str) {
+    /// Gives a line of the page's own, and shows its outcome.
+    fn apply_given(&mut self, line: CommandLine) {
+        let text = format!("watercooler {line}");
+        // The parser has the limits for what a person types, and for a line that can be stored.
+        let has_typed_text = matches!(
+            line.statement,
+            Statement::Do(Command::Book { .. } | Command::Script { .. } | Command::Send { .. })
+        );
+        if has_typed_text || text.len() > LINE_BYTES_MAX {
+            return self.apply_typed(&text);
+        }
+        let parsed = Parsed {
+            line,
+            notes: Vec::new(),
+        };
+        debug_assert_eq!(
+            parse(&text),
+            Ok(Some(parsed.clone())),
+            "a run is stored as text"
+        );
+
+        self.add_to_bar_history(&text);
+        self.carry_out(&text, Ok(Some(parsed)), None);
+    }
+
+    /// Gives a typed line, and shows its outcome. A word such as `undo` acts on the run's time instead.
+    fn apply_typed(&mut self, line: &str) {
         self.add_to_bar_history(line);
         if let Some(word) = TimeWord::of(line) {
             self.bar.echo = Echo::Idle;
@@ -254,15 +320,24 @@ impl Model {
                 return;
             }
         };
+        self.carry_out(&line, parse(&line), advice);
+    }
+
+    fn carry_out(
+        &mut self,
+        line: &str,
+        read: Result<Option<Parsed>, ParseError>,
+        advice: Option<String>,
+    ) {
         self.last_run_offer = None;
         self.texts.notes.clear();
-        self.note_task_done_by(&line);
+        self.note_task_done_by(line);
 
-        match parse(&line) {
+        match read {
             Ok(None) => self.bar.echo = Echo::Idle,
             Ok(Some(parsed)) => self.apply_parsed(parsed, advice),
             Err(error) => {
-                self.bar.echo = Echo::Refused(format!("{}: {error}", printable(&line)).into());
+                self.bar.echo = Echo::Refused(format!("{}: {error}", printable(line)).into());
             }
         }
         self.changed(Change::Run);
@@ -489,7 +564,7 @@ impl Model {
             && !self.snapshot.choice.knows_everybody()
             && let Some(introducer) = introducer(&self.snapshot)
         {
-            clauses.push(format!("add join {} to give it a peer", called(introducer)));
+            clauses.push(format!("add join {} to give it a peer", introducer.name));
         }
         Echo::Meaning(clauses.join("; ").into())
     }
@@ -528,7 +603,7 @@ impl Model {
             return;
         };
         let before = self.session.run().clone();
-        self.apply(&format!("watercooler {command}"));
+        self.apply(command);
         let run = self.session.run();
         if run.commands().len() > before.commands().len() {
             let run_id = self.session.history.current().id;

@@ -7,6 +7,8 @@ use super::echo::Echo;
 use crate::analysis::news::News;
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span};
+use crate::command::Command;
+use crate::command::one_line;
 use crate::display::exchange::Stride;
 use crate::message::PAYLOAD_CHARS_MAX;
 use crate::page::action::{Action, PathAction, Place, StageAction, View};
@@ -118,9 +120,8 @@ impl Model {
             return;
         };
         let commands = path.act(action, self.session.run());
-        let lines = commands.join("; ");
         let meant = match &commands[..] {
-            [only] if !matches!(action, PathAction::Step(_)) => only.clone(),
+            [only] if !matches!(action, PathAction::Step(_)) => only.to_string(),
             _ => format!("“{}”", path.step.label()),
         };
 
@@ -134,8 +135,8 @@ impl Model {
         self.select(None);
         self.story.subject.tracker.stop();
         let before = self.session.run().commands().len();
-        if !lines.is_empty() {
-            self.try_line_as(&lines, &meant);
+        if !commands.is_empty() {
+            self.try_commands(commands.clone(), Some(&meant));
         }
         if self.bar.echo.refused().is_none() && commands.len() > 1 {
             self.bar.echo = Echo::Routine(echo_of(&commands).into());
@@ -172,13 +173,13 @@ impl Model {
 }
 
 /// Returns the command bar's message for the commands of a step. Of many, it shows the last.
-fn echo_of(commands: &[String]) -> String {
+fn echo_of(commands: &[Command]) -> String {
     const SHOWN_MAX: usize = 3;
     match commands {
         [earlier @ .., last] if commands.len() > SHOWN_MAX => format!(
             "watercooler {last}: after {} commands that prepared the room",
             earlier.len()
         ),
-        _ => format!("watercooler {}", commands.join("; ")),
+        _ => format!("watercooler {}", one_line(commands)),
     }
 }

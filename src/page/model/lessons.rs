@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::Model;
 use super::changes::Change;
+use super::state::Line;
 use super::state::{Author, ParkedRun};
 use crate::base::text::printable;
 use crate::command::statements;
@@ -153,9 +154,9 @@ impl Model {
                 }
                 Cue::Give(commands) if self.is_catching_up() => {
                     let lines = statements(&commands).map(|piece| piece.text.trim().to_owned());
-                    self.bar.queue.extend(lines);
+                    self.bar.queue.extend(lines.map(Line::Typed));
                 }
-                Cue::Give(commands) => self.enter(&commands, &commands, Author::Program),
+                Cue::Give(commands) => self.enter(&commands, Author::Program),
                 Cue::PlayTo(at) => self.screens.lesson.plays_to = Some(at),
                 Cue::Leave => {
                     if self.screens.lesson.puzzle.is_none() {

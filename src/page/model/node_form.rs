@@ -22,7 +22,7 @@ impl Model {
     }
 
     fn add_drafted_node(&mut self) {
-        let Some(Ok(line)) = self
+        let Some(Ok(command)) = self
             .stage
             .form
             .view
@@ -31,7 +31,7 @@ impl Model {
         else {
             return;
         };
-        self.press(&line);
+        self.press(vec![command]);
         if self.bar.echo.refused().is_some() {
             return;
         }

@@ -45,11 +45,11 @@ impl Model {
             self.show_stop(stop);
             return true;
         }
-        let Some((_, commands)) = self.open_task() else {
+        if self.open_task().is_none() {
             return false;
-        };
+        }
 
-        self.try_line(commands);
+        self.try_task();
         self.pause();
         self.tell_choice();
         self.bar.echo.refused().is_none()

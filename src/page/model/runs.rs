@@ -5,6 +5,7 @@ use super::changes::Change;
 use super::echo::Echo;
 use super::state::ParkedRun;
 use crate::base::rng::Seed;
+use crate::command::Command;
 use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::{Travel, View};
@@ -99,7 +100,7 @@ impl Model {
     pub(super) fn fit_room(&mut self, entry: Entry, config: ProtocolConfig) {
         self.overlays.dialog = None;
         if self.snapshot.nodes.len() > FITTED_MAX {
-            return self.press(&format!("protocol {config}"));
+            return self.apply(Command::Protocol(config));
         }
 
         let flooding =

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::echo::Echo;
 use crate::base::text::printable;
 use crate::base::time::SimTime;
+use crate::command::CommandLine;
 use crate::command::Completion;
 use crate::command::{Command, Moment};
 use crate::display::geometry::Density;
@@ -30,6 +31,7 @@ use crate::page::room::following::Choice;
 use crate::page::room::node_form::{NodeDraft, NodeFormView};
 use crate::page::room_view::TypedTitles;
 use crate::page::subject::Subject;
+use std::fmt;
 
 /// The number of log rows shown at first, and of those that "more" adds.
 pub(super) const LOG_ROWS: usize = 40;
@@ -64,7 +66,7 @@ pub(super) struct StoredAt {
 pub(super) struct Input {
     /// Its name for *Undo*.
     pub(super) label: String,
-    /// It is a line of several statements. Its name lists only the commands that were accepted, because *Undo* takes back no others.
+    /// Its name lists only the commands that were accepted, because *Undo* takes back no others.
     pub(super) is_named_by_commands: bool,
     pub(super) author: Author,
     /// One of its commands was accepted, so the others join that entry in the list of actions.
@@ -105,6 +107,23 @@ impl Input {
     }
 }
 
+/// A line that the model is to carry out.
+pub(super) enum Line {
+    /// Text that a person has typed, or that a file holds.
+    Typed(String),
+    /// What the page gives for a button.
+    Given(Box<CommandLine>),
+}
+
+impl fmt::Display for Line {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Typed(text) => f.write_str(text),
+            Self::Given(line) => line.fmt(f),
+        }
+    }
+}
+
 /// The source of commands.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Author {
@@ -124,7 +143,7 @@ pub(crate) struct BarState {
     pub completions: Vec<Completion>,
     pub history: Vec<String>,
     /// Commands that wait for a `run` before them to end.
-    pub(super) queue: VecDeque<String>,
+    pub(super) queue: VecDeque<Line>,
     pub(super) input: Input,
     /// The line that Enter gives while nothing is typed, and the run to which it applies.
     pub(super) offer: Option<(Revision, String)>,

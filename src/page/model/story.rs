@@ -5,8 +5,9 @@ use std::rc::Rc;
 use super::Model;
 use super::changes::Change;
 use super::echo::Echo;
-use super::state::Author;
 use crate::analysis::news::News;
+use crate::command::CommandLine;
+use crate::command::one_line;
 use crate::command::{Statement, parse, statements};
 use crate::display::geometry::FULL_CARDS_MAX;
 use crate::display::geometry::card::SHARED_ROW_COUNT;
@@ -140,10 +141,11 @@ impl Model {
             }
             // A lesson has its own story.
             _ if self.route.has_lesson() => return,
-            RoomAction::Try(line) => return self.try_line(&line),
+            RoomAction::Try(commands) => return self.try_commands(commands, None),
+            RoomAction::TryTask => return self.try_task(),
             RoomAction::NewFavourite(node) => {
-                let line = favourite::command(run, &self.snapshot, node);
-                return line.map_or((), |line| self.try_line(&line));
+                let command = favourite::command(run, &self.snapshot, node);
+                return command.map_or((), |command| self.try_commands([command], None));
             }
             RoomAction::SetFavourite(node, title) => return self.set_favourite(node, title),
             RoomAction::Form(action) => return self.act_on_form(action),
@@ -188,20 +190,34 @@ impl Model {
         }
     }
 
-    /// Gives commands and lets time pass, so that their effect is seen. New news leaves without a wait.
-    pub(super) fn try_line(&mut self, line: &str) {
-        self.try_line_as(line, line);
+    /// Gives commands like [`give_all`](Self::give_all), and shows their effect.
+    pub(super) fn try_commands(
+        &mut self,
+        commands: impl IntoIterator<Item = impl Into<CommandLine>>,
+        meant: Option<&str>,
+    ) {
+        let lines = Vec::from_iter(commands.into_iter().map(Into::into));
+        let before = self.session.run().commands().len();
+        self.give_all(lines.clone(), meant);
+        self.show_effect(before, &one_line(&lines), lines.len());
     }
 
-    /// Does the same as [`try_line`](Self::try_line), as an action that is named after what was `meant`.
-    pub(super) fn try_line_as(&mut self, line: &str, meant: &str) {
-        let before = self.session.run().commands().len();
-        self.enter(&format!("watercooler {line}"), meant, Author::Visitor);
+    /// Gives the commands of the scenario's task, and shows their effect.
+    pub(super) fn try_task(&mut self) {
+        if let Some((_, line)) = self.open_task() {
+            let before = self.session.run().commands().len();
+            self.apply_all(line);
+            self.show_effect(before, line, statements(line).count());
+        }
+    }
+
+    /// Lets time pass after a line of `count` commands, for a run that had so many `before`. New news leaves without a wait.
+    fn show_effect(&mut self, before: usize, line: &str, count: usize) {
         if self.bar.echo.refused().is_some() {
             return;
         }
         // The effect of the last command would hide all the others.
-        if statements(line).nth(2).is_some() {
+        if count > 2 {
             self.bar.echo = Echo::Routine(format!("watercooler {line}").into());
         }
         self.play();
@@ -232,32 +248,30 @@ impl Model {
             return self.changed(Change::Run);
         };
 
-        let (label, line, origin) = (
-            case_label(run, case.rule),
-            case.lines.join("; "),
-            case.news.origin,
-        );
+        let label = case_label(run, case.rule);
+        let lines = case.lines.clone();
+        let origin = case.news.origin;
 
         self.story.subject.tracker.stop();
         self.story
             .subject
             .choose(self.session.run(), Choice::BookOf(origin));
         self.changed(Change::Run);
-        self.try_line_as(&line, &format!("“{label}”"));
+        self.try_commands(lines, Some(&format!("“{label}”")));
     }
 
     /// Gives a node a typed favourite, or one from the shelf. A paused room stays paused.
     fn set_favourite(&mut self, node: NodeId, title: Option<String>) {
-        let line = match title {
-            Some(title) => favourite::typed_command(&self.snapshot, node, title),
+        let command = match title {
+            Some(title) => favourite::with_title(&self.snapshot, node, title),
             None => favourite::command(self.session.run(), &self.snapshot, node),
         };
-        let Some(line) = line else { return };
+        let Some(command) = command else { return };
 
         if self.session.playback.is_playing {
-            self.try_line(&line);
+            self.try_commands([command], None);
         } else {
-            self.apply(&format!("watercooler {line}"));
+            self.apply(command);
         }
     }
 

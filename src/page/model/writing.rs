@@ -52,7 +52,7 @@ impl Model {
             text,
         };
         let line = format!("watercooler {script}");
-        self.apply(&line);
+        self.apply(script);
         // The editor shows the script better.
         let said = self.bar.echo.text();
         if let Some(rest) = said.strip_prefix(&line) {

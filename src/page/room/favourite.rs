@@ -3,8 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::names::SHELF;
-use crate::command::{Command, NodeRef, Target};
-use crate::display::joining::called;
+use crate::command::Command;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::simulation::Simulation;
@@ -13,7 +12,7 @@ use crate::simulation::Simulation;
 const FIRST_TITLE: &str = "Solaris";
 
 /// Returns the command that gives a node its next favourite: if possible, one that nobody has, and that no command has given.
-pub(crate) fn command(run: &Simulation, snapshot: &Snapshot, id: NodeId) -> Option<String> {
+pub(crate) fn command(run: &Simulation, snapshot: &Snapshot, id: NodeId) -> Option<Command> {
     let node = snapshot.node(id)?;
     let place = |title: &str| SHELF.iter().position(|other| *other == title);
     // Going on from its current title, a node does not return to the one before.
@@ -42,11 +41,11 @@ pub(crate) fn command(run: &Simulation, snapshot: &Snapshot, id: NodeId) -> Opti
     let is_free = |title: &&&str| !taken.contains(**title);
 
     let title = others.clone().find(is_free).or_else(|| others.next())?;
-    Some(format!("book {} \"{title}\"", called(node)))
+    with_title(snapshot, id, (*title).to_owned())
 }
 
-/// Returns the command that gives a node a typed title.
-pub(crate) fn typed_command(snapshot: &Snapshot, id: NodeId, title: String) -> Option<String> {
-    let target = Target::Node(NodeRef::Name(snapshot.node(id)?.name.to_string()));
-    Some(Command::Book { target, title }.to_string())
+/// Returns the command that gives a node a title.
+pub(crate) fn with_title(snapshot: &Snapshot, id: NodeId, title: String) -> Option<Command> {
+    let target = snapshot.node(id)?.by_name().into();
+    Some(Command::Book { target, title })
 }

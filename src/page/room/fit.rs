@@ -6,10 +6,12 @@ use std::collections::BTreeSet;
 
 use crate::base::ratio::ClockDrift;
 use crate::base::time::Span;
+use crate::command::LinkRef;
 use crate::command::{Command, NodeFault, NodeRef, Scope, Target, command_of};
 use crate::display::snapshot::{NodeView, Snapshot, Status};
 use crate::history::runs::History;
 use crate::message::BookId;
+use crate::message::NodeId;
 use crate::network::{Latency, LinkSetting};
 use crate::page::chosen::chosen_protocol;
 use crate::page::drawing::partition;
@@ -18,6 +20,7 @@ use crate::page::room::rehearsal::Rehearsal;
 use crate::protocol::guide::{Entry, Fit, Wiring, running};
 use crate::protocol::{Layer, ProtocolConfig};
 use crate::scenario::showcase::Showcase;
+use crate::settings::TTL;
 use crate::simulation::Simulation;
 
 /// The largest room that is fitted. A larger one switches its protocol while it runs.
@@ -38,7 +41,7 @@ pub(crate) struct FloodingRoom {
     /// Its settings and its partner.
     commands: Vec<Command>,
     /// The command for the room's own latency. One that the visitor has chosen is a lasting fault instead.
-    latency: String,
+    latency: Command,
     ports: BTreeSet<u16>,
     links: Vec<(u16, u16)>,
 }
@@ -78,8 +81,8 @@ fn present_links(snapshot: &Snapshot) -> Vec<(u16, u16)> {
         .collect()
 }
 
-fn latency_command(run: &Simulation) -> String {
-    format!("latency {}", run.links_by_hand().latency())
+fn latency_command(run: &Simulation) -> Command {
+    Command::latency(run.links_by_hand().latency().clone())
 }
 
 /// Returns the configuration that a protocol gets in a room of so many nodes.
@@ -110,16 +113,14 @@ pub(crate) fn fitted(
     let latency_chosen_in = chosen_latency(history).map(|_| run);
 
     let links = if let Some(flooding) = flooding {
-        flooding
-            .commands
-            .iter()
-            .for_each(|command| room.give(&command.to_string()));
-        room.give(&flooding.latency);
-        room.give(&latency_chosen_in.map(latency_command).unwrap_or_default());
+        let own = flooding.commands.iter().chain([&flooding.latency]).cloned();
+        for command in own.chain(latency_chosen_in.map(latency_command)) {
+            room.give(command);
+        }
         remembered_links(flooding, &ports)
     } else {
         for command in protocol_commands(entry, config) {
-            room.give_command(&command);
+            room.give(command);
         }
         set_timing(&mut room, &fit, latency_chosen_in);
 
@@ -140,13 +141,13 @@ pub(crate) fn fitted(
     };
 
     for node in snapshot.nodes.iter() {
-        room.give_command(&creation(run, node));
+        room.give(creation(run, node));
     }
     link(&mut room, &ports, &links);
     let is_as_it_was =
         flooding.is_some_and(|flooding| ports.iter().all(|port| flooding.ports.contains(port)));
     if let Some(ttl) = room.lacking_ttl().filter(|_| !is_as_it_was) {
-        room.give(&format!("set ttl {ttl}"));
+        room.give(Command::set(TTL, ttl));
     }
     repeat_faults(&mut room, run, snapshot);
 
@@ -161,7 +162,10 @@ pub(crate) fn fitted(
     Fitted {
         title: "Your room".to_owned(),
         story,
-        lines: [vec![format!("seed {}", run.seed())], room.lines].concat(),
+        lines: [format!("seed {}", run.seed())]
+            .into_iter()
+            .chain(room.given.iter().map(Command::to_string))
+            .collect(),
     }
 }
 
@@ -232,24 +236,23 @@ fn sets_latency(command: &Command) -> bool {
 
 /// Sets the protocol's timing. The latency of `chosen_in` follows it, if the visitor has chosen one there, and the round adapts.
 fn set_timing(room: &mut Rehearsal, fit: &Fit, chosen_in: Option<&Simulation>) {
-    room.give(&format!(
-        "latency uniform {}..{}",
-        Span::from_micros(fit.latency.as_micros() / 3 * 2 / 10_000 * 10_000),
-        fit.latency
-    ));
+    room.give(Command::latency(Latency::Uniform {
+        min: Span::from_micros(fit.latency.as_micros() / 3 * 2 / 10_000 * 10_000),
+        max: fit.latency,
+    }));
     let mut round = fit.round;
     if let Some(latency) = chosen_in.map(|run| run.links_by_hand().latency()) {
-        room.give(&format!("latency {latency}"));
+        room.give(Command::latency(latency.clone()));
         round = round.max(round_for(latency));
     }
-    room.give(&format!("set gossip {round}"));
+    room.give(Command::set_gossip(round));
 }
 
 /// Gives the new room the settings of the old one, where they differ.
 fn repeat_settings(room: &mut Rehearsal, old: &Simulation) {
     let commands = old.commands().iter().map(|given| &given.command);
     for command in commands.filter(|command| matches!(command, Command::Set(_))) {
-        room.set(&command.to_string());
+        room.set(command.clone());
     }
 }
 
@@ -316,54 +319,38 @@ pub(crate) fn link(room: &mut Rehearsal, ports: &[u16], links: &[(u16, u16)]) {
 
     for of_node in pairs.chunk_by(|one, other| one.0 == other.0) {
         let peers = Vec::from_iter(of_node.iter().map(|(_, peer)| *peer));
-        room.give(&format!("link {} {}", of_node[0].0, port_list(&peers)));
+        let sequences = peers.chunk_by(|port, next| port + 1 == *next);
+        let peers = NodeRef::all_of(sequences.map(NodeRef::spanning));
+        room.give(Command::Link(NodeRef::Port(of_node[0].0), peers));
     }
-}
-
-/// Writes ascending ports as a command does, with a range for each sequence.
-fn port_list(ports: &[u16]) -> String {
-    let sequences = ports
-        .chunk_by(|port, next| port + 1 == *next)
-        .map(|sequence| match sequence {
-            [first, .., last] => format!("{first}..{last}"),
-            _ => sequence[0].to_string(),
-        });
-    Vec::from_iter(sequences).join(",")
 }
 
 /// Gives the new room the faults that last in the old one.
 fn repeat_faults(room: &mut Rehearsal, old: &Simulation, snapshot: &Snapshot) {
     let cuts = &old.network().links.cuts;
-    let port = |id| old.directory().address(id).1;
+    let port = |id: &NodeId| old.directory().by_port(*id);
+    let link = |(from, to): &(NodeId, NodeId)| LinkRef::one_way(port(from), port(to));
     let ports = Vec::from_iter(snapshot.nodes.iter().map(|node| node.port));
     let sides = Vec::from_iter(snapshot.nodes.iter().map(|node| cuts.group(node.id)));
 
-    let mut lines = Vec::from_iter(partition(&ports, &sides).ok());
-    lines.extend(
-        cuts.isolated()
-            .iter()
-            .map(|id| format!("isolate {}", port(*id))),
-    );
-    for (verb, ways) in [("cut", cuts.ways()), ("hold", old.network().holds())] {
-        lines.extend(
-            ways.iter()
-                .map(|(from, to)| format!("{verb} {} -> {}", port(*from), port(*to))),
-        );
-    }
+    let mut commands = Vec::from_iter(partition(&ports, &sides).ok());
+    commands.extend(cuts.isolated().iter().map(port).map(Command::Isolate));
+    commands.extend(cuts.ways().iter().map(link).map(Command::Cut));
+    commands.extend(old.network().holds().iter().map(link).map(Command::Hold));
 
     // These replace each other, so giving them all again has the same result.
     let is_setting = |command: &&Command| {
         matches!(command, Command::Links(..) | Command::Place { .. }) && !sets_latency(command)
     };
-    lines.extend(
+    commands.extend(
         old.commands()
             .iter()
             .map(|given| &given.command)
             .filter(is_setting)
-            .map(Command::to_string),
+            .cloned(),
     );
 
-    lines.extend(snapshot.nodes.iter().flat_map(|node| faults_of(old, node)));
+    commands.extend(snapshot.nodes.iter().flat_map(|node| faults_of(old, node)));
 
     // A schedule ends its own faults, in the new run too.
     for node in snapshot
@@ -373,24 +360,24 @@ fn repeat_faults(room: &mut Rehearsal, old: &Simulation, snapshot: &Snapshot) {
     {
         match node.status {
             Status::Up => {}
-            Status::Frozen => lines.push(format!("freeze {}", node.port)),
-            Status::Dead => lines.push(format!("kill {}", node.port)),
+            Status::Frozen => commands.push(Command::Freeze(port(&node.id).into())),
+            Status::Dead => commands.push(Command::Kill(port(&node.id).into())),
         }
     }
-    lines.extend(
+    commands.extend(
         snapshot
             .schedules
             .iter()
-            .map(|schedule| schedule.line.clone()),
+            .map(|schedule| Command::Nemesis(schedule.plan.clone())),
     );
 
-    for line in lines {
-        room.give(&line);
+    for command in commands {
+        room.give(command);
     }
 }
 
 /// Returns the commands for the faults that a node has been given by hand.
-fn faults_of(run: &Simulation, node: &NodeView) -> Vec<String> {
+fn faults_of(run: &Simulation, node: &NodeView) -> Vec<Command> {
     let member = run.members().get(node.id);
     let set = member
         .map(|member| member.health.manual_faults())
@@ -400,7 +387,7 @@ fn faults_of(run: &Simulation, node: &NodeView) -> Vec<String> {
         (set.drift != ClockDrift::default()).then_some(NodeFault::Drift(set.drift)),
         set.lie.map(|lie| NodeFault::Lie(Some(lie))),
     ];
-    let command = |fault| Command::Fault(Target::Node(NodeRef::Port(node.port)), fault).to_string();
+    let command = |fault| Command::Fault(Target::Node(NodeRef::Port(node.port)), fault);
     faults.into_iter().flatten().map(command).collect()
 }
 

@@ -4,6 +4,7 @@ use crate::base::english::capital;
 use crate::command::{Command, Scope};
 use crate::display::snapshot::{FAULTS_TOLD_MAX, Fault, Snapshot};
 use crate::history::runs::History;
+use crate::network::LinkSelector;
 use crate::network::LinkSetting;
 use crate::page::chosen::chosen_protocol;
 use crate::page::room::rehearsal::Rehearsal;
@@ -13,7 +14,7 @@ use crate::recording::TimedCommand;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LastingFault {
     pub label: String,
-    pub end: String,
+    pub end: Command,
 }
 
 /// Returns the faults of the current run, whose snapshot this is.
@@ -32,8 +33,8 @@ pub(crate) fn lasting_faults(history: &History, snapshot: &Snapshot) -> Vec<Last
         }
     });
     let schedules = snapshot.schedules.iter().map(|schedule| LastingFault {
-        label: schedule.line.clone(),
-        end: format!("calm {}", schedule.number),
+        label: schedule.plan.to_string(),
+        end: Command::end_schedule(schedule.number),
     });
     // Only the first chips are shown. The dialog lists all faults but the latency.
     let latency = chosen_latency(history).into_iter();
@@ -50,20 +51,26 @@ pub(crate) fn open_end(fault_count: usize) -> &'static str {
 }
 
 /// Returns the commands of *Repair everything*. They also bring back the dead and the frozen.
-pub(crate) fn repair_commands(history: &History) -> Vec<String> {
+pub(crate) fn repair_commands(history: &History) -> Vec<Command> {
     let mut rehearsal = Rehearsal::of(history.simulation());
     if let Some(latency) = chosen_latency(history) {
-        rehearsal.give(&latency.end);
+        rehearsal.give(latency.end);
     }
     rehearsal.end_faults();
-    rehearsal.lines
+    rehearsal.given
 }
 
 /// Returns the setting for all links that a fault consists of, such as `loss 30%`.
 fn setting_of_all_links(fault: &Fault, snapshot: &Snapshot) -> Option<String> {
-    let mut settings = snapshot.settings.iter();
-    let (name, value) = settings.find(|(name, _)| fault.undo == format!("{name} default"))?;
-    Some(format!("{name} {value}"))
+    let Command::Links(removal, Scope::Everywhere) = &fault.undo else {
+        return None;
+    };
+    Some(
+        snapshot
+            .link_settings
+            .on(LinkSelector::Everywhere, removal.verb())
+            .to_string(),
+    )
 }
 
 /// Returns the latency, if the visitor has chosen it. Every room has some latency, so that of a scenario or of a step is no fault.
@@ -101,12 +108,10 @@ pub(super) fn chosen_latency(history: &History) -> Option<LastingFault> {
         .filter(sets_latency);
     let current = latest_first.next().filter(&mut is_chosen)?;
     let of_room = latest_first.find(|given| !is_chosen(given));
-    let end = of_room.map_or("latency default".to_owned(), |given| {
-        given.command.to_string()
-    });
-    let line = current.command.to_string();
-    (line != end).then(|| LastingFault {
-        label: capital(&line),
+    let usual = Command::Links(LinkSetting::Latency(None), Scope::Everywhere);
+    let end = of_room.map_or(usual, |given| given.command.clone());
+    (current.command != end).then(|| LastingFault {
+        label: capital(&current.command.to_string()),
         end,
     })
 }

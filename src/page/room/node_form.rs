@@ -33,7 +33,7 @@ pub(crate) struct NodeFormView {
     pub introducers: Vec<Rc<str>>,
     pub introducer: Option<Rc<str>>,
     /// The command, or a sentence about what is wrong.
-    pub command: Result<String, String>,
+    pub command: Result<Command, String>,
 }
 
 impl NodeFormView {
@@ -64,8 +64,7 @@ impl NodeFormView {
         );
 
         let command = draft.command(&usual_name, introducer.as_deref());
-        let command =
-            command.and_then(|command| run.why_not(&command).map_or(Ok(command.to_string()), Err));
+        let command = command.and_then(|command| run.why_not(&command).map_or(Ok(command), Err));
         Self {
             draft: draft.clone(),
             usual_name,
@@ -108,6 +107,7 @@ impl NodeDraft {
             book: Some(self.book.trim().to_owned()).filter(|title| !title.chars().all(is_blank)),
             join: introducer.map(|name| NodeRef::Name(name.to_owned())),
         };
+        // The parser has the rules for what a person types.
         parse(&command.to_string()).map_err(|error| error.sentence)?;
         Ok(command)
     }
@@ -158,7 +158,10 @@ mod tests {
             ("", ["Mei  Ling", "", "\u{200b}"], None, "new Mei-Ling"),
         ] {
             assert_eq!(
-                form(room, fields, introducer).command.as_deref(),
+                form(room, fields, introducer)
+                    .command
+                    .map(|command| command.to_string())
+                    .as_deref(),
                 Ok(command)
             );
         }
@@ -172,7 +175,7 @@ mod tests {
         let form = form(ROOM, ["", "", ""], None);
         assert_eq!(
             (form.command, form.usual_port),
-            (Ok(format!("new {name} join ada")), 8003)
+            (format!("new {name} join ada").parse(), 8003)
         );
     }
 

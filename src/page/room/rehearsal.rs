@@ -4,7 +4,11 @@ use std::rc::Rc;
 
 use crate::base::ratio::ClockDrift;
 use crate::base::time::Span;
-use crate::command::{Command, Setting, command_of, statements};
+use crate::command::Command;
+use crate::command::Memory;
+use crate::command::NodeFault;
+use crate::command::NodeRef;
+use crate::command::Target;
 use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::message::NodeId;
 use crate::page::room::welcome::welcome;
@@ -18,45 +22,30 @@ const SPARE_HOPS: u32 = 2;
 /// A copy of a run, and the commands that it was given.
 pub(crate) struct Rehearsal {
     pub run: Simulation,
-    pub lines: Vec<String>,
+    pub given: Vec<Command>,
 }
 
 impl Rehearsal {
     pub(crate) fn of(run: &Simulation) -> Self {
         Self {
             run: run.clone(),
-            lines: Vec::new(),
+            given: Vec::new(),
         }
     }
 
-    /// Gives commands, and leaves out those that are refused.
-    pub(crate) fn give(&mut self, lines: &str) {
-        for piece in statements(lines) {
-            let Some(command) = command_of(piece.text) else {
-                continue;
-            };
-            if self.run.apply(&command).is_ok() {
-                self.lines.push(piece.text.trim().to_owned());
-            }
+    /// Gives a command, and leaves it out if it is refused.
+    pub(crate) fn give(&mut self, command: Command) {
+        if self.run.apply(&command).is_ok() {
+            self.given.push(command);
         }
     }
 
-    /// Gives one command, unless it is refused.
-    pub(crate) fn give_command(&mut self, command: &Command) {
-        if self.run.apply(command).is_ok() {
-            self.lines.push(command.to_string());
-        }
-    }
-
-    /// Gives those of some commands that change a setting.
-    pub(crate) fn set(&mut self, lines: &str) {
-        for piece in statements(lines) {
-            let mut tried = Self::of(&self.run);
-            tried.give(piece.text);
-
-            if self.snapshot().settings != tried.snapshot().settings {
-                self.give(piece.text);
-            }
+    /// Gives a command if it changes a setting.
+    pub(crate) fn set(&mut self, command: Command) {
+        let mut tried = Self::of(&self.run);
+        tried.give(command.clone());
+        if self.snapshot().settings != tried.snapshot().settings {
+            self.give(command);
         }
     }
 
@@ -67,32 +56,36 @@ impl Rehearsal {
     /// Goes back to the protocols that a room begins with.
     pub(crate) fn use_first_protocols(&mut self) {
         let names = |config: &ProtocolConfig| (config.about().name, config.about_membership().name);
-        let first @ (news, members) = names(&ProtocolConfig::default());
-
-        if names(self.run.choice()) != first {
-            self.give(&format!("protocol {news} over {members}"));
+        let first = ProtocolConfig::default();
+        if names(self.run.choice()) != names(&first) {
+            self.give(Command::Protocol(first));
         }
     }
 
     /// Ends all faults of the network and of the nodes.
     pub(crate) fn end_faults(&mut self) {
         if !self.run.schedules().all().is_empty() {
-            self.give("calm");
+            self.give(Command::CALM);
         }
         if !self.run.network().links.cuts.is_empty() {
-            self.give("heal");
+            self.give(Command::HEAL);
         }
         // A snapshot lists only the first faults.
         let mut ended = Rc::default();
         let mut faults = Rc::clone(&self.snapshot().faults);
         while faults != ended {
-            faults.iter().for_each(|fault| self.give(&fault.undo));
+            faults
+                .iter()
+                .for_each(|fault| self.give(fault.undo.clone()));
             ended = std::mem::replace(&mut faults, Rc::clone(&self.snapshot().faults));
         }
 
-        for (status, line) in [(Status::Dead, "restart all"), (Status::Frozen, "thaw all")] {
+        for (status, command) in [
+            (Status::Dead, Command::restart(Target::All, Memory::Books)),
+            (Status::Frozen, Command::Thaw(Target::All)),
+        ] {
             if !self.run.ids_where(|node| node.status == status).is_empty() {
-                self.give(line);
+                self.give(command);
             }
         }
 
@@ -103,16 +96,19 @@ impl Rehearsal {
             .map(|node| node.health.manual_faults())
             .collect();
         if faults.iter().any(|faults| faults.lie.is_some()) {
-            self.give("honest all");
+            self.give(Command::Fault(Target::All, NodeFault::Lie(None)));
         }
         if faults.iter().any(|faults| faults.slow > Span::ZERO) {
-            self.give("slow all off");
+            self.give(Command::Fault(Target::All, NodeFault::Slow(Span::ZERO)));
         }
         if faults
             .iter()
             .any(|faults| faults.drift != ClockDrift::default())
         {
-            self.give("drift all 0%");
+            self.give(Command::Fault(
+                Target::All,
+                NodeFault::Drift(ClockDrift::NONE),
+            ));
         }
     }
 
@@ -122,7 +118,10 @@ impl Rehearsal {
             if let (Some(newcomer), Some(introducer)) =
                 (join.newcomer.port(), join.introducer.port())
             {
-                self.give(&format!("link {newcomer} {introducer}"));
+                self.give(Command::Link(
+                    NodeRef::Port(newcomer),
+                    NodeRef::Port(introducer),
+                ));
             }
         }
     }
@@ -135,16 +134,17 @@ impl Rehearsal {
 
     /// Removes what would keep a node's next favourite from the others in a room without faults.
     pub(crate) fn clear_the_way(&mut self, origin: NodeId) {
-        let name = self.run.directory().label(origin);
+        let name = self.run.directory().by_name(origin);
         let mut hops = self.hops_from(origin);
 
         for (place, node) in self.snapshot().nodes.iter().enumerate() {
             if self.has_forged_row(node.id, origin) {
-                self.give(&format!("kill {0}; restart {0} blank", node.port));
+                self.give(Command::Kill(NodeRef::Port(node.port).into()));
+                self.give(Command::restart(NodeRef::Port(node.port), Memory::Blank));
                 hops = self.hops_from(origin);
             }
             if hops[place].is_none() {
-                self.give(&format!("link {name} {}", node.name));
+                self.give(Command::Link(name.clone(), node.by_name()));
                 hops = self.hops_from(origin);
             }
         }
@@ -173,36 +173,36 @@ impl Rehearsal {
 
 /// The commands for a button that adds nodes.
 pub(crate) struct Growth {
-    pub lines: Vec<String>,
+    pub commands: Vec<Command>,
     /// The TTL that the room needs afterwards, if its own is too low.
     pub ttl: Option<u8>,
 }
 
-/// Returns what a button has to give for a line that adds nodes, and may choose their topology first. Returns `None` for other lines, and
-/// for one that is refused.
-pub(crate) fn growth(run: &Simulation, line: &str) -> Option<Growth> {
-    let pieces = Vec::from_iter(statements(line).map(|piece| piece.text.trim()));
-    let (new, before) = pieces.split_last()?;
-    let command = command_of(new)
-        .filter(|command| matches!(command, Command::New { .. } | Command::NewMany { .. }))?;
+/// Returns what a button has to give for commands that add nodes, and may choose their topology first. Returns `None` for other commands,
+/// and if one is refused.
+pub(crate) fn growth(run: &Simulation, pressed: &[Command]) -> Option<Growth> {
+    let (new, before) = pressed.split_last()?;
+    let adds_nodes = matches!(new, Command::New { .. } | Command::NewMany { .. });
+    if !adds_nodes || !before.iter().all(Command::is_for_newcomers) {
+        return None;
+    }
 
     let mut grown = run.clone();
-    let mut lines = Vec::new();
-    for line in before {
-        let topology =
-            command_of(line).filter(|it| matches!(it, Command::Set(Setting::Topology(_))))?;
-        grown.apply(&topology).ok()?;
-        lines.push((*line).to_owned());
-    }
-    grown.apply(&command).ok()?;
-    lines.extend(welcome(&grown, &command).unwrap_or_else(|| vec![(*new).to_owned()]));
+    pressed
+        .iter()
+        .try_for_each(|command| grown.apply(command))
+        .ok()?;
+    let mut commands = before.to_vec();
+    commands.extend(welcome(&grown, new).unwrap_or_else(|| vec![new.clone()]));
 
     let mut rehearsal = Rehearsal::of(run);
-    rehearsal.give(&lines.join("; "));
+    for command in &commands {
+        rehearsal.give(command.clone());
+    }
     rehearsal.complete_joins();
     let with_faults = rehearsal.lacking_ttl();
     rehearsal.end_faults();
     rehearsal.complete_joins();
     let ttl = with_faults.max(rehearsal.lacking_ttl());
-    Some(Growth { lines, ttl })
+    Some(Growth { commands, ttl })
 }

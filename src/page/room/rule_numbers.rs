@@ -129,7 +129,7 @@ impl RuleNumber {
                 (Some(entry), Command::Protocol(config)) => {
                     Action::Rules(RulesAction::Fit(entry, Box::new(*config)))
                 }
-                _ => Action::Command(command.to_string()).into(),
+                _ => command.clone().into(),
             };
             Some(NumberValue {
                 value,
@@ -428,9 +428,10 @@ mod tests {
                     "{number:?}"
                 );
                 for NumberValue { value, action, .. } in &number.values {
-                    let Action::Command(line) = action else {
+                    let Action::Commands(commands) = action else {
                         panic!("{action:?}")
                     };
+                    let line = crate::command::one_line(commands);
                     let after = all(of(&format!("{room}\n{line}"), entry.layer));
                     let same = after.iter().find(|other| other.label == number.label);
                     assert_eq!(same.map(|it| it.current), Some(*value), "{line}");

@@ -60,7 +60,7 @@ impl SeatPlan {
         let is_dense = link_count > LINKS_EACH_MAX * count
             || link_count > 2 * count && 2 * link_count > pairs(count).count()
             || link_count == pairs(count).count();
-        let columns = layout::grid_columns(&run.topology().to_string(), count);
+        let columns = layout::grid_columns(run.topology(), count);
 
         let shape =
             if let Some(columns) = columns.filter(|_| count > LEVEL_NAMES_MAX && last.is_none()) {

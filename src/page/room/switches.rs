@@ -180,7 +180,7 @@ pub(crate) struct Switch {
     /// It has just acted on the followed book.
     pub is_lit: bool,
     /// The command that flips it.
-    pub command: String,
+    pub command: Command,
 }
 
 /// The switches of a room that floods.
@@ -221,7 +221,7 @@ impl Switches {
                     && followed.is_some_and(|origin| {
                         recent.iter().any(|entry| rule.acts_in(&entry.what, origin))
                     }),
-                command: rule.command(run, !is_on).to_string(),
+                command: rule.command(run, !is_on),
             }
         };
         Some(Self {

@@ -8,9 +8,9 @@ use crate::page::drawing::partition;
 use crate::protocol::guide::Wiring;
 use crate::simulation::{Simulation, Status};
 
-/// Returns the lines that add the same nodes as a command, and also put them on their introducer's side of a split, or link it back to
+/// Returns the commands that add the same nodes as a command, and also put them on their introducer's side of a split, or link it back to
 /// them. `grown` is the room after that command. Returns `None` if the command needs no help.
-pub(crate) fn welcome(grown: &Simulation, command: &Command) -> Option<Vec<String>> {
+pub(crate) fn welcome(grown: &Simulation, command: &Command) -> Option<Vec<Command>> {
     let ids = grown.members().ids();
     let count = match command {
         Command::NewMany { count, .. } => *count as usize,
@@ -19,9 +19,9 @@ pub(crate) fn welcome(grown: &Simulation, command: &Command) -> Option<Vec<Strin
     let newcomers = &ids[ids.len() - count..];
     let first = newcomers[0];
     let introducer = grown.members().get(first)?.node.introducer()?;
-    let by_name = |id| NodeRef::Name(grown.directory().label(id).to_string());
+    let by_name = |id| grown.directory().by_name(id);
 
-    let mut lines = vec![command.to_string()];
+    let mut commands = vec![command.clone()];
     let cuts = &grown.network().links.cuts;
     if cuts.group(first) != cuts.group(introducer) {
         let ports: Vec<u16> = ids.iter().map(|id| id.port()).collect::<Option<_>>()?;
@@ -56,7 +56,7 @@ pub(crate) fn welcome(grown: &Simulation, command: &Command) -> Option<Vec<Strin
             node: by_name(first),
             introducer: by_name(introducer),
         };
-        lines = vec![new.to_string(), split, join.to_string()];
+        commands = vec![new, split, join];
     }
     let mut peers = if count == 1 {
         peers_of_newcomer(grown, first)
@@ -67,10 +67,10 @@ pub(crate) fn welcome(grown: &Simulation, command: &Command) -> Option<Vec<Strin
         peers.push(introducer);
     }
     if !peers.is_empty() {
-        let peers = NodeRef::Several(peers.into_iter().map(by_name).collect());
-        lines.push(Command::Link(by_name(first), peers).to_string());
+        let peers = NodeRef::all_of(peers.into_iter().map(by_name));
+        commands.push(Command::Link(by_name(first), peers));
     }
-    (lines.len() > 1).then_some(lines)
+    (commands.len() > 1).then_some(commands)
 }
 
 /// Returns the nodes that a newcomer has to be linked to, because its protocols would never introduce them.

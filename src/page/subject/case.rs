@@ -9,8 +9,12 @@ use serde::{Deserialize, Serialize};
 use crate::analysis::news::News;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
+use crate::command::CommandLine;
+use crate::command::MessageAction;
+use crate::command::Moment;
+use crate::command::NodeRef;
+use crate::command::Statement;
 use crate::command::{Command, Setting};
-use crate::display::joining::called;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::room::favourite;
@@ -53,7 +57,7 @@ pub(crate) enum Harm {
 pub(crate) struct Case {
     pub rule: Rule,
     pub harm: Harm,
-    pub lines: Vec<String>,
+    pub lines: Vec<CommandLine>,
     /// The book that it gives.
     pub news: News,
     pub title: String,
@@ -146,14 +150,14 @@ struct Trial {
 }
 
 impl Trial {
-    fn give(&mut self, lines: &str) {
-        self.with.give(lines);
-        self.without.give(lines);
+    fn give(&mut self, command: Command) {
+        self.with.give(command.clone());
+        self.without.give(command);
     }
 
     fn switch_off(&mut self, rule: Rule) {
         if rule.is_on(&self.with.run) {
-            self.give(&rule.command(&self.with.run, false).to_string());
+            self.give(rule.command(&self.with.run, false));
         }
     }
 }
@@ -170,19 +174,16 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    fn name(&self, id: NodeId) -> String {
-        self.snapshot
-            .node(id)
-            .map(|node| called(node).to_string())
-            .unwrap_or_default()
+    fn name(&self, id: NodeId) -> NodeRef {
+        self.run.directory().by_name(id)
     }
 
     fn trial(&self) -> Trial {
         let [with, without] = [true, false].map(|is_on| {
             let mut copy = Rehearsal::of(self.run);
             if self.rule.is_on(self.run) != is_on {
-                copy.give(&self.rule.command(self.run, is_on).to_string());
-                copy.lines.clear();
+                copy.give(self.rule.command(self.run, is_on));
+                copy.given.clear();
             }
             copy
         });
@@ -191,8 +192,8 @@ impl Search<'_> {
 
     /// Gives the origin a new book, which leaves at once.
     fn send_book(&self, trial: &mut Trial) -> Option<News> {
-        trial.give(&favourite::command(self.run, self.snapshot, self.origin)?);
-        trial.give(&format!("gossip {}", self.name(self.origin)));
+        trial.give(favourite::command(self.run, self.snapshot, self.origin)?);
+        trial.give(Command::Gossip(self.name(self.origin).into()));
         News::newest(&trial.with.run, self.origin)
     }
 
@@ -204,14 +205,14 @@ impl Search<'_> {
         };
         let first = self.run.commands().len();
         let commands = real.run.commands()[first..].to_vec();
-        let line = |(line, given): (String, &TimedCommand)| match given.moment.at {
-            at if at > self.run.now() => format!("at {at} {line}"),
-            _ => line,
+        let line = |(command, given): (Command, &TimedCommand)| CommandLine {
+            at: (given.moment.at > self.run.now()).then_some(Moment::end_of(given.moment.at)),
+            statement: Statement::Do(command),
         };
         Case {
             rule: self.rule,
             harm,
-            lines: real.lines.into_iter().zip(&commands).map(line).collect(),
+            lines: real.given.into_iter().zip(&commands).map(line).collect(),
             news,
             result_at,
             title: real.run.directory().title(news.book).to_string(),
@@ -276,7 +277,7 @@ impl Search<'_> {
             return None;
         }
         let mut trial = self.trial();
-        trial.give(&format!("isolate {}", self.name(outsider)));
+        trial.give(Command::Isolate(self.name(outsider)));
         let news = self.send_book(&mut trial)?;
 
         let over_at = self.wait(&mut trial.without.run, |run| !is_moving(run, news))?;
@@ -284,7 +285,7 @@ impl Search<'_> {
             return None;
         }
         let healed_at = self.run_both_to(&mut trial, over_at + BEAT)?;
-        trial.give("heal");
+        trial.give(Command::HEAL);
 
         self.wait(&mut trial.with.run, |run| self.lacking(run).is_empty())?;
         Some(self.case(trial, Harm::Missed(outsider), news, healed_at))
@@ -294,11 +295,7 @@ impl Search<'_> {
     fn beyond_peers(&self, unlinked: Option<NodeId>) -> Option<Case> {
         let mut trial = self.trial();
         if let Some(peer) = unlinked {
-            trial.give(&format!(
-                "unlink {} {}",
-                self.name(self.origin),
-                self.name(peer)
-            ));
+            trial.give(Command::Unlink(self.name(self.origin), self.name(peer)));
         }
         let news = self.send_book(&mut trial)?;
 
@@ -343,10 +340,10 @@ impl Search<'_> {
         let mut trial = self.trial();
         trial.switch_off(Rule::Rounds);
         if run.settings().ttl() != ttl {
-            trial.give(&format!("set ttl {ttl}"));
+            trial.give(Command::set(TTL, ttl));
         }
         for &(a, b) in [close, far].concat().get(..link_count)? {
-            trial.give(&format!("link {} {}", self.name(a), self.name(b)));
+            trial.give(Command::Link(self.name(a), self.name(b)));
         }
         Some(trial)
     }
@@ -421,7 +418,7 @@ impl Search<'_> {
     fn delayed_by(&self, delay: Span) -> Option<Case> {
         let old = News::newest(self.run, self.origin)?;
         let mut trial = self.trial();
-        trial.give(&format!("gossip {}", self.name(self.origin)));
+        trial.give(Command::Gossip(self.name(self.origin).into()));
         let flights = trial.with.run.network().flights_unsorted();
         let sent = flights.filter(|flight| {
             old.is_in(&flight.packet) && self.run.network().find(flight.number).is_none()
@@ -429,7 +426,7 @@ impl Search<'_> {
         let mut numbers = Vec::from_iter(sent.map(|flight| flight.number));
         sort::sort(&mut numbers);
         for number in numbers {
-            trial.give(&format!("message {number} delay {delay}"));
+            trial.give(Command::message(number, MessageAction::Delay(delay)));
         }
         // With one time for both books, the origin's log would not show their order.
         self.run_both_to(&mut trial, self.run.now() + Span::from_millis(200))?;

@@ -24,7 +24,7 @@ const SEARCH_MICROS_MIN: u64 = 10_000_000;
 pub(crate) enum Staging {
     Now(Rule),
     /// These commands end the room's faults, and flip the switch again.
-    AfterRepair(String),
+    AfterRepair(Vec<Command>),
     Impossible,
 }
 
@@ -114,15 +114,15 @@ fn rule_of_case(run: &Simulation) -> Option<Rule> {
 }
 
 /// Returns the commands that end all faults and repeat a switch, if the rule has a case afterwards.
-fn repair_for(run: &Simulation, rule: Rule, switch: &Command) -> Option<String> {
+fn repair_for(run: &Simulation, rule: Rule, switch: &Command) -> Option<Vec<Command>> {
     let mut rehearsal = Rehearsal::of(run);
     rehearsal.end_faults();
-    rehearsal.lines.first()?;
+    rehearsal.given.first()?;
 
     // The caption offers the case only while the switch is the last command.
-    rehearsal.give(&switch.to_string());
+    rehearsal.give(switch.clone());
     Case::find(&rehearsal.run, &rehearsal.snapshot(), rule)?;
-    Some(rehearsal.lines.join("; "))
+    Some(rehearsal.given)
 }
 
 /// Returns the command that takes back the preparation at an index of the run. `prepared` has the indexes of all preparations.

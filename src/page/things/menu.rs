@@ -5,6 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::person::Features;
 use super::{Icon, Thing, ThingAction, person};
 use crate::base::english::{counted, listed};
+use crate::base::time::Span;
+use crate::command;
+use crate::command::Command;
+use crate::command::LinkRef;
 use crate::display::snapshot::{CutLinks, Dot, Snapshot, Status};
 use crate::message::NodeId;
 use crate::page::action::{Action, MessageAction, RoomAction};
@@ -252,47 +256,46 @@ impl Things<'_> {
             .any(|&(from, to, _)| (from, to) == (a, b) || (from, to) == (b, a));
         let a = &self.snapshot.nodes[a];
         let b = &self.snapshot.nodes[b];
-        let both_ways = format!("{} <-> {}", a.name, b.name);
+        let both_ways = LinkRef::both_ways(a.by_name(), b.by_name());
         let thing = Thing::link(a.id, b.id);
         let cuts = &self.cuts.by_hand;
 
         let mut actions = Vec::new();
-        let mut add =
-            |icon, label: &str, line| actions.push(ThingAction::command(thing, icon, label, line));
+        let mut add = |icon, label: &str, command| {
+            actions.push(ThingAction::command(thing, icon, label, command));
+        };
 
         if let Some(number) = self.cuts.schedule_between(a.id, b.id) {
             add(
                 Icon::Heal,
                 &format!("End schedule {number}"),
-                format!("calm {number}"),
+                Command::end_schedule(number),
             );
         }
         // A partition or an isolation cannot be healed link by link.
         if cuts.group(a.id) != cuts.group(b.id) || cuts.is_isolated(a.id) || cuts.is_isolated(b.id)
         {
-            add(Icon::Heal, "Heal everything", "heal".to_owned());
+            add(Icon::Heal, "Heal everything", Command::HEAL);
         } else if cuts.is_cut(a.id, b.id) || cuts.is_cut(b.id, a.id) {
-            add(Icon::Heal, "Heal", format!("heal {both_ways}"));
+            add(Icon::Heal, "Heal", Command::Heal(Some(both_ways)));
         } else {
-            add(Icon::Cut, "Cut", format!("cut {both_ways}"));
+            add(Icon::Cut, "Cut", Command::Cut(both_ways));
         }
 
         if are_peers && a.status != Status::Dead && b.status != Status::Dead {
             add(
                 Icon::Unlink,
                 "Unlink",
-                format!("unlink {} {}", a.name, b.name),
+                Command::Unlink(a.by_name(), b.by_name()),
             );
         }
 
         for (from, to) in [(a, b), (b, a)] {
             if !cuts.is_cut(from.id, to.id) {
-                let from = &from.name;
-                let to = &to.name;
                 add(
                     Icon::Cut,
-                    &format!("Cut {from} → {to}"),
-                    format!("cut {from} -> {to}"),
+                    &format!("Cut {} → {}", from.name, to.name),
+                    Command::Cut(LinkRef::one_way(from.by_name(), to.by_name())),
                 );
             }
         }
@@ -302,14 +305,22 @@ impl Things<'_> {
 
 fn message_actions(number: u64) -> Vec<ThingAction> {
     let thing = Thing::Message(number);
-    let action = |icon, label, end| {
-        ThingAction::command(thing, icon, label, format!("message {number} {end}"))
+    let action = |icon, label, action| {
+        ThingAction::command(thing, icon, label, Command::message(number, action))
     };
 
     vec![
-        action(Icon::Drop, "Drop", "drop"),
-        action(Icon::Delay, "Delay by 2 s", "delay 2s"),
-        action(Icon::Duplicate, "Duplicate", "duplicate"),
+        action(Icon::Drop, "Drop", command::MessageAction::Drop),
+        action(
+            Icon::Delay,
+            "Delay by 2 s",
+            command::MessageAction::Delay(Span::from_secs(2)),
+        ),
+        action(
+            Icon::Duplicate,
+            "Duplicate",
+            command::MessageAction::Duplicate,
+        ),
         ThingAction::sending(
             thing,
             Icon::Details,

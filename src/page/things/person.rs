@@ -3,6 +3,13 @@
 use super::{Effect, Icon, Thing, ThingAction};
 use crate::base::ratio::ClockDrift;
 use crate::base::time::Span;
+use crate::command::Command;
+use crate::command::Flapping;
+use crate::command::Lie;
+use crate::command::Memory;
+use crate::command::Nemesis;
+use crate::command::NodeFault;
+use crate::command::Target;
 use crate::display::snapshot::{NodeView, Snapshot, Status};
 use crate::page::action::{Action, InspectorAction, RoomAction, SelectAction, Tab};
 
@@ -16,19 +23,28 @@ pub(crate) struct Features {
 }
 
 /// Returns the command that freezes a node, or thaws it if it is frozen.
-pub(crate) fn freeze_or_thaw_command(node: &NodeView) -> String {
+pub(crate) fn freeze_or_thaw_command(node: &NodeView) -> Command {
     match node.status {
-        Status::Frozen => format!("thaw {}", node.name),
-        Status::Up | Status::Dead => format!("freeze {}", node.name),
+        Status::Frozen => Command::Thaw(node.by_name().into()),
+        Status::Up | Status::Dead => Command::Freeze(node.by_name().into()),
     }
 }
 
 /// Returns the command that kills a node, or restarts it if it is dead.
-pub(crate) fn kill_or_restart_command(node: &NodeView) -> String {
+pub(crate) fn kill_or_restart_command(node: &NodeView) -> Command {
     match node.status {
-        Status::Dead => format!("restart {}", node.name),
-        Status::Up | Status::Frozen => format!("kill {}", node.name),
+        Status::Dead => Command::restart(node.by_name(), Memory::Books),
+        Status::Up | Status::Frozen => Command::Kill(node.by_name().into()),
     }
+}
+
+/// Returns the command that cuts a node off for one second in five.
+pub(crate) fn flap_command(node: &NodeView) -> Command {
+    Command::Nemesis(Nemesis::Flap {
+        what: Flapping::Node(node.by_name()),
+        up: Span::from_secs(4),
+        down: Span::from_secs(1),
+    })
 }
 
 /// Returns the actions that change a node's status. The opposite of each takes its place.
@@ -54,11 +70,11 @@ pub(super) fn actions(
 ) -> [Vec<ThingAction>; 2] {
     let node = &*snapshot.nodes[index];
     let id = node.id;
-    let name = &node.name;
+    let target = || Target::Node(node.by_name());
     let thing = Thing::Person(node.id);
-    let command = |icon, label, verb: &str, end: &str| {
-        ThingAction::command(thing, icon, label, format!("{verb} {name}{end}"))
-    };
+    let command = |icon, label, command| ThingAction::command(thing, icon, label, command);
+    let fault = |icon, label, fault| command(icon, label, Command::Fault(target(), fault));
+    let restart = |memory| Command::restart(target(), memory);
     let in_inspector = |icon, label, tab| {
         features.has_inspector.then(|| {
             ThingAction::sending(
@@ -88,13 +104,17 @@ pub(super) fn actions(
             Action::Select(SelectAction::Walk(0)),
         ));
     }
-    let remove = command(Icon::Drop, "Remove for good", "remove", "");
+    let remove = command(Icon::Drop, "Remove for good", Command::Remove(target()));
     if node.status == Status::Dead {
-        frequent.push(command(Icon::Power, "Restart blank", "restart", " blank"));
+        frequent.push(command(
+            Icon::Power,
+            "Restart blank",
+            restart(Memory::Blank),
+        ));
         frequent.extend(
             features
                 .has_books
-                .then(|| command(Icon::Power, RESTART_AT_ONE, "restart", " amnesia")),
+                .then(|| command(Icon::Power, RESTART_AT_ONE, restart(Memory::Amnesia))),
         );
         frequent.extend(rest.into_iter().chain([remove]));
         return [frequent, Vec::new()];
@@ -125,7 +145,7 @@ pub(super) fn actions(
     let link_to = |other: &NodeView| {
         (
             other.id,
-            Action::Command(format!("link {name} {}", other.name)),
+            Command::Link(node.by_name(), other.by_name()).into(),
         )
     };
     let partners: Vec<_> = strangers_to(snapshot, index).map(link_to).collect();
@@ -137,34 +157,55 @@ pub(super) fn actions(
         ));
     }
     if node.status == Status::Up {
-        frequent.push(command(Icon::Gossip, "Gossip", "gossip", ""));
+        frequent.push(command(Icon::Gossip, "Gossip", Command::Gossip(target())));
     }
 
     let faults = node.health.by_hand;
     rest.extend([
-        command(Icon::Cut, "Isolate", "isolate", ""),
-        command(Icon::Cut, "Flap its links", "flap", " up 4s down 1s"),
+        command(Icon::Cut, "Isolate", Command::Isolate(node.by_name())),
+        command(Icon::Cut, "Flap its links", flap_command(node)),
         match faults.slow {
-            Span::ZERO => command(Icon::Delay, "Slow down", "slow", " 300ms"),
-            _ => command(Icon::Repair, "No longer slow", "slow", " off"),
+            Span::ZERO => fault(
+                Icon::Delay,
+                "Slow down",
+                NodeFault::Slow(Span::from_millis(300)),
+            ),
+            _ => fault(Icon::Repair, "No longer slow", NodeFault::Slow(Span::ZERO)),
         },
         if faults.drift == ClockDrift::NONE {
-            command(Icon::Delay, "Slow its clock", "drift", " +10%")
+            fault(
+                Icon::Delay,
+                "Slow its clock",
+                NodeFault::Drift(ClockDrift::percent(10)),
+            )
         } else {
-            command(Icon::Repair, "Correct its clock", "drift", " 0%")
+            fault(
+                Icon::Repair,
+                "Correct its clock",
+                NodeFault::Drift(ClockDrift::NONE),
+            )
         },
         match faults.lie {
-            None => command(Icon::Fault, "Make it lie", "lie", " version"),
-            Some(_) => command(Icon::Repair, "Make it honest", "honest", ""),
+            None => fault(
+                Icon::Fault,
+                "Make it lie",
+                NodeFault::Lie(Some(Lie::Version)),
+            ),
+            Some(_) => fault(Icon::Repair, "Make it honest", NodeFault::Lie(None)),
         },
     ]);
     if can_change_favourite {
-        rest.push(command(Icon::Unlink, "Delete favourite", "delete", ""));
         rest.push(command(
+            Icon::Unlink,
+            "Delete favourite",
+            Command::Delete(target()),
+        ));
+        let commands = vec![Command::Kill(target()), restart(Memory::Amnesia)];
+        rest.push(ThingAction::sending(
+            thing,
             Icon::Power,
             RESTART_AT_ONE,
-            "kill",
-            &format!("; restart {name} amnesia"),
+            Action::Commands(commands),
         ));
     }
     rest.push(remove);

@@ -58,7 +58,8 @@ fn commands(run: &Simulation, thing: Thing) -> String {
             }
         };
         for action in actions {
-            if let Action::Command(line) = action {
+            if let Action::Commands(commands) = action {
+                let line = crate::command::one_line(commands);
                 let mut copy = run.clone();
                 line.split("; ").for_each(|part| give(&mut copy, part));
                 lines.push(line);
@@ -277,7 +278,9 @@ fn a_fault_in_both_directions_counts_once() {
         ]
     );
 
-    faults.iter().for_each(|fault| give(&mut run, &fault.undo));
+    faults
+        .iter()
+        .for_each(|fault| give(&mut run, &fault.undo.to_string()));
     assert_eq!(*Snapshotter::default().snapshot(&run).faults, []);
 }
 

@@ -4,7 +4,7 @@ use crate::analysis::measures::own::Focus;
 use crate::base::english::capital;
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span, tenths};
-use crate::command::{Command, Moment, NodeRef, Target, command_of};
+use crate::command::{Command, Moment, NodeRef, Target};
 use crate::display::snapshot::Snapshotter;
 use crate::experiments::what_if::Plan;
 use crate::message::NodeId;
@@ -208,7 +208,7 @@ fn added_event(room: &Simulation, focus: Focus) -> Option<(Command, String)> {
         Focus::Book(owner) => {
             let snapshot = Snapshotter::default().snapshot(room);
             (
-                command_of(&favourite::command(room, &snapshot, owner)?)?,
+                favourite::command(room, &snapshot, owner)?,
                 owner,
                 "picks a new book",
             )

@@ -3,7 +3,7 @@
 use super::premise::Premise;
 use crate::analysis::measures::own::Focus;
 use crate::base::time::{SimTime, Span, tenths};
-use crate::command::{Command, Moment, Setting, command_of};
+use crate::command::{Command, Moment, Setting};
 use crate::experiments::what_if::Plan;
 use crate::page::room::fit::{fitted_config, link, protocol_commands, round_for, wired};
 use crate::page::room::rehearsal::Rehearsal;
@@ -293,7 +293,7 @@ fn rehearse(plan: &mut Plan, wiring: Option<Wiring>) -> Rehearsal {
         .peekable();
 
     while let Some(given) = rest.next() {
-        room.give_command(&given.command);
+        room.give(given.command.clone());
         let moment = given.moment;
         let ends_births = is_birth(&given)
             && rest
@@ -308,9 +308,9 @@ fn rehearse(plan: &mut Plan, wiring: Option<Wiring>) -> Rehearsal {
         let ports = Vec::from_iter(living.iter().filter_map(|id| id.port()));
         let mut links = wired(wiring, &ports);
         links.retain(|(a, b)| !linked.contains(a) || !linked.contains(b));
-        room.lines.clear();
+        room.given.clear();
         link(&mut room, &ports, &links);
-        let commands = room.lines.iter().filter_map(|line| command_of(line));
+        let commands = room.given.iter().cloned();
         plan.room
             .commands
             .extend(commands.map(|command| TimedCommand { moment, command }));

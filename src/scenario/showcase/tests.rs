@@ -362,6 +362,7 @@ fn an_objection_gives_the_reason_and_commands_that_meet_it() {
                 continue;
             };
             give(&mut run, &format!("protocol {config}"));
+            let commands = crate::command::one_line(&commands);
             statements(&commands).for_each(|piece| give(&mut run, piece.text));
             assert_eq!(
                 Timing::of(&run).objection(&config),

@@ -19,7 +19,7 @@ impl Simulation {
         how: Option<ScheduleResult>,
     ) {
         let line = self.line(command);
-        self.add_text_cost(&line.text);
+        self.add_text_cost(&command.to_string());
         let owner = line.owner();
         let deed = ScheduleAction {
             schedule: number,
@@ -32,7 +32,7 @@ impl Simulation {
     /// Logs a command of a person.
     pub(in crate::simulation) fn log_command(&mut self, command: &Command) {
         let line = self.line(command);
-        self.add_text_cost(&line.text);
+        self.add_text_cost(&command.to_string());
         self.log(line.owner(), EventKind::Commanded(Rc::new(line)));
     }
 
@@ -47,7 +47,7 @@ impl Simulation {
         nodes.dedup();
         let link = link_named(command);
         CommandLine {
-            text: command.to_string(),
+            command: command.clone(),
             nodes,
             ways: link.map_or_else(Vec::new, |link| self.find_links(link).unwrap_or_default()),
         }

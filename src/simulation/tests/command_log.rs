@@ -16,8 +16,10 @@ fn told_since(run: &Simulation, since: u64) -> Vec<String> {
             let whose = run.directory().name(entry.node).cloned();
             let whose = whose.unwrap_or_else(|| Rc::from("-"));
             match &entry.what {
-                EventKind::Commanded(line) => format!("{whose}, by hand: {}", line.text),
-                EventKind::Scheduled(deed) => format!("{whose}, by schedule: {}", deed.line.text),
+                EventKind::Commanded(line) => format!("{whose}, by hand: {}", line.command),
+                EventKind::Scheduled(deed) => {
+                    format!("{whose}, by schedule: {}", deed.line.command)
+                }
                 what => format!("{whose}, {what:?}"),
             }
         })

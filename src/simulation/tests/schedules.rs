@@ -15,10 +15,10 @@ fn actions(run: &Simulation) -> Vec<String> {
         let who = who.unwrap_or_else(|| Rc::from("-"));
         let what = match entry.what {
             EventKind::Scheduled(deed) => match &deed.how {
-                ScheduleResult::Done => format!("{} does {}", deed.schedule, deed.line.text),
-                ScheduleResult::Undone => format!("{} undoes {}", deed.schedule, deed.line.text),
+                ScheduleResult::Done => format!("{} does {}", deed.schedule, deed.line.command),
+                ScheduleResult::Undone => format!("{} undoes {}", deed.schedule, deed.line.command),
                 ScheduleResult::Refused(why) => {
-                    format!("{} cannot {}: {why}", deed.schedule, deed.line.text)
+                    format!("{} cannot {}: {why}", deed.schedule, deed.line.command)
                 }
             },
             EventKind::Killed { .. } => "killed".to_owned(),

@@ -119,7 +119,7 @@ pub(super) fn why(run: &Simulation, words: &str) -> Result<String, String> {
         .map(|hop| (hop.at, hop.sentence.clone()));
     let chances = answer.chances.iter().map(|chance| {
         let cause = chance.cause.as_ref();
-        let cause = cause.map(|cause| format!(" ({}, at {})", cause.line, seconds(cause.at)));
+        let cause = cause.map(|cause| format!(" ({}, at {})", cause.command, seconds(cause.at)));
         (
             chance.at,
             chance.sentence.clone() + &cause.unwrap_or_default(),

@@ -191,17 +191,20 @@ fn check_numbers(run: &Simulation, snapshot: &Snapshot, seen: &mut Seen) -> Resu
 fn check_cause(run: &Simulation, cause: &Cause) -> Result<(), String> {
     let mut entries = run.journal().latest_first().map(|(_, entry)| entry);
     let is_there = match cause.schedule {
-        None if cause.line.starts_with("message ") => entries.any(|entry| {
+        None if cause.command.to_string().starts_with("message ") => entries.any(|entry| {
             entry.at == cause.at
                 && matches!(entry.what, EventKind::Touched(_, _, Intervention::Held))
         }),
-        None => is_given(run, cause.at, &cause.line),
+        None => is_given(run, cause.at, &cause.command.to_string()),
         Some(number) => entries.any(|entry| {
             let EventKind::Scheduled(scheduled) = &entry.what else {
                 return false;
             };
-            (entry.at, scheduled.schedule, &*scheduled.line.text)
-                == (cause.at, number, &*cause.line)
+            (
+                entry.at,
+                scheduled.schedule,
+                scheduled.line.command.to_string(),
+            ) == (cause.at, number, cause.command.to_string())
         }),
     };
     is_there

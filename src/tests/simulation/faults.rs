@@ -272,7 +272,7 @@ fn note_event(run: &Simulation, entries_before: u64, seen: &mut Sometimes) {
             continue;
         };
         let mut flights = run.network().flights_unsorted();
-        let has = |what: &str| scheduled.line.text.starts_with(what);
+        let has = |what: &str| scheduled.line.command.to_string().starts_with(what);
         match &scheduled.how {
             ScheduleResult::Done if has("kill") => {
                 let is_to_it = |flight: &Flight| flight.to == entry.node;

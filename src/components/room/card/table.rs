@@ -29,7 +29,6 @@ pub(crate) struct BooksTableProps {
     pub holder_name: Rc<str>,
     pub rows: Vec<TableRow>,
     /// A favourite that the user has typed and not set yet.
-    #[prop_or_default]
     pub typed_title: Option<String>,
     #[prop_or(TableColumns::ALL)]
     pub columns: TableColumns,
@@ -43,7 +42,6 @@ pub(crate) struct BooksTableProps {
     #[prop_or_default]
     pub has_why_buttons: bool,
     /// The Tab key stops at the node's own book.
-    #[prop_or_default]
     pub has_tab_stop: bool,
     pub holder_status: Status,
     /// A click on the node's own favourite edits it.
@@ -348,9 +346,7 @@ fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
         }
     });
 
-    // A program that uses the released cards keeps no draft, so there the text stays in the open field.
-    let has_draft = typed.is_some();
-    let on_leave = set_editing.reform(move |()| !has_draft);
+    let on_leave = set_editing.reform(|()| false);
     let tooltip = match &typed {
         Some(draft) => format!("{}: click to go on with your draft, {draft}", props.title),
         None => format!("{}: click to type another", props.title),

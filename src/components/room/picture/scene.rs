@@ -174,7 +174,7 @@ impl NodeLayout {
         let chosen_layout = picture.layout;
         let text_scale = picture.text;
         let node_count = snapshot.nodes.len();
-        let grid_columns = layout::grid_columns(snapshot.topology(), node_count);
+        let grid_columns = layout::grid_columns(snapshot.topology, node_count);
         let sides = &snapshot.sides;
         let is_split = sides.iter().any(|side| *side != sides[0]);
         // Walls need the automatic layout, and not too many sides.

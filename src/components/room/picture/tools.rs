@@ -64,7 +64,7 @@ pub(crate) fn picture_rows(
     }
 }
 
-/// The menu of a picture in a frame, or in another program.
+/// The menu of a picture in a frame.
 pub(super) fn own_menu(
     dispatch: &Callback<Action>,
     controls: &PictureControls,

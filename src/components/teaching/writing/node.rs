@@ -35,7 +35,6 @@ pub(crate) struct NodePanelProps {
     /// The answer to why the node knows something, or does not, if that was asked.
     pub(crate) why_answer: Option<Rc<Answer>>,
     /// A favourite that the user has typed and not set yet.
-    #[prop_or_default]
     pub(crate) typed_title: Option<String>,
 }
 

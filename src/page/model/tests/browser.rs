@@ -218,7 +218,7 @@ impl Tab {
 
     /// Gives commands, and returns why they were refused, if they were.
     pub(crate) fn try_to_give(&mut self, lines: &str) -> Option<String> {
-        self.act(Action::Bar(BarAction::Paste(lines.to_owned())));
+        self.act(Action::Bar(BarAction::Enter(lines.to_owned())));
         self.model.bar.echo.refused().map(str::to_owned)
     }
 

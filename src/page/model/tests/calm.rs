@@ -1,6 +1,7 @@
 //! The parts of the playground that keep it calm: lasting faults, the rules' fold, the last command, and the first rumor's pace.
 
 use super::{Tab, UNDO, open};
+use crate::page::action::tests::pressed;
 use crate::page::action::{
     Action, BarAction, FaultAction, RoomAction, StageAction, TimeAction, View,
 };
@@ -8,7 +9,7 @@ use crate::page::model::echo::Echo;
 use crate::page::room_view::RulesFold;
 
 fn click(tab: &mut Tab, line: &str) {
-    tab.act(Action::Command(line.to_owned()));
+    tab.act(pressed(line));
 }
 
 fn chips(tab: &Tab) -> Vec<String> {
@@ -39,7 +40,7 @@ fn each_lasting_fault_has_a_chip_that_ends_it_alone() {
 
         let end = tab.model.story.room.faults[0].end.clone();
         click(&mut tab, "duplicate 5%");
-        click(&mut tab, &end);
+        tab.act(end);
         assert_eq!(chips(&tab), ["Duplicate 5%"], "{line}");
         click(&mut tab, "duplicate default");
         assert_eq!(tab.model.snapshot.settings, settings, "{line}");
@@ -54,7 +55,7 @@ fn only_a_latency_that_the_visitor_has_chosen_is_a_fault() {
 
     click(&mut tab, "latency 3s");
     click(&mut tab, "latency 10ms");
-    assert_eq!(tab.model.story.room.faults[0].end, "latency 2s");
+    assert_eq!(tab.model.story.room.faults[0].end.to_string(), "latency 2s");
     click(&mut tab, "latency 2s");
     assert_eq!(chips(&tab), [""; 0]);
 }
@@ -107,9 +108,9 @@ fn many_nodes_in_a_shape_get_the_ttl_that_they_need() {
     assert_eq!(
         (
             tab.model.snapshot.nodes.len(),
-            tab.model.snapshot.topology()
+            tab.model.snapshot.topology.to_string()
         ),
-        (0, "random 1")
+        (0, "random 1".to_owned())
     );
 }
 

@@ -6,6 +6,7 @@ use super::caption_rules::{FORGED, take};
 use super::{open, printed};
 use crate::analysis::why::why;
 use crate::message::NodeId;
+use crate::page::action::tests::pressed;
 use crate::page::action::{Action, FaultAction, RoomAction, TimeAction};
 use crate::scenario::link::Extent;
 use crate::test_support::played;
@@ -315,7 +316,7 @@ fn a_link_from_the_first_minute_has_the_same_subject_and_greets_a_first_visitor(
             "run 30s",
         ],
     );
-    tab.act(Action::Command("new 1".to_owned()));
+    tab.act(pressed("new 1"));
     tab.give("run 30s");
     assert_eq!(difference_elsewhere(&mut tab), None);
 

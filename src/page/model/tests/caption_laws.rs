@@ -216,9 +216,13 @@ fn blames_rightly(model: &Model) -> bool {
 
 fn is_button_accepted(model: &Model) -> bool {
     match model.caption().button.map(|button| button.action) {
-        Some(Action::Room(RoomAction::Try(line)) | Action::Command(line)) => {
-            accepts(&mut model.session.run().clone(), &line)
-        }
+        Some(Action::Room(RoomAction::Try(commands)) | Action::Commands(commands)) => accepts(
+            &mut model.session.run().clone(),
+            &crate::command::one_line(commands),
+        ),
+        Some(Action::Room(RoomAction::TryTask)) => model
+            .open_task()
+            .is_some_and(|(_, line)| accepts(&mut model.session.run().clone(), line)),
         _ => true,
     }
 }

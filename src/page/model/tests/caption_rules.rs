@@ -8,6 +8,7 @@ use super::caption_laws::{VISITS, guest_of, is_short};
 use super::write::judged;
 use super::{open, printed};
 use crate::display::exchange::Target;
+use crate::page::action::BarAction;
 use crate::page::action::{Action, RoomAction, TimeAction, WriteAction};
 use crate::page::first_minute::Step;
 use crate::page::model::Event;
@@ -138,7 +139,7 @@ pub(super) fn take(tab: &mut Tab, step: &str, look: &mut dyn FnMut(&Tab)) {
             tab.act(Action::Time(TimeAction::Pause));
         }
         ("begin", lines) => {
-            tab.send(Event::Act(Action::Command(lines.to_owned()).into()));
+            tab.send(Event::Act(Action::Bar(BarAction::Enter(lines.to_owned()))));
             tab.wait(1_500);
         }
         ("key", key) => tab.press(key),

@@ -6,6 +6,7 @@ use super::{Tab, UNDO, caption, open};
 use crate::base::time::Span;
 use crate::display::joining::add_node_command;
 use crate::display::snapshot::Status;
+use crate::page::action::tests::pressed;
 use crate::page::action::{Action, RoomAction, RulesAction, StageAction, TimeAction, View};
 use crate::page::model::Event;
 use crate::page::room::fit::{FITTED_MAX, fitted_config};
@@ -31,7 +32,7 @@ pub(super) fn choose(tab: &mut Tab, entry: Entry) {
 }
 
 pub(super) fn click(tab: &mut Tab, line: &str) {
-    tab.act(Action::Command(line.to_owned()));
+    tab.act(pressed(line));
 }
 
 fn people(tab: &Tab) -> Vec<(String, u16, String, Status)> {
@@ -108,7 +109,7 @@ fn every_protocol_works_in_rooms_of_all_sizes_after_another_and_with_a_dead_node
 
             tab.give("run 20 rounds");
             let line = add_node_command(&tab.model.snapshot);
-            click(&mut tab, &line);
+            tab.act(line);
             assert!(
                 caption(&tab).starts_with("You added "),
                 "{name}: {}",
@@ -332,7 +333,7 @@ fn a_chosen_latency_keeps_its_chip_under_flooding_and_ends_for_good() {
     }
 
     let end = tab.model.story.room.faults[0].end.clone();
-    click(&mut tab, &end);
+    tab.act(end);
     choose(&mut tab, named("flooding"));
     assert_eq!((chips(&tab).len(), latency(&tab)), (0, own));
 }
@@ -365,7 +366,7 @@ fn repair_everything_ends_more_faults_than_are_listed() {
     tab.give("new 45; hold 8001 -> 8002..8050; loss 30%");
     assert_eq!(open_end(chips(&tab).len()), "+");
     let commands = repair_commands(&tab.model.session.history);
-    tab.give(&commands.join("; "));
+    tab.give(&crate::command::one_line(&commands));
     assert_eq!((chips(&tab).len(), open_end(0)), (0, ""));
 }
 
@@ -393,7 +394,7 @@ fn flooding_does_not_get_the_settings_of_another_room() {
         .session
         .link(Extent::Moment, None);
     let other_rooms = [
-        Event::Act(super::scenario("tell-a-few").into()),
+        Event::Act(super::scenario("tell-a-few")),
         Event::Address(format!("#{link}")),
     ];
     for other_room in other_rooms {

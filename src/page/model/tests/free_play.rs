@@ -7,6 +7,7 @@ use super::{UNDO, caption, open};
 use crate::analysis::diagnosis::missing;
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::display::joining::add_node_command;
+use crate::page::action::tests::pressed;
 use crate::page::action::{Action, Dialog, FaultAction, Place, RoomAction, RunAction, WriteAction};
 use crate::page::caption::Caption;
 use crate::page::first_minute::Step;
@@ -24,7 +25,7 @@ fn settled() -> Tab {
 }
 
 fn add_node(tab: &mut Tab) {
-    tab.act(Action::Command(add_node_command(&tab.model.snapshot)));
+    tab.act(Action::from(add_node_command(&tab.model.snapshot)));
 }
 
 fn story(tab: &Tab) -> &Caption {
@@ -314,12 +315,12 @@ fn after_random_play(membership: &str, seed: u64, mut after_each: impl FnMut(&mu
         match draw(0, 10) {
             0..3 => add_node(&mut tab),
             3 => tab.act(Action::Faults(FaultAction::Split)),
-            4 => tab.act(Action::Command(format!("kill {a}"))),
-            5 => tab.act(Action::Command(format!("freeze {a}"))),
-            6 => tab.act(Action::Command(format!("cut {a} <-> {b}"))),
-            7 => tab.act(Action::Command("loss 30%".to_owned())),
-            8 => tab.act(Action::Command("heal".to_owned())),
-            _ => tab.act(Action::Command(format!("book {a} Volume{step}"))),
+            4 => tab.act(pressed(&format!("kill {a}"))),
+            5 => tab.act(pressed(&format!("freeze {a}"))),
+            6 => tab.act(pressed(&format!("cut {a} <-> {b}"))),
+            7 => tab.act(pressed("loss 30%")),
+            8 => tab.act(pressed("heal")),
+            _ => tab.act(pressed(&format!("book {a} Volume{step}"))),
         }
         after_each(&mut tab);
         tab.give(["run 100ms", "run 4s", "run 30s"][draw(3, 3)]);

@@ -34,7 +34,7 @@ fn before_grafts() -> Tab {
 
 fn add_node(tab: &mut Tab) {
     let line = add_node_command(&tab.model.snapshot);
-    click(tab, &line);
+    tab.act(line);
 }
 
 fn cards(tab: &Tab) -> Vec<CardView> {

@@ -91,32 +91,6 @@ pub(super) fn buttons(model: &Model) -> Vec<Vec<Action>> {
     groups
 }
 
-/// Returns the buttons in sight whose actions are not released.
-pub(super) fn private_buttons(model: &Model) -> Vec<Action> {
-    let has_toolbar = model.overlays.dialog.is_none() && model.route == Place::Playground.into();
-    let mut actions = Vec::new();
-    if model.overlays.dialog == Some(Dialog::Protocol) {
-        let others = entries().filter(|entry| Some(*entry) != model.suited_protocol());
-        actions.extend(others.map(|entry| {
-            Action::Rules(RulesAction::Fit(
-                entry,
-                fitted_config(entry, model.snapshot.nodes.len()).into(),
-            ))
-        }));
-    }
-    if has_toolbar && model.can_start_afresh() {
-        actions.push(Action::Runs(RunAction::StartAfresh));
-    }
-    if has_toolbar && !model.story.room.faults.is_empty() {
-        actions.push(Action::Faults(FaultAction::RepairEverything));
-    }
-    if has_toolbar {
-        let offered = offered_by_story(model);
-        actions.extend(offered.filter(|action| !matches!(action, _)));
-    }
-    actions
-}
-
 /// Returns what can be typed into the fields that are in sight.
 pub(super) fn typings(model: &Model) -> Vec<Vec<Action>> {
     let mut groups = Vec::new();
@@ -125,7 +99,7 @@ pub(super) fn typings(model: &Model) -> Vec<Vec<Action>> {
     }
 
     if model.place().has_room() {
-        let lines = LINES.map(|line| Action::Bar(BarAction::Paste(line.to_owned())));
+        let lines = LINES.map(|line| Action::Bar(BarAction::Enter(line.to_owned())));
         groups.extend([lines.to_vec(), lines.to_vec()]);
         groups.push(vec![
             Action::Bar(BarAction::Type("book ada Half a ti".to_owned())),
@@ -223,13 +197,18 @@ fn of_dialog(model: &Model, dialog: Dialog) -> Vec<Action> {
                 ..display
             })),
         ],
-        Dialog::Protocol => of_protocols(),
+        Dialog::Protocol => of_protocols(model),
         _ => Vec::new(),
     }
 }
 
-fn of_protocols() -> Vec<Action> {
+fn of_protocols(model: &Model) -> Vec<Action> {
     let mut actions = vec![Action::Go(Place::Write.into())];
+    let others = entries().filter(|entry| Some(*entry) != model.suited_protocol());
+    actions.extend(others.map(|entry| {
+        let config = fitted_config(entry, model.snapshot.nodes.len());
+        Action::Rules(RulesAction::Fit(entry, config.into()))
+    }));
     actions.extend(
         entries().map(|entry| Action::Runs(RunAction::Scenario(Showcase::of(&entry).index))),
     );
@@ -306,20 +285,10 @@ fn of_lesson(model: &Model) -> Vec<Action> {
         .collect()
 }
 
-fn offered_by_story(model: &Model) -> impl Iterator<Item = Action> {
+fn of_caption(model: &Model) -> Vec<Action> {
     let caption = model.story.pacer.shown();
     let offers = caption.button.iter().chain(&caption.other_button);
-    offers.map(|offer| offer.action.clone())
-}
-
-fn of_caption(model: &Model) -> Vec<Action> {
-    let mut actions = Vec::new();
-    for action in offered_by_story(model) {
-        if let action = action {
-            actions.push(action);
-        }
-    }
-
+    let mut actions = Vec::from_iter(offers.map(|offer| offer.action.clone()));
     actions.extend(
         model
             .last_run_offer
@@ -357,11 +326,21 @@ fn of_room(model: &Model) -> Vec<Action> {
     );
     actions.extend([PathAction::Open, PathAction::Close].map(first_minute::action));
     actions.push(Action::Dialog(Some(Dialog::Share(Extent::Commands))));
-    actions.push(Action::Command(add_node_command(&model.snapshot)));
+    actions.push(Action::from(add_node_command(&model.snapshot)));
     actions.extend((model.snapshot.nodes.len() > 1).then_some(Action::Faults(FaultAction::Split)));
+    actions.push(Action::Runs(RunAction::FreshSeed));
+    if model.route == Place::Playground.into() {
+        actions.extend(
+            model
+                .can_start_afresh()
+                .then_some(Action::Runs(RunAction::StartAfresh)),
+        );
+        let has_faults = !model.story.room.faults.is_empty();
+        actions.extend(has_faults.then_some(Action::Faults(FaultAction::RepairEverything)));
+    }
     actions.extend([Some(Dialog::Protocol); 2].map(Action::Dialog));
     let switches = model.story.room.switches.iter().flat_map(|it| &it.numbered);
-    actions.extend(switches.map(|switch| Action::Command(switch.command.clone())));
+    actions.extend(switches.map(|switch| Action::from(switch.command.clone())));
     actions.extend(
         model
             .has_inspector()

@@ -3,6 +3,7 @@
 use super::browser::Tab;
 use super::{UNDO, open};
 use crate::base::rng::{Purpose, Seed, Stream};
+use crate::page::action::tests::pressed;
 use crate::page::action::{Action, FaultAction, RoomAction, TimeAction};
 use crate::page::room::switches::Rule;
 use crate::protocol::guide::Entry;
@@ -34,7 +35,7 @@ const LINES: [&str; 20] = [
     "lie A version",
     "new tod",
     "gossip A",
-    "every 3s kill random for 2s",
+    "every 3s for 2s kill A",
     "calm",
     "send A {\"uuid\":\"x\",\"address\":\"127.0.0.1\",\"port\":B,\"version\":9,\"ttl\":4,\"payload\":\"Kim\"}",
 ];
@@ -83,19 +84,19 @@ impl Player {
             let ids = run.ids_where(|member| member.status == status);
             ids.get(draw(nth, ids.len())).copied()
         };
-        let command = |line: String| Move::Change(Action::Command(line).into());
+        let command = |line: String| Move::Change(pressed(&line));
         let (Some(a), Some(b)) = (pick(1, Status::Up), pick(2, Status::Up)) else {
             return Move::Accept;
         };
         let port = |id: crate::message::NodeId| id.port().expect("a node of the room").to_string();
 
         match draw(0, 30) {
-            0..3 => Move::Change(Action::Room(RoomAction::NewFavourite(a)).into()),
+            0..3 => Move::Change(Action::Room(RoomAction::NewFavourite(a))),
             3 => command("new 1".to_owned()),
             4..6 => command(format!("kill {}", port(a))),
             6..8 => command(format!("freeze {}", port(a))),
             8..10 if run.network().links.is_whole() => {
-                Move::Change(Action::Faults(FaultAction::Split).into())
+                Move::Change(Action::Faults(FaultAction::Split))
             }
             8..10 => command("heal".to_owned()),
             10 if let Some(dead) = pick(3, Status::Dead) => {

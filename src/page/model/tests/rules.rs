@@ -38,7 +38,7 @@ fn switch(tab: &Tab, rule: Rule) -> &Switch {
 }
 
 fn flip(tab: &mut Tab, rule: Rule) {
-    tab.act(Action::Command(switch(tab, rule).command.clone()));
+    tab.act(Action::from(switch(tab, rule).command.clone()));
 }
 
 /// Presses the caption's button, and watches until it has another.
@@ -264,7 +264,10 @@ fn a_room_without_the_case_has_no_button_and_another_protocol_no_switch() {
     tab.give("protocol flooding over swim");
     flip(&mut tab, Rule::Rounds);
     assert_says(&tab, "The rounds of SWIM stop too");
-    assert_eq!(switch(&tab, Rule::Rounds).command, "set gossip 1s");
+    assert_eq!(
+        switch(&tab, Rule::Rounds).command.to_string(),
+        "set gossip 1s"
+    );
     tab.give("protocol rumor");
     assert_eq!(tab.model.story.room.switches, None);
 }

@@ -4,6 +4,7 @@ use super::browser::{BASE, Browser, Tab};
 use super::{UNDO, caption, open, scenario, status};
 use crate::base::time::SimTime;
 use crate::history::runs::MarkKind;
+use crate::page::action::tests::pressed;
 use crate::page::action::{Action, BarAction, Dialog, LessonAction, RunAction, TimeAction};
 use crate::scenario::link::Extent;
 use crate::scenario::storage::PREFIX;
@@ -179,7 +180,7 @@ fn a_button_that_grows_the_room_raises_the_ttl_and_says_so_and_a_typed_line_does
     let ttl = |tab: &Tab| tab.model.session.run().settings().ttl();
     let mut tab = open("?explore");
 
-    tab.act(Action::Command("new 12".to_owned()));
+    tab.act(pressed("new 12"));
     let note = format!(
         "A TTL of 4 would not reach everyone, so it is now {}.",
         ttl(&tab)

@@ -65,7 +65,7 @@ fn seeded(seed: u64) -> Tab {
 fn grow(tab: &mut Tab, seed: u64) {
     let count = tab.model.snapshot.nodes.len() as u64;
     if seed.is_multiple_of(2) {
-        tab.act(Action::Command(add_node_command(&tab.model.snapshot)));
+        tab.act(Action::from(add_node_command(&tab.model.snapshot)));
     } else {
         tab.give(&format!("new guest{count}"));
         tab.give(&format!(
@@ -116,7 +116,7 @@ fn no_newcomer_makes_everyone_jump() {
     tab.give("run 1100ms");
     for count in 6..=12 {
         let before: Vec<Option<Spot>> = picture(&tab).spots().into_iter().map(Some).collect();
-        tab.act(Action::Command(add_node_command(&tab.model.snapshot)));
+        tab.act(Action::from(add_node_command(&tab.model.snapshot)));
         tab.give("run 600ms");
 
         let way = movement(&before, &picture(&tab).spots());

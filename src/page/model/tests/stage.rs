@@ -8,6 +8,7 @@ use crate::page::action::{
 use crate::page::env::Effect;
 use crate::page::first_minute;
 use crate::page::model::Event;
+use crate::test_support::commands_in;
 
 /// Returns the book that the picture follows, and the number of filled discs.
 fn pictured(tab: &Tab) -> Option<(&str, usize)> {
@@ -145,7 +146,7 @@ fn the_caption_says_when_forgotten_ids_cost_messages() {
 #[test]
 fn present_gives_the_keys_to_the_stage() {
     let mut model = open("?explore").model;
-    model.update(Event::Act(Action::Stage(StageAction::Present).into()));
+    model.update(Event::Act(Action::Stage(StageAction::Present)));
     assert!(
         model
             .take_effects()
@@ -157,7 +158,7 @@ fn present_gives_the_keys_to_the_stage() {
 fn only_the_first_example_of_check_takes_the_focus_to_its_answer() {
     let mut model = open("?check").model;
     let mut moves_focus = |text| {
-        model.update(Event::Act(super::offers::question(text).into()));
+        model.update(Event::Act(super::offers::question(text)));
         model
             .take_effects()
             .contains(&Effect::Focus("check-answer".to_owned()))
@@ -263,7 +264,7 @@ fn a_ttl_of_one_is_one_link() {
 
 #[test]
 fn a_button_that_opens_or_breaks_a_room_leaves_the_keys_to_the_stage() {
-    let task = Action::Room(RoomAction::Try("kill ada".to_owned()));
+    let task = Action::Room(RoomAction::Try(commands_in("kill ada")));
     let swim = super::scenario("ping-ask-suspect");
 
     for (address, action, expected) in [
@@ -275,7 +276,7 @@ fn a_button_that_opens_or_breaks_a_room_leaves_the_keys_to_the_stage() {
         ("?explore", &task, false),
     ] {
         let mut model = open(address).model;
-        model.update(Event::Act(action.clone().into()));
+        model.update(Event::Act(action.clone()));
         let moves_focus = model
             .take_effects()
             .contains(&Effect::Focus("stage".to_owned()));

@@ -7,6 +7,7 @@ use super::{UNDO, caption, open, scenario};
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::display::snapshot::cards::RowState;
 use crate::message::NodeId;
+use crate::page::action::tests::pressed;
 use crate::page::action::{Action, RoomAction, StageAction, TimeAction};
 use crate::page::caption::parts::Look;
 use crate::page::first_minute::Step;
@@ -33,7 +34,7 @@ fn subject(tab: &Tab) -> Option<u16> {
 }
 
 fn press(tab: &mut Tab, line: &str) {
-    tab.act(Action::Command(line.to_owned()));
+    tab.act(pressed(line));
     assert_eq!(tab.model.bar.echo.refused(), None);
 }
 

@@ -4,6 +4,7 @@ use super::browser::Tab;
 use super::{UNDO, open};
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::time::{SimTime, Span};
+use crate::page::action::tests::pressed;
 use crate::page::action::{Action, BarAction, RunAction, Side, TimeAction};
 use crate::page::model::Event;
 use crate::test_support::cases;
@@ -98,7 +99,7 @@ fn a_second_undo_need_not_wait_for_the_replay_of_the_first() {
         "kill grace",
         "run 300s",
     ]);
-    tab.send(Event::Act(UNDO.into()));
+    tab.send(Event::Act(UNDO));
     assert!(tab.model.session.is_seeking());
     tab.act(UNDO);
 
@@ -243,7 +244,7 @@ fn a_line_is_named_by_its_own_commands_that_undo_takes_back() {
 fn amid_a_line() -> Tab {
     let mut tab = open("?explore");
     let line = "freeze leslie; run 3000s; kill ada".to_owned();
-    tab.send(Event::Act(Action::Bar(BarAction::Paste(line)).into()));
+    tab.send(Event::Act(Action::Bar(BarAction::Enter(line))));
     assert!(tab.model.session.is_seeking());
     tab
 }
@@ -252,7 +253,7 @@ fn amid_a_line() -> Tab {
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn the_rest_of_a_line_neither_joins_another_action_nor_vanishes_in_silence() {
     let mut tab = amid_a_line();
-    tab.act(Action::Command("freeze grace".to_owned()));
+    tab.act(pressed("freeze grace"));
     for name in ["kill ada", "freeze grace", "freeze leslie"] {
         tab.act(UNDO);
         assert_eq!(*tab.model.bar.echo.text(), format!("undid {name}"));
@@ -266,9 +267,9 @@ fn the_rest_of_a_line_neither_joins_another_action_nor_vanishes_in_silence() {
     );
 
     let mut tab = amid_a_line();
-    tab.send(Event::Act(
-        Action::Bar(BarAction::Paste("kill grace".to_owned())).into(),
-    ));
+    tab.send(Event::Act(Action::Bar(BarAction::Enter(
+        "kill grace".to_owned(),
+    ))));
     assert!(tab.model.bar.echo.text().ends_with("waiting: kill ada"));
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::browser::{Browser, Rendering, Tab};
-use super::offers::{buttons, private_buttons, typings, winning_move};
+use super::offers::{buttons, typings, winning_move};
 use crate::base::rng::Stream;
 use crate::command::Moment;
 use crate::page::action::{
@@ -48,8 +48,6 @@ pub(super) enum Step {
     /// Goes to the tab with this index.
     Switch(usize),
     Press(Action),
-    /// Presses a button whose action is not released.
-    PressPrivate(Action),
     Type(Action),
     /// Wins a puzzle that takes one move. Random moves hardly ever do.
     Win,
@@ -107,9 +105,6 @@ impl Visitor {
             42..55 => pick(typings(model)).map_or(wait, Step::Type),
             55..73 => Step::Win,
             73..75 => Step::Repair,
-            75..77 if let offered @ [_, ..] = &private_buttons(model)[..] => {
-                Step::PressPrivate(offered[draw(1, offered.len())].clone())
-            }
             _ => pick(buttons(model)).map_or(wait, Step::Press),
         }
     }
@@ -124,7 +119,6 @@ impl Visitor {
             Step::Switch(index) => *index < self.tabs.len(),
             Step::Press(action) => buttons(&tab.model).concat().contains(action),
             Step::Type(action) => typings(&tab.model).concat().contains(action),
-            Step::PressPrivate(action) => private_buttons(&tab.model).contains(action),
             Step::Win => winning_move(&tab.model).is_some(),
             Step::Repair => is_free_play(&tab.model),
             Step::Back | Step::BackAndForward => tab.entry_at(-1).is_some(),
@@ -223,7 +217,6 @@ fn take_in_tab(
         }
         Step::Press(action) => press(tab, action, list)?,
         Step::Type(action) => tab.act(action.clone()),
-        Step::PressPrivate(action) => tab.act(action.clone()),
         Step::Win => win(tab, list)?,
         Step::Repair => oracle::check_recovery(tab, list)?,
         Step::Wait(ms) => tab.wait(*ms),
@@ -240,7 +233,7 @@ fn take_in_tab(
         list.same("no panel outlives its screen", None, panel_of(model))?;
     }
     list.same("no typed text is lost", typed.after(step), Typed::of(model))?;
-    if matches!(step, Step::Press(_) | Step::PressPrivate(_)) {
+    if matches!(step, Step::Press(_)) {
         oracle::check(model, list)?;
     }
     check_win(model, list)?;
@@ -521,7 +514,7 @@ impl Typed {
             Action::Bar(BarAction::Type(line) | BarAction::Fill(line)) => self.line = line,
             Action::Room(RoomAction::Form(FormAction::Name(name))) => self.name = name,
             Action::Inspector(InspectorAction::Draft(DraftAction::Write(message))) => {
-                self.message = message
+                self.message = message;
             }
             Action::Room(RoomAction::Path(PathAction::Type(title))) => self.titles.first = title,
             Action::Room(RoomAction::TypeFavourite(node, Some(title))) => {

@@ -12,6 +12,7 @@ use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::message::NodeId;
+use crate::page::action::tests::pressed;
 use crate::page::action::{
     Action, BarAction, Dialog, Display, HomeworkAction, LessonAction, PathAction, Place,
     RoomAction, RunAction, StageAction, TimeAction, View, WriteAction,
@@ -191,11 +192,11 @@ fn a_kept_case_fails_at_a_step_that_is_not_offered() {
 fn visits_that_once_failed_keep_every_promise() {
     use Step::{BackAndForward, Open, Press, Reload};
 
-    let command = |line: &str| Press(Action::Command(line.to_owned()));
-    let paste = |line: &str| Step::Type(Action::Bar(BarAction::Paste(line.to_owned())));
+    let command = |line: &str| Press(pressed(line));
+    let paste = |line: &str| Step::Type(Action::Bar(BarAction::Enter(line.to_owned())));
     let go = |place: Place| Press(Action::Go(place.into()));
     let to_start = || Press(Action::Time(TimeAction::Seek(SimTime::ZERO)));
-    let try_line = |line: &str| Press(Action::Room(RoomAction::Try(line.to_owned())));
+    let try_task = Press(Action::Room(RoomAction::TryTask));
     let visits = [
         vec![
             Open(PLAN),
@@ -234,7 +235,7 @@ fn visits_that_once_failed_keep_every_promise() {
         vec![
             Open(""),
             Press(scenario("empty-room")),
-            try_line("new 12"),
+            try_task.clone(),
             go(Place::Learn),
             Press(Action::Lesson(LessonAction::Open(0))),
             Reload,
@@ -265,19 +266,19 @@ fn visits_that_once_failed_keep_every_promise() {
             Open("?scenario=lossy-room"),
             Step::Wait(700),
             Press(Action::Stage(StageAction::View(View::Tree))),
-            try_line("loss 50%"),
+            try_task.clone(),
             Step::Wait(700),
             Press(Action::Dialog(Some(Dialog::Help(None)))),
         ],
         vec![
             Open(HOMEWORK),
             go(Place::Playground),
-            try_line("book ada \"Persuasion\""),
+            try_task.clone(),
             Press(Action::Room(RoomAction::Follow {
                 holder: NodeId(8005),
                 origin: NodeId(8005),
             })),
-            Step::PressPrivate(Action::Runs(RunAction::StartAfresh)),
+            Press(Action::Runs(RunAction::StartAfresh)),
             Press(UNDO),
         ],
         vec![

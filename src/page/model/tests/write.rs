@@ -162,9 +162,9 @@ fn a_search_of_the_playgrounds_protocol_is_forgotten_when_its_page_opens_again()
         let hunt = tab.model.screens.write.hunt(&tab.model.route);
         hunt.expect("the page has a search").is_running()
     };
-    tab.send(Event::Act(
-        Action::Write(WriteAction::Bugs(BugAction::Search)).into(),
-    ));
+    tab.send(Event::Act(Action::Write(WriteAction::Bugs(
+        BugAction::Search,
+    ))));
     assert!(is_searching(&mut tab));
 
     tab.act(Action::Go(Place::Playground.into()));

@@ -9,7 +9,7 @@ use crate::journal::{EventKind, ScheduleResult};
 use crate::message::NodeId;
 use crate::simulation::Simulation;
 
-use super::{Seen, command, is_given};
+use super::{Seen, is_given};
 
 fn named(run: &Simulation, name: &str) -> Option<NodeId> {
     let mut ids = run.members().ids().iter();
@@ -83,7 +83,7 @@ fn check_faults(run: &Simulation, snapshot: &Snapshot, seen: &mut Seen) -> Resul
         }
         let mut undone = run.clone();
         undone
-            .apply(&command(&fault.undo))
+            .apply(&fault.undo)
             .map_err(|why| format!("{what}: {}: {why}", fault.undo))?;
         let after = Snapshotter::default().snapshot(&undone);
         if after.faults.iter().any(|after| after.what == what) {
@@ -121,7 +121,7 @@ fn check_schedule(
     seen: &mut Seen,
 ) -> Result<(), String> {
     seen.schedules += 1;
-    if !is_given(run, schedule.since, &schedule.line) {
+    if !is_given(run, schedule.since, &schedule.plan.to_string()) {
         return Err(format!("no command created {schedule:?}"));
     }
     let mut done = 0;
@@ -145,7 +145,7 @@ fn check_schedule(
         }
     }
     // While no node is up, `churn` has no effect and writes no entry.
-    let is_churn = schedule.line.starts_with("churn ");
+    let is_churn = schedule.plan.to_string().starts_with("churn ");
     let is_counted = schedule.strikes == done + schedule.in_vain
         && (schedule.in_vain == refused || is_churn && schedule.in_vain > refused);
     let is_in_force = schedule.in_force_since.is_some();
@@ -177,7 +177,8 @@ fn check_health(
         let schedules = snapshot.schedules.iter().rev();
         let mut in_force: Vec<(_, String)> = schedules
             .filter_map(|schedule| {
-                let (_, value) = schedule.line.split_once(&part)?;
+                let line = schedule.plan.to_string();
+                let (_, value) = line.split_once(&part)?;
                 Some((schedule.in_force_since?, value.to_owned()))
             })
             .collect();
@@ -211,7 +212,9 @@ fn check_health(
         let number = numbers(&sign.words).pop();
         let mut schedules = snapshot.schedules.iter();
         let flap = format!("flap {} ", node.name);
-        if !schedules.any(|it| Some(u64::from(it.number)) == number && it.line.starts_with(&flap)) {
+        if !schedules.any(|it| {
+            Some(u64::from(it.number)) == number && it.plan.to_string().starts_with(&flap)
+        }) {
             return Err(format!(
                 "{} {}, but no such schedule",
                 node.name, sign.words

@@ -342,7 +342,7 @@ fn check_told(run: &Simulation, lanes: &Lanes) -> Result<(), String> {
         let told = &event.timed;
         let name = run.directory().label(entry.node);
         let is_so = match &entry.what {
-            EventKind::Commanded(line) => is_given(run, entry.at, &line.text),
+            EventKind::Commanded(line) => is_given(run, entry.at, &line.command.to_string()),
             EventKind::Scheduled(scheduled) => {
                 let made = run
                     .commands()

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::targets::with_things;
 use super::{InteractivePicture, PictureMsg};
+use crate::command::one_line;
 use crate::components::room::action_panel::{ActionPanel, Choice};
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::floating::InSight;
@@ -222,12 +223,12 @@ impl InteractivePicture {
             }
             other => other,
         };
-        if let Action::Command(line) = &action
+        if let Action::Commands(commands) = &action
             && is_playground(ctx)
         {
             self.choosing = Choosing::Sent {
-                line: line.clone(),
-                command_count: props.snapshot.commands_given + 1,
+                line: one_line(commands),
+                command_count: props.snapshot.commands_given + commands.len(),
             };
         }
 
