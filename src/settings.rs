@@ -124,7 +124,7 @@ pub(crate) const SETTINGS: &[SettingInfo] = &[
         values: Values::Count {
             asks: "how many messages to remember",
             min: 1,
-            max: 60_000,
+            max: CACHE_MAX,
         },
         usual: 1_000,
         what: "how many messages a node remembers having seen",
@@ -327,6 +327,9 @@ impl Values {
 pub(crate) fn one_of(words: &[&str]) -> String {
     joined(words, "or")
 }
+
+/// The most message IDs that a node remembers. Its cache numbers them with 16 bits.
+const CACHE_MAX: u64 = 60_000;
 
 /// Returns the number that represents a period: 0 for never.
 pub(crate) fn period(every: Option<Span>) -> u64 {

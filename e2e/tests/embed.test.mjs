@@ -111,14 +111,14 @@ test("embed: the module runs a room from a site that is given by its path", asyn
   const module = readFileSync(new URL("../../package/run.mjs", import.meta.url), "utf8");
   const site = await serve([
     { match: /manual\.html$/, body: "<!doctype html><title>x</title><link rel='icon' href='data:,' />" },
-    { match: /boot\.js$/, body: module },
+    { match: /offline\.js$/, body: module },
   ]);
   const page = await newPage({ site, path: null });
   await page.goto(`${site.url}manual.html`);
   const { pathname } = new URL(site.url);
   for (const path of [pathname, pathname.slice(0, -1), "./", site.url]) {
     const nodes = await page.evaluate(async (site) => {
-      const { run } = await import("./boot.js");
+      const { run } = await import("./offline.js");
       return (await run("new 12\nrun until converged", { site })).nodes;
     }, path);
     assert.equal(nodes, 12, path);
@@ -135,12 +135,12 @@ test("embed: a host page hears of the run and gives commands", async ({ newPage,
   const site = await serve();
   // A server of its own, which has these texts in place of two of the site's files: Chromium gives fulfilled routes no
   // access to local ones.
-  const body = `<!doctype html><title>x</title><link rel="icon" href="data:," /><script type="module" src="boot.js"></script>
+  const body = `<!doctype html><title>x</title><link rel="icon" href="data:," /><script type="module" src="offline.js"></script>
     <water-cooler src="${site.url}" scenario="new 4; partition 8001,8002 | 8003,8004" view="picture" theme="dark" autoplay></water-cooler>`;
   const element = readFileSync(new URL("../../package/element.mjs", import.meta.url), "utf8");
   const host = await serve([
     { match: /\/$/, body },
-    { match: /boot\.js$/, body: element },
+    { match: /offline\.js$/, body: element },
   ]);
   const init = () => {
     window.heard = [];
@@ -176,10 +176,10 @@ test("embed: the module runs a room from another origin, or says what that must 
   const module = readFileSync(new URL("../../package/run.mjs", import.meta.url), "utf8");
   const host = await serve([
     { match: /\/$/, body: "<!doctype html><title>x</title><link rel='icon' href='data:,' />" },
-    { match: /boot\.js$/, body: module },
+    { match: /offline\.js$/, body: module },
   ]);
   const page = await newPage({ site: host, allow: [/./] });
-  const runAt = ({ url }) => page.evaluate(async (site) => (await import("./boot.js")).run("new 12", { site }), url);
+  const runAt = ({ url }) => page.evaluate(async (site) => (await import("./offline.js")).run("new 12", { site }), url);
   const open = await serve([{ match: /./, headers: { "access-control-allow-origin": "*" } }]);
   assert.equal((await runAt(open)).nodes, 12);
   await assert.rejects(runAt(await serve()), /could not be read.*Access-Control-Allow-Origin/);
