@@ -35,7 +35,7 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
         let onclick = send_if_some(dispatch, move |event: MouseEvent| {
             (!event.ctrl_key() && !event.meta_key() && !event.shift_key()).then(|| {
                 event.prevent_default();
-                Action::Go(place.into())
+                Action::Go(place)
             })
         });
         let aria_current = (place == props.place).then_some("page");
@@ -107,7 +107,7 @@ pub(crate) fn PageHeader(props: &PageHeaderProps) -> Html {
                     if props.way_back.is_some() {
                         { button(dispatch, "quiet", PLAYGROUND_LABEL, Action::Lesson(LessonAction::Leave)) }
                         <hr />
-                        { for Place::ALL.map(|place| button(dispatch, "quiet", place.label(), Action::Go(place.into()))) }
+                        { for Place::ALL.map(|place| button(dispatch, "quiet", place.label(), Action::Go(place))) }
                     }
                     { paragraph("group", "Help") }
                     { help_rows(dispatch) }

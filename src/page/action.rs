@@ -16,8 +16,8 @@ use crate::experiments::crowd::CrowdConditions;
 use crate::experiments::sweep::Gauge;
 use crate::history::runs::RunId;
 use crate::message::NodeId;
+use crate::page::experiment::Experiment;
 pub(crate) use crate::page::place::Place;
-use crate::page::route::Route;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
 pub(crate) use choices::{
@@ -592,8 +592,10 @@ pub(crate) enum InspectorAction {
 pub(crate) enum Action {
     /// Gives commands, as one action.
     Commands(Vec<Command>),
-    /// Goes to a screen.
-    Go(Route),
+    /// Goes to a place.
+    Go(Place),
+    /// Opens the page of an experiment.
+    Experiment(Experiment),
     /// Opens or closes a dialog.
     Dialog(Option<Dialog>),
     Bar(BarAction),

@@ -86,7 +86,7 @@ impl Page {
             <main id="stage" class="place experiment" aria-label={page.title} tabindex="-1">
                 <div class="place-top">
                     if model.mode.is_embedded { <h1 class="unseen">{ "Watercooler" }</h1> }
-                    <button type="button" class="quiet" onclick={send_on_click(dispatch, Action::Go(back.into()))}>
+                    <button type="button" class="quiet" onclick={send_on_click(dispatch, Action::Go(back))}>
                         { icon(lucide::ARROW_LEFT) }
                         <span class="unseen">{ "Back to " }</span>
                         { back.label() }

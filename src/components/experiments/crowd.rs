@@ -491,7 +491,7 @@ fn visitors_rumor(
                        failures. That is how Cassandra and Consul keep thousands of servers informed." }
                 </p>
                 <p class="crowd-onward">
-                    { button(dispatch, "primary", "Learn how it works", Action::Go(Place::Learn.into())) }
+                    { button(dispatch, "primary", "Learn how it works", Action::Go(Place::Learn)) }
                     { button(dispatch, "", "Share this", Action::Dialog(Some(Dialog::Share(Extent::default())))) }
                 </p>
             } else {

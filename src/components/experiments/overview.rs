@@ -24,7 +24,7 @@ pub(crate) struct OverviewProps {
 pub(crate) fn Overview(props: &OverviewProps) -> Html {
     let dispatch = &props.dispatch;
     let page_button = |class, label: &'static str, experiment: Experiment| {
-        button(dispatch, class, label, Action::Go(experiment.into()))
+        button(dispatch, class, label, Action::Experiment(experiment))
     };
     // The gauge of time shows what loss costs. The share of runs that converge in the end would hide it.
     let sweep_actions = [
@@ -37,7 +37,7 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
         .iter()
         .position(|protocol| protocol.name == SEARCHED_PROTOCOL);
     let search_actions = [
-        Action::Go(Experiment::Bugs.into()),
+        Action::Experiment(Experiment::Bugs),
         Action::Write(WriteAction::Bugs(BugAction::Protocol(
             searched.map_or(0, |index| index + 1),
         ))),

@@ -48,7 +48,7 @@ pub(crate) fn ProtocolDialog(props: &ProtocolDialogProps) -> Html {
                     { for Purpose::ALL.map(|purpose| purpose_group(props, purpose, &selection)) }
                     <div>
                         <h3>{ "Your own" }</h3>
-                        { button(dispatch, "quiet", "Write a protocol…", Action::Go(Place::Write.into())) }
+                        { button(dispatch, "quiet", "Write a protocol…", Action::Go(Place::Write)) }
                     </div>
                 </Toolbar>
                 { protocol_details(props, *selection) }

@@ -188,7 +188,7 @@ fn crowd_tile(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html {
         is_done: is_done(CROWD, finished_slugs),
         ..Tile::plain(&Part::Crowd.title(), "How much longer than among 10?")
     };
-    tile.into_list_item(dispatch, Action::Go(Experiment::Crowd.into()))
+    tile.into_list_item(dispatch, Action::Experiment(Experiment::Crowd))
 }
 
 fn exercise_tile(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html {
@@ -196,7 +196,7 @@ fn exercise_tile(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html
         is_done: is_done(EXERCISE, finished_slugs),
         ..Tile::plain(&Part::Write.title(), "Five steps to your own protocol")
     };
-    tile.into_list_item(dispatch, Action::Go(Place::Write.into()))
+    tile.into_list_item(dispatch, Action::Go(Place::Write))
 }
 
 /// The tiles of the challenges. Each opens in Write.

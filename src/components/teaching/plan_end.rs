@@ -22,7 +22,7 @@ pub(crate) fn plan_end(dispatch: &Callback<Action>, plan: &LessonPlan) -> Html {
                     <h2>{ "That was the last part" }</h2>
                     <p>{ "Pick one of these ideas, and explain it to your neighbour." }</p>
                 </div>
-                { button(dispatch, "primary", "More lessons and puzzles", Action::Go(Place::Learn.into())) }
+                { button(dispatch, "primary", "More lessons and puzzles", Action::Go(Place::Learn)) }
             </div>
             <section class="lesson-recap" aria-label="Recap">{ idea_list(&ideas) }</section>
         </>

@@ -46,7 +46,7 @@ pub(crate) fn PlanMenu(props: &PlanMenuProps) -> Html {
                 face={html! { <span class="chosen">{ label }</span> }}
             >
                 { for parts }
-                { button(dispatch, "", "Leave the plan", Action::Go(Place::Learn.into())) }
+                { button(dispatch, "", "Leave the plan", Action::Go(Place::Learn)) }
             </Popover>
             if printed.len() > 0 { <PrintControls series={(*printed).clone()} {plan_options} /> }
         </nav>

@@ -49,7 +49,8 @@ impl Model {
     pub(super) fn act(&mut self, action: Action) {
         match action {
             Action::Commands(commands) => self.press(commands),
-            Action::Go(route) => self.grant(Request::Go(route)),
+            Action::Go(place) => self.grant(Request::Go(place.into())),
+            Action::Experiment(experiment) => self.grant(Request::Go(experiment.into())),
             Action::Dialog(dialog) => self.set_dialog(dialog),
             Action::Bar(action) => self.act_on_bar(action),
             Action::Time(action) => self.act_on_time(action),

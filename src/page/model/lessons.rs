@@ -45,7 +45,7 @@ impl Model {
         } else {
             (
                 format!("{} {}{}", view.called, view.at + 1, self.room_suffix()),
-                Action::Go(Place::Learn.into()),
+                Action::Go(Place::Learn),
             )
         })
     }

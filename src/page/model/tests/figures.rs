@@ -42,7 +42,7 @@ fn experiments_name_a_split_and_run_without_it() {
     assert!(sweep(&mut tab, SweepAction::WithoutFaults).starts_with("Counted from the start"));
 
     for (action, words) in [
-        (Action::Go(Experiment::Contest.into()), "the room is split"),
+        (Action::Experiment(Experiment::Contest), "the room is split"),
         (
             Action::Contest(ContestAction::WithoutFaults),
             "Everyone heard soonest",

@@ -81,7 +81,7 @@ fn it_belongs_to_the_bare_address_stays_closed_and_help_brings_it_back() {
 
     let mut tab = browser.open("");
     tab.act(Action::Lesson(LessonAction::Open(0)));
-    tab.act(Action::Go(Place::Playground.into()));
+    tab.act(Action::Go(Place::Playground));
     assert_eq!(step(&tab), Some(Step::Spread));
 
     tab.act(Step::Grow.action());
@@ -102,7 +102,7 @@ fn it_belongs_to_the_bare_address_stays_closed_and_help_brings_it_back() {
 #[test]
 fn a_reload_elsewhere_keeps_the_greeting_for_the_way_back() {
     let mut tab = open("");
-    tab.act(Action::Go(Place::Learn.into()));
+    tab.act(Action::Go(Place::Learn));
 
     tab.reload();
     assert!(!tab.model.session.is_moving(), "the room is out of sight");

@@ -256,9 +256,9 @@ fn a_room_that_was_built_is_shared_at_this_moment() {
 #[test]
 fn a_script_that_sends_nothing_is_named_with_the_way_back() {
     let mut tab = settled();
-    tab.act(Action::Go(Place::Write.into()));
+    tab.act(Action::Go(Place::Write));
     tab.act(Action::Write(WriteAction::Run));
-    tab.act(Action::Go(Place::Playground.into()));
+    tab.act(Action::Go(Place::Playground));
     tab.give("book ada Holes; run 7s");
 
     assert_eq!(story(&tab).lead, "Your script has sent nothing.");

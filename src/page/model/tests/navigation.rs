@@ -18,7 +18,7 @@ const HOMEWORK: &str = "?lesson=bridge,narrow&homework=week-3";
 #[test]
 fn a_message_closes_with_its_screen() {
     let mut tab = open("?check");
-    tab.act(Action::Go(Place::Playground.into()));
+    tab.act(Action::Go(Place::Playground));
     tab.give("run 5s");
     tab.act(Action::Room(RoomAction::Message(
         MessageAction::OpenNumber(1),
@@ -119,7 +119,7 @@ fn the_run_waits_behind_a_lesson_that_was_reloaded() {
     assert!(tab.model.route.has_lesson());
 
     tab.reload();
-    tab.act(Action::Go(Place::Playground.into()));
+    tab.act(Action::Go(Place::Playground));
     assert_eq!(status(&tab, 8003), Status::Dead);
 }
 
@@ -144,7 +144,7 @@ fn a_reload_in_a_lesson_keeps_commands_that_were_given_after_the_back_forward_ca
 
     tab.reload();
     assert!(tab.model.route.has_lesson());
-    tab.act(Action::Go(Place::Playground.into()));
+    tab.act(Action::Go(Place::Playground));
     assert_eq!(
         [8002, 8003].map(|port| status(&tab, port)),
         [Status::Dead; 2]
@@ -171,7 +171,7 @@ fn back_leads_to_a_lesson_whose_room_is_no_longer_in_memory() {
 #[test]
 fn a_run_plays_on_after_back_has_closed_the_dialog_that_paused_it() {
     let mut tab = open("?check");
-    tab.act(Action::Go(Place::Playground.into()));
+    tab.act(Action::Go(Place::Playground));
     tab.act(Action::Time(TimeAction::Play));
     tab.act(Action::Dialog(Some(Dialog::Share(Extent::Moment))));
 
@@ -193,9 +193,9 @@ fn write_opens_with_the_room_unless_its_address_names_a_view() {
     // The second time, the editor has been open before.
     for view in [View::Curves, View::Lanes] {
         tab.act(Action::Stage(StageAction::View(view)));
-        tab.act(Action::Go(Place::Write.into()));
+        tab.act(Action::Go(Place::Write));
         assert_eq!(tab.model.stage.view, View::Both);
-        tab.act(Action::Go(Place::Playground.into()));
+        tab.act(Action::Go(Place::Playground));
     }
 
     assert_eq!(open("?write&view=curves").model.stage.view, View::Curves);
@@ -226,7 +226,7 @@ fn the_moves_of_a_puzzle_outlast_a_reload_and_a_visit_to_the_list() {
 
     tab.reload();
     assert_eq!(tab.model.screens.lesson.puzzle_view, made);
-    tab.act(Action::Go(Place::Learn.into()));
+    tab.act(Action::Go(Place::Learn));
     tab.back();
     assert_eq!(tab.model.screens.lesson.puzzle_view, made);
     tab.act(Action::Time(TimeAction::Undo));
@@ -241,7 +241,7 @@ fn moves_that_were_only_watched_earn_nothing() {
     tab.wait(30_000);
     assert!(tab.model.screens.lesson.puzzle_view.is_won);
 
-    tab.act(Action::Go(Place::Learn.into()));
+    tab.act(Action::Go(Place::Learn));
     assert_eq!(progress::finished(&browser.storage), [""]);
     tab.back();
     assert!(!tab.model.screens.lesson.puzzle_view.is_won);
@@ -267,8 +267,8 @@ fn a_scenario_after_a_lesson_plays_unless_the_user_wants_no_motion() {
 #[test]
 fn back_writes_the_present_run_into_the_earlier_entry() {
     let mut tab = open("?explore");
-    tab.act(Action::Go(Place::Check.into()));
-    tab.act(Action::Go(Place::Playground.into()));
+    tab.act(Action::Go(Place::Check));
+    tab.act(Action::Go(Place::Playground));
     tab.give("kill ada");
     tab.wait(2_000);
     let hash = tab.hash();
@@ -318,7 +318,7 @@ fn the_run_waits_behind_every_part_of_a_plan() {
     for part in 1..=4 {
         let mut tab = open(&format!("?lesson=ttl,swim,bridge,crowd&part={part}"));
         tab.reload();
-        tab.act(Action::Go(Place::Playground.into()));
+        tab.act(Action::Go(Place::Playground));
         tab.give("kill 8003");
 
         tab.back();

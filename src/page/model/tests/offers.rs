@@ -55,7 +55,7 @@ pub(super) fn buttons(model: &Model) -> Vec<Vec<Action>> {
         return groups;
     }
 
-    let places = Place::ALL.map(|place| Action::Go(place.into())).to_vec();
+    let places = Place::ALL.map(|place| Action::Go(place)).to_vec();
     let dialogs = [model.share_dialog(), Dialog::Help(None), Dialog::Display];
     let dialogs = dialogs
         .into_iter()
@@ -203,7 +203,7 @@ fn of_dialog(model: &Model, dialog: Dialog) -> Vec<Action> {
 }
 
 fn of_protocols(model: &Model) -> Vec<Action> {
-    let mut actions = vec![Action::Go(Place::Write.into())];
+    let mut actions = vec![Action::Go(Place::Write)];
     let others = entries().filter(|entry| Some(*entry) != model.suited_protocol());
     actions.extend(others.map(|entry| {
         let config = fitted_config(entry, model.snapshot.nodes.len());
@@ -418,13 +418,13 @@ fn of_place(model: &Model) -> Vec<Action> {
             lessons
                 .map(Action::Lesson)
                 .into_iter()
-                .chain([Action::Go(Experiment::Crowd.into())])
+                .chain([Action::Experiment(Experiment::Crowd)])
                 .collect()
         }
         Route::Place(Place::Check) => of_check(model),
         Route::Place(Place::Experiments) => vec![
-            Action::Go(Experiment::Sweep.into()),
-            Action::Go(Experiment::Bugs.into()),
+            Action::Experiment(Experiment::Sweep),
+            Action::Experiment(Experiment::Bugs),
             Action::Sweep(SweepAction::Begin("loss 0%, 20%, seeds 1".to_owned())),
         ],
         Route::Homework(_, None) if model.screens.homework.student().is_some() => {

@@ -194,7 +194,7 @@ fn visits_that_once_failed_keep_every_promise() {
 
     let command = |line: &str| Press(pressed(line));
     let paste = |line: &str| Step::Type(Action::Bar(BarAction::Enter(line.to_owned())));
-    let go = |place: Place| Press(Action::Go(place.into()));
+    let go = |place: Place| Press(Action::Go(place));
     let to_start = || Press(Action::Time(TimeAction::Seek(SimTime::ZERO)));
     let try_task = Press(Action::Room(RoomAction::TryTask));
     let visits = [

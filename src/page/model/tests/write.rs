@@ -49,7 +49,7 @@ fn under_a_judge_the_room_shows_answers_without_a_verdict_or_a_search() {
     tab.wait(1_000);
 
     for place in [Place::Write, Place::Playground] {
-        tab.act(Action::Go(place.into()));
+        tab.act(Action::Go(place));
         tab.wait(1_000);
         let cards = tab.model.snapshotter.cards();
         assert_eq!(
@@ -113,7 +113,7 @@ fn a_comparison_of_answers_counts_no_books_and_has_no_verdict_under_a_judge() {
 
     let mut tab = judged("right()");
     tab.act(Action::Write(WriteAction::Run));
-    tab.act(Action::Go(Place::Playground.into()));
+    tab.act(Action::Go(Place::Playground));
     let (words, is_under_judge) = compared(tab);
     assert!(is_under_judge && words.contains("loss"), "{words}");
     assert!(
@@ -167,7 +167,7 @@ fn a_search_of_the_playgrounds_protocol_is_forgotten_when_its_page_opens_again()
     ))));
     assert!(is_searching(&mut tab));
 
-    tab.act(Action::Go(Place::Playground.into()));
+    tab.act(Action::Go(Place::Playground));
     tab.back();
     assert!(!is_searching(&mut tab));
 }

@@ -74,7 +74,7 @@ fn every_part_shares_the_whole_file_and_outlasts_a_reload_and_back() {
         assert_eq!(tab.model.route, route);
     }
 
-    tab.act(Action::Go(Place::Playground.into()));
+    tab.act(Action::Go(Place::Playground));
     assert_eq!(status(&tab, 8003), Status::Dead);
 }
 
@@ -92,7 +92,7 @@ fn the_code_for_phones_has_only_the_open_part() {
 fn a_single_lesson_has_an_entry_of_its_own() {
     let mut tab = open("?explore");
     tab.give("kill 8003");
-    tab.act(Action::Go(Place::Learn.into()));
+    tab.act(Action::Go(Place::Learn));
     drop_file(&mut tab, LESSON);
     let route = tab.model.route.clone();
 
