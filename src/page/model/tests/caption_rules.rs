@@ -31,7 +31,7 @@ const TOURS: &[(&str, &[&str])] = &[
     ("?explore", &["run 20s", "book ada Kim", "run 20s", "book ada Emma", "follow the book"]),
     ("?explore", &["run 7s", "follow a message", "play 4"]),
     ("?explore", &["run 20s", "set versions off", "[Let an old]", "play 30"]),
-    ("?explore", &["set ttl 12; run 7s; set expire off", "[Try it without]", "play 20"]),
+    ("?explore", &["set ttl 12; run 7s; set expire off", "[Try it without]", "play 20", "set dedup on; set expire on", "run 20s", "kill ada"]),
     ("?explore", &["run 20s", "cut ada <-> grace", "[Try it]", "run 20s"]),
     ("?explore", &["run 20s; book ada Kim; run 20s; book ada We; run 20s", "kill ada; restart ada amnesia", "run 20s"]),
     ("?explore", &["run 20s; protocol mail over fixed", "book ada Kim", "run 20s", "link grace barbara; link grace leslie",
