@@ -18,7 +18,7 @@ mod parse;
 
 /// The number of a node in the room, or of a stranger that a message mentioned.
 ///
-/// All nodes in the room have the address [`HOME`], so a node's number is its port (1 to 65,535). Origins with other
+/// All nodes in the room have the address `127.0.0.1`, so a node's number is its port (1 to 65,535). Origins with other
 /// addresses get the next 65,536 numbers, in the order in which they are first mentioned. When a node has left for
 /// good, a new node on its port gets another number: the port plus 65,536 times one more than the number of earlier
 /// nodes on that port. So the number of a node, and with it its random draws, does not depend on events on other ports.
@@ -418,18 +418,18 @@ pub(crate) const VERSION_MAX: u64 = (1 << 53) - 1;
 /// A message in its wire format, before its address and title are looked up.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct WireMessage {
-    /// Any text of 1 to [`NAME_CHARS_MAX`] characters, not necessarily an RFC 4122 uuid.
+    /// Any text of 1 to 100 characters, not necessarily an RFC 4122 uuid.
     pub uuid: String,
-    /// The origin's address: 1 to [`NAME_CHARS_MAX`] characters without spaces; [`HOME`] if it is missing.
+    /// The origin's address: 1 to 100 characters without spaces; `127.0.0.1` if it is missing.
     pub address: String,
     /// The origin's port, 1 to 65,535. It is written as a string, and read as a string or a number.
     #[serde(serialize_with = "port_as_text")]
     pub port: u16,
-    /// The version, 0 to [`VERSION_MAX`]; 0 if it is missing.
+    /// The version, 0 to 2⁵³ - 1; 0 if it is missing.
     pub version: u64,
     /// The TTL, 0 to 255.
     pub ttl: u8,
-    /// The book title, 1 to [`PAYLOAD_CHARS_MAX`] characters.
+    /// The book title, 1 to 200 characters.
     pub payload: String,
 }
 

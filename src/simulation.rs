@@ -310,7 +310,7 @@ impl Simulation {
         }
     }
 
-    /// Reduces the log to failures and opinions from now on, which leaves memory for a [crowd](crate::command::CROWD_MAX)
+    /// Reduces the log to failures and opinions from now on, which leaves memory for a crowd
     /// of nodes. Meant for the terminal, where nobody inspects single nodes.
     pub fn disable_log(&mut self) {
         self.journal.set_brief(true);

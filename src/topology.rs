@@ -26,7 +26,7 @@ pub enum Topology {
     /// Every node is linked to every other.
     Complete,
     /// The default: a ring, so that the graph is connected, and from each node that many more links to random nodes, 1
-    /// to [`Topology::RANDOM_MAX`].
+    /// to 20.
     Random(u32),
     /// A binary tree, filled row by row: each node is linked to its parent and up to two children.
     Tree,
@@ -35,7 +35,7 @@ pub enum Topology {
     Grid,
     /// A grid in which each row and each column is closed to a ring.
     Torus,
-    /// A random regular graph: each node is linked to that many random others, 1 to [`Topology::REGULAR_MAX`]. If the
+    /// A random regular graph: each node is linked to that many random others, 1 to 40. If the
     /// number of link ends is odd, one node has a link less; in almost complete graphs a few nodes can have fewer. From
     /// degree 3 on it is almost always connected.
     Regular(u32),
@@ -43,9 +43,9 @@ pub enum Topology {
     /// graph is usually disconnected.
     ErdosRenyi(Ratio),
     /// A ring in which each node is linked to its nearest neighbours, an even number from 2 to
-    /// [`Topology::NEAREST_MAX`]. Each link is moved to a random node with that probability (Watts and Strogatz 1998).
+    /// 40. Each link is moved to a random node with that probability (Watts and Strogatz 1998).
     WattsStrogatz(u32, Ratio),
-    /// Nodes are added one after the other. Each makes that many links, 1 to [`Topology::RANDOM_MAX`], to earlier
+    /// Nodes are added one after the other. Each makes that many links, 1 to 20, to earlier
     /// nodes, with a probability proportional to the links that they already have (Barabási and Albert 1999). The first
     /// few are all linked to each other.
     BarabasiAlbert(u32),

@@ -60,7 +60,7 @@ impl fmt::Display for Ratio {
 
 /// The relative error of a clock's timers, in parts per million: how much longer they run.
 ///
-/// From [`ClockDrift::MIN`], a tenth of the right time, to [`ClockDrift::MAX`], eleven times as long.
+/// From -90%, a tenth of the right time, to +1000%, eleven times as long.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ClockDrift(i32);
 

@@ -29,7 +29,7 @@ pub(crate) const SLOW_MAX: Span = Span::from_secs(3_600);
 pub enum Nemesis {
     /// Repeats a command, for the first time after one period.
     Every {
-        /// The period; from [`PERIOD_MIN`] to [`PERIOD_MAX`].
+        /// The period; from 10 ms to a day.
         period: Span,
         /// The time after which the command is undone, less than the period; `None`: it is not undone.
         lasts: Option<Span>,
@@ -40,23 +40,23 @@ pub enum Nemesis {
     Flap {
         /// The node or link.
         what: Flapping,
-        /// The time connected; at least [`LASTS_MIN`], and at least [`PERIOD_MIN`] together with `down`.
+        /// The time connected; at least 1 ms, and at least 10 ms together with `down`.
         up: Span,
-        /// The time disconnected; at least [`LASTS_MIN`].
+        /// The time disconnected; at least 1 ms.
         down: Span,
     },
     /// Crashes random nodes among those that are up, and restarts them with their books.
     Churn {
         /// The mean rate. The times between crashes are exponentially distributed, so no crash can be predicted.
         rate: Rate,
-        /// The downtime of a node; [`LASTS_MIN`] to [`PERIOD_MAX`].
+        /// The downtime of a node; 1 ms to a day.
         down: Span,
     },
     /// Freezes every node that learns of a book: a poison pill.
     Poison {
         /// The title.
         title: String,
-        /// The time between learning and freezing; at most [`PERIOD_MAX`].
+        /// The time between learning and freezing; at most a day.
         after: Span,
     },
     /// Ends one schedule or all of them, and undoes their current faults.
@@ -65,7 +65,7 @@ pub enum Nemesis {
     Requests {
         /// Their rate.
         rate: Rate,
-        /// The time after which the schedule ends, at most [`PERIOD_MAX`]; `None`: it goes on until `calm`.
+        /// The time after which the schedule ends, at most a day; `None`: it goes on until `calm`.
         lasts: Option<Span>,
     },
 }
@@ -82,7 +82,7 @@ pub enum Flapping {
 /// A mean rate of events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rate {
-    /// The number of events; 1 to [`CHURN_MAX`].
+    /// The number of events; 1 to 1,000.
     pub count: u32,
     /// The unit of time.
     pub per: Per,
@@ -115,7 +115,7 @@ impl Per {
 /// A fault of a node that is up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeFault {
-    /// It needs that long for each message, one after the other; zero: no time. At most [`SLOW_MAX`].
+    /// It needs that long for each message, one after the other; zero: no time. At most an hour.
     Slow(Span),
     /// Its clock runs fast or slow, so its periods are shorter or longer.
     Drift(ClockDrift),

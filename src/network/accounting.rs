@@ -38,7 +38,7 @@ pub struct Tally {
     pub cut: u64,
     /// Arrived at a node that was killed or never existed.
     pub dead: u64,
-    /// Dropped at a bound, such as [`IN_FLIGHT_MAX`](super::IN_FLIGHT_MAX) or [`WAITING_MAX`](super::WAITING_MAX), or by a person.
+    /// Dropped at a limit, such as that of the messages in flight, or by a person.
     pub dropped: u64,
 }
 

@@ -19,10 +19,10 @@ pub enum Bandwidth {
     Unlimited,
     /// Messages are transmitted one after another.
     Limited {
-        /// Bytes per second, 1 to [`BANDWIDTH_MAX`]. Too low: news is old when it arrives, or messages are dropped. Too
+        /// Bytes per second, 1 to a billion. Too low: news is old when it arrives, or messages are dropped. Too
         /// high: no effect.
         rate: u64,
-        /// The number of messages that may wait for the link, 0 to [`QUEUE_MAX`]; further ones are dropped. Too low:
+        /// The number of messages that may wait for the link, 0 to 10,000; further ones are dropped. Too low:
         /// bursts are dropped that the link could have carried. Too high: everything is late before anything is dropped
         /// (bufferbloat).
         queue: u32,

@@ -6,7 +6,7 @@
 
 use crate::base::time::Span;
 
-/// A city that a node can be in: an index into [`CITIES`].
+/// A city that a node can be in: one of ten between which latencies were measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct City(u8);
 

@@ -14,41 +14,40 @@ pub(crate) const LATENCY_MAX: Span = Span::from_secs(3_600);
 /// The latency of a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Latency {
-    /// The same for every message; at most [`LATENCY_MAX`]. At zero everything happens at one instant, in order.
+    /// The same for every message; at most an hour. At zero everything happens at one instant, in order.
     Constant(Span),
     /// Uniformly distributed from `min` to `max`, both included. Messages overtake each other.
     Uniform {
         /// At most `max`.
         min: Span,
-        /// At most [`LATENCY_MAX`].
+        /// At most an hour.
         max: Span,
     },
-    /// Normally distributed, and clamped to the range from zero to [`LATENCY_MAX`].
+    /// Normally distributed, and clamped to the range from zero to an hour.
     Normal {
-        /// At most [`LATENCY_MAX`].
+        /// At most an hour.
         mean: Span,
-        /// At most [`LATENCY_MAX`].
+        /// At most an hour.
         sd: Span,
     },
-    /// Exponentially distributed: most are short, a few several times the mean. Clamped to [`LATENCY_MAX`].
+    /// Exponentially distributed: most are short, a few several times the mean. Clamped to an hour.
     Exponential {
-        /// At most [`LATENCY_MAX`].
+        /// At most an hour.
         mean: Span,
     },
     /// Lognormally distributed, which is close to round trips on a real network: half take less than the median, one in
-    /// a hundred more than `p99`. Clamped to [`LATENCY_MAX`].
+    /// a hundred more than `p99`. Clamped to an hour.
     Lognormal {
         /// Above zero.
         median: Span,
-        /// At least the median; at most [`LATENCY_MAX`].
+        /// At least the median; at most an hour.
         p99: Span,
     },
     /// Given by a table of measured quantiles, with linear interpolation.
     Empirical(Quantiles),
     /// As measured between the cities of the two nodes; see [`City`](super::City).
     Cities,
-    /// Proportional to the distance between the regions of the two nodes, plus a constant; see
-    /// [`Region`](super::Region).
+    /// Proportional to the distance between the regions of the two nodes, plus a constant.
     Regions,
 }
 

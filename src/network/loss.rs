@@ -39,7 +39,7 @@ pub enum Loss {
     Burst {
         /// Below 100%.
         share: Ratio,
-        /// The mean number of messages lost in succession, 2 to [`BURST_MAX`]. At least 1 / (1 - share), the mean burst
+        /// The mean number of messages lost in succession, 2 to 1,000. At least 1 / (1 - share), the mean burst
         /// length of independent loss.
         length: u32,
     },

@@ -569,7 +569,7 @@ impl ProtocolInfo {
 
 impl fmt::Display for ProtocolConfig {
     /// Formats it as in a recording: with the version of the dissemination protocol, and with that of the membership
-    /// protocol if it differs from the [one](ProtocolInfo::unsaid_version) that is assumed without a statement. Plain
+    /// protocol if it differs from the one that is assumed without a statement. Plain
     /// options are always written, others only if they differ from the default.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let about = self.about();

@@ -199,7 +199,7 @@ impl Simulation {
 
     /// Returns the 99th percentile of the latency if it matters that a request and its reply take longer than a round;
     /// otherwise `None`. It matters with synchronous rounds, where the effect of a round is only measured in the next,
-    /// and with protocols that treat [late answers](ProtocolConfig::of_late_answers) differently.
+    /// and with protocols that treat late answers differently.
     #[must_use]
     pub fn outlasts_a_round(&self) -> Option<Span> {
         let most = self.network.links.latency().usual_most();
