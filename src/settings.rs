@@ -411,6 +411,12 @@ impl SettingId {
         }
     }
 
+    /// Returns its name, such as `ttl`.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        self.info().name
+    }
+
     /// Returns its row in the table.
     pub(crate) fn info(self) -> &'static SettingInfo {
         &SETTINGS[self.0]

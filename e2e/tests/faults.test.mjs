@@ -294,6 +294,19 @@ test("faults: the chosen link stays when another node leaves, and a button says 
   assert.deepEqual(await Promise.all(values), ["8003", "8004", "123ms"]);
 });
 
+test("faults: the fields of links offer only what can be set", async ({ newPage }) => {
+  const page = await open(newPage);
+  await must(page, "loss 70%; loss 40% ada -> grace");
+  const panel = await faults(page);
+  await panel.locator("#bursts").press("ArrowDown");
+  await becomes(() => panel.locator("#bursts").inputValue(), "10");
+
+  await panel.locator("#fault-scope").selectOption({ label: "both ways" });
+  assert.equal(await panel.locator("#share-loss").inputValue(), "70");
+  await panel.locator("#way-from").selectOption({ label: "grace" });
+  await becomes(() => panel.locator("#way-to option").allTextContents(), ["ada", "edsger", "barbara", "leslie"]);
+});
+
 test("faults: a form refuses in its own words, and the dialog shows no earlier error", async ({ newPage }) => {
   const page = await open(newPage);
   const form = await menu(page, "Add");

@@ -60,7 +60,8 @@ impl City {
     }
 
     /// Returns its name, in one word.
-    pub(crate) fn name(self) -> &'static str {
+    #[must_use]
+    pub fn name(self) -> &'static str {
         CITIES[self.0 as usize]
     }
 

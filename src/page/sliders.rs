@@ -39,26 +39,32 @@ pub(crate) fn sliders(settings: &LinkSettings) -> [Slider; 2] {
         Slider {
             name: "latency",
             value: latency.to_string(),
-            place: place(&spans, &first_time(latency)),
+            place: place(&spans, &typical_time(latency)),
             commands: spans.map(Latency::Constant).map(Command::latency).into(),
         },
     ]
 }
 
-/// Returns the index of a value, or of the last one below it.
+/// Returns the index of a value, or of the last one below it. Only zero has the first, so that a slider can always be moved there.
 fn place<T: Ord>(values: &[T], value: &T) -> usize {
-    values.iter().rposition(|step| step <= value).unwrap_or(0)
+    let below = values.iter().rposition(|step| step <= value).unwrap_or(0);
+    below.max(usize::from(*value > values[0]))
 }
 
-/// Returns the first time in a latency's command, or else the time within which most messages arrive.
-fn first_time(latency: &Latency) -> Span {
+/// Returns the time that stands for a latency on its slider.
+fn typical_time(latency: &Latency) -> Span {
     match *latency {
+        Latency::Uniform {
+            min: Span::ZERO,
+            max,
+        } => max,
         Latency::Constant(first)
         | Latency::Uniform { min: first, .. }
         | Latency::Normal { mean: first, .. }
         | Latency::Exponential { mean: first }
         | Latency::Lognormal { median: first, .. } => first,
-        Latency::Empirical(_) | Latency::Cities | Latency::Regions => latency.usual_most(),
+        Latency::Empirical(_) => latency.usual_most(),
+        Latency::Cities | Latency::Regions => Span::from_millis(100),
     }
 }
 
@@ -93,6 +99,20 @@ mod tests {
                     );
                 }
             }
+        }
+    }
+
+    #[test]
+    fn only_zero_is_at_the_first_position() {
+        for latency in [
+            "1ms",
+            "uniform 0s..1s",
+            "cities",
+            "regions",
+            "empirical 0%:0ms 100%:2ms",
+        ] {
+            let found = of(&format!("loss 1%\nlatency {latency}\nnew 3"));
+            assert!(found.iter().all(|slider| slider.place > 0), "{latency}");
         }
     }
 

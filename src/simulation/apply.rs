@@ -14,7 +14,8 @@ use crate::recording::{COMMANDS_BYTES_MAX, COMMANDS_MAX};
 use crate::settings::{GOSSIP, REPICK, ROUNDS};
 
 impl Simulation {
-    /// Applies a command to the run and records it.
+    /// Applies a command to the run and records it. Make the command by parsing its line: the parser checks the bounds of its
+    /// arguments.
     ///
     /// # Errors
     /// Returns one sentence with the reason and what to try instead. The run is then unchanged.

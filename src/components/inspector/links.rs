@@ -33,7 +33,6 @@ use crate::display::snapshot::NodeView;
 use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::action::BarAction;
-use web_sys::HtmlSelectElement;
 
 const fn millis(millis: u64) -> Span {
     Span::from_millis(millis)
@@ -163,16 +162,23 @@ pub(crate) fn LinksPanel(props: &LinksPanelProps) -> Html {
     let chosen_recipient = use_state_eq(|| None);
     let nodes = &props.nodes;
     let sender_port = port_of(nodes, *chosen_sender, 0);
-    let recipient_port = port_of(nodes, *chosen_recipient, 1);
-    let sender_select = use_select_synced_to(sender_port.to_string());
-    let recipient_select = use_select_synced_to(recipient_port.to_string());
-
     let has_several_nodes = nodes.len() >= 2;
     let scope = if has_several_nodes {
         *chosen_scope
     } else {
         LinkScope::Everywhere
     };
+    // A node has no link to itself.
+    let mut recipients = nodes.clone();
+    recipients.retain(|node| !scope.has_sender() || node.port != sender_port);
+    let recipient_port = port_of(
+        &recipients,
+        *chosen_recipient,
+        usize::from(!scope.has_sender()),
+    );
+    let sender_select = use_select_synced_to(sender_port.to_string());
+    let recipient_select = use_select_synced_to(recipient_port.to_string());
+
     let [from, to] = [sender_port, recipient_port].map(|port| NodeId(port.into()));
     let links = ChosenLinks {
         dispatch: props.dispatch.clone(),
@@ -189,7 +195,7 @@ pub(crate) fn LinksPanel(props: &LinksPanelProps) -> Html {
                 }
                 { scope.arrow() }
                 if scope.has_recipient() {
-                    { node_select(nodes, "way-to", "To", recipient_select, recipient_port, &chosen_recipient) }
+                    { node_select(&recipients, "way-to", "To", recipient_select, recipient_port, &chosen_recipient) }
                 }
             </p>
             if let Scope::Link(link) = links.scope() { { link_actions(&props.dispatch, &link) } }
@@ -343,11 +349,18 @@ impl ChosenLinks {
         label: &'static str,
         setting_with: impl Fn(Ratio) -> LinkSetting + 'static,
     ) -> Html {
-        let share = match self.setting(verb) {
-            Some(LinkSetting::Loss(loss)) => loss.map(Loss::share),
-            Some(LinkSetting::Duplicate(share)) => *share,
+        let share_of = |setting: &LinkSetting| match setting {
+            LinkSetting::Loss(loss) => loss.map(Loss::share),
+            LinkSetting::Duplicate(share) => *share,
             _ => None,
         };
+        let share = self.setting(verb).and_then(share_of);
+        // A slider that stood at 0 for another share could not be moved to 0.
+        let ways = self.selectors.iter();
+        let most = ways
+            .filter_map(|links| share_of(self.settings.on(*links, verb)))
+            .max();
+        let percent = most.unwrap_or_default().ppm().div_ceil(50_000) * 5;
         let links = self.clone();
         let onchange = self.dispatch.reform(move |event: Event| {
             let percent = target_value(&event).parse().unwrap_or_default();
@@ -364,7 +377,7 @@ impl ChosenLinks {
                     step="5"
                     {onchange}
                     aria-valuetext={self.value(verb)}
-                    value={(f64::from(share.unwrap_or_default().ppm()) / 1e4).round().to_string()}
+                    value={percent.to_string()}
                     title={explanation(verb)}
                     aria-describedby={format!("about-{verb}")}
                 />
@@ -421,21 +434,14 @@ fn BurstSelect(links: &ChosenLinks) -> Html {
     let value_of =
         |length: Option<u32>| length.map(|length| length.to_string()).unwrap_or_default();
     let select = use_select_synced_to(value_of(current));
+    let loss_in = move |length: Option<u32>| match length {
+        Some(length) => Loss::burst(loss.share(), length),
+        None => Ok(Loss::Each(loss.share())),
+    };
     let chosen = links.clone();
-    let onchange = links.dispatch.reform(move |event: Event| {
-        let wanted = match target_value(&event).parse() {
-            Ok(length) => Loss::burst(loss.share(), length),
-            Err(_) => Ok(Loss::Each(loss.share())),
-        };
-        match wanted {
-            Ok(loss) => chosen.command(LinkSetting::Loss(Some(loss))).into(),
-            Err(why) => {
-                event
-                    .target_unchecked_into::<HtmlSelectElement>()
-                    .set_value(&value_of(current));
-                Action::Bar(BarAction::Refuse(why))
-            }
-        }
+    let onchange = send_if_some(&links.dispatch, move |event: Event| {
+        let wanted = loss_in(target_value(&event).parse().ok()).ok()?;
+        Some(chosen.command(LinkSetting::Loss(Some(wanted))).into())
     });
     let unlisted = current.filter(|length| !BURST_LENGTHS.contains(length));
     let bursts = BURST_LENGTHS.into_iter().chain(unlisted).map(Some);
@@ -443,7 +449,11 @@ fn BurstSelect(links: &ChosenLinks) -> Html {
         let label = length.map_or("one by one".to_owned(), |length| {
             format!("in bursts of {length}")
         });
-        html! { <option value={value_of(length)} selected={length == current}>{ label }</option> }
+        let why_not = loss_in(length).err();
+        let disabled = why_not.is_some();
+        html! {
+            <option value={value_of(length)} selected={length == current} {disabled} title={why_not}>{ label }</option>
+        }
     });
 
     html! {

@@ -55,7 +55,7 @@ pub(super) fn buttons(model: &Model) -> Vec<Vec<Action>> {
         return groups;
     }
 
-    let places = Place::ALL.map(|place| Action::Go(place)).to_vec();
+    let places = Place::ALL.map(Action::Go).to_vec();
     let dialogs = [model.share_dialog(), Dialog::Help(None), Dialog::Display];
     let dialogs = dialogs
         .into_iter()
