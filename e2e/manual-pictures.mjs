@@ -80,9 +80,9 @@ const PICTURES = {
       await button(page, "Thaw edsger").click();
       await play(page, 8);
       await press(page, playButton(page), 0.2);
-      await press(page, button(page, "What if"), 1);
+      await press(page, button(page, "What if"), 12);
     },
-    shows: "The only difference",
+    shows: "What if: run A",
   },
   puzzle: { path: stop("puzzle"), act: (page) => page.locator("#disc-8003").click(), shows: "2 moves left" },
   sixty: { path: stop("sixty"), act: (page) => play(page, 3.2), shows: "of 60" },

@@ -214,7 +214,14 @@ pub enum Setting {
     /// The seed for the names of automatically created nodes; `None`: the seed of the run. With a fixed seed for names, a file can
     /// run with another seed, and ada is still ada.
     Names(Option<Seed>),
+    /// The built-in protocol that the room is about, by its name. It changes nothing in the run: the page tells of that protocol, and
+    /// not of its partner.
+    Chosen(Option<&'static str>),
 }
+
+/// The name of [`Setting::Chosen`], and its value in a new run.
+pub(crate) const CHOSEN: &str = "chosen";
+pub(crate) const NONE: &str = "none";
 
 /// The name of [`Setting::Names`].
 pub(crate) const NAMES: &str = "names";
@@ -228,6 +235,7 @@ impl Setting {
             Self::Number(id, _) => id.info().name,
             Self::Topology(_) => TOPOLOGY,
             Self::Names(_) => NAMES,
+            Self::Chosen(_) => CHOSEN,
         }
     }
 
@@ -238,6 +246,7 @@ impl Setting {
             Self::Number(id, _) => Self::Number(id, id.info().usual),
             Self::Topology(_) => Self::Topology(Topology::default()),
             Self::Names(_) => Self::Names(None),
+            Self::Chosen(_) => Self::Chosen(None),
         }
     }
 
@@ -247,6 +256,7 @@ impl Setting {
             Self::Number(id, value) => id.info().write(value),
             Self::Topology(topology) => topology.to_string(),
             Self::Names(seed) => seed.map_or(OWN.to_owned(), |seed| seed.to_string()),
+            Self::Chosen(name) => name.unwrap_or(NONE).to_owned(),
         }
     }
 }

@@ -11,4 +11,5 @@ pub(crate) mod protocol_comparison;
 pub(crate) mod resilience;
 pub(crate) mod seeds;
 pub(crate) mod sweep;
+pub(crate) mod trial;
 pub(crate) mod what_if;

@@ -1,6 +1,5 @@
-//! The time machine: the user's session, its runs with their forks and undo, playback, and the comparison of two runs.
+//! The time machine: the user's session, its runs with their forks and undo, and playback.
 
-pub(crate) mod comparison;
 pub(crate) mod log_replay;
 pub(crate) mod playback;
 pub(crate) mod rumor_replay;

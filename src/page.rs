@@ -3,7 +3,6 @@
 pub(crate) mod action;
 pub(crate) mod announcements;
 pub(crate) mod caption;
-mod chosen;
 pub(crate) mod drawing;
 pub(crate) mod env;
 pub(crate) mod essay;
@@ -19,7 +18,7 @@ pub(crate) mod mode;
 pub(crate) mod model;
 pub(crate) mod panels;
 pub(crate) mod place;
-pub(crate) mod race;
+pub(crate) mod remake;
 pub(crate) mod room;
 pub(crate) mod room_view;
 pub(crate) mod route;

@@ -46,6 +46,20 @@ pub struct Recording {
 }
 
 impl TimedCommand {
+    /// Reads a line of a recording.
+    pub(crate) fn read(line: &str) -> Result<Self, String> {
+        match parse_recorded(line)
+            .map_err(|e| e.to_string())?
+            .map(|read| read.line)
+        {
+            Some(CommandLine {
+                at: Some(moment),
+                statement: Statement::Do(command),
+            }) => Ok(Self { moment, command }),
+            _ => Err("it should be like: at 2.5s kill ada".to_owned()),
+        }
+    }
+
     /// Returns its size in a recording's JSON, in bytes: an upper bound.
     pub(crate) fn recorded_bytes(&self) -> usize {
         // The 16 bytes are for quotes, comma, line break and indentation.
@@ -148,22 +162,15 @@ impl Recording {
             let wrong = |e: &dyn fmt::Display| {
                 RecordingError(format!("command {} of the recording: {e}", i + 1))
             };
-            let read = parse_recorded(line).map_err(|e| wrong(&e))?;
-            let Some(CommandLine {
-                at: Some(moment),
-                statement: Statement::Do(command),
-            }) = read.map(|read| read.line)
-            else {
-                return Err(wrong(&"it should be like: at 2.5s kill ada"));
-            };
+            let given = TimedCommand::read(line).map_err(|e| wrong(&e))?;
             if recording
                 .commands
                 .last()
-                .is_some_and(|last| last.moment.at > moment.at)
+                .is_some_and(|last| last.moment.at > given.moment.at)
             {
                 return Err(wrong(&"it comes before the one above it"));
             }
-            recording.commands.push(TimedCommand { moment, command });
+            recording.commands.push(given);
         }
         if json.watercooler == 1 {
             migration::migrate(&[], &mut recording.commands);
@@ -189,6 +196,31 @@ impl Recording {
 
     fn lines(&self) -> impl Iterator<Item = CommandLine> {
         self.commands.iter().map(TimedCommand::line)
+    }
+}
+
+/// Stores commands as the lines that a recording has.
+pub(crate) mod as_lines {
+    use serde::de::Error;
+    use serde::{Deserialize, Deserializer, Serializer};
+
+    use crate::recording::TimedCommand;
+
+    pub(crate) fn serialize<S: Serializer>(
+        commands: &[TimedCommand],
+        to: S,
+    ) -> Result<S::Ok, S::Error> {
+        to.collect_seq(commands.iter().map(|given| given.line().to_string()))
+    }
+
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
+        from: D,
+    ) -> Result<Vec<TimedCommand>, D::Error> {
+        let lines = Vec::<String>::deserialize(from)?;
+        lines
+            .iter()
+            .map(|line| TimedCommand::read(line).map_err(D::Error::custom))
+            .collect()
     }
 }
 

@@ -21,6 +21,7 @@ use crate::metrics::{Coverage, Point, Series, Traffic, TrafficSeries, Usefulness
 use crate::network::{Flight, Network};
 use crate::node::{Node, Timer};
 use crate::node_map::NodeMap;
+use crate::protocol::guide;
 use crate::protocol::script::{Budget, Diagnostic, Finding, Program, ProtocolStatus};
 use crate::protocol::{CustomProtocol, Outbox, ProtocolConfig};
 use crate::recording::migration::is_former_default;
@@ -35,7 +36,6 @@ pub(crate) use node_faults::FaultSet;
 pub(crate) use node_faults::{Forger, Health};
 pub(crate) use reachability::Islands;
 pub(crate) use reachability::{Barrier, Block, Obstacle, PendingJoin, Tellers, Ways};
-pub(crate) use replay::Replayer;
 pub(crate) use resolve::EMPTY_ROOM;
 pub(crate) use schedules::{Schedule, Schedules};
 pub(crate) use stored::CompactRun;
@@ -142,6 +142,8 @@ pub struct Simulation {
     people: Seed,
     /// The seed for names, if it was set separately.
     names: Seed,
+    /// The protocol that the room is about, if a command has said so.
+    chosen: Option<guide::Entry>,
     /// Shared between snapshots until one of them is given another command.
     commands: Rc<Vec<TimedCommand>>,
     /// The number of events before each command.
@@ -257,6 +259,7 @@ impl Simulation {
             seed,
             people,
             names: people,
+            chosen: None,
             commands: Rc::default(),
             given_after: Rc::default(),
             commands_bytes: 0,
@@ -337,6 +340,12 @@ impl Simulation {
         self.custom = Some(Rc::new(protocol));
         self.is_custom_new = true;
         self
+    }
+
+    /// Returns the protocol that the room is about, while it still runs. Piggyback and SWIM run as the same pair, for example.
+    #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
+    pub(crate) fn chosen_protocol(&self) -> Option<guide::Entry> {
+        self.chosen.filter(|entry| entry.is_in(&self.choice))
     }
 
     /// Returns an empty run at time zero with the seed, the people and the custom protocol of this one.
@@ -562,8 +571,12 @@ impl Simulation {
         let command = self.as_recorded(command);
         let text = command.to_string();
         let given = TimedCommand { moment, command };
-        // Names do not affect the fingerprint. Nor does the line that gives an earlier recording its default back.
-        if !matches!(given.command, Command::Set(Setting::Names(_))) && !is_former_default(&given) {
+        // Names and the chosen protocol do not affect the fingerprint. Nor does the line that gives an earlier recording its default back.
+        if !matches!(
+            given.command,
+            Command::Set(Setting::Names(_) | Setting::Chosen(_))
+        ) && !is_former_default(&given)
+        {
             self.fingerprint.add(moment.at.as_micros());
             self.fingerprint.add_text(&text);
         }

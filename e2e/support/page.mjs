@@ -228,10 +228,12 @@ export async function faults(page) {
   return dialog;
 }
 
-/** Opens the view of two runs that are made by hand. */
-export async function typeAChange(page) {
+/** Asks What if about some commands. */
+export async function typeAChange(page, lines) {
   await view(page, "What if");
-  await button(page, "Type a change").click();
+  await page.locator("summary", { hasText: "Type a change" }).click();
+  await page.locator("#typed-change").fill(lines);
+  await page.keyboard.press("Enter");
 }
 
 /** Opens the list of runs in What if, and returns it. */

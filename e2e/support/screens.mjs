@@ -91,11 +91,10 @@ async function tourViews(page, look) {
   await settle(page);
   await look("What if");
 
-  await button(page, "Type a change").click();
-  await page.locator("#under-other").fill("loss 40%");
-  await page.keyboard.press("Enter");
+  await page.locator("summary", { hasText: "Type a change" }).click();
   await settle(page);
-  await look("two runs");
+  await look("a typed change");
+  await page.keyboard.press("Escape");
 
   await view(page, "Both");
   for (const name of ["Log", "Send", "Run"]) {

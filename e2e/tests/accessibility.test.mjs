@@ -39,11 +39,9 @@ import {
 
 /** Compares the current run with one with more loss. */
 async function compare(page) {
-  await typeAChange(page);
-  await page.locator("#under-other").fill("loss 30%");
-  await page.locator("#under-other").press("Enter");
+  await typeAChange(page, "loss 30%");
+  await page.getByRole("heading", { name: "What if: “loss 30%”" }).waitFor();
   await rest(page);
-  await page.locator(".compare-words p").first().waitFor();
 }
 
 test("access: axe finds nothing in either theme: every view", async ({ newPage }) => {

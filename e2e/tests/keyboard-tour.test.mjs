@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "../support/harness.mjs";
-import { badge, becomes, caption, card, clock, focused, isPlaying, open, rest, runName } from "../support/page.mjs";
+import { badge, becomes, caption, card, clock, focused, isPlaying, open, rest } from "../support/page.mjs";
 
 /** Presses Tab or Shift+Tab, and arrow keys within a group, until the control with that role and name has the focus. */
 async function reach(page, role, name, key = "Tab") {
@@ -28,7 +28,7 @@ async function press(page, name, role = "button") {
   await page.keyboard.press("Enter");
 }
 
-test("walk: gossip, a fault, back in time, two losses compared and a link, by keyboard alone", async ({ newPage }) => {
+test("walk: gossip, a fault, back in time, a typed change and a link, by keyboard alone", async ({ newPage }) => {
   const page = await open(newPage);
   const spoken = (words) => becomes(async () => (await page.getByRole("status").allInnerTexts()).join(" "), words);
   const say = async (line) => {
@@ -62,19 +62,13 @@ test("walk: gossip, a fault, back in time, two losses compared and a link, by ke
   await page.keyboard.press("End");
   await becomes(async () => [await badge(page), await clock(page)], ["LIVE", then]);
 
-  // Two values of loss, side by side.
+  // The room beside the same room with loss.
   await page.locator(".view-tools [aria-pressed=true]").focus();
   await press(page, "What if");
-  await press(page, "Type a change");
-  await becomes(() => focused(page), /^Compare it with/);
+  await page.getByText("Type a change").press("Enter");
+  await becomes(() => focused(page), /^What if the room had had/);
   await page.keyboard.type("loss 30%\n");
-  const words = page.locator(".compare-words p").first();
-  await becomes(() => words.innerText(), "The only difference: in B you set loss to 30%.");
-  await reach(page, "combobox", "or with", "Shift+Tab");
-  await page.keyboard.type("loss 10%\n");
-  await becomes(() => words.innerText(), "In C you set loss to 10%; in B you set loss to 30%.");
-  await becomes(async () => [await runName(page), await clock(page)], ["run C", then]);
-  await page.keyboard.press("Escape");
+  await page.getByRole("heading", { name: "What if: “loss 30%”" }).waitFor();
   await press(page, "Room");
 
   // A link, and the page that it opens.

@@ -2,7 +2,18 @@
 
 import assert from "node:assert/strict";
 import { test } from "../support/harness.mjs";
-import { becomes, button, cards, header, isPlaying, must, open, rest, showMore, view } from "../support/page.mjs";
+import {
+  becomes,
+  button,
+  cards,
+  header,
+  isPlaying,
+  must,
+  open,
+  rest,
+  showMore,
+  typeAChange,
+} from "../support/page.mjs";
 import { faultsOfSight } from "../support/sight.mjs";
 
 const PROJECTOR = { width: 1024, height: 768 };
@@ -105,17 +116,14 @@ test("stage: a race has the same seats on both sides, and its forms behind More"
   );
   await skipTo(page, "18s");
   await showMore(page);
-  await view(page, "What if");
-  await button(page, "Type a change").click();
-  await page.locator("#under-other").fill("protocol anti-entropy pull over everyone");
-  await page.keyboard.press("Enter");
+  await typeAChange(page, "protocol anti-entropy pull over everyone");
   await button(page, "Less").click();
 
-  const sides = [page.locator(".compare-picture").first(), page.locator(".compare-still")];
-  await becomes(() => Promise.all(sides.map((side) => side.locator(".node.heard").count())), [8, 3]);
+  const sides = [0, 1].map((side) => page.locator(".what-if-picture").nth(side));
+  await becomes(() => Promise.all(sides.map((side) => side.locator(".node.heard").count())), [30, 30]);
   const seats = (side) => side.locator(".node").evaluateAll((all) => all.map((one) => one.getAttribute("transform")));
   await becomes(async () => String(await seats(sides[0])) === String(await seats(sides[1])), true);
-  assert.equal(await page.locator(".compare-head:visible").count(), 0);
+  assert.equal(await page.locator(".what-if-tools:visible").count(), 0);
 });
 
 test("cards: short ports and early times keep the columns, and a dead or split card its port", async ({ newPage }) => {

@@ -174,8 +174,14 @@ test.inBothBuilds("random walk: commands, keys and clicks break nothing", async 
 
   // The page still responds. Each Escape closes one thing that was left open, and the last one leaves the stage.
   await release(page);
-  for (let press = 0; press < 10; press += 1) await page.keyboard.press("Escape");
-  assert.equal(await page.locator(".on-stage").count(), 0);
+  const closeAll = async () => {
+    for (let press = 0; press < 10; press += 1) await page.keyboard.press("Escape");
+    assert.equal(await page.locator(".on-stage").count(), 0);
+  };
+  await closeAll();
+  // Present has no stage in some places, and returns with the playground.
+  await page.getByRole("navigation", { name: "Places" }).getByRole("link", { name: "Playground" }).click();
+  await closeAll();
   await go(page, "Playground");
   if (await isPlaying(page)) await playButton(page).click();
   await becomes(() => isPlaying(page), false);

@@ -284,8 +284,6 @@ test("time machine: a command in the past forks the run; runs can be opened, ren
   await runs(page);
   await becomes(() => rows.allInnerTexts(), ["Run A", "Run grace asleep"]);
   await button(page, "Delete Run grace asleep").click();
-  // With one run left, the view asks its question again.
-  await button(page, "Type a change").waitFor();
   await runs(page);
   await becomes(() => rows.allInnerTexts(), ["Run A"]);
   assert.equal(await fingerprint(page), first);

@@ -246,10 +246,8 @@ test("writing: everything that commit c190ec9 stored is still there", async ({ n
     await page.locator("html").evaluate(({ dataset }) => [dataset.theme, dataset.text, dataset.motion]),
     ["dark", "125", "still"],
   );
-  await button(page, "Go on with Three in a ring, 3.0 s").waitFor();
-  // Only the tab that stored a run can go back to it.
-  await page.keyboard.press("ControlOrMeta+z");
-  await becomes(() => echo(page), /^went back to: Three in a ring/);
+  await button(page, "Go on with Three in a ring, 3.0 s").click();
+  await becomes(() => echo(page), /: Three in a ring/);
   await go(page, "Write");
   await page.getByRole("heading", { name: "2 of 5" }).waitFor();
   await becomes(() => code(page), /"Gödel ☕"/);

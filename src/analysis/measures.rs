@@ -302,12 +302,6 @@ impl Values {
         self.0[measure as usize]
     }
 
-    /// Returns whether the run's protocol detects failures.
-    pub(crate) fn has_failure_detection(&self) -> bool {
-        let mut all = self.all();
-        all.any(|(measure, value)| measure.is_about_failures && value.is_some())
-    }
-
     /// Returns the values in the order of [`MEASURES`].
     pub(crate) fn of_table(&self) -> [Option<u64>; COUNT] {
         self.0

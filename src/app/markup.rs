@@ -36,8 +36,7 @@ impl Page {
         let room = Rc::new(model.room_view());
         let caption = model.caption();
         let has_strong_caption = caption.is_strong();
-        let refusal = AttrValue::from(Rc::clone(&model.comparison.refused));
-        let stage = self.stage(&layout, &room, &refusal);
+        let stage = self.stage(&layout, &room);
 
         let page = html! {
             <div

@@ -486,6 +486,10 @@ fn setting_meaning(setting: Setting) -> String {
         Setting::Topology(topology) => {
             format!("applies to the next new COUNT, whose nodes it links as a {topology} topology")
         }
+        Setting::Chosen(None) => "lets the page decide which protocol it tells of".to_owned(),
+        Setting::Chosen(Some(name)) => {
+            format!("lets the page tell of {name}, and not of its partner")
+        }
         Setting::Names(None) => "takes the names of new nodes from the seed of the run".to_owned(),
         Setting::Names(Some(seed)) => {
             format!("takes the names of new nodes from seed {seed}")

@@ -366,6 +366,15 @@ impl Nemesis {
 }
 
 impl NodeFault {
+    /// Returns whether it ends the fault.
+    #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
+    pub(crate) fn is_none(self) -> bool {
+        matches!(
+            self,
+            Self::Slow(Span::ZERO) | Self::Drift(ClockDrift::NONE) | Self::Lie(None)
+        )
+    }
+
     /// Describes the fault of the node `who`.
     pub(crate) fn meaning(self, who: &str) -> String {
         match self {

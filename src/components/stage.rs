@@ -13,7 +13,6 @@ use super::room::follow_menu::{Waves, follow_menu};
 use super::room::picture::{PictureFrame, PictureProps};
 use super::room::rules::WithRules;
 use super::spread::Spread;
-use super::time::comparison::CompareView;
 use super::time::what_if::WhatIf;
 use super::widgets::controls::button;
 use crate::command::Command;
@@ -29,7 +28,6 @@ use crate::display::messages::{Aspect, Lanes, Range};
 use crate::display::snapshot::Snapshot;
 use crate::display::snapshot::cards::CardViews;
 use crate::display::spread::Curves;
-use crate::history::comparison::Comparison;
 use crate::message::NodeId;
 use crate::page::action::{Action, View};
 use crate::page::panels::{PanelData, SeedRunsStatus};
@@ -39,8 +37,6 @@ use crate::page::room_view::{RoomView, TypedTitles};
 use crate::page::side_views::SideViews;
 use crate::page::what_if::WhatIfView;
 use crate::protocol::Question;
-
-// Earlier names of this module's public items.
 
 /// The data of all views on the stage.
 pub(crate) struct Stage<'a> {
@@ -84,8 +80,6 @@ pub(crate) struct Stage<'a> {
     pub following: Option<u64>,
     /// The charts and the tree; updated only while they are shown.
     pub charts: Charts<'a>,
-    /// The comparison; updated only while it is shown.
-    pub beside: ComparisonData<'a>,
     pub playground: PlaygroundData,
 }
 
@@ -98,20 +92,8 @@ pub(crate) struct PlaygroundData {
     pub node_form: Option<Rc<NodeFormView>>,
     /// The data of the menu of all runs.
     pub runs: Option<PanelData>,
-    /// The view has its question in place of two runs that were chosen by hand.
-    pub asks_what_if: bool,
     pub what_if: Option<Rc<WhatIfView>>,
     pub side_views: SideViews,
-}
-
-/// The comparison of two runs.
-pub(crate) struct ComparisonData<'a> {
-    /// Their differences, as sentences and as curves.
-    pub comparison: &'a Rc<Comparison>,
-    /// The other run, if there is one.
-    pub other: Option<(&'a Rc<Snapshot>, &'a Animation)>,
-    /// The error in the setting that was typed into *What if*; empty if there is none.
-    pub refused: &'a AttrValue,
 }
 
 /// The data of the charts and the tree.
@@ -155,16 +137,14 @@ impl Stage<'_> {
                 view.label().to_lowercase(),
                 crowd_class(snapshot.nodes.len())
             ),
-            View::Compare if self.playground.asks_what_if => classes!("stage", "what-if-stage"),
-            View::Compare => classes!("stage", "matrix-stage", "compare-stage"),
+            View::Compare => classes!("stage", "what-if-stage"),
             _ => classes!("stage", "matrix-stage", "side-view"),
         };
         let content = match view {
             View::Matrix => self.knowledge_view(dispatch),
             View::Curves => self.spread_view(dispatch),
             View::Tree => self.tree_view(dispatch),
-            View::Compare if self.playground.asks_what_if => self.what_if_view(dispatch),
-            View::Compare => self.compare_view(dispatch),
+            View::Compare => self.what_if_view(dispatch),
             View::Lanes => self.messages_view(dispatch),
             View::Both | View::Cards | View::Picture => self.room_view(dispatch),
         };
@@ -325,42 +305,6 @@ impl Stage<'_> {
                 lit={self.lit}
                 room={room.clone()}
                 book={book.clone()}
-            />
-        }
-    }
-
-    fn compare_view(&self, dispatch: &Callback<Action>) -> Html {
-        let Self {
-            selected,
-            lit,
-            layout,
-            text,
-            is_still,
-            is_dark,
-            ..
-        } = *self;
-        let ComparisonData {
-            comparison,
-            other,
-            refused,
-        } = self.beside;
-        let current = (Rc::clone(self.snapshot), self.moving.clone());
-        let other = other.map(|(snapshot, animation)| (Rc::clone(snapshot), animation.clone()));
-        html! {
-            <CompareView
-                {dispatch}
-                room={&self.playground.room}
-                runs={self.playground.runs.clone()}
-                {comparison}
-                refused={refused.clone()}
-                {current}
-                {other}
-                {selected}
-                {lit}
-                {layout}
-                {text}
-                {is_still}
-                {is_dark}
             />
         }
     }

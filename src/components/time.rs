@@ -1,7 +1,5 @@
-//! The time controls, and two runs side by side.
+//! The time controls, and the view *What if*.
 
-pub(crate) mod comparison;
 pub(crate) mod playback;
-mod race;
 pub(crate) mod timeline;
 pub(crate) mod what_if;

@@ -9,7 +9,6 @@ use crate::base::time::SimTime;
 use crate::base::time::tick_label;
 use crate::display::geometry::{px, segment, width_of};
 use crate::display::messages::ticks;
-use crate::display::spread::band::CoverageCurve;
 use crate::display::spread::{Curves, LOADS_MAX, Ranking, nice};
 use crate::display::svg::Shape;
 pub(crate) use kinds::{Caption, Chart, csv, drawn, keys, sheet};
@@ -283,60 +282,6 @@ pub(crate) fn theory(curves: &Curves, plot: &Plot) -> Option<Shape> {
         TheoryKind::Birth | TheoryKind::Aligned => plot.line(prediction.curve.iter().copied()),
     };
     Some(Shape::path("theory", theory))
-}
-
-/// Returns the chart of the coverage in two runs, each line with its name and its latest value at its end. The last argument is the text
-/// size; 1 is the default.
-pub(crate) fn pair(
-    lines: &[CoverageCurve],
-    (width, height): (f64, f64),
-    text: f64,
-    until: SimTime,
-) -> (Plot, Vec<Shape>) {
-    /// The width for names, and the smallest distance between them.
-    const LABELS_PX: f64 = 76.0;
-    const APART_PX: f64 = 15.0;
-    let mut plot = Plot::new((width, height), 0.0, SimTime::ZERO, until);
-    let more = text.max(1.0) - 1.0;
-    plot.left += LEFT_PX * more;
-    plot.height = (plot.height - BELOW_PX * more).max(1.0);
-    plot.width = (plot.width - LEFT_PX * more - LABELS_PX * (1.0 + more)).max(1.0);
-    let mut shapes = plot.percent_grid(2);
-    // Beside the end of the shorter line, a name would lie on the longer one.
-    let last_end = lines.iter().map(|line| line.end).max();
-    let x = plot.x(last_end.unwrap_or(until)) + 6.0;
-    let mut labels: Vec<(f64, String)> = Vec::new();
-    for (line, class) in lines.iter().zip(["share", "share other"]) {
-        let points = line.points.iter();
-        let points = points.map(|point| (point.at, point.coverage_ppm));
-        let points = points.chain([(line.end, line.share_ppm)]);
-        let points: Vec<(SimTime, f64)> =
-            points.map(|(at, ppm)| (at, f64::from(ppm) / 1e6)).collect();
-        let d = plot.steps(&points, line.end);
-        shapes.push(Shape::path(class, d));
-        let last = f64::from(line.share_ppm) / 1e6;
-        let name: String = line.name.chars().take(5).collect();
-        let text = format!("{name} {}", percent(last));
-        labels.push((plot.y(last) + 4.0, text));
-    }
-    if let [(y, _), (other_y, _)] = labels.as_mut_slice()
-        && (*y - *other_y).abs() < APART_PX * (1.0 + more)
-    {
-        // The lower name moves down, but not below the plot.
-        let lowest = plot.bottom() + 4.0;
-        let (high, low) = if *y <= *other_y {
-            (y, other_y)
-        } else {
-            (other_y, y)
-        };
-        *low = (*high + APART_PX * (1.0 + more)).min(lowest);
-        *high = *low - APART_PX * (1.0 + more);
-    }
-    for ((y, text), class) in labels.into_iter().zip(["line-label", "line-label other"]) {
-        shapes.push(Shape::text(class, (x, y), text));
-    }
-    plot.times(&mut shapes);
-    (plot, shapes)
 }
 
 /// Returns the chart of messages by outcome.

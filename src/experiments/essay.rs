@@ -3,16 +3,21 @@
 use serde::{Deserialize, Serialize};
 
 use super::job::JobSpec;
+use super::trial::Observer;
+use super::trial::Stop;
+use super::trial::Timetable;
+use super::trial::Trial;
 use crate::analysis::news::News;
 use crate::base::rng::Seed;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
-use crate::base::time_slice::WORK_PER_LOOK;
-use crate::command::{Command, Statement, parse, statements};
+use crate::command::Moment;
+use crate::command::{Command, statements};
 use crate::display::book_trace::{BookTrace, NodeTrace};
 use crate::display::film::{Film, Mark, Seats};
 use crate::message::NodeId;
-use crate::simulation::{Ran, Simulation};
+use crate::recording::TimedCommand;
+use crate::simulation::Simulation;
 pub(crate) use rooms::{FAULT_AT, SETTLED_AT, Setup, Topic, room};
 
 pub(crate) mod race;
@@ -24,9 +29,8 @@ pub(crate) const RUNS: u64 = 20;
 pub(crate) const CURVE_STEPS: usize = 50;
 /// The node that has the news, or that crashes.
 const FIRST: NodeId = NodeId(8001);
-/// The time between two looks at whether a run is over, and the time without a message after which a book has stopped.
+/// The time between two looks at whether a run is over.
 const STEP: Span = Span::from_millis(250);
-const SILENCE: Span = Span::from_secs(3);
 /// The length of a run about a crash, and the most of any other.
 const WATCHED_UNTIL: SimTime = SimTime::from_micros(30_000_000);
 const RUN_MAX: SimTime = SimTime::from_micros(120_000_000);
@@ -46,76 +50,83 @@ pub(crate) struct Outcome {
     pub wrongly_dead: usize,
 }
 
-/// A run in progress.
-pub(crate) struct Trial {
-    topic: Topic,
-    pub run: Simulation,
-    /// The commands that are still to be given, the next ones last.
-    timetable: Vec<(SimTime, String)>,
-    last_command_at: SimTime,
+/// Follows the book that a figure's commands pick.
+#[derive(Default)]
+pub(crate) struct Tracer {
+    /// The run just before that command.
+    before: Option<Simulation>,
     trace: Option<BookTrace>,
 }
 
-impl Trial {
-    pub(crate) fn begin(setup: Setup, seed: u64) -> Self {
-        let mut trial = Self::with_log(setup, seed);
+impl Observer for Tracer {
+    fn before(&mut self, run: &Simulation, command: &Command) {
+        self.before = matches!(command, Command::Book { .. }).then(|| run.clone());
+    }
+
+    fn given(&mut self, run: &Simulation, command: &Command) {
+        if let Some((before, news)) = self.before.take().zip(News::changed_by(run, command)) {
+            self.trace = Some(BookTrace::begin(&before, news));
+        }
+    }
+
+    fn look(&mut self, run: &Simulation) {
+        if let Some(trace) = &mut self.trace {
+            trace.read(run);
+        }
+    }
+}
+
+/// A run of a figure.
+pub(crate) struct FigureRun {
+    topic: Topic,
+    pub trial: Trial,
+    last_command_at: SimTime,
+    tracer: Tracer,
+}
+
+impl FigureRun {
+    fn begin(setup: Setup, seed: u64) -> Self {
+        let mut run = Self::with_log(setup, seed);
         if setup.topic == Topic::Swim {
             // Opinions are logged all the same.
-            trial.run.measure_only();
+            run.trial.run.measure_only();
         }
-        trial
+        run
     }
 
     fn with_log(setup: Setup, seed: u64) -> Self {
-        let mut timetable = setup.timetable();
-        timetable.reverse();
+        let timetable = timetable(seed, &setup.lines());
         Self {
             topic: setup.topic,
-            run: Simulation::new(Seed(seed)),
-            last_command_at: timetable[0].0,
-            timetable,
-            trace: None,
+            last_command_at: timetable
+                .commands
+                .last()
+                .map_or(SimTime::ZERO, |last| last.moment.at),
+            trial: Trial::of(timetable).looking_every(STEP),
+            tracer: Tracer::default(),
         }
     }
 
     /// Returns a whole run, with all its messages.
     pub(crate) fn finished(setup: Setup, seed: u64) -> Self {
-        let mut trial = Self::with_log(setup, seed);
-        while !trial.advance() {}
-        trial
+        let mut run = Self::with_log(setup, seed);
+        while !run.advance() {}
+        run
     }
 
     /// Advances the run a little; returns whether it is over.
     fn advance(&mut self) -> bool {
-        let next_command_at = self.timetable.last().map_or(SimTime::MAX, |(at, _)| *at);
-        let until = next_command_at.min(self.run.now() + STEP);
-        if self.run.run_until(until, WORK_PER_LOOK) == Ran::ToTheEnd
-            && let Some((_, lines)) = self.timetable.pop_if(|(at, _)| *at == until)
-            && let Some(trace) = give(&mut self.run, &lines)
-        {
-            self.trace = Some(trace);
-        }
-
-        let now = self.run.now();
-        let Some(trace) = &mut self.trace else {
-            return self.timetable.is_empty() && now >= WATCHED_UNTIL;
+        let stop = match &self.tracer.trace {
+            _ if self.topic == Topic::Swim => return self.trial.advance(WATCHED_UNTIL, &mut ()),
+            Some(trace) if self.topic.repairs() => Stop::Heard(trace.news),
+            _ => Stop::Quiet,
         };
-        trace.read(&self.run);
-        let has_stopped = if self.topic.repairs() {
-            trace.count().heard == trace.count().alive
-        } else {
-            now > trace
-                .carriers
-                .last()
-                .map_or(self.last_command_at, |carrier| carrier.at)
-                + SILENCE
-        };
-        has_stopped || now >= RUN_MAX
+        self.trial.wait_for(stop, &mut self.tracer) || self.trial.run.now() >= RUN_MAX
     }
 
     pub(crate) fn film(&self) -> Film {
-        let Some(trace) = &self.trace else {
-            return Film::of_crash(&self.run, FIRST, (FAULT_AT, WATCHED_UNTIL));
+        let Some(trace) = &self.tracer.trace else {
+            return Film::of_crash(&self.trial.run, FIRST, (FAULT_AT, WATCHED_UNTIL));
         };
         let seats = match self.topic {
             Topic::Mail => Seats::AroundOwner,
@@ -125,7 +136,7 @@ impl Trial {
             },
             Topic::Fanout | Topic::Rumor | Topic::AntiEntropy | Topic::Swim => Seats::Crowd,
         };
-        let mut film = Film::of_book(&self.run, trace, seats);
+        let mut film = Film::of_book(&self.trial.run, trace, seats);
         if matches!(self.topic, Topic::Fanout | Topic::Rumor) {
             film.mark_last_calls();
         }
@@ -133,8 +144,8 @@ impl Trial {
     }
 
     pub(crate) fn outcome(&self) -> Outcome {
-        let nodes = self.run.members().len();
-        let Some(trace) = &self.trace else {
+        let nodes = self.trial.run.members().len();
+        let Some(trace) = &self.tracer.trace else {
             let film = self.film();
             return Outcome {
                 nodes,
@@ -153,7 +164,7 @@ impl Trial {
         Outcome {
             nodes,
             heard: trace.count().heard,
-            messages: trace.news.messages(&self.run).unwrap_or(0),
+            messages: trace.news.messages(&self.trial.run).unwrap_or(0),
             time: Some(trace.last_heard_at.since(self.last_command_at)),
             curve: curve.copied().collect(),
             wrongly_dead: 0,
@@ -161,22 +172,20 @@ impl Trial {
     }
 }
 
-/// Gives the commands of a figure. If one of them picks a book, returns the beginning of its trace.
-pub(crate) fn give(run: &mut Simulation, lines: &str) -> Option<BookTrace> {
-    let mut trace = None;
-    for line in statements(lines) {
-        let parsed = parse(line.text).ok().flatten();
-        let Some(Statement::Do(command)) = parsed.map(|parsed| parsed.line.statement) else {
-            panic!("BUG: a figure has only commands");
+/// Returns the timetable of a figure, from the lines of commands that it has at some instants.
+pub(crate) fn timetable(seed: u64, lines: &[(SimTime, String)]) -> Timetable {
+    let commands = lines.iter().flat_map(|(at, line)| {
+        let moment = if *at == SimTime::ZERO {
+            Moment::START
+        } else {
+            Moment::end_of(*at)
         };
-        let before = matches!(command, Command::Book { .. }).then(|| run.clone());
-        run.apply(&command)
-            .expect("BUG: a figure's room takes its commands");
-        if let Some((before, news)) = before.zip(News::changed_by(run, &command)) {
-            trace = Some(BookTrace::begin(&before, news));
-        }
-    }
-    trace
+        statements(line).map(move |piece| TimedCommand {
+            moment,
+            command: piece.text.parse().expect("BUG: a figure has only commands"),
+        })
+    });
+    Timetable::new(Seed(seed), commands.collect())
 }
 
 /// The runs of one room, as far as they are done.
@@ -196,7 +205,7 @@ impl Series {
 
 impl JobSpec for Series {
     const KIND: &'static str = "figure";
-    type Piece = Trial;
+    type Piece = FigureRun;
     type Outcome = Outcome;
 
     fn order(&self) -> String {
@@ -213,12 +222,12 @@ impl JobSpec for Series {
         number < RUNS
     }
 
-    fn begin(&self, number: u64) -> Trial {
-        Trial::begin(self.setup, number + 1)
+    fn begin(&self, number: u64) -> FigureRun {
+        FigureRun::begin(self.setup, number + 1)
     }
 
-    fn go_on(&self, trial: &mut Trial) -> Option<Outcome> {
-        trial.advance().then(|| trial.outcome())
+    fn go_on(&self, run: &mut FigureRun) -> Option<Outcome> {
+        run.advance().then(|| run.outcome())
     }
 
     fn take(&mut self, outcome: Outcome) {

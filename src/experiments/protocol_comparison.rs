@@ -14,11 +14,13 @@ use crate::command::{Command, NodeRef, Setting, Target};
 use crate::display::snapshot::bytes;
 use crate::experiments::faults::Faults;
 use crate::experiments::job::JobSpec;
+use crate::experiments::trial::Timetable;
+use crate::experiments::trial::Trial;
 use crate::message::NodeId;
 use crate::protocol::{Dissemination, ProtocolConfig, Timer};
 use crate::recording::Recording;
 use crate::settings::Settings;
-use crate::simulation::{NodeEntry, Ran, Replayer, Simulation, Status};
+use crate::simulation::{NodeEntry, Ran, Simulation, Status};
 
 /// The most rounds to wait for a room to settle, and again for everyone to hear the rumor.
 const PATIENCE: u64 = 120;
@@ -92,7 +94,7 @@ pub(crate) struct ProtocolComparison {
 /// The run of one protocol in progress.
 #[derive(Debug)]
 pub(crate) struct CandidateRun {
-    run: Simulation,
+    trial: Trial,
     stage: Stage,
     /// The count of the traffic, once the measured rumor has begun.
     meter: Option<Meter>,
@@ -144,7 +146,7 @@ impl Meter {
 #[derive(Debug)]
 enum Stage {
     /// The room's commands are being given.
-    Room(Replayer),
+    Room,
     /// The room settles, until this time at the latest.
     Settling(SimTime),
     /// The measured rumor begins at this time.
@@ -344,17 +346,28 @@ impl JobSpec for ProtocolComparison {
         let mut run = Simulation::new(self.room.seed);
         run.apply(&Command::Protocol(self.entrants[number as usize].choice))
             .expect("BUG: an empty room takes every protocol");
+        let mut commands = self.room.commands.clone();
+        commands.retain(|given| {
+            !matches!(
+                given.command,
+                Command::Protocol(_) | Command::Message { .. }
+            )
+        });
+        // Under another protocol an instant has other events.
+        commands
+            .iter_mut()
+            .for_each(|given| given.moment.events = None);
         CandidateRun {
-            run,
-            stage: Stage::Room(Replayer::default()),
+            trial: Trial::going_on(run, Timetable::new(self.room.seed, commands)),
+            stage: Stage::Room,
             meter: None,
         }
     }
 
     /// Advances a run by a few events; it ends when the rumor is over or the work exceeds its limit.
     fn go_on(&self, round: &mut CandidateRun) -> Option<(Measured, bool)> {
-        let finished = round.advance(&self.room, self.window);
-        if round.run.has_overflowed() {
+        let finished = round.advance(self.window);
+        if round.trial.run.has_overflowed() {
             let figures = RumorMetrics::default();
             return Some((
                 Measured {
@@ -366,8 +379,8 @@ impl JobSpec for ProtocolComparison {
         }
         let mut figures = match (finished, &round.stage) {
             (Some(figures), _) => figures,
-            _ if round.run.work() < WORK_MAX => return None,
-            (None, Stage::Rumor(BEFORE, telling, _)) => telling.figures(&round.run),
+            _ if round.trial.run.work() < WORK_MAX => return None,
+            (None, Stage::Rumor(BEFORE, telling, _)) => telling.figures(&round.trial.run),
             (None, Stage::Counting(figures)) => *figures,
             (None, _) => RumorMetrics::default(),
         };
@@ -401,22 +414,19 @@ impl JobSpec for ProtocolComparison {
 
 impl CandidateRun {
     /// Advances it a little; returns its figures once the rumor is over and the traffic of the `window` is counted.
-    fn advance(&mut self, room: &Recording, window: Span) -> Option<RumorMetrics> {
+    fn advance(&mut self, window: Span) -> Option<RumorMetrics> {
         let rounds = |count: u64| {
-            let round = self.run.round().as_micros();
+            let round = self.trial.run.round().as_micros();
             Span::from_micros(round.saturating_mul(count))
         };
         let [patience, calm] = [PATIENCE, CALM].map(rounds);
-        let run = &mut self.run;
+        if let Some(next) = self.trial.to_come().first() {
+            self.trial.advance(next.moment.at, &mut ());
+            return None;
+        }
+        let run = &mut self.trial.run;
         match &mut self.stage {
-            Stage::Room(imitation) => {
-                let wanted = |command: &Command| {
-                    !matches!(command, Command::Protocol(_) | Command::Message { .. })
-                };
-                if imitation.advance(run, &room.commands, wanted, SimTime::MAX, WORK_PER_LOOK) {
-                    self.stage = Stage::Settling(run.now() + patience);
-                }
-            }
+            Stage::Room => self.stage = Stage::Settling(run.now() + patience),
             Stage::Settling(until) => {
                 pass(run, *until);
                 let has_settled = run.coverage().is_complete() || is_silent(run);
@@ -484,7 +494,7 @@ impl CandidateRun {
 
     /// Starts a rumor; returns empty figures if no node can tell it.
     fn tell(&mut self, which: u32) -> Option<RumorMetrics> {
-        let run = &mut self.run;
+        let run = &mut self.trial.run;
         let Some((teller, port)) = teller(run) else {
             return Some(RumorMetrics::default());
         };
@@ -652,7 +662,7 @@ mod tests {
                 let (Measured { figures, cost }, _) = outcome.expect("it ends");
                 let Some((cost, meter)) = cost
                     .zip(piece.meter)
-                    .filter(|_| piece.run.journal().dropped() == 0)
+                    .filter(|_| piece.trial.run.journal().dropped() == 0)
                 else {
                     continue;
                 };
@@ -662,9 +672,9 @@ mod tests {
                 // The count may begin and end amid an instant.
                 let [least, most] = [1, 0]
                     .map(Span::from_micros)
-                    .map(|edge| logged(&piece.run, meter.since + edge..=end - edge));
+                    .map(|edge| logged(&piece.trial.run, meter.since + edge..=end - edge));
                 // The log has riders too.
-                let least = least.saturating_sub(piece.run.network().tally().riders);
+                let least = least.saturating_sub(piece.trial.run.network().tally().riders);
                 assert!(
                     (least..=most).contains(&cost.messages),
                     "{cost:?}, {least} to {most}: {what}"

@@ -12,15 +12,16 @@ use crate::base::english::counted;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::base::{sort, stats};
-use crate::command::Command;
 use crate::display::spread::band::Band;
 use crate::experiments::job::JobSpec;
+use crate::experiments::trial::Observer;
+use crate::experiments::trial::Timetable;
+use crate::experiments::trial::Trial;
 use crate::history::runs::RunId;
 use crate::message::{BookId, Message, NodeId};
 use crate::metrics::coverage_steps;
 use crate::node::identity;
-use crate::recording::Recording;
-use crate::simulation::{Ran, Replayer, Simulation};
+use crate::simulation::Simulation;
 
 /// The number of runs in a job.
 pub(crate) const RUNS: u32 = 200;
@@ -30,8 +31,6 @@ pub(crate) const RUNS_MIN: u32 = 20;
 pub(crate) const EVENTS_MAX: u64 = 30_000_000;
 /// The number of points of each curve.
 pub(crate) const INSTANTS: usize = 101;
-/// The number of events between two looks at the clock; fewer than the journal holds.
-const EVENTS_PER_LOOK: u64 = 200;
 /// The most messages of its origin that are searched for the rumor.
 const NTH_MAX: u64 = 100_000;
 
@@ -81,7 +80,7 @@ pub(crate) struct SeedsKey {
 /// Runs with other seeds, computed so far.
 #[derive(Clone, Debug)]
 pub(crate) struct BandJob {
-    recording: Recording,
+    timetable: Timetable,
     subject: Subject,
     /// Shares in parts per million, by run and instant.
     curves: Vec<Vec<u32>>,
@@ -98,9 +97,16 @@ pub(crate) struct BandJob {
 /// A run in progress.
 #[derive(Clone, Debug)]
 pub(crate) struct BackgroundRun {
-    run: Simulation,
-    imitation: Replayer,
+    trial: Trial,
     spread: Option<Spread>,
+}
+
+impl Observer for Option<Spread> {
+    fn look(&mut self, run: &Simulation) {
+        if let Some(spread) = self {
+            spread.read(run.journal());
+        }
+    }
 }
 
 /// The result of a run.
@@ -111,11 +117,6 @@ pub(crate) struct SeedResult {
     events: u64,
     has_refused: bool,
     has_overflowed: bool,
-}
-
-/// Returns the seed of the `nth` background run, drawn from the run's own seed.
-pub(crate) fn seed_of(seed: Seed, nth: u64) -> Seed {
-    seed.nth(nth)
 }
 
 impl BandJob {
@@ -157,7 +158,7 @@ impl BandJob {
             window,
             patience: live.round() + live.round(),
         };
-        Ok(Self::of(live.recording(), subject))
+        Ok(Self::of(Timetable::of(live.recording(), live), subject))
     }
 
     /// Lets the runs follow a version of the origin's favourite, so that a later round can make up for a lost message.
@@ -179,9 +180,9 @@ impl BandJob {
         self
     }
 
-    fn of(recording: Recording, subject: Subject) -> Self {
+    fn of(timetable: Timetable, subject: Subject) -> Self {
         Self {
-            recording,
+            timetable,
             subject,
             curves: Vec::new(),
             runs: 0,
@@ -210,8 +211,7 @@ impl BandJob {
         ] {
             notes.extend((runs > 0).then(|| format!("in {} {what}", some(runs.into()))));
         }
-        let mut commands = self.recording.commands.iter();
-        if commands.any(|given| matches!(given.command, Command::Message { .. })) {
+        if !self.timetable.clone().drop_unknown_messages().is_empty() {
             notes.push("commands on single messages are left out".to_owned());
         }
         let points = self
@@ -238,15 +238,13 @@ impl JobSpec for BandJob {
     type Outcome = SeedResult;
 
     fn order(&self) -> String {
-        let order = (&self.subject, self.recording.to_json());
+        let order = (&self.subject, &self.timetable);
         serde_json::to_string(&order).expect("numbers and texts can always be written")
     }
 
     fn ordered(order: &str) -> Result<Self, String> {
-        let (subject, recording): (Subject, String) =
-            serde_json::from_str(order).map_err(|why| why.to_string())?;
-        let recording = Recording::from_json(&recording).map_err(|why| why.0)?;
-        Ok(Self::of(recording, subject))
+        let (subject, timetable) = serde_json::from_str(order).map_err(|why| why.to_string())?;
+        Ok(Self::of(timetable, subject))
     }
 
     fn needs(&self, number: u64) -> bool {
@@ -254,7 +252,7 @@ impl JobSpec for BandJob {
     }
 
     fn begin(&self, number: u64) -> BackgroundRun {
-        let seed = seed_of(self.recording.seed, number);
+        let seed = self.timetable.seed.nth(number);
         let mut spread = self.subject.rumor.map(|rumor| {
             let (origin, uuid) = match rumor {
                 Followed::Nth(origin, nth) => (origin, identity(seed, origin, nth)),
@@ -280,16 +278,12 @@ impl JobSpec for BandJob {
             spread.follow_book(version);
         }
 
-        let mut run = Simulation::with_people(seed, self.recording.seed);
+        let mut trial = Trial::of(self.timetable.with_seed(seed));
         // Only a single rumor is followed through the log.
         if spread.is_none() {
-            run.measure_only();
+            trial.run.measure_only();
         }
-        BackgroundRun {
-            run,
-            imitation: Replayer::default(),
-            spread,
-        }
+        BackgroundRun { trial, spread }
     }
 
     /// Lets a few events of a run happen.
@@ -308,14 +302,7 @@ impl JobSpec for BandJob {
                 None => from + patience,
             },
         };
-        let run = &mut background.run;
-        let imitation = &mut background.imitation;
-        let commands = &self.recording.commands;
-        let has_come = imitation.advance(run, commands, |_| true, until, EVENTS_PER_LOOK)
-            && run.run_until(until, EVENTS_PER_LOOK) == Ran::ToTheEnd;
-        if let Some(spread) = &mut background.spread {
-            spread.read(background.run.journal());
-        }
+        let has_come = background.trial.advance(until, &mut background.spread);
         // The rumor may have begun just now.
         let is_begun_late = background
             .spread
@@ -324,9 +311,9 @@ impl JobSpec for BandJob {
         let is_over = has_come && !is_begun_late;
         is_over.then(|| SeedResult {
             curve: self.curve(background),
-            events: background.run.events(),
-            has_refused: background.imitation.has_refused,
-            has_overflowed: background.run.has_overflowed(),
+            events: background.trial.run.events(),
+            has_refused: !background.trial.refused.is_empty(),
+            has_overflowed: background.trial.run.has_overflowed(),
         })
     }
 
@@ -345,7 +332,7 @@ impl JobSpec for BandJob {
 impl BandJob {
     /// Returns the curve of a run; `None` if its rumor never began.
     fn curve(&self, background: &BackgroundRun) -> Option<Vec<u32>> {
-        let run = &background.run;
+        let run = &background.trial.run;
         let (from, steps): (SimTime, Vec<(SimTime, u32)>) = match &background.spread {
             None => (self.subject.from, coverage_steps(&run.series().points())),
             Some(spread) => {

@@ -3,49 +3,68 @@
 use serde::{Deserialize, Serialize};
 
 use super::job::JobSpec;
+use super::trial::Timetable;
 use crate::analysis::measures::own::Focus;
 use crate::base::time::SimTime;
-use crate::recording::Recording;
+use crate::command::Command;
+pub(crate) use measurement::Measurement;
 pub(crate) use reading::{Cost, Finding, Reading};
-pub(crate) use trial::{ROUNDS_MAX, Trial, is_quiet, never_rests};
 
+mod measurement;
 mod reading;
-mod trial;
 
-/// The number of seeds in a series.
+/// The number of seeds in a series, unless that would take too long.
 pub(crate) const SEEDS: u64 = 20;
+/// The fewest seeds that can show a clear difference.
+const SEEDS_MIN: u64 = 4;
+/// The most [work](crate::simulation::Simulation::work) of a series: some twenty seconds of one core in a browser.
+const SERIES_WORK_MAX: u64 = 40_000_000;
 
 /// A room, and what is measured in it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Plan {
-    #[serde(with = "as_json")]
-    pub room: Recording,
+    pub room: Timetable,
     pub focus: Focus,
-    /// The time of the event from which it is measured.
-    pub since: SimTime,
-    /// The event is the last command, and not the visitor's. It comes as soon as the room has settled.
-    pub has_added_event: bool,
+    /// The time from which it is measured; `None` for when the room has settled after its last command.
+    pub since: Option<SimTime>,
+    /// The event to give at that time, if the room has none of its own.
+    #[serde(with = "as_line")]
+    pub added: Option<Command>,
 }
 
 /// The runs of some rooms with other seeds, as far as they are done.
-#[derive(Debug)]
+#[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct SeedSeries {
     pub plans: Vec<Plan>,
+    pub seeds: u64,
     /// One run of every room after another, so that all fill up together.
+    #[serde(skip)]
     readings: Vec<Reading>,
 }
 
 impl SeedSeries {
-    pub(crate) fn of(plans: Vec<Plan>) -> Self {
+    pub(crate) fn of(plans: Vec<Plan>, seeds: u64) -> Self {
         Self {
             plans,
+            seeds,
             readings: Vec::new(),
         }
     }
 
+    /// Returns how many of some rooms, and how many seeds, fit into the budget if each run takes so much work. Two rooms always stay.
+    pub(crate) fn within_budget(rooms: usize, work: u64) -> (usize, u64) {
+        let runs = SERIES_WORK_MAX / work.max(1);
+        let rooms = rooms.min((runs / SEEDS).max(2) as usize);
+        let seeds = SEEDS.min(runs / rooms as u64);
+        (rooms, if seeds < SEEDS_MIN { 0 } else { seeds })
+    }
+
     /// Returns the number of runs done, and the number of all.
     pub(crate) fn progress(&self) -> (u64, u64) {
-        (self.readings.len() as u64, self.plans.len() as u64 * SEEDS)
+        (
+            self.readings.len() as u64,
+            self.plans.len() as u64 * self.seeds,
+        )
     }
 
     /// Returns the results of the room at an index, each after the number of its piece.
@@ -55,36 +74,41 @@ impl SeedSeries {
             .skip(room)
             .step_by(self.plans.len())
     }
+
+    /// Returns the plan of a piece.
+    pub(crate) fn plan(&self, number: u64) -> Plan {
+        let count = self.plans.len() as u64;
+        let plan = &self.plans[(number % count) as usize];
+        Plan {
+            room: plan.room.with_seed(plan.room.seed.nth(1 + number / count)),
+            ..plan.clone()
+        }
+    }
 }
 
 impl JobSpec for SeedSeries {
     const KIND: &'static str = "what-if";
-    type Piece = Trial;
+    type Piece = Measurement;
     type Outcome = Reading;
 
     fn order(&self) -> String {
-        serde_json::to_string(&self.plans).expect("numbers and texts can always be written")
+        serde_json::to_string(self).expect("numbers and texts can always be written")
     }
 
     fn ordered(order: &str) -> Result<Self, String> {
-        serde_json::from_str(order)
-            .map(Self::of)
-            .map_err(|why| why.to_string())
+        serde_json::from_str(order).map_err(|why| why.to_string())
     }
 
     fn needs(&self, number: u64) -> bool {
         number < self.progress().1
     }
 
-    fn begin(&self, number: u64) -> Trial {
-        let count = self.plans.len() as u64;
-        let plan = &self.plans[(number % count) as usize];
-        Trial::with_other_seed(plan, plan.room.seed.nth(1 + number / count))
+    fn begin(&self, number: u64) -> Measurement {
+        Measurement::of(self.plan(number))
     }
 
-    fn go_on(&self, trial: &mut Trial) -> Option<Reading> {
-        trial.advance(SimTime::MAX);
-        trial.reading()
+    fn go_on(&self, measurement: &mut Measurement) -> Option<Reading> {
+        measurement.advance()
     }
 
     fn take(&mut self, reading: Reading) {
@@ -92,18 +116,25 @@ impl JobSpec for SeedSeries {
     }
 }
 
-/// A recording as a text in a job's order.
-mod as_json {
+/// A command as a text in a job's order.
+mod as_line {
     use serde::de::Error;
-    use serde::{Deserialize, Deserializer, Serializer};
+    use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-    use super::Recording;
+    use super::Command;
 
-    pub(super) fn serialize<S: Serializer>(room: &Recording, to: S) -> Result<S::Ok, S::Error> {
-        to.serialize_str(&room.to_json())
+    pub(super) fn serialize<S: Serializer>(
+        command: &Option<Command>,
+        to: S,
+    ) -> Result<S::Ok, S::Error> {
+        command.as_ref().map(Command::to_string).serialize(to)
     }
 
-    pub(super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Recording, D::Error> {
-        Recording::from_json(&String::deserialize(from)?).map_err(D::Error::custom)
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(
+        from: D,
+    ) -> Result<Option<Command>, D::Error> {
+        let line = Option::<String>::deserialize(from)?;
+        line.map(|line| line.parse().map_err(D::Error::custom))
+            .transpose()
     }
 }

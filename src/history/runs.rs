@@ -1,11 +1,10 @@
-//! The time machine: the runs made from one beginning, the position in them, and their differences.
+//! The time machine: the runs made from one beginning, and the position in them.
 //!
 //! The recording of a run is the truth; everything here is computed from it. Checkpoints only make going
 //! back cost the same early and late: any instant is reached from the checkpoint before it by replaying
 //! the run. Nothing is overwritten: a command given in the past forks a new run and keeps the old one.
 
 use std::collections::VecDeque;
-use std::ops::Range;
 
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Moment};
@@ -15,12 +14,10 @@ use crate::scenario::scheduled_run::{Refused, ScheduledRun};
 use crate::simulation::Simulation;
 
 use self::checkpoints::Checkpoints;
-pub(crate) use self::difference::{Difference, DifferenceSearch};
-pub(crate) use self::edits::Edit;
+pub(crate) use self::edits::{Edit, Edits};
 pub(crate) use self::marks::{Mark, MarkKind};
 
 pub(crate) mod checkpoints;
-mod difference;
 mod edits;
 mod forking;
 mod marks;
@@ -29,8 +26,6 @@ mod seeking;
 
 /// The most runs that are kept; the oldest one without forks is dropped first.
 pub(crate) const RUNS_MAX: usize = 26;
-/// The most steps that are replayed to find where two runs differ.
-const COMPARED_STEPS_MAX: u64 = 300_000;
 /// The most bookmarks of a run.
 pub(crate) const BOOKMARKS_MAX: usize = 50;
 
@@ -70,30 +65,9 @@ pub(crate) struct Run {
     /// The commands the user has planned in it, latest last, each with the number of steps taken at that
     /// point.
     plans: Vec<(u64, TimedCommand)>,
-    /// The commands that it was restarted with.
-    varied: Varied,
     /// It was opened, but its commands are those that the user has given before.
     is_own: bool,
-    /// What the visitor did to it, the latest last.
-    edits: Vec<Edit>,
-    /// What *Undo* has taken back since, the latest last.
-    undone_edits: Vec<edits::Undone>,
-    /// If the visitor has made it by a restart with other commands: the number of edits that its parent had then.
-    restarted_after: Option<usize>,
-}
-
-/// Commands to restart a run with, each with a time if it is not for the beginning.
-pub(crate) type RestartCommands = [(Option<Moment>, Command)];
-
-/// The commands a run was restarted with; another restart leaves them out.
-#[derive(Clone, Debug, Default)]
-struct Varied {
-    /// The indices of those given before its nodes were created.
-    before: Range<usize>,
-    /// The number of those given right after its beginning.
-    first: usize,
-    /// Those planned for a later time.
-    later: Vec<TimedCommand>,
+    edits: Edits,
 }
 
 /// The checkpoints in memory.
@@ -128,11 +102,6 @@ pub(crate) struct History {
 struct SeekPlan {
     /// The steps that are left of it.
     pending: VecDeque<SeekStep>,
-    /// The current run before a new run was made for this seek: if the seek fails, the new run is
-    /// removed.
-    left: Option<RunId>,
-    /// The position in that run, if it was not at its live edge.
-    past: Option<Box<Simulation>>,
     /// It can go on after a planned command has failed.
     outlasts_failures: bool,
     /// In a replay of *Undo* or *Redo*, the time up to which the visitor has seen this very run before.
@@ -224,27 +193,6 @@ impl Run {
         self.live.is_open_ended()
     }
 
-    /// Returns whether a restart has added a command only to [uphold](History::upheld) the same one from its beginning.
-    pub(crate) fn only_upholds(&self, given: &TimedCommand) -> bool {
-        let is_at =
-            |other: &TimedCommand, at| other.moment.at == at && other.command == given.command;
-        let mut first = self
-            .live()
-            .commands()
-            .iter()
-            .skip(self.given_before)
-            .take(self.varied.first);
-
-        given.moment.at > SimTime::ZERO
-            && crate::scenario::file::is_same_thing(&given.command, &given.command)
-            && self
-                .varied
-                .later
-                .iter()
-                .any(|later| is_at(later, given.moment.at))
-            && first.any(|other| is_at(other, SimTime::ZERO))
-    }
-
     /// Returns who gave the command at an index of the live run: the user, the scenario or the
     /// recording.
     pub(crate) fn command_source(&self, place: usize) -> &'static str {
@@ -254,7 +202,13 @@ impl Run {
         };
         if self.live.is_by_file(place) {
             "The scenario"
-        } else if self.is_foreign() && self.live.planned(place).is_some() && !is_planned() {
+        } else if self.is_foreign() && self.live.planned(place).is_some() && !is_planned()
+            || self
+                .live()
+                .commands()
+                .get(place)
+                .is_some_and(|given| self.edits.is_by_recording(given))
+        {
             "The recording"
         } else {
             YOU
@@ -329,30 +283,17 @@ impl History {
             live,
             given_before,
             plans: Vec::new(),
-            varied: Varied::default(),
             is_own: false,
-            edits: Vec::new(),
-            undone_edits: Vec::new(),
-            restarted_after: None,
+            edits: Edits::default(),
         };
-        Self::of(run, 1)
-    }
-
-    /// Returns a history that has one run, after `made` were created.
-    fn of(run: Run, made: u32) -> Self {
         Self {
             current: run.id,
             runs: vec![run],
             past: None,
-            made,
+            made: 1,
             unnamed: 0,
             seek_plan: SeekPlan::default(),
         }
-    }
-
-    /// Returns an independent history of that run alone.
-    pub(crate) fn alone(&self, id: RunId) -> Option<Self> {
-        Some(Self::of(self.run(id)?.clone(), self.made))
     }
 
     // -- the position --
@@ -461,6 +402,23 @@ impl History {
         let run = self.current();
         let given = self.simulation().commands().len();
         run.live.has_more() || given < run.live().commands().len()
+    }
+
+    /// Returns the commands after the current position, each with its moment if that is known.
+    pub(crate) fn to_come(&self) -> Vec<(Option<Moment>, &Command)> {
+        let run = self.current();
+        let later = &run.live().commands()[self.simulation().commands().len()..];
+        let known = later
+            .iter()
+            .map(|given| (given.moment, &given.command))
+            .chain(run.to_come());
+        let mut all = Vec::from_iter(known.map(|(moment, command)| (Some(moment), command)));
+        let left = run.live.commands_left().map(|(_, command)| command);
+        let unknown = Vec::from_iter(
+            left.filter(|command| all.iter().all(|(_, known)| !std::ptr::eq(*known, *command))),
+        );
+        all.extend(unknown.into_iter().map(|command| (None, command)));
+        all
     }
 
     /// Returns the current run as it was when it was opened, with only the end of its log.

@@ -126,7 +126,7 @@ impl Session {
     }
 
     /// Returns a scenario file at its first instant, with its room set up. A given `seed` replaces the file's own.
-    fn of_script(
+    pub(crate) fn of_script(
         script: ScenarioFile,
         seed: Option<Seed>,
         scenario: Option<usize>,
@@ -165,12 +165,17 @@ impl Session {
 
     /// Returns the session at its first instant, without what the visitor has done.
     pub(crate) fn afresh(&self) -> Self {
-        Self::new(
-            self.history.unedited(),
-            self.title.clone(),
-            self.story.clone(),
-            None,
-        )
+        let mut run = self.history.unedited();
+        // A kept change may have come after an action at 0 s. The run lists a command that it refuses.
+        let _ = run.catch_up_in(u64::MAX);
+        let mut session = Self::new(run, self.title.clone(), self.story.clone(), None);
+        session
+            .history
+            .restore_edits(self.history.edits().of_others());
+        if !self.history.current().is_foreign() {
+            session.history.mark_as_own();
+        }
+        session
     }
 
     /// Returns what was opened, at its first instant or seeking the moment that it is to show. After a
@@ -788,7 +793,7 @@ impl Session {
         self.history.runs().len() > 1
             || run.live().now() > SimTime::ZERO
             || run.live().events() > 0
-            || self.history.next_to_undo().is_some()
+            || self.history.can_undo()
     }
 }
 

@@ -25,11 +25,9 @@ pub(crate) struct Strip {
     pub to_come: (Vec<(SimTime, String)>, usize),
     /// The commands that failed when their time came, each with the reason, at most [`TO_COME_MAX`], and the number of all.
     pub refused: (Vec<(SimTime, String, String)>, usize),
-    /// Whether a command can be undone.
+    /// Whether an action can be undone.
     pub can_undo: bool,
-    /// The name of the run that an undo returns to if there is no command to undo.
-    pub before: Option<String>,
-    /// Whether a command can be redone.
+    /// Whether an action can be redone.
     pub can_redo: bool,
 }
 
@@ -57,8 +55,7 @@ pub(crate) fn strip(history: &History) -> Strip {
         marks: history.marks(),
         to_come: to_come(history),
         refused: refused(history),
-        can_undo: history.next_to_undo().is_some(),
-        before: None,
+        can_undo: history.can_undo(),
         can_redo: history.can_redo(),
     }
 }

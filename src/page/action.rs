@@ -21,7 +21,7 @@ pub(crate) use crate::page::place::Place;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
 pub(crate) use choices::{
-    Dialog, Display, Figure, FileKind, Format, Side, TEXT_SIZES, Tab, Theme, Travel, View,
+    Dialog, Display, Figure, FileKind, Format, TEXT_SIZES, Tab, Theme, Travel, View,
 };
 
 mod choices;
@@ -135,8 +135,6 @@ pub(crate) enum RunAction {
     BringBack(String),
     /// Compares the open run with another.
     Compare(RunId),
-    /// Starts the run again with these lines added, and compares: as the run on that side.
-    Vary(Side, String),
     /// Opens the run that the browser has stored.
     OpenKept,
     /// Cancels the opening of a run.
@@ -635,9 +633,8 @@ pub(crate) enum Axis {
 }
 
 /// An action of the view *What if*.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum WhatIfAction {
-    /// Shows the question, also in place of two runs that were chosen by hand.
     Open,
     /// Opens the view with the question about the number in the rules that has this label.
     AskAbout(&'static str),
@@ -645,8 +642,8 @@ pub(crate) enum WhatIfAction {
     Ask(usize),
     /// Asks about its variant at an index.
     Choose(usize),
-    /// Shows the fields for typed commands and other runs.
-    Type,
+    /// Opens the view with the question about these typed commands.
+    Type(String),
     Show(Axis),
     /// Stops the work, or goes on with it.
     Run(bool),

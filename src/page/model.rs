@@ -19,9 +19,10 @@ use crate::page::subject::viewpoint::Viewpoint;
 use crate::scenario::link::{Extent, Link};
 use crate::teaching::lesson::link::is_link_to_lessons;
 
+use parked_run::ParkedRun;
 use state::{
-    Appearance, BarState, InspectorState, Knowledge, LaneState, Pace, ParkedRun, Selection,
-    SendState, Stage, Texts,
+    Appearance, BarState, InspectorState, Knowledge, LaneState, Pace, Selection, SendState, Stage,
+    Texts,
 };
 
 mod actions;
@@ -30,7 +31,6 @@ mod caption;
 mod changes;
 mod charts;
 mod commands;
-mod comparison;
 pub(crate) mod echo;
 mod exchange;
 mod first_minute;
@@ -45,6 +45,7 @@ mod navigation;
 mod node_form;
 mod opening;
 pub(crate) mod overlays;
+mod parked_run;
 mod puzzles;
 mod refresh;
 mod remote;
@@ -60,6 +61,7 @@ mod stored_runs;
 mod story;
 mod texts;
 mod time_machine;
+mod undo;
 mod views;
 mod what_if;
 mod writing;
@@ -113,9 +115,11 @@ pub(crate) struct Model {
     opening: Option<opening::BeingOpened>,
     /// The playground as it was before the open lesson, or before a plan's protocol.
     interrupted: Option<Box<ParkedRun>>,
-    restarts: runs::Restarts,
+    /// The rooms to which *Undo* and *Redo* lead, and those of them that are still in memory.
+    rooms: run_notes::Rooms,
+    replaced: undo::ReplacedRuns,
     /// The room that flooding gets back when it is chosen again.
-    flooding_room: Option<crate::page::room::fit::FloodingRoom>,
+    flooding_room: Option<crate::page::remake::begin_again::FloodingRoom>,
     stored_runs: stored_runs::StoredRuns,
     run_notes: run_notes::RunNotes,
     /// The label of the button that opens the run that was stored last.
@@ -138,7 +142,6 @@ pub(crate) struct Model {
     pub lanes: LaneState,
     pub charts: charts::ChartState,
     pub book: followed_book::FollowedBook,
-    pub comparison: comparison::ComparedRuns,
     pub what_if: what_if::WhatIfState,
 }
 
@@ -173,7 +176,8 @@ impl Model {
             is_greeting: false,
             opening: None,
             interrupted: None,
-            restarts: runs::Restarts::default(),
+            rooms: run_notes::Rooms::default(),
+            replaced: undo::ReplacedRuns::default(),
             flooding_room: None,
             stored_runs: stored_runs::StoredRuns::new(&*env),
             run_notes: run_notes::RunNotes::read(&*env.tab_storage()),
@@ -196,7 +200,6 @@ impl Model {
             },
             charts: charts::ChartState::default(),
             book: followed_book::FollowedBook::default(),
-            comparison: comparison::ComparedRuns::default(),
             what_if: what_if::WhatIfState::default(),
             env,
         };
@@ -208,6 +211,9 @@ impl Model {
     fn start(&mut self, address: Address, hash: String) {
         let hash = self.hash_left_for_reload().unwrap_or(hash);
         self.list_stored_runs();
+        if !self.mode.is_embedded && self.env.visit() != Visit::Clean {
+            self.rooms = self.run_notes.rooms_behind();
+        }
         self.arrive();
         self.address_link = self.session.link(Extent::Moment, None);
         if let Some(view) = self.mode.view {
@@ -217,11 +223,9 @@ impl Model {
 
         let mut query = self.env.location().query;
         if let Some(seen) = &address.seen {
-            let mut viewpoint = Viewpoint::decode(seen);
-            if Link::gains_command(&hash) {
-                viewpoint = viewpoint.map(Viewpoint::with_longer_set_up);
-            }
-            self.navigation.viewpoint_of_link = viewpoint;
+            let gained = Link::gained_commands(&hash);
+            self.navigation.viewpoint_of_link =
+                Viewpoint::decode(seen).map(|it| it.with_longer_set_up(gained));
             query = without_viewpoint(&query);
             self.effects.push(Effect::ReplaceQuery(query.clone()));
         }
@@ -267,7 +271,9 @@ impl Model {
         self.apply_display();
         let has_waiting_link = self.navigation.waiting_link.is_some();
         self.is_greeting = hash.is_empty() && !mode.is_set && !is_clean_start && !has_waiting_link;
-        self.offer_path();
+        if self.is_greeting {
+            self.offer_path();
+        }
         if is_first_run && !is_clean_start && !has_waiting_link && !self.route.is_guided() {
             self.recall_fresh_run();
         }
@@ -288,7 +294,7 @@ impl Model {
         }
 
         let note = self.run_notes.of_room(self.navigation.room);
-        let link = note.map(|note| note.link);
+        let link = note.map(|note| note.run.link);
         self.navigation.waiting_link = link.filter(|link| {
             is_link_to_lesson_file || route.is_guided() || !self.leads_to_first_run(link)
         });

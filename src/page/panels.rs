@@ -3,8 +3,11 @@
 use std::rc::Rc;
 
 use crate::analysis::why::Answer;
+use crate::base::rng::Seed;
+use crate::base::time::SimTime;
 use crate::check::safety::{Question, SafetyCheck};
 use crate::check::systems::Configuration;
+use crate::command::Command;
 use crate::display::snapshot::{FlightRow, LogRow, NodeView, TrafficView};
 use crate::experiments::crowd::Crowds;
 use crate::experiments::job::Job;
@@ -116,9 +119,11 @@ pub(crate) struct SweepPageState {
     pub finds: bool,
     /// The gauge whose results are shown.
     pub outcome: Gauge,
-    /// The id of the run that the sweep is based on, and that run's number of commands.
-    pub of: (u32, usize),
+    pub of: SweptRoom,
 }
+
+/// The seed and the timed commands of the room that a sweep is over.
+pub(crate) type SweptRoom = (Seed, Vec<(SimTime, Command)>);
 
 impl Default for SweepPageState {
     fn default() -> Self {
@@ -129,7 +134,7 @@ impl Default for SweepPageState {
             finds: false,
             address: String::new(),
             outcome: Gauge::Share,
-            of: (0, 0),
+            of: (Seed(0), Vec::new()),
         }
     }
 }

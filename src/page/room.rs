@@ -4,7 +4,6 @@ pub(crate) mod acting_rules;
 pub(crate) mod dragged_seats;
 pub(crate) mod excerpt;
 pub(crate) mod favourite;
-pub(crate) mod fit;
 pub(crate) mod following;
 pub(crate) mod forecast;
 pub(crate) mod implied_links;

@@ -10,7 +10,6 @@ use crate::display::question::Verdict;
 use crate::display::snapshot::cards::CardViews;
 use crate::display::snapshot::{CutLinks, Snapshot, Status, keep_if_equal};
 use crate::message::NodeId;
-use crate::page::race::Race;
 use crate::page::room::acting_rules::ActingRules;
 use crate::page::room::following::{Choice, Followed};
 use crate::page::room::lasting_faults::LastingFault;
@@ -53,8 +52,6 @@ pub(crate) struct RoomView {
     pub outsider: Option<NodeId>,
     /// The subject is a node that is down, or that others doubt.
     pub asks_who_is_alive: bool,
-    /// The race in *What if*, if a book is followed.
-    pub race: Option<Rc<Race>>,
     /// The seats of a small room.
     pub seats: Option<Rc<SeatPlan>>,
     /// The exchange that is followed.
@@ -236,12 +233,6 @@ impl RoomView {
     /// Returns whether the nodes give answers to a question, and tell no books.
     pub(crate) fn is_about_answers(&self) -> bool {
         !self.has_books && !self.verdicts.is_empty()
-    }
-
-    /// Returns the same of either run in a comparison, whose protocols may differ. A script is the same in both.
-    pub(crate) fn is_run_about_answers(&self, snapshot: &Snapshot) -> bool {
-        let protocol = snapshot.choice.about();
-        !protocol.tells_favourites || protocol.is_custom && self.is_about_answers()
     }
 
     /// Returns whether the picture shows what people know. An exchange has its own labels, and some rooms are about their members.

@@ -1,7 +1,8 @@
 //! The view *What if*: the visitor's room beside the same room with one change.
 //!
-//! `premise` decides what is measured, `questions` lists what can be changed, and `variation` makes the changed room.
-//! `experiments/what_if.rs` runs both. `answer` puts the result into words, and `luck` sets it among the runs with other seeds.
+//! `premise` decides what is measured, `questions` lists what can be changed, and `pair` makes the two rooms. `inquiry` has them run by
+//! `experiments/what_if.rs`. `answer` puts the result into words, and `luck` sets it among the runs with other seeds. In a lesson, `race`
+//! shows the two rooms on the lesson's clock instead.
 
 use std::rc::Rc;
 
@@ -10,17 +11,20 @@ use crate::display::question::Phrase;
 use crate::display::snapshot::Snapshot;
 use crate::page::room_view::RoomView;
 use luck::DotChart;
+use race::RaceCurves;
 
 pub(crate) mod answer;
+pub(crate) mod inquiry;
 pub(crate) mod luck;
+pub(crate) mod pair;
 pub(crate) mod premise;
 pub(crate) mod questions;
+pub(crate) mod race;
 pub(crate) mod shown;
 pub(crate) mod sweep;
-pub(crate) mod variation;
 
 /// What the view shows below its caption.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Default, PartialEq)]
 pub(crate) struct WhatIfView {
     /// The subjects of the sentence, each after the heading of its group, and the index of the chosen one.
     pub subjects: Vec<(&'static str, String)>,
@@ -32,10 +36,17 @@ pub(crate) struct WhatIfView {
     /// The visitor's room and the changed one, once they have run.
     pub rooms: Option<[ShownRoom; 2]>,
     pub can_replay: bool,
+    /// The number of other seeds.
+    pub seeds: u64,
     pub chart: Option<DotChart>,
+    /// The chart of a lesson's race, which has no question.
+    pub race: Option<Rc<RaceCurves>>,
     /// The progress of the work that is left, and whether it goes on.
     pub progress: Option<(String, bool)>,
     pub can_sweep: bool,
+    /// The commands that were typed last, and why they were refused, if they were.
+    pub typed: String,
+    pub refusal: Option<String>,
 }
 
 /// The values to choose from in the sentence.

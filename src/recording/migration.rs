@@ -1,17 +1,21 @@
 //! Brings the commands of earlier formats up to date, so that they give the same run: recordings 1, and links `w1` and `w2`.
 //!
-//! In those formats `retry-join` was off by default, and a `protocol` line without `over` chose the default membership.
+//! In those formats `retry-join` was off by default, and a `protocol` line without `over` chose the default membership. The
+//! protocol that a room was about stood alone in its first command, before the pair that ran.
 
 use super::TimedCommand;
 use crate::base::time::SimTime;
 use crate::command::{Command, Moment, Nemesis, Setting};
+use crate::protocol::Layer;
 use crate::protocol::ProtocolConfig;
+use crate::protocol::guide::Entry;
+use crate::protocol::guide::running;
 use crate::settings::RETRY_JOIN;
 
 const ASK_ONCE: Command = Command::Set(Setting::Number(RETRY_JOIN, 0));
 
-/// Migrates the commands that follow those of a scenario. Returns whether it has put one more in front of them.
-pub(crate) fn migrate(scenario: &[Command], commands: &mut Vec<TimedCommand>) -> bool {
+/// Migrates the commands that follow those of a scenario. Returns how many it has put in front of them.
+pub(crate) fn migrate(scenario: &[Command], commands: &mut Vec<TimedCommand>) -> usize {
     for given in commands.iter_mut() {
         if let Command::Protocol(choice) = &mut given.command {
             *choice = choice.after(&ProtocolConfig::default());
@@ -19,15 +23,36 @@ pub(crate) fn migrate(scenario: &[Command], commands: &mut Vec<TimedCommand>) ->
     }
 
     let own = commands.iter().map(|given| &given.command);
-    let is_needed = joins_by_default(scenario.iter().chain(own));
-    if is_needed {
-        let ask_once = TimedCommand {
-            moment: Moment::START,
-            command: ASK_ONCE,
-        };
-        commands.insert(0, ask_once);
-    }
-    is_needed
+    let ask_once = joins_by_default(scenario.iter().chain(own)).then_some(ASK_ONCE);
+    let chosen = chosen_by(commands).filter(|_| scenario.is_empty());
+    let chosen = chosen.map(|entry| Command::Set(Setting::Chosen(Some(entry.about.name))));
+
+    let moment = Moment::START;
+    let added = Vec::from_iter(
+        ask_once
+            .into_iter()
+            .chain(chosen)
+            .map(|command| TimedCommand { moment, command }),
+    );
+    let count = added.len();
+    commands.splice(0..0, added);
+    count
+}
+
+/// Returns the protocol that the first two commands say the room is about.
+fn chosen_by(commands: &[TimedCommand]) -> Option<Entry> {
+    let [first, second, ..] = commands else {
+        return None;
+    };
+    let (Command::Protocol(alone), Command::Protocol(_)) = (&first.command, &second.command) else {
+        return None;
+    };
+    let layer = if alone.about().floods {
+        Layer::Membership
+    } else {
+        Layer::Dissemination
+    };
+    running(alone, layer).filter(|_| second.moment.at == SimTime::ZERO)
 }
 
 /// Returns a note if the commands choose the protocol for news that the nodes already run. That lost its state in the earlier formats,
@@ -53,7 +78,7 @@ pub(crate) fn note_on_kept_state<'a>(
     None
 }
 
-/// Returns whether a command is the one that a migration adds.
+/// Returns whether a command is the one with which a migration gives `retry-join` its former default.
 pub(crate) fn is_former_default(given: &TimedCommand) -> bool {
     given.moment.at == SimTime::ZERO && given.command == ASK_ONCE
 }

@@ -281,7 +281,10 @@ impl ScenarioFile {
             settings.iter().copied().any(is_it)
         };
         let steps = self.steps.iter().filter(|step| !overridden(step));
-        Ok(ScheduledRun::of_file(simulation, steps.cloned().collect()))
+        Ok(ScheduledRun::with_steps(
+            simulation,
+            steps.cloned().collect(),
+        ))
     }
 
     /// Returns the same file with another seed. Nodes keep the names of the old seed, because the file refers to them.

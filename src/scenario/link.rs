@@ -236,10 +236,10 @@ impl Link {
         Self::decode_with(&Editions::BUILT_IN, link)
     }
 
-    /// Returns whether the migration of a link adds a command to its set-up, which moves all later ones by one place.
-    pub(crate) fn gains_command(link: &str) -> bool {
+    /// Returns how many commands the migration of a link adds to its set-up. All later ones move by so many places.
+    pub(crate) fn gained_commands(link: &str) -> usize {
         let read = Self::read_migrated(&Editions::BUILT_IN, link);
-        read.is_ok_and(|(_, has_gained)| has_gained)
+        read.map_or(0, |(_, gained)| gained)
     }
 
     /// Returns a note if it was decoded from a link of an earlier version, whose run no migration can keep.
@@ -254,23 +254,23 @@ impl Link {
         note_on_kept_state(scenario.iter().chain(later))
     }
 
-    /// Returns a link in the current version, and whether it has gained a command on the way.
-    fn read_migrated(editions: &Editions, link: &str) -> Result<(Self, bool), LinkError> {
+    /// Returns a link in the current version, and how many commands it has gained on the way.
+    fn read_migrated(editions: &Editions, link: &str) -> Result<(Self, usize), LinkError> {
         let (version, text) = unsealed(link)?;
         let mut link = Self::read(editions, version, &text)?;
         if version > 2 {
-            return Ok((link, false));
+            return Ok((link, 0));
         }
 
         let scenario = link.scenario.as_ref().map(Scenario::commands);
-        let has_gained = migrate(&scenario.unwrap_or_default(), &mut link.commands);
+        let gained = migrate(&scenario.unwrap_or_default(), &mut link.commands);
         let stops_at_start = link
             .moment
             .is_some_and(|moment| moment.at == Moment::START.at);
-        if has_gained && (link.given.is_some() || stops_at_start) {
-            link.given = Some(link.given.unwrap_or(0).saturating_add(1));
+        if gained > 0 && (link.given.is_some() || stops_at_start) {
+            link.given = Some(link.given.unwrap_or(0).saturating_add(gained));
         }
-        Ok((link, has_gained))
+        Ok((link, gained))
     }
 
     /// Returns whether an unreadable link was written by another version of Watercooler; otherwise it is damaged.

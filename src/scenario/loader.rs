@@ -324,6 +324,12 @@ impl Loader {
         self.opened.patience = u64::MAX;
     }
 
+    /// Returns it for a run of the user's own, which may take as long as it needs.
+    pub(crate) fn without_limit(mut self) -> Self {
+        self.lift_limit();
+        self
+    }
+
     /// Advances the opening until it is done or `is_late` returns true.
     ///
     /// # Errors
@@ -409,6 +415,17 @@ impl Loader {
 }
 
 impl LoadedRun {
+    /// Gives a run from a link the title and the story that it had. One that only begins like a built-in scenario is then no longer that.
+    #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
+    pub(crate) fn retitle(&mut self, title: &str, story: &[String]) {
+        let is_scenario = self.scenario.is_some() && (self.title == title || story.is_empty());
+        if !title.is_empty() && !is_scenario {
+            self.scenario = None;
+            title.clone_into(&mut self.title);
+            story.clone_into(&mut self.story);
+        }
+    }
+
     /// Moves commands and the shown moment from the middle of an instant to its end: a corrected protocol may cause fewer events in it.
     fn loosen(&mut self) {
         let whole = |moment: Moment| Moment::end_of(moment.at);
@@ -448,6 +465,26 @@ impl LoadedRun {
     /// One sentence if the file is invalid.
     pub(crate) fn file(name: &str, text: &str) -> Result<Self, String> {
         Loader::file(name, text)?.finish()
+    }
+
+    /// Opens a recording of the user's own at its end, without time slices. So many of its commands set the room up.
+    #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
+    pub(crate) fn own_recording(
+        title: &str,
+        recording: &Recording,
+        set_up: usize,
+    ) -> Result<Self, String> {
+        let mut loader = Loader::recording(title, recording)?;
+        loader.set_up_only(set_up);
+        let is_at_start = recording.end == Moment::START
+            && recording
+                .commands
+                .get(set_up)
+                .is_none_or(|next| next.moment != Moment::START);
+        Ok(Self {
+            moment: (!is_at_start).then_some(recording.end),
+            ..loader.finish()?
+        })
     }
 
     /// Opens a recording without time slices.

@@ -69,7 +69,7 @@ impl Room {
         }
         let simulation = std::mem::replace(&mut self.simulation, Simulation::new(Seed(0)));
         let dropped_before = simulation.protocol_status().latest_dropped_timer;
-        let mut run = ScheduledRun::of_file(simulation, script.steps.into());
+        let mut run = ScheduledRun::with_steps(simulation, script.steps.into());
         let done = run.finish();
         self.simulation = run.simulation;
         let Some((node, at)) = self

@@ -177,7 +177,7 @@ impl ScheduledRun {
     }
 
     /// Returns a run with the lines of a file still to come.
-    pub(super) fn of_file(simulation: Simulation, steps: VecDeque<Step>) -> Self {
+    pub(super) fn with_steps(simulation: Simulation, steps: VecDeque<Step>) -> Self {
         Self {
             steps,
             ..Self::of(simulation)
@@ -406,9 +406,14 @@ impl ScheduledRun {
 
     /// Returns the whole timetable of the run: commands given, failed and planned, and how far it went.
     pub(crate) fn recording(&self) -> Recording {
+        self.recording_but(|_| false)
+    }
+
+    /// Returns the same without some of the commands that were refused.
+    pub(crate) fn recording_but(&self, is_left_out: impl Fn(&Refused) -> bool) -> Recording {
         let mut recording = self.simulation.recording();
         let steps = self.steps_before_commands();
-        for refused in self.refused.iter().rev() {
+        for refused in self.refused.iter().rev().filter(|it| !is_left_out(it)) {
             let index = steps.partition_point(|step| *step < refused.steps);
             let moment = refused.given.moment;
             let command = refused.meant.clone();

@@ -166,23 +166,14 @@ impl SavedRuns {
         found.map(|(_, kept)| kept)
     }
 
-    /// Returns the run that a page had before the one at `open`; if that is not saved, the page's last.
-    pub(crate) fn before(&self, page: &str, open: Option<&str>) -> Option<(&str, &SavedRun)> {
-        let number = open.and_then(|open| self.at(open)).map(|kept| kept.number);
-        self.latest()
-            .filter(|(key, _)| Some(*key) != open)
-            .find(|(_, kept)| kept.page == page && number.is_none_or(|number| kept.number < number))
-    }
-
     /// Adds a run: at `open` if it has a key already, or else at a new key, which `unlike` makes different from those of other pages.
-    /// Returns the key, the text to write there, and the runs that must be removed, with their keys. `_is_left` has no effect.
+    /// Returns the key, the text to write there, and the runs that must be removed, with their keys.
     pub(crate) fn take(
         &mut self,
         page: &str,
         open: Option<&str>,
         unlike: &str,
         (title, story, link): (&str, &[String], String),
-        _is_left: bool,
     ) -> (String, String, Vec<(String, SavedRun)>) {
         let last = self.runs.iter().map(|(_, kept)| kept.number).max();
         let number = open.and_then(|open| self.at(open)).map(|kept| kept.number);
@@ -210,19 +201,6 @@ impl SavedRuns {
             gone.push(oldest);
         }
         (key, text, gone)
-    }
-
-    /// Returns the text that makes the run at a key the latest; `None` if it is that already, or is not there.
-    pub(crate) fn as_latest(&self, key: &str) -> Option<String> {
-        let (_, latest) = self.runs.last().filter(|(latest, _)| latest != key)?;
-        let number = latest.number.saturating_add(1);
-        Some(
-            SavedRun {
-                number,
-                ..self.at(key)?.clone()
-            }
-            .text(),
-        )
     }
 
     /// Returns the size of the texts of all runs.
@@ -265,7 +243,7 @@ mod tests {
         let (mut shelf, damaged) = SavedRuns::read(storage.clone());
         assert_eq!(damaged, []);
         let unlike = format!("{page}-{title}");
-        let (key, text, gone) = shelf.take(page, open, &unlike, (title, &[], link(7)), false);
+        let (key, text, gone) = shelf.take(page, open, &unlike, (title, &[], link(7)));
         storage.retain(|(other, _)| *other != key && gone.iter().all(|(gone, _)| gone != other));
         storage.push((key.clone(), text));
         (key, gone.into_iter().map(|(_, kept)| kept.title).collect())
@@ -294,12 +272,6 @@ mod tests {
         let (_, gone) = keep(&mut storage, "p", None, "g");
         assert_eq!(gone, [""; 0]);
         assert_eq!(titles(&storage), ["g", "F", "e", "d", "c", "b", "a"]);
-        let (shelf, _) = SavedRuns::read(storage);
-        let before =
-            |open: Option<&str>| shelf.before("p", open).map(|(_, kept)| kept.title.as_str());
-        assert_eq!(before(None), Some("g"), "nothing is open that is kept");
-        assert_eq!(before(Some(&open)), Some("e"));
-        assert_eq!(shelf.before("q", None), None, "another page had none");
     }
 
     #[test]
@@ -318,7 +290,7 @@ mod tests {
             let mut shelf = SavedRuns::default();
             let mut add = |title: &str| {
                 shelf
-                    .take("p", None, title, (title, &[], "x".repeat(bytes)), true)
+                    .take("p", None, title, (title, &[], "x".repeat(bytes)))
                     .2
             };
             for number in 0..fitting {

@@ -9,6 +9,7 @@ use super::{Cause, Simulation, Status};
 use crate::command::{Command, NodeRef, Setting, Statement, parse_recorded};
 use crate::node::Input;
 use crate::protocol::ProtocolConfig;
+use crate::protocol::guide::entries;
 use crate::protocol::script::{Budget, Program, ProtocolStatus, Script};
 use crate::recording::{COMMANDS_BYTES_MAX, COMMANDS_MAX};
 use crate::settings::{GOSSIP, REPICK, ROUNDS};
@@ -213,6 +214,9 @@ impl Simulation {
     fn set(&mut self, setting: Setting) {
         match setting {
             Setting::Topology(topology) => self.topology = topology,
+            Setting::Chosen(name) => {
+                self.chosen = entries().find(|entry| Some(entry.about.name) == name);
+            }
             Setting::Names(seed) => self.names = seed.unwrap_or(self.people),
             Setting::Number(setting, value) => {
                 self.settings.set(setting, value);

@@ -1,43 +1,8 @@
 //! Following another run: repeating its commands at their moments.
 
-use super::{Ran, Simulation};
+use super::Simulation;
 use crate::base::time::SimTime;
-use crate::command::Command;
 use crate::recording::TimedCommand;
-
-/// The progress of giving recorded commands to a run that differs: in its seed, or in its protocol.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Replayer {
-    given: usize,
-    /// Whether a command failed, because nodes are in other states. The run goes on without it.
-    pub(crate) has_refused: bool,
-}
-
-impl Replayer {
-    /// Runs towards the next of the `wanted` commands that is due up to `until`, and gives it there. Returns whether none is left.
-    pub(crate) fn advance(
-        &mut self,
-        run: &mut Simulation,
-        commands: &[TimedCommand],
-        wanted: fn(&Command) -> bool,
-        until: SimTime,
-        work_max: u64,
-    ) -> bool {
-        let next = commands.get(self.given);
-        let Some(next) = next.filter(|next| next.moment.at <= until) else {
-            return true;
-        };
-        if !wanted(&next.command) {
-            self.given += 1;
-        } else if run.run_until(next.moment.at, work_max) == Ran::ToTheEnd {
-            // A command about a single message has no meaning in another run.
-            let has_meaning = !matches!(next.command, Command::Message { .. });
-            self.has_refused |= has_meaning && run.begin(&next.command).is_err();
-            self.given += 1;
-        }
-        false
-    }
-}
 
 impl Simulation {
     /// Takes the next step of another run, of which this one is an earlier state. Returns whether there was one.

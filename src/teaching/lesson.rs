@@ -10,7 +10,6 @@ use crate::command::{Command, Statement, parse, statements};
 use crate::history::playback::{REAL_TIME, SPEEDS};
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::scheduled_run::ScenarioAction;
-use crate::simulation::Simulation;
 use crate::teaching::arrow::split_at_arrow;
 
 pub(crate) use built_in::{
@@ -235,16 +234,6 @@ impl Lesson {
         sections
             .map(|section| Self::read(&section.text, section.lines_before))
             .collect()
-    }
-
-    /// Returns a sentence that compares the lesson's number in two runs, each given with its name. `None` if the lesson counts nothing.
-    pub(crate) fn comparison_sentence(&self, runs: [(&str, &Simulation); 2]) -> Option<String> {
-        let count = self.count?;
-        let [first, second] = runs.map(|(name, run)| {
-            let (number, words) = count.format_value(run, self.about.as_deref());
-            format!("{number} {words} in {name}")
-        });
-        Some(format!("{first}, {second}."))
     }
 
     /// Reads a lesson. `lines_before` is the number of lines above it in its file, for errors.
@@ -657,14 +646,6 @@ mod tests {
         let setup_commands = "set gossip 1s\nlatency 50ms\nnew ada\nnew bob\nlink ada bob";
         let [before, after] =
             ["1ms", "5s"].map(|time| finished(&format!("{setup_commands}\nrun {time}")));
-        let lesson = Lesson {
-            count: Some(Count::Heard),
-            about: Some("ada".to_owned()),
-            ..Lesson::default()
-        };
-        let comparison = lesson.comparison_sentence([("A", &before), ("B", &after)]);
-        let expected = "0 of 1 have heard in A, 1 of 1 has heard in B.";
-        assert_eq!(comparison.as_deref(), Some(expected));
         let captions =
             [before, after].map(|run| fill_placeholders("{heard} have heard", &run, Some("ada")));
         assert_eq!(captions, ["0 have heard", "1 has heard"]);

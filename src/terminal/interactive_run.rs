@@ -427,17 +427,10 @@ impl InteractiveRun {
 
     /// Returns the room as a scenario. That lacks the plans that failed at 0 s: a file with such a line is refused whole.
     fn scenario(&self) -> String {
-        let mut run = self.run.clone();
-        for refused in self
+        let recording = self
             .run
-            .refused()
-            .iter()
-            .filter(|it| it.given.moment.at == SimTime::ZERO)
-        {
-            run.take_back(&refused.given);
-        }
-
-        to_script("A room from the terminal", &[], &run.recording())
+            .recording_but(|refused| refused.given.moment.at == SimTime::ZERO);
+        to_script("A room from the terminal", &[], &recording)
     }
 
     /// Saves the room as a scenario.

@@ -9,7 +9,7 @@ use crate::app::Page;
 use crate::components::room::caption;
 use crate::components::room::node_menu::NodeMenu;
 use crate::components::room::path::PathCaption;
-use crate::components::stage::{Charts, ComparisonData, PlaygroundData, Stage};
+use crate::components::stage::{Charts, PlaygroundData, Stage};
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::keys::key_of;
 use crate::page::action::{Action, Place, View, WriteAction};
@@ -18,14 +18,9 @@ use crate::page::model::Model;
 use crate::page::room_view::RoomView;
 
 impl Page {
-    /// Returns what the stage shows. `refusal` is the error in the setting that was typed into *What if*.
-    pub(super) fn stage<'a>(
-        &'a self,
-        layout: &PageLayout<'_>,
-        room: &Rc<RoomView>,
-        refusal: &'a AttrValue,
-    ) -> Stage<'a> {
-        stage(&self.model, refusal, playground(&self.model, layout, room))
+    /// Returns what the stage shows.
+    pub(super) fn stage<'a>(&'a self, layout: &PageLayout<'_>, room: &Rc<RoomView>) -> Stage<'a> {
+        stage(&self.model, playground(&self.model, layout, room))
     }
 
     /// The lesson or the room, and a node's menu if one is open.
@@ -99,13 +94,12 @@ fn playground(model: &Model, layout: &PageLayout<'_>, room: &Rc<RoomView>) -> Pl
         typed_titles: Rc::clone(&model.stage.typed_titles),
         node_form: model.stage.form.view.clone(),
         runs: Some(model.inspector.panel.clone()),
-        asks_what_if: model.asks_what_if(),
         what_if: model.what_if.view.clone(),
         side_views: model.side_views(room),
     }
 }
 
-fn stage<'a>(model: &'a Model, refusal: &'a AttrValue, playground: PlaygroundData) -> Stage<'a> {
+fn stage(model: &Model, playground: PlaygroundData) -> Stage<'_> {
     let charts = &model.charts;
     Stage {
         playground,
@@ -143,11 +137,6 @@ fn stage<'a>(model: &'a Model, refusal: &'a AttrValue, playground: PlaygroundDat
             offered: &charts.offered,
             across: charts.across,
             retold: charts.retold,
-        },
-        beside: ComparisonData {
-            comparison: &model.comparison.shown,
-            other: model.comparison.other_room(),
-            refused: refusal,
         },
     }
 }

@@ -6,12 +6,15 @@ use super::{no_command, unknown, usage, verbs};
 use crate::base::rng::Seed;
 use crate::base::text::{printable, quoted};
 use crate::base::time::Span;
+use crate::command::CHOSEN;
+use crate::command::NONE;
 use crate::command::lexer::{Placed, Token};
 use crate::command::{
     Command, CommandLine, GRAMMAR, Known, MessageAction, NAMES, NodeRef, OWN, RANGE_MAX,
     ROUNDS_MAX, Setting, Statement, Until,
 };
 use crate::message::SyntaxError;
+use crate::protocol::guide::entries;
 use crate::settings::{SettingId, TTL, Values, one_of, period};
 
 /// The most commands inside each other, as in `every 1s set loss 5%`. Without a limit a long line would overflow the stack.
@@ -221,6 +224,16 @@ impl Reader<'_> {
                 (OWN, _) => Ok(Setting::Names(None)),
                 (_, Ok(seed)) => Ok(Setting::Names(Some(Seed(seed)))),
                 _ => Err(format!("{word} should be {what}")),
+            });
+        }
+        if lower == CHOSEN {
+            let what = "the name of a built-in protocol, or none";
+            return self.value(what, |word| {
+                match entries().find(|entry| entry.about.name == word) {
+                    Some(entry) => Ok(Setting::Chosen(Some(entry.about.name))),
+                    None if word == NONE => Ok(Setting::Chosen(None)),
+                    None => Err(format!("{word} should be {what}")),
+                }
             });
         }
         if lower == TOPOLOGY {

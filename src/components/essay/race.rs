@@ -97,6 +97,7 @@ impl Exhibit for Race {
 fn lane(
     Standing {
         method,
+        address,
         picture,
         heard,
         time,
@@ -105,7 +106,9 @@ fn lane(
 ) -> Html {
     html! {
         <div class="race-lane">
-            <strong>{ method }</strong>
+            <strong>
+                <a href={address} target="_blank" rel="noopener" title="Open this run in the playground">{ method }</a>
+            </strong>
             <svg viewBox={view_box(film::SIZE)} aria-hidden="true">{ shape_elements(&picture) }</svg>
             <p><b>{ heard }</b><span>{ time }</span><span>{ messages }</span></p>
         </div>

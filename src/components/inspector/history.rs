@@ -4,28 +4,16 @@ use yew::prelude::*;
 
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, clock_label};
-use crate::components::widgets::controls::{button, paragraph, send_on_click};
+use crate::components::widgets::controls::{paragraph, send_on_click};
 use crate::components::widgets::handlers::{field_value, send_on_submit};
 use crate::components::widgets::keys::{key_of, renewed_with};
 use crate::components::widgets::popover::Popover;
 use crate::history::timeline::RunRow;
-use crate::page::action::{Action, RunAction, Side};
+use crate::page::action::{Action, RunAction};
 use crate::page::panels::PanelData;
 
 /// The deepest indentation in the tree of runs.
 const INDENT_MAX: usize = 6;
-
-/// The one-click variations of a run: the same seed and commands with another setting.
-pub(crate) const VARIATIONS: [&str; 8] = [
-    "loss 30%",
-    "loss 0%",
-    "set gossip 500ms",
-    "set gossip off",
-    "set ttl 2",
-    "set peers 2",
-    "latency 500ms",
-    "set repick 5s",
-];
 
 /// The menu with all runs.
 pub(crate) fn runs_menu(dispatch: &Callback<Action>, runs: &PanelData) -> Html {
@@ -33,16 +21,6 @@ pub(crate) fn runs_menu(dispatch: &Callback<Action>, runs: &PanelData) -> Html {
         <Popover class="runs-menu" title="Open, rename or delete a run" face={html! { { "All runs" } }}>
             { run_list(dispatch, runs) }
         </Popover>
-    }
-}
-
-/// A button for each of the [`VARIATIONS`]. The new run goes on the given `side` of the comparison.
-pub(crate) fn variation_buttons(dispatch: &Callback<Action>, side: Side) -> Html {
-    let variation_action = |command: &str| Action::Runs(RunAction::Vary(side, command.to_owned()));
-    html! {
-        <p class="variations">
-            { for VARIATIONS.map(|command| button(dispatch, "chip", command, variation_action(command))) }
-        </p>
     }
 }
 
@@ -77,7 +55,6 @@ fn run_list(dispatch: &Callback<Action>, panel: &PanelData) -> Html {
 
 /// A run of this session, with buttons that open, compare and delete it.
 fn session_run_item(dispatch: &Callback<Action>, run: &RunRow, can_delete: bool) -> Html {
-    // A run that was only compared has not moved itself: What if works on a copy.
     let progress = if run.live_at == SimTime::ZERO && run.sent == 0 {
         "not started".to_owned()
     } else {

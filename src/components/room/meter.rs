@@ -52,7 +52,7 @@ pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
     let book = room
         .followed_news
         .as_ref()
-        .filter(|_| room.exchange.is_none() && room.race.is_none());
+        .filter(|_| room.exchange.is_none());
 
     let (count, scope, title) = if let Some((book, count)) = book.zip(room.followed_messages) {
         let title = format!(

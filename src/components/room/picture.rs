@@ -18,7 +18,7 @@ use crate::display::highlight::Highlights;
 use crate::display::layout::Layout;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
-use crate::page::action::{Action, Side};
+use crate::page::action::Action;
 
 use crate::page::room_view::RoomView;
 use board::InteractivePicture;
@@ -59,8 +59,15 @@ pub(crate) struct PictureProps {
     pub is_still: bool,
     /// The dark theme is on; canvases read their colours again when this changes.
     pub is_dark: bool,
-    /// Its side in *What if*, if it is one of two pictures. Neither of the two has tools, and the other run's picture takes no commands.
+    /// Its side in *What if*, if it is one of two pictures. Neither has tools or takes input.
     pub side: Option<Side>,
+}
+
+/// One of the two rooms of *What if*.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Side {
+    Current,
+    Other,
 }
 
 /// The height of a line of the legend or of the invitation to click, in CSS pixels at the default text size.

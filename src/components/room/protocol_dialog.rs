@@ -8,6 +8,7 @@ use super::picture::{PictureFrame, PictureProps};
 use super::read_the_code::read_the_code;
 use crate::components::widgets::controls::{button, paragraph};
 use crate::components::widgets::dialogs::ModalDialog;
+use crate::components::widgets::handlers::send_on_first_click;
 use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::toolbar::Toolbar;
@@ -15,7 +16,7 @@ use crate::display::animation::Animation;
 use crate::display::exchange::view::ExchangeView;
 use crate::page::action::{Action, Place, RulesAction};
 use crate::page::lesson::thumbnail::still;
-use crate::page::room::fit::{FITTED_MAX, fitted_config};
+use crate::page::remake::begin_again::{FITTED_MAX, fitted_config};
 use crate::page::room_view::RoomView;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::{Entry, Purpose, entries};
@@ -100,12 +101,12 @@ fn protocol_details(props: &ProtocolDialogProps, entry: Entry) -> Html {
 /// The buttons that run the chosen protocol. They stay in sight, and in one place, however long its description is.
 fn buttons(props: &ProtocolDialogProps, entry: Entry) -> Html {
     let config = fitted_config(entry, props.node_count);
-    let on_use_in_room = props
-        .dispatch
-        .reform(move |_| Action::Rules(RulesAction::Fit(entry, config.into())));
-    let on_open_showcase = props
-        .dispatch
-        .reform(move |_| Action::Rules(RulesAction::ShowMe(entry)));
+    let on_use_in_room = send_on_first_click(
+        &props.dispatch,
+        Action::Rules(RulesAction::Fit(entry, config.into())),
+    );
+    let on_open_showcase =
+        send_on_first_click(&props.dispatch, Action::Rules(RulesAction::ShowMe(entry)));
     html! {
         <p class="protocol-buttons">
             <strong>{ entry.guide.title }</strong>

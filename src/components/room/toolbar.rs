@@ -73,7 +73,6 @@ impl ToolbarSummary {
             follow_choice: room.has_books.then_some(room.follow_choice),
             undo: UndoState {
                 can_undo: strip.can_undo,
-                previous_run: strip.before.clone(),
                 can_redo: strip.can_redo,
             },
         }
@@ -83,8 +82,6 @@ impl ToolbarSummary {
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct UndoState {
     pub can_undo: bool,
-    /// The label of the previous run, which Undo opens if there is no command to undo.
-    pub previous_run: Option<String>,
     pub can_redo: bool,
 }
 
@@ -257,20 +254,13 @@ fn split_button(
 
 /// *Undo* and *Redo*. The latter keeps its space while it is invisible, so that *Undo* stays under the pointer.
 pub(crate) fn undo_buttons(dispatch: &Callback<Action>, state: &UndoState) -> Html {
-    let undo_title = match &state.previous_run {
-        Some(previous_run) if !state.can_undo => {
-            format!("Go back to the previous run: {previous_run} (Ctrl+Z)")
-        }
-        _ => "Undo your last action (Ctrl+Z)".to_owned(),
-    };
-
     html! {
         <>
             <button
                 type="button"
                 class="undo quiet"
-                disabled={!state.can_undo && state.previous_run.is_none()}
-                title={undo_title}
+                disabled={!state.can_undo}
+                title="Undo your last action (Ctrl+Z)"
                 onclick={send_on_click(dispatch, Action::Time(TimeAction::Undo))}
             >
                 { icon(lucide::UNDO) }

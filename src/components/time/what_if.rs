@@ -2,20 +2,27 @@
 
 use std::rc::Rc;
 
+use gloo_timers::callback::Timeout;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::components::inspector::history::runs_menu;
 use crate::components::room::caption::bind_units_to_numbers;
-use crate::components::room::picture::{PictureFrame, PictureProps};
-use crate::components::widgets::handlers::{target_selected_index, use_select_synced_to};
+use crate::components::room::picture::{PictureFrame, PictureProps, Side};
+use crate::components::widgets::handlers::{
+    field_value, target_selected_index, use_select_synced_to,
+};
 use crate::components::widgets::keys::key_of;
+use crate::components::widgets::popover::Popover;
 use crate::display::layout::{Layout, PLANNED_MAX};
-use crate::page::action::{Action, Side, WhatIfAction};
+use crate::page::action::{Action, WhatIfAction};
 use crate::page::panels::PanelData;
 use crate::page::what_if::{ShownRoom, Values, WhatIfView};
 use dots::Dots;
+use race::RaceChart;
 
 mod dots;
+mod race;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct WhatIfProps {
@@ -44,19 +51,44 @@ pub(crate) fn WhatIf(
         .zip([Side::Current, Side::Other])
         .map(|(room, side)| shown_room(room, side, picture_props));
 
+    let race = view
+        .as_ref()
+        .and_then(|view| view.race.clone().zip(view.rooms.as_ref()));
+    if let Some((race, rooms)) = race {
+        return html! {
+            <div class={classes!("what-if", "race", has_crowd.then_some("crowded"))}>
+                <div class="what-if-panels">
+                    { for pictures }
+                    <RaceChart {race} titles={rooms.each_ref().map(|room| room.title.clone())} />
+                </div>
+            </div>
+        };
+    }
+
     html! {
         <div class={classes!("what-if", has_crowd.then_some("crowded"))}>
             <div class="what-if-head">
                 if let Some(view) = view { <Sentence act={&act} {view} /> }
                 <div class="what-if-tools">
-                    if view.as_ref().is_some_and(|view| view.can_replay) {
-                        { quiet_button(&act, "Replay", WhatIfAction::Replay) }
+                    if let Some(view) = view {
+                        if view.can_replay {
+                            <button type="button" class="quiet" onclick={act.reform(|_| WhatIfAction::Replay)}>
+                                { "Replay" }
+                            </button>
+                        }
+                        <Popover
+                            class="typed-change"
+                            title="Ask about any commands"
+                            face={html! { { "Type a change" } }}
+                        >
+                            <TypedChange act={&act} typed={view.typed.clone()} />
+                        </Popover>
                     }
-                    { quiet_button(&act, "Type a change", WhatIfAction::Type) }
                     { for runs.as_ref().map(|runs| runs_menu(&picture_props.dispatch, runs)) }
                 </div>
             </div>
             if let Some(view) = view {
+                if let Some(refusal) = &view.refusal { <p class="what-if-refusal refused">{ refusal }</p> }
                 <p class="what-if-remarks">{ view.remarks.join(" ") }</p>
                 <div class="what-if-panels">
                     if view.rooms.is_some() {
@@ -65,18 +97,67 @@ pub(crate) fn WhatIf(
                         <div class="what-if-panel" />
                         <div class="what-if-panel" />
                     }
-                    <Dots
-                        act={&act}
-                        {view}
-                    />
+                    if view.seeds > 0 {
+                        <Dots act={&act} {view} />
+                    }
                 </div>
             }
         </div>
     }
 }
 
-fn quiet_button(act: &Callback<WhatIfAction>, label: &'static str, action: WhatIfAction) -> Html {
-    html! { <button type="button" class="quiet" onclick={act.reform(move |_| action)}>{ label }</button> }
+#[derive(PartialEq, Properties)]
+struct TypedChangeProps {
+    act: Callback<WhatIfAction>,
+    /// What was typed last.
+    typed: AttrValue,
+}
+
+#[component]
+fn TypedChange(TypedChangeProps { act, typed }: &TypedChangeProps) -> Html {
+    let field = use_node_ref();
+    // The view renders while the visitor types, and must not reset the field.
+    use_effect_with((), {
+        let (field, typed) = (field.clone(), typed.clone());
+        move |()| {
+            let field = field.cast::<HtmlInputElement>();
+            if let Some(field) = &field {
+                field.set_value(&typed);
+            }
+            // The menu around the form opens only after its click has ended.
+            let timer = Timeout::new(0, move || {
+                if let Some(field) = field {
+                    field.select();
+                    // This cannot fail for an `input`.
+                    let _ = field.focus();
+                }
+            });
+            move || drop(timer)
+        }
+    });
+    let input = field.clone();
+    let onsubmit = act.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        WhatIfAction::Type(field_value(&input))
+    });
+
+    html! {
+        <form class="typed-change-form" {onsubmit}>
+            <label for="typed-change">{ "What if the room had had" }</label>
+            <input
+                ref={field}
+                id="typed-change"
+                type="text"
+                placeholder="loss 30%"
+                autocomplete="off"
+                spellcheck="false"
+            />
+            <button type="submit">{ "Try" }</button>
+            <p class="note">
+                { "Any settings or commands, such as latency 2s or at 5s kill ada. Separate several with ;" }
+            </p>
+        </form>
+    }
 }
 
 #[derive(PartialEq, Properties)]
@@ -164,7 +245,7 @@ fn shown_room(room: &ShownRoom, side: Side, look: &PictureProps) -> Html {
     html! {
         <section class="what-if-panel" aria-label={room.title.clone()}>
             <h2 title={room.title.clone()}>{ &room.title }</h2>
-            <div class="compare-still" inert=true><PictureFrame {picture_props} room_view={&room.room} /></div>
+            <div class="what-if-picture" inert=true><PictureFrame {picture_props} room_view={&room.room} /></div>
             <p class="what-if-result">
                 <strong>{ &room.result.strong }</strong>
                 { " " }

@@ -70,7 +70,9 @@ impl Captioner<'_> {
         };
         let unchanged = match setting {
             Setting::Number(id, _) if id.info().is_carried => self.unaffected(),
-            Setting::Number(..) | Setting::Topology(_) | Setting::Names(_) => String::new(),
+            Setting::Number(..) | Setting::Topology(_) | Setting::Names(_) | Setting::Chosen(_) => {
+                String::new()
+            }
         };
         (did, this + &unchanged)
     }

@@ -1,9 +1,13 @@
 //! The race at the end of docs/gossip.md: five methods spread one book, under the same loss and crashes.
 
-use super::{FIRST, SETTLED_AT, give, room};
-use crate::base::rng::Seed;
+use super::{FIRST, SETTLED_AT, Tracer, room, timetable};
+use crate::base::ratio::Ratio;
 use crate::base::time::{SimTime, Span};
+use crate::command::Command;
+use crate::command::NodeRef;
 use crate::display::film::{Film, Seats};
+use crate::experiments::trial::Trial;
+use crate::network::Loss;
 use crate::simulation::Simulation;
 
 /// The methods: their names in rooms.txt, and on the page.
@@ -29,45 +33,61 @@ pub(crate) struct Conditions {
 
 impl Conditions {
     /// Returns the commands at the start of the race. The crashes spare the first node, and are the same for every method.
-    fn start(self) -> String {
+    fn start(self) -> Vec<Command> {
         /// It has no common factor with the number of the other nodes, so that no node is picked twice.
         const STRIDE: u64 = 23;
         let victim =
             |nth: u64| u64::from(FIRST.0) + 1 + (7 * self.seed + STRIDE * nth) % (NODES - 1);
-        let kills: String = (0..self.crashes)
-            .map(|nth| format!("kill {}; ", victim(nth)))
-            .collect();
-        format!("{kills}loss {}%; book 8001 Emma", self.loss_percent)
+        let kills =
+            (0..self.crashes).map(|nth| Command::Kill(NodeRef::Port(victim(nth) as u16).into()));
+        let loss = Command::loss(Loss::Each(Ratio::percent(self.loss_percent as u32)));
+        let book = Command::Book {
+            target: first().into(),
+            title: "Emma".to_owned(),
+        };
+        kills.chain([loss, book]).collect()
     }
+}
+
+fn first() -> NodeRef {
+    NodeRef::Port(FIRST.0 as u16)
 }
 
 /// The run of one method.
 pub(crate) struct Lane {
     pub film: Film,
+    pub run: Simulation,
     /// The number of all messages since the start, after each step.
     sent: Vec<u64>,
 }
 
 impl Lane {
     pub(crate) fn of(method: &str, conditions: Conditions) -> Self {
-        let mut run = Simulation::new(Seed(conditions.seed));
-        give(&mut run, &room("race").replace("{}", &room(method)));
-        run.run_until(SETTLED_AT, u64::MAX);
+        let room = room("race").replace("{}", &room(method));
+        let mut trial = Trial::of(timetable(conditions.seed, &[(SimTime::ZERO, room)]));
+        trial.run_until(SETTLED_AT, &mut ());
 
-        let before = run.network().tally().sent;
-        let mut trace = give(&mut run, &conditions.start()).expect("the race has a book");
+        let before = trial.run.network().tally().sent;
         // Without rounds, a flood begins only when it is asked to.
-        if run.choice().about().floods {
-            give(&mut run, "gossip 8001");
+        let push = trial
+            .run
+            .choice()
+            .about()
+            .floods
+            .then_some(Command::Gossip(first().into()));
+        for command in conditions.start().into_iter().chain(push) {
+            trial.plan(SETTLED_AT, command);
         }
+        let mut tracer = Tracer::default();
         let mut sent = vec![0];
-        while run.now() < SETTLED_AT + LENGTH {
-            run.run_until(run.now() + STEP, u64::MAX);
-            trace.read(&run);
-            sent.push(run.network().tally().sent - before);
+        while trial.run.now() < SETTLED_AT + LENGTH {
+            trial.run_until(trial.run.now() + STEP, &mut tracer);
+            sent.push(trial.run.network().tally().sent - before);
         }
+        let trace = tracer.trace.expect("the race has a book");
         Self {
-            film: Film::of_book(&run, &trace, Seats::Crowd),
+            film: Film::of_book(&trial.run, &trace, Seats::Crowd),
+            run: trial.run,
             sent,
         }
     }

@@ -67,7 +67,7 @@ pub(crate) struct Setup {
 
 impl Setup {
     /// Returns its lines of commands, in order of time.
-    pub(crate) fn timetable(self) -> Vec<(SimTime, String)> {
+    pub(crate) fn lines(self) -> Vec<(SimTime, String)> {
         let value = self.value;
         let argument = match self.topic {
             Topic::AntiEntropy => ["push", "pull", "push-pull"][value as usize].to_owned(),

@@ -59,12 +59,12 @@ fn the_band_does_not_depend_on_how_the_work_is_sliced() {
 
 #[test]
 fn other_seeds_are_drawn_from_the_run_s_own_seed() {
-    let seeds: Vec<u64> = (0..3).map(|nth| seed_of(Seed(7), nth).0).collect();
+    let seeds: Vec<u64> = (0..3).map(|nth| Seed(7).nth(nth).0).collect();
     assert_eq!(
         seeds,
         [0, 1, 2].map(|nth| Stream::new(Seed(7), Purpose::Seed, 0).draw(nth).bits())
     );
-    assert_ne!(seed_of(Seed(7), 0), seed_of(Seed(8), 0));
+    assert_ne!(Seed(7).nth(0), Seed(8).nth(0));
 }
 
 #[test]
@@ -141,7 +141,7 @@ fn skipped_commands_are_counted_and_reported() {
     let band = done(job(&live, None, 900)).band();
     assert_eq!(
         (band.runs, &*band.notes),
-        (RUNS, "commands on single messages are left out")
+        (RUNS, "in 188 runs a command failed and was skipped")
     );
 }
 

@@ -7,7 +7,7 @@ use crate::analysis::news::News;
 use crate::base::stats;
 use crate::base::stats::share;
 use crate::command::{Command, Sweep};
-use crate::experiments::what_if::never_rests;
+use crate::experiments::trial::never_rests;
 use crate::protocol::Question;
 use crate::simulation::Simulation;
 

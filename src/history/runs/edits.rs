@@ -1,17 +1,103 @@
-//! The list of what a visitor did to a run, and the page's *Undo* and *Redo*.
+//! What a visitor did to a run, and how *Undo* and *Redo* take that back and repeat it.
 //!
 //! An [`Edit`] has the commands that one action added to the run's timetable, and those that it dropped by forking in the past. *Undo*
 //! and *Redo* exchange the two, and replay the run from a checkpoint. They keep no second run.
-//!
-//! A restart with other commands is an action too. It changes no timetable, but adds a run, which *Undo* removes.
 
 use serde::{Deserialize, Serialize};
 
-use super::{Fork, History, Run, RunId, SeekPlan, SeekStep, Varied, is_before};
+use super::{Fork, History, RunId, SeekPlan, SeekStep, is_before};
 use crate::base::time::SimTime;
-use crate::command::{Command, Moment, Statement, parse_recorded};
+use crate::command::{Command, Moment};
 use crate::recording::TimedCommand;
+use crate::recording::as_lines;
 use crate::scenario::scheduled_run::{ScheduledRun, Slot};
+
+/// A visitor's actions in a run, each list with the latest last.
+#[derive(Clone, Debug, Default, Deserialize, Serialize)]
+#[serde(default)]
+pub(crate) struct Edits {
+    /// Those that the run came with, from the run that it was made from.
+    pub inherited: Vec<Edit>,
+    #[serde(rename = "edits")]
+    pub done: Vec<Edit>,
+    /// What *Undo* has taken back since.
+    pub undone: Vec<Undone>,
+    /// Of the other commands that it came with, those of a scenario that it no longer names, and those of somebody's recording.
+    #[serde(with = "as_lines")]
+    by_scenario: Vec<TimedCommand>,
+    #[serde(with = "as_lines")]
+    by_recording: Vec<TimedCommand>,
+}
+
+impl Edits {
+    /// Returns all whose commands the run has.
+    pub(crate) fn in_force(&self) -> impl DoubleEndedIterator<Item = &Edit> {
+        self.inherited.iter().chain(&self.done)
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.in_force().next().is_none()
+    }
+
+    pub(super) fn without_undone(&self) -> Self {
+        Self {
+            undone: Vec::new(),
+            ..self.clone()
+        }
+    }
+
+    /// Returns it without the visitor's actions.
+    pub(crate) fn of_others(&self) -> Self {
+        Self {
+            by_scenario: self.by_scenario.clone(),
+            by_recording: self.by_recording.clone(),
+            ..Self::default()
+        }
+    }
+
+    pub(super) fn is_by_recording(&self, given: &TimedCommand) -> bool {
+        self.by_recording.iter().any(|other| is_same(other, given))
+    }
+
+    /// Returns the authors for a run that is made from this one. `counterpart` says what a command has become there.
+    pub(crate) fn carried_over(
+        &self,
+        mut counterpart: impl FnMut(&TimedCommand) -> Option<TimedCommand>,
+    ) -> Self {
+        let mut inherited = Vec::new();
+        for edit in self.in_force() {
+            let slots = edit.added.iter().filter_map(|slot| {
+                Some(Slot {
+                    given: counterpart(&slot.given)?,
+                    ..*slot
+                })
+            });
+            let added = Vec::from_iter(slots);
+            if !added.is_empty() {
+                inherited.push(Edit {
+                    label: edit.label.clone(),
+                    added,
+                    dropped: Vec::new(),
+                    has_forked: false,
+                });
+            }
+        }
+        Self {
+            inherited,
+            by_scenario: self
+                .by_scenario
+                .iter()
+                .filter_map(&mut counterpart)
+                .collect(),
+            by_recording: self
+                .by_recording
+                .iter()
+                .filter_map(&mut counterpart)
+                .collect(),
+            ..Self::default()
+        }
+    }
+}
 
 /// One action of a visitor: a click, or a typed line.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
@@ -28,30 +114,29 @@ pub(crate) struct Edit {
 }
 
 /// An action that *Undo* has taken back.
-#[derive(Clone, Debug)]
-pub(super) enum Undone {
-    Edit {
-        edit: Edit,
-        /// The run that has gone with it.
-        run: Option<FormerRun>,
-        /// The live edge of the run that had it.
-        live_at: SimTime,
-    },
-    Restart {
-        run: Box<Run>,
-        /// The visitor was in that run, and not beside it in a comparison.
-        was_current: bool,
-    },
+#[derive(Clone, Debug, Deserialize, Serialize)]
+pub(crate) struct Undone {
+    edit: Edit,
+    /// The run that has gone with it.
+    #[serde(skip)]
+    run: Option<FormerRun>,
+    /// The live edge of the run that had it.
+    live_at: SimTime,
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct FormerRun {
+struct FormerRun {
     name: String,
     fork: Fork,
     bookmarks: Vec<(SimTime, String)>,
 }
 
 impl Edit {
+    #[cfg(test)]
+    pub(crate) fn label(&self) -> &str {
+        &self.label
+    }
+
     /// Returns its command, if it has added exactly one.
     pub(crate) fn only_command(&self) -> Option<&TimedCommand> {
         match &self.added[..] {
@@ -91,9 +176,8 @@ impl Edit {
     }
 }
 
-fn restart_label(run: &Run) -> String {
-    let commands = run.fork.as_ref().map_or("", |fork| &fork.why);
-    format!("the run with {commands}")
+fn is_same(one: &TimedCommand, other: &TimedCommand) -> bool {
+    one.moment.at == other.moment.at && one.command == other.command
 }
 
 /// Takes commands out of a timetable and puts others in. Updates the former with the places that they had.
@@ -109,18 +193,49 @@ fn exchange(timetable: &mut ScheduledRun, taken_out: &mut Vec<Slot>, put_back: &
 }
 
 impl History {
-    /// Returns the visitor's actions in the current run, the latest last.
-    pub(crate) fn edits(&self) -> &[Edit] {
+    /// Returns the visitor's actions in the current run.
+    pub(crate) fn edits(&self) -> &Edits {
         &self.current().edits
     }
 
+    /// Returns the author of every command of the current run after its set-up, given or planned.
+    pub(crate) fn authors(&self) -> Edits {
+        let run = self.current();
+        let mut edits = Edits {
+            by_scenario: Vec::new(),
+            by_recording: Vec::new(),
+            ..run.edits.clone()
+        };
+        let mut listed = Vec::from_iter(
+            run.edits
+                .in_force()
+                .flat_map(|edit| &edit.added)
+                .map(|slot| &slot.given),
+        );
+        let mut of_file = run.live.of_file();
+
+        for given in run.recording().commands.into_iter().skip(run.given_before) {
+            if let Some(index) = listed.iter().position(|other| is_same(other, &given)) {
+                listed.swap_remove(index);
+            } else if let Some(index) = of_file.iter().position(|other| is_same(other, &given)) {
+                edits.by_scenario.push(of_file.swap_remove(index));
+            } else if run.is_foreign() || run.edits.is_by_recording(&given) {
+                edits.by_recording.push(given);
+            } else {
+                edits.inherited.extend(Edit::of_commands(&[given]));
+            }
+        }
+        edits
+    }
+
     /// Gives a run that was opened again the actions that it had.
-    pub(crate) fn restore_edits(&mut self, edits: Vec<Edit>) {
+    pub(crate) fn restore_edits(&mut self, edits: Edits) {
         let run = self.current_mut();
-        let added = edits.iter().flat_map(|edit| &edit.added);
+        let added = edits.in_force().flat_map(|edit| &edit.added);
         for slot in added.filter(|slot| !slot.is_planned) {
             run.live.recall_direct(&slot.given);
         }
+        run.live.count_as_scenario(&edits.by_scenario);
         run.edits = edits;
     }
 
@@ -154,42 +269,18 @@ impl History {
     /// Lists the edit of a command that was accepted: as a new action, or as a part of the last one.
     pub(crate) fn note_edit(&mut self, edit: Edit, is_same_action: bool) {
         let run = self.current_mut();
-        run.undone_edits.clear();
+        run.edits.undone.clear();
         if let Some(fork) = run.fork.as_mut().filter(|_| edit.has_forked) {
             fork.why.clone_from(&edit.label);
         }
 
-        match run.edits.last_mut() {
+        match run.edits.done.last_mut() {
             Some(last) if is_same_action && !edit.has_forked => {
                 last.label = edit.label;
                 last.added.extend(edit.added);
             }
-            _ => run.edits.push(edit),
+            _ => run.edits.done.push(edit),
         }
-    }
-
-    /// Lists the restart that has just made a run as the visitor's last action.
-    pub(crate) fn note_restart(&mut self, id: RunId) {
-        let place = self.place(id);
-        let run = &mut self.runs[place];
-        run.restarted_after = Some(run.edits.len());
-        if let Some(parent) = run.parent() {
-            let place = self.place(parent);
-            self.runs[place].undone_edits.clear();
-        }
-    }
-
-    /// Returns the run whose restart is the visitor's last action: the current one, or one beside it. A run stays once the visitor has
-    /// acted in it or forked it.
-    fn restart_to_undo(&self) -> Option<&Run> {
-        let edit_count = self.edits().len();
-        self.runs.iter().rfind(|run| {
-            let parent = run.parent().filter(|parent| self.run(*parent).is_some());
-            let is_near = parent.is_some_and(|parent| [run.id, parent].contains(&self.current));
-            let is_last_action =
-                run.restarted_after == Some(edit_count) && run.edits.len() == edit_count;
-            is_near && is_last_action && !self.has_forks(run.id)
-        })
     }
 
     fn has_forks(&self, id: RunId) -> bool {
@@ -197,16 +288,25 @@ impl History {
     }
 
     pub(crate) fn forget_undone_edits(&mut self) {
-        self.current_mut().undone_edits.clear();
+        self.current_mut().edits.undone.clear();
     }
 
-    /// Returns the name of the action that *Undo* would take back.
-    pub(crate) fn next_to_undo(&self) -> Option<String> {
-        if let Some(run) = self.restart_to_undo() {
-            return Some(restart_label(run));
+    /// Returns whether the run has an action, or a command that [can be listed](Self::list_last_command) as one.
+    pub(crate) fn can_undo(&self) -> bool {
+        !self.edits().done.is_empty() || self.unlisted_edit().is_some()
+    }
+
+    /// Lets *Undo* take back a command that the run came with, unless an action of the visitor's is left.
+    pub(crate) fn list_last_command(&mut self) {
+        if self.edits().done.is_empty() {
+            let edit = self
+                .current_mut()
+                .edits
+                .inherited
+                .pop()
+                .or_else(|| self.unlisted_edit());
+            self.current_mut().edits.done.extend(edit);
         }
-        let listed = self.edits().last().map(|edit| edit.label.clone());
-        listed.or_else(|| Some(self.unlisted_edit()?.label))
     }
 
     /// Returns the last command before the position, or else the last plan, of a run that came without a list.
@@ -226,33 +326,25 @@ impl History {
     }
 
     pub(crate) fn can_redo(&self) -> bool {
-        !self.current().undone_edits.is_empty()
+        !self.current().edits.undone.is_empty()
     }
 
     /// Takes the last action back, and starts the seek to the same time without it. Returns its name.
     pub(crate) fn begin_undo(&mut self) -> Option<String> {
-        if let Some(run) = self.restart_to_undo() {
-            return self.undo_restart(run.id);
-        }
-
-        let mut edit = self
-            .current_mut()
-            .edits
-            .pop()
-            .or_else(|| self.unlisted_edit())?;
+        let mut edit = self.current_mut().edits.done.pop()?;
         let label = edit.label.clone();
         let (now, live_at) = self.position_and_edge();
 
         let mut timetable = self.rewound_before(edit.since());
         exchange(&mut timetable, &mut edit.added, &edit.dropped);
-        let mut undone = std::mem::take(&mut self.current_mut().undone_edits);
+        let mut undone = std::mem::take(&mut self.current_mut().edits.undone);
         let run = edit.has_forked.then(|| self.return_to_parent()).flatten();
         if run.is_some() {
             self.plan_replay(now, self.live_at(), self.live_at());
         } else {
             let last_dropped = edit.dropped.last().map(|slot| slot.given.moment.at);
             let last_dropped = last_dropped.unwrap_or_default();
-            self.replace_current(timetable, edit.since());
+            self.replace_current(timetable);
             self.plan_replay(
                 now,
                 live_at.max(last_dropped),
@@ -261,17 +353,15 @@ impl History {
         }
 
         edit.has_forked = run.is_some();
-        undone.push(Undone::Edit { edit, run, live_at });
-        self.current_mut().undone_edits = undone;
+        undone.push(Undone { edit, run, live_at });
+        self.current_mut().edits.undone = undone;
         Some(label)
     }
 
     /// Does the action again that was taken back last, and starts the seek to the same time with it. Returns its name.
     pub(crate) fn begin_redo(&mut self) -> Option<String> {
-        match self.current_mut().undone_edits.pop()? {
-            Undone::Edit { edit, run, live_at } => Some(self.redo_edit(edit, run, live_at)),
-            Undone::Restart { run, was_current } => Some(self.redo_restart(*run, was_current)),
-        }
+        let Undone { edit, run, live_at } = self.current_mut().edits.undone.pop()?;
+        Some(self.redo_edit(edit, run, live_at))
     }
 
     /// `seen_until` is the live edge that the run had with the edit.
@@ -296,47 +386,9 @@ impl History {
         if let Some(former) = former {
             self.fork_again(former);
         }
-        self.replace_current(timetable, edit.since());
+        self.replace_current(timetable);
         self.plan_replay(now, live_at, seen_until);
-        self.current_mut().edits.push(edit);
-        label
-    }
-
-    fn undo_restart(&mut self, id: RunId) -> Option<String> {
-        let parent = self.run(id)?.parent()?;
-        let (now, mut live_at) = self.position_and_edge();
-        let run = Box::new(self.runs.remove(self.place(id)));
-        let label = restart_label(&run);
-
-        let was_current = id == self.current;
-        if was_current {
-            self.current = parent;
-            live_at = self.live_at();
-        }
-        self.past = None;
-        self.plan_replay(now, live_at, live_at);
-        self.current_mut()
-            .undone_edits
-            .push(Undone::Restart { run, was_current });
-        Some(label)
-    }
-
-    fn redo_restart(&mut self, mut run: Run, was_current: bool) -> String {
-        let (now, mut live_at) = self.position_and_edge();
-        let label = restart_label(&run);
-        // The parent has a new id if an earlier edit was undone meanwhile.
-        if let Some(fork) = &mut run.fork {
-            fork.parent = self.current;
-        }
-        self.drop_oldest_run();
-        if was_current {
-            self.current = run.id;
-            live_at = run.live().now();
-        }
-        self.runs.push(run);
-
-        self.past = None;
-        self.plan_replay(now, live_at, live_at);
+        self.current_mut().edits.done.push(edit);
         label
     }
 
@@ -348,7 +400,7 @@ impl History {
     /// Returns the current run at its beginning, without the visitor's actions.
     pub(crate) fn unedited(&self) -> ScheduledRun {
         let mut timetable = self.rewound_before(SimTime::ZERO);
-        for edit in self.edits().iter().rev() {
+        for edit in self.edits().in_force().rev() {
             exchange(&mut timetable, &mut edit.added.clone(), &edit.dropped);
         }
         timetable
@@ -376,23 +428,13 @@ impl History {
 
     /// Gives the current run another timetable, which differs from an instant on. It keeps its name and its bookmarks. It gets a new
     /// id, because views keep what they have computed under the id.
-    fn replace_current(&mut self, timetable: ScheduledRun, since: SimTime) {
+    fn replace_current(&mut self, timetable: ScheduledRun) {
         let old_id = self.current;
         let new_id = self.new_id();
         let steps = timetable.simulation.steps();
         let checkpoints = self.checkpoints_up_to(steps);
-        let first_count = timetable
-            .waiting()
-            .take_while(|(moment, _)| moment.at == SimTime::ZERO)
-            .count();
 
         let run = self.current_mut();
-        if since == SimTime::ZERO && first_count < run.varied.first {
-            run.varied = Varied {
-                first: first_count,
-                ..run.varied.clone()
-            };
-        }
         run.id = new_id;
         run.live = timetable;
         run.checkpoints = checkpoints;
@@ -427,7 +469,7 @@ impl History {
                     .map(|slot| slot.given.clone()),
             )
         };
-        let is_as_left = commands(&self.run(fork.parent)?.edits) == commands(&run.edits);
+        let is_as_left = commands(&self.run(fork.parent)?.edits.done) == commands(&run.edits.done);
         if !is_as_left || self.has_forks(run.id) {
             return None;
         }
@@ -446,7 +488,7 @@ impl History {
     fn fork_again(&mut self, former: FormerRun) {
         self.drop_oldest_run();
         let mut run = self.current().clone();
-        self.current_mut().undone_edits.clear();
+        self.current_mut().edits.undone.clear();
 
         run.id = self.new_id();
         run.name = former.name;
@@ -455,7 +497,6 @@ impl History {
             ..former.fork
         });
         run.bookmarks = former.bookmarks;
-        run.restarted_after = None;
         self.current = run.id;
         self.runs.push(run);
     }
@@ -473,7 +514,6 @@ impl History {
             pending: [SeekStep::Until(live_at.max(now)), SeekStep::Back(now)].into(),
             outlasts_failures: true,
             seen_until: Some(seen_until),
-            ..SeekPlan::default()
         };
     }
 }
@@ -483,7 +523,7 @@ mod stored {
     use serde::de::Error;
     use serde::{Deserialize, Deserializer, Serializer};
 
-    use super::{Slot, Statement, TimedCommand, parse_recorded};
+    use super::{Slot, TimedCommand};
 
     pub(super) fn serialize<S: Serializer>(
         slots: &[Slot],
@@ -501,8 +541,7 @@ mod stored {
     ) -> Result<Vec<Slot>, D::Error> {
         let stored = Vec::<(String, usize, bool)>::deserialize(deserializer)?;
         let slots = stored.into_iter().map(|(line, rank, is_planned)| {
-            let given = timed_command(&line)
-                .ok_or_else(|| D::Error::custom("a line is no command with a time"))?;
+            let given = TimedCommand::read(&line).map_err(D::Error::custom)?;
             Ok(Slot {
                 given,
                 rank,
@@ -510,16 +549,5 @@ mod stored {
             })
         });
         slots.collect()
-    }
-
-    fn timed_command(line: &str) -> Option<TimedCommand> {
-        let line = parse_recorded(line).ok()??.line;
-        match line.statement {
-            Statement::Do(command) => Some(TimedCommand {
-                moment: line.at?,
-                command,
-            }),
-            _ => None,
-        }
     }
 }

@@ -1,16 +1,12 @@
-//! Commands that change the runs, and new runs: forks, restarts with other commands, and deletion.
+//! Commands that change the runs, and new runs: forks and deletion.
 
 use std::rc::Rc;
 
 use super::checkpoints::Checkpoint;
-use super::marks::{MarkKind, kind_of};
-use super::{
-    Checkpoints, Fork, History, RUNS_MAX, RestartCommands, Run, RunId, SeekPlan, SeekStep, Varied,
-};
+use super::{Checkpoints, Fork, History, RUNS_MAX, Run, RunId};
 use crate::base::time::SimTime;
 use crate::command::{Command, Moment};
 use crate::recording::TimedCommand;
-use crate::scenario::file::is_same_thing;
 use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun};
 use crate::simulation::Simulation;
 
@@ -87,142 +83,6 @@ impl History {
         Ok(name)
     }
 
-    /// Restarts the current run with other commands at its beginning or later, and seeks the current
-    /// time; returns the name of the new run. All its commands are repeated at the same instants, except
-    /// those that an earlier restart added.
-    ///
-    /// # Errors
-    /// One sentence if one of the commands fails; there is no new run then.
-    pub(crate) fn begin_variation(&mut self, under: &RestartCommands) -> Result<String, String> {
-        let now = self.simulation().now();
-        let left = self.current;
-        let past = self.past.clone();
-        self.add_varied(under)?;
-        self.seek_plan = SeekPlan {
-            pending: [SeekStep::Until(now)].into(),
-            left: Some(left),
-            past,
-            ..SeekPlan::default()
-        };
-        Ok(self.current().name.clone())
-    }
-
-    /// Restarts the current run with other commands without changing the position; returns the new run,
-    /// which is at its beginning.
-    ///
-    /// # Errors
-    /// As [`begin_variation`](Self::begin_variation).
-    pub(crate) fn vary_aside(&mut self, under: &RestartCommands) -> Result<RunId, String> {
-        let here = self.current;
-        let past = self.past.clone();
-        self.add_varied(under)?;
-        let made = std::mem::replace(&mut self.current, here);
-        self.past = past;
-        Ok(made)
-    }
-
-    /// Returns the commands of a restart, with each setting repeated wherever the current run would override it.
-    pub(crate) fn upheld(&self, under: &RestartCommands) -> Vec<(Option<Moment>, Command)> {
-        let run = self.current();
-        let repeated = run
-            .recording()
-            .commands
-            .into_iter()
-            .skip(self.beginning().commands().len() + run.varied.first);
-        let is_taken_back = |given: &TimedCommand| {
-            run.varied
-                .later
-                .iter()
-                .any(|it| it.moment.at == given.moment.at && it.command == given.command)
-        };
-
-        let mut all = under.to_vec();
-        for given in repeated.filter(|given| !is_taken_back(given)) {
-            let setting = under
-                .iter()
-                .rfind(|(at, command)| at.is_none() && is_same_thing(command, &given.command));
-            if let Some((_, command)) = setting.filter(|(_, command)| *command != given.command) {
-                all.push((Some(Moment::end_of(given.moment.at)), command.clone()));
-            }
-        }
-        all
-    }
-
-    /// Adds a restarted copy of the current run and moves to its beginning.
-    fn add_varied(&mut self, under: &RestartCommands) -> Result<(), String> {
-        let run = self.current();
-        let mut beginning = self.beginning().clone();
-        let given = beginning.commands().len();
-        let mut place = (beginning.now(), beginning.steps());
-        let at_once = under.iter().filter(|(at, _)| at.is_none());
-        let at_once = at_once.map(|(_, command)| command);
-        let (before, first): (Vec<_>, Vec<_>) =
-            at_once.partition(|command| command.is_for_newcomers());
-        let mut varied = Varied::default();
-        // Settings that apply only to new nodes are given before the nodes are created.
-        let has_only_begun = place.1 == given as u64;
-        let is_anew = has_only_begun && !(before.is_empty() && run.varied.before.is_empty());
-        if is_anew {
-            let mut set_up: Vec<Command> = (beginning.commands().iter().enumerate())
-                .filter(|(at, _)| !run.varied.before.contains(at))
-                .map(|(_, given)| given.command.clone())
-                .collect();
-            let is_newcomer = |command: &Command| kind_of(command) == MarkKind::Spawn;
-            let at = set_up.iter().position(is_newcomer).unwrap_or(set_up.len());
-            varied.before = at..at + before.len();
-            set_up.splice(at..at, before.into_iter().cloned());
-            beginning = beginning.anew();
-            for command in &set_up {
-                beginning.apply(command)?;
-            }
-            place = (SimTime::ZERO, 0);
-        } else {
-            for command in before {
-                beginning.apply(command)?;
-                varied.first += 1;
-            }
-        }
-        let given_in_all = beginning.commands().len();
-        let begun = is_anew.then(|| (Checkpoints::new(&mut beginning), given_in_all));
-        for command in first {
-            beginning.apply(command)?;
-            varied.first += 1;
-        }
-        let changes = &run.varied;
-        let mut live = run.live.repeated_with(beginning, given, changes.first);
-        if let Some((_, given)) = &begun {
-            live.forget_plans_from(*given);
-        }
-        // The number of events in an instant may differ between the two runs.
-        live.loosen(SimTime::ZERO);
-        for given in &changes.later {
-            live.take_back(given);
-        }
-        for (moment, command) in under {
-            if let Some(moment) = *moment {
-                let scheduled = live.schedule(moment, command.clone());
-                scheduled.map_err(|e| format!("at {moment} {command}: {}", e.sentence))?;
-                varied.later.push(TimedCommand {
-                    moment: Moment::end_of(moment.at),
-                    command: command.clone(),
-                });
-            }
-        }
-        let why = under.iter().map(|(at, command)| match at {
-            None => command.to_string(),
-            Some(at) => format!("at {at} {command}"),
-        });
-        let why = why.collect::<Vec<_>>().join(", ");
-        self.add(live, why, place);
-        let run = self.current_mut();
-        run.varied = varied;
-        if let Some((checkpoints, given)) = begun {
-            run.checkpoints = checkpoints;
-            run.given_before = given;
-        }
-        Ok(())
-    }
-
     /// Advances towards a later moment, along the run or beyond its live edge, until about `work_max`
     /// work is done; returns whether it is reached.
     ///
@@ -282,9 +142,6 @@ impl History {
         let name = self.next_name();
         let id = RunId(self.made);
         self.made += 1;
-        // A fork from before the restart commands does not have them.
-        let has_them = steps >= self.start();
-        let varied = has_them.then(|| self.current().varied.clone());
         let run = Run {
             id,
             name: name.clone(),
@@ -298,11 +155,8 @@ impl History {
             checkpoints: self.checkpoints_up_to(steps),
             given_before: self.current().given_before,
             plans: self.current().plans.clone(),
-            varied: varied.unwrap_or_default(),
             is_own: self.current().is_own,
-            edits: self.current().edits.clone(),
-            undone_edits: Vec::new(),
-            restarted_after: None,
+            edits: self.current().edits.without_undone(),
             live,
         };
         self.runs.push(run);

@@ -4,6 +4,8 @@ use super::History;
 use crate::base::time::SimTime;
 use crate::command::Command;
 
+const BEGINNING: &str = "the beginning";
+
 /// A mark above the scrubber.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Mark {
@@ -61,13 +63,14 @@ impl History {
             let kind = kind_of(command);
             let what = command.to_string();
             match marks.last_mut() {
+                Some(last) if at == SimTime::ZERO && last.what == BEGINNING => {}
                 Some(last) if (last.at, last.kind, last.is_to_come) == (at, kind, is_to_come) => {
                     last.what.push_str(", ");
                     last.what.push_str(&what);
                 }
                 Some(last) if at == SimTime::ZERO => {
                     last.kind = MarkKind::Spawn;
-                    "the beginning".clone_into(&mut last.what);
+                    BEGINNING.clone_into(&mut last.what);
                 }
                 _ => marks.push(Mark {
                     at,

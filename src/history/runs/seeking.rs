@@ -83,7 +83,7 @@ impl History {
     /// Advances the seek until about `work_max` work is done; returns whether it has arrived.
     ///
     /// # Errors
-    /// One sentence if a command fails on the way; the position is then the one before the seek.
+    /// One sentence if a command fails on the way.
     pub(crate) fn advance(&mut self, work_max: u64) -> Result<bool, String> {
         while let Some(next_step) = self.seek_plan.pending.front().cloned() {
             match self.go(&next_step, work_max) {
@@ -93,7 +93,7 @@ impl History {
                 Ok(false) => return Ok(false),
                 Err(e) => {
                     if !self.seek_plan.outlasts_failures {
-                        self.turn_back();
+                        self.seek_plan = SeekPlan::default();
                     }
                     return Err(e.to_string());
                 }
@@ -143,17 +143,6 @@ impl History {
         has_arrived
     }
 
-    /// Removes the run made by this seek and returns to the position before it.
-    pub(super) fn turn_back(&mut self) {
-        let SeekPlan { left, past, .. } = std::mem::take(&mut self.seek_plan);
-        if let Some(left) = left {
-            let made = self.current;
-            self.runs.retain(|run| run.id != made);
-            self.current = left;
-            self.past = past;
-        }
-    }
-
     /// Completes the seek at once.
     pub(super) fn arrive(&mut self) -> Result<(), String> {
         while !self.advance(u64::MAX)? {}
@@ -166,22 +155,10 @@ impl History {
         self.arrive().expect("BUG: a run does not follow itself");
     }
 
-    /// Returns the number of steps after which the current run starts: it is open and has its restart
-    /// commands.
-    pub(super) fn start(&self) -> u64 {
-        self.beginning().steps() + self.current().varied.first as u64
-    }
-
-    /// Returns whether the position is at the start of the current run, or before it.
-    pub(crate) fn is_at_start(&self) -> bool {
-        self.simulation().steps() <= self.start()
-            && self.simulation().now() == self.beginning().now()
-    }
-
     /// Moves to the start of the current run.
     pub(crate) fn seek_start(&mut self) {
         // The first checkpoint is there, so there is almost nothing to replay.
-        self.seek_steps(self.start());
+        self.seek_steps(self.beginning().steps());
     }
 
     /// Moves to the live edge of the current run.
@@ -193,7 +170,7 @@ impl History {
     /// Starts a seek one step back, to before the last event or command. Returns whether there was one.
     pub(crate) fn begin_step_back(&mut self) -> bool {
         let steps = self.simulation().steps();
-        let is_beyond = steps > self.start();
+        let is_beyond = steps > self.beginning().steps();
         if is_beyond {
             self.begin_seek_to_step(steps - 1);
         }

@@ -12,6 +12,7 @@ use crate::test_support::sessions::{
 impl History {
     /// Takes the last action back at once, and returns its name.
     pub(crate) fn undo(&mut self) -> Option<String> {
+        self.list_last_command();
         let label = self.begin_undo()?;
         self.arrive().expect("no planned command fails");
         Some(label)
@@ -43,14 +44,6 @@ impl History {
         self.arrive().expect("BUG: a run does not follow itself");
     }
 
-    /// Restarts the current run with other commands and replays it to the current time; returns the new
-    /// run's name.
-    pub(crate) fn vary(&mut self, under: &RestartCommands) -> Result<String, String> {
-        let name = self.begin_variation(under)?;
-        self.arrive()?;
-        Ok(name)
-    }
-
     /// Moves to another run, at the same instant, or at its live edge if that is earlier.
     pub(crate) fn switch(&mut self, id: RunId) {
         self.begin_switch(id);
@@ -61,20 +54,6 @@ impl History {
     pub(crate) fn delete(&mut self, id: RunId) -> Result<(), String> {
         self.begin_delete(id)?;
         self.arrive()
-    }
-
-    /// Returns the first difference in what happened in two runs; the commands themselves are not
-    /// compared.
-    pub(crate) fn compare(&self, first: RunId, second: RunId) -> Difference {
-        let (Some(a), Some(b)) = (self.run(first), self.run(second)) else {
-            return Difference::None;
-        };
-        let mut comparing = DifferenceSearch::new(self, a, b);
-        loop {
-            if let Some(difference) = comparing.advance(a, b, &|| false) {
-                return difference;
-            }
-        }
     }
 
     /// Returns the current run as it was at the end of an instant.
@@ -516,7 +495,10 @@ fn every_checkpoint_is_a_state_of_its_run_after_any_forks() {
         history.seek(SimTime::from_micros(whole * share / 1_000));
         match n % 7 {
             // A command before all others makes another beginning.
-            3 => drop(history.vary(&[(None, command("latency 2ms"))])),
+            3 => {
+                history.seek_start();
+                give(&mut history, "latency 2ms");
+            }
             5 => drop(history.undo()),
             6 => history.switch(history.runs()[n as usize / 4].id),
             _ => drop(history.apply(&command(lines[n as usize % lines.len()]))),
@@ -579,53 +561,6 @@ fn all_checkpoints_together_are_bounded_and_shared_ones_count_once() {
         history.runs().iter().any(is_thinned),
         "the limit was never reached"
     );
-}
-
-#[test]
-fn the_difference_of_two_runs_is_the_first_event_that_differs() {
-    let mut history = lossy();
-    run_to(&mut history, 3_000);
-    history.seek(ms(1_000));
-    give(&mut history, "kill 8005");
-    run_to(&mut history, 3_000);
-    let Difference::At {
-        at: when,
-        first,
-        second,
-    } = history.compare(RunId(0), RunId(1))
-    else {
-        panic!("they differ: {:?}", history.compare(RunId(0), RunId(1)));
-    };
-    assert_eq!(when, ms(1_000));
-    assert_eq!(second, "carl was killed.");
-    assert_ne!(first, second);
-    let Difference::At { second: other, .. } = history.compare(RunId(1), RunId(0)) else {
-        panic!("they differ the other way round too");
-    };
-    assert_eq!(other, first);
-    assert_eq!(history.compare(RunId(0), RunId(0)), Difference::None);
-}
-
-#[test]
-fn runs_that_were_only_played_in_other_steps_do_not_differ() {
-    let mut history = lossy();
-    run_to(&mut history, 3_000);
-    history.seek(ms(1_000));
-    history.branch("to look".to_owned());
-    for millis in [1_001, 1_700, 2_400, 2_900] {
-        run_to(&mut history, millis);
-    }
-    assert_eq!(history.compare(RunId(0), RunId(1)), Difference::None);
-}
-
-#[test]
-fn runs_differ_in_events_and_not_in_commands() {
-    let mut history = lossy();
-    run_to(&mut history, 3_000);
-    history.seek(ms(1_000));
-    give(&mut history, "set topology ring");
-    run_to(&mut history, 3_000);
-    assert_eq!(history.compare(RunId(0), RunId(1)), Difference::None);
 }
 
 #[test]
@@ -786,18 +721,17 @@ type Going = fn(&mut History);
 
 #[test]
 fn every_seek_in_slices_ends_where_the_direct_one_does() {
-    let ways: [(Going, Going); 6] = [
+    let ways: [(Going, Going); 5] = [
         (|h| h.begin_seek(ms(2_500)), |h| h.seek(ms(2_500))),
         (|h| h.begin_seek(ms(3_000)), |h| h.seek(ms(3_000))),
         (|h| assert!(h.begin_step_back()), |h| assert!(h.step_back())),
         (History::begin_round_back, History::round_back),
         (
-            |h| assert!(h.begin_undo().is_some()),
+            |h| {
+                h.list_last_command();
+                assert!(h.begin_undo().is_some());
+            },
             |h| assert!(h.undo().is_some()),
-        ),
-        (
-            |h| assert!(h.begin_variation(&[(None, command("loss 50%"))]).is_ok()),
-            |h| assert!(h.vary(&[(None, command("loss 50%"))]).is_ok()),
         ),
     ];
     for (n, (begin_seek, go)) in ways.into_iter().enumerate() {
@@ -818,9 +752,7 @@ fn a_seek_can_be_stopped_and_nothing_is_lost() {
     let mut history = with_a_past();
     let edge = history.current().live().fingerprint();
     let runs = history.runs().len();
-    history
-        .begin_variation(&[(None, command("loss 50%"))])
-        .expect("a valid command");
+    history.begin_seek(ms(2_500));
     assert_eq!(history.advance(50), Ok(false));
     assert!(history.is_seeking());
     history.cancel_seek();
@@ -861,27 +793,19 @@ fn a_plan_in_the_past_keeps_later_commands() {
 }
 
 #[test]
-fn a_new_run_keeps_the_order_of_direct_and_planned_commands_of_one_instant() {
-    let forks: [fn(&mut History); 2] = [
-        |history| {
-            history.seek_start();
-            plan(history, "8s", "heal");
-        },
-        |history| drop(history.vary(&[(None, command("loss 1%"))]).unwrap()),
-    ];
-    for fork in forks {
-        let mut history = history("new 4");
-        run_to(&mut history, 3_000);
-        give(&mut history, "book 8001 \"Emma\"");
-        plan(&mut history, "3s", "kill 8001");
-        run_to(&mut history, 5_000);
+fn a_fork_keeps_the_order_of_direct_and_planned_commands_of_one_instant() {
+    let mut history = history("new 4");
+    run_to(&mut history, 3_000);
+    give(&mut history, "book 8001 \"Emma\"");
+    plan(&mut history, "3s", "kill 8001");
+    run_to(&mut history, 5_000);
 
-        fork(&mut history);
-        run_to(&mut history, 5_000);
-        let mut lines = timetable(&history);
-        lines.retain(|line| line.starts_with("3s"));
-        assert_eq!(lines, ["3s book 8001 \"Emma\"", "3s kill 8001"]);
-    }
+    history.seek_start();
+    plan(&mut history, "8s", "heal");
+    run_to(&mut history, 5_000);
+    let mut lines = timetable(&history);
+    lines.retain(|line| line.starts_with("3s"));
+    assert_eq!(lines, ["3s book 8001 \"Emma\"", "3s kill 8001"]);
 }
 
 #[test]
@@ -957,24 +881,5 @@ fn before_the_first_instant_the_room_is_empty() {
     assert_eq!(
         count(SimTime::from_micros(1)),
         history.simulation().members().len()
-    );
-}
-
-#[test]
-fn a_restart_whose_setting_was_undone_keeps_the_next_command_in_another_restart() {
-    let mut history = history("new 4");
-    run_to(&mut history, 1_000);
-    history.vary(&[(None, command("loss 50%"))]).unwrap();
-    // Without its parent, Undo cannot leave the restart.
-    history.delete(RunId(0)).unwrap();
-    assert!(history.begin_undo().is_some());
-    history.arrive().unwrap();
-
-    give(&mut history, "kill 8001");
-    history.vary(&[(None, command("latency 2ms"))]).unwrap();
-    let lines = timetable(&history).join("\n");
-    assert!(
-        lines.contains("kill 8001") && !lines.contains("loss"),
-        "{lines}"
     );
 }

@@ -93,6 +93,7 @@ fn a_command_stops_a_seek_in_the_history_but_not_a_run_line() {
         let mut session = first_rumor();
         run(&mut session, "run 5s");
         give(&mut session, "kill grace");
+        session.history.list_last_command();
         session.history.begin_undo().expect("a command was given");
         session.start_history_seek("Undoing".to_owned(), None);
         assert!(session.history.is_seeking());

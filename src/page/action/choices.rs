@@ -23,7 +23,7 @@ pub(crate) enum View {
     Curves,
     /// The first way each node heard a rumor, as a tree.
     Tree,
-    /// Two runs side by side.
+    /// *What if*: the room beside the same room with one change.
     Compare,
 }
 
@@ -70,15 +70,6 @@ impl View {
             Self::Compare => "What if",
         }
     }
-}
-
-/// One of two runs side by side.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Side {
-    /// The open run, which commands act on.
-    Current,
-    /// The run shown beside it for comparison.
-    Other,
 }
 
 /// A direction in time.

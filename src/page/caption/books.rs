@@ -2,7 +2,7 @@
 
 use super::facts::Facts;
 use super::parts::{Button, Headline, Pace, fitting_after};
-use super::{activity, buttons, causes, faults, rounds};
+use super::{activity, buttons, causes, faults};
 use crate::analysis::diagnosis::{Remedy, is_quiet, missing};
 use crate::analysis::news::{Audience, News};
 use crate::base::english::{counted, grouped, percent};
@@ -451,26 +451,24 @@ fn last_command_before(run: &Simulation, at: SimTime) -> SimTime {
         .unwrap_or(SimTime::ZERO)
 }
 
-/// Returns two wordings of "Everyone has heard": one with the time and the hops, and a short one.
+/// Returns two wordings of "Everyone has heard": one with the hops and the time since the pick, and a short one.
 fn everyone_heard(run: &Simulation, audience: &Audience) -> [String; 2] {
     const PLAIN: &str = "Everyone has heard.";
 
     let born = audience.hearings[audience.origin].map_or(SimTime::ZERO, |hearing| hearing.at);
-    let time_since = |start| elapsed(audience.last_heard_at().since(start));
+    let time = elapsed(audience.last_heard_at().since(born));
     let hops = counted(longest_way(audience).into(), "hop");
     // After amnesia an origin can tell the same news again, which the others heard in its earlier life.
     let is_known_from_before = audience.hearers().any(|(_, hearing)| hearing.at < born);
-    // In a script's own format, the simulation sees neither when the news left nor how far it has come.
+    // In a script's own format, the simulation does not see how far the news has come.
     let is_in_own_format = run.choice().about().is_custom && audience.news.messages(run).is_none();
 
-    let with_time = match rounds::wait(run, audience) {
-        _ if is_known_from_before => PLAIN.to_owned(),
-        _ if is_in_own_format => format!("{PLAIN} It took {}.", time_since(born)),
-        Some(wait) => format!(
-            "Everyone has heard, {} and {hops} after it left.",
-            time_since(born + wait)
-        ),
-        None => format!("{PLAIN} It took {} and {hops}.", time_since(born)),
+    let with_time = if is_known_from_before {
+        PLAIN.to_owned()
+    } else if is_in_own_format {
+        format!("{PLAIN} It took {time}.")
+    } else {
+        format!("{PLAIN} It took {time} and {hops}.")
     };
     [with_time, PLAIN.to_owned()]
 }

@@ -18,7 +18,6 @@ use crate::page::subject::actions::Actions;
 use crate::page::subject::case::Case;
 use crate::page::subject::dare::Dare;
 use crate::page::subject::showcase::Progress;
-use crate::page::subject::viewpoint::Viewpoint;
 use crate::scenario::showcase::Showcase;
 use crate::simulation::Simulation;
 
@@ -214,12 +213,6 @@ impl<'a> Facts<'a> {
             _ => listed(&Vec::from_iter(people.iter().map(|id| self.name(*id)))),
         }
     }
-}
-
-/// Returns what somebody else needs beside the run to get the same headline.
-pub(crate) fn viewpoint_for_others(facts: &Facts<'_>) -> Viewpoint {
-    Viewpoint::of(facts.subject, facts.actions)
-        .for_others(facts.actions.first_mentioned, facts.dare)
 }
 
 /// Returns the dare of the first minute's second step, unless the visitor has left it or has turned to another node's book.

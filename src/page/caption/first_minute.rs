@@ -8,6 +8,7 @@ use crate::base::english::{counted, grouped};
 use crate::base::time::Span;
 use crate::page::action::{Action, PathAction, RunAction};
 use crate::page::first_minute::{Path, Step, action, first_running};
+use crate::page::subject::viewpoint::Viewpoint;
 use crate::scenario::file::SCENARIOS;
 
 /// The time after which news that is still on its way is no longer waited for.
@@ -115,6 +116,14 @@ pub(super) fn invitation(facts: &Facts<'_>) -> Option<Headline> {
             .about(owner.and_then(|owner| News::newest(run, owner)))
             .kind(Kind::Attempt),
     )
+}
+
+/// Returns what somebody else needs beside the run to get the same headline.
+pub(crate) fn viewpoint_for_others(facts: &Facts<'_>) -> Viewpoint {
+    let mut viewpoint = Viewpoint::of(facts.subject, facts.actions)
+        .for_others(facts.actions.first_mentioned, facts.dare);
+    viewpoint.is_greeted = invitation(facts).is_some();
+    viewpoint
 }
 
 /// Says what was done to get the room ready for the step, until there is a reason to tell.

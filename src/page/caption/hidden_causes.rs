@@ -11,7 +11,8 @@ use crate::command::{Command, Lie, Memory, NodeFault, Setting, Target};
 use crate::display::snapshot::cards::rival_book;
 use crate::journal::EventKind;
 use crate::message::NodeId;
-use crate::page::action::{Action, RunAction, Side};
+use crate::page::action::Action;
+use crate::page::action::WhatIfAction;
 use crate::page::room::switches::Rule;
 use crate::protocol::Verdict;
 use crate::simulation::Status;
@@ -276,9 +277,8 @@ pub(super) fn added_peers(facts: &Facts<'_>, headline: &Headline) -> Option<Line
         shortcut.first_reach,
         run.members().len()
     );
-    let restart = Action::Runs(RunAction::Vary(
-        Side::Current,
+    let compare = Action::WhatIf(WhatIfAction::Type(
         Rule::Peers.command(run, false).to_string(),
     ));
-    Some(Line::new(sentence).other_button(Button::new("Compare with fixed links", restart)))
+    Some(Line::new(sentence).other_button(Button::new("Compare with fixed links", compare)))
 }

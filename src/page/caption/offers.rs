@@ -10,7 +10,6 @@ use crate::display::exchange::Target;
 use crate::journal::EventKind;
 use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, FaultAction, RoomAction};
-use crate::page::chosen::chosen_protocol;
 use crate::page::room::forecast::Change;
 use crate::protocol::Layer;
 use crate::protocol::guide::{Entry, Purpose};
@@ -24,7 +23,10 @@ const RUNNING_MIN: usize = 3;
 
 /// Returns the button that takes the place of the headline's own.
 pub(super) fn of_protocol(facts: &Facts<'_>, headline: &Headline) -> Option<Button> {
-    let entry = chosen_protocol(facts.run).filter(|_| headline.kind != Kind::Trouble)?;
+    let entry = facts
+        .run
+        .chosen_protocol()
+        .filter(|_| headline.kind != Kind::Trouble)?;
     let replay = facts
         .actions
         .last_of_visitor()

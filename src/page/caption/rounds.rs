@@ -18,7 +18,7 @@ pub(super) fn go_on(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
 pub(super) fn come_first(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let run = facts.run;
     let audience = spreading_book(facts, headline).filter(|audience| !audience.is_complete())?;
-    let waits = audience.news.first_sent_at(run).is_none() || wait(run, audience).is_some();
+    let waits = audience.news.first_sent_at(run).is_none() || has_waited_for_round(run, audience);
     // A script need not do anything in its rounds.
     let has_rounds =
         facts.page.has_round_bars && (!run.choice().about().is_custom || goes_on_talking(run));
@@ -41,16 +41,17 @@ pub(super) fn spreading_book<'a>(facts: &Facts<'a>, headline: &Headline) -> Opti
     (facts.subject.is_about_book() && is_spreading).then_some(audience)
 }
 
-/// Returns the time for which news has waited for a round before it left its origin; `None` if it left at once, has not left,
-/// or has waited for something else.
-pub(super) fn wait(run: &Simulation, audience: &Audience) -> Option<Span> {
-    let born = audience.hearings[audience.origin]?.at;
-    let wait = audience.news.first_sent_at(run)?.since(born);
-    let round = working_round(run)?;
+/// Returns whether news has waited for a round before it left its origin, and for nothing else.
+fn has_waited_for_round(run: &Simulation, audience: &Audience) -> bool {
+    let (Some(pick), Some(sent_at), Some(round)) = (
+        audience.hearings[audience.origin],
+        audience.news.first_sent_at(run),
+        working_round(run),
+    ) else {
+        return false;
+    };
     // A round with jitter can outlast its period. A still longer wait has another cause, such as a freeze or a lack of peers.
-    (Span::from_millis(1)..=round + round)
-        .contains(&wait)
-        .then_some(wait)
+    (Span::from_millis(1)..=round + round).contains(&sent_at.since(pick.at))
 }
 
 /// Returns whether nodes have work in their rounds, and have sent something in the last one.

@@ -165,11 +165,7 @@ fn a_sentence_stays_for_four_seconds_while_its_numbers_count_up() {
         "{}",
         visit.caption()
     );
-    assert!(
-        visit.wait(2).contains("after it left"),
-        "{}",
-        visit.caption()
-    );
+    assert!(visit.wait(2).contains("It took"), "{}", visit.caption());
 }
 
 #[test]
@@ -209,7 +205,7 @@ fn a_dare_is_lost_or_won() {
     assert!(
         visit
             .wait(15)
-            .ends_with("2 hops after it left. [Can you keep the next one from Barbara?]"),
+            .ends_with("2 hops. [Can you keep the next one from Barbara?]"),
         "{}",
         visit.caption()
     );

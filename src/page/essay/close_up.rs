@@ -3,12 +3,12 @@
 use super::{address, passed};
 use crate::analysis::news::{Audience, News};
 use crate::base::english::capital;
-use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
 use crate::command::LinkRef;
-use crate::experiments::essay::{SETTLED_AT, give, room};
-use crate::experiments::what_if::is_quiet;
+use crate::command::NodeRef;
+use crate::experiments::essay::{SETTLED_AT, room, timetable};
+use crate::experiments::trial::{Stop, Trial};
 use crate::message::{Liveness, NodeId};
 use crate::page::figure::{Target, opinion};
 use crate::simulation::{Simulation, Status};
@@ -36,8 +36,8 @@ pub(crate) struct CloseUp {
     /// The address of the story in the playground.
     pub address: String,
     /// The run at the start of the story, and at the instant that is shown.
-    start: Simulation,
-    run: Simulation,
+    start: Trial,
+    trial: Trial,
     /// In order of time.
     faults: Vec<(SimTime, Target)>,
     until: SimTime,
@@ -58,19 +58,17 @@ impl CloseUp {
     fn with_faults(method: Method, faults: Vec<(SimTime, Target)>) -> Self {
         let scene = method.scene();
         let room = room(scene.room).replace("{}", &room("people"));
-        let mut start = Simulation::new(Seed(scene.seed));
-        give(&mut start, &room);
-        start.run_until(SETTLED_AT, u64::MAX);
-        if method != Method::Swim {
-            give(&mut start, "book ada Emma");
-        }
+        let mut lines = vec![(SimTime::ZERO, room)];
+        lines.extend((method != Method::Swim).then(|| (SETTLED_AT, "book ada Emma".to_owned())));
+        let mut trial = Trial::of(timetable(scene.seed, &lines));
+        trial.run_until(SETTLED_AT, &mut ());
 
         let mut close_up = Self {
             method,
             scene,
             address: String::new(),
-            run: start.clone(),
-            start,
+            start: trial.clone(),
+            trial,
             faults,
             until: SETTLED_AT,
             is_paused: false,
@@ -84,26 +82,26 @@ impl CloseUp {
     }
 
     pub(crate) fn is_over(&self) -> bool {
-        self.run.now() >= self.until
+        self.trial.run.now() >= self.until
     }
 
     /// Returns the time since the start, and the length of the story.
     pub(crate) fn progress(&self) -> (Span, Span) {
         (
-            self.run.now().since(SETTLED_AT),
+            self.trial.run.now().since(SETTLED_AT),
             self.until.since(SETTLED_AT),
         )
     }
 
     /// Lets it play for some real time.
     pub(crate) fn play(&mut self, elapsed_ms: f64) {
-        let haste = if self.run.network().in_flight() == 0 {
+        let haste = if self.trial.run.network().in_flight() == 0 {
             HURRY
         } else {
             1.0
         };
-        let now = self.run.now() + passed(elapsed_ms, self.scene.speed * haste);
-        advance(&mut self.run, &self.faults, now.min(self.until));
+        let now = self.trial.run.now() + passed(elapsed_ms, self.scene.speed * haste);
+        self.trial.run_until(now.min(self.until), &mut ());
     }
 
     /// Pauses or goes on. At the end it plays again.
@@ -123,7 +121,7 @@ impl CloseUp {
     /// Kills a node or cuts a link, or takes that back. At the end there would be nothing to see, so the story begins again.
     pub(crate) fn press(&mut self, target: Target) {
         let was_over = self.is_over();
-        let now = self.run.now();
+        let now = self.trial.run.now();
         let is_in_force = self
             .faults
             .iter()
@@ -143,32 +141,37 @@ impl CloseUp {
 
     /// Computes the story with the present faults, and shows an instant of it.
     fn replay_to(&mut self, now: SimTime) {
-        let mut run = self.start.clone();
-        for (_, target) in self.faults.iter().filter(|(at, _)| *at == SETTLED_AT) {
-            give_fault(&mut run, *target);
+        let mut trial = self.start.clone();
+        for &(at, target) in &self.faults {
+            trial.plan(at, fault(target));
         }
-        // The flood has no rounds. It begins after these faults, so that a dead Ada tells nobody.
-        if self.method == Method::Flooding && indexes(&run, Status::Up).contains(&0) {
-            give(&mut run, "gossip ada");
+        // The flood has no rounds. It begins after the first faults, so that a dead Ada tells nobody.
+        if self.method == Method::Flooding
+            && !self.faults.contains(&(SETTLED_AT, Target::Person(0)))
+        {
+            trial.plan(
+                SETTLED_AT,
+                Command::Gossip(trial.run.directory().by_name(id(0)).into()),
+            );
         }
-        self.run = run.clone();
+        self.trial = trial.clone();
 
         let last_fault_at = self.faults.last().map_or(SETTLED_AT, |(at, _)| *at);
-        advance(&mut run, &self.faults, last_fault_at + LENGTH_MIN);
-        while !self.has_ended(&run) && run.now() < last_fault_at + LENGTH_MAX {
-            run.run_until(run.now() + STEP, u64::MAX);
+        trial.run_until(last_fault_at + LENGTH_MIN, &mut ());
+        while !self.has_ended(&trial.run) && trial.run.now() < last_fault_at + LENGTH_MAX {
+            trial.run_until(trial.run.now() + STEP, &mut ());
         }
-        self.until = run.now() + EPILOGUE;
-        self.address = address(&run, SETTLED_AT);
-        advance(&mut self.run, &self.faults, now.min(self.until));
+        self.until = trial.run.now() + EPILOGUE;
+        self.address = address(&trial.run, SETTLED_AT);
+        self.trial.run_until(now.min(self.until), &mut ());
     }
 
     fn has_ended(&self, run: &Simulation) -> bool {
         match self.method {
-            Method::Flooding | Method::Rumor => is_quiet(run),
+            Method::Flooding | Method::Rumor => Stop::Quiet.holds_in(run),
             Method::Push | Method::Pull => self
-                .audience(run)
-                .is_none_or(|audience| audience.is_complete()),
+                .news()
+                .is_none_or(|news| Stop::Heard(news).holds_in(run)),
             Method::Swim => {
                 let dead = indexes(run, Status::Dead);
                 // Without a crash, each node gets the time to ping all others.
@@ -182,7 +185,7 @@ impl CloseUp {
     }
 
     fn news(&self) -> Option<News> {
-        News::last_changed(&self.start)
+        News::last_changed(&self.start.run)
     }
 
     fn audience(&self, run: &Simulation) -> Option<Audience> {
@@ -198,21 +201,24 @@ impl CloseUp {
     }
 
     fn faults_so_far(&self) -> impl DoubleEndedIterator<Item = Target> {
-        let given = self.faults.iter().filter(|(at, _)| *at <= self.run.now());
+        let given = self
+            .faults
+            .iter()
+            .filter(|(at, _)| *at <= self.trial.run.now());
         given.map(|(_, target)| *target)
     }
 
     /// Returns the count below the picture: the strong part, and the rest.
     pub(crate) fn count(&self) -> [String; 2] {
-        let running = indexes(&self.run, Status::Up);
-        let is_condemned = |index: &&usize| believers(&self.run, **index) > 0;
+        let running = indexes(&self.trial.run, Status::Up);
+        let is_condemned = |index: &&usize| believers(&self.trial.run, **index) > 0;
         let condemned = running.iter().filter(is_condemned).count();
-        let (count, rest) = match (self.audience(&self.run), self.victim()) {
+        let (count, rest) = match (self.audience(&self.trial.run), self.victim()) {
             (Some(audience), _) => (audience.heard, "heard".to_owned()),
             (None, Some(victim)) if condemned == 0 => {
-                let name = capital(&self.run.directory().label(id(victim)));
+                let name = capital(&self.trial.run.directory().label(id(victim)));
                 (
-                    believers(&self.run, victim),
+                    believers(&self.trial.run, victim),
                     format!("think {name} is dead"),
                 )
             }
@@ -222,29 +228,17 @@ impl CloseUp {
     }
 }
 
-/// Runs on to an instant, and gives the faults that come after the present one.
-fn advance(run: &mut Simulation, faults: &[(SimTime, Target)], until: SimTime) {
-    let since = run.now();
-    for (at, target) in faults.iter().filter(|(at, _)| since < *at && *at <= until) {
-        run.run_until(*at, u64::MAX);
-        give_fault(run, *target);
-    }
-    run.run_until(until, u64::MAX);
-}
-
 /// Returns the node at an index. Ports are given in order.
 fn id(index: usize) -> NodeId {
     NodeId(8001 + index as u32)
 }
 
-fn give_fault(run: &mut Simulation, target: Target) {
-    let node = |index| run.directory().by_port(id(index));
-    let fault = match target {
+fn fault(target: Target) -> Command {
+    let node = |index| NodeRef::Port(id(index).0 as u16);
+    match target {
         Target::Person(index) => Command::Kill(node(index).into()),
         Target::Link(a, b) => Command::Cut(LinkRef::both_ways(node(a), node(b))),
-    };
-    run.apply(&fault)
-        .expect("BUG: a figure offers only faults that it can give");
+    }
 }
 
 fn indexes(run: &Simulation, status: Status) -> Vec<usize> {

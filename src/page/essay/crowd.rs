@@ -8,7 +8,7 @@ use crate::display::chart::runs;
 use crate::display::film::Film;
 use crate::display::geometry::Size;
 use crate::display::svg::Shape;
-use crate::experiments::essay::{CURVE_STEPS, Outcome, RUNS, Series, Setup, Topic, Trial};
+use crate::experiments::essay::{CURVE_STEPS, FigureRun, Outcome, RUNS, Series, Setup, Topic};
 use crate::experiments::job::{AnyJob, Job};
 
 #[cfg(test)]
@@ -85,10 +85,10 @@ impl CrowdFigure {
     /// Computes the run that plays, or else other runs until `is_late` returns true.
     pub(crate) fn work(&mut self, is_late: &dyn Fn() -> bool) {
         if self.shown.is_none() {
-            let trial = Trial::finished(self.setup(), self.seed);
-            let film = trial.film();
-            self.address = address(&trial.run, film.from);
-            self.shown = Some((film, trial.outcome()));
+            let run = FigureRun::finished(self.setup(), self.seed);
+            let film = run.film();
+            self.address = address(&run.trial.run, film.from);
+            self.shown = Some((film, run.outcome()));
             return self.rewind();
         }
         for job in self.tried.iter_mut().rev() {

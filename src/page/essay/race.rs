@@ -1,6 +1,6 @@
 //! The race of five methods, on one clock.
 
-use super::passed;
+use super::{address, passed};
 use crate::base::english::{counted, grouped};
 use crate::base::time::{SimTime, Span, tenths};
 use crate::display::film::Mark;
@@ -17,12 +17,15 @@ pub(crate) struct Race {
     pub conditions: Conditions,
     /// The runs under these conditions, as far as they are computed.
     lanes: Vec<Lane>,
+    /// The address of each in the playground.
+    addresses: Vec<String>,
     now: SimTime,
 }
 
 /// One method at an instant.
 pub(crate) struct Standing {
     pub method: &'static str,
+    pub address: String,
     pub picture: Vec<Shape>,
     pub heard: String,
     pub time: String,
@@ -44,6 +47,7 @@ impl Race {
         Self {
             conditions,
             lanes: Vec::new(),
+            addresses: Vec::new(),
             now: SETTLED_AT,
         }
     }
@@ -54,9 +58,11 @@ impl Race {
 
     /// Computes the next run.
     pub(crate) fn work(&mut self) {
-        let next = METHODS.get(self.lanes.len());
-        self.lanes
-            .extend(next.map(|(method, _)| Lane::of(method, self.conditions)));
+        if let Some((method, _)) = METHODS.get(self.lanes.len()) {
+            let lane = Lane::of(method, self.conditions);
+            self.addresses.push(address(&lane.run, SETTLED_AT));
+            self.lanes.push(lane);
+        }
     }
 
     pub(crate) fn is_playing(&self) -> bool {
@@ -83,7 +89,7 @@ impl Race {
     }
 
     pub(crate) fn standings(&self) -> Vec<Standing> {
-        let standing = |((_, method), lane): (&(_, &'static str), &Lane)| {
+        let standing = |(index, lane): (usize, &Lane)| {
             let heard = lane.film.count_so_far(Mark::Heard, self.now);
             let last = lane
                 .film
@@ -92,7 +98,8 @@ impl Race {
             let sent = lane.messages(self.now);
             let goes_on = !self.is_playing() && sent > lane.messages(self.now - ROUND);
             Standing {
-                method,
+                method: METHODS[index].1,
+                address: self.addresses[index].clone(),
                 picture: lane.film.shapes(self.now),
                 heard: format!("{heard} of {} heard", NODES - self.conditions.crashes),
                 time: last.map_or("only the first".to_owned(), |at| {
@@ -105,7 +112,7 @@ impl Race {
                 },
             }
         };
-        METHODS.iter().zip(&self.lanes).map(standing).collect()
+        self.lanes.iter().enumerate().map(standing).collect()
     }
 }
 

@@ -386,7 +386,6 @@ impl Model {
             RunAction::StartAfresh => self.start_afresh(),
             RunAction::Delete(id) => self.delete_run(id),
             RunAction::Compare(other) => self.compare_with(other),
-            RunAction::Vary(side, line) => self.vary(side, &line),
             RunAction::BringBack(key) => self.open_stored_run(&key),
         }
     }

@@ -24,8 +24,6 @@ pub(super) enum Change {
     Dialog,
     /// The results of the charts' own runs.
     Charts,
-    /// The second of two runs that were chosen by hand.
-    OtherRun,
     /// The question of *What if*, or its results.
     WhatIf,
 }
@@ -45,7 +43,6 @@ const PARTS: &[Part] = &[
     (Model::refresh_followed_book, &[Change::Charts]),
     (Model::refresh_lanes, &[Change::Selection, Change::Charts]),
     (Model::refresh_charts, &[Change::Charts]),
-    (Model::refresh_comparison, &[Change::OtherRun]),
     (Model::refresh_what_if, &[Change::WhatIf]),
     (Model::refresh_caption, &[Change::Status]),
     // The cards of the people whom the caption names.
@@ -55,10 +52,7 @@ const PARTS: &[Part] = &[
     (Model::refresh_answer, &[Change::Cell]),
     (Model::refresh_lit, &[Change::Cell, Change::Pointer]),
     (|model| model.refresh_frame(), &[Change::Clock]),
-    (
-        |model| model.refresh_other_frame(),
-        &[Change::Clock, Change::OtherRun],
-    ),
+    (Model::follow_race, &[Change::Clock]),
     (Model::refresh_shared, &[Change::Dialog]),
 ];
 

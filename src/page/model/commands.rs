@@ -439,7 +439,7 @@ impl Model {
         let is_same_action = std::mem::replace(&mut self.bar.input.is_listed, true);
         self.session.history.note_edit(edit, is_same_action);
         self.bar.input.label = label;
-        self.restarts.undone.clear();
+        self.rooms.later.clear();
 
         Ok(fork_name.map_or_else(String::new, |name| {
             format!("; this starts run {name} at {given_at}, and the old run is kept")

@@ -26,7 +26,7 @@ const FIRST_RUMOR_END: SimTime = SimTime::from_micros(3_000_000);
 impl Model {
     /// Shows the path to a visitor who has not closed it.
     pub(super) fn offer_path(&mut self) {
-        if self.is_greeting && self.env.shared_storage().get(CLOSED_KEY).is_none() {
+        if self.env.shared_storage().get(CLOSED_KEY).is_none() {
             self.story.path = Some(Path::new(self.session.run()));
         }
     }
@@ -61,7 +61,7 @@ impl Model {
                 let _ = self.env.shared_storage().set(CLOSED_KEY, "1");
                 self.story.path = None;
                 self.run_notes.forget_paths();
-                self.restarts.forget_paths();
+                self.rooms.notes_mut().for_each(|note| note.path = None);
                 self.tell_choice();
             }
             PathAction::Tell(title) if self.crowd_book().is_some() => self.tell_crowd(title),

@@ -6,7 +6,7 @@ use super::Model;
 use crate::analysis::news::{Audience, News};
 use crate::base::time::SimTime;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
-use crate::display::book_trace::{BookTrace, Count};
+use crate::display::book_trace::BookTrace;
 use crate::display::exchange::Exchange;
 use crate::display::messages::tree::Tree;
 use crate::history::runs::{History, RunId};
@@ -53,22 +53,6 @@ impl FollowedBook {
             self.replay = None;
         }
         is_done
-    }
-
-    /// Reads on, and returns how many living nodes had a book at each instant up to the position. A replay may have to fill a gap first.
-    pub(super) fn counts(&mut self, history: &History, news: News) -> Vec<Count> {
-        let Some(audience) = Audience::of(history.current().live(), news) else {
-            return Vec::new();
-        };
-        let now = history.simulation().now();
-        self.read(history, &audience);
-        self.plan_replay(history, &audience, SimTime::ZERO);
-
-        let counts = self.trace.iter().flat_map(|trace| &trace.counts);
-        counts
-            .take_while(|count| count.at <= now)
-            .copied()
-            .collect()
     }
 
     /// Reads on in the log, or begins another trace. `audience` is that of the live edge.

@@ -25,8 +25,6 @@ const AT_ONCE_BUDGET_MS: f64 = 15.0;
 /// The duration from which a seek counts as long, in milliseconds: a shorter one ends before the user
 /// could read a message about it.
 const LONG_SEEK_MS: f64 = 300.0;
-/// The computing time per frame for the other run of a comparison during playback.
-const OTHER_RUN_BUDGET_MS: f64 = 10.0;
 /// The interval at which the link for static/stopped.js is updated during playback, in milliseconds.
 const CRASH_LINK_MS: f64 = 5_000.0;
 
@@ -92,7 +90,6 @@ impl Model {
         } else {
             return self.is_working() && self.work(now_ms, &stopwatch);
         }
-        self.advance_other_run(OTHER_RUN_BUDGET_MS);
         let has_changed_place = was_live != self.session.history.is_live();
         if has_changed_place
             || !self.session.is_moving()

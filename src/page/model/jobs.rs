@@ -1,4 +1,4 @@
-//! Long work between two frames, one thing at a time: the experiment in the open window, the comparison, and then the charts.
+//! Long work between two frames, one thing at a time: the experiment in the open window, *What if*, and then the charts.
 //! It waits while playback or a seek moves the run.
 
 use super::Model;
@@ -15,8 +15,6 @@ const SHOWN_MS: f64 = 250.0;
 enum Work {
     /// The experiment in the open window.
     Experiment,
-    /// The other run of a comparison, and the search for the first difference.
-    Comparison,
     /// The runs of *What if*.
     WhatIf,
     /// The replay of the followed book's spread.
@@ -43,7 +41,6 @@ impl Work {
     /// Returns its time per frame in milliseconds: more if the user waits for it.
     fn budget_ms(self) -> f64 {
         match self {
-            Self::Comparison => super::comparison::PAUSED_BUDGET_MS,
             Self::WhatIf | Self::BookReplay | Self::LogReplay | Self::RumorReplay | Self::Rooms => {
                 12.0
             }
@@ -67,7 +64,6 @@ impl Model {
         let has_rumor = has_curves || self.stage.view == View::Tree;
         let all = [
             (job.is_some_and(|job| job.is_running()), Work::Experiment),
-            (self.comparison.is_working(), Work::Comparison),
             (self.what_if.is_working(), Work::WhatIf),
             (is_hunting, Work::Bugs),
             (
@@ -131,7 +127,6 @@ impl Model {
                     !job.is_running()
                 })
             }
-            Work::Comparison => self.comparison.work(history, &is_late),
             Work::WhatIf => self.work_on_what_if(now_ms, &is_late),
             Work::BookReplay => self.book.work(history.current().live(), &is_late),
             Work::LogReplay => {
@@ -183,7 +178,6 @@ impl Model {
             Work::Experiment | Work::Rooms | Work::Bugs => {}
             Work::Puzzle => self.changed(Change::Run),
             Work::BookReplay | Work::Beginning => self.changed(Change::Charts),
-            Work::Comparison => self.changed(Change::OtherRun),
             Work::WhatIf => self.changed(Change::WhatIf),
             Work::LogReplay => self.show_log_replay(is_done),
             Work::RumorReplay => self.show_rumor_replay(is_done),

@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use super::Model;
 use super::changes::Change;
+use super::parked_run::ParkedRun;
+use super::state::Author;
 use super::state::Line;
-use super::state::{Author, ParkedRun};
 use crate::base::text::printable;
 use crate::command::statements;
 use crate::display::highlight::Highlights;
@@ -13,7 +14,7 @@ use crate::display::snapshot::keep_if_equal;
 use crate::display::snapshot::titles::{Titles, titles, ttl_titles};
 use crate::history::playback::REAL_TIME;
 use crate::history::session::Session;
-use crate::page::action::{Action, HomeworkAction, LessonAction, Place, Side, View};
+use crate::page::action::{Action, HomeworkAction, LessonAction, Place, View};
 use crate::page::announcements::Announcer;
 use crate::page::figure::{Figure, PEOPLE_MAX, Subject, Theme};
 use crate::page::lesson::{Cue, OpenLesson};
@@ -172,9 +173,14 @@ impl Model {
 
     /// Lets the room of a lesson or of a plan's protocol become the playground's. *Undo* leads to the run that it has interrupted.
     pub(super) fn keep_own_room(&mut self) {
-        let interrupted = self.interrupted.take();
-        self.keep_as_previous(interrupted.as_deref());
-        self.navigation.waiting_link = None;
+        let is_stand_in = self.navigation.waiting_link.take().is_some();
+        if let Some(interrupted) = self
+            .interrupted
+            .take()
+            .filter(|it| !is_stand_in && it.session.has_begun())
+        {
+            self.come_from(*interrupted);
+        }
     }
 
     /// Leaves a lesson or a plan's protocol, if one is open, for a scenario at its start. Returns the run that it had interrupted.
@@ -208,10 +214,8 @@ impl Model {
     /// Puts a second run beside the lesson's, which begins with these commands.
     fn begin_race(&mut self, rival: &str) {
         self.selection.node = None;
-        self.vary(Side::Other, rival);
-        if !self.comparison.refused.is_empty() {
-            self.refuse(self.comparison.refused.to_string());
-        }
+        self.show_view(View::Compare);
+        self.type_change(rival);
     }
 
     /// Updates the lesson's texts and numbers. Playback stops where the lesson has something to say.

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::state::ParkedRun;
+use super::parked_run::ParkedRun;
+use super::run_notes::RunNote;
 use crate::check::safety::LINK as CHECK;
 use crate::page::env::{Env, Location};
 use crate::page::route::{Address, Route, with_presenting, with_scenario};
@@ -76,6 +77,17 @@ impl Navigation {
         self.parked
             .retain(|number, _| *number != next && number.abs_diff(next) <= NEAR_ROOMS);
         self.room = next;
+    }
+
+    /// Gives the next entry a room of its own. Returns the number of the present one.
+    pub(super) fn begin_room(&mut self) -> u32 {
+        let left = self.room;
+        self.leave_room(None, false, left + 1);
+        left
+    }
+
+    pub(super) fn park(&mut self, number: u32, run: ParkedRun) {
+        self.parked.insert(number, (run, false));
     }
 
     /// Takes a change of the address: to a link, given from `#` on, or else to another entry.
@@ -161,6 +173,13 @@ impl Navigation {
     /// Returns a room that waits in memory, and whether it played.
     pub(super) fn take_room(&mut self, number: u32) -> Option<(ParkedRun, bool)> {
         self.parked.remove(&number)
+    }
+
+    /// Returns the run of a note, if it waits behind Back or Forward. Its entry then opens it from its link.
+    pub(super) fn take_run(&mut self, note: &RunNote) -> Option<ParkedRun> {
+        let mut rooms = self.parked.iter();
+        let (&number, _) = rooms.find(|(_, (run, _))| run.note.is_of_same_run(note))?;
+        Some(self.take_room(number)?.0)
     }
 
     /// Returns the scenario that the current entry names.

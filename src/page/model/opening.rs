@@ -4,14 +4,18 @@ use super::Model;
 use super::changes::Change;
 use super::echo::Echo;
 use super::frames::{OPENING_BUDGET_MS, REFRESH_MS};
+use super::parked_run::ParkedRun;
 use super::run_notes::RunNote;
 use super::state::StoredAt;
 use super::story::Recalled;
 use super::texts::short;
 use crate::base::english::{capital, counted};
 use crate::check::safety::{LINK as CHECK, Question};
+use crate::command::Sweep;
+use crate::command::Until;
 use crate::display::snapshot::seconds;
 use crate::history::session::Session;
+use crate::page::action::Travel;
 use crate::page::action::{Action, Place, RunAction, SafetyAction, TimeAction};
 use crate::page::caption::Notice;
 use crate::page::caption::Work;
@@ -49,6 +53,15 @@ pub(super) enum OpenedFrom {
     Link(bool),
     File(String),
     Stored(Returning),
+    /// One of the runs of a sweep over the room with this number, which waits behind Back.
+    Sweep {
+        room: u32,
+    },
+    /// The next room in the list of *Undo* and *Redo*.
+    List {
+        way: Travel,
+        was_playing: bool,
+    },
 }
 
 impl Model {
@@ -135,6 +148,29 @@ impl Model {
         from: OpenedFrom,
         written: String,
     ) {
+        let note = match &from {
+            OpenedFrom::Link(true) => self
+                .run_notes
+                .of_link(&self.address_link, self.navigation.room)
+                .map(|it| it.run),
+            OpenedFrom::Stored(returning) => self
+                .run_notes
+                .of_any_run(&returning.kept.link)
+                .map(RunNote::without_list),
+            _ => None,
+        };
+        self.begin_opening_noted(opening, from, written, note);
+    }
+
+    /// Does the same for a run that this tab may have had before.
+    pub(super) fn begin_opening_noted(
+        &mut self,
+        opening: Result<Loader, String>,
+        from: OpenedFrom,
+        written: String,
+        note: Option<RunNote>,
+    ) {
+        let note = note.map(RunNote::migrated);
         self.session.pause();
         self.texts.notes.clear();
         // The address of another place also has the run that waits in the playground.
@@ -143,11 +179,6 @@ impl Model {
         }
         match opening {
             Ok(mut opening) => {
-                let note = match &from {
-                    OpenedFrom::Link(true) => self.run_notes.of_link(&self.address_link),
-                    OpenedFrom::Stored(returning) => self.run_notes.of_link(&returning.kept.link),
-                    OpenedFrom::Link(false) | OpenedFrom::File(_) => None,
-                };
                 if let Some(note) = &note {
                     opening.set_up_only(note.set_up);
                 }
@@ -201,7 +232,26 @@ impl Model {
         mut opened: LoadedRun,
         BeingOpened { from, note, .. }: BeingOpened,
     ) {
+        if let Some(note) = &note {
+            opened.retitle(&note.title, &note.story);
+        }
         match from {
+            OpenedFrom::List { way, was_playing } => {
+                let stored_at = note.as_ref().and_then(|note| note.stored_at.clone());
+                let left = self.begin_opened(opened, "opened", stored_at);
+                self.show_opened(None);
+                if let Some(note) = note {
+                    self.recall_run(note);
+                }
+                self.resume_run(self.stored_runs.open.clone());
+                return self.pass_room(way, left, was_playing);
+            }
+            OpenedFrom::Sweep { room } => {
+                let left = self.begin_opened(opened, "opened that run", None);
+                self.come_from_room_of(&left);
+                self.navigation.park(room, left);
+                self.show_opened(None);
+            }
             OpenedFrom::File(name) => {
                 self.open(opened, &format!("opened {name}"), None);
                 self.show_script_of_run(false);
@@ -230,14 +280,14 @@ impl Model {
                     None => self.stored_at_of_address(),
                 };
                 let is_own = stored_at.is_some() || self.env.visit() == Visit::Reload;
-                // A link has no title.
-                if let Some(note) = note
-                    .as_ref()
-                    .filter(|note| opened.scenario.is_none() && !note.title.is_empty())
-                {
-                    opened.title.clone_from(&note.title);
-                }
-                self.open(opened, "opened the link", stored_at);
+                let sweep = opened.sweep.clone();
+                let noted = self
+                    .run_notes
+                    .of_link(&self.address_link, self.navigation.room);
+                // The run that was there has only stood in for this one.
+                let stand_in = self.begin_opened(opened, "opened the link", stored_at);
+                self.rooms = noted.map_or(stand_in.rooms, |it| it.rooms);
+                self.show_opened(sweep);
                 self.show_script_of_run(is_own);
                 self.story.is_first_sight =
                     !is_own && !self.mode.is_embedded && !self.stored_runs.has_others();
@@ -256,6 +306,9 @@ impl Model {
         if let Some(note) = note {
             self.recall_run(note);
         } else if let Some(viewpoint) = viewpoint {
+            if viewpoint.is_greeted && self.session.scenario == Some(0) {
+                self.offer_path();
+            }
             self.story.on_arrival = Some(Recalled::Viewpoint(Box::new(viewpoint)));
             self.changed(Change::Run);
         }
@@ -333,27 +386,47 @@ impl Model {
         })
     }
 
-    /// Shows what was opened; `stored_at` is its key and link in the browser's storage, if it is there
+    /// Shows what was opened, as an action that *Undo* takes back. `stored_at` is its place in the browser's storage, if it is there
     /// already.
-    pub(super) fn open(&mut self, mut opened: LoadedRun, what: &str, stored_at: Option<StoredAt>) {
+    pub(super) fn open(&mut self, opened: LoadedRun, what: &str, stored_at: Option<StoredAt>) {
+        let is_after_greeting = self.is_only_greeting();
+        let sweep = opened.sweep.clone();
+        let left = self.begin_opened(opened, what, stored_at);
+        if is_after_greeting {
+            self.rooms = left.rooms;
+        } else {
+            self.come_from(left);
+        }
+        self.show_opened(sweep);
+    }
+
+    /// Puts what was opened into the room. Returns the playground's run that it replaces.
+    fn begin_opened(
+        &mut self,
+        mut opened: LoadedRun,
+        what: &str,
+        stored_at: Option<StoredAt>,
+    ) -> ParkedRun {
         // A lesson would cover it with its own captions.
         let interrupted = self.leave_lesson_for(0);
         restore_failure_story(&mut opened);
         let selected = opened.selected;
-        let sweep = opened.sweep.clone();
         let echo = format!("{what}: {}", opened.title);
         self.overlays.dialog = None;
         self.flooding_room = None;
         let left = self.begin(Session::opened(opened));
-        if stored_at.is_none() {
-            self.keep_as_previous(Some(&interrupted.unwrap_or(left)));
-        }
         self.navigation.waiting_link = None;
         let echo = self.session.done_message().map_or(echo, str::to_owned);
         self.bar.echo = Echo::Routine(echo.into());
         self.bar.last_line = None;
         self.set_stored_at(stored_at);
-        self.say_how_to_get_back();
+        self.selection.node = selected.map(|port| self.session.run().directory().at_port(port));
+        interrupted.unwrap_or(left)
+    }
+
+    /// Goes to the moment of the run that was opened, and on to its sweep if it has one.
+    fn show_opened(&mut self, sweep: Option<(Sweep, Until)>) {
+        let selected = self.selection.node.take();
         if self.session.is_seeking() {
             // Only the caption of the run's start has them.
             self.texts.notes.extend_from_slice(&self.session.notes);
@@ -361,8 +434,6 @@ impl Model {
             let _ = self.advance_briefly();
         }
         self.changed(Change::Run);
-        let run = self.session.run();
-        let selected = selected.map(|port| run.directory().at_port(port));
         self.select(selected.filter(|id| self.session.run().members().get(*id).is_some()));
         // An address can name an experiment together with the run that it is about.
         if self.route.experiment().is_some() {

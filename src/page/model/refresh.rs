@@ -5,7 +5,6 @@ use std::rc::Rc;
 use super::Model;
 use super::changes::Change;
 use super::state::LOG_ROWS_MAX;
-use super::state::ParkedRun;
 use crate::analysis::why::{why, why_alive};
 use crate::base::time::{SimTime, Span};
 use crate::display::geometry::Density;
@@ -47,11 +46,8 @@ impl Model {
     pub(super) fn refresh_strip(&mut self) {
         let history = &self.session.history;
         let mut strip = timeline::strip(history);
-        strip.before = self.stored_runs.before().map(str::to_owned);
-        // *Undo* is named after the stored run before this one only if it leads there.
-        let is_unnamed = |run: &ParkedRun| strip.before.is_none() || run.stored_at.is_none();
-        strip.can_undo |= self.restarts.latest().is_some_and(is_unnamed);
-        strip.can_redo |= !self.restarts.undone.is_empty();
+        strip.can_undo |= !self.rooms.earlier.is_empty();
+        strip.can_redo |= !self.rooms.later.is_empty();
         keep_if_equal(&mut self.strip, strip);
     }
 
@@ -335,7 +331,7 @@ impl Model {
             self.animation
                 .set_titles(puzzle.label_messages(run, &mut frame));
             self.animation.show(frame);
-        } else if matches!(self.stage.view, View::Both | View::Picture | View::Compare) {
+        } else if matches!(self.stage.view, View::Both | View::Picture) {
             self.refresh_message_titles(run);
             let mut frame = self.frame_of(run);
             frame.stop_at_cuts(run);

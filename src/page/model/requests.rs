@@ -48,14 +48,24 @@ impl Model {
         match request {
             Request::Go(route) => self.go(route),
             Request::OpenRun(text) => {
-                let from = OpenedFrom::File("that run".to_owned());
+                let from = if self.sweep_in_sight().is_some() {
+                    self.settle();
+                    OpenedFrom::Sweep {
+                        room: self.navigation.begin_room(),
+                    }
+                } else {
+                    OpenedFrom::File("that run".to_owned())
+                };
                 self.begin_opening(
                     Loader::file("run.txt", &text),
                     from,
                     self.address_link.clone(),
                 );
             }
-            Request::Begin(session) => drop(self.begin(*session)),
+            Request::Begin(session) => {
+                let left = self.begin(*session);
+                self.come_from(left);
+            }
             Request::Act(action) => self.act(action),
             Request::Confirm(done) => {
                 self.bar.echo = Echo::Done(done.into());
@@ -66,7 +76,11 @@ impl Model {
             Request::Pause => self.session.pause(),
             Request::Deselect => self.selection.node = None,
             Request::Refresh => self.changed(Change::Run),
-            Request::LeaveLesson => drop(self.leave_lesson_for(0)),
+            Request::LeaveLesson => {
+                if let Some(interrupted) = self.leave_lesson_for(0) {
+                    self.come_from(interrupted);
+                }
+            }
             Request::Lesson(request) => self.grant_to_lesson(request),
             Request::Write(request) => self.grant_to_write(request),
         }

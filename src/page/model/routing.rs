@@ -177,7 +177,12 @@ impl Model {
         if self.selection.node.take().is_some() {
             self.changed(Change::Run);
         }
-        self.keep_as_previous(left.as_ref());
+        if let Some(left) = left
+            .as_ref()
+            .filter(|_| self.navigation.waiting_link.is_none())
+        {
+            self.come_from_room_of(left);
+        }
         if !self.mode.is_embedded {
             self.navigation.choose_scenario(scenario, left, was_playing);
             self.address_link = self.session.link(Extent::Moment, None);
@@ -248,10 +253,11 @@ impl Model {
 
         let Some((parked, plays_on)) = self.navigation.take_room(number) else {
             let left = self.load(scenario.unwrap_or(0), None);
+            self.say_how_to_get_back();
             let was_playing = take(&mut self.navigation.plays_on);
             self.navigation.leave_room(left, was_playing, number);
             let note = self.run_notes.of_room(number);
-            self.navigation.waiting_link = Some(note.map_or(link.to_owned(), |note| note.link));
+            self.navigation.waiting_link = Some(note.map_or(link.to_owned(), |note| note.run.link));
             return;
         };
 

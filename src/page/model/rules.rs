@@ -5,7 +5,6 @@ use std::rc::Rc;
 use super::Model;
 use crate::display::snapshot::keep_if_equal;
 use crate::page::action::{Place, View};
-use crate::page::chosen::chosen_protocol;
 use crate::page::room::following::UNFOLLOWED_MAX;
 use crate::page::room::rule_numbers::RuleNumbers;
 use crate::page::room::switches::Switches;
@@ -20,7 +19,7 @@ impl Model {
         let run = self.session.run();
         let showcase = self.showcase();
         let exchange = self.story.subject.tracker.exchange();
-        let chosen = chosen_protocol(run);
+        let chosen = run.chosen_protocol();
         let membership = run.choice().about_membership();
         let layer = match showcase {
             Some(showcase) => showcase.layer(),

@@ -1,8 +1,8 @@
 //! Notes on a tab's runs that their links do not contain, so that a reload, Back and *Undo* bring a run back as it was.
 //!
 //! A link contains a run's commands and its current time. Everything else that the tab knows about the run, such as the open view or the
-//! step of the first-minute guide, is a note in the tab's storage. A reload and *Undo* find the note by the run's link. Back finds it by
-//! the number that the room has in the browser's history.
+//! visitor's actions, is a note. The tab's storage has one for each room in the browser's history, together with those of the rooms to
+//! which *Undo* and *Redo* lead from there. A reload finds the note by the run's link, and Back by the room's number.
 
 use serde::{Deserialize, Serialize};
 
@@ -10,41 +10,41 @@ use super::Model;
 use super::changes::Change;
 use super::state::StoredAt;
 use super::story::Recalled;
-use crate::history::runs::Edit;
-use crate::page::action::{Place, View};
+use crate::history::runs::{Edit, Edits};
+use crate::page::action::{Place, Travel, View};
 use crate::page::first_minute::Path;
 use crate::page::room::following::Choice;
 use crate::page::subject::viewpoint::Viewpoint;
 use crate::scenario::link::{Extent, Link};
 use crate::scenario::storage::backend::Storage;
 
-/// The key in the tab's storage, with the version of the format.
-const KEY: &str = "watercooler.run-notes.1";
-/// The most notes, and the most bytes of them all. The latest note is always kept.
+/// The key in the tab's storage, with the version of the format, and that of the format up to 1.5.0.
+const KEY: &str = "watercooler.run-notes.2";
+const FORMER_KEY: &str = "watercooler.run-notes.1";
+/// The most rooms in the browser's history that have a note, and the most bytes of all notes. That on the open run is always kept.
 const NOTES_MAX: usize = 30;
 const BYTES_MAX: usize = 1_500_000;
+/// The most rooms behind the open one.
+const ROOMS_MAX: usize = 200;
 
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub(super) struct RunNote {
-    /// The number of the room in the browser's history.
-    room: u32,
-    /// Another run has replaced this one, so the note is final.
-    is_left: bool,
-    /// Empty for the run that has only greeted the visitor, which begins again.
+    /// Empty for an open run that has only greeted the visitor, which begins again.
     pub link: String,
     #[serde(default)]
     pub title: String,
+    #[serde(default)]
+    pub story: Vec<String>,
     pub stored_at: Option<StoredAt>,
     /// The number of commands that have set the room up. *Undo* takes only later ones back.
     pub set_up: usize,
-    /// The visitor's latest actions, for *Undo*.
-    #[serde(default)]
-    edits: Vec<Edit>,
+    #[serde(flatten)]
+    edits: Edits,
     /// What notes up to 1.3.0 have instead: the number of commands up to the end of those that were last entered together, and the
     /// number of those.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     batch: Option<(usize, usize)>,
-    path: Option<Path>,
+    pub path: Option<Path>,
     view: View,
     /// What notes up to 1.4.0 have in place of a viewpoint.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -55,34 +55,147 @@ pub(super) struct RunNote {
 
 impl RunNote {
     /// Returns it with the places that the commands have once its link is migrated.
-    fn migrated(mut self) -> Self {
-        if Link::gains_command(&self.link) {
-            self.set_up += 1;
-            self.batch = self.batch.map(|(until, count)| (until + 1, count));
-            self.viewpoint = self.viewpoint.map(|it| Box::new(it.with_longer_set_up()));
-        }
+    pub(super) fn migrated(mut self) -> Self {
+        let gained = Link::gained_commands(&self.link);
+        self.set_up += gained;
+        self.batch = self.batch.map(|(until, count)| (until + gained, count));
+        self.viewpoint = self
+            .viewpoint
+            .map(|it| Box::new(it.with_longer_set_up(gained)));
         self
     }
+
+    pub(super) fn is_of_same_run(&self, other: &Self) -> bool {
+        self.link == other.link && self.title == other.title && self.edits.done == other.edits.done
+    }
+
+    pub(super) fn can_redo(&self) -> bool {
+        !self.edits.undone.is_empty()
+    }
+
+    pub(super) fn without_redo(mut self) -> Self {
+        self.edits.undone.clear();
+        self
+    }
+
+    /// Returns it for a run that is opened anew. Its commands are still the visitor's, but *Undo* takes back the opening.
+    pub(super) fn without_list(mut self) -> Self {
+        self.edits.inherited.append(&mut self.edits.done);
+        self.batch = None;
+        self.without_redo()
+    }
+}
+
+/// The rooms on both sides of the open one, the nearest last.
+#[derive(Clone, Debug, Default, Deserialize, Serialize)]
+pub(super) struct Rooms {
+    pub earlier: Vec<RunNote>,
+    pub later: Vec<RunNote>,
+}
+
+impl Rooms {
+    pub(super) fn towards(&mut self, way: Travel) -> &mut Vec<RunNote> {
+        match way {
+            Travel::Back => &mut self.earlier,
+            Travel::On => &mut self.later,
+        }
+    }
+
+    /// Adds the room that an action has replaced. Like any action, that ends what could be redone.
+    pub(super) fn leave(&mut self, left: RunNote) {
+        self.later.clear();
+        self.earlier.push(left.without_redo());
+        if self.earlier.len() > ROOMS_MAX {
+            self.earlier.remove(0);
+        }
+    }
+
+    pub(super) fn notes_mut(&mut self) -> impl Iterator<Item = &mut RunNote> {
+        self.earlier.iter_mut().chain(&mut self.later)
+    }
+}
+
+/// The note on a room in the browser's history.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+pub(super) struct RoomNote {
+    number: u32,
+    pub run: RunNote,
+    pub rooms: Rooms,
+}
+
+impl RoomNote {
+    /// Drops the rooms that are farthest away until it is no larger than the limit. Returns its size.
+    fn fit(&mut self) -> usize {
+        let mut bytes = size(self);
+        for side in [&mut self.rooms.earlier, &mut self.rooms.later] {
+            let is_over_limit = |note: &&RunNote| {
+                let is_over = bytes > BYTES_MAX;
+                bytes -= if is_over { size(note) } else { 0 };
+                is_over
+            };
+            let count = side.iter().take_while(is_over_limit).count();
+            side.drain(..count);
+        }
+        bytes
+    }
+}
+
+fn size(note: &impl Serialize) -> usize {
+    serde_json::to_string(note).map_or(0, |json| json.len())
+}
+
+/// A note up to 1.5.0. Each run that was left had its own.
+#[derive(Deserialize)]
+struct FormerNote {
+    room: u32,
+    is_left: bool,
+    #[serde(flatten)]
+    run: RunNote,
+}
+
+/// Returns the notes up to 1.5.0 in the present format. *Undo* led to the runs that had been stored and left.
+fn migrated(former: &[FormerNote]) -> Vec<RoomNote> {
+    let mut notes: Vec<RoomNote> = Vec::new();
+    for (index, note) in former.iter().enumerate() {
+        let left = former[index + 1..]
+            .iter()
+            .rev()
+            .filter(|it| it.is_left && it.run.stored_at.is_some());
+        if notes.iter().all(|other| other.number != note.room) {
+            notes.push(RoomNote {
+                number: note.room,
+                run: note.run.clone(),
+                rooms: Rooms {
+                    earlier: left.map(|it| it.run.clone()).collect(),
+                    later: Vec::new(),
+                },
+            });
+        }
+    }
+    notes
 }
 
 /// The notes of a tab, the latest first.
 #[derive(Clone, Default)]
-pub(super) struct RunNotes(Vec<RunNote>);
+pub(super) struct RunNotes(Vec<RoomNote>);
 
 impl RunNotes {
     pub(super) fn read(storage: &dyn Storage) -> Self {
-        let notes = storage
+        let current = storage
             .get(KEY)
             .and_then(|json| serde_json::from_str(&json).ok());
-        Self(notes.unwrap_or_default())
+        let former = || {
+            Some(migrated(
+                &serde_json::from_str::<Vec<_>>(&storage.get(FORMER_KEY)?).ok()?,
+            ))
+        };
+        Self(current.or_else(former).unwrap_or_default())
     }
 
-    pub(super) fn add(&mut self, note: RunNote, storage: &dyn Storage) {
-        self.0
-            .retain(|other| other.room != note.room || other.is_left && other.link != note.link);
+    pub(super) fn add(&mut self, mut note: RoomNote, storage: &dyn Storage) {
+        self.0.retain(|other| other.number != note.number);
         self.0.truncate(NOTES_MAX - 1);
-        let size = |note: &RunNote| serde_json::to_string(note).map_or(0, |json| json.len());
-        let mut bytes = size(&note);
+        let mut bytes = note.fit();
         self.0.retain(|other| {
             bytes += size(other);
             bytes <= BYTES_MAX
@@ -91,62 +204,99 @@ impl RunNotes {
 
         let json =
             serde_json::to_string(&self.0).expect("BUG: numbers and texts can always be written");
+        storage.remove(FORMER_KEY);
         if storage.set(KEY, &json).is_err() {
             // Outdated notes would bring back an older run.
             storage.remove(KEY);
         }
     }
 
-    pub(super) fn of_link(&self, link: &str) -> Option<RunNote> {
-        let note = self.0.iter().find(|note| note.link == link);
-        note.cloned().map(RunNote::migrated)
+    /// Returns the note on a room whose run has that link, if possible on the room with that number.
+    pub(super) fn of_link(&self, link: &str, number: u32) -> Option<RoomNote> {
+        let notes = self.0.iter().filter(|note| note.run.link == link);
+        notes.min_by_key(|note| note.number != number).cloned()
     }
 
-    /// Returns the note on the run that a room had last.
-    pub(super) fn of_room(&self, room: u32) -> Option<RunNote> {
-        let note = self.0.iter().find(|note| note.room == room);
-        note.cloned().map(RunNote::migrated)
+    pub(super) fn of_room(&self, number: u32) -> Option<RoomNote> {
+        self.0.iter().find(|note| note.number == number).cloned()
+    }
+
+    /// Returns the note on any run with that link that the tab has had.
+    pub(super) fn of_any_run(&self, link: &str) -> Option<RunNote> {
+        let mut runs = self.0.iter().flat_map(|note| {
+            [&note.run]
+                .into_iter()
+                .chain(note.rooms.earlier.iter().rev())
+                .chain(&note.rooms.later)
+        });
+        runs.find(|run| run.link == link).cloned()
+    }
+
+    /// Returns the rooms behind one that a new page in this tab begins with: those of the page before.
+    pub(super) fn rooms_behind(&self) -> Rooms {
+        let Some(RoomNote { run, mut rooms, .. }) = self.0.first().cloned() else {
+            return Rooms::default();
+        };
+        rooms.later.clear();
+        // A run that has not begun is not stored, and not worth going back to.
+        if run.stored_at.is_some() {
+            rooms.leave(run);
+        }
+        rooms
     }
 
     pub(super) fn forget_paths(&mut self) {
         for note in &mut self.0 {
-            note.path = None;
+            for run in note.rooms.notes_mut().chain([&mut note.run]) {
+                run.path = None;
+            }
         }
     }
 }
 
 impl Model {
-    /// Returns the note on the open run, unless that is a lesson's or only stands in for one that is being opened.
-    pub(super) fn run_note(&self, is_left: bool) -> Option<RunNote> {
-        let is_stand_in = self.opening.is_some() || self.navigation.waiting_link.is_some();
-        if self.mode.is_embedded || self.route.is_guided() || is_stand_in {
-            return None;
-        }
-
+    pub(super) fn run_note(&self) -> RunNote {
         let history = &self.session.history;
-
-        Some(RunNote {
-            room: self.navigation.room,
-            is_left,
-            link: if self.is_only_greeting() {
-                String::new()
-            } else {
-                self.session.link(Extent::Moment, self.selection.node)
-            },
+        let is_built_in = self.session.scenario.is_some();
+        RunNote {
+            link: self.session.link(Extent::Moment, self.selection.node),
             title: self.session.title.clone(),
+            story: if is_built_in {
+                Vec::new()
+            } else {
+                self.session.story.clone()
+            },
             stored_at: self.stored_runs.open.clone(),
             set_up: history.beginning().commands().len(),
-            edits: history.edits().to_vec(),
+            edits: history.edits().clone(),
             batch: None,
             path: self.story.path.clone(),
             view: self.stage.view,
             followed: None,
             viewpoint: Some(Box::new(Viewpoint::of(&self.story.subject, self.actions()))),
+        }
+    }
+
+    /// Returns the note on the open room, unless its run is a lesson's or only stands in for one that is being opened.
+    pub(super) fn room_note(&self) -> Option<RoomNote> {
+        let is_stand_in = self.opening.is_some() || self.navigation.waiting_link.is_some();
+        if self.mode.is_embedded || self.route.is_guided() || is_stand_in {
+            return None;
+        }
+
+        let mut run = self.run_note();
+        if self.is_only_greeting() {
+            run.link.clear();
+        }
+        Some(RoomNote {
+            number: self.navigation.room,
+            run,
+            rooms: self.rooms.clone(),
         })
     }
 
-    pub(super) fn note_run(&mut self, is_left: bool) {
-        if let Some(note) = self.run_note(is_left) {
+    pub(super) fn note_room(&mut self) {
+        if let Some(note) = self.room_note() {
             self.run_notes.add(note, &*self.env.tab_storage());
         }
     }
@@ -160,7 +310,7 @@ impl Model {
             let batch = commands
                 .get(until.saturating_sub(count)..)
                 .filter(|_| commands.len() == until);
-            edits.extend(batch.and_then(Edit::of_commands));
+            edits.done.extend(batch.and_then(Edit::of_commands));
         }
         history.restore_edits(edits);
         self.is_greeting = note.link.is_empty();
@@ -184,9 +334,12 @@ impl Model {
         // The note's link may have an earlier version.
         let is_fresh =
             |link: &str| Link::decode(link).is_ok_and(|it| it.encode() == self.address_link);
-        if let Some(note) = note.filter(|note| note.link.is_empty() || is_fresh(&note.link)) {
-            self.set_stored_at(note.stored_at.clone());
-            self.recall_run(note);
+        if let Some(RoomNote { run, rooms, .. }) =
+            note.filter(|note| note.run.link.is_empty() || is_fresh(&note.run.link))
+        {
+            self.rooms = rooms;
+            self.set_stored_at(run.stored_at.clone());
+            self.recall_run(run.migrated());
         }
     }
 }
@@ -205,7 +358,7 @@ mod tests {
         let json = include_str!("../../../tests/released/a183744/run-notes.json");
         storage.set("watercooler.run-notes.1", json).expect("room");
 
-        let note = RunNotes::read(&storage).of_link("w2.a").expect("a note");
+        let note = RunNotes::read(&storage).of_any_run("w2.a").expect("a note");
         assert_eq!(
             (&*note.title, note.batch, note.view),
             ("Five friends", Some((3, 2)), View::Compare)
@@ -219,7 +372,7 @@ mod tests {
         let json = include_str!("../../../tests/released/fd3ae1c/run-notes.json");
         storage.set("watercooler.run-notes.1", json).expect("room");
 
-        let note = RunNotes::read(&storage).of_link("w2.a").expect("a note");
+        let note = RunNotes::read(&storage).of_any_run("w2.a").expect("a note");
         assert_eq!(note.followed, Some(Choice::BookOf(NodeId(8003))));
     }
 
@@ -228,12 +381,89 @@ mod tests {
         let with_actions = include_str!("../../../tests/released/8b1c917/run-notes.json");
         let with_viewpoint = include_str!("../../../tests/released/a6d0a50/run-notes.json");
         for json in [with_actions, with_viewpoint] {
-            let notes: Vec<RunNote> = serde_json::from_str(json).expect("notes");
-            assert_eq!(
-                serde_json::to_string(&notes).expect("text"),
-                json.trim_end()
-            );
+            let storage = Memory::default();
+            storage.set(FORMER_KEY, json).expect("room");
+            let note = RunNotes::read(&storage).0.remove(0);
+            RunNotes::default().add(note, &storage);
+            assert_eq!(storage.get(FORMER_KEY), None);
+
+            let written = serde_json::to_value(&RunNotes::read(&storage).0[0].run).expect("a note");
+            let former: serde_json::Value = serde_json::from_str(json).expect("notes");
+            for (field, value) in former[0].as_object().expect("a note") {
+                assert!(
+                    ["room", "is_left"].contains(&&**field) || written[field] == *value,
+                    "{field}"
+                );
+            }
         }
+    }
+
+    #[test]
+    fn notes_of_the_second_version_lead_undo_and_redo_to_their_rooms() {
+        let mut tab = Browser::default().open("?explore");
+        let json = include_str!("../../../tests/data/links/run-notes-2.json");
+        let storage = Memory::default();
+        storage.set("watercooler.run-notes.2", json).expect("room");
+        tab.model.rooms = RunNotes::read(&storage).0.remove(0).rooms;
+
+        tab.give("redo");
+        assert_eq!(tab.model.session.run().choice().about().name, "plumtree");
+        for _ in 0..3 {
+            tab.give("undo");
+        }
+        assert_eq!(&*tab.model.bar.echo.text(), "undid kill grace");
+    }
+
+    #[test]
+    fn undo_leads_through_the_runs_that_former_notes_had_as_left() {
+        let note = |room, is_left, link: &str, is_stored: bool| {
+            let stored_at = is_stored.then(|| serde_json::json!({"key": "k", "link": link}));
+            serde_json::json!({"room": room, "is_left": is_left, "link": link, "stored_at": stored_at, "set_up": 0, "view": "Both"})
+        };
+        let former = [
+            note(2, false, "d", true),
+            note(2, true, "c", true),
+            note(1, true, "b", false),
+            note(1, true, "a", true),
+        ];
+        let storage = Memory::default();
+        storage
+            .set(FORMER_KEY, &serde_json::to_string(&former).expect("text"))
+            .expect("room");
+
+        let links = |number| {
+            let note = RunNotes::read(&storage).of_room(number).expect("a note");
+            String::from_iter(
+                note.rooms
+                    .earlier
+                    .iter()
+                    .chain([&note.run])
+                    .map(|run| &*run.link),
+            )
+        };
+        assert_eq!([links(2), links(1)], ["acd", "ab"]);
+    }
+
+    #[test]
+    fn a_note_loses_its_oldest_rooms_at_the_limit() {
+        let mut note = Browser::default()
+            .open("?explore")
+            .model
+            .room_note()
+            .expect("a note");
+        for title in ["a", "b", "c", "d"] {
+            let link = "x".repeat(BYTES_MAX * 2 / 5);
+            note.rooms.leave(RunNote {
+                link,
+                title: title.to_owned(),
+                ..note.run.clone()
+            });
+        }
+        assert!(note.fit() <= BYTES_MAX, "its size");
+        assert_eq!(
+            String::from_iter(note.rooms.earlier.iter().map(|run| &*run.title)),
+            "cd"
+        );
     }
 
     #[test]
@@ -242,9 +472,9 @@ mod tests {
         tab.give("kill ada");
         tab.give("kill grace; kill edsger");
         let until = tab.model.session.run().commands().len();
-        let note = tab.model.run_note(false).expect("a note");
+        let note = tab.model.run_note();
         tab.model.recall_run(RunNote {
-            edits: Vec::new(),
+            edits: Edits::default(),
             batch: Some((until, 2)),
             ..note
         });
@@ -260,7 +490,7 @@ mod tests {
         let note = Browser::default()
             .open("?explore")
             .model
-            .run_note(false)
+            .room_note()
             .expect("a note");
         let mut notes = RunNotes::default();
         let storage = Memory::default();

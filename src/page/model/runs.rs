@@ -3,40 +3,21 @@
 use super::Model;
 use super::changes::Change;
 use super::echo::Echo;
-use super::state::ParkedRun;
+use super::parked_run::ParkedRun;
 use crate::base::rng::Seed;
 use crate::command::Command;
 use crate::history::session::Session;
 use crate::message::NodeId;
-use crate::page::action::{Travel, View};
-use crate::page::room::fit::{FITTED_MAX, Fitted, FloodingRoom, fitted, showcase_with_own_options};
+use crate::page::action::View;
+use crate::page::remake::Remade;
+use crate::page::remake::begin_again::{
+    FITTED_MAX, FloodingRoom, fitted, showcase_with_own_options,
+};
+use crate::page::remake::named;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
+use crate::scenario::loader::LoadedRun;
 use crate::scenario::showcase::Showcase;
-
-/// The most runs that wait in memory behind a restart. Earlier ones come back from the storage, without their forks.
-const RESTARTS_MAX: usize = 3;
-
-/// The runs on both sides of a restart, the nearest last. *Start afresh*, a new seed and a fitted room are restarts.
-#[derive(Default)]
-pub(super) struct Restarts {
-    replaced: Vec<ParkedRun>,
-    pub undone: Vec<ParkedRun>,
-}
-
-impl Restarts {
-    /// Returns the run to which *Undo* goes back.
-    pub(super) fn latest(&self) -> Option<&ParkedRun> {
-        self.replaced.last()
-    }
-
-    /// Keeps *Undo* and *Redo* from bringing back a first minute that the visitor has closed.
-    pub(super) fn forget_paths(&mut self) {
-        for parked in self.replaced.iter_mut().chain(&mut self.undone) {
-            parked.path = None;
-        }
-    }
-}
 
 impl Model {
     /// Loads a scenario, at its first instant and paused. Returns the run that it replaces.
@@ -45,9 +26,7 @@ impl Model {
             Ok(session) => {
                 self.texts.notes.clear();
                 self.flooding_room = None;
-                let left = self.begin(session);
-                self.say_how_to_get_back();
-                Some(left)
+                Some(self.begin(session))
             }
             Err(why) => {
                 self.bar.echo = Echo::Refused(why.into());
@@ -60,10 +39,11 @@ impl Model {
     pub(super) fn reseed(&mut self, seed: Seed) {
         match self.session.scenario {
             Some(scenario) => {
-                let earlier = std::mem::take(&mut self.restarts.replaced);
-                let left = self.load(scenario, Some(seed));
-                let path = left.as_ref().and_then(|left| left.path.clone());
-                self.keep_for_undo(earlier, left);
+                let Some(left) = self.load(scenario, Some(seed)) else {
+                    return;
+                };
+                let path = left.path.clone();
+                self.come_from(left);
                 if let Some(path) = path {
                     self.story.path = Some(path.moved_to(self.session.run()));
                     self.changed(Change::Run);
@@ -78,21 +58,13 @@ impl Model {
 
     /// Begins the room again without what the visitor has done. A room that was playing plays on.
     pub(super) fn start_afresh(&mut self) {
+        if self.session.scenario.is_none() {
+            return self.begin_instead(self.session.afresh());
+        }
         let was_playing = self.session.is_meant_to_play();
         self.bar.queue.clear();
-        if self.session.scenario.is_some() {
-            self.reseed(self.session.seed());
-        } else {
-            self.texts.notes.clear();
-            let earlier = std::mem::take(&mut self.restarts.replaced);
-            let left = self.begin(self.session.afresh());
-            self.say_how_to_get_back();
-            self.keep_for_undo(earlier, Some(left));
-        }
-
-        if was_playing {
-            self.play();
-        }
+        self.reseed(self.session.seed());
+        self.play_on_if(was_playing);
         self.changed(Change::Run);
     }
 
@@ -117,7 +89,8 @@ impl Model {
         let is_other_number = self.story.room.chosen_protocol == Some(entry);
         let view = self.stage.view;
         let wants_rules = self.story.wants_rules;
-        self.begin_fitted(fitted);
+        self.begin_remade(fitted);
+        self.bar.last_line = Some(Command::Protocol(config).to_string());
         // The visitor is still at the rules, to try the next value.
         if is_other_number {
             self.show_view(view);
@@ -128,91 +101,58 @@ impl Model {
 
     /// Opens a protocol's scenario, or only its room if the visitor has chosen other options, of which its story would be false.
     pub(super) fn show_protocol(&mut self, entry: Entry) {
-        let Some(fitted) = showcase_with_own_options(&self.session.history, entry) else {
+        let Some(file) = showcase_with_own_options(&self.session.history, entry) else {
             return self.choose_scenario(Showcase::of(&entry).index);
         };
         self.overlays.dialog = None;
-        self.begin_fitted(fitted);
+        match Session::of_script(file, None, None) {
+            Ok(session) => self.begin_instead(session),
+            Err(why) => return self.refuse(why),
+        }
         self.play();
     }
 
-    /// Starts a run from which *Undo* returns to the present one.
-    pub(super) fn begin_fitted(
-        &mut self,
-        Fitted {
-            title,
-            story,
-            lines,
-        }: Fitted,
-    ) {
-        let mut session = match Session::of_text(&lines.join("\n")) {
-            Ok(session) => session,
+    /// Puts a run that was made from the open one in its place. The caption names what it could not keep.
+    pub(super) fn begin_remade(&mut self, remade: Remade) {
+        let (edits, set_up) = remade.authors(&self.session.history);
+        let mut session = match LoadedRun::own_recording(&remade.title, &remade.recording, set_up) {
+            Ok(run) => Session::opened(run),
             Err(why) => return self.refuse(why),
         };
-        session.title = title;
-        session.story = vec![story];
+        session.story = vec![remade.story];
+        session.history.restore_edits(edits);
+        session.history.mark_as_own();
 
+        let left_out =
+            named(&remade.left_out).map(|names| format!("the new run could not keep {names}"));
+        session.notes = Vec::from_iter(left_out.clone());
+        self.begin_instead(session);
+        self.texts.notes.extend(left_out);
+        self.changed(Change::Run);
+    }
+
+    /// Starts a run from which *Undo* returns to the present one. A room that was playing plays on.
+    fn begin_instead(&mut self, session: Session) {
         let was_playing = self.session.is_meant_to_play();
         self.bar.queue.clear();
         self.texts.notes.clear();
-        let earlier = std::mem::take(&mut self.restarts.replaced);
         let left = self.begin(session);
-        self.say_how_to_get_back();
-        self.keep_as_previous(Some(&left));
-        self.park_for_undo(earlier, Some(left));
-        self.bar.last_line = Some(format!("protocol {}", self.session.run().choice()));
-
-        if was_playing {
-            self.play();
+        self.come_from(left);
+        if self.session.is_seeking() {
+            // If it fails, the command bar says why.
+            let _ = self.advance_briefly();
         }
+        self.play_on_if(was_playing);
         self.changed(Change::Run);
     }
 
-    /// Keeps the run that a restart has replaced, after those of `earlier` restarts.
-    fn keep_for_undo(&mut self, earlier: Vec<ParkedRun>, left: Option<ParkedRun>) {
-        self.keep_as_previous(left.as_ref());
-        // A run in a lesson plan is never stored.
-        let is_worth_keeping =
-            |left: &ParkedRun| left.stored_at.is_some() || !left.session.history.edits().is_empty();
-        self.park_for_undo(earlier, left.filter(is_worth_keeping));
-    }
-
-    fn park_for_undo(&mut self, mut earlier: Vec<ParkedRun>, left: Option<ParkedRun>) {
-        if let Some(mut left) = left {
-            left.session.pause();
-            left.session.history.forget_undone_edits();
-            earlier.push(left);
-        }
-        if earlier.len() > RESTARTS_MAX {
-            earlier.remove(0);
-        }
-        self.restarts.replaced = earlier;
-    }
-
-    /// Undoes or redoes a restart. Returns whether there was one.
-    pub(super) fn cross_restart(&mut self, way: Travel) -> bool {
-        let mut restarts = std::mem::take(&mut self.restarts);
-        let (ahead, behind, done) = match way {
-            Travel::Back => (&mut restarts.replaced, &mut restarts.undone, "went back to"),
-            Travel::On => (&mut restarts.undone, &mut restarts.replaced, "went on to"),
-        };
-        let Some(parked) = ahead.pop() else {
-            self.restarts = restarts;
-            return false;
-        };
-
-        let was_playing = self.session.is_meant_to_play();
-        self.session.pause();
-        behind.push(self.resume(parked));
-        self.restarts = restarts;
-        // Playback begins with a caption, which needs the subject of this run.
-        self.changed(Change::Run);
-        if was_playing {
+    /// Lets time pass, at the end of the seek if one is under way.
+    pub(super) fn play_on_if(&mut self, was_playing: bool) {
+        if was_playing && self.session.is_seeking() {
+            self.session.play_after_seek();
+        } else if was_playing {
             self.play();
         }
-        self.bar.echo = Echo::Done(format!("{done}: {}", self.session.title).into());
-        self.say_echo();
-        true
     }
 
     /// Returns whether the room differs from the one that *Start afresh* would bring.
@@ -223,9 +163,9 @@ impl Model {
 
     /// Stores the run, and puts another session in its place without showing that.
     pub(super) fn replace_run(&mut self, session: Session) -> ParkedRun {
-        self.restarts = Restarts::default();
         ParkedRun {
-            stored_at: self.leave_run(),
+            note: self.leave_run(),
+            rooms: std::mem::take(&mut self.rooms),
             session: std::mem::replace(&mut self.session, session),
             view: self.stage.view,
             selected: self.selection.node,
@@ -249,7 +189,8 @@ impl Model {
         self.story.subject = parked.subject;
         self.story.subject.jump();
         self.story.pacer.interrupt();
-        self.resume_run(parked.stored_at);
+        self.rooms = parked.rooms;
+        self.resume_run(parked.note.stored_at);
         left
     }
 
@@ -266,6 +207,7 @@ impl Model {
         self.bar.input.is_listed = false;
         self.texts.is_task_done = false;
         self.story.forget_run(true);
+        self.what_if.forget_run();
         self.selection.range = None;
         self.selection.cell = None;
         self.selection.pointed = None;
@@ -275,8 +217,6 @@ impl Model {
         self.lanes.forget();
         self.lanes.is_span_chosen = false;
         self.lanes.aspect = std::rc::Rc::default();
-        self.comparison = super::comparison::ComparedRuns::default();
-        self.what_if.hide();
         if is_another && !self.mode.is_embedded {
             self.show_view(View::Both);
         }

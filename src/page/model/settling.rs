@@ -60,7 +60,7 @@ impl Model {
             self.say(warning.clone());
         }
         self.write_link_into_address(link);
-        self.note_run(false);
+        self.note_room();
         storage_warning.is_some()
     }
 
@@ -89,7 +89,7 @@ impl Model {
         if self.is_on_way_to_linked_moment() {
             return;
         }
-        let Some(note) = self.run_note(false) else {
+        let Some(note) = self.room_note() else {
             return;
         };
         self.run_notes.clone().add(note, &*self.env.tab_storage());

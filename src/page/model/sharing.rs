@@ -137,7 +137,7 @@ impl Model {
             address: format!("{base}{query}{hash}"),
             frame,
             is_open_ended: has_run && self.session.history.current().is_open_ended(),
-            is_beside_another: has_run && self.comparison.other_room().is_some(),
+            is_beside_another: has_run && self.what_if.view.is_some(),
             copied: None,
         }
     }

@@ -20,17 +20,14 @@ use crate::display::messages::{Aspect, LaneLog, Lanes, RumorColours};
 use crate::display::people::shortened;
 use crate::display::snapshot::{LogFilter, Preview};
 use crate::history::runs::RunId;
-use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::{Display, Tab, View};
 use crate::page::announcements::Announcer;
 use crate::page::env::Stopwatch;
-use crate::page::first_minute::Path;
 use crate::page::panels::PanelData;
 use crate::page::room::following::Choice;
 use crate::page::room::node_form::{NodeDraft, NodeFormView};
 use crate::page::room_view::TypedTitles;
-use crate::page::subject::Subject;
 use std::fmt;
 
 /// The number of log rows shown at first, and of those that "more" adds.
@@ -362,15 +359,4 @@ pub(crate) struct Appearance {
     pub is_still: bool,
     /// The size of all type, relative to that on a laptop.
     pub scale: f64,
-}
-
-/// A run that waits while a lesson or another scenario has the room.
-pub(super) struct ParkedRun {
-    pub(super) session: Session,
-    pub(super) stored_at: Option<StoredAt>,
-    pub(super) view: View,
-    pub(super) selected: Option<NodeId>,
-    pub(super) subject: Subject,
-    pub(super) is_greeting: bool,
-    pub(super) path: Option<Path>,
 }

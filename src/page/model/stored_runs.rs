@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use super::Model;
 use super::opening::{OpenedFrom, Returning};
-use super::state::{ParkedRun, Revision, StoredAt};
+use super::run_notes::RunNote;
+use super::state::{Revision, StoredAt};
 use crate::page::env::Env;
 use crate::scenario::link::Extent;
 use crate::scenario::loader::{LoadedRun, Loader};
@@ -29,8 +30,6 @@ pub(super) struct StoredRuns {
     pub(super) open: Option<StoredAt>,
     /// The texts of the runs that the storage refused, by key: they are lost when the page is closed.
     unsaved: BTreeMap<String, String>,
-    /// The run that this tab had open before.
-    before: Option<ListedRun>,
     /// All stored runs except the open one.
     others: Vec<ListedRun>,
     /// The number of runs that a newer version of Watercooler has stored.
@@ -48,17 +47,11 @@ impl StoredRuns {
             page: page_id(env),
             open: None,
             unsaved: BTreeMap::new(),
-            before: None,
             others: Vec::new(),
             newer: 0,
             settled: None,
             left: None,
         }
-    }
-
-    /// Returns the label of the run that this tab had open before.
-    pub(super) fn before(&self) -> Option<&str> {
-        self.before.as_ref().map(|run| run.label.as_str())
     }
 
     /// Returns the key and the label of each stored run except the open one.
@@ -186,7 +179,7 @@ impl Model {
             &self.session.story
         };
         let run = (self.session.title.as_str(), story, link.clone());
-        let (key, text, gone) = shelf.take(&stored.page, open.as_deref(), &unlike, run, is_left);
+        let (key, text, gone) = shelf.take(&stored.page, open.as_deref(), &unlike, run);
         for (key, _) in &gone {
             stored.storage.remove(key);
             stored.unsaved.remove(key);
@@ -208,30 +201,17 @@ impl Model {
         (!labels.is_empty()).then(|| format!("deleted to make room: {}", labels.join("; ")))
     }
 
-    /// Stores the open run before another replaces it; returns where.
-    pub(super) fn leave_run(&mut self) -> Option<StoredAt> {
+    /// Stores the open run before another replaces it, and returns the note on it.
+    pub(super) fn leave_run(&mut self) -> RunNote {
         let said = self.store_run(true);
         if self.is_own_run() {
             let said = said.map_or(String::new(), |said| format!("; {said}"));
             self.stored_runs.left = Some(said);
         }
-        self.note_run(true);
-        let stored_at = self.stored_runs.open.take();
-        self.list_stored_runs();
-        stored_at
-    }
-
-    /// Lets *Undo* lead to a run that a new one has replaced, even if the user has come back to it from later ones.
-    pub(super) fn keep_as_previous(&mut self, left: Option<&ParkedRun>) {
-        let Some(StoredAt { key, .. }) = left.and_then(|left| left.stored_at.as_ref()) else {
-            return;
-        };
-
-        let mut shelf = self.stored_runs.shelf();
-        if let Some(text) = shelf.as_latest(key) {
-            self.stored_runs.write(&mut shelf, key, text);
-            self.list_stored_runs();
-        }
+        self.note_room();
+        let note = self.run_note();
+        self.set_stored_at(None);
+        note
     }
 
     /// Goes on storing a run that was left.
@@ -245,9 +225,7 @@ impl Model {
         let Some(said) = self.stored_runs.left.take() else {
             return;
         };
-        let is_next =
-            self.session.history.next_to_undo().is_none() && self.stored_runs.open.is_none();
-        let back = if is_next {
+        let back = if !self.rooms.earlier.is_empty() {
             "Undo brings back the previous run"
         } else {
             "the previous run is under All runs in What if"
@@ -268,18 +246,8 @@ impl Model {
             label: kept.label(),
         };
         let open = self.stored_runs.open.as_ref().map(|open| open.key.as_str());
-        self.stored_runs.before = shelf.before(&self.stored_runs.page, open).map(named);
         self.stored_runs.newer = shelf.newer();
         self.stored_runs.others = shelf.others(open).into_iter().map(named).collect();
-    }
-
-    /// Opens the run that this tab had open before; returns whether there is one.
-    pub(super) fn back_to_run_before(&mut self) -> bool {
-        let Some(before) = self.stored_runs.before.clone() else {
-            return false;
-        };
-        self.open_stored_run(&before.key);
-        true
     }
 
     /// Opens the run that is stored under a key.
@@ -294,12 +262,9 @@ impl Model {
         }
     }
 
-    /// Starts to open a stored run. It is the user's own, so it may take as long as it needs.
+    /// Starts to open a stored run.
     fn bring_back(&mut self, key: &str, kept: SavedRun, what: &'static str) {
-        let opening = Loader::link(&kept.link).map(|mut opening| {
-            opening.lift_limit();
-            opening
-        });
+        let opening = Loader::link(&kept.link).map(Loader::without_limit);
         let written = self.address_link.clone();
         let returning = Returning {
             key: key.to_owned(),
@@ -312,10 +277,7 @@ impl Model {
     /// Shows a stored run once it is open.
     pub(super) fn show_stored_run(&mut self, mut opened: LoadedRun, returning: Returning) {
         let Returning { key, kept, what } = returning;
-        if opened.scenario.is_none() {
-            opened.title.clone_from(&kept.title);
-            opened.story.clone_from(&kept.story);
-        }
+        opened.retitle(&kept.title, &kept.story);
         let is_own = kept.is_of(&self.stored_runs.page);
         self.open(
             opened,

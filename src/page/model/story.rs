@@ -359,7 +359,7 @@ impl Model {
         let is_under_judge = self.is_under_judge();
         let subject = &self.story.subject;
         let room = &mut self.story.room;
-        // The two pictures of a comparison have to look alike.
+        // *What if* has pictures of its own.
         room.is_interactive = self.stage.view != View::Compare;
         room.followed_news = subject.pictured().cloned();
         let speed = self.session.playback.speed();
@@ -504,14 +504,12 @@ impl Model {
 
     /// Returns the news whose messages stand out in the picture. In a puzzle all messages matter.
     pub(super) fn followed_news(&self) -> Option<News> {
-        let room = &self.story.room;
-        let followed = match &room.race {
-            Some(race) => Some(&race.sides[0].followed),
-            None if self.stage.view == View::Compare || self.screens.lesson.puzzle.is_some() => {
-                None
-            }
-            None => room.followed_news.as_ref(),
-        };
-        followed.map(|it| it.audience.news)
+        if self.stage.view == View::Compare {
+            return self.what_if.raced_news();
+        }
+        let followed = self.story.room.followed_news.as_ref();
+        followed
+            .filter(|_| self.screens.lesson.puzzle.is_none())
+            .map(|it| it.audience.news)
     }
 }

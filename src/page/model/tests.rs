@@ -28,6 +28,8 @@ mod offers;
 mod old_news;
 mod player;
 mod race;
+mod remade;
+mod remade_laws;
 mod rules;
 mod runs;
 mod seating;

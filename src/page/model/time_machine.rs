@@ -1,4 +1,4 @@
-//! Moves within the run: steps, seeks, marks, undo and redo.
+//! Moves within the run: steps, seeks and marks.
 
 use super::Model;
 use super::changes::Change;
@@ -8,7 +8,7 @@ use crate::command::{Moment, Until};
 use crate::display::caption::event_since;
 use crate::history::runs::RunId;
 use crate::history::timeline::neighbour;
-use crate::page::action::{Travel, View};
+use crate::page::action::Travel;
 use crate::page::caption::Notice;
 
 impl Model {
@@ -147,56 +147,11 @@ impl Model {
 
     pub(super) fn switch_run(&mut self, id: RunId) {
         self.session.pause();
-        let now = self.session.run().now();
         self.session.history.begin_switch(id);
         std::rc::Rc::make_mut(&mut self.lanes.aspect).event = None;
         let name = &self.session.history.current().name;
         let what = format!("Going to run {name}");
         self.finish_seek(&what, Some(format!("this is run {name}")));
-        // A comparison has one clock: a shorter run is simulated up to the same time.
-        if self.stage.view == View::Compare && now > self.session.history.live_at() {
-            self.seek(now);
-        }
-    }
-
-    /// Takes the visitor's last action back. If the run has none, goes back to the run before it.
-    pub(super) fn undo(&mut self) {
-        if let Some(label) = self.session.history.begin_undo() {
-            self.change_past(
-                format!("Running again without {label}"),
-                format!("undid {label}"),
-            );
-        } else if !self.cross_restart(Travel::Back) && !self.back_to_run_before() {
-            self.refuse("there is nothing to undo".to_owned());
-        }
-    }
-
-    pub(super) fn redo(&mut self) {
-        if let Some(label) = self.session.history.begin_redo() {
-            self.change_past(
-                format!("Running again with {label}"),
-                format!("redid {label}"),
-            );
-        } else if !self.cross_restart(Travel::On) {
-            self.refuse("there is nothing to redo".to_owned());
-        }
-    }
-
-    /// Completes the seek of *Undo* or *Redo*. A room that was playing plays on.
-    fn change_past(&mut self, what: String, done: String) {
-        let was_playing = self.session.is_meant_to_play();
-        // Even without a command left, the run has to replace the one in the address and the storage.
-        self.is_greeting = false;
-        self.bar.input.is_listed = false;
-
-        self.session.start_replay(what, done);
-        if was_playing {
-            self.session.play_after_seek();
-        }
-        // If it fails, the command bar says why.
-        let _ = self.advance_briefly();
-        self.jumped();
-        self.say_echo();
     }
 
     pub(super) fn bookmark(&mut self) {

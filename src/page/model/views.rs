@@ -64,8 +64,6 @@ impl Model {
         if view == View::Compare {
             // Another tab may have saved runs since.
             self.list_stored_runs();
-        } else {
-            self.comparison.hide();
         }
         if view != View::Lanes {
             self.lanes.forget();

@@ -16,7 +16,6 @@ use crate::display::people::colours;
 use crate::display::snapshot::titles::{Titles, titled, ttl_matters, ttl_titles};
 use crate::display::snapshot::{Snapshot, Status};
 use crate::message::{BookId, NodeId};
-use crate::page::chosen::chosen_protocol;
 use crate::simulation::Simulation;
 
 /// The most nodes among which all news can be watched at once. Larger rooms follow one piece by default.
@@ -95,8 +94,9 @@ fn is_open(run: &Simulation, from: NodeId, to: NodeId) -> bool {
         let config = run.choice();
         let has_strangers =
             config.about_membership().writes_to_strangers || config.about().writes_to_strangers;
-        let is_about_overlay =
-            chosen_protocol(run).is_some_and(|entry| entry.about.has_partial_views());
+        let is_about_overlay = run
+            .chosen_protocol()
+            .is_some_and(|entry| entry.about.has_partial_views());
         (!has_strangers || is_about_overlay) && !run.can_tell(from, to) && !run.can_tell(to, from)
     };
     are_running && run.can_cross(from, to) && !is_unlinked()

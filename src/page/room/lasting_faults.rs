@@ -6,7 +6,6 @@ use crate::display::snapshot::{FAULTS_TOLD_MAX, Fault, Snapshot};
 use crate::history::runs::History;
 use crate::network::LinkSelector;
 use crate::network::LinkSetting;
-use crate::page::chosen::chosen_protocol;
 use crate::page::room::rehearsal::Rehearsal;
 use crate::recording::TimedCommand;
 
@@ -74,7 +73,7 @@ fn setting_of_all_links(fault: &Fault, snapshot: &Snapshot) -> Option<String> {
 }
 
 /// Returns the latency, if the visitor has chosen it. Every room has some latency, so that of a scenario or of a step is no fault.
-pub(super) fn chosen_latency(history: &History) -> Option<LastingFault> {
+pub(crate) fn chosen_latency(history: &History) -> Option<LastingFault> {
     let sets_latency = |given: &&TimedCommand| {
         matches!(
             given.command,
@@ -83,7 +82,7 @@ pub(super) fn chosen_latency(history: &History) -> Option<LastingFault> {
     };
     let alone = history
         .edits()
-        .iter()
+        .in_force()
         .filter_map(|edit| edit.only_command());
     let mut chosen = Vec::from_iter(alone.filter(sets_latency));
     // A fitted room has the visitor's latency right after its own. Under flooding, only that shows it to be a fitted one.
@@ -91,7 +90,7 @@ pub(super) fn chosen_latency(history: &History) -> Option<LastingFault> {
     let has_two_in_a_row = beginning
         .windows(2)
         .any(|pair| pair.iter().all(|given| sets_latency(&given)));
-    if has_two_in_a_row || chosen_protocol(history.simulation()).is_some() {
+    if has_two_in_a_row || history.simulation().chosen_protocol().is_some() {
         chosen.extend(beginning.iter().filter(sets_latency).skip(1));
     }
 

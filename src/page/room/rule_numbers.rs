@@ -5,7 +5,6 @@ use crate::base::sort;
 use crate::base::time::{Span, elapsed};
 use crate::command::{Command, Setting};
 use crate::page::action::{Action, RulesAction};
-use crate::page::chosen::chosen_protocol;
 use crate::page::room::rounds::has_rounds;
 use crate::protocol::guide::{Entry, Piece, entries, running};
 use crate::protocol::{Layer, ProtocolConfig};
@@ -258,7 +257,8 @@ fn word_of(run: &Simulation, entry: Entry, index: usize) -> RuleNumber {
 /// Returns a protocol if the room has to begin again when its options change. Any `protocol` restarts the protocol for news, which
 /// forgets its mesh or its hot rumors.
 fn refitted(run: &Simulation, entry: Entry) -> Option<Entry> {
-    chosen_protocol(run).filter(|chosen| *chosen == entry && entry.layer == Layer::Dissemination)
+    run.chosen_protocol()
+        .filter(|chosen| *chosen == entry && entry.layer == Layer::Dissemination)
 }
 
 /// Returns an option without the number that stands above; `None` if nothing is left of it.
@@ -321,7 +321,7 @@ fn partner(config: &ProtocolConfig, entry: Entry) -> Option<OtherOption> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::page::room::fit::fitted_config;
+    use crate::page::remake::begin_again::fitted_config;
     use crate::test_support::played;
 
     fn of(text: &str, layer: Layer) -> RuleNumbers {

@@ -3,7 +3,6 @@
 use crate::command::{Command, NodeRef};
 use crate::display::joining::is_join_one_way;
 use crate::message::NodeId;
-use crate::page::chosen::chosen_protocol;
 use crate::page::drawing::partition;
 use crate::protocol::guide::Wiring;
 use crate::simulation::{Simulation, Status};
@@ -79,7 +78,7 @@ fn peers_of_newcomer(run: &Simulation, newcomer: NodeId) -> Vec<NodeId> {
     let chooses_peers = config.knows_everybody()
         || config.learns_peers()
         || config.about_membership().has_partial_views();
-    let Some(entry) = chosen_protocol(run).filter(|_| !chooses_peers) else {
+    let Some(entry) = run.chosen_protocol().filter(|_| !chooses_peers) else {
         return Vec::new();
     };
 

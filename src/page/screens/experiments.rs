@@ -1,23 +1,21 @@
 //! The pages of experiments: published tables, the comparison of protocols, sweeps and the crowd.
 
 use super::{Cx, Request};
-use crate::command::{Statement, Sweep, Until, parse};
+use crate::command::{Command, Statement, Sweep, Until, parse};
 use crate::experiments::crowd::{Crowds, SIZES};
 use crate::experiments::faults::Faults;
 use crate::experiments::job::{AnyJob, Job};
 use crate::experiments::papers::Papers;
 use crate::experiments::protocol_comparison::{EXAMPLE, ProtocolComparison};
 use crate::experiments::sweep::{Gauge, Grid, SweepJob};
-use crate::experiments::what_if::ROUNDS_MAX;
+use crate::experiments::trial::ROUNDS_MAX;
 use crate::history::session::Session;
-use crate::page::action::{
-    Action, ContestAction, CrowdAction, PapersAction, RunAction, Side, StageAction, SweepAction,
-    View,
-};
+use crate::page::action::WhatIfAction;
+use crate::page::action::{Action, ContestAction, CrowdAction, PapersAction, SweepAction};
 use crate::page::env::Env;
 use crate::page::experiment::{Experiment, ExperimentPage, SWEEP_PAGE};
 use crate::page::lesson::progress;
-use crate::page::panels::{CrowdPageState, SweepPageState};
+use crate::page::panels::{CrowdPageState, SweepPageState, SweptRoom};
 use crate::page::route::Route;
 use crate::page::what_if::premise::after_all;
 use crate::scenario::link::{Extent, Link};
@@ -260,22 +258,24 @@ impl Experiments {
                 if let Some(measured) = measured_room(cx.session, &self.contest_without) {
                     cx.ask(Request::Begin(Box::new(measured)));
                 }
-                cx.ask(Request::Act(Action::Stage(StageAction::View(
-                    View::Compare,
-                ))));
-                if let Some(entrant) = contest.work.entrants().get(index) {
-                    let vary = RunAction::Vary(Side::Other, format!("protocol {}", entrant.choice));
-                    cx.ask(Request::Act(Action::Runs(vary)));
-                }
+                let entrant = contest.work.entrants().get(index);
+                let question = entrant.map_or(WhatIfAction::Open, |entrant| {
+                    WhatIfAction::Type(Command::Protocol(entrant.choice).to_string())
+                });
+                cx.ask(Request::Act(Action::WhatIf(question)));
             }
         }
     }
 }
 
-/// Identifies the room that a sweep is over: the id of the run, and its number of commands.
-fn swept_room(session: &Session) -> (u32, usize) {
-    let run = session.history.current();
-    (run.id.0, run.live().commands().len() + run.left())
+/// Identifies the room that a sweep is over, at whatever time it stands.
+fn swept_room(session: &Session) -> SweptRoom {
+    let recording = session.history.current().recording();
+    let commands = recording
+        .commands
+        .into_iter()
+        .map(|given| (given.moment.at, given.command));
+    (recording.seed, commands.collect())
 }
 
 /// Returns the room in which the protocols were compared, unless that is the playground's own.

@@ -37,12 +37,12 @@ impl Authorship {
         }
     }
 
-    /// Moves all indexes by one command at the start of the run.
-    pub(super) fn lengthen_set_up(&mut self) {
+    /// Moves all indexes by some commands at the start of the run.
+    pub(super) fn lengthen_set_up(&mut self, gained: usize) {
         let ranges = self.own.iter_mut().chain(&mut self.shared);
         let ends = ranges.flat_map(|(start, end)| [start, end]);
         for index in ends.chain([&mut self.count, &mut self.set_up]) {
-            *index = index.saturating_add(1);
+            *index = index.saturating_add(gained);
         }
     }
 

@@ -16,6 +16,7 @@ use crate::command::NodeRef;
 use crate::command::Statement;
 use crate::command::{Command, Setting};
 use crate::display::snapshot::Snapshot;
+use crate::experiments::trial::Stop;
 use crate::message::NodeId;
 use crate::page::room::favourite;
 use crate::page::room::rehearsal::Rehearsal;
@@ -144,12 +145,12 @@ fn loops() -> impl Iterator<Item = (usize, u8)> {
 }
 
 /// The two copies of a run that get the same commands.
-struct Trial {
+struct Twins {
     with: Rehearsal,
     without: Rehearsal,
 }
 
-impl Trial {
+impl Twins {
     fn give(&mut self, command: Command) {
         self.with.give(command.clone());
         self.without.give(command);
@@ -178,7 +179,7 @@ impl Search<'_> {
         self.run.directory().by_name(id)
     }
 
-    fn trial(&self) -> Trial {
+    fn twins(&self) -> Twins {
         let [with, without] = [true, false].map(|is_on| {
             let mut copy = Rehearsal::of(self.run);
             if self.rule.is_on(self.run) != is_on {
@@ -187,21 +188,21 @@ impl Search<'_> {
             }
             copy
         });
-        Trial { with, without }
+        Twins { with, without }
     }
 
     /// Gives the origin a new book, which leaves at once.
-    fn send_book(&self, trial: &mut Trial) -> Option<News> {
-        trial.give(favourite::command(self.run, self.snapshot, self.origin)?);
-        trial.give(Command::Gossip(self.name(self.origin).into()));
-        News::newest(&trial.with.run, self.origin)
+    fn send_book(&self, twins: &mut Twins) -> Option<News> {
+        twins.give(favourite::command(self.run, self.snapshot, self.origin)?);
+        twins.give(Command::Gossip(self.name(self.origin).into()));
+        News::newest(&twins.with.run, self.origin)
     }
 
-    fn case(&self, trial: Trial, harm: Harm, news: News, result_at: SimTime) -> Case {
+    fn case(&self, twins: Twins, harm: Harm, news: News, result_at: SimTime) -> Case {
         let real = if self.rule.is_on(self.run) {
-            trial.with
+            twins.with
         } else {
-            trial.without
+            twins.without
         };
         let first = self.run.commands().len();
         let commands = real.run.commands()[first..].to_vec();
@@ -234,10 +235,10 @@ impl Search<'_> {
     }
 
     /// Brings both copies to a round time for the next commands, and returns it.
-    fn run_both_to(&self, trial: &mut Trial, earliest: SimTime) -> Option<SimTime> {
+    fn run_both_to(&self, twins: &mut Twins, earliest: SimTime) -> Option<SimTime> {
         let at = SimTime::ZERO + rounded_up(earliest.since(SimTime::ZERO));
-        self.run_to(&mut trial.with.run, at)?;
-        self.run_to(&mut trial.without.run, at)?;
+        self.run_to(&mut twins.with.run, at)?;
+        self.run_to(&mut twins.without.run, at)?;
         Some(at)
     }
 
@@ -276,51 +277,53 @@ impl Search<'_> {
         if !self.run.network().links.is_whole() {
             return None;
         }
-        let mut trial = self.trial();
-        trial.give(Command::Isolate(self.name(outsider)));
-        let news = self.send_book(&mut trial)?;
+        let mut twins = self.twins();
+        twins.give(Command::Isolate(self.name(outsider)));
+        let news = self.send_book(&mut twins)?;
 
-        let over_at = self.wait(&mut trial.without.run, |run| !is_moving(run, news))?;
-        if self.lacking(&trial.without.run) != [outsider] {
+        let over_at = self.wait(&mut twins.without.run, |run| {
+            Stop::Landed(Some(news)).holds_in(run)
+        })?;
+        if self.lacking(&twins.without.run) != [outsider] {
             return None;
         }
-        let healed_at = self.run_both_to(&mut trial, over_at + BEAT)?;
-        trial.give(Command::HEAL);
+        let healed_at = self.run_both_to(&mut twins, over_at + BEAT)?;
+        twins.give(Command::HEAL);
 
-        self.wait(&mut trial.with.run, |run| self.lacking(run).is_empty())?;
-        Some(self.case(trial, Harm::Missed(outsider), news, healed_at))
+        self.wait(&mut twins.with.run, |run| self.lacking(run).is_empty())?;
+        Some(self.case(twins, Harm::Missed(outsider), news, healed_at))
     }
 
     /// Where everyone is the origin's peer, one node has to be `unlinked` first.
     fn beyond_peers(&self, unlinked: Option<NodeId>) -> Option<Case> {
-        let mut trial = self.trial();
+        let mut twins = self.twins();
         if let Some(peer) = unlinked {
-            trial.give(Command::Unlink(self.name(self.origin), self.name(peer)));
+            twins.give(Command::Unlink(self.name(self.origin), self.name(peer)));
         }
-        let news = self.send_book(&mut trial)?;
+        let news = self.send_book(&mut twins)?;
 
         let have_peers_heard = |run: &Simulation| {
             self.lacking(run)
                 .iter()
                 .all(|id| !run.can_tell(self.origin, *id))
         };
-        let result_at = self.wait(&mut trial.without.run, have_peers_heard)?;
-        let unheard = self.lacking(&trial.without.run);
+        let result_at = self.wait(&mut twins.without.run, have_peers_heard)?;
+        let unheard = self.lacking(&twins.without.run);
         if unheard.is_empty() {
             return None;
         }
         // The origin may still add peers.
         self.run_to(
-            &mut trial.without.run,
+            &mut twins.without.run,
             result_at + self.run.round() + self.run.round() + BEAT,
         )?;
-        self.wait(&mut trial.with.run, |run| self.lacking(run).is_empty())?;
-        (self.lacking(&trial.without.run) == unheard)
-            .then(|| self.case(trial, Harm::OnlyPeersHear, news, result_at))
+        self.wait(&mut twins.with.run, |run| self.lacking(run).is_empty())?;
+        (self.lacking(&twins.without.run) == unheard)
+            .then(|| self.case(twins, Harm::OnlyPeersHear, news, result_at))
     }
 
-    /// Returns a trial without rounds, with a low TTL, and with more links. A loop through the origin would end there.
-    fn with_loops(&self, link_count: usize, ttl: u8) -> Option<Trial> {
+    /// Returns twins without rounds, with a low TTL, and with more links. A loop through the origin would end there.
+    fn with_loops(&self, link_count: usize, ttl: u8) -> Option<Twins> {
         let run = self.run;
         let mut strangers = Vec::new();
         for (index, &b) in self.others.iter().enumerate() {
@@ -337,15 +340,15 @@ impl Search<'_> {
         };
         let (close, far): (Vec<_>, Vec<_>) = strangers.into_iter().partition(has_common_peer);
 
-        let mut trial = self.trial();
-        trial.switch_off(Rule::Rounds);
+        let mut twins = self.twins();
+        twins.switch_off(Rule::Rounds);
         if run.settings().ttl() != ttl {
-            trial.give(Command::set(TTL, ttl));
+            twins.give(Command::set(TTL, ttl));
         }
         for &(a, b) in [close, far].concat().get(..link_count)? {
-            trial.give(Command::Link(self.name(a), self.name(b)));
+            twins.give(Command::Link(self.name(a), self.name(b)));
         }
-        Some(trial)
+        Some(twins)
     }
 
     /// Returns the first case in which the messages double, or else the first in which there are more.
@@ -361,43 +364,47 @@ impl Search<'_> {
     }
 
     fn copies(&self, link_count: usize, ttl: u8) -> Option<Case> {
-        let mut trial = self.with_loops(link_count, ttl)?;
-        let news = self.send_book(&mut trial)?;
-        let late = self.wait(&mut trial.without.run, |run| !is_moving(run, news))?;
-        let early = self.wait(&mut trial.with.run, |run| !is_moving(run, news))?;
+        let mut twins = self.with_loops(link_count, ttl)?;
+        let news = self.send_book(&mut twins)?;
+        let late = self.wait(&mut twins.without.run, |run| {
+            Stop::Landed(Some(news)).holds_in(run)
+        })?;
+        let early = self.wait(&mut twins.with.run, |run| {
+            Stop::Landed(Some(news)).holds_in(run)
+        })?;
 
         // Earlier messages may still become a storm, which would bury the count.
-        self.wait(&mut trial.without.run, is_quiet)?;
+        self.wait(&mut twins.without.run, have_all_landed)?;
 
-        let with = news.messages(&trial.with.run)?;
-        let without = news.messages(&trial.without.run)?;
+        let with = news.messages(&twins.with.run)?;
+        let without = news.messages(&twins.without.run)?;
         let result_at = if self.rule.is_on(self.run) {
             early
         } else {
             late
         };
-        (without > with).then(|| self.case(trial, Harm::Copies { with, without }, news, result_at))
+        (without > with).then(|| self.case(twins, Harm::Copies { with, without }, news, result_at))
     }
 
     fn storm(&self, link_count: usize, ttl: u8) -> Option<Case> {
-        let mut trial = self.with_loops(link_count, ttl)?;
+        let mut twins = self.with_loops(link_count, ttl)?;
         // Messages that have left with a higher TTL would make a storm even with the rule.
-        if self.run.settings().ttl() > ttl && !is_quiet(self.run) {
-            let with = self.wait(&mut trial.with.run, is_quiet)?;
-            let without = self.wait(&mut trial.without.run, is_quiet)?;
-            self.run_both_to(&mut trial, with.max(without))?;
+        if self.run.settings().ttl() > ttl && !have_all_landed(self.run) {
+            let with = self.wait(&mut twins.with.run, have_all_landed)?;
+            let without = self.wait(&mut twins.without.run, have_all_landed)?;
+            self.run_both_to(&mut twins, with.max(without))?;
         }
-        trial.switch_off(Rule::Uuid);
-        let news = self.send_book(&mut trial)?;
+        twins.switch_off(Rule::Uuid);
+        let news = self.send_book(&mut twins)?;
 
-        let over_at = self.wait(&mut trial.with.run, is_quiet)?;
-        self.wait(&mut trial.without.run, Simulation::has_storm)?;
-        Some(self.case(trial, Harm::Storm, news, over_at))
+        let over_at = self.wait(&mut twins.with.run, have_all_landed)?;
+        self.wait(&mut twins.without.run, Simulation::has_storm)?;
+        Some(self.case(twins, Harm::Storm, news, over_at))
     }
 
     /// Tries delays across a round, because a round that comes with the old wave hides it.
     fn late_message(&self) -> Option<Case> {
-        let mut plain = self.trial();
+        let mut plain = self.twins();
         self.send_book(&mut plain)?;
         let heard_at = self.wait(&mut plain.with.run, |run| self.lacking(run).is_empty())?;
 
@@ -417,22 +424,22 @@ impl Search<'_> {
 
     fn delayed_by(&self, delay: Span) -> Option<Case> {
         let old = News::newest(self.run, self.origin)?;
-        let mut trial = self.trial();
-        trial.give(Command::Gossip(self.name(self.origin).into()));
-        let flights = trial.with.run.network().flights_unsorted();
+        let mut twins = self.twins();
+        twins.give(Command::Gossip(self.name(self.origin).into()));
+        let flights = twins.with.run.network().flights_unsorted();
         let sent = flights.filter(|flight| {
             old.is_in(&flight.packet) && self.run.network().find(flight.number).is_none()
         });
         let mut numbers = Vec::from_iter(sent.map(|flight| flight.number));
         sort::sort(&mut numbers);
         for number in numbers {
-            trial.give(Command::message(number, MessageAction::Delay(delay)));
+            twins.give(Command::message(number, MessageAction::Delay(delay)));
         }
         // With one time for both books, the origin's log would not show their order.
-        self.run_both_to(&mut trial, self.run.now() + Span::from_millis(200))?;
-        let news = self.send_book(&mut trial)?;
+        self.run_both_to(&mut twins, self.run.now() + Span::from_millis(200))?;
+        let news = self.send_book(&mut twins)?;
 
-        let copy = &mut trial.without.run;
+        let copy = &mut twins.without.run;
         self.run_to(
             copy,
             self.run.now() + Span::from_micros(delay.as_micros() - 1),
@@ -452,29 +459,19 @@ impl Search<'_> {
                 most = count;
                 result_at = run.now();
             }
-            !is_moving(run, old)
+            Stop::Landed(Some(old)).holds_in(run)
         })?;
 
-        self.run_to(&mut trial.with.run, result_at)?;
+        self.run_to(&mut twins.with.run, result_at)?;
         let is_shown = most > 0
-            && self.lacking(&trial.with.run).is_empty()
-            && news.is_newest(&trial.without.run);
-        is_shown.then(|| self.case(trial, Harm::OldBook(old, most), news, result_at))
+            && self.lacking(&twins.with.run).is_empty()
+            && news.is_newest(&twins.without.run);
+        is_shown.then(|| self.case(twins, Harm::OldBook(old, most), news, result_at))
     }
 }
 
-/// Returns whether news is on its way to a running node.
-fn is_moving(run: &Simulation, news: News) -> bool {
-    let mut flights = run.network().flights_unsorted();
-    flights.any(|flight| news.is_in(&flight.packet) && run.status_of(flight.to) == Some(Status::Up))
-}
-
-/// Returns whether no book is on its way to a running node.
-fn is_quiet(run: &Simulation) -> bool {
-    let mut flights = run.network().flights_unsorted();
-    flights.all(|flight| {
-        flight.packet.rumors().is_empty() || run.status_of(flight.to) != Some(Status::Up)
-    })
+fn have_all_landed(run: &Simulation) -> bool {
+    Stop::Landed(None).holds_in(run)
 }
 
 /// Rounds a time up to tenths of a second, so that its command is easy to read.

@@ -47,6 +47,9 @@ pub(crate) struct Viewpoint {
     /// The indexes of the commands with which cases have prepared the room.
     #[serde(skip_serializing_if = "is_default")]
     prepared: Vec<usize>,
+    /// The caption is the greeting of the home page, which only the first minute has.
+    #[serde(skip_serializing_if = "is_default")]
+    pub is_greeted: bool,
 }
 
 /// A [`Case`] without what the run has: its commands and its title.
@@ -88,6 +91,7 @@ impl Viewpoint {
             dare: subject.dare,
             case,
             prepared: subject.cases.prepared_in(run),
+            is_greeted: false,
         }
     }
 
@@ -106,9 +110,9 @@ impl Viewpoint {
         }
     }
 
-    /// Returns the same for a run whose set-up has gained a command.
-    pub(crate) fn with_longer_set_up(mut self) -> Self {
-        self.authors.lengthen_set_up();
+    /// Returns the same for a run whose set-up has gained some commands.
+    pub(crate) fn with_longer_set_up(mut self, gained: usize) -> Self {
+        self.authors.lengthen_set_up(gained);
         let later = (self.after > 0).then_some(&mut self.after);
         let first_of_case = self.case.as_mut().map(|case| &mut case.first);
         for index in later
@@ -116,7 +120,7 @@ impl Viewpoint {
             .chain(first_of_case)
             .chain(&mut self.prepared)
         {
-            *index = index.saturating_add(1);
+            *index = index.saturating_add(gained);
         }
         self
     }

@@ -5,7 +5,8 @@ use crate::base::english::{counted, grouped};
 use crate::base::time::{Span, elapsed};
 use crate::display::question::Phrase;
 use crate::display::snapshot::bytes;
-use crate::experiments::what_if::{Cost, Finding, ROUNDS_MAX, Reading};
+use crate::experiments::trial::ROUNDS_MAX;
+use crate::experiments::what_if::{Cost, Finding, Reading};
 
 /// The ratio below which two rates count as the same.
 const ALIKE: f64 = 1.1;

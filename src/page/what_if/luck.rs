@@ -6,11 +6,9 @@ use crate::base::english::{capital, counted, grouped};
 use crate::base::sort;
 use crate::base::time::{Span, elapsed};
 use crate::display::snapshot::bytes;
-use crate::experiments::what_if::{Cost, Finding, Reading, SEEDS, SeedSeries};
+use crate::experiments::what_if::{Cost, Finding, Reading, SeedSeries};
 use crate::page::action::Axis;
 
-/// Between two series of twenty, one wins this share of all pairs of runs by chance only once in twenty times (Mann-Whitney).
-const CLEAR_SHARE: f64 = 0.68;
 /// A pair of runs is unusual if its difference is that many times the typical one, or that many times less.
 const UNUSUAL_RATIO: f64 = 2.0;
 /// The difference between the numbers of seeds that leave nodes out, from which it is mentioned, and from which it matters more than the
@@ -251,9 +249,18 @@ impl Runs<'_> {
         if done < all {
             return None;
         }
+        if all == 0 {
+            return Some(
+                "This room takes too long to repeat with other seeds, so that may be luck."
+                    .to_owned(),
+            );
+        }
         let scale = self.scale(self.main_axis());
         let series = self.values(scale);
-        if series.iter().any(|values| 2 * values.len() as u64 <= SEEDS) {
+        if series
+            .iter()
+            .any(|values| 2 * values.len() as u64 <= self.series.seeds)
+        {
             return Some("Most runs with other seeds have no result, so they cannot tell whether that was luck.".to_owned());
         }
 
@@ -274,7 +281,9 @@ impl Runs<'_> {
         let ended = series
             .map(|values| Vec::from_iter(values.into_iter().filter(|value| value.is_finite())));
         let gap = endless[0].abs_diff(endless[1]);
-        let is_often_endless = endless.iter().any(|count| 2 * *count as u64 >= SEEDS);
+        let is_often_endless = endless
+            .iter()
+            .any(|count| 2 * *count as u64 >= self.series.seeds);
         if gap < SHORTFALLS_DECISIVE && !is_often_endless {
             let luck = self.luck(scale, pair, &ended);
             let shortfalls =
@@ -292,7 +301,7 @@ impl Runs<'_> {
         };
         let mut sentences = vec![format!(
             "{lead}: {}",
-            self.shortfalls(endless, &counted(SEEDS, "other seed"))
+            self.shortfalls(endless, &counted(self.series.seeds, "other seed"))
         )];
         if ended.iter().all(|times| !times.is_empty()) {
             let [own, other] = ended.map(|times| scale.write(median(&times)));
@@ -318,14 +327,14 @@ impl Runs<'_> {
         let splits = self
             .columns
             .map(|column| self.series.readings(column).filter(is_split).count());
-        let seeds = counted(SEEDS, "other seed");
+        let seeds = counted(self.series.seeds, "other seed");
         let mut sentences = vec![match splits {
             [0, 0] => format!("Both rooms stay connected with {seeds} too."),
             _ => capital(&self.shortfalls(splits, &seeds)),
         }];
 
         let wins = share_of_wins(&spreads[1], &spreads[0]);
-        if is_clear(wins) {
+        if self.is_clear(wins) {
             let way = if wins > 0.5 { "less" } else { "more" };
             sentences.push(format!(
                 "With the change, the nodes are known {way} evenly."
@@ -342,11 +351,11 @@ impl Runs<'_> {
             Axis::Reached => format!("{other} {}", scale.axis.label(self.focus).to_lowercase()),
             _ => other.clone(),
         };
-        let seeds = counted(SEEDS, "other seed");
+        let seeds = counted(self.series.seeds, "other seed");
         let differs = scale.write(pair[0]) != scale.write(pair[1]);
 
         let wins = share_of_wins(&series[1], &series[0]);
-        if !is_clear(wins) {
+        if !self.is_clear(wins) {
             let luck = if differs { "That may be luck: " } else { "" };
             let what = if scale.axis == Axis::Time {
                 " in time"
@@ -380,13 +389,20 @@ impl Runs<'_> {
         }
     }
 
+    /// Returns whether chance gives one of two series such a share of wins less than once in twenty times (Mann-Whitney).
+    fn is_clear(&self, share_of_wins: f64) -> bool {
+        let seeds = self.series.seeds as f64;
+        let clear_percent = (196.0 * ((2.0 * seeds + 1.0) / 12.0).sqrt() / seeds).floor();
+        (share_of_wins - 0.5).abs() * 100.0 >= clear_percent
+    }
+
     fn false_verdicts(&self) -> Option<String> {
         let scale = self.scale(Axis::FalseVerdicts);
         let series = self.values(scale);
         let [own, other] = series.each_ref().map(|values| scale.write(median(values)));
         let is_news = matches!(self.focus, Focus::Crash(_))
             && own != other
-            && is_clear(share_of_wins(&series[1], &series[0]));
+            && self.is_clear(share_of_wins(&series[1], &series[0]));
         is_news.then(|| {
             format!("Their typical number of false verdicts is {other}, instead of {own}.")
         })
@@ -395,10 +411,6 @@ impl Runs<'_> {
 
 fn median(sorted: &[f64]) -> f64 {
     sorted[sorted.len() / 2]
-}
-
-fn is_clear(share_of_wins: f64) -> bool {
-    share_of_wins.max(1.0 - share_of_wins) >= CLEAR_SHARE
 }
 
 /// Returns the share of all pairs in which the value from `ours` is higher. A tie counts half.

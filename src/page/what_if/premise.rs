@@ -4,18 +4,17 @@ use crate::analysis::measures::own::Focus;
 use crate::base::english::capital;
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span, tenths};
-use crate::command::{Command, Moment, NodeRef, Target};
+use crate::command::{Command, Nemesis, NodeRef, Scope, Target};
 use crate::display::snapshot::Snapshotter;
+use crate::experiments::trial::Timetable;
 use crate::experiments::what_if::Plan;
 use crate::message::NodeId;
+use crate::page::remake::replay::is_normal;
 use crate::page::room::favourite;
 use crate::protocol::guide::{Entry, Purpose, running};
 use crate::protocol::{Layer, Question};
 use crate::recording::{Recording, TimedCommand};
 use crate::simulation::{Simulation, Status};
-
-/// The time that a plan leaves before an added event. It is more than any room waits to settle.
-const TIME_TO_SETTLE: Span = Span::from_secs(86_400);
 
 /// The visitor's room as an experiment.
 pub(crate) struct Premise {
@@ -31,7 +30,7 @@ pub(crate) struct Premise {
 impl Premise {
     /// `followed` is the owner of the book that the visitor has chosen to follow. Returns `None` unless two nodes are running.
     pub(crate) fn of(
-        mut recording: Recording,
+        recording: Recording,
         live: &Simulation,
         entry: Option<Entry>,
         followed: Option<NodeId>,
@@ -40,35 +39,114 @@ impl Premise {
         let entry =
             entry.filter(|entry| entry.is_in(room.choice()) && !entry.guide.rules.is_empty());
         let entry = entry.or_else(|| running(room.choice(), Layer::Dissemination));
-        let (focus, event) = own_event(&recording.commands, &room, entry, followed)?;
-        // A command about a single message has no meaning in another run.
-        recording
-            .commands
-            .retain(|given| !matches!(given.command, Command::Message { .. }));
+        let (focus, since) = own_event(&recording.commands, &room, entry, followed)?;
 
-        let (since, remark) = match event {
-            Some(at) => (at, counted_from(&room, focus, at)),
-            None => {
-                let last = recording.commands.last()?.moment.at;
-                let (command, remark) = added_event(&room, focus)?;
-                let moment = Moment::end_of(last + TIME_TO_SETTLE);
-                recording.commands.push(TimedCommand { moment, command });
-                (moment.at, remark)
-            }
-        };
-        recording.end = Moment::START;
-        let plan = Plan {
-            room: recording,
-            focus,
-            since,
-            has_added_event: event.is_none(),
-        };
-        Some(Self {
-            plan,
+        let mut premise = Self {
+            plan: Plan {
+                room: Timetable::of(recording, live),
+                focus,
+                since,
+                added: None,
+            },
+            remark: since
+                .map(|at| counted_from(&room, focus, at))
+                .unwrap_or_default(),
             room,
             entry,
-            remark,
+        };
+        if since.is_none() {
+            (premise.plan, premise.remark) = premise.with_added_event(None, &[])?;
+        }
+        Some(premise)
+    }
+
+    /// Returns whether a command is the room's own event: the pick or the crash that is measured.
+    pub(super) fn is_event(&self, given: &TimedCommand) -> bool {
+        let (node, target) = match (self.plan.focus, &given.command) {
+            (Focus::Book(owner), Command::Book { target, .. }) => (owner, target),
+            (Focus::Crash(victim), Command::Kill(target) | Command::Freeze(target)) => {
+                (victim, target)
+            }
+            _ => return false,
+        };
+        Some(given.moment.at) == self.plan.since
+            && matches!(target, Target::Node(named) if self.room.meant(named) == Some(node))
+    }
+
+    /// Returns whether the room's own event tells how another room is.
+    pub(super) fn has_event_in(&self, other: &Timetable) -> bool {
+        let event = other.commands.iter().find(|given| self.is_event(given));
+        event.is_some_and(|event| {
+            is_still_telling(&other.commands, event.moment.at, self.room.round())
         })
+    }
+
+    /// Returns a plan with a new book or a crash at a time, or else once the room has settled, and a sentence that says so. Its node is
+    /// running in the `others` too; `None` if there is no such node.
+    pub(super) fn with_added_event(
+        &self,
+        at: Option<SimTime>,
+        others: &[Simulation],
+    ) -> Option<(Plan, String)> {
+        let room = &self.room;
+        let (Focus::Book(usual) | Focus::Crash(usual)) = self.plan.focus else {
+            return None;
+        };
+        let is_running = |id: &NodeId| {
+            let mut rooms = others.iter().chain([room]);
+            rooms.all(|it| {
+                it.status_of(*id) == Some(Status::Up)
+                    && it.directory().label(*id) == room.directory().label(*id)
+            })
+        };
+        // A later book of its own, or a later crash, would spoil the measurement.
+        let is_busy = |id: &NodeId| {
+            self.plan.room.commands.iter().any(|given| {
+                let is_later = at.is_some_and(|at| given.moment.at >= at)
+                    && !matches!(given.command, Command::Partition(_));
+                is_later
+                    && given
+                        .command
+                        .nodes()
+                        .iter()
+                        .any(|node| room.meant(node) == Some(*id))
+            })
+        };
+        let candidates = [usual]
+            .into_iter()
+            .chain(room.ids_where(|it| it.status == Status::Up));
+        let node = candidates.filter(is_running).min_by_key(is_busy)?;
+
+        let (focus, command, deed) = if matches!(self.plan.focus, Focus::Book(_)) {
+            let snapshot = Snapshotter::default().snapshot(room);
+            (
+                Focus::Book(node),
+                favourite::command(room, &snapshot, node)?,
+                "picks a new book",
+            )
+        } else {
+            (
+                Focus::Crash(node),
+                Command::Kill(Target::Node(NodeRef::Port(node.port()?))),
+                "crashes",
+            )
+        };
+        let when = at.map_or("once they have settled".to_owned(), |at| {
+            format!("when the fault begins at {}", tenths(at))
+        });
+        let plan = Plan {
+            room: self.plan.room.clone(),
+            focus,
+            since: at,
+            added: Some(command),
+        };
+        Some((
+            plan,
+            format!(
+                "To have something to measure, {} {deed} in both rooms, {when}.",
+                name_of(room, node)
+            ),
+        ))
     }
 }
 
@@ -160,27 +238,28 @@ fn own_event(
 fn is_still_telling(commands: &[TimedCommand], at: SimTime, round: Span) -> bool {
     let mut later = commands.iter().filter(|given| given.moment.at > at);
     later.all(|given| match &given.command {
-        Command::Set(_)
-        | Command::Protocol(_)
-        | Command::Script { .. }
-        | Command::Links(..)
-        | Command::Message { .. } => false,
+        Command::Set(_) | Command::Protocol(_) | Command::Script { .. } | Command::Links(..) => {
+            false
+        }
+        Command::Message { .. } => true,
         command => given.moment.at <= at + round || !is_fault(command),
     })
 }
 
 pub(super) fn is_fault(command: &Command) -> bool {
-    matches!(
-        command,
+    match command {
         Command::Kill(_)
-            | Command::Freeze(_)
-            | Command::Partition(_)
-            | Command::Cut(_)
-            | Command::Isolate(_)
-            | Command::Hold(_)
-            | Command::Fault(..)
-            | Command::Nemesis(_)
-    )
+        | Command::Freeze(_)
+        | Command::Partition(_)
+        | Command::Cut(_)
+        | Command::Isolate(_)
+        | Command::Hold(_)
+        | Command::Message { .. } => true,
+        Command::Fault(_, state) => !state.is_none(),
+        Command::Nemesis(nemesis) => !matches!(nemesis, Nemesis::Calm(_)),
+        Command::Links(setting, scope) => *scope != Scope::Everywhere && !is_normal(setting),
+        _ => false,
+    }
 }
 
 pub(super) fn name_of(room: &Simulation, node: NodeId) -> String {
@@ -200,31 +279,4 @@ fn counted_from(room: &Simulation, focus: Focus, at: SimTime) -> String {
             "Counted from the room's last command, at {time}; the time before that does not count."
         ),
     }
-}
-
-/// Returns the command for a room that has nothing to measure, and a sentence that says so.
-fn added_event(room: &Simulation, focus: Focus) -> Option<(Command, String)> {
-    let (command, node, deed) = match focus {
-        Focus::Book(owner) => {
-            let snapshot = Snapshotter::default().snapshot(room);
-            (
-                favourite::command(room, &snapshot, owner)?,
-                owner,
-                "picks a new book",
-            )
-        }
-        Focus::Crash(node) => (
-            Command::Kill(Target::Node(NodeRef::Port(node.port()?))),
-            node,
-            "crashes",
-        ),
-        _ => return None,
-    };
-    let name = name_of(room, node);
-    Some((
-        command,
-        format!(
-            "To have something to measure, {name} {deed} in both rooms, once they have settled."
-        ),
-    ))
 }

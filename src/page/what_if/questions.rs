@@ -1,21 +1,25 @@
 //! The questions that a room allows: each thing that can be varied in it, with its values.
 
+use std::rc::Rc;
+
+use super::pair::without_time;
 use super::premise::{Premise, is_fault, name_of};
-use super::variation::{Change, is_possible};
 use crate::analysis::measures::own::Focus;
 use crate::base::english::counted;
 use crate::base::ratio::Ratio;
 use crate::base::sort;
 use crate::base::text::printable;
-use crate::base::time::{Span, tenths};
+use crate::base::time::{SimTime, Span, tenths};
 use crate::command::{Command, NodeRef, Scope, Setting, Target};
+use crate::display::people::shortened;
+use crate::experiments::trial::Timetable;
 use crate::network::{Latency, LinkSetting, Loss};
-use crate::page::room::fit::{FITTED_MAX, fitted_config};
+use crate::page::remake::begin_again::{FITTED_MAX, fitted_config};
+use crate::page::remake::replay::{Change, new_refusals};
 use crate::page::room::rule_numbers::{RuleNumber, RuleNumbers, RulePiece, span_in_words};
 use crate::page::room::switches::Switches;
 use crate::protocol::Layer;
 use crate::protocol::guide::{Entry, Purpose, entries, running};
-use crate::recording::TimedCommand;
 use crate::simulation::{Simulation, Ways};
 use crate::topology::Topology;
 
@@ -35,11 +39,14 @@ const SHAPES: [Topology; 7] = [
 ];
 /// The most faults that are offered: the latest ones.
 const FAULTS_MAX: usize = 4;
+/// The most characters of typed commands that a question quotes.
+const TYPED_CHARS_MAX: usize = 60;
 
 const RULES: &str = "The rules";
 const NETWORK: &str = "The network";
 const ROOM: &str = "The room";
 const MORE: &str = "More rules";
+const OTHER_RUNS: &str = "Other runs";
 
 /// Something that can be varied.
 #[derive(Clone, Debug, PartialEq)]
@@ -83,6 +90,7 @@ impl Variant {
     pub(crate) fn condition(&self) -> String {
         match self.change {
             Change::Without(_) => format!("If {}", self.name),
+            Change::Run(_) => format!("In {}", self.name),
             _ => format!("With {}", self.name),
         }
     }
@@ -125,9 +133,68 @@ impl Question {
         })
     }
 
-    /// Returns whether its subject says it all.
-    pub(crate) fn is_about_fault(&self) -> bool {
-        matches!(self.variants[self.first].change, Change::Without(_))
+    /// Returns the question about typed commands.
+    pub(crate) fn typed(lines: &str, change: Change) -> Self {
+        let quoted = format!("“{}”", shortened(&printable(lines), TYPED_CHARS_MAX));
+        Self::of_two(
+            format!("the room had had {quoted}"),
+            ["as it is".to_owned(), quoted],
+            ["without", "with it"],
+            change,
+        )
+    }
+
+    /// Returns the question about another run, which has a name like "run B"; `None` if the two have nothing in common to measure.
+    pub(crate) fn of_run(premise: &Premise, name: &str, other: Timetable) -> Option<Self> {
+        let room = without_time(&other, SimTime::MAX);
+        let needs_node = matches!(premise.plan.focus, Focus::Book(_) | Focus::Crash(_))
+            && !premise.has_event_in(&other);
+        if room.news_question() != premise.room.news_question()
+            || needs_node && premise.with_added_event(None, &[room]).is_none()
+        {
+            return None;
+        }
+        let names = ["as it is".to_owned(), name.to_owned()];
+        Some(Self::of_two(
+            format!("it had gone as in {name}"),
+            names,
+            ["yours", name],
+            Change::Run(Rc::new(other)),
+        ))
+    }
+
+    /// Returns a question whose subject says it all.
+    fn of_two(
+        subject: String,
+        [own, other]: [String; 2],
+        words: [&str; 2],
+        change: Change,
+    ) -> Self {
+        let group = if matches!(change, Change::Run(_)) {
+            OTHER_RUNS
+        } else {
+            ROOM
+        };
+        let variants = vec![
+            Variant::new(words[0].to_owned(), own, change.clone()),
+            Variant::new(words[1].to_owned(), other, change),
+        ];
+        Self {
+            group,
+            subject,
+            label: None,
+            variants,
+            own: 0,
+            first: 1,
+        }
+    }
+
+    /// Returns whether it has values to choose from.
+    pub(crate) fn has_values(&self) -> bool {
+        !matches!(
+            self.variants[self.first].change,
+            Change::Without(_) | Change::Add(_) | Change::Run(_)
+        )
     }
 }
 
@@ -322,7 +389,15 @@ fn on_all_links(setting: LinkSetting) -> Change {
     Change::Set(Command::Links(setting, Scope::Everywhere))
 }
 
+/// Returns the words that leave out the links with a setting of their own, if the room has given any one.
+fn on_other_links(room: &Simulation, verb: &str) -> &'static str {
+    let mut commands = room.commands().iter().map(|given| &given.command);
+    let has_own = commands.any(|command| matches!(command, Command::Links(setting, _) if setting.verb() == verb && is_fault(command)));
+    if has_own { " on the other links" } else { "" }
+}
+
 fn loss(room: &Simulation) -> Option<Question> {
+    let links = on_other_links(room, "loss");
     let sized = |loss: Loss| {
         let (Loss::Each(share) | Loss::Burst { share, .. }) = loss;
         let words = if matches!(loss, Loss::Each(_)) {
@@ -332,7 +407,7 @@ fn loss(room: &Simulation) -> Option<Question> {
         };
         let variant = Variant::new(
             words.clone(),
-            format!("loss {words}"),
+            format!("loss {words}{links}"),
             on_all_links(LinkSetting::Loss(Some(loss))),
         );
         (
@@ -352,7 +427,7 @@ fn loss(room: &Simulation) -> Option<Question> {
 
     let question = Question::of_sizes(
         NETWORK,
-        "the loss",
+        &format!("the loss{links}"),
         [own].into_iter().chain(others).collect(),
         own_ppm,
     )?;
@@ -363,6 +438,7 @@ fn loss(room: &Simulation) -> Option<Question> {
 }
 
 fn latency(room: &Simulation) -> Option<Question> {
+    let links = on_other_links(room, "latency");
     let sized = |latency: Latency| {
         let most = latency.usual_most();
         let words = match &latency {
@@ -379,7 +455,7 @@ fn latency(room: &Simulation) -> Option<Question> {
         };
         let variant = Variant::new(
             words.clone(),
-            format!("latency {words}"),
+            format!("latency {words}{links}"),
             on_all_links(LinkSetting::Latency(Some(latency))),
         );
         (most.as_micros(), Variant { short, ..variant })
@@ -389,7 +465,7 @@ fn latency(room: &Simulation) -> Option<Question> {
     let others = LATENCIES_MS.map(|ms| sized(Latency::Constant(Span::from_millis(ms))));
     Question::of_sizes(
         NETWORK,
-        "the latency",
+        &format!("the latency{links}"),
         [own].into_iter().chain(others).collect(),
         own_micros,
     )
@@ -398,16 +474,9 @@ fn latency(room: &Simulation) -> Option<Question> {
 /// Returns a question for each of the latest faults, except the crash that is measured.
 fn faults(premise: &Premise) -> Vec<Question> {
     let Premise { plan, room, .. } = premise;
-    let is_measured = |given: &TimedCommand| match (plan.focus, &given.command) {
-        (
-            Focus::Crash(victim),
-            Command::Kill(Target::Node(node)) | Command::Freeze(Target::Node(node)),
-        ) => given.moment.at == plan.since && room.meant(node) == Some(victim),
-        _ => false,
-    };
     let latest_first = plan.room.commands.iter().enumerate().rev();
     let latest = latest_first
-        .filter(|(_, given)| is_fault(&given.command) && !is_measured(given))
+        .filter(|(_, given)| is_fault(&given.command) && !premise.is_event(given))
         .take(FAULTS_MAX);
 
     let mut all: Vec<Question> = Vec::new();
@@ -416,11 +485,12 @@ fn faults(premise: &Premise) -> Vec<Question> {
         if all.iter().any(|question| question.subject == undone) {
             undone += &format!(" at {}", tenths(given.moment.at));
         }
-        let variants = vec![
-            Variant::new("with it".to_owned(), done, Change::Without(index)),
-            Variant::new("without".to_owned(), undone.clone(), Change::Without(index)),
-        ];
-        all.extend(Question::of_choices(ROOM, undone, variants));
+        all.push(Question::of_two(
+            undone.clone(),
+            [done, undone],
+            ["with it", "without"],
+            Change::Without(index),
+        ));
     }
     all
 }
@@ -470,6 +540,7 @@ fn size_and_shape(premise: &Premise) -> [Option<Question>; 2] {
         return [None, None];
     }
 
+    let is_possible = |change| new_refusals(&plan.room, room, &change).is_empty();
     let others = room.members().len().saturating_sub(own as usize) as u32;
     let sized = |count: u32| {
         let all = u64::from(count + others);
@@ -488,13 +559,10 @@ fn size_and_shape(premise: &Premise) -> [Option<Question>; 2] {
         .filter(|count| *count > 1);
     let possible = counts.filter(|count| {
         *count > own
-            || is_possible(
-                plan,
-                &Change::Size {
-                    index,
-                    count: *count,
-                },
-            )
+            || is_possible(Change::Size {
+                index,
+                count: *count,
+            })
     });
     let sizes = Vec::from_iter([own].into_iter().chain(possible).map(sized));
     let size = Question::of_sizes(ROOM, "the number of nodes", sizes, u64::from(own + others));
@@ -503,7 +571,7 @@ fn size_and_shape(premise: &Premise) -> [Option<Question>; 2] {
         !is_joining && !room.choice().knows_everybody() && room.members().len() <= FITTED_MAX;
     let change = |shape| Change::Shape { index, shape };
     let shapes = SHAPES.into_iter().filter(|shape| {
-        has_shape && *shape != room.topology_of_nodes() && is_possible(plan, &change(*shape))
+        has_shape && *shape != room.topology_of_nodes() && is_possible(change(*shape))
     });
     let variants = [room.topology_of_nodes()]
         .into_iter()

@@ -3,21 +3,22 @@
 use std::rc::Rc;
 
 use crate::analysis::measures::own::Focus;
-use crate::analysis::news::Audience;
+use crate::analysis::news::{Audience, News};
 use crate::base::time::{SimTime, Span};
 use crate::base::time_slice::in_slices;
-use crate::command::Moment;
+use crate::command::Command;
 use crate::display::animation::Animation;
 use crate::display::question::QuestionView;
 use crate::display::snapshot::{Frame, Snapshot, Snapshotter, frame_following};
-use crate::experiments::what_if::{Plan, Reading, Trial};
-use crate::page::room::fit::FITTED_MAX;
+use crate::experiments::trial::Trial;
+use crate::experiments::what_if::{Measurement, Plan, Reading};
+use crate::page::remake::begin_again::FITTED_MAX;
 use crate::page::room::following::Followed;
 use crate::page::room::implied_links::implied_links;
 use crate::page::room::prospect::Prospects;
 use crate::page::room::suspicions::suspicions;
 use crate::page::room_view::RoomView;
-use crate::recording::{Recording, TimedCommand};
+use crate::simulation::Simulation;
 
 /// The real time that a replay takes, in milliseconds.
 const REPLAY_MS: f64 = 4_000.0;
@@ -26,8 +27,7 @@ const REPLAYED_ROUNDS: u64 = 10;
 
 /// One room.
 pub(crate) struct Side {
-    pub plan: Plan,
-    trial: Trial,
+    pub measurement: Measurement,
     /// The run at its event, unless it is too large to replay.
     at_event: Option<Trial>,
     /// The run as far as the picture has got, during a replay.
@@ -46,8 +46,7 @@ pub(crate) struct Sides {
 impl Side {
     pub(crate) fn of(plan: Plan) -> Self {
         Self {
-            trial: Trial::of(&plan),
-            plan,
+            measurement: Measurement::of(plan),
             at_event: None,
             replayed: None,
             animation: Animation::default(),
@@ -57,22 +56,26 @@ impl Side {
 
     /// Advances the run a little; returns whether it is over.
     fn advance(&mut self) -> bool {
-        let is_over = self.trial.advance(SimTime::MAX);
+        let is_over = self.measurement.advance().is_some();
+        let trial = &self.measurement.trial;
         if self.at_event.is_none()
-            && self.trial.since().is_some()
-            && self.trial.run.members().len() <= FITTED_MAX
+            && self.measurement.since().is_some()
+            && trial.run.members().len() <= FITTED_MAX
         {
-            self.at_event = Some(self.trial.clone());
+            self.at_event = Some(trial.clone());
         }
         is_over
     }
 
     /// Returns the time after the event in which there is something to see.
     fn busy_time(&self) -> Span {
-        let run = &self.trial.run;
-        let since = self.trial.since().unwrap_or(run.now());
-        let audience = self.trial.book().and_then(|book| Audience::of(run, book));
-        let time = match (self.trial.reading(), audience) {
+        let run = &self.measurement.trial.run;
+        let since = self.measurement.since().unwrap_or(run.now());
+        let audience = self
+            .measurement
+            .book()
+            .and_then(|book| Audience::of(run, book));
+        let time = match (self.measurement.reading(), audience) {
             (_, Some(audience)) => audience.last_heard_at().since(since),
             (Some(Reading::Measured(finding, _)), _) if let Some(time) = finding.time => time,
             _ => Span::from_micros(REPLAYED_ROUNDS * run.round().as_micros()),
@@ -84,46 +87,27 @@ impl Side {
     /// Returns the time since the event, during a replay.
     pub(crate) fn replay_time(&self) -> Option<Span> {
         let trial = self.replayed.as_ref()?;
-        Some(trial.run.now().since(trial.since()?))
+        Some(trial.run.now().since(self.measurement.since()?))
     }
 
     /// Returns the state of the room, and what its picture is about.
     pub(crate) fn picture(&mut self) -> (Rc<Snapshot>, Rc<RoomView>) {
-        let trial = self.replayed.as_ref().unwrap_or(&self.trial);
-        let focus = self.plan.focus;
+        let Measurement { plan, trial, .. } = &self.measurement;
+        let run = &self.replayed.as_ref().unwrap_or(trial).run;
+        let book = self.measurement.book();
         let picture = self.picture.get_or_insert_with(|| {
             (
-                Snapshotter::default().snapshot(&trial.run),
-                Rc::new(room_view(trial, focus)),
+                Snapshotter::default().snapshot(run),
+                Rc::new(room_view(run, plan.focus, book)),
             )
         });
         picture.clone()
     }
-
-    /// Returns the plan's room as it was run, without an added event.
-    pub(crate) fn recording(&self) -> Recording {
-        let mut recording = self.trial.run.recording();
-        let rest = self.plan.room.commands.iter().skip(self.trial.given());
-        recording.commands.extend(rest.map(|given| TimedCommand {
-            moment: Moment::end_of(given.moment.at),
-            ..given.clone()
-        }));
-        let added = self
-            .plan
-            .room
-            .commands
-            .last()
-            .filter(|_| self.plan.has_added_event);
-        recording
-            .commands
-            .pop_if(|last| added.is_some_and(|added| added.command == last.command));
-        recording
-    }
 }
 
-fn room_view(trial: &Trial, focus: Focus) -> RoomView {
-    let run = &trial.run;
-    let audience = trial.book().and_then(|book| Audience::of(run, book));
+/// Returns what the picture of a room is about.
+pub(super) fn room_view(run: &Simulation, focus: Focus, book: Option<News>) -> RoomView {
+    let audience = book.and_then(|book| Audience::of(run, book));
     let is_about_crash = matches!(focus, Focus::Crash(_));
     let answers = QuestionView::of(run).and_then(|view| view.answers);
     RoomView {
@@ -157,7 +141,7 @@ impl Sides {
         Self {
             sides: [
                 earlier
-                    .filter(|side| side.plan == ours)
+                    .filter(|side| side.measurement.plan == ours)
                     .unwrap_or_else(|| Side::of(ours)),
                 Side::of(theirs),
             ],
@@ -167,20 +151,39 @@ impl Sides {
 
     pub(crate) fn readings(&self) -> Option<[Reading; 2]> {
         let [ours, theirs] = &self.sides;
-        Some([ours.trial.reading()?, theirs.trial.reading()?])
+        Some([ours.measurement.reading()?, theirs.measurement.reading()?])
     }
 
     /// Returns the clock of the run that is being computed.
     pub(crate) fn now(&self) -> SimTime {
         let [ours, theirs] = &self.sides;
-        if ours.trial.reading().is_none() {
+        let side = if ours.measurement.reading().is_none() {
             ours
         } else {
             theirs
-        }
-        .trial
-        .run
-        .now()
+        };
+        side.measurement.trial.run.now()
+    }
+
+    /// Returns the work of the longer run.
+    pub(crate) fn work_of_one(&self) -> u64 {
+        let [ours, theirs] = self
+            .sides
+            .each_ref()
+            .map(|side| side.measurement.trial.run.work());
+        ours.max(theirs)
+    }
+
+    /// Returns the commands that only the second room has refused.
+    pub(crate) fn refused(&self) -> impl Iterator<Item = &Command> {
+        let [ours, theirs] = self
+            .sides
+            .each_ref()
+            .map(|side| &side.measurement.trial.refused);
+        theirs
+            .iter()
+            .filter(|given| !ours.contains(given))
+            .map(|given| &given.command)
     }
 
     /// Advances the runs until both are over, or `is_late` returns true.
@@ -204,6 +207,9 @@ impl Sides {
             self.replay_since_ms = None;
             for side in &mut self.sides {
                 side.replayed = side.at_event.clone();
+                if let Some((trial, since)) = side.replayed.as_mut().zip(side.measurement.since()) {
+                    trial.run_until(since, &mut ());
+                }
                 side.picture = None;
             }
         }
@@ -219,9 +225,9 @@ impl Sides {
             side.picture = None;
             side.replayed.take_if(|_| share >= 1.0);
             let frame = side.replayed.as_mut().map(|trial| {
-                let until = trial.since().unwrap_or_default() + passed;
-                in_slices(is_late, || trial.advance(until).then_some(()));
-                frame_following(&trial.run, trial.run.now(), trial.book())
+                let until = side.measurement.since().unwrap_or_default() + passed;
+                in_slices(is_late, || trial.advance(until, &mut ()).then_some(()));
+                frame_following(&trial.run, trial.run.now(), side.measurement.book())
             });
             side.animation.show(frame.unwrap_or_else(Frame::default));
         }

@@ -2,10 +2,14 @@
 
 use super::premise::Premise;
 use super::questions::{Question, Variant};
-use super::variation::Change;
+use crate::analysis::measures::MeasureId;
+use crate::analysis::measures::own::Focus;
 use crate::command::{Command, parse};
+use crate::experiments::sweep::Gauge;
 use crate::experiments::what_if::SEEDS;
 use crate::network::{LinkSetting, Loss};
+use crate::page::action::Axis;
+use crate::page::remake::replay::Change;
 
 /// Returns the sweep over all values of a question, as written after `sweep`; `None` if a sweep cannot vary or measure that.
 pub(crate) fn sweep_over(premise: &Premise, question: &Question) -> Option<String> {
@@ -41,5 +45,20 @@ pub(crate) fn sweep_over(premise: &Premise, question: &Question) -> Option<Strin
         .unzip();
     let text = format!("{} {}, seeds {SEEDS}", names.first()?, values.join(","));
     // A sweep replays the room as it is, without an added event.
-    (!premise.plan.has_added_event && parse(&format!("sweep {text}")).is_ok()).then_some(text)
+    (premise.plan.added.is_none() && parse(&format!("sweep {text}")).is_ok()).then_some(text)
+}
+
+/// Returns the sweep's measure that is nearest to an axis of the question's chart.
+pub(crate) fn gauge_of(focus: Focus, axis: Axis) -> Gauge {
+    let measure = match (axis, focus) {
+        (Axis::Messages | Axis::Bytes, _) => MeasureId::MessagesToAgree,
+        (Axis::Spread, _) => MeasureId::DegreeSpread,
+        (_, Focus::Peers) => MeasureId::Connected,
+        (_, Focus::Crash(_)) => MeasureId::AllDetected,
+        (_, Focus::Guesses) => MeasureId::GuessError,
+        (Axis::Reached, Focus::Book(_)) => MeasureId::Heard,
+        (Axis::Reached, Focus::Agreement) => return Gauge::Share,
+        (_, Focus::Book(_) | Focus::Agreement) => MeasureId::TimeToAgree,
+    };
+    Gauge::Measure(measure as usize)
 }

@@ -1,17 +1,18 @@
 //! Tests of the questions and their answers, in the rooms of all protocols and in generated ones.
 
 use super::answer::{figures, headline};
+use super::inquiry::budget_remark;
 use super::luck::Runs;
+use super::pair::Pair;
 use super::premise::Premise;
 use super::questions::{Question, questions};
 use super::sweep::sweep_over;
-use super::variation::Pair;
 use crate::analysis::measures::own::Focus;
 use crate::analysis::news::Audience;
-use crate::base::time::{SimTime, Span, elapsed};
+use crate::base::time::{Span, elapsed};
 use crate::command::Command;
 use crate::experiments::job::JobSpec;
-use crate::experiments::what_if::{Cost, Finding, Plan, Reading, SEEDS, SeedSeries, Trial};
+use crate::experiments::what_if::{Cost, Finding, Measurement, Plan, Reading, SEEDS, SeedSeries};
 use crate::message::NodeId;
 use crate::page::action::Axis;
 use crate::protocol::guide::{Entry, entries};
@@ -35,13 +36,15 @@ fn of_showcase(name: &str) -> Premise {
     premise(Showcase::of(&entry).scenario().text, Some(entry))
 }
 
-fn finished(mut trial: Trial) -> Trial {
-    while !trial.advance(SimTime::MAX) {}
-    trial
+fn finished(mut measurement: Measurement) -> Measurement {
+    while measurement.advance().is_none() {}
+    measurement
 }
 
 fn reading(plan: &Plan) -> Reading {
-    finished(Trial::of(plan)).reading().expect("it is over")
+    finished(Measurement::of(plan.clone()))
+        .reading()
+        .expect("it is over")
 }
 
 #[track_caller]
@@ -210,7 +213,7 @@ fn only_what_can_be_varied_is_offered() {
 fn a_book_is_measured_only_while_it_tells_how_the_room_is() {
     let event = |later: &str| {
         let plan = premise(&format!("{CROWD}\nat 5s book 8002 Dune\n{later}"), None).plan;
-        (plan.focus, plan.has_added_event)
+        (plan.focus, plan.added.is_some())
     };
     let own = (Focus::Book(NodeId(8002)), false);
     let added = (Focus::Book(NodeId(8001)), true);
@@ -290,24 +293,32 @@ fn a_large_room_is_built_in_slices_before_it_is_measured() {
         None,
     )
     .plan;
-    let mut trial = Trial::of(&plan);
+    let mut measurement = Measurement::of(plan.clone());
     let mut sizes = vec![];
-    while !trial.advance(SimTime::MAX) {
-        sizes.push(trial.run.members().len());
+    while measurement.advance().is_none() {
+        sizes.push(measurement.trial.run.members().len());
     }
     assert!(sizes.iter().any(|size| (1..3_000).contains(size)));
     assert!(
-        matches!(trial.reading(), Some(Reading::Measured(finding, _)) if finding.reached == 3_000)
+        matches!(measurement.reading(), Some(Reading::Measured(finding, _)) if finding.reached == 3_000)
     );
 }
 
 #[test]
-fn other_seeds_do_not_wait_as_long_as_the_visitor_did() {
-    let plan = premise(&format!("{CROWD}\nat 600s book 8002 Dune"), None).plan;
-    let of_series = finished(SeedSeries::of(vec![plan.clone()]).begin(0));
-    assert!(of_series.since() < Some(SimTime::from_micros(10_000_000)));
-    assert_eq!(finished(Trial::of(&plan)).since(), Some(plan.since));
-    assert_ne!(of_series.run.seed(), plan.room.seed);
+fn a_series_of_long_runs_has_fewer_values_and_then_fewer_seeds_and_says_so() {
+    let remarks = [1_000, 500_000, 2_000_000, 6_000_000].map(|work| {
+        let (values, seeds) = SeedSeries::within_budget(6, work);
+        budget_remark(values, 6, seeds).unwrap_or_default()
+    });
+    assert_eq!(
+        remarks,
+        [
+            "",
+            "These runs take long, so the chart has only 4 values with 20 seeds each.",
+            "These runs take long, so the chart has only 2 values with 10 seeds each.",
+            "These runs take too long to repeat with other seeds.",
+        ]
+    );
 }
 
 #[test]
@@ -354,7 +365,7 @@ fn verdict_with_endless(pair: [u64; 2], lowest: [u64; 2], endless: [u64; 2]) -> 
             },
         )
     };
-    let mut series = SeedSeries::of(vec![premise(CROWD, None).plan; 2]);
+    let mut series = SeedSeries::of(vec![premise(CROWD, None).plan; 2], SEEDS);
     let pair = pair.map(Some).map(reading);
     for seed in 0..SEEDS {
         assert_eq!(
@@ -514,7 +525,7 @@ fn other_questions_and_measures_keep_their_event() {
     let fault = questions(&with_book)
         .0
         .into_iter()
-        .find(Question::is_about_fault);
+        .find(|question| !question.has_values());
     for (room, subject, value) in [
         (&split, "the loss".to_owned(), "30%"),
         (&with_book, fault.unwrap().subject, "without"),
@@ -557,7 +568,7 @@ fn no_two_latencies_have_the_same_label() {
 fn verdict_of(premise: &Premise, subject: &str, value: &str) -> String {
     let plans = pair(premise, subject, value).1.plans;
     let pair = plans.each_ref().map(reading);
-    let series = done(SeedSeries::of(plans.into()));
+    let series = done(SeedSeries::of(plans.into(), SEEDS));
     Runs {
         focus: premise.plan.focus,
         pair: &pair,
@@ -589,8 +600,10 @@ fn other_seeds_have_the_people_whom_the_commands_name() {
     let name = run.simulation.directory().label(NodeId(8004)).to_string();
     let plan = premise(&format!("{CROWD}\nat 3s kill {name}"), None).plan;
     for piece in 0..3 {
-        let trial = finished(SeedSeries::of(vec![plan.clone()]).begin(piece));
-        assert!(matches!(trial.reading(), Some(Reading::Measured(finding, _)) if finding.of == 7));
+        let measurement = finished(SeedSeries::of(vec![plan.clone()], SEEDS).begin(piece));
+        assert!(
+            matches!(measurement.reading(), Some(Reading::Measured(finding, _)) if finding.of == 7)
+        );
     }
 }
 
@@ -615,7 +628,8 @@ fn a_chart_has_a_dot_for_each_run_in_a_unit_that_suits_all() {
         let premise = of_showcase(name);
         let plans = pair(&premise, subject, value).1.plans;
         let pair = plans.each_ref().map(reading);
-        let series = done(SeedSeries::ordered(&SeedSeries::of(plans.into()).order()).unwrap());
+        let series =
+            done(SeedSeries::ordered(&SeedSeries::of(plans.into(), SEEDS).order()).unwrap());
         let runs = Runs {
             focus: premise.plan.focus,
             pair: &pair,
@@ -658,20 +672,20 @@ fn a_chart_has_a_dot_for_each_run_in_a_unit_that_suits_all() {
     );
 }
 
-/// Replays a finished trial from its recording alone, and checks its reading against that run.
+/// Replays a finished measurement from its recording alone, and checks its reading against that run.
 #[track_caller]
-fn assert_true_of_its_run(plan: &Plan, trial: &Trial, what: &str) {
-    let Some(Reading::Measured(finding, _)) = trial.reading() else {
+fn assert_true_of_its_run(plan: &Plan, measurement: &Measurement, what: &str) {
+    let Some(Reading::Measured(finding, _)) = measurement.reading() else {
         return;
     };
-    let run = Simulation::replay(&trial.run.recording()).expect(what);
-    assert_same(&run, &trial.run);
+    let run = Simulation::replay(&measurement.trial.run.recording()).expect(what);
+    assert_same(&run, &measurement.trial.run);
     let counted = match plan.focus {
         Focus::Book(_) => {
-            let audience = Audience::of(&run, trial.book().expect(what)).expect(what);
+            let audience = Audience::of(&run, measurement.book().expect(what)).expect(what);
             let time = audience
                 .is_complete()
-                .then(|| audience.last_heard_at().since(trial.since().unwrap()));
+                .then(|| audience.last_heard_at().since(measurement.since().unwrap()));
             assert_eq!(finding.time, time, "{what}");
             audience.heard
         }
@@ -683,7 +697,7 @@ fn assert_true_of_its_run(plan: &Plan, trial: &Trial, what: &str) {
 
     if finding.is_final
         && finding.missing() > 0
-        && let Some(book) = trial.book()
+        && let Some(book) = measurement.book()
     {
         let mut later = run;
         later.run_until(later.now() + Span::from_secs(600), 200_000);
@@ -715,10 +729,14 @@ fn assert_every_question_is_answered(premise: &Premise, room: &str) {
             let what = format!("{} in\n{room}", variant.name);
             let Pair { plans, .. } = Pair::of(premise, &variant.change);
             assert_ne!(plans[0], plans[1], "{what}");
-            let trials = plans.each_ref().map(|plan| finished(Trial::of(plan)));
+            let trials = plans
+                .each_ref()
+                .map(|plan| finished(Measurement::of(plan.clone())));
             assert_true_of_its_run(&plans[1], &trials[1], &what);
 
-            let readings = trials.each_ref().map(|trial| trial.reading().unwrap());
+            let readings = trials
+                .each_ref()
+                .map(|measurement| measurement.reading().unwrap());
             let said = headline(&variant.condition(), focus, &readings).strong;
             if let Reading::Measured(finding, _) = readings[1] {
                 let figure = match (finding.time, focus) {
@@ -740,12 +758,12 @@ fn assert_every_question_is_answered(premise: &Premise, room: &str) {
             }
         }
     }
-    let dot = finished(SeedSeries::of(vec![premise.plan.clone()]).begin(3));
+    let dot = finished(SeedSeries::of(vec![premise.plan.clone()], SEEDS).begin(3));
     assert_true_of_its_run(&premise.plan, &dot, room);
 }
 
 #[track_caller]
-fn assert_fair(plans: &[Plan; 2], [ours, theirs]: &[Trial; 2], what: &str) {
+fn assert_fair(plans: &[Plan; 2], [ours, theirs]: &[Measurement; 2], what: &str) {
     let shared = plans.each_ref().map(|plan| {
         let commands = plan.room.commands.iter();
         Vec::from_iter(commands.filter(|given| {
@@ -757,8 +775,8 @@ fn assert_fair(plans: &[Plan; 2], [ours, theirs]: &[Trial; 2], what: &str) {
     });
     assert_eq!(shared[0], shared[1], "{what}");
     assert_eq!(
-        ours.run.settings().gossip(),
-        theirs.run.settings().gossip(),
+        ours.trial.run.settings().gossip(),
+        theirs.trial.run.settings().gossip(),
         "{what}"
     );
 }
@@ -800,12 +818,10 @@ fn generated_rooms_answer_all_their_questions_and_stay_the_visitors_own() {
             continue;
         };
 
-        let own = finished(Trial::of(&premise.plan));
-        if matches!(own.reading(), Some(Reading::Measured(..)))
-            && own.given() >= room.run.commands().len()
-        {
+        let own = finished(Measurement::of(premise.plan.clone()));
+        if matches!(own.reading(), Some(Reading::Measured(..))) && own.trial.to_come().is_empty() {
             assert_eq!(
-                own.run.commands()[..room.run.commands().len()],
+                own.trial.run.commands()[..room.run.commands().len()],
                 *room.run.commands(),
                 "{}",
                 room.lines

@@ -1,6 +1,6 @@
 //! Tests with links and fingerprints that 1.5.0 has made.
 
-use crate::recording::Recording;
+use crate::recording::{Recording, TimedCommand};
 use crate::scenario::link::{Extent, Link};
 use crate::scenario::loader::LoadedRun;
 use crate::simulation::{Goal, Simulation};
@@ -53,8 +53,8 @@ fn a_released_link_keeps_its_run_also_when_it_is_shared_again() {
 
 #[test]
 fn only_a_link_with_a_join_gains_a_command() {
-    let gains = RELEASED.map(|(link, _)| Link::gains_command(link));
-    assert_eq!(gains, [true, false, true, true, false]);
+    let gains = RELEASED.map(|(link, _)| Link::gained_commands(link));
+    assert_eq!(gains, [1, 0, 1, 1, 0]);
 }
 
 #[test]
@@ -82,4 +82,31 @@ fn a_released_link_that_lost_a_state_says_that_it_goes_differently() {
     assert!(notes(lost).concat().contains("rumor lost its state"));
     assert!(notes(&Link::decode(lost).expect(lost).encode()).is_empty());
     assert!(RELEASED.iter().all(|(link, _)| notes(link).is_empty()));
+}
+
+#[test]
+fn two_protocol_commands_at_the_start_become_the_chosen_protocol() {
+    for (lines, chosen) in [
+        (
+            "0s protocol flooding over swim; 0s protocol mail over swim",
+            Some("set chosen swim"),
+        ),
+        (
+            "0s protocol plumtree; 0s protocol plumtree over hyparview",
+            Some("set chosen plumtree"),
+        ),
+        ("0s protocol plumtree; 5s protocol mail", None),
+        ("0s protocol plumtree; 0s new 3", None),
+    ] {
+        let read = |line| TimedCommand::read(&format!("at {line}")).unwrap();
+        let mut commands = Vec::from_iter(lines.split("; ").map(read));
+        let gained = super::migrate(&[], &mut commands);
+        assert_eq!(
+            (gained > 0)
+                .then(|| commands[0].command.to_string())
+                .as_deref(),
+            chosen,
+            "{lines}"
+        );
+    }
 }

@@ -195,6 +195,46 @@ impl ScheduledRun {
             .collect();
     }
 
+    /// Does the same for some more commands, which a scenario has given to the run that this one was made from.
+    pub(crate) fn count_as_scenario(&mut self, commands: &[TimedCommand]) {
+        let more = commands
+            .iter()
+            .map(|given| (given.moment.at, given.command.clone()));
+        self.optional = self.optional.iter().cloned().chain(more).collect();
+    }
+
+    /// Returns the commands of its file or its scenario whose time is known, given or not.
+    pub(crate) fn of_file(&self) -> Vec<TimedCommand> {
+        let timed = |(moment, command): (Moment, &Command)| TimedCommand {
+            moment,
+            command: command.clone(),
+        };
+        let commands = self.simulation.commands();
+        let given = self
+            .planned
+            .iter()
+            .filter(|(_, line)| *line > 0)
+            .map(|(index, _)| &commands[*index]);
+        let refused = self
+            .refused
+            .iter()
+            .filter(|it| it.line > 0)
+            .map(|it| &it.given);
+        let waiting = self
+            .waiting
+            .iter()
+            .filter(|(line, _)| *line > 0)
+            .map(|(_, given)| given);
+        let optional = self
+            .optional
+            .iter()
+            .map(|(at, command)| (Moment::end_of(*at), command));
+        let known = given.chain(refused).chain(waiting).cloned();
+        known
+            .chain(self.steps_to_come().chain(optional).map(timed))
+            .collect()
+    }
+
     /// Returns whether the run's command at an index is a plan that a link has in place of a line of its scenario.
     pub(crate) fn is_by_built_in_scenario(&self, index: usize) -> bool {
         let given = self
@@ -242,32 +282,10 @@ impl ScheduledRun {
         }
     }
 
-    /// Removes the last command planned by hand for that moment, waiting or failed; returns whether
-    /// there was one.
-    pub(crate) fn take_back(&mut self, given: &TimedCommand) -> bool {
-        let refused = self.refused.iter().rposition(|other| other.given == *given);
-        if let Some(place) = refused {
-            self.refused.remove(place);
-            return true;
-        }
-        let is_it = |(line, waiting): &(usize, TimedCommand)| *line == 0 && waiting == given;
-        let Some(place) = self.waiting.iter().rposition(is_it) else {
-            return false;
-        };
-        self.held_up_by -= usize::from(place < self.held_up_by);
-        self.waiting.remove(place).is_some()
-    }
-
     /// Returns the commands planned by hand that still wait.
     pub(crate) fn planned_by_hand(&self) -> impl DoubleEndedIterator<Item = TimedCommand> {
         let planned = self.waiting.iter().filter(|(line, _)| *line == 0);
         planned.map(|(_, given)| given.clone())
-    }
-
-    /// Forgets which of the run's commands from that index on were planned: others have taken their
-    /// places.
-    pub(crate) fn forget_plans_from(&mut self, place: usize) {
-        self.planned.retain(|(other, _)| *other < place);
     }
 
     /// Moves planned commands from the middle of an instant to its end, from that time on: after a

@@ -9,6 +9,7 @@ use gloo_timers::callback::Timeout;
 use web_sys::WheelEvent;
 use yew::prelude::*;
 
+use super::Side;
 use super::exchange::ExchangeLayer;
 use super::layers::{Canvases, Layers};
 use super::legend::{Legend, RecentMessageKinds};
@@ -27,7 +28,6 @@ use crate::display::exchange::view::ExchangeView;
 use crate::display::geometry::{Area, FULL_CARDS_MAX, Seating, Size, Spot, Viewport, ZOOM_MAX, px};
 use crate::display::labels::notes::{Note, NoteLine, NoteSides};
 use crate::message::NodeId;
-use crate::page::action::Side;
 use crate::page::room::dragged_seats::{DRAGGABLE_MAX, DraggedSeats};
 use crate::page::room::prospect::Stop;
 use crate::page::room_view::RoomView;

@@ -4,7 +4,8 @@ use yew::prelude::*;
 
 use super::cost_chart::cost_chart;
 use crate::base::english::counted;
-use crate::components::widgets::controls::{button, paragraph, send_on_click};
+use crate::components::widgets::controls::{paragraph, send_on_click};
+use crate::components::widgets::handlers::send_on_first_click;
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
@@ -98,7 +99,7 @@ pub(super) fn exercise_step_pane(
     report: &Report,
     has_puzzle: bool,
 ) -> Html {
-    let click_handler_for = |action| send_on_click(dispatch, Action::Write(action));
+    let click_handler_for = |action| send_on_first_click(dispatch, Action::Write(action));
     // Steps are numbered from 1, and `WriteAction::Step` takes an index.
     let (step_number, step_count) = view.at;
     let previous_index = step_number.checked_sub(2);
@@ -146,7 +147,9 @@ pub(super) fn exercise_step_pane(
             </div>
             <Toolbar class="writing-buttons" label="What to do next">
                 if let Some(index) = previous_index {
-                    { button(dispatch, "quiet", "Back", Action::Write(WriteAction::Step(index))) }
+                    <button type="button" class="quiet" onclick={click_handler_for(WriteAction::Step(index))}>
+                        { "Back" }
+                    </button>
                 }
                 <span/>
                 if report.rooms > 0 && !view.is_done {

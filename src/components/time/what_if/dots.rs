@@ -10,7 +10,6 @@ use crate::components::widgets::shapes::{shape_elements, view_box};
 use crate::components::widgets::size::use_chart_size;
 use crate::display::chart::runs::{Marked, dots};
 use crate::display::geometry::{Size, Spot, px};
-use crate::experiments::what_if::SEEDS;
 use crate::page::action::WhatIfAction;
 use crate::page::what_if::WhatIfView;
 use crate::page::what_if::luck::DotChart;
@@ -30,7 +29,7 @@ pub(super) struct DotsProps {
 pub(super) fn Dots(DotsProps { act, view }: &DotsProps) -> Html {
     let container = use_node_ref();
     let (size, scale) = use_chart_size(&container);
-    let send = |action: WhatIfAction| act.reform(move |_: MouseEvent| action);
+    let send = |action: WhatIfAction| act.reform(move |_: MouseEvent| action.clone());
     let chart = view.chart.as_ref();
     let axes = chart.iter().flat_map(|chart| {
         chart.axes.iter().map(|(axis, label)| {
@@ -50,7 +49,7 @@ pub(super) fn Dots(DotsProps { act, view }: &DotsProps) -> Html {
     html! {
         <section class="what-if-panel what-if-dots" aria-label="Other seeds">
             <div class="what-if-chart-head">
-                <h2>{ format!("{SEEDS} other seeds each") }</h2>
+                <h2>{ format!("{} other seeds each", view.seeds) }</h2>
                 <p class="what-if-keys" aria-hidden="true">
                     <span>{ "your room" }</span>
                     <span class="changed">{ "what if" }</span>

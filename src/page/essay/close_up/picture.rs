@@ -36,7 +36,7 @@ impl CloseUp {
     }
 
     pub(crate) fn figure(&self) -> Figure {
-        let run = &self.run;
+        let run = &self.trial.run;
         let about = if self.method == Method::Swim {
             self.victim()
         } else {
@@ -125,10 +125,10 @@ impl CloseUp {
 
     /// Returns the links of the start, which a node may since have given up. Those in `told` keep their look until they are cut.
     fn links(&self, told: &[Link]) -> Vec<Link> {
-        let members = self.start.members();
+        let members = self.start.run.members();
         let pairs = (0..members.len()).flat_map(|a| (a + 1..members.len()).map(move |b| (a, b)));
         let is_linked = |&(a, b): &(usize, usize)| {
-            self.start.choice().knows_everybody()
+            self.start.run.choice().knows_everybody()
                 || members
                     .get(id(a))
                     .is_some_and(|it| it.node.peers().contains(&id(b)))
@@ -154,9 +154,14 @@ impl CloseUp {
 
     /// Returns what has just happened at a node, if the picture would not show it.
     fn remark(&self, index: usize) -> Option<String> {
-        let since = (self.run.now() - self.remark_span()).max(SETTLED_AT);
-        let entries = self.run.journal().latest_first().map(|(_, entry)| entry);
-        let name = |node| self.run.directory().label(node);
+        let since = (self.trial.run.now() - self.remark_span()).max(SETTLED_AT);
+        let entries = self
+            .trial
+            .run
+            .journal()
+            .latest_first()
+            .map(|(_, entry)| entry);
+        let name = |node| self.trial.run.directory().label(node);
         let mut recent = entries.take_while(|entry| entry.at > since);
         recent.find_map(|entry| match &entry.what {
             EventKind::Dead(transit, _) if transit.to == id(index) => {
@@ -182,7 +187,7 @@ impl CloseUp {
 
     /// Returns the messages, and their words.
     pub(crate) fn messages(&self) -> (Frame, Titles) {
-        let run = &self.run;
+        let run = &self.trial.run;
         // Some protocols never rest, and their last messages would hang in the air.
         if self.is_over() {
             return (Frame::default(), Titles::new());
@@ -209,10 +214,10 @@ impl CloseUp {
     fn words(&self, packet: &Packet, has_news: bool) -> String {
         let is_table = kind(packet.kind()).mark == PacketMark::News;
         match self.method {
-            Method::Swim => Narrator::of(&self.run).gist(packet),
+            Method::Swim => Narrator::of(&self.trial.run).gist(packet),
             Method::Push | Method::Pull if is_table && has_news => "old books + Emma".to_owned(),
             Method::Push | Method::Pull if is_table => "old books".to_owned(),
-            _ => title_of(&self.run, packet),
+            _ => title_of(&self.trial.run, packet),
         }
     }
 }

@@ -102,7 +102,7 @@ fn dragging_the_time_shows_the_run_that_playing_does() {
         (0..20).for_each(|_| close_up.play(100.0));
         close_up.press(Target::Person(3));
         watch(&mut close_up);
-        let played = close_up.run.network().tally();
+        let played = close_up.trial.run.network().tally();
 
         close_up.seek(Span::ZERO);
         assert!(
@@ -114,7 +114,7 @@ fn dragging_the_time_shows_the_run_that_playing_does() {
                 && !close_up.is_playing()
         );
         close_up.seek(Span::from_secs(999));
-        assert_eq!(close_up.run.network().tally(), played, "{method:?}");
+        assert_eq!(close_up.trial.run.network().tally(), played, "{method:?}");
     }
 }
 
@@ -168,7 +168,7 @@ fn a_helper_gets_around_a_cut_link_unless_it_is_dead() {
     assert!(words.iter().any(is_about_the_living), "{words:?}");
     let (_, length) = close_up.progress();
     close_up.seek(Span::from_micros(length.as_micros() - EPILOGUE.as_micros()));
-    assert!(length > LENGTH_MAX || !has_open_suspicion(&close_up.run));
+    assert!(length > LENGTH_MAX || !has_open_suspicion(&close_up.trial.run));
 }
 
 #[test]

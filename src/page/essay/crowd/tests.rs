@@ -193,7 +193,7 @@ fn assert_peers(run: &Simulation, count: usize) {
 /// Returns a figure's room with its later commands planned.
 fn scenario(setup: Setup, seed: u64) -> String {
     let mut lines = vec![format!("seed {seed}")];
-    for (at, commands) in setup.timetable() {
+    for (at, commands) in setup.lines() {
         let when = if at == SimTime::ZERO {
             String::new()
         } else {
@@ -286,7 +286,7 @@ fn no_seat_depends_on_a_slider_but_that_of_the_size() {
     {
         let values = topic.values();
         let [first, last] = [values[0], values[values.len() - 1]].map(|value| {
-            let film = Trial::finished(Setup { topic, value }, 1).film();
+            let film = FigureRun::finished(Setup { topic, value }, 1).film();
             let shapes = film.shapes(film.from).into_iter();
             Vec::from_iter(shapes.filter(|it| {
                 matches!(
@@ -306,7 +306,7 @@ fn no_seat_depends_on_a_slider_but_that_of_the_size() {
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_film_tells_news_from_repeats_calls_and_nodes_that_have_stopped() {
     let classes = |topic: Topic| {
-        let film = Trial::finished(
+        let film = FigureRun::finished(
             Setup {
                 topic,
                 value: topic.values()[1],
@@ -368,7 +368,7 @@ fn mail_loses_nodes_and_a_tree_loses_branches() {
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_flood_collapses_near_two_thirds() {
     let figure = explored(Topic::Flooding, 10);
-    assert_peers(&Trial::finished(figure.setup(), 1).run, 4);
+    assert_peers(&FigureRun::finished(figure.setup(), 1).trial.run, 4);
     assert_medians(&figure, 0, &[(40, 100.0), (60, 50.0), (70, 5.0)], 5.0);
     // It is a single wave: each node that hears sends three messages.
     assert!(

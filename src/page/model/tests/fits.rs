@@ -9,7 +9,7 @@ use crate::display::snapshot::Status;
 use crate::page::action::tests::pressed;
 use crate::page::action::{Action, RoomAction, RulesAction, StageAction, TimeAction, View};
 use crate::page::model::Event;
-use crate::page::room::fit::{FITTED_MAX, fitted_config};
+use crate::page::remake::begin_again::{FITTED_MAX, fitted_config};
 use crate::page::room::lasting_faults::{open_end, repair_commands};
 use crate::page::room::rule_numbers::RulePiece;
 use crate::page::room_view::RulesFold;
@@ -191,7 +191,7 @@ fn lasting_faults_come_along_and_undo_returns_to_the_old_run() {
 fn undo_returns_even_to_an_untouched_room() {
     let mut tab = open("");
     choose(&mut tab, named("gossipsub"));
-    assert!(tab.model.strip.can_undo || tab.model.strip.before.is_some());
+    assert!(tab.model.strip.can_undo);
     assert!(tab.model.session.playback.is_playing);
     let caption = tab.model.caption();
     assert!(
@@ -420,7 +420,7 @@ fn a_fit_says_how_to_get_back_and_undo_names_no_other_run() {
     // An untouched scenario is not stored, so the stored run before is not the one that Undo brings back.
     tab.act(super::scenario("tell-a-few"));
     choose(&mut tab, named("swim"));
-    assert!(tab.model.strip.can_undo && tab.model.strip.before.is_some());
+    assert!(tab.model.strip.can_undo);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Tests that each figure of docs/gossip.md opens its very run in the playground.
 
 use super::open;
-use crate::experiments::essay::{Topic, Trial};
+use crate::experiments::essay::{FigureRun, Topic};
 use crate::page::essay::close_up::{CloseUp, Method};
 use crate::page::essay::crowd::CrowdFigure;
 use crate::page::figure::Target;
@@ -13,16 +13,16 @@ fn each_figure_opens_the_run_that_it_plays() {
         let mut figure = CrowdFigure::new(topic);
         figure.take_another_seed();
         figure.work(&|| true);
-        let mut trial = Trial::finished(figure.setup(), figure.seed);
-        let outcome = trial.outcome();
-        let end = trial.run.now();
-        trial.run.run_until(end, u64::MAX);
+        let mut played = FigureRun::finished(figure.setup(), figure.seed);
+        let outcome = played.outcome();
+        let end = played.trial.run.now();
+        played.trial.run.run_until(end, u64::MAX);
 
         let mut tab = open(figure.address.trim_start_matches("./"));
         tab.give(&format!("run {}", end.since(tab.model.session.run().now())));
         assert_eq!(
             tab.model.session.run().network().tally(),
-            trial.run.network().tally(),
+            played.trial.run.network().tally(),
             "{name}"
         );
         if topic != Topic::Swim {

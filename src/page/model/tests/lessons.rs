@@ -48,8 +48,7 @@ fn a_race_counts_as_the_captions_of_its_lesson_do() {
             1,
         );
 
-        let race = tab.model.story.room.race.as_ref().expect("a race");
-        assert_eq!(race.sides[0].count(), count);
+        assert_eq!(super::what_if::rooms(&tab)[0].result.strong, count);
     }
 }
 

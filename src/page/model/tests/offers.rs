@@ -15,7 +15,7 @@ use crate::page::action::{
 use crate::page::experiment::Experiment;
 use crate::page::first_minute::{self, Step};
 use crate::page::model::Model;
-use crate::page::room::fit::fitted_config;
+use crate::page::remake::begin_again::fitted_config;
 use crate::page::route::Route;
 use crate::page::things::menu::Menu;
 use crate::page::things::{Effect, ThingAction};
@@ -311,7 +311,7 @@ fn of_time(model: &Model) -> Vec<Action> {
         TimeAction::SeekLive,
         TimeAction::Seek(SimTime::ZERO),
     ];
-    if strip.can_undo || strip.before.is_some() {
+    if strip.can_undo {
         actions.extend([TimeAction::Undo, TimeAction::Undo]);
     }
     actions.extend(strip.can_redo.then_some(TimeAction::Redo));

@@ -1,234 +1,118 @@
-//! Tests of *What if* as a race, in the playground and in a lesson.
+//! The second room of *What if* from a typed change, a fork or an earlier run, and in a lesson's race.
 
 use super::browser::Tab;
-use super::open;
+use super::what_if::{act, ask, finish, rooms, titles, view};
+use super::{caption, open};
 use crate::base::time::SimTime;
-use crate::message::NodeId;
 use crate::page::action::{
-    Action, LessonAction, Place, RoomAction, RunAction, Side, StageAction, TimeAction, View,
+    Action, LessonAction, Place, StageAction, TimeAction, View, WhatIfAction,
 };
-use crate::page::race::{Race, Runner};
+use crate::simulation::Status;
 
-const THIRTY: &str = "?present=1#set gossip 1s; protocol anti-entropy push over everyone; new 30; at 15s book 8001 Ulysses";
-
-fn compare(tab: &mut Tab, line: &str) {
-    tab.act(Action::Runs(RunAction::Vary(Side::Other, line.to_owned())));
-    tab.wait(2_000);
+fn typed(before: &str, change: &str) -> Tab {
+    let mut tab = open("?explore");
+    tab.give(before);
+    act(&mut tab, WhatIfAction::Type(change.to_owned()));
+    tab
 }
 
-#[track_caller]
-fn race(tab: &Tab) -> &Race {
-    tab.model.story.room.race.as_ref().expect("a race")
-}
-
-fn titles(tab: &Tab) -> [&str; 2] {
-    race(tab).sides.each_ref().map(|runner| &*runner.title)
+fn results(tab: &Tab) -> [String; 2] {
+    rooms(tab)
+        .each_ref()
+        .map(|room| format!("{} {}", room.result.strong, room.result.rest))
 }
 
 #[test]
-fn both_rooms_follow_the_same_book_and_count_for_themselves() {
-    let mut tab = open(THIRTY);
-    tab.give("run to 18s");
-    compare(&mut tab, "protocol anti-entropy pull over everyone");
+fn a_typed_change_is_one_more_question_and_changes_nothing() {
+    let mut tab = typed("run 3s; book ada Kim; run 20s", "at 2s kill grace");
+    assert_eq!(titles(&tab)[1], "What if: “at 2s kill grace”");
+    assert_eq!(
+        rooms(&tab).each_ref().map(|room| &*room.result.strong),
+        ["5 of 5", "4 of 4"]
+    );
+    assert_eq!(tab.model.session.history.runs().len(), 1);
 
-    assert_eq!(
-        (titles(&tab), &*race(&tab).book()),
-        (["Push", "Pull"], "Ulysses")
-    );
-    assert_eq!(
-        race(&tab).sides.each_ref().map(Runner::count),
-        ["8 of 30", "3 of 30"]
-    );
-    assert_eq!(
-        race(&tab).verdict(),
-        [
-            "Push is ahead.",
-            "Pull has sent 10 times as many messages and questions for this book."
-        ]
-    );
-
-    tab.give("run to 40s");
-    tab.wait(2_000);
-    assert!(
-        race(&tab).verdict()[0].contains(" was first: "),
-        "{:?}",
-        race(&tab).verdict()
-    );
+    ask(&mut tab, "the loss");
+    assert_eq!(titles(&tab)[0], "Your room: loss 0%");
 }
 
 #[test]
-fn a_title_says_how_its_run_differs() {
-    for (line, expected) in [
-        ("set ttl 1", ["TTL 4", "TTL 1"]),
-        ("loss 30%", ["Loss 0%", "Loss 30%"]),
-        ("at 2s kill grace", ["Unchanged", "Kill grace at 2 s"]),
-        ("set ttl 4", ["Unchanged", "Set ttl 4"]),
+fn a_typed_change_that_cannot_be_tried_says_why_and_keeps_the_question() {
+    for (change, why) in [
+        ("kill zoe", "zoe"),
+        ("run 5s", "only settings and commands"),
+        ("", "type a setting"),
+        ("los 3%", "loss"),
+        ("message 1 drop", "count on a link"),
+        ("restart grace", "at 0s, grace is not dead"),
+        ("set topology star", "only the nodes of new COUNT"),
     ] {
-        let mut tab = open("?explore");
-        tab.give("run 3s; book ada Kim; run 1s");
-        compare(&mut tab, line);
-        assert_eq!(titles(&tab), expected);
+        let tab = typed("run 3s", change);
+        let refusal = view(&tab).refusal.clone().expect(change);
+        assert!(refusal.contains(why), "{refusal}");
+        assert!(
+            titles(&tab)[1].starts_with("What if: TTL"),
+            "{:?}",
+            titles(&tab)
+        );
     }
 }
 
 #[test]
-fn a_book_that_only_one_run_was_given_is_no_race() {
-    const PULL: &str = "protocol anti-entropy pull over everyone";
-    let mut tab = open(THIRTY);
-    compare(&mut tab, PULL);
-    tab.give("book 8002 Kim; run 4s");
-    tab.wait(2_000);
-    assert_eq!(tab.model.story.room.race, None);
-    assert!(tab.model.comparison.shown.sentences[0].starts_with("Only A was given Kim"));
-
-    compare(&mut tab, PULL);
-    assert_eq!(
-        (titles(&tab), &*race(&tab).book()),
-        (["Push", "Pull"], "Kim")
-    );
-}
-
-#[test]
-fn without_a_followed_book_there_is_no_race() {
-    let mut tab = open("?explore");
-    tab.give("run 3s");
-    compare(&mut tab, "loss 30%");
-    assert_eq!(tab.model.story.room.race, None);
-
-    let mut tab = open(THIRTY);
-    tab.give("run to 18s");
-    compare(&mut tab, "loss 30%");
-    tab.act(Action::Room(RoomAction::FollowAll));
-    assert_eq!(tab.model.story.room.race, None);
-}
-
-#[test]
-fn the_lesson_races_at_every_stop_and_takes_its_race_to_the_playground() {
-    let mut tab = open("?lesson=race");
-    assert_eq!(titles(&tab), ["Push", "Pull"]);
-
-    // Each stop takes one press to play on, and one to skip ahead.
-    for _ in 0..8 {
-        tab.act(Action::Lesson(LessonAction::Next));
+fn a_typed_command_without_a_time_comes_once_the_room_is_set_up() {
+    for address in [
+        "?explore",
+        "?explore#set rounds synchronous; latency 0s; new ada; new grace join ada; new eve join ada",
+    ] {
+        let mut tab = open(address);
+        tab.give("run 3s");
+        act(&mut tab, WhatIfAction::Type("kill grace".to_owned()));
+        assert_eq!(view(&tab).refusal, None);
+        let dead = rooms(&tab).each_ref().map(|room| {
+            room.snapshot
+                .nodes
+                .iter()
+                .filter(|node| node.status == Status::Dead)
+                .count()
+        });
+        assert_eq!(dead, [0, 1], "{address}");
     }
-    tab.wait(2_000);
+}
+
+#[test]
+fn a_typed_change_that_makes_a_later_command_impossible_names_that() {
+    let earlier = typed("run 4s; kill grace; run 2s", "at 1s kill grace");
+    assert_eq!(view(&earlier).refusal, None);
+
+    let tab = typed("run 10s; book ada Kim; run 20s", "at 5s kill ada");
+    assert_eq!(view(&tab).refusal, None);
     assert!(
-        race(&tab).verdict()[0].starts_with("Pull "),
+        view(&tab)
+            .remarks
+            .concat()
+            .contains("cannot repeat “book ada"),
         "{:?}",
-        race(&tab).verdict()
-    );
-
-    tab.act(Action::Lesson(LessonAction::Try(0)));
-    tab.act(Action::Lesson(LessonAction::Next));
-    tab.wait(2_000);
-    assert!(
-        race(&tab).verdict()[0].starts_with("Push-pull was first"),
-        "{:?}",
-        race(&tab).verdict()
-    );
-
-    assert_eq!(
-        race(&tab).sides.each_ref().map(Runner::score),
-        ["60 of 60 in 4.4 s", "60 of 60 in 6.9 s"]
+        view(&tab).remarks
     );
     assert_eq!(
-        race(&tab).sides[1].messages(),
-        "161 messages with the book + 419 questions until all had heard"
+        rooms(&tab).each_ref().map(|room| &*room.result.strong),
+        ["5 of 5", "4 of 4"]
     );
-
-    tab.act(Action::Lesson(LessonAction::Leave));
-    assert_eq!(
-        (tab.model.place(), tab.model.stage.view),
-        (Place::Playground, View::Compare)
-    );
-    assert_eq!(titles(&tab), ["Push-pull", "Pull"]);
 }
 
 #[test]
-fn the_race_and_the_list_of_runs_belong_to_compare() {
-    let mut tab = open("?explore");
-    tab.give("run 3s; book ada Kim; run 1s");
-    compare(&mut tab, "at 2s kill grace");
-    assert_eq!(tab.model.inspector.panel.runs.len(), 2);
-    assert!(tab.model.story.room.race.is_some());
-
-    tab.act(Action::Stage(StageAction::View(View::Both)));
-    assert_eq!(tab.model.story.room.race, None);
-}
-
-#[test]
-fn a_title_that_is_a_command_has_quotes_in_a_sentence() {
-    let mut tab = open("?explore");
-    tab.give("run 3s; book ada Kim; run 40s");
-    compare(&mut tab, "at 2s new 3");
-    let [_, cost] = race(&tab).verdict();
-    assert!(cost.starts_with("“New 3 at 2 s” has sent"), "{cost}");
-}
-
-#[test]
-fn a_later_command_does_not_override_the_compared_setting() {
+fn a_later_command_does_not_override_the_typed_setting() {
     for before in ["", "run 20s;"] {
-        let mut tab = open("?explore");
-        tab.give(&format!("{before} loss 10%; run 5s; book ada Kim; run 5s"));
-        compare(&mut tab, "loss 100%");
-
-        assert_eq!(titles(&tab), ["Loss 10%", "Loss 100%"]);
-        assert_eq!(race(&tab).sides[1].score(), "1 of 5");
-    }
-}
-
-#[test]
-fn a_race_leaves_out_the_dead_and_mentions_a_latecomer() {
-    let mut tab = open("?explore");
-    tab.give("run 9s; book ada Kim; run 20s; kill edsger; new zoe join ada; run 20s");
-    let ada = NodeId(8001);
-    tab.act(Action::Room(RoomAction::Follow {
-        holder: ada,
-        origin: ada,
-    }));
-    compare(&mut tab, "set ttl 5");
-
-    assert_eq!(race(&tab).sides[0].count(), "5 of 5");
-    assert!(race(&tab).verdict()[1].contains("a node that came or restarted later"));
-}
-
-#[test]
-fn a_setting_that_is_upheld_against_a_later_one_is_named_once() {
-    let mut tab = open("?explore");
-    tab.give("run 3s; loss 20%; run 3s");
-    compare(&mut tab, "loss 30%");
-
-    let sentences = tab.model.comparison.shown.sentences.concat();
-    assert!(
-        sentences.contains("in B you set loss to 30%."),
-        "{sentences}"
-    );
-}
-
-#[test]
-fn the_curves_of_a_race_part_only_where_the_runs_do() {
-    let forked_at = SimTime::from_micros(5_400_000);
-    for fault in [
-        "kill barbara",
-        "remove barbara",
-        "kill barbara; restart barbara blank",
-    ] {
-        let mut tab = open("?explore");
-        let ada = NodeId(8001);
-        tab.act(Action::Room(RoomAction::Follow {
-            holder: ada,
-            origin: ada,
-        }));
-        tab.give("run 7s");
-        tab.act(Action::Time(TimeAction::Seek(forked_at)));
-        tab.give(&format!("{fault}; run 1s"));
-        tab.act(Action::Stage(StageAction::View(View::Compare)));
-        tab.wait(2_000);
-
-        let [ours, theirs] = race(&tab).sides.each_ref().map(|runner| &runner.counts[..]);
-        let (last, earlier) = ours.split_last().unwrap();
-        assert_eq!(earlier, theirs, "{fault}");
-        assert_eq!((last.at, last.heard), (forked_at, 4), "{fault}");
+        let tab = typed(
+            &format!("{before} loss 10%; run 5s; book ada Kim; run 5s"),
+            "loss 100%",
+        );
+        assert_eq!(rooms(&tab)[1].result.strong, "1 of 5");
+        let is_named = view(&tab)
+            .remarks
+            .concat()
+            .contains("cannot repeat “loss 10%”");
+        assert_eq!(is_named, !before.is_empty());
     }
 }
 
@@ -239,33 +123,76 @@ fn another_protocol_keeps_the_membership_unless_it_names_one() {
         ("protocol scuttlebutt over fixed", "fixed"),
     ] {
         let mut tab = open("?explore#protocol anti-entropy over everyone; new 8");
-        compare(&mut tab, line);
-        let (other, _) = tab.model.comparison.other_room().unwrap();
+        act(&mut tab, WhatIfAction::Type(line.to_owned()));
+        let other = rooms(&tab)[1].snapshot.choice;
         assert_eq!(
-            (
-                other.choice.about().name,
-                other.choice.about_membership().name
-            ),
+            (other.about().name, other.about_membership().name),
             ("scuttlebutt", membership)
         );
     }
 }
 
 #[test]
-fn guesses_are_compared_with_the_true_average() {
-    let mut tab = open("?explore#protocol push-sum over everyone; new 8");
-    tab.give("run 100 rounds");
-    compare(&mut tab, "loss 30%");
-    while tab.model.comparison.is_working() {
-        tab.frame();
+fn a_fork_asks_about_the_run_that_it_has_left() {
+    let mut tab = open("?explore");
+    tab.give("run 10s; book ada Kim; run 10s");
+    tab.act(Action::Time(TimeAction::Seek(SimTime::from_micros(
+        5_000_000,
+    ))));
+    tab.give("kill grace");
+    tab.act(Action::Stage(StageAction::View(View::Compare)));
+    finish(&mut tab);
+
+    assert_eq!(titles(&tab)[1], "What if: run A");
+    let remarks = view(&tab).remarks.join(" ");
+    assert!(
+        remarks.contains("Only your room has “kill grace”. Only the other has “book ada"),
+        "{remarks}"
+    );
+    assert!(tab.model.caption().button.is_none(), "{}", caption(&tab));
+}
+
+#[test]
+fn the_room_before_a_kept_change_can_be_asked_about() {
+    let mut tab = typed("run 3s; book ada Kim; run 20s", "loss 100%");
+    act(&mut tab, WhatIfAction::Keep);
+    act(&mut tab, WhatIfAction::Open);
+    let subject = view(&tab).subjects.last().unwrap().1.clone();
+    ask(&mut tab, &subject);
+    assert_eq!(titles(&tab)[1], "What if: the room before");
+    assert_eq!(
+        rooms(&tab).each_ref().map(|room| &*room.result.strong),
+        ["1 of 5", "5 of 5"]
+    );
+}
+
+#[test]
+fn the_lesson_races_at_every_stop_and_leaves_its_room_to_the_playground() {
+    let mut tab = open("?lesson=race");
+    assert_eq!(titles(&tab), ["Push", "Pull"]);
+
+    // Each stop takes one press to play on, and one to skip ahead.
+    for _ in 0..8 {
+        tab.act(Action::Lesson(LessonAction::Next));
     }
-    let sentences = tab.model.comparison.shown.sentences.join(" ");
-    assert!(
-        sentences.contains("in A: Every guess is within 1% of the true average"),
-        "{sentences}"
+    tab.act(Action::Lesson(LessonAction::Try(0)));
+    tab.act(Action::Lesson(LessonAction::Next));
+    tab.wait(2_000);
+    assert_eq!(titles(&tab), ["Push-pull", "Pull"]);
+    assert_eq!(
+        results(&tab),
+        ["60 of 60 heard in 4.4 s", "60 of 60 heard in 6.9 s"]
     );
-    assert!(
-        sentences.contains("In B: Everyone agrees on about"),
-        "{sentences}"
+    assert_eq!(
+        rooms(&tab)[1].cost,
+        "161 messages with the book + 419 questions until all had heard"
     );
+
+    tab.act(Action::Lesson(LessonAction::Leave));
+    finish(&mut tab);
+    assert_eq!(
+        (tab.model.place(), tab.model.stage.view),
+        (Place::Playground, View::Compare)
+    );
+    assert!(titles(&tab)[1].contains("pull"), "{:?}", titles(&tab));
 }

@@ -493,5 +493,6 @@ fn added_peers_are_named_where_they_stretch_a_ttl() {
     assert_says(&tab, "would reach only 7 of 15");
 
     tab.act(story(&tab).other_button.clone().unwrap().action);
-    assert_eq!(tab.model.session.run().coverage().holders(NodeId(8001)), 7);
+    super::what_if::finish(&mut tab);
+    assert_eq!(super::what_if::rooms(&tab)[1].result.strong, "7 of 15");
 }

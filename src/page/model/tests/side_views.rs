@@ -11,8 +11,6 @@ use crate::display::messages::{EventStep, MessageOutcome, Plan, Zoom};
 use crate::display::spread::band::Band;
 use crate::display::svg::Shape;
 use crate::page::action::{Action, LanesAction, RoomAction, SpreadAction, StageAction, View};
-use crate::page::race::Runner;
-use crate::page::room::prospect::Prospects;
 use crate::page::spread::book_chart;
 use crate::page::spread::book_curve::BookCurve;
 
@@ -138,22 +136,12 @@ fn the_views_count_as_the_meter_does() {
                 assert_eq!(bill.no_news, no_news, "{room}");
             }
 
-            let runner = Runner::of(
-                "A",
-                model.session.run(),
-                audience.news,
-                Vec::new(),
-                &Prospects::default(),
-            )
-            .expect(&room);
+            let cost = audience
+                .news
+                .cost(model.session.run(), audience.is_complete());
             assert_eq!(
-                runner.cost.unwrap().copies,
+                cost.unwrap().copies,
                 bill.until_all_heard.unwrap_or(bill.messages),
-                "{room}"
-            );
-            assert_eq!(
-                runner.messages().contains("until all had heard"),
-                bill.until_all_heard.is_some(),
                 "{room}"
             );
         }

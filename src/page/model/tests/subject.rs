@@ -272,10 +272,10 @@ fn an_action_gets_the_same_sentence_whether_the_room_plays_or_not() {
 }
 
 #[test]
-fn the_result_tells_waiting_from_spreading_and_why_messages_still_fly() {
+fn the_result_counts_from_the_pick_and_tells_why_messages_still_fly() {
     let aside = |tab: &Tab| tab.model.story.pacer.shown().second_line.clone();
     for (protocol, result, goes_on) in [
-        ("flooding", "0.2 s and 1 hop after it left.", true),
+        ("flooding", "It took 3.2 s and 1 hop.", true),
         ("mail", "It took 0.2 s and 1 hop.", false),
     ] {
         let mut tab = Tab::with_room(played(&format!(

@@ -5,13 +5,13 @@ use super::{UNDO, open};
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::time::{SimTime, Span};
 use crate::page::action::tests::pressed;
-use crate::page::action::{Action, BarAction, RunAction, Side, TimeAction};
+use crate::page::action::{Action, BarAction, RunAction, TimeAction};
 use crate::page::model::Event;
 use crate::test_support::cases;
 
-const REDO: Action = Action::Time(TimeAction::Redo);
+pub(super) const REDO: Action = Action::Time(TimeAction::Redo);
 
-fn after(lines: &[&str]) -> Tab {
+pub(super) fn after(lines: &[&str]) -> Tab {
     let mut tab = open("?explore");
     for line in lines {
         tab.give(line);
@@ -26,7 +26,7 @@ fn drag(tab: &mut Tab, millis: u64) {
 }
 
 /// Returns the run's commands after its set-up, given or planned.
-fn recording(tab: &Tab) -> Vec<String> {
+pub(super) fn recording(tab: &Tab) -> Vec<String> {
     let history = &tab.model.session.history;
     let commands = history.current().recording().commands;
     let own = &commands[history.beginning().commands().len()..];
@@ -145,20 +145,17 @@ fn undo_and_redo_walk_a_plain_list_of_recordings() {
                     tab.act(REDO);
                     at += 1;
                 }
-                "reload" => {
-                    tab.reload();
-                    list.truncate(at + 1);
-                }
+                "reload" => tab.reload(),
                 "drag" => {
                     let seconds = tab.model.strip.live_at.as_micros() / 1_000_000;
                     drag(&mut tab, 1_000 * draw(2, seconds + 1));
                 }
                 _ => {
-                    let count = tab.model.session.history.edits().len();
+                    let count = tab.model.session.history.edits().done.len();
                     tab.try_to_give(&line);
                     // In the past, a command can take the place of the same one.
                     if recording(&tab) != list[at]
-                        || tab.model.session.history.edits().len() > count
+                        || tab.model.session.history.edits().done.len() > count
                     {
                         at += 1;
                         list.splice(at.., [recording(&tab)]);
@@ -219,7 +216,14 @@ fn a_line_that_was_refused_halfway_is_named_by_what_it_did() {
     let mut tab = open("?explore");
     tab.try_to_give("kill ada; kill nobody; kill grace");
     assert_eq!(
-        tab.model.session.history.next_to_undo().unwrap(),
+        tab.model
+            .session
+            .history
+            .edits()
+            .done
+            .last()
+            .unwrap()
+            .label(),
         "kill ada"
     );
 }
@@ -236,7 +240,17 @@ fn a_line_is_named_by_its_own_commands_that_undo_takes_back() {
     ] {
         let mut tab = open("?explore");
         tab.try_to_give(line);
-        assert_eq!(tab.model.session.history.next_to_undo().unwrap(), name);
+        assert_eq!(
+            tab.model
+                .session
+                .history
+                .edits()
+                .done
+                .last()
+                .unwrap()
+                .label(),
+            name
+        );
     }
 }
 
@@ -329,45 +343,6 @@ fn undo_takes_back_a_protocol_that_has_kept_the_membership() {
         assert_eq!(protocols.about().name, "mail", "{line}");
         assert_eq!(recording(&tab).len(), 1, "{line}");
     }
-}
-
-#[test]
-fn undo_takes_back_a_restart_with_another_setting_before_the_earlier_actions() {
-    for (side, current) in [(Side::Current, "B"), (Side::Other, "A")] {
-        let mut tab = after(&["run 10s", "book ada Kim", "run 20s"]);
-        tab.act(Action::Runs(RunAction::Vary(side, "loss 30%".to_owned())));
-        tab.give("run 1s; kill grace");
-        tab.act(UNDO);
-        tab.act(UNDO);
-        assert_eq!(&*tab.model.bar.echo.text(), "undid the run with loss 30%");
-        assert_eq!(run_names(&tab), ["A"]);
-        assert_eq!(recording(&tab), ["10s book ada \"Kim\""]);
-        assert_eq!(tab.model.snapshot.now.to_string(), "31s");
-
-        tab.act(UNDO);
-        assert!(recording(&tab).is_empty());
-
-        for _ in 0..3 {
-            tab.act(REDO);
-        }
-        assert_eq!(run_names(&tab), ["A", "B"]);
-        assert_eq!(tab.model.session.history.current().name, current);
-        assert_eq!(recording(&tab).last().unwrap(), "31s kill grace");
-    }
-}
-
-#[test]
-fn undo_keeps_a_restarted_run_in_which_the_visitor_has_acted() {
-    let mut tab = after(&["run 10s", "book ada Kim", "run 1s"]);
-    tab.act(Action::Runs(RunAction::Vary(
-        Side::Current,
-        "loss 30%".to_owned(),
-    )));
-    tab.give("kill grace");
-    let first = tab.model.session.history.runs()[0].id;
-    tab.act(Action::Runs(RunAction::Switch(first)));
-    tab.act(UNDO);
-    assert_eq!(run_names(&tab), ["A", "B"]);
 }
 
 #[test]

@@ -8,11 +8,12 @@ use crate::base::rng::Stream;
 use crate::command::Moment;
 use crate::page::action::{
     Action, BarAction, DraftAction, FormAction, InspectorAction, LessonAction, PathAction, Place,
-    RoomAction, RunAction, TimeAction, View, WriteAction,
+    RoomAction, RunAction, View, WriteAction,
 };
 use crate::page::caption::parts::Kind;
 use crate::page::first_minute;
 use crate::page::model::Model;
+use crate::page::model::run_notes::RunNote;
 use crate::page::room_view::TypedTitles;
 use crate::page::route::Route;
 use crate::page::wins::is_of_win;
@@ -211,7 +212,7 @@ fn take_in_tab(
 
     match step {
         Step::Press(action)
-            if shared.has_foreign_deletions && opens_stored_run(&tab.model, action) =>
+            if shared.has_foreign_deletions && *action == Action::Runs(RunAction::OpenKept) =>
         {
             tab.act(action.clone());
         }
@@ -251,11 +252,6 @@ fn is_free_play(model: &Model) -> bool {
         && is_spreading
         && !has_task
         && run.members().len() <= 12
-}
-
-fn opens_stored_run(model: &Model, action: &Action) -> bool {
-    *action == Action::Runs(RunAction::OpenKept)
-        || *action == Action::Time(TimeAction::Undo) && !model.strip.can_undo
 }
 
 fn press(tab: &mut Tab, action: &Action, list: &mut Checklist) -> Result<(), Fault> {
@@ -302,13 +298,6 @@ fn win(tab: &mut Tab, list: &mut Checklist) -> Result<(), Fault> {
 
 fn reload(tab: &mut Tab, shared: Shared, list: &mut Checklist) -> Result<(), Fault> {
     let before = Sight::of(&tab.model);
-    // docs/page.md has these exceptions.
-    let has_unstored_runs = shared.is_full || tab.model.stored_runs.is_refused();
-    let run = tab.model.session.history.current();
-    let is_by_scenario = |index| run.command_source(index) == "The scenario";
-    let mut later =
-        tab.model.session.history.beginning().commands().len()..run.live().commands().len();
-    let has_timetable = run.left() > 0 || later.any(is_by_scenario);
     let has_unstored_draft = tab.model.has_something_to_lose();
 
     tab.reload();
@@ -329,9 +318,7 @@ fn reload(tab: &mut Tab, shared: Shared, list: &mut Checklist) -> Result<(), Fau
             filled(after.moves),
         )?;
     }
-    if !has_unstored_runs && !has_timetable {
-        list.kept("a reload keeps what Undo does", before.undo, after.undo)?;
-    }
+    list.kept("a reload keeps what Undo does", before.undo, after.undo)?;
     if !has_unstored_draft && !shared.has_foreign_edits && before.code.is_some() {
         list.kept("a reload keeps the draft", before.code, after.code)?;
     }
@@ -444,8 +431,23 @@ impl Sight {
             .puzzle
             .as_ref()
             .filter(|puzzle| !puzzle.is_solved());
-        let previous_run = model.stored_runs.before().map(str::to_owned);
-        let undo = model.session.history.next_to_undo().or(previous_run);
+        let edits = model.session.history.edits();
+        let titles =
+            |rooms: &[RunNote]| Vec::from_iter(rooms.iter().map(|room| room.title.clone()));
+        let list = [
+            titles(&model.rooms.earlier),
+            edits
+                .done
+                .iter()
+                .map(|edit| edit.label().to_owned())
+                .collect(),
+            vec![String::new(); edits.undone.len()],
+            titles(&model.rooms.later),
+        ];
+        let undo = list
+            .iter()
+            .any(|part| !part.is_empty())
+            .then(|| format!("{list:?}"));
 
         Self {
             screen: match &model.route {

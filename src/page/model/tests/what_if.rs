@@ -2,22 +2,19 @@
 
 use super::fits::{choose, named};
 use super::{Tab, UNDO, caption, open};
-use crate::base::time::SimTime;
 use crate::experiments::sweep::Gauge;
-use crate::page::action::{
-    Action, RunAction, Side, StageAction, SweepAction, TimeAction, View, WhatIfAction,
-};
-use crate::page::what_if::WhatIfView;
+use crate::page::action::{Action, StageAction, SweepAction, TimeAction, View, WhatIfAction};
+use crate::page::what_if::{ShownRoom, WhatIfView};
 
 const TELL_A_FEW: &str = "?scenario=tell-a-few&view=compare";
 
-fn finish(tab: &mut Tab) {
-    while tab.model.is_working() {
+pub(super) fn finish(tab: &mut Tab) {
+    while tab.model.is_working() || tab.model.session.is_seeking() {
         tab.frame();
     }
 }
 
-fn act(tab: &mut Tab, action: WhatIfAction) {
+pub(super) fn act(tab: &mut Tab, action: WhatIfAction) {
     tab.act(Action::WhatIf(action));
     finish(tab);
 }
@@ -29,20 +26,20 @@ fn answered(address: &str) -> Tab {
 }
 
 #[track_caller]
-fn view(tab: &Tab) -> &WhatIfView {
+pub(super) fn view(tab: &Tab) -> &WhatIfView {
     tab.model.what_if.view.as_ref().expect("a question")
 }
 
-fn titles(tab: &Tab) -> [&str; 2] {
-    view(tab)
-        .rooms
-        .as_ref()
-        .expect("rooms")
-        .each_ref()
-        .map(|room| &*room.title)
+#[track_caller]
+pub(super) fn rooms(tab: &Tab) -> &[ShownRoom; 2] {
+    view(tab).rooms.as_ref().expect("rooms")
 }
 
-fn ask(tab: &mut Tab, subject: &str) {
+pub(super) fn titles(tab: &Tab) -> [&str; 2] {
+    rooms(tab).each_ref().map(|room| &*room.title)
+}
+
+pub(super) fn ask(tab: &mut Tab, subject: &str) {
     let index = view(tab).subjects.iter().position(|(_, it)| it == subject);
     act(tab, WhatIfAction::Ask(index.expect(subject)));
 }
@@ -204,38 +201,6 @@ fn both_pictures_replay_from_the_event_to_the_result() {
     assert_eq!(heard(&tab), [1, 1]);
     finish(&mut tab);
     assert_eq!(heard(&tab), [16, 14]);
-}
-
-#[test]
-fn a_typed_change_takes_the_place_of_the_question_until_the_visitor_returns() {
-    let mut tab = answered(TELL_A_FEW);
-    act(&mut tab, WhatIfAction::Type);
-    tab.act(Action::Runs(RunAction::Vary(
-        Side::Other,
-        "loss 50%".to_owned(),
-    )));
-    assert!(tab.model.what_if.view.is_none() && tab.model.comparison.other_room().is_some());
-    act(&mut tab, WhatIfAction::Open);
-    assert!(
-        tab.model.comparison.other_room().is_none() && caption(&tab).starts_with("With fanout 2")
-    );
-}
-
-#[test]
-fn a_fork_is_shown_beside_its_parent_until_the_visitor_asks_a_question() {
-    let mut tab = open("?explore");
-    tab.give("run 10s");
-    tab.act(Action::Time(TimeAction::Seek(SimTime::from_micros(
-        5_000_000,
-    ))));
-    tab.give("kill grace");
-    tab.act(Action::Stage(StageAction::View(View::Compare)));
-    assert!(tab.model.what_if.view.is_none() && tab.model.comparison.other_room().is_some());
-
-    act(&mut tab, WhatIfAction::Open);
-    tab.act(Action::Stage(StageAction::View(View::Both)));
-    tab.act(Action::Stage(StageAction::View(View::Compare)));
-    assert!(tab.model.what_if.view.is_some() && tab.model.comparison.other_room().is_none());
 }
 
 fn conclusion(tab: &mut Tab) -> String {

@@ -3,7 +3,7 @@
 use super::browser::Tab;
 use super::{caption, open};
 use crate::message::NodeId;
-use crate::page::action::{Action, BugAction, Place, RunAction, Side, WriteAction};
+use crate::page::action::{Action, BugAction, Place, WriteAction};
 use crate::page::model::Event;
 
 #[test]
@@ -94,40 +94,6 @@ fn show_me_opens_at_the_sentence_of_the_judge_and_selects_only_its_node() {
         tab.give("run 1s");
         assert!(!caption(&tab).contains("Too few"));
     }
-}
-
-#[test]
-fn a_comparison_of_answers_counts_no_books_and_has_no_verdict_under_a_judge() {
-    let compared = |mut tab: Tab| {
-        tab.wait(1_000);
-        tab.act(Action::Runs(RunAction::Vary(
-            Side::Other,
-            "loss 50%".to_owned(),
-        )));
-        tab.wait(1_000);
-        (
-            tab.model.comparison.shown.sentences.join(" "),
-            tab.model.story.room.is_under_judge,
-        )
-    };
-
-    let mut tab = judged("right()");
-    tab.act(Action::Write(WriteAction::Run));
-    tab.act(Action::Go(Place::Playground));
-    let (words, is_under_judge) = compared(tab);
-    assert!(is_under_judge && words.contains("loss"), "{words}");
-    assert!(
-        !words.contains("know") && !words.contains("agree"),
-        "{words}"
-    );
-
-    let tab = open("?explore#protocol push-sum over everyone; new 5; run 3s");
-    let (words, is_under_judge) = compared(tab);
-    assert!(!is_under_judge && !words.contains("everything"), "{words}");
-    assert!(
-        words.contains("At ") && words.contains("true average"),
-        "{words}"
-    );
 }
 
 #[test]

@@ -11,7 +11,6 @@ use crate::display::messages::{
     followed, lanes,
 };
 use crate::display::snapshot::seconds;
-use crate::display::spread::band::CoverageCurve;
 use crate::display::spread::{ChartInputs, Curves};
 use crate::journal::{Entry, EventKind, Intervention, NOBODY, Transit};
 use crate::message::{Message, NodeId, Packet};
@@ -217,11 +216,6 @@ pub(super) fn check_curves(run: &Simulation, seen: &mut Seen) -> Result<(), Stri
         summary.duplicates + summary.stale + summary.forged,
         summary.lost + summary.cut + summary.dead + summary.dropped,
     ];
-    // The label at the end of the curve has to match the number in the transport bar.
-    let course = CoverageCurve::of("A", run).at(now).map(percent);
-    if course != Some(percent(summary.coverage)) {
-        return Err(format!("{course:?} is not {}", percent(summary.coverage)));
-    }
     let all = drawn(run, None);
     check_chart(&all, known(run), counts, now)?;
     let received: u64 = all.load.nodes.iter().map(|load| load.parts[1]).sum();

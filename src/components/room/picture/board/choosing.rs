@@ -20,7 +20,7 @@ use crate::display::geometry::{Area, Spot};
 use crate::display::layout::untangle::NAME_HEIGHT;
 use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
-use crate::page::action::{Action, MessageAction, RoomAction, SelectAction, Side, TimeAction};
+use crate::page::action::{Action, MessageAction, RoomAction, SelectAction, TimeAction};
 use crate::page::things::Thing;
 use crate::page::things::menu::Menu;
 use crate::page::things::reach::Anchor;
@@ -125,13 +125,10 @@ impl InteractivePicture {
         if is_playground(ctx) || ctx.props().room_view.allowed_actions.is_some() {
             self.open_menu(ctx, thing, clicked_at);
         } else if let Thing::Message(number) = thing {
-            // The other run of a comparison has its own messages under the same numbers.
-            if ctx.props().picture_props.side != Some(Side::Other) {
-                self.send(
-                    ctx,
-                    Action::Room(RoomAction::Message(MessageAction::OpenNumber(number))),
-                );
-            }
+            self.send(
+                ctx,
+                Action::Room(RoomAction::Message(MessageAction::OpenNumber(number))),
+            );
         }
 
         let has_moves = ctx

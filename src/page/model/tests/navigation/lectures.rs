@@ -226,14 +226,13 @@ fn a_race_has_the_total_of_its_picture() {
     let mut counts = Vec::new();
     for _ in 0..8 {
         tab.press("PageDown");
-        counts.extend(
-            tab.model
-                .story
-                .room
-                .race
-                .as_ref()
-                .map(|race| race.sides[1].count()),
-        );
+        let rooms = tab
+            .model
+            .what_if
+            .view
+            .as_ref()
+            .and_then(|view| view.rooms.as_ref());
+        counts.extend(rooms.map(|rooms| rooms[1].result.strong.clone()));
     }
     assert!(
         counts.iter().all(|count| count.ends_with(" 60")),

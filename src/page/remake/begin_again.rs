@@ -1,39 +1,42 @@
-//! Fits the visitor's room to a protocol: the same people, favourites and lasting faults, in a new run that has what the protocol needs.
+//! Fits the visitor's room to a protocol: a new run with what the protocol needs, and with the same people, favourites, lasting faults
+//! and plans.
 //!
 //! Changing the running room instead fails around dead nodes and leftover links.
 
 use std::collections::BTreeSet;
 
+use super::Remade;
 use crate::base::ratio::ClockDrift;
+use crate::base::time::SimTime;
 use crate::base::time::Span;
 use crate::command::LinkRef;
+use crate::command::MessageAction;
+use crate::command::Moment;
+use crate::command::Nemesis;
+use crate::command::Setting;
 use crate::command::{Command, NodeFault, NodeRef, Scope, Target, command_of};
 use crate::display::snapshot::{NodeView, Snapshot, Status};
-use crate::history::runs::History;
+use crate::history::runs::{Edit, History};
 use crate::message::BookId;
 use crate::message::NodeId;
 use crate::network::{Latency, LinkSetting};
-use crate::page::chosen::chosen_protocol;
 use crate::page::drawing::partition;
 use crate::page::room::lasting_faults::chosen_latency;
 use crate::page::room::rehearsal::Rehearsal;
 use crate::protocol::guide::{Entry, Fit, Wiring, running};
 use crate::protocol::{Layer, ProtocolConfig};
+use crate::recording::TimedCommand;
+use crate::scenario::file::ScenarioFile;
+use crate::scenario::scheduled_run::ScenarioAction;
+use crate::scenario::scheduled_run::Step;
 use crate::scenario::showcase::Showcase;
-use crate::settings::TTL;
+use crate::settings::{REPICK, RETRY_JOIN, ROUNDS, TTL};
 use crate::simulation::Simulation;
 
 /// The largest room that is fitted. A larger one switches its protocol while it runs.
 pub(crate) const FITTED_MAX: usize = 200;
 /// A round lasts at least this many latencies, so that a request, a detour and their answers fit into it.
 const LATENCIES_IN_ROUND: u64 = 5;
-
-/// A new run, as the text of a scenario.
-pub(crate) struct Fitted {
-    pub title: String,
-    pub story: String,
-    pub lines: Vec<String>,
-}
 
 /// What a room had when it last flooded.
 #[derive(Clone, Debug)]
@@ -51,7 +54,7 @@ impl FloodingRoom {
     pub(crate) fn of(history: &History, snapshot: &Snapshot) -> Option<Self> {
         let run = history.simulation();
         let is_about_flooding = run.choice().about().floods
-            && chosen_protocol(run).is_none_or(|entry| entry.about.floods);
+            && run.chosen_protocol().is_none_or(|entry| entry.about.floods);
         let is_kept =
             |command: &&Command| matches!(command, Command::Set(_) | Command::Protocol(_));
 
@@ -103,7 +106,7 @@ pub(crate) fn fitted(
     entry: Entry,
     config: ProtocolConfig,
     flooding: Option<&FloodingRoom>,
-) -> Fitted {
+) -> Remade {
     let run = history.simulation();
     let fit = (entry.guide.fit)(snapshot.nodes.len());
     let flooding = flooding.filter(|_| entry.about.floods);
@@ -125,7 +128,7 @@ pub(crate) fn fitted(
         set_timing(&mut room, &fit, latency_chosen_in);
 
         // With other options of the same protocol, nothing else may differ.
-        let is_same_protocol = chosen_protocol(run) == Some(entry);
+        let is_same_protocol = run.chosen_protocol() == Some(entry);
         if is_same_protocol {
             repeat_settings(&mut room, run);
         }
@@ -143,13 +146,21 @@ pub(crate) fn fitted(
     for node in snapshot.nodes.iter() {
         room.give(creation(run, node));
     }
+    for node in snapshot.nodes.iter().filter(|node| !has_book(run, node)) {
+        room.give(Command::Delete(node.by_name().into()));
+    }
     link(&mut room, &ports, &links);
     let is_as_it_was =
         flooding.is_some_and(|flooding| ports.iter().all(|port| flooding.ports.contains(port)));
     if let Some(ttl) = room.lacking_ttl().filter(|_| !is_as_it_was) {
         room.give(Command::set(TTL, ttl));
     }
-    repeat_faults(&mut room, run, snapshot);
+    for setting in [REPICK, ROUNDS, RETRY_JOIN] {
+        room.set(Command::set(setting, run.settings()[setting]));
+    }
+    let mut left_out = repeat_faults(&mut room, run, snapshot);
+    left_out.extend(bound_to_old_run(history, &room.run));
+    let plans = repeat_plans(&room.run, history, &mut left_out);
 
     let story = match flooding {
         Some(_) => {
@@ -159,18 +170,92 @@ pub(crate) fn fitted(
             story_of_option(run, entry, &config).unwrap_or_else(|| story(&room.run, entry, &fit))
         }
     };
-    Fitted {
+    let mut recording = room.run.recording();
+    recording.commands.extend(plans);
+    Remade {
         title: "Your room".to_owned(),
         story,
-        lines: [format!("seed {}", run.seed())]
-            .into_iter()
-            .chain(room.given.iter().map(Command::to_string))
-            .collect(),
+        recording,
+        since: Some(run.now().since(SimTime::ZERO)),
+        left_out,
     }
 }
 
+/// Returns the visitor's commands that still act in the old run, and that the new `room` lacks.
+fn bound_to_old_run(history: &History, room: &Simulation) -> Vec<Command> {
+    let old = history.simulation();
+    let is_lost = |given: &&TimedCommand| match given.command {
+        _ if given.moment.at > old.now() => false,
+        Command::Set(Setting::Number(setting, value)) => {
+            old.settings()[setting] == value && room.settings()[setting] != value
+        }
+        Command::Message {
+            number,
+            action: MessageAction::Hold,
+        } => old
+            .why_not(&Command::message(number, MessageAction::Release))
+            .is_none(),
+        // A jump acts on what a node remembers of its peers.
+        Command::Clock { .. } => true,
+        _ => false,
+    };
+    let typed = history.edits().in_force().filter_map(Edit::only_command);
+    typed
+        .filter(is_lost)
+        .map(|given| given.command.clone())
+        .collect()
+}
+
+/// Returns the plans of the old run for the new `room`, each with the delay that it has left. Adds those that make no sense there to
+/// `left_out`.
+fn repeat_plans(
+    room: &Simulation,
+    history: &History,
+    left_out: &mut Vec<Command>,
+) -> Vec<TimedCommand> {
+    let mut old = history.simulation().clone();
+    let mut new = room.clone();
+    let elapsed = old.now().since(SimTime::ZERO);
+    // The new run numbers the lasting schedules from 1, and the planned ones after them.
+    let mut numbers = Vec::from_iter(old.schedules().all().iter().map(|schedule| schedule.number));
+
+    let mut plans = Vec::new();
+    for (moment, plan) in history.to_come() {
+        let mut command = plan.clone();
+        if let Command::Nemesis(Nemesis::Calm(Some(number))) = &mut command {
+            *number = numbers
+                .iter()
+                .position(|old| old == number)
+                .map_or(0, |index| index as u32 + 1);
+        }
+        let schedule_count = old.schedules().all().len();
+        let worked = old.apply(plan).is_ok();
+        numbers.extend(
+            old.schedules()
+                .all()
+                .get(schedule_count)
+                .map(|schedule| schedule.number),
+        );
+
+        let is_foreign = matches!(
+            command,
+            Command::Protocol(_) | Command::Script { .. } | Command::Message { .. }
+        );
+        match moment {
+            Some(moment) if !is_foreign && (new.apply(&command).is_ok() || !worked) => {
+                plans.push(TimedCommand {
+                    moment: Moment::end_of(moment.at - elapsed),
+                    command,
+                });
+            }
+            _ => left_out.push(plan.clone()),
+        }
+    }
+    plans
+}
+
 /// Returns the room of a protocol's scenario with the options that it has in a run; `None` unless the visitor has changed them there.
-pub(crate) fn showcase_with_own_options(history: &History, entry: Entry) -> Option<Fitted> {
+pub(crate) fn showcase_with_own_options(history: &History, entry: Entry) -> Option<ScenarioFile> {
     let run = history.simulation();
     let with_own_options = |config: ProtocolConfig| {
         (0..entry.about.options.len()).fold(config, |config, index| {
@@ -178,52 +263,41 @@ pub(crate) fn showcase_with_own_options(history: &History, entry: Entry) -> Opti
             config.with(entry.layer, index, word, number)
         })
     };
-    chosen_protocol(run).filter(|chosen| *chosen == entry)?;
+    run.chosen_protocol().filter(|chosen| *chosen == entry)?;
     let usual = fitted_config(entry, history.beginning().members().len());
     if with_own_options(usual) == usual {
         return None;
     }
 
-    let scenario = Showcase::of(&entry).scenario();
-    let mut lines = Vec::from_iter(
-        scenario
-            .text
-            .lines()
-            .filter(|line| !line.starts_with('#'))
-            .map(str::to_owned),
-    );
+    let mut file = Showcase::of(&entry).scenario().script();
     let (index, config) =
-        lines
+        file.steps
             .iter()
             .enumerate()
-            .find_map(|(index, line)| match command_of(line)? {
-                Command::Protocol(config) if entry.is_in(&config) => Some((index, config)),
+            .find_map(|(index, step)| match step.action {
+                ScenarioAction::Do(Command::Protocol(config)) if entry.is_in(&config) => {
+                    Some((index, config))
+                }
                 _ => None,
             })?;
-    lines.remove(index);
-    let first_command = lines.iter().position(|line| command_of(line).is_some())?;
-    lines.splice(
-        first_command..first_command,
-        protocol_commands(entry, with_own_options(config))
-            .iter()
-            .map(Command::to_string),
-    );
-
-    Some(Fitted {
-        title: "Your numbers".to_owned(),
-        story: "This is the room of its own scenario, with the numbers that you have chosen."
-            .to_owned(),
-        lines,
-    })
+    file.steps.remove(index);
+    let protocols = protocol_commands(entry, with_own_options(config)).into_iter();
+    file.steps
+        .splice(0..0, protocols.map(ScenarioAction::Do).map(Step::added));
+    "Your numbers".clone_into(&mut file.title);
+    file.story = vec![
+        "This is the room of its own scenario, with the numbers that you have chosen.".to_owned(),
+    ];
+    Some(file)
 }
 
-/// Returns the first commands of a run that is about a protocol. [`chosen_protocol`] recognises them.
+/// Returns the commands that make a run one about a protocol. Flooding is what any other run is about.
 pub(crate) fn protocol_commands(entry: Entry, config: ProtocolConfig) -> Vec<Command> {
-    let alone = (!entry.about.floods).then(|| entry.applied_to(ProtocolConfig::default()));
-    alone
+    let chosen =
+        (!entry.about.floods).then_some(Command::Set(Setting::Chosen(Some(entry.about.name))));
+    chosen
         .into_iter()
-        .chain([config])
-        .map(Command::Protocol)
+        .chain([Command::Protocol(config)])
         .collect()
 }
 
@@ -251,7 +325,12 @@ fn set_timing(room: &mut Rehearsal, fit: &Fit, chosen_in: Option<&Simulation>) {
 /// Gives the new room the settings of the old one, where they differ.
 fn repeat_settings(room: &mut Rehearsal, old: &Simulation) {
     let commands = old.commands().iter().map(|given| &given.command);
-    for command in commands.filter(|command| matches!(command, Command::Set(_))) {
+    for command in commands.filter(|command| {
+        matches!(
+            command,
+            Command::Set(Setting::Number(..) | Setting::Topology(_))
+        )
+    }) {
         room.set(command.clone());
     }
 }
@@ -261,16 +340,17 @@ pub(crate) fn round_for(latency: &Latency) -> Span {
     Span::from_secs((latency.usual_most().as_micros() * LATENCIES_IN_ROUND).div_ceil(1_000_000))
 }
 
+fn has_book(run: &Simulation, node: &NodeView) -> bool {
+    let member = run.members().get(node.id);
+    member.is_some_and(|member| member.node.favourite() != BookId::GONE)
+}
+
 /// Returns the command that creates a node with its present favourite.
 fn creation(run: &Simulation, node: &NodeView) -> Command {
-    let has_book = run
-        .members()
-        .get(node.id)
-        .is_some_and(|member| member.node.favourite() != BookId::GONE);
     Command::New {
         name: node.name.to_string(),
         port: Some(node.port),
-        book: has_book.then(|| node.favourite.to_string()),
+        book: has_book(run, node).then(|| node.favourite.to_string()),
         join: None,
     }
 }
@@ -325,8 +405,8 @@ pub(crate) fn link(room: &mut Rehearsal, ports: &[u16], links: &[(u16, u16)]) {
     }
 }
 
-/// Gives the new room the faults that last in the old one.
-fn repeat_faults(room: &mut Rehearsal, old: &Simulation, snapshot: &Snapshot) {
+/// Gives the new room the faults that last in the old one. Returns those that it refuses, because their nodes have gone.
+fn repeat_faults(room: &mut Rehearsal, old: &Simulation, snapshot: &Snapshot) -> Vec<Command> {
     let cuts = &old.network().links.cuts;
     let port = |id: &NodeId| old.directory().by_port(*id);
     let link = |(from, to): &(NodeId, NodeId)| LinkRef::one_way(port(from), port(to));
@@ -364,16 +444,44 @@ fn repeat_faults(room: &mut Rehearsal, old: &Simulation, snapshot: &Snapshot) {
             Status::Dead => commands.push(Command::Kill(port(&node.id).into())),
         }
     }
-    commands.extend(
-        snapshot
-            .schedules
-            .iter()
-            .map(|schedule| Command::Nemesis(schedule.plan.clone())),
-    );
-
     for command in commands {
         room.give(command);
     }
+
+    let schedules = old
+        .schedules()
+        .all()
+        .iter()
+        .map(|schedule| Command::Nemesis(schedule.plan.clone()));
+    // A run refuses to intercept a message that it has sent.
+    let waits = |command: &&Command| {
+        let Command::Intercept {
+            messages: (_, last),
+            link,
+            action,
+        } = (*command).clone()
+        else {
+            return false;
+        };
+        old.why_not(&Command::Intercept {
+            messages: (last, last),
+            link,
+            action,
+        })
+        .is_none()
+    };
+    let intercepts = old
+        .commands()
+        .iter()
+        .map(|given| &given.command)
+        .filter(waits)
+        .cloned();
+    let mut refused = Vec::new();
+    for fault in schedules.chain(intercepts) {
+        refused.extend(room.run.why_not(&fault).map(|_| fault.clone()));
+        room.give(fault);
+    }
+    refused
 }
 
 /// Returns the commands for the faults that a node has been given by hand.
@@ -393,7 +501,7 @@ fn faults_of(run: &Simulation, node: &NodeView) -> Vec<Command> {
 
 /// Says why another option needs a new run; `None` unless the old run has the same protocol with other options.
 fn story_of_option(old: &Simulation, entry: Entry, config: &ProtocolConfig) -> Option<String> {
-    chosen_protocol(old).filter(|chosen| *chosen == entry)?;
+    old.chosen_protocol().filter(|chosen| *chosen == entry)?;
     let has_changed = |index: &usize| {
         old.choice().option(entry.layer, *index) != config.option(entry.layer, *index)
     };

@@ -1,0 +1,311 @@
+//! One run of a plan: its commands up to the event, and then the measurement, until the room has settled.
+
+use super::{Cost, Finding, Plan, Reading};
+use crate::analysis::detection::{Absences, Stage};
+use crate::analysis::measures::own::{Focus, Overlay, guess_error_ppm};
+use crate::analysis::news::{Audience, News};
+use crate::base::time::{SimTime, Span};
+use crate::command::Command;
+use crate::experiments::trial::{
+    LOOKS, Observer, ROUNDS_MAX, Stop, Trial, is_all_right, is_telling, never_rests,
+};
+use crate::message::NodeId;
+use crate::protocol::Question;
+use crate::simulation::Simulation;
+
+/// The fewest rounds over which steady traffic is counted.
+const COUNTED_ROUNDS: u64 = 2;
+/// The rounds without any message after which a room counts as silent for good.
+const SILENT_ROUNDS: u64 = 10;
+/// The most work after the event; it takes seconds on a small machine.
+const WORK_MAX: u64 = 20_000_000;
+
+/// A run in progress.
+#[derive(Clone, Debug)]
+pub(crate) struct Measurement {
+    pub plan: Plan,
+    pub trial: Trial,
+    notes: Notes,
+    /// `None` before the event.
+    watch: Option<Watch>,
+    reading: Option<Reading>,
+}
+
+/// What is noted while the trial runs.
+#[derive(Clone, Debug, Default)]
+struct Notes {
+    absences: Absences,
+    /// The node whose new book is measured, and the time at which it picks that.
+    awaited: Option<(NodeId, SimTime)>,
+    book: Option<News>,
+}
+
+impl Observer for Notes {
+    fn given(&mut self, run: &Simulation, command: &Command) {
+        let book = News::changed_by(run, command)
+            .filter(|book| self.awaited == Some((book.origin, run.now())));
+        self.book = book.or(self.book);
+    }
+
+    fn look(&mut self, run: &Simulation) {
+        self.absences.read(run);
+    }
+}
+
+/// The state of a measurement from its event on.
+#[derive(Clone, Debug, Default)]
+struct Watch {
+    since: SimTime,
+    /// The time and the number of the looks so far, and the number at which it ends in any case.
+    looked_at: SimTime,
+    looks: u64,
+    looks_max: u64,
+    messages_before: u64,
+    bytes_before: u64,
+    work_before: u64,
+    /// The time since which all nodes are right.
+    right_since: Option<SimTime>,
+    /// The cost when the nodes stopped telling, unless they have begun again.
+    told: Option<Cost>,
+    /// The number of messages at the last look, and the last look at which it had grown.
+    sent: u64,
+    last_busy_look: u64,
+}
+
+impl Measurement {
+    pub(crate) fn of(plan: Plan) -> Self {
+        Self {
+            trial: Trial::of(plan.room.clone()),
+            plan,
+            notes: Notes::default(),
+            watch: None,
+            reading: None,
+        }
+    }
+
+    /// Returns its result, once it is over.
+    pub(crate) fn reading(&self) -> Option<Reading> {
+        self.reading
+    }
+
+    /// Returns the time of the event, once that is about to come.
+    pub(crate) fn since(&self) -> Option<SimTime> {
+        Some(self.watch.as_ref()?.since)
+    }
+
+    /// Returns the measured book, once it has been picked.
+    pub(crate) fn book(&self) -> Option<News> {
+        self.notes.book
+    }
+
+    /// Advances the run a little. Returns its result, once it is over.
+    pub(crate) fn advance(&mut self) -> Option<Reading> {
+        if self.reading.is_some() {
+            return self.reading;
+        }
+        let mut watch = self.watch.take();
+        let has_looked = match &mut watch {
+            Some(watch) => self.go_to_next_look(watch),
+            None => {
+                watch = self.approach_event().map(|since| self.begin_watch(since));
+                false
+            }
+        };
+
+        let run = &self.trial.run;
+        let is_too_long = watch
+            .as_ref()
+            .is_some_and(|watch| run.work() - watch.work_before > WORK_MAX);
+        self.reading = match &mut watch {
+            _ if run.has_storm() => Some(Reading::Storm),
+            _ if is_too_long || run.has_overflowed() => Some(Reading::TooLong),
+            Some(watch) if has_looked => self.measure(watch),
+            _ => None,
+        };
+        self.watch = watch;
+        self.reading
+    }
+
+    /// Runs towards the event. Returns its time once nothing comes before that instant.
+    fn approach_event(&mut self) -> Option<SimTime> {
+        match self.plan.since {
+            Some(SimTime::ZERO) => Some(SimTime::ZERO),
+            Some(since) => self
+                .trial
+                .advance(since - Span::from_micros(1), &mut self.notes)
+                .then_some(since),
+            None => self
+                .trial
+                .wait_for(Stop::Settled, &mut self.notes)
+                .then(|| self.trial.run.now()),
+        }
+    }
+
+    fn begin_watch(&mut self, since: SimTime) -> Watch {
+        if let Some(event) = &self.plan.added {
+            self.trial.plan(since, event.clone());
+        }
+        if let Focus::Book(owner) = self.plan.focus {
+            self.notes.awaited = Some((owner, since));
+        }
+        let run = &self.trial.run;
+        Watch {
+            since,
+            looked_at: since,
+            looks_max: ROUNDS_MAX * LOOKS,
+            messages_before: run.network().tally().sent,
+            bytes_before: run.network().tally_of_bytes().sent,
+            work_before: run.work(),
+            ..Watch::default()
+        }
+    }
+
+    /// Runs towards the next look; returns whether it is there.
+    fn go_to_next_look(&mut self, watch: &mut Watch) -> bool {
+        // The commands of the event's instant may set the length of a round.
+        let is_amid_event = self
+            .trial
+            .to_come()
+            .first()
+            .is_some_and(|next| next.moment.at <= watch.since);
+        let pause = Span::from_micros(self.trial.round().as_micros() / LOOKS);
+        let look_at = if is_amid_event {
+            watch.since
+        } else {
+            watch.looked_at + pause
+        };
+        if !self.trial.advance(look_at, &mut self.notes) {
+            return false;
+        }
+
+        watch.looked_at = look_at;
+        watch.looks += 1;
+        // A command that is still to come may be the repair that news waits for.
+        if matches!(self.plan.focus, Focus::Book(_) | Focus::Agreement)
+            && !self.trial.to_come().is_empty()
+        {
+            watch.looks_max = watch.looks + ROUNDS_MAX * LOOKS;
+        }
+        true
+    }
+
+    /// Takes note of the room; returns the result if there is no more to wait for.
+    fn measure(&self, watch: &mut Watch) -> Option<Reading> {
+        let run = &self.trial.run;
+        let sent = run.network().tally().sent;
+        if std::mem::replace(&mut watch.sent, sent) < sent || run.network().in_flight() > 0 {
+            watch.last_busy_look = watch.looks;
+        }
+
+        let is_reached = match self.plan.focus {
+            Focus::Book(_) => {
+                let Some(audience) = self.notes.book.and_then(|book| Audience::of(run, book))
+                else {
+                    return Some(Reading::Void);
+                };
+                let is_told =
+                    !never_rests(run) && !is_telling(run) && !audience.news.is_in_flight(run);
+                watch.told = watch
+                    .told
+                    .or_else(|| self.cost_of_book(watch))
+                    .filter(|_| is_told);
+                audience.is_complete()
+            }
+            Focus::Agreement | Focus::Guesses => {
+                watch.right_since = watch
+                    .right_since
+                    .or(Some(run.now()))
+                    .filter(|_| is_all_right(run));
+                let all_talk = Cost {
+                    over: None,
+                    ..self.traffic(watch)
+                };
+                watch.told = watch
+                    .told
+                    .or(Some(all_talk))
+                    .filter(|_| run.tells_favourites() && Stop::Quiet.holds_in(run));
+                // Guesses may agree and drift apart again.
+                watch.right_since.is_some() && self.plan.focus == Focus::Agreement
+            }
+            // False verdicts and degrees need the same time in every run.
+            Focus::Crash(_) | Focus::Peers => false,
+        };
+
+        let is_counted = watch.looks.is_multiple_of(LOOKS) && watch.looks >= COUNTED_ROUNDS * LOOKS;
+        let has_cost =
+            watch.told.is_some() || is_counted && (never_rests(run) || !run.tells_favourites());
+        let is_over = is_reached && has_cost || watch.looks >= watch.looks_max;
+        is_over.then(|| {
+            let cost = watch.told.unwrap_or_else(|| self.traffic(watch));
+            let finding = self.finding(watch);
+            finding.map_or(Reading::Void, |finding| Reading::Measured(finding, cost))
+        })
+    }
+
+    /// Returns all traffic since the event.
+    fn traffic(&self, watch: &Watch) -> Cost {
+        let network = self.trial.run.network();
+        Cost {
+            messages: network.tally().sent - watch.messages_before,
+            questions: 0,
+            bytes: Some(network.tally_of_bytes().sent - watch.bytes_before),
+            over: Some(self.trial.run.now().since(watch.since)),
+        }
+    }
+
+    fn cost_of_book(&self, watch: &Watch) -> Option<Cost> {
+        let cost = self.notes.book?.cost(&self.trial.run, false)?;
+        let messages = cost.messages();
+        let all = self.traffic(watch);
+        Some(Cost {
+            messages,
+            questions: cost.questions,
+            bytes: all.bytes.filter(|_| all.messages == messages),
+            over: None,
+        })
+    }
+
+    fn finding(&self, watch: &Watch) -> Option<Finding> {
+        let run = &self.trial.run;
+        let overlay = Overlay::of(run).filter(|_| self.plan.focus == Focus::Peers);
+        let (reached, of, time) = match self.plan.focus {
+            Focus::Book(_) => {
+                // Once its owner has picked another, the tables no longer tell who has heard it.
+                let audience =
+                    Audience::of(run, self.notes.book.filter(|book| book.is_newest(run))?)?;
+                (
+                    audience.heard,
+                    audience.alive,
+                    Some(audience.last_heard_at().since(watch.since)),
+                )
+            }
+            Focus::Agreement | Focus::Guesses => {
+                let poll = run.poll(run.news_question());
+                let exactly = run.agreed_at().filter(|_| poll.question == Question::Books);
+                let time = exactly
+                    .or(watch.right_since)
+                    .map(|at| at.since(watch.since));
+                (poll.right(), poll.replies.len(), time)
+            }
+            Focus::Crash(node) => {
+                let failures = self.notes.absences.detection(run)?.failures;
+                let failure = failures.iter().rfind(|failure| failure.node == node)?;
+                let (times, watchers) = failure.times(Stage::Dead);
+                (times.len(), watchers, times.last().copied())
+            }
+            Focus::Peers => (overlay?.connected, overlay?.running, None),
+        };
+
+        let false_deaths = self.notes.absences.false_deaths().iter();
+        (of > 0).then(|| Finding {
+            reached,
+            of,
+            time: time.filter(|_| reached == of),
+            is_final: watch.looks - watch.last_busy_look >= SILENT_ROUNDS * LOOKS
+                && self.trial.to_come().is_empty(),
+            false_verdicts: false_deaths.filter(|at| **at >= watch.since).count() as u64,
+            error_ppm: guess_error_ppm(run),
+            overlay,
+        })
+    }
+}

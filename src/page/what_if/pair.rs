@@ -1,0 +1,180 @@
+//! The two rooms of a question, and the event from which both are measured.
+
+use super::premise::Premise;
+use crate::analysis::measures::own::Focus;
+use crate::base::time::{SimTime, tenths};
+use crate::command::Command;
+use crate::experiments::trial::Timetable;
+use crate::experiments::what_if::Plan;
+use crate::page::remake::named;
+use crate::page::remake::replay::{Change, Replay, with_round_of_race};
+use crate::page::room::rule_numbers::span_in_words;
+use crate::recording::TimedCommand;
+use crate::simulation::{Simulation, Status};
+
+pub(crate) struct Pair {
+    pub plans: [Plan; 2],
+    /// From which event on they are measured, as a sentence.
+    pub counted: String,
+    /// What else differs between them, a sentence each.
+    pub remarks: Vec<String>,
+    /// What the first has that the visitor's room has not: "rounds of 1 s".
+    pub own_change: Option<String>,
+    /// The visitor's commands that the second lacks, although the change does not take them out.
+    pub left_out: Vec<Command>,
+}
+
+impl Pair {
+    pub(crate) fn of(premise: &Premise, change: &Change) -> Self {
+        let Premise { plan, room, .. } = premise;
+        let mut replay = Replay::of(&plan.room, room, change);
+        let other_event = match plan.focus {
+            Focus::Book(_) | Focus::Crash(_) => added_event(premise, change, &replay),
+            Focus::Agreement | Focus::Guesses | Focus::Peers => {
+                other_start(plan, change, &replay.timetable)
+            }
+        };
+        let (mut ours, counted) =
+            other_event.unwrap_or_else(|| (plan.clone(), premise.remark.clone()));
+
+        let mut own_change = None;
+        match change {
+            Change::Protocol(rival)
+                if let Some((timetable, round)) = with_round_of_race(&plan.room, room, *rival) =>
+            {
+                ours.room = timetable;
+                own_change = Some(format!("rounds of {}", span_in_words(round)));
+            }
+            Change::Run(other) => replay.remarks = differences(&plan.room, other),
+            _ => {}
+        }
+        let theirs = Plan {
+            room: replay.timetable,
+            ..ours.clone()
+        };
+        Self {
+            plans: [ours, theirs],
+            counted,
+            remarks: replay.remarks,
+            own_change,
+            left_out: replay.left_out,
+        }
+    }
+}
+
+/// Returns a plan with a new book or crash, if the premise's event would not show what the change does.
+fn added_event(premise: &Premise, change: &Change, replay: &Replay) -> Option<(Plan, String)> {
+    let Plan {
+        room: ours, since, ..
+    } = &premise.plan;
+    match *change {
+        Change::Without(index)
+            if replay
+                .repaired_at
+                .is_some_and(|repaired| since.is_none_or(|since| since >= repaired)) =>
+        {
+            let at = ours.commands[index].moment.at;
+            premise.with_added_event(Some(at), &[without_time(ours, at)])
+        }
+        Change::Add(_) | Change::Run(_)
+            if !premise.has_event_in(&replay.timetable)
+                || is_owner_down(&premise.plan, &replay.timetable) =>
+        {
+            premise.with_added_event(None, &[without_time(&replay.timetable, SimTime::MAX)])
+        }
+        _ => None,
+    }
+}
+
+/// Returns whether the node whose book is measured could not pick it in another room.
+fn is_owner_down(plan: &Plan, other: &Timetable) -> bool {
+    let Focus::Book(owner) = plan.focus else {
+        return false;
+    };
+    without_time(other, plan.since.unwrap_or(SimTime::MAX)).status_of(owner) != Some(Status::Up)
+}
+
+/// Returns a room after its commands up to an instant, without the time between them.
+pub(super) fn without_time(timetable: &Timetable, until: SimTime) -> Simulation {
+    let mut room = Simulation::new(timetable.seed);
+    for given in timetable
+        .commands
+        .iter()
+        .take_while(|given| given.moment.at <= until)
+    {
+        // The real run would refuse it too.
+        let _ = room.apply(&given.command);
+    }
+    room
+}
+
+/// Returns a plan that counts from the first news after the two rooms have parted. A fault may be over by the last command, and look
+/// cheap.
+fn other_start(plan: &Plan, change: &Change, theirs: &Timetable) -> Option<(Plan, String)> {
+    let ours = &plan.room.commands;
+    let shared = ours
+        .iter()
+        .zip(&theirs.commands)
+        .take_while(|(one, other)| one == other)
+        .count();
+    let parted_at = [ours, &theirs.commands]
+        .into_iter()
+        .filter_map(|commands| Some(commands.get(shared)?.moment.at))
+        .min()?;
+    let news = ours
+        .iter()
+        .find(|given| given.moment.at >= parted_at && brings_news(&given.command));
+    let start = news.map_or(parted_at, |news| news.moment.at);
+
+    let what = match change {
+        Change::Without(_) if plan.focus != Focus::Peers && Some(start) < plan.since => "fault",
+        Change::Add(_) | Change::Run(_) if parted_at > SimTime::ZERO => "difference",
+        _ => return None,
+    };
+    let counted = format!(
+        "Counted from {}, when the {what} could first matter.",
+        tenths(start)
+    );
+    Some((
+        Plan {
+            since: Some(start),
+            ..plan.clone()
+        },
+        counted,
+    ))
+}
+
+fn brings_news(command: &Command) -> bool {
+    command.adds_nodes()
+        || matches!(
+            command,
+            Command::Book { .. }
+                | Command::Delete(_)
+                | Command::Send { .. }
+                | Command::Request { .. }
+        )
+}
+
+/// Names the commands that only one of two runs has.
+fn differences(ours: &Timetable, theirs: &Timetable) -> Vec<String> {
+    let only_in = |one: &Timetable, other: &Timetable| {
+        let is_shared = |given: &TimedCommand| {
+            other
+                .commands
+                .iter()
+                .any(|it| it.moment.at == given.moment.at && it.command == given.command)
+        };
+        named(
+            one.commands
+                .iter()
+                .filter(|given| !is_shared(given))
+                .map(|given| &given.command),
+        )
+    };
+    let sentences = [
+        only_in(ours, theirs).map(|names| format!("Only your room has {names}.")),
+        only_in(theirs, ours).map(|names| format!("Only the other has {names}.")),
+        (ours.seed != theirs.seed).then(|| "Their seeds differ.".to_owned()),
+    ];
+    sentences.into_iter().flatten().collect()
+}
