@@ -8,7 +8,6 @@ use super::geometry::width_of;
 use super::layout::LARGE_TEXT;
 use crate::base::sort;
 use crate::message::NodeId;
-use crate::simulation::Simulation;
 
 /// The number of colours. The style sheet has `--person-0` and the following ones.
 pub(crate) const COLOURS: usize = 12;
@@ -57,9 +56,8 @@ impl Colours {
         Self(nodes.map(|(id, _)| id).zip(colours).collect())
     }
 
-    pub(crate) fn of_run(run: &Simulation) -> Self {
-        let ids = run.members().ids().iter();
-        Self::of(ids.map(|id| (*id, id.port().unwrap_or_default())))
+    pub(crate) fn of_ids(ids: &[NodeId]) -> Self {
+        Self::of(ids.iter().map(|id| (*id, id.port().unwrap_or_default())))
     }
 
     /// Returns the CSS class of a node's colour.

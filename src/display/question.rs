@@ -153,7 +153,7 @@ impl Answers {
             unlisted: poll.replies.len().saturating_sub(LISTED_MAX),
             history: run.answer_history().iter().cloned().chain([now]).collect(),
             verdicts: Verdict::of_all(run, poll),
-            colours: Colours::of_run(run),
+            colours: Colours::of_ids(run.members().ids()),
         }
     }
 }

@@ -16,22 +16,10 @@ use crate::components::widgets::handlers::{
 };
 use crate::components::widgets::keys::renewed_with;
 use crate::page::action::{Action, FormAction, RoomAction};
-use crate::page::room::node_form::NodeFormView;
-use crate::topology::Topology;
+use crate::page::room::node_form::{NodeFormView, SHAPES};
 
 /// The number of nodes that are added at once, unless the user types another.
 const USUAL_COUNT: u32 = 12;
-/// The topologies to choose from, with their labels.
-const SHAPES: [(Topology, &str); 8] = [
-    (Topology::Random(1), "ring with shortcuts"),
-    (Topology::Ring, "ring"),
-    (Topology::Line, "line"),
-    (Topology::Star, "star"),
-    (Topology::Tree, "tree"),
-    (Topology::Grid, "grid"),
-    (Topology::Complete, "all linked"),
-    (Topology::Bridge, "two linked halves"),
-];
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct NodeFormProps {

@@ -41,7 +41,7 @@ impl QuestionView {
             unlisted: poll.replies.len().saturating_sub(LISTED_MAX),
             history: Vec::new(),
             verdicts: vec![None; run.members().len()],
-            colours: Colours::of_run(run),
+            colours: Colours::of_ids(run.members().ids()),
         };
         let answer_count = poll.replies.iter().filter(|it| it.answer.is_some()).count();
 

@@ -8,6 +8,19 @@ use crate::command::{Command, NodeRef, parse};
 use crate::display::joining::introducer;
 use crate::display::snapshot::{Snapshot, Status};
 use crate::simulation::Simulation;
+use crate::topology::Topology;
+
+/// The topologies to choose from, with their labels.
+pub(crate) const SHAPES: [(Topology, &str); 8] = [
+    (Topology::Random(1), "ring with shortcuts"),
+    (Topology::Ring, "ring"),
+    (Topology::Line, "line"),
+    (Topology::Star, "star"),
+    (Topology::Tree, "tree"),
+    (Topology::Grid, "grid"),
+    (Topology::Complete, "all linked"),
+    (Topology::Bridge, "two linked halves"),
+];
 
 /// The most nodes in the list of introducers.
 const INTRODUCERS_MAX: usize = 300;
