@@ -18,7 +18,7 @@ use crate::page::action::{Action, BarAction};
 use crate::page::env::{Effect, Env, Stopwatch};
 use crate::page::model::keyboard::KeyMeaning;
 use crate::page::model::{Event, Model};
-use crate::scenario::loader::check_size;
+use crate::runs::loader::check_size;
 
 use browser::document;
 use env::BrowserEnv;

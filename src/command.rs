@@ -9,11 +9,11 @@ use std::fmt;
 use crate::base::rng::Seed;
 use crate::base::text::{escaped, printable};
 use crate::base::time::{SimTime, Span};
-use crate::directory::Directory;
 use crate::message::NodeId;
 use crate::message::WireMessage;
-use crate::settings::SettingId;
-use crate::topology::Topology;
+use crate::message::directory::Directory;
+use crate::network::topology::Topology;
+use crate::protocol::settings::SettingId;
 
 // The values in commands, for components, which do not import the network.
 #[cfg(all(target_arch = "wasm32", feature = "ui"))]

@@ -4,12 +4,10 @@
 pub(crate) mod crowd;
 pub(crate) mod essay;
 pub(crate) mod faults;
-pub(crate) mod job;
 pub(crate) mod lab;
 pub(crate) mod papers;
 pub(crate) mod protocol_comparison;
 pub(crate) mod resilience;
 pub(crate) mod seeds;
 pub(crate) mod sweep;
-pub(crate) mod trial;
 pub(crate) mod what_if;

@@ -4,7 +4,7 @@ use crate::base::rng::Seed;
 use crate::base::time::Span;
 use crate::base::{quantile, time_slice};
 use crate::message::{Liveness, NodeId};
-use crate::scenario::file::{SCENARIOS, ScenarioFile};
+use crate::runs::scenario::{SCENARIOS, ScenarioFile};
 use crate::search::{Bug, DEFAULT_RUNS, Faults, Search};
 use crate::simulation::{NodeEntry, Simulation};
 

@@ -33,18 +33,18 @@ pub use self::{
     base::rng::{Draw, Fingerprint, Purpose, Seed, Stream},
     base::time::{SimTime, Span},
     command::{Command, Moment},
-    directory::Directory,
-    invariants::{Invariant, InvariantResult, Invariants},
+    message::directory::Directory,
     message::{BookId, CustomPacket, Message, NodeId},
-    metrics::{Coverage, Traffic},
     network::{Network, Tally},
     protocol::{CustomProtocol, Host},
-    recording::{Recording, RecordingError, TimedCommand},
-    scenario::room::Room,
-    scenario::scheduled_run::ScenarioError,
+    runs::room::Room,
+    runs::scheduled_run::ScenarioError,
+    search::testing::BugSearch,
     search::{Bug, Tried},
+    simulation::invariants::{Invariant, InvariantResult, Invariants},
+    simulation::metrics::{Coverage, Traffic},
+    simulation::recording::{Recording, RecordingError, TimedCommand},
     simulation::{Ran, Simulation, Status, Summary},
-    testing::BugSearch,
 };
 
 /// The arguments of a [`Command`], for programs that take one apart. To make a command, parse its line: `"kill ada".parse()`.
@@ -57,10 +57,10 @@ pub mod arguments {
             Setting, Target,
         },
         message::WireMessage,
+        network::topology::Topology,
         network::{Bandwidth, City, Latency, LinkSetting, Loss, Order, Quantiles},
+        protocol::settings::SettingId,
         protocol::{Memory, ProtocolConfig},
-        settings::SettingId,
-        topology::Topology,
     };
 }
 
@@ -69,22 +69,10 @@ pub mod arguments {
 // Time, random draws, statistics and text; it knows nothing about gossip.
 mod base;
 
-// Messages, and the packets that carry them.
+// Messages, the packets that carry them, and the names of nodes and books.
 mod message;
 
-// A map by node, in order of creation.
-mod node_map;
-
-// The names and titles behind the numbers of nodes and books.
-mod directory;
-
-// The first links between nodes.
-mod topology;
-
-// The table of a run's settings.
-mod settings;
-
-// The gossip protocols, one file each, and the sandbox for scripts.
+// The gossip protocols, one file each, their settings, and the sandbox for scripts.
 mod protocol;
 
 // A node: a state machine that turns an input into outputs.
@@ -96,35 +84,17 @@ mod network;
 // The command language.
 mod command;
 
-// A run as its seed and its timed commands.
-mod recording;
-
-// The log of a run.
-mod journal;
-
-// Coverage and traffic over time.
-mod metrics;
-
-// The conditions that a run checks at every event.
-mod invariants;
-
-// A run: it connects nodes and network, applies commands, and advances time.
+// A run: it connects nodes and network, applies commands, advances time, and keeps a log.
 mod simulation;
 
-// Explanations of a run: narration, causes, measures and theory.
+// Sizes, layouts, shapes and labels; it reads no simulation.
+mod draw;
+
+// What has happened in a run and why: narration, causes, measures, snapshots and lanes.
 mod analysis;
 
-// View models: snapshots, captions, layouts and charts.
-mod display;
-
-// The importers of graphs from other programs.
-mod graph;
-
-// Scenario files, links, and stored runs.
-mod scenario;
-
-// The time machine: playback, forks and undo.
-mod history;
+// Loading, storing, rewinding and repeating runs.
+mod runs;
 
 // Jobs of many runs: sweeps, comparisons and published results.
 mod experiments;
@@ -141,9 +111,6 @@ mod teaching;
 // A web worker's side of a job.
 #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
 mod worker;
-
-// The search for bugs, for a user's own tests.
-mod testing;
 
 // The state and the decisions of the page, without a browser.
 #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]

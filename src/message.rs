@@ -1,7 +1,7 @@
 //! The message of the exercise, its JSON format, and the packets that nodes send each other.
 //!
 //! On the wire a message is `{"uuid": …, "address": …, "port": …, "version": …, "ttl": …, "payload": …}`. Inside the
-//! core it is a few small numbers ([`Message`]). The [`Directory`](crate::directory::Directory) maps them to texts.
+//! core it is a few small numbers ([`Message`]). The [`Directory`](crate::message::directory::Directory) maps them to texts.
 
 use std::fmt;
 use std::rc::Rc;
@@ -14,6 +14,8 @@ use crate::base::text::printable;
 
 pub(crate) use parse::{SyntaxError, extent, quoted_text, read_message};
 
+pub(crate) mod directory;
+pub(crate) mod node_map;
 mod parse;
 
 /// The number of a node in the room, or of a stranger that a message mentioned.

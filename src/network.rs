@@ -35,7 +35,7 @@ use std::collections::BTreeMap;
 use crate::base::rng::Seed;
 use crate::base::time::SimTime;
 use crate::message::NodeId;
-use crate::node_map::NodeMap;
+use crate::message::node_map::NodeMap;
 
 use flight::{FlightStage, ends_early};
 use intercept::HeldMessage;
@@ -92,6 +92,7 @@ mod shaping;
 mod slots;
 mod slow;
 mod timers;
+pub(crate) mod topology;
 mod traps;
 
 /// The network between the nodes. `W` is the payload of a timer, which the network hands back unread.

@@ -1,8 +1,10 @@
 //! The page's state and decisions, which are tested without a browser. `model` is their root.
 
 pub(crate) mod action;
+pub(crate) mod animation;
 pub(crate) mod announcements;
 pub(crate) mod caption;
+pub(crate) mod chart;
 pub(crate) mod drawing;
 pub(crate) mod env;
 pub(crate) mod essay;
@@ -10,6 +12,7 @@ pub(crate) mod experiment;
 pub(crate) mod figure;
 pub(crate) mod first_minute;
 pub(crate) mod keys;
+pub(crate) mod knowledge;
 pub(crate) mod lesson;
 pub(crate) mod lesson_plan;
 pub(crate) mod marking;

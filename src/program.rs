@@ -25,7 +25,7 @@ pub mod worker {
 
     use wasm_bindgen::prelude::wasm_bindgen;
 
-    use crate::experiments::job::JobRunner;
+    use crate::runs::job::JobRunner;
     use crate::worker::job_runner;
 
     thread_local! {

@@ -47,6 +47,7 @@ mod reach;
 mod records;
 pub(crate) mod script;
 mod seen;
+pub(crate) mod settings;
 
 /// The name of the protocol that is offered where news was missed and nobody repeats it.
 pub(crate) const REPAIR_PROTOCOL: &str = "anti-entropy";
@@ -95,7 +96,7 @@ pub(crate) struct ProtocolInfo {
     pub knows_everybody: bool,
     /// Membership: whether it detects failures, so that each node has a [`MemberView`].
     pub keeps_watch: bool,
-    /// The default [round length](crate::settings::GOSSIP), for protocols that have another one in practice than the exercise.
+    /// The default [round length](crate::protocol::settings::GOSSIP), for protocols that have another one in practice than the exercise.
     /// That of the dissemination protocol takes precedence over that of the membership protocol.
     pub round: Option<Span>,
     /// The effect of answers that take longer than a round, if there is one.

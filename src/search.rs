@@ -10,11 +10,11 @@ use serde::{Deserialize, Serialize};
 use crate::base::rng::Seed;
 use crate::base::time::Span;
 use crate::command::Command;
-use crate::experiments::job::JobSpec;
 use crate::protocol::Question;
 use crate::protocol::script::Program;
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::scheduled_run::ScenarioAction;
+use crate::runs::job::JobSpec;
+use crate::runs::scenario::ScenarioFile;
+use crate::runs::scheduled_run::ScenarioAction;
 use case::Case;
 use plan::Plan;
 use report::Criterion;
@@ -45,6 +45,7 @@ mod export;
 mod extremes;
 mod fairness;
 mod faults;
+pub(crate) mod testing;
 
 mod generator;
 mod notes;
@@ -592,7 +593,7 @@ impl Bug {
     /// One sentence if the run cannot be judged.
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn in_run(
-        recording: &crate::recording::Recording,
+        recording: &crate::simulation::recording::Recording,
         expectation: NoBugExpectation,
     ) -> Result<Option<Self>, String> {
         Search::of_single_run(&format!("{}\n{expectation}", recording.to_script()))?.find_bug()

@@ -4,8 +4,8 @@ use crate::analysis::spread::{Rumors, Spread};
 use crate::base::rng::Seed;
 use crate::base::time::SimTime;
 use crate::command::Command;
-use crate::display::svg::Shape;
-use crate::scenario::file::ScenarioFile;
+use crate::draw::svg::Shape;
+use crate::runs::scenario::ScenarioFile;
 use crate::simulation::Simulation;
 
 pub(crate) mod rooms;

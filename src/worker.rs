@@ -2,14 +2,14 @@
 
 use crate::check::safety::SafetyCheck;
 use crate::experiments::crowd::Crowds;
-use crate::experiments::job::{JobRunner, JobSpec};
 use crate::experiments::papers::Papers;
 use crate::experiments::protocol_comparison::ProtocolComparison;
 use crate::experiments::seeds::BandJob;
 use crate::experiments::sweep::SweepJob;
 use crate::experiments::what_if::SeedSeries;
-use crate::scenario::file::{SEED, ScenarioFile};
-use crate::scenario::room::Room;
+use crate::runs::job::{JobRunner, JobSpec};
+use crate::runs::room::Room;
+use crate::runs::scenario::{SEED, ScenarioFile};
 use crate::search::Search;
 
 /// Commands for a run of their own, whose numbers are the only piece: for programs in JavaScript (package/run.mjs).

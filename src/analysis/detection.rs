@@ -10,11 +10,11 @@ use std::rc::Rc;
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, Span, seconds};
 use crate::base::{csv, sort, stats};
-pub(crate) use crate::journal::turn::Way;
 use crate::message::NodeId;
 use crate::protocol::SuspicionHistory;
-use crate::settings::Rounds;
+use crate::protocol::settings::Rounds;
 use crate::simulation::Simulation;
+pub(crate) use crate::simulation::journal::turn::Way;
 pub(crate) use absences::{Absences, Known};
 
 pub(crate) mod absences;

@@ -8,11 +8,11 @@ pub(crate) use self::wording::{Sentence, Wording};
 use crate::base::english::{counted, grouped, listed, plural};
 use crate::base::text::joined;
 use crate::base::time::{SimTime, seconds};
-use crate::directory::Directory;
-use crate::journal::note::{Items, Outline};
-use crate::journal::{Entry, EventKind};
+use crate::message::directory::Directory;
 use crate::message::{Liveness, Message, NodeId, Packet};
 use crate::protocol::{Forwarding, Verdict, kind, subject};
+use crate::simulation::journal::note::{Items, Outline};
+use crate::simulation::journal::{Entry, EventKind};
 use crate::simulation::{Simulation, Summary};
 
 mod log_row;
@@ -316,8 +316,8 @@ mod tests {
 
     use crate::base::time::Span;
 
-    use crate::journal::{Intervention, ScheduleAction, ScheduleResult, Transit};
     use crate::message::Kind;
+    use crate::simulation::journal::{Intervention, ScheduleAction, ScheduleResult, Transit};
     use crate::test_support::played;
 
     /// Runs commands and returns the sentences of the log.
@@ -574,7 +574,7 @@ mod tests {
             narrator.timed(&entry(touched)),
             "At 1.811 s you held message 7 on its way from you to Jimmy."
         );
-        let line = crate::journal::CommandLine {
+        let line = crate::simulation::journal::CommandLine {
             command: "isolate Jimmy".parse().expect("a command"),
             nodes: vec![NodeId(81)],
             ways: Vec::new(),

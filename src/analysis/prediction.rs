@@ -13,7 +13,7 @@ use crate::base::time::{SimTime, Span};
 use crate::command::Command;
 use crate::message::NodeId;
 use crate::network::{Latency, LinkSetting, Loss, Ratio};
-use crate::settings::SWITCHES;
+use crate::protocol::settings::SWITCHES;
 use crate::simulation::{FaultSet, NodeEntry, Simulation, Status};
 
 mod calls;

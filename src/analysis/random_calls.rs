@@ -4,7 +4,7 @@
 //! have no other rounds; here the same two laws are applied to each small part of a round, to those nodes whose turn it is.
 
 use crate::protocol::GossipDirection;
-use crate::settings::Rounds;
+use crate::protocol::settings::Rounds;
 
 /// The number of parts of a round.
 const PARTS: usize = 50;

@@ -7,9 +7,9 @@ use uuid::Uuid;
 
 use crate::base::time::{SimTime, Span};
 use crate::base::{sort, stats};
-use crate::journal::{EventKind, Transit};
 use crate::message::{Message, NodeId, Packet};
 use crate::simulation::Simulation;
+use crate::simulation::journal::{EventKind, Transit};
 
 /// The metrics of a rumor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -204,7 +204,7 @@ pub(crate) mod bits {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::file::ScenarioFile;
+    use crate::runs::scenario::ScenarioFile;
 
     #[test]
     fn flooding_a_line_has_the_metrics_computed_by_hand() {

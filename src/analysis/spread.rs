@@ -6,12 +6,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::time::{SimTime, Span};
-use crate::journal::{Entry, EventKind, Journal, Transit};
 use crate::message::{Liveness, Message, NodeId};
-use crate::metrics::Usefulness;
 use crate::node::Verdict;
 use crate::protocol::Memory;
 use crate::simulation::Simulation;
+use crate::simulation::journal::{Entry, EventKind, Journal, Transit};
+use crate::simulation::metrics::Usefulness;
 
 /// The most rumors that are stored; the oldest are forgotten first.
 pub(crate) const RUMORS_MAX: usize = 4_096;

@@ -153,7 +153,7 @@ pub(crate) fn survivors(links: f64, dead: f64) -> f64 {
 mod tests {
     use super::*;
     use crate::base::rng::Seed;
-    use crate::topology::Topology;
+    use crate::network::topology::Topology;
 
     fn node(n: u32) -> NodeId {
         NodeId(n)

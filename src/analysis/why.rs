@@ -9,11 +9,11 @@ use crate::analysis::narration::Narrator;
 use crate::base::english::{counted, listed, whole};
 use crate::base::sort;
 use crate::base::time::{SimTime, seconds};
-use crate::journal::{Entry, EventKind, Intervention, Transit};
 use crate::message::{Message, NodeId, Packet};
 use crate::network::Flight;
 use crate::node::{Forwarding, Verdict};
 use crate::protocol::script::values::brief;
+use crate::simulation::journal::{Entry, EventKind, Intervention, Transit};
 use crate::simulation::{NodeEntry, Simulation, Status};
 
 pub(crate) use self::beliefs::{why_alive, why_doubted};

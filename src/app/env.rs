@@ -9,9 +9,9 @@ use super::browser::{self, window};
 use super::workers::WorkerPool;
 use crate::base::rng::Seed;
 use crate::components::widgets::size::is_in_frame;
-use crate::experiments::job::AnyJob;
 use crate::page::env::{Device, Env, Location, Visit};
-use crate::scenario::storage::backend::{Refusal, Storage};
+use crate::runs::job::AnyJob;
+use crate::runs::storage::backend::{Refusal, Storage};
 
 pub(super) struct BrowserEnv {
     clock: Option<web_sys::Performance>,

@@ -10,7 +10,7 @@ use web_sys::{Event, MessageEvent, Worker};
 
 use super::browser::{self, window};
 use super::waker::Waker;
-use crate::experiments::job::AnyJob;
+use crate::runs::job::AnyJob;
 
 /// The most workers: each has a memory of its own.
 const WORKERS_MAX: f64 = 8.0;

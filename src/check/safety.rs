@@ -14,7 +14,7 @@ use crate::check::figure::{Bases, Basis, Figure};
 pub(crate) use crate::check::models::Rejoin;
 pub(crate) use crate::check::models::{Conditions, Fault, SafetyOutcome};
 use crate::check::models::{Model, Run};
-use crate::experiments::job::JobSpec;
+use crate::runs::job::JobSpec;
 
 pub(crate) use estimates::Figures;
 use plan::{PoolPlan, Variant};

@@ -11,10 +11,10 @@ use crate::message::WireMessage;
 use crate::network::Latency;
 use crate::network::Loss;
 use crate::network::{City, LinkSetting};
+use crate::protocol::settings::GOSSIP;
+use crate::protocol::settings::SettingId;
+use crate::protocol::settings::period;
 use crate::protocol::{Memory, ProtocolConfig};
-use crate::settings::GOSSIP;
-use crate::settings::SettingId;
-use crate::settings::period;
 
 /// A change to a run.
 #[derive(Clone, Debug, PartialEq, Eq)]

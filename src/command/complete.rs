@@ -3,9 +3,9 @@
 use super::parse::grammar::{GRAMMAR, TOPOLOGY, setting_names};
 use super::quote;
 use crate::network::CITIES;
+use crate::network::topology::Topology;
+use crate::protocol::settings::SettingId;
 use crate::protocol::words_after;
-use crate::settings::SettingId;
-use crate::topology::Topology;
 
 /// The names of a room that a line may contain.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -5,7 +5,7 @@ use gloo_render::{AnimationFrame, request_animation_frame};
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::display::film;
+use crate::analysis::film;
 use crate::experiments::essay::Topic;
 use crate::page::env::Stopwatch;
 use crate::page::essay::close_up::Method;

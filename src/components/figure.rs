@@ -4,16 +4,16 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::analysis::snapshot::Status;
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::person::{body, rounded_rect};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::shapes::view_box;
 use crate::components::widgets::size::use_size;
-use crate::display::animation::Animation;
-use crate::display::geometry::{Size, Spot, px, width_of};
-use crate::display::layout::figure::{Placing, TAG_FONT_EM, TAG_HEIGHT_EM, Way, place};
-use crate::display::people::colour_class;
-use crate::display::snapshot::Status;
+use crate::draw::geometry::{Size, Spot, px, width_of};
+use crate::draw::layout::figure::{Placing, TAG_FONT_EM, TAG_HEIGHT_EM, Way, place};
+use crate::draw::people::colour_class;
+use crate::page::animation::Animation;
 use crate::page::figure::{Figure, Person, Target, Tone, short};
 
 use messages::{FigureMessages, LinkCurves};

@@ -8,6 +8,12 @@ use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 
 use super::side_view::{REPLAYING, foot, panel, pill, ways_to_look};
+use crate::analysis::highlight::{Highlights, Pointed};
+use crate::analysis::lanes::subject::SUBJECT;
+use crate::analysis::lanes::{
+    Aspect, EventStep, Lanes, MessageLine, MessageOutcome, Plan, Range, TOLD_MAX, Zoom, followed,
+};
+use crate::analysis::snapshot::seconds;
 use crate::base::english::counted;
 use crate::base::time::tenths;
 use crate::components::inspector::log::range_chip;
@@ -16,15 +22,9 @@ use crate::components::widgets::handlers::{has_shortcut_modifier, send_on_key, s
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::{type_scale, use_size};
-use crate::display::geometry::px;
-use crate::display::highlight::{Highlights, Pointed};
-use crate::display::messages::subject::SUBJECT;
-use crate::display::messages::{
-    Aspect, EventStep, Lanes, MessageLine, MessageOutcome, Plan, Range, TOLD_MAX, Zoom, followed,
-};
-use crate::display::people::colour_class;
-use crate::display::snapshot::seconds;
-use crate::display::svg::Shape;
+use crate::draw::geometry::px;
+use crate::draw::people::colour_class;
+use crate::draw::svg::Shape;
 use crate::message::NodeId;
 use crate::page::action::{Action, LanesAction, RoomAction, SelectAction, TimeAction, View};
 use crate::page::side_views::{DiagramFacts, RoomFacts};
@@ -50,7 +50,7 @@ const DRAG_THRESHOLD_PX: f64 = 4.0;
 pub(crate) struct MessagesProps {
     pub dispatch: Callback<Action>,
     pub lanes: Rc<Lanes>,
-    /// The duration on display, as an index into [`SPANS`](crate::display::messages::SPANS), unless a range is selected.
+    /// The duration on display, as an index into [`SPANS`](crate::analysis::lanes::SPANS), unless a range is selected.
     pub span: usize,
     pub range: Option<Range>,
     /// The user's arrangement of the diagram.

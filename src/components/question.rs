@@ -4,6 +4,9 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::analysis::question::plot::{At, MARKER_RADIUS, Plot, Trace};
+use crate::analysis::question::script::{Item, ItemState, Items};
+use crate::analysis::question::{AnswerView, Answers, QuestionView};
 use crate::base::time::clock_label;
 use crate::command;
 use crate::command::Command;
@@ -12,11 +15,8 @@ use crate::components::widgets::controls::{send_on_click, table_head};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::view_box;
 use crate::components::widgets::size::{type_scale, use_size};
-use crate::display::geometry::{px, segment};
-use crate::display::people::initial;
-use crate::display::question::plot::{At, MARKER_RADIUS, Plot, Trace};
-use crate::display::question::script::{Item, ItemState, Items};
-use crate::display::question::{AnswerView, Answers, QuestionView};
+use crate::draw::geometry::{px, segment};
+use crate::draw::people::initial;
 use crate::page::action::Action;
 
 /// The most nodes whose lines begin with their initial.

@@ -10,7 +10,7 @@ use super::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, Dialog, FileKind, ShareAction};
 use crate::page::panels::ShareData;
 use crate::page::place::is_local;
-use crate::scenario::link::{CHARS_MAX, CHARS_SAFE, Extent};
+use crate::runs::link::{CHARS_MAX, CHARS_SAFE, Extent};
 
 /// The width of the empty border that scanners need around a QR code, in modules.
 const QUIET_ZONE: i32 = 4;

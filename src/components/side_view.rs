@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
+use crate::analysis::snapshot::Status;
 use crate::components::widgets::context::use_page;
 use crate::components::widgets::controls::{button, send_all_on_click};
 use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::icons::status_word;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
-use crate::display::snapshot::Status;
 use crate::page::action::{Action, InspectorAction, SelectAction, StageAction, View};
 
 /// What a view says while a replay reads the part of a book's spread that the log has dropped.

@@ -6,6 +6,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::side_view::{REPLAYING, foot, menu_switch, panel, table_region};
+use crate::analysis::curves::Curves;
+use crate::analysis::highlight::{Highlights, Pointed};
 use crate::base::time::{SimTime, Span};
 use crate::components::question::NumericAnswers;
 use crate::components::widgets::controls::{
@@ -15,16 +17,14 @@ use crate::components::widgets::handlers::{consume_event, send_if_some, state_se
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::{shape_elements, view_box};
 use crate::components::widgets::size::use_chart_size;
-use crate::display::chart::{self, Chart};
-use crate::display::geometry::px;
-use crate::display::highlight::{Highlights, Pointed};
-use crate::display::spread::Curves;
-use crate::display::svg::Shape;
+use crate::draw::geometry::px;
+use crate::draw::svg::Shape;
 use crate::experiments::seeds::RUNS;
 use crate::message::NodeId;
 use crate::page::action::{
     Action, Figure, FileKind, SelectAction, ShareAction, SpreadAction, TimeAction,
 };
+use crate::page::chart::{self, Chart};
 use crate::page::panels::SeedRunsStatus;
 use crate::page::side_views::{BookFacts, RoomFacts};
 use crate::page::spread::book_curve::BookCurve;

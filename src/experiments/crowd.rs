@@ -11,11 +11,11 @@ use crate::base::sort;
 use crate::base::time::Span;
 use crate::base::time_slice::WORK_PER_LOOK;
 use crate::command::FIRST_PORT;
-use crate::experiments::job::JobSpec;
 use crate::message::NodeId;
 use crate::protocol::Source;
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::scheduled_run::ScheduledRun;
+use crate::runs::job::JobSpec;
+use crate::runs::scenario::ScenarioFile;
+use crate::runs::scheduled_run::ScheduledRun;
 use crate::simulation::{Simulation, Status};
 
 /// The rounds after which a run ends. Only a rumor that each node tells to a single other lasts that long.

@@ -2,22 +2,22 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::job::JobSpec;
-use super::trial::Observer;
-use super::trial::Stop;
-use super::trial::Timetable;
-use super::trial::Trial;
+use crate::analysis::book_trace::{BookTrace, NodeTrace};
+use crate::analysis::film::{Film, Mark, Seats};
 use crate::analysis::news::News;
 use crate::base::rng::Seed;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::command::Moment;
 use crate::command::{Command, statements};
-use crate::display::book_trace::{BookTrace, NodeTrace};
-use crate::display::film::{Film, Mark, Seats};
 use crate::message::NodeId;
-use crate::recording::TimedCommand;
+use crate::runs::job::JobSpec;
+use crate::runs::trial::Observer;
+use crate::runs::trial::Stop;
+use crate::runs::trial::Timetable;
+use crate::runs::trial::Trial;
 use crate::simulation::Simulation;
+use crate::simulation::recording::TimedCommand;
 pub(crate) use rooms::{FAULT_AT, SETTLED_AT, Setup, Topic, room};
 
 pub(crate) mod race;

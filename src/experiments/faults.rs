@@ -5,7 +5,7 @@ use crate::base::rng::Seed;
 use crate::base::text::joined;
 use crate::command::{Command, NodeFault};
 use crate::network::{LinkSetting, Loss};
-use crate::recording::Recording;
+use crate::simulation::recording::Recording;
 use crate::simulation::{Simulation, Status};
 
 /// A kind of fault that can keep news from someone for good.

@@ -2,9 +2,9 @@
 
 use crate::base::stats::Estimate;
 use crate::base::time_slice::WORK_PER_LOOK;
-use crate::experiments::job::JobSpec;
 use crate::experiments::lab::published::{Cell, Row, TABLES, Table};
 use crate::experiments::lab::{Outcome, Parameters, Trial, Trials, experiment};
+use crate::runs::job::JobSpec;
 
 /// The number of trials per row.
 pub(crate) const RUNS: u64 = 200;
@@ -128,8 +128,8 @@ impl JobSpec for Papers {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::experiments::job::{AnyJob, Job};
-    use crate::scenario::file::ScenarioFile;
+    use crate::runs::job::{AnyJob, Job};
+    use crate::runs::scenario::ScenarioFile;
     use crate::test_support::sessions::slice;
 
     #[test]

@@ -6,20 +6,20 @@ use serde::{Deserialize, Serialize};
 
 use crate::analysis::news::News;
 use crate::analysis::rumor_metrics::{RumorMetrics, RumorTracker};
+use crate::analysis::snapshot::bytes;
 use crate::base::english::{counted, grouped};
 use crate::base::time::{SimTime, Span, elapsed, tenths};
 use crate::base::time_slice::WORK_PER_LOOK;
 use crate::command::protocols_after;
 use crate::command::{Command, NodeRef, Setting, Target};
-use crate::display::snapshot::bytes;
 use crate::experiments::faults::Faults;
-use crate::experiments::job::JobSpec;
-use crate::experiments::trial::Timetable;
-use crate::experiments::trial::Trial;
 use crate::message::NodeId;
+use crate::protocol::settings::Settings;
 use crate::protocol::{Dissemination, ProtocolConfig, Timer};
-use crate::recording::Recording;
-use crate::settings::Settings;
+use crate::runs::job::JobSpec;
+use crate::runs::trial::Timetable;
+use crate::runs::trial::Trial;
+use crate::simulation::recording::Recording;
 use crate::simulation::{NodeEntry, Ran, Simulation, Status};
 
 /// The most rounds to wait for a room to settle, and again for everyone to hear the rumor.

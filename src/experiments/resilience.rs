@@ -3,10 +3,10 @@
 //!
 //! The run itself is not changed. The result is a function of the run at that moment; it does not depend on the size of the time slices.
 
+use crate::analysis::curves::band::{ResilienceCurve, ResiliencePoint};
 use crate::base::sort;
 use crate::base::time::Span;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
-use crate::display::spread::band::{ResilienceCurve, ResiliencePoint};
 use crate::experiments::lab::kill_percent;
 use crate::message::NodeId;
 use crate::simulation::{Ran, Simulation, Status};

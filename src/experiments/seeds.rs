@@ -7,21 +7,21 @@
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
+use crate::analysis::curves::band::Band;
 use crate::analysis::spread::{BegunRumor, RumorCost, Spread};
 use crate::base::english::counted;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::base::{sort, stats};
-use crate::display::spread::band::Band;
-use crate::experiments::job::JobSpec;
-use crate::experiments::trial::Observer;
-use crate::experiments::trial::Timetable;
-use crate::experiments::trial::Trial;
-use crate::history::runs::RunId;
 use crate::message::{BookId, Message, NodeId};
-use crate::metrics::coverage_steps;
 use crate::node::identity;
+use crate::runs::history::RunId;
+use crate::runs::job::JobSpec;
+use crate::runs::trial::Observer;
+use crate::runs::trial::Timetable;
+use crate::runs::trial::Trial;
 use crate::simulation::Simulation;
+use crate::simulation::metrics::coverage_steps;
 
 /// The number of runs in a job.
 pub(crate) const RUNS: u32 = 200;

@@ -12,9 +12,9 @@ use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Moment, Scope, Statement, Sweep, Until, Variation};
 use crate::experiments::faults::Faults;
 use crate::network::LinkSetting;
-use crate::recording::{Recording, TimedCommand};
-use crate::scenario::file::{SEED, ScenarioFile};
-use crate::scenario::scheduled_run::{ScenarioAction, ScenarioError, ScheduledRun, Step};
+use crate::runs::scenario::{SEED, ScenarioFile};
+use crate::runs::scheduled_run::{ScenarioAction, ScenarioError, ScheduledRun, Step};
+use crate::simulation::recording::{Recording, TimedCommand};
 
 pub(crate) use effects::Effects;
 pub(crate) use job::SweepJob;
@@ -348,7 +348,8 @@ pub(crate) fn can_vary_size(commands: &[TimedCommand]) -> bool {
 }
 
 impl SweptRun {
-    /// Advances the run by about `work_max` work, at most [`ENTRIES_MAX`](crate::journal::ENTRIES_MAX); returns its result once it is over.
+    /// Advances the run by about `work_max` work, at most [`ENTRIES_MAX`](crate::simulation::journal::ENTRIES_MAX).
+    /// Returns its result once it is over.
     ///
     /// # Errors
     /// The first line that cannot be done, and why; an error of the file's script; or a limit of the simulator.

@@ -2,11 +2,11 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::job::JobSpec;
-use super::trial::Timetable;
 use crate::analysis::measures::own::Focus;
 use crate::base::time::SimTime;
 use crate::command::Command;
+use crate::runs::job::JobSpec;
+use crate::runs::trial::Timetable;
 pub(crate) use measurement::Measurement;
 pub(crate) use reading::{Cost, Finding, Reading};
 

@@ -2,11 +2,11 @@
 
 use crate::base::rng::Seed;
 use crate::base::time::SimTime;
-use crate::directory::Directory;
+use crate::message::directory::Directory;
 use crate::message::{BookId, NodeId, Packet};
 use crate::node::{Input, Node, NodeEnv, Output};
+use crate::protocol::settings::Settings;
 use crate::protocol::{Answer, ProtocolConfig};
-use crate::settings::Settings;
 
 /// Nodes that all know each other. Their ids count from 1.
 pub struct Replicas {

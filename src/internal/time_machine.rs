@@ -1,9 +1,9 @@
 //! A run with its history, driven as the page drives it, for measuring seeks and memory.
 
 use crate::base::time::{SimTime, Span};
-use crate::history::runs::History;
-use crate::history::runs::checkpoints::CHECKPOINTS_BYTES_LEAST;
-use crate::scenario::file::ScenarioFile;
+use crate::runs::history::History;
+use crate::runs::history::checkpoints::CHECKPOINTS_BYTES_LEAST;
+use crate::runs::scenario::ScenarioFile;
 use crate::simulation::{Goal, Simulation};
 
 /// The simulated time of a frame at real speed.

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;
-use crate::node_map::NodeMap;
+use crate::message::node_map::NodeMap;
 
 /// The ways in which an event ends on the short cut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use crate::base::ratio::Ratio;
 use crate::base::rng::{Draw, Purpose, Seed, Stream};
 use crate::base::time::{SimTime, Span};
 use crate::message::NodeId;
-use crate::node_map::NodeMap;
+use crate::message::node_map::NodeMap;
 
 use super::bandwidth::{Bandwidth, Order};
 use super::cities::City;

@@ -8,12 +8,12 @@ use super::*;
 use crate::base::names::SHELF;
 use crate::base::rng::Seed;
 use crate::base::rng::{Purpose, Stream};
-use crate::directory::Directory;
+use crate::message::directory::Directory;
 use crate::message::{Message, VERSION_MAX};
 use crate::protocol::packets::{LIST, REQUEST};
+use crate::protocol::settings::Settings;
+use crate::protocol::settings::{self, CACHE, PEERS, REPICK, period};
 use crate::protocol::{Memory, ProtocolConfig};
-use crate::settings::Settings;
-use crate::settings::{self, CACHE, PEERS, REPICK, period};
 
 const ME: NodeId = NodeId(81);
 const ADA: NodeId = NodeId(82);

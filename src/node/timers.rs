@@ -6,7 +6,7 @@ use crate::base::quantile::exponential;
 use crate::base::rng::{Purpose, Stream};
 use crate::base::time::Span;
 use crate::message::BookId;
-use crate::settings::Rounds;
+use crate::protocol::settings::Rounds;
 
 impl Node {
     /// Returns the timer that begins its next round. Its earlier ones are void.

@@ -2,24 +2,24 @@
 //!
 //! Everything that changes the run is a [`Command`]; the rest is about time and the display.
 
+use crate::analysis::exchange::Target;
+use crate::analysis::highlight::Pointed;
+use crate::analysis::lanes::{self, EventStep, LaneSeat, Zoom};
 use crate::base::time::SimTime;
 use crate::check::safety::{Fault, Question};
 use crate::command::Command;
-use crate::display::chart::tree::Across;
-use crate::display::exchange::Target;
-use crate::display::geometry::Density;
-use crate::display::highlight::Pointed;
-use crate::display::knowledge::{RowOrder, Topic};
-use crate::display::layout::Layout;
-use crate::display::messages::{self, EventStep, LaneSeat, Zoom};
+use crate::draw::geometry::Density;
+use crate::draw::layout::Layout;
 use crate::experiments::crowd::CrowdConditions;
 use crate::experiments::sweep::Gauge;
-use crate::history::runs::RunId;
 use crate::message::NodeId;
+use crate::page::chart::tree::Across;
 use crate::page::experiment::Experiment;
+use crate::page::knowledge::{RowOrder, Topic};
 pub(crate) use crate::page::place::Place;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
+use crate::runs::history::RunId;
 pub(crate) use choices::{
     Dialog, Display, Figure, FileKind, Format, TEXT_SIZES, Tab, Theme, Travel, View,
 };
@@ -45,7 +45,7 @@ pub(crate) enum LanesAction {
     /// Undoes one such move.
     TakeBack(LaneSeat),
     /// Orders the lanes.
-    Order(messages::LaneOrder),
+    Order(lanes::LaneOrder),
     /// Zooms or scrolls.
     Zoom(Zoom),
     /// Goes to another event of the selected node, or of all nodes if none is selected.

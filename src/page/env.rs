@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use crate::base::rng::Seed;
-use crate::experiments::job::AnyJob;
-use crate::scenario::storage::backend::Storage;
+use crate::runs::job::AnyJob;
+use crate::runs::storage::backend::Storage;
 
 /// What the model needs an answer to at once. The app implements it with the browser, and tests with a fake one.
 pub(crate) trait Env {

@@ -7,7 +7,7 @@ pub(crate) mod words;
 
 use crate::base::time::{SimTime, Span};
 use crate::command::Moment;
-use crate::scenario::link::{Extent, Link};
+use crate::runs::link::{Extent, Link};
 use crate::simulation::Simulation;
 
 /// Returns the simulated time that passes in some real time.

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use crate::analysis::snapshot::{Dot, Snapshot, Status};
 use crate::base::english::listed;
 use crate::base::sort;
-use crate::display::geometry::width_of;
-use crate::display::layout::figure::{Plan, Widths};
-use crate::display::people::{colours, mentions, shortened};
-use crate::display::snapshot::{Dot, Snapshot, Status};
+use crate::draw::geometry::width_of;
+use crate::draw::layout::figure::{Plan, Widths};
+use crate::draw::people::{colours, mentions, shortened};
 use crate::message::NodeId;
 use crate::protocol::PacketMark;
 use crate::simulation::Simulation;

@@ -4,12 +4,12 @@ use std::borrow::Cow;
 
 use crate::base::time::SimTime;
 use crate::command::Command;
-use crate::history::playback::SPEEDS;
 use crate::page::action::{
     Action, Dialog, InspectorAction, LessonAction, SelectAction, StageAction, TimeAction, Travel,
     View,
 };
-use crate::scenario::link::Extent;
+use crate::runs::link::Extent;
+use crate::runs::playback::SPEEDS;
 
 /// The kind of element that has the focus when a key is pressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

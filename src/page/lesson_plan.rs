@@ -154,7 +154,7 @@ mod tests {
     use crate::page::mode::Mode;
     use crate::page::route::Address;
     use crate::protocol::guide::entries;
-    use crate::scenario::showcase::Showcase;
+    use crate::runs::showcase::Showcase;
 
     fn plan(query: &str) -> LessonPlan {
         Address::read(query).route.plan().expect(query).clone()

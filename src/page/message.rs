@@ -1,27 +1,27 @@
 //! An opened message: its fields, what each field meant to the receiver, what changed at the receiver, and which nodes it told.
 //!
-//! `history/runs/retracing.rs` replays the run to just before and just after the message's arrival. The modules in `page/message/` compare
+//! `runs/history/retracing.rs` replays the run to just before and just after the message's arrival. The modules in `page/message/` compare
 //! these two states. They read the rule that the receiver applied, and its replies, from the trail that the replay records
 //! (`simulation/trail.rs`).
 
 use std::rc::Rc;
 
+use crate::analysis::exchange::Target;
 use crate::analysis::narration::Narrator;
 use crate::analysis::news::News;
+use crate::analysis::snapshot::Change;
 use crate::base::english::capital;
 use crate::base::time::Span;
 use crate::base::time::tenths;
 use crate::command::Command;
 use crate::command::MessageAction;
-use crate::display::exchange::Target;
-use crate::display::snapshot::Change;
-use crate::history::runs::History;
-use crate::journal::loss::Loss;
-use crate::journal::{Entry, Transit};
 use crate::message::{NodeId, Packet, WireMessage};
 use crate::network::Flight;
 use crate::page::action::{Action, BarAction};
 use crate::page::things::reach::Anchor;
+use crate::runs::history::History;
+use crate::simulation::journal::loss::Loss;
+use crate::simulation::journal::{Entry, Transit};
 use crate::simulation::{Simulation, Status};
 use arrival::Arrival;
 

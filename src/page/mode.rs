@@ -4,8 +4,8 @@ use super::experiment::ExperimentPage;
 use super::lesson_plan::LessonPlan;
 use crate::page::action::{Theme, View};
 use crate::page::experiment::CROWD_PAGE;
-use crate::scenario::file::SCENARIOS;
-use crate::scenario::link::query_value;
+use crate::runs::link::query_value;
+use crate::runs::scenario::SCENARIOS;
 use crate::teaching::lesson::part::mistakes;
 use crate::teaching::lesson::{LESSONS, find_built_in};
 

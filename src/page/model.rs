@@ -6,17 +6,17 @@
 use std::rc::Rc;
 
 use self::changes::Change;
-use crate::display::animation::Animation;
-use crate::display::snapshot::{Snapshot, Snapshotter};
-use crate::history::session::Session;
-use crate::history::timeline::Strip;
+use crate::analysis::snapshot::{Snapshot, Snapshotter};
 use crate::page::action::{Action, Place};
+use crate::page::animation::Animation;
 use crate::page::env::{Effect, Env, Stopwatch, Visit};
 use crate::page::mode::Mode;
 use crate::page::route::{Address, Route, without_viewpoint};
 use crate::page::screens::Screens;
 use crate::page::subject::viewpoint::Viewpoint;
-use crate::scenario::link::{Extent, Link};
+use crate::runs::link::{Extent, Link};
+use crate::runs::session::Session;
+use crate::runs::timeline::Strip;
 use crate::teaching::lesson::link::is_link_to_lessons;
 
 use parked_run::ParkedRun;
@@ -66,7 +66,7 @@ mod views;
 mod what_if;
 mod writing;
 
-/// The span of time that the space-time diagram shows at first, as an index of [`SPANS`](crate::display::messages::SPANS).
+/// The span of time that the space-time diagram shows at first, as an index of [`SPANS`](crate::analysis::lanes::SPANS).
 const FIRST_LANE_SPAN: usize = 2;
 
 /// Something that has happened to the page.

@@ -2,18 +2,18 @@
 
 use std::rc::Rc;
 
+use crate::analysis::snapshot::{FlightRow, LogRow, NodeView, TrafficView};
 use crate::analysis::why::Answer;
 use crate::base::rng::Seed;
 use crate::base::time::SimTime;
 use crate::check::safety::{Question, SafetyCheck};
 use crate::check::systems::Configuration;
 use crate::command::Command;
-use crate::display::snapshot::{FlightRow, LogRow, NodeView, TrafficView};
 use crate::experiments::crowd::Crowds;
-use crate::experiments::job::Job;
 use crate::experiments::sweep::{Gauge, SweepJob};
-use crate::history::runs::CheckpointUsage;
-use crate::history::timeline::RunRow;
+use crate::runs::history::CheckpointUsage;
+use crate::runs::job::Job;
+use crate::runs::timeline::RunRow;
 
 /// The data of the dialog *Share*.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -6,10 +6,10 @@ use crate::base::english::listed;
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Moment, Setting};
-use crate::display::people::shortened;
-use crate::history::runs::{Edits, History};
-use crate::recording::{Recording, TimedCommand};
-use crate::scenario::file::is_same_thing;
+use crate::draw::people::shortened;
+use crate::runs::history::{Edits, History};
+use crate::runs::scenario::is_same_thing;
+use crate::simulation::recording::{Recording, TimedCommand};
 
 pub(crate) mod begin_again;
 pub(crate) mod replay;

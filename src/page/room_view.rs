@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::display::exchange::view::ExchangeView;
-use crate::display::highlight::Highlights;
-use crate::display::labels::notes::NoteLine;
-use crate::display::question::Verdict;
-use crate::display::snapshot::cards::CardViews;
-use crate::display::snapshot::{CutLinks, Snapshot, Status, keep_if_equal};
+use crate::analysis::exchange::view::ExchangeView;
+use crate::analysis::highlight::Highlights;
+use crate::analysis::question::Verdict;
+use crate::analysis::snapshot::cards::CardViews;
+use crate::analysis::snapshot::{CutLinks, Snapshot, Status, keep_if_equal};
+use crate::draw::labels::notes::NoteLine;
 use crate::message::NodeId;
 use crate::page::room::acting_rules::ActingRules;
 use crate::page::room::following::{Choice, Followed};

@@ -61,7 +61,7 @@ pub(crate) fn groups() -> impl Iterator<Item = (&'static str, Vec<usize>)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::file::SCENARIOS;
+    use crate::runs::scenario::SCENARIOS;
 
     #[test]
     fn each_scenario_of_the_menu_is_listed_once() {

@@ -1,10 +1,10 @@
 //! The screens that own their state and their `update`. They read the run, and ask the root of the model for anything else.
 
-use crate::experiments::job::AnyJob;
-use crate::history::session::Session;
 use crate::page::action::{Action, Place, View};
 use crate::page::env::{Effect, Env};
 use crate::page::route::Route;
+use crate::runs::job::AnyJob;
+use crate::runs::session::Session;
 
 pub(crate) mod check;
 pub(crate) mod experiments;

@@ -5,11 +5,11 @@ use std::rc::Rc;
 use super::room::shade::Shade;
 use super::room_view::RoomView;
 use super::spread::book_curve::{Bill, BookCurve};
-use crate::display::messages::RumorColours;
-use crate::display::messages::labels::Annotations;
-use crate::display::messages::tree::Tree;
-use crate::display::people::Colours;
-use crate::display::snapshot::Snapshot;
+use crate::analysis::lanes::RumorColours;
+use crate::analysis::lanes::labels::Annotations;
+use crate::analysis::lanes::tree::Tree;
+use crate::analysis::snapshot::Snapshot;
+use crate::draw::people::Colours;
 use crate::message::NodeId;
 
 /// The data of the three views that only the page has.

@@ -1,9 +1,9 @@
 //! The sliders for the loss and the latency of all links, with the command for each position.
 
+use crate::analysis::snapshot::LinkSettings;
 use crate::base::ratio::Ratio;
 use crate::base::time::Span;
 use crate::command::Command;
-use crate::display::snapshot::LinkSettings;
 use crate::network::{Latency, LinkSelector};
 
 const LOSS_PERCENTS: [u32; 7] = [0, 10, 20, 30, 50, 70, 90];
@@ -71,7 +71,7 @@ fn typical_time(latency: &Latency) -> Span {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::display::snapshot::Snapshotter;
+    use crate::analysis::snapshot::Snapshotter;
     use crate::test_support::played;
 
     fn of(text: &str) -> [Slider; 2] {

@@ -11,14 +11,14 @@ use self::dare::Dare;
 use self::exchange::Tracker;
 use self::showcase::Progress;
 use crate::analysis::news::News;
+use crate::analysis::snapshot::Snapshot;
 use crate::command::{Command, Moment};
-use crate::display::snapshot::Snapshot;
-use crate::history::runs::{History, RunId};
 use crate::message::NodeId;
 use crate::page::room::following::{Choice, Cue, Followed, Follower};
 use crate::page::room::prospect::Prospects;
-use crate::recording::TimedCommand;
+use crate::runs::history::{History, RunId};
 use crate::simulation::Simulation;
+use crate::simulation::recording::TimedCommand;
 
 pub(crate) mod actions;
 pub(crate) mod case;

@@ -6,9 +6,9 @@
 
 use std::rc::Rc;
 
-use crate::display::animation::Animation;
-use crate::display::question::Phrase;
-use crate::display::snapshot::Snapshot;
+use crate::analysis::question::Phrase;
+use crate::analysis::snapshot::Snapshot;
+use crate::page::animation::Animation;
 use crate::page::room_view::RoomView;
 use luck::DotChart;
 use race::RaceCurves;

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::lesson::OpenLesson;
 use crate::base::rng::{Fingerprint, Seed};
-use crate::scenario::storage::backend::Storage;
+use crate::runs::storage::backend::Storage;
 use crate::teaching::homework::hand_in::HandIn;
 use crate::teaching::homework::{Homework, Student};
 use crate::teaching::lesson::rooms::PuzzleRoom;
@@ -148,8 +148,8 @@ fn owner_suffix(owner: Owner<'_>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::storage::backend::Refusal;
-    use crate::scenario::storage::backend::tests::Memory;
+    use crate::runs::storage::backend::Refusal;
+    use crate::runs::storage::backend::tests::Memory;
 
     #[test]
     fn wins_come_back_with_the_name_and_under_their_released_keys() {

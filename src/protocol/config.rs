@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::{CustomProtocol, Dissemination, Membership, ProtocolInfo, Question};
 use crate::base::time::Span;
-use crate::settings::{CACHE, FORGET, SWITCHES, SettingId, TTL};
+use crate::protocol::settings::{CACHE, FORGET, SWITCHES, SettingId, TTL};
 
 use parse::split_version;
 pub(crate) use parse::{forms, numbered_words, own_rounds, words_after};

@@ -12,9 +12,9 @@ use super::{
 };
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
-use crate::directory::Directory;
+use crate::message::directory::Directory;
 use crate::message::{Liveness, Message, NodeId, Opinion, Packet};
-use crate::settings::Settings;
+use crate::protocol::settings::Settings;
 pub(crate) use citation::{Citation, Effect};
 pub(crate) use draws::DrawKey;
 pub(super) use draws::Draws;

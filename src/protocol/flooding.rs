@@ -14,7 +14,7 @@ use super::{
     Report, Retransmission, Routes, Verdict,
 };
 use crate::message::{Message, NodeId, Packet};
-use crate::settings::{DEDUP, EXPIRE, FORWARD, VERSIONS};
+use crate::protocol::settings::{DEDUP, EXPIRE, FORWARD, VERSIONS};
 
 /// The numbers of the rules in its guide.
 mod rule {

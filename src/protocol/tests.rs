@@ -5,11 +5,11 @@ use std::collections::VecDeque;
 use super::*;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
-use crate::directory::Directory;
+use crate::message::directory::Directory;
 use crate::message::{BookId, Liveness, Mass, Message, Opinion};
 use crate::node::{Input, Node, Output, Report};
-use crate::scenario::file::ScenarioFile;
-use crate::settings::{GOSSIP, ROUNDS, Settings};
+use crate::protocol::settings::{GOSSIP, ROUNDS, Settings};
+use crate::runs::scenario::ScenarioFile;
 use crate::simulation::Simulation;
 
 mod anti_entropy;

@@ -10,10 +10,10 @@ use crate::command::{
     Command, FIRST_PORT, LinkRef, Memory, MessageAction, NodeRef, Scope, Setting, Target,
 };
 use crate::message::NodeId;
+use crate::network::topology::Topology;
 use crate::network::{Latency, LinkSetting, Loss};
-use crate::scenario::file::SEED;
-use crate::settings::{REPICK, period};
-use crate::topology::Topology;
+use crate::protocol::settings::{REPICK, period};
+use crate::runs::scenario::SEED;
 
 /// The topologies of rooms, the simplest first. The first needs no command.
 pub(super) const TOPOLOGIES: [Topology; 8] = [

@@ -4,10 +4,10 @@ use super::Search;
 use super::plan::Plan;
 use super::replay::Replay;
 use super::report::Bug;
+use crate::analysis::lanes::drawing::sheet_with_story;
+use crate::analysis::lanes::{Arrangement, LaneLog, LaneOptions, Lanes, lanes};
 use crate::base::time::SimTime;
-use crate::display::messages::drawing::sheet_with_story;
-use crate::display::messages::{Arrangement, LaneLog, LaneOptions, Lanes, lanes};
-use crate::scenario::file::ScenarioFile;
+use crate::runs::scenario::ScenarioFile;
 use crate::simulation::Simulation;
 
 impl Bug {

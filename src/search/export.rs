@@ -3,9 +3,9 @@
 use super::plan::Plan;
 use crate::base::time::SimTime;
 use crate::command::{Command, CommandLine, Moment, NodeRef, Statement, Until};
-use crate::recording::{Recording, written};
-use crate::scenario::link::{Extent, Link};
-use crate::scenario::room::Room;
+use crate::runs::link::{Extent, Link};
+use crate::runs::room::Room;
+use crate::simulation::recording::{Recording, written};
 
 /// Returns the commands of a plan as text, with names in place of ports, and a last line that runs to its end.
 pub(super) fn commands_text(plan: &Plan, room: &Room) -> String {

@@ -49,7 +49,7 @@ impl Extreme {
         };
         let timed = |(at_ms, action)| TimedAction { at_ms, action };
         let case = |(node_count, actions): (_, Vec<_>)| Case {
-            seed: crate::scenario::file::SEED,
+            seed: crate::runs::scenario::SEED,
             setup_command_indices: (0..subject.setup_commands.len()).collect(),
             topology_index: 0,
             node_count,

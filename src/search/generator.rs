@@ -11,9 +11,9 @@ use super::faults::{FaultKind, Faults};
 use super::preview::Preview;
 use super::subject::Subject;
 use crate::base::rng::{Purpose, Seed, Stream};
+use crate::network::topology::Topology;
 use crate::protocol::Question;
-use crate::scenario::file::SEED;
-use crate::topology::Topology;
+use crate::runs::scenario::SEED;
 
 /// The limit for the number of nodes times the rounds with faults. A script that keeps an ID for each rumor stays within its memory.
 const NODE_ROUNDS_MAX: u64 = 600;

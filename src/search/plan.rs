@@ -3,7 +3,7 @@
 use crate::base::rng::Seed;
 use crate::base::time::SimTime;
 use crate::command::Command;
-use crate::scenario::file::{SEED, ScenarioFile};
+use crate::runs::scenario::{SEED, ScenarioFile};
 
 /// A seed and timed commands.
 #[derive(Clone, Debug)]

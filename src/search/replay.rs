@@ -10,12 +10,12 @@ use super::subject::Subject;
 use super::tables::{News, RowChange, TableDiff, TableSnapshots};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, MessageAction, NodeRef, Scope};
-use crate::journal::{Entry, EventKind};
 use crate::message::{Kind, NodeId, Packet};
 use crate::network::{Flight, LinkSetting};
 use crate::protocol::Answer;
 use crate::protocol::script::Call;
-use crate::scenario::room::Room;
+use crate::runs::room::Room;
+use crate::simulation::journal::{Entry, EventKind};
 use crate::simulation::{Ran, Simulation};
 use payload::SoughtRow;
 

@@ -13,7 +13,7 @@ use crate::base::text::joined;
 use crate::base::time::{SimTime, Span, tenths};
 use crate::command::Statement;
 use crate::protocol::script::{CLOCK_CAVEAT, StatementStart};
-use crate::scenario::file::SEED;
+use crate::runs::scenario::SEED;
 
 /// The reasons why a run cannot be judged.
 pub(super) const REASONS_FOR_NO_VERDICT: &str = "the running nodes were not connected in the end, none was left, a fault did not end, \

@@ -10,14 +10,14 @@ use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Scope, Setting, Target};
 use crate::network::LinkSetting;
+use crate::network::topology::Topology;
 use crate::protocol::Question;
 use crate::protocol::script::Program;
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::room::Room;
-use crate::scenario::scheduled_run::ScenarioAction;
-use crate::settings::{GOSSIP, PEERS, REPICK, period};
+use crate::protocol::settings::{GOSSIP, PEERS, REPICK, period};
+use crate::runs::room::Room;
+use crate::runs::scenario::ScenarioFile;
+use crate::runs::scheduled_run::ScenarioAction;
 use crate::simulation::{Ran, Simulation};
-use crate::topology::Topology;
 
 /// The most nodes of a room in any search.
 pub(crate) const NODES_MAX: u32 = 64;

@@ -2,8 +2,8 @@
 
 use super::case::{CaseAction, TimedAction};
 use super::*;
-use crate::experiments::job::{AnyJob as _, Job};
-use crate::scenario::link::Link;
+use crate::runs::job::{AnyJob as _, Job};
+use crate::runs::link::Link;
 use crate::worker::job_runner;
 
 mod layouts;
@@ -248,7 +248,7 @@ fn a_timer_of_a_millisecond_is_a_bug_and_a_longer_one_is_not() {
         code.replace("wake(1,", "wake(2,"),
         include_str!("../../protocols/anti-entropy.rhai")
     );
-    let mut room = crate::scenario::room::Room::new(1);
+    let mut room = crate::runs::room::Room::new(1);
     room.tell(&format!(
         "script mine\n```\n{slower_script}\n```\nnew 1; run 13s"
     ))

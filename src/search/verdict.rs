@@ -3,8 +3,8 @@
 use super::report::BugKind;
 use super::tables::RowChange;
 use crate::base::time::{SimTime, Span};
-use crate::invariants::Invariant;
 use crate::message::NodeId;
+use crate::simulation::invariants::Invariant;
 use crate::simulation::question::WrongAnswer;
 
 /// How a run has ended.

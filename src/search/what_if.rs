@@ -12,7 +12,7 @@ use super::subject::Subject;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, MessageAction};
 use crate::protocol::script::ConditionResult;
-use crate::scenario::room::Room;
+use crate::runs::room::Room;
 
 /// The rounds after the faults for which a fork runs.
 const FORK_ROUNDS: u64 = 8;

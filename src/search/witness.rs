@@ -11,7 +11,7 @@ use crate::command::Command;
 use crate::message::NodeId;
 use crate::protocol::Answer;
 use crate::protocol::script::BUILT_IN_FIELDS;
-use crate::scenario::room::Room;
+use crate::runs::room::Room;
 use crate::simulation::question::{Flaw, Judgement, WrongAnswer};
 
 /// What a node lacks.

@@ -11,8 +11,8 @@ use crate::node::Input;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::entries;
 use crate::protocol::script::{Budget, Program, ProtocolStatus, Script};
-use crate::recording::{COMMANDS_BYTES_MAX, COMMANDS_MAX};
-use crate::settings::{GOSSIP, REPICK, ROUNDS};
+use crate::protocol::settings::{GOSSIP, REPICK, ROUNDS};
+use crate::simulation::recording::{COMMANDS_BYTES_MAX, COMMANDS_MAX};
 
 impl Simulation {
     /// Applies a command to the run and records it. Make the command by parsing its line: the parser checks the bounds of its

@@ -2,9 +2,9 @@
 
 use super::{RunMode, Simulation};
 use crate::base::time::SimTime;
+use crate::message::node_map::NodeMap;
 use crate::message::{BookId, Message, NodeId, Packet};
 use crate::network::Flight;
-use crate::node_map::NodeMap;
 use crate::protocol::is_question_about_news;
 
 /// The most nodes among which a book's messages are counted by sender. The memory for that grows with the square of their number.

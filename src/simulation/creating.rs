@@ -8,9 +8,9 @@ use crate::base::names::{PEOPLE, SHELF};
 use crate::base::rng::{Purpose, Stream};
 use crate::base::time::SimTime;
 use crate::command::{CROWD_MAX, FIRST_PORT, NAME_CHARS_MAX, NODES_EVER_MAX, NODES_MAX, NodeRef};
-use crate::journal::EventKind;
 use crate::message::{BookId, NodeId};
 use crate::node::{Input, Node, PEERS_MAX};
+use crate::simulation::journal::EventKind;
 
 /// The most pairs of nodes where one remembers something about the other: those of ten thousand nodes.
 const PAIRS_MAX: u64 = 100_000_000;

@@ -10,14 +10,14 @@ use crate::base::heap::{keep_heap_headroom, unshare};
 use crate::base::ratio::ClockDrift;
 use crate::base::time::{SimTime, Span};
 use crate::command::Lie;
-use crate::invariants::Invariant;
-use crate::journal::{EventKind, Transit};
+use crate::message::node_map::NodeMap;
 use crate::message::{Message, NodeId, Packet};
-use crate::metrics::TrafficSeries;
 use crate::network::{Flight, Multicast, Network, NetworkEvent, SendOutcome};
 use crate::node::{Input, NodeEnv, Output, Timer};
-use crate::node_map::NodeMap;
 use crate::protocol::Outbox;
+use crate::simulation::invariants::Invariant;
+use crate::simulation::journal::{EventKind, Transit};
+use crate::simulation::metrics::TrafficSeries;
 
 mod checks;
 mod connections;

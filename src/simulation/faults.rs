@@ -6,11 +6,11 @@ use super::pending::{Checked, Refusal, effect};
 use super::{Simulation, Status};
 use crate::base::sort;
 use crate::command::{LinkRef, MessageAction, NodeRef, Scope, Target};
-use crate::journal::{Entry, EventKind, Intervention};
 use crate::message::{Message, NodeId, Packet, WireMessage};
 use crate::network::{
     City, Flight, InFlight, LinkSelector, LinkSetting, MessageFault, TRAPS_MAX, Trap,
 };
+use crate::simulation::journal::{Entry, EventKind, Intervention};
 
 /// Flipping this bit turns a small version into a very large one.
 const FLIPPED: u64 = 1 << 31;

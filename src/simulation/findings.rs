@@ -2,9 +2,9 @@
 
 use super::Simulation;
 use crate::command::Command;
-use crate::invariants::Invariant;
 use crate::message::{BookId, NodeId};
 use crate::protocol::script::{CLOCK_CAVEAT, EventReport, Finding, ProtocolStatus};
+use crate::simulation::invariants::Invariant;
 
 /// The most warnings that are kept. Later ones come up when these are mended.
 const WARNINGS_MAX: usize = 20;

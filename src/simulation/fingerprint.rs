@@ -5,10 +5,10 @@
 
 use crate::base::rng::{Fingerprint, mix};
 use crate::base::time::SimTime;
-use crate::journal::{EventKind, Intervention, ScheduleResult};
 use crate::message::{Message, NodeId, Packet};
 use crate::node::{Forwarding, Verdict};
 use crate::protocol::Reason;
+use crate::simulation::journal::{EventKind, Intervention, ScheduleResult};
 
 /// Adds an entry to the fingerprint: its time, node and kind, and the numbers that distinguish it from similar entries.
 pub(super) fn fingerprint_entry(

@@ -10,10 +10,10 @@ use super::{Cause, CommandOrigin, DepartedNode, Simulation, Status};
 use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::command::Target;
-use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::node::{Input, ProtocolTimer};
 use crate::protocol::Memory;
+use crate::simulation::journal::EventKind;
 
 impl Simulation {
     /// Checks the command `kill`, which applies to running and frozen nodes.

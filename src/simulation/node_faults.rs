@@ -13,10 +13,10 @@ use crate::base::ratio::ClockDrift;
 use crate::base::rng::{Purpose, Stream};
 use crate::base::time::Span;
 use crate::command::{Lie, NodeFault, Target};
-use crate::invariants::Invariant;
 use crate::message::{Message, NodeId, Packet, VERSION_MAX};
 use crate::node::{Input, NodeState, Output, Report};
-use crate::settings::EXPIRE;
+use crate::protocol::settings::EXPIRE;
+use crate::simulation::invariants::Invariant;
 
 /// The most that a liar about versions adds to a version.
 const ADDED_MAX: u32 = 9;

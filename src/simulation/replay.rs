@@ -2,7 +2,7 @@
 
 use super::Simulation;
 use crate::base::time::SimTime;
-use crate::recording::TimedCommand;
+use crate::simulation::recording::TimedCommand;
 
 impl Simulation {
     /// Takes the next step of another run, of which this one is an earlier state. Returns whether there was one.

@@ -7,19 +7,19 @@ use crate::base::heap::RC_OVERHEAD;
 use crate::base::rng::{Fingerprint, Seed};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Setting};
-use crate::directory::Directory;
-use crate::invariants::Invariants;
-use crate::journal::{ENTRIES_MAX, Journal};
+use crate::message::directory::Directory;
+use crate::message::node_map::NodeMap;
 use crate::message::{BookId, NodeId};
-use crate::metrics::{Coverage, Series, Traffic};
 use crate::network::Network;
+use crate::network::topology::Topology;
 use crate::node::{KnownBook, Node, Timer};
-use crate::node_map::NodeMap;
 use crate::protocol::script::{Diagnostic, Program};
+use crate::protocol::settings::{GOSSIP, Rounds, Settings};
 use crate::protocol::{Circumstances, Layer, Mark, ProtocolConfig};
-use crate::recording::{Recording, TimedCommand};
-use crate::settings::{GOSSIP, Rounds, Settings};
-use crate::topology::Topology;
+use crate::simulation::invariants::Invariants;
+use crate::simulation::journal::{ENTRIES_MAX, Journal};
+use crate::simulation::metrics::{Coverage, Series, Traffic};
+use crate::simulation::recording::{Recording, TimedCommand};
 
 impl Simulation {
     /// Returns the current simulated time.

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::Simulation;
-use crate::invariants::Invariant;
-use crate::settings::{DEDUP, SettingId, Settings};
+use crate::protocol::settings::{DEDUP, SettingId, Settings};
+use crate::simulation::invariants::Invariant;
 
 /// The fewest messages in flight that make a storm, and the number from which any needless copies do.
 const STORM_MIN: usize = 256;
@@ -22,7 +22,7 @@ pub(crate) enum StormCause {
 }
 
 impl Simulation {
-    /// Returns whether the room floods without the rule of one of the [switches](crate::settings::SWITCHES).
+    /// Returns whether the room floods without the rule of one of the [switches](crate::protocol::settings::SWITCHES).
     #[inline]
     pub(crate) fn is_switched_off(&self, switch: SettingId) -> bool {
         !self.settings.is_on(switch) && self.choice.about().floods
@@ -99,7 +99,7 @@ impl Simulation {
 mod tests {
     use super::*;
     use crate::message::NodeId;
-    use crate::settings::SWITCHES;
+    use crate::protocol::settings::SWITCHES;
     use crate::test_support::rooms::Room;
     use crate::test_support::{cases, played};
 

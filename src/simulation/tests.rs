@@ -2,12 +2,12 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use super::*;
 use crate::command::{NodeRef, Statement, Target, parse};
-use crate::invariants::Invariant;
-use crate::journal::Transit;
 use crate::message::Message;
 use crate::node::Verdict;
 use crate::protocol::{Dissemination, drawn};
-use crate::recording::COMMANDS_MAX;
+use crate::simulation::invariants::Invariant;
+use crate::simulation::journal::Transit;
+use crate::simulation::recording::COMMANDS_MAX;
 
 pub(super) fn statement(line: &str) -> Statement {
     parse(line).expect(line).expect(line).line.statement

@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::{Simulation, Status};
 use crate::base::time::{SimTime, Span};
-use crate::journal::Transit;
 use crate::message::{BookId, Kind, Message, NodeId, Packet};
 use crate::node::{Node, Output, ProtocolTimer, Report, Timer, Verdict};
 use crate::protocol::guide::running;
 use crate::protocol::{Citation, Effect, Layer, MemberView, Membership, ProtocolConfig};
+use crate::simulation::journal::Transit;
 use journeys::{Journey, Journeys};
 
 mod journeys;

@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use super::Simulation;
-use crate::journal::turn::{Turn, Way};
 use crate::message::NodeId;
+use crate::simulation::journal::turn::{Turn, Way};
 
 /// The most failures, the latest ones, for which detection times are counted.
 pub(crate) const FAILURES_MAX: usize = 40;

@@ -21,8 +21,8 @@ use super::Simulation;
 use crate::command::{Command, MessageAction, NodeRef};
 use crate::message::NodeId;
 use crate::network::LinkSetting;
+use crate::network::topology::Topology;
 use crate::protocol::Outbox;
-use crate::topology::Topology;
 
 /// The number of rows, nodes, books or messages that can be scanned for one unit.
 pub(super) const SCANNED_PER_UNIT: usize = 16;

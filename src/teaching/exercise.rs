@@ -11,7 +11,7 @@ use crate::base::time::Span;
 use crate::command::{Command, Setting, Statement, parse, statements};
 use crate::protocol::Question;
 use crate::protocol::script::{Diagnostic, Program, Tokens};
-use crate::scenario::file::ScenarioFile;
+use crate::runs::scenario::ScenarioFile;
 use crate::search::Extreme;
 use challenges::Challenge;
 
@@ -249,7 +249,7 @@ impl Exercise {
             matches!(
                 statement,
                 Some(Statement::Do(Command::Set(Setting::Number(
-                    crate::settings::GOSSIP,
+                    crate::protocol::settings::GOSSIP,
                     _
                 ))))
             )

@@ -11,7 +11,7 @@ use super::lesson::rooms::{PuzzleRoom, ROOM_COUNT};
 use crate::base::comment::single_spaced;
 use crate::base::rng::mix;
 use crate::base::text::{composed, is_blank, is_joiner, is_of_name, nearest, quoted};
-use crate::scenario::link::{percent_encoded, query_value};
+use crate::runs::link::{percent_encoded, query_value};
 
 pub(crate) mod course_site;
 pub(crate) mod files;

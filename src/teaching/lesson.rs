@@ -7,9 +7,9 @@ use crate::base::comment::Field;
 use crate::base::text::{is_blank, nearest, printable};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Statement, parse, statements};
-use crate::history::playback::{REAL_TIME, SPEEDS};
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::scheduled_run::ScenarioAction;
+use crate::runs::playback::{REAL_TIME, SPEEDS};
+use crate::runs::scenario::ScenarioFile;
+use crate::runs::scheduled_run::ScenarioAction;
 use crate::teaching::arrow::split_at_arrow;
 
 pub(crate) use built_in::{

@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
+use crate::analysis::highlight::{Pointed, SEARCHED_MAX};
 use crate::base::sort;
 use crate::base::time::SimTime;
-use crate::display::highlight::{Pointed, SEARCHED_MAX};
-use crate::history::runs::History;
-use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::protocol::script::{Call, Program};
+use crate::runs::history::History;
 use crate::search::line_notes;
 use crate::simulation::Simulation;
+use crate::simulation::journal::EventKind;
 
 /// The lines of a script that ran for one event at a node, which the editor highlights.
 #[derive(Clone, Debug, PartialEq, Eq)]

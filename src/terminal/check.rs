@@ -12,7 +12,7 @@ use crate::base::text::printable;
 use crate::check::answer::Verdict;
 use crate::check::safety::{Conditions, LINK, Question, SafetyCheck};
 use crate::check::systems::Configuration;
-use crate::experiments::job::{AnyJob as _, Job, JobRunner as _};
+use crate::runs::job::{AnyJob as _, Job, JobRunner as _};
 
 mod json;
 mod text;

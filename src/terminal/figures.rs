@@ -9,13 +9,13 @@ use super::output::VERSION;
 use super::puzzle::PuzzleReport;
 use super::rows::{self, Cell, Format};
 use super::run::{FinishedRun, SkippedCommand};
+use crate::analysis::question::script::describe;
+use crate::analysis::snapshot::{Amount, TrafficView, bytes};
 use crate::base::time::SimTime;
 use crate::command::{Command, Scope, Setting};
-use crate::display::question::script::describe;
-use crate::display::snapshot::{Amount, TrafficView, bytes};
 use crate::protocol::script::{Diagnostic, Finding};
-use crate::recording::TimedCommand;
-use crate::settings::RETRY_JOIN;
+use crate::protocol::settings::RETRY_JOIN;
+use crate::simulation::recording::TimedCommand;
 use crate::simulation::{Simulation, Summary};
 
 /// Returns the summary, the share of nodes that answer the room's question rightly, and the commands

@@ -12,13 +12,13 @@ use crate::base::csv::BYTE_ORDER_MARK;
 use crate::base::english::counted;
 use crate::base::text::{joined, printable};
 use crate::protocol::script::{Program, Tokens};
-use crate::scenario::loader::is_script;
+use crate::runs::loader::is_script;
 use crate::teaching::exercise::challenges::{CHALLENGES, Challenge};
 use crate::teaching::exercise::grading::{Grading, Outcome, Scope};
 use crate::teaching::exercise::{BUILT_IN_EXERCISE, Exercise, PROTOCOL_NAME};
 use report::{Grade, Sheet};
 
-pub(super) use crate::scenario::loader::is_script_name as is_protocol;
+pub(super) use crate::runs::loader::is_script_name as is_protocol;
 
 mod homework;
 mod report;

@@ -8,7 +8,7 @@ use super::output::VERSION;
 use super::summary::list;
 use crate::base::english::{counted, listed};
 use crate::base::text::printable;
-use crate::graph::{Graph, notes};
+use crate::runs::graph::{Graph, notes};
 
 /// The figures of a graph.
 #[derive(Clone, Debug, PartialEq, Serialize)]

@@ -9,7 +9,7 @@ use crate::base::text::nearest;
 use crate::command::GRAMMAR;
 use crate::command::parse::grammar::help;
 use crate::experiments::lab::{PARAMETERS, Parameter};
-use crate::scenario::file::SCENARIOS;
+use crate::runs::scenario::SCENARIOS;
 
 /// The heading between the help for a subcommand and that for the command of the same name.
 pub(super) const IN_A_ROOM: &str = "\nIn a room and in scenarios:\n\n";

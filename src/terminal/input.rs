@@ -7,15 +7,15 @@ use super::output::say;
 use crate::base::encoding::Text;
 use crate::base::text::{nearest, quoted};
 use crate::command::{Command, Piece, statements};
-use crate::graph::{self, Graph, GraphForm};
 use crate::protocol::ProtocolConfig;
 use crate::protocol::script::Program;
-use crate::scenario::file::{FILE_BYTES_MAX, SCENARIOS, STEPS_MAX, ScenarioParser};
-use crate::scenario::link;
-use crate::scenario::loader::{Content, check_size, decoded};
+use crate::runs::graph::{self, Graph, GraphForm};
+use crate::runs::link;
+use crate::runs::loader::{Content, check_size, decoded};
+use crate::runs::scenario::{FILE_BYTES_MAX, SCENARIOS, STEPS_MAX, ScenarioParser};
 use crate::teaching::exercise::PROTOCOL_NAME;
 
-pub(super) use crate::scenario::loader::is_script_name as is_script;
+pub(super) use crate::runs::loader::is_script_name as is_script;
 
 mod links;
 

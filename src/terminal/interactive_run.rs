@@ -9,6 +9,8 @@ use super::progress::{Progress, WORK_PER_UPDATE};
 use super::run::{
     about_broken, about_caveat, about_mistake, about_shortcut, about_storm, about_warning,
 };
+use crate::analysis::caption::{YOU, paused_caption};
+use crate::analysis::snapshot::Snapshotter;
 use crate::base::text::{printable, quoted};
 use crate::base::time::SimTime;
 use crate::command::parse::grammar::help;
@@ -16,11 +18,9 @@ use crate::command::{
     Command, Moment, Parsed, Piece, SplitTitle, Statement, Until, Vocabulary, parse, split_titles,
     statements,
 };
-use crate::display::caption::{YOU, paused_caption};
-use crate::display::snapshot::Snapshotter;
-use crate::scenario::file::SEED;
-use crate::scenario::loader::to_script;
-use crate::scenario::scheduled_run::{
+use crate::runs::loader::to_script;
+use crate::runs::scenario::SEED;
+use crate::runs::scheduled_run::{
     Checks, ScenarioError, ScheduledRun, StopReason, WORK_MAX, causes, gave_up,
 };
 use crate::simulation::overflow::Limit;

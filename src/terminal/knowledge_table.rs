@@ -4,10 +4,10 @@ use std::io::IsTerminal as _;
 
 use unicode_width::{UnicodeWidthChar as _, UnicodeWidthStr as _};
 
+use crate::analysis::notices::state;
+use crate::analysis::question::{AnswerView, QuestionView};
 use crate::base::text::printable;
 use crate::base::time::seconds;
-use crate::display::notices::state;
-use crate::display::question::{AnswerView, QuestionView};
 use crate::message::{Liveness, NodeId};
 use crate::protocol::{MemberView, Question};
 use crate::simulation::question::Poll;

@@ -11,21 +11,19 @@ use super::puzzle::{PuzzleReport, check_puzzles};
 use crate::analysis::detection::Absences;
 use crate::analysis::diagnosis::joins;
 use crate::analysis::measures::Values;
+use crate::analysis::notices::{newcomers, of_late_answers};
+use crate::analysis::question::script::describe;
+use crate::analysis::snapshot::Snapshotter;
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, seconds};
 use crate::command::{Command, Moment, Setting, Until, Variation};
-use crate::display::notices::{newcomers, of_late_answers};
-use crate::display::question::script::describe;
-use crate::display::snapshot::Snapshotter;
 use crate::message::NodeId;
 use crate::protocol::script::{Diagnostic, Finding};
-use crate::recording::TimedCommand;
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::loader::{Content, LoadedRun};
-use crate::scenario::scheduled_run::{
-    ScenarioAction, ScenarioError, ScheduledRun, Step, StopReason,
-};
+use crate::runs::loader::{Content, LoadedRun};
+use crate::runs::scenario::ScenarioFile;
+use crate::runs::scheduled_run::{ScenarioAction, ScenarioError, ScheduledRun, Step, StopReason};
 use crate::simulation::overflow::Limit;
+use crate::simulation::recording::TimedCommand;
 use crate::simulation::switches::StormCause;
 use crate::simulation::{Goal, Simulation};
 use crate::teaching::exercise::is_exercise;

@@ -26,14 +26,14 @@ use super::sweep::SweepTask;
 use super::sweep_file::Results;
 use super::sweep_table::SweepTable;
 use super::{figures, prompt, summary, tables};
+use crate::analysis::snapshot::traffic;
 use crate::base::text::{nearest, printable};
 use crate::command::parse;
 use crate::command::parse::grammar::help;
-use crate::display::snapshot::traffic;
 use crate::experiments::lab::catalog::EXPERIMENTS;
 use crate::experiments::lab::{PARAMETERS, Parameters, Trials, experiment};
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::link::{Extent, Link};
+use crate::runs::link::{Extent, Link};
+use crate::runs::scenario::ScenarioFile;
 use crate::search::NoBugExpectation;
 use crate::teaching::lesson::is_lesson;
 

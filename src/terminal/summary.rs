@@ -2,11 +2,11 @@
 
 use super::run::FinishedRun;
 use crate::analysis::diagnosis::{Outlook, goals};
+use crate::analysis::question::QuestionView;
+use crate::analysis::snapshot::bytes;
 use crate::base::english::{grouped, percent};
 use crate::base::text::printable;
 use crate::base::time::{SimTime, seconds};
-use crate::display::question::QuestionView;
-use crate::display::snapshot::bytes;
 
 /// Returns the title of a run and its figures in words.
 pub(super) fn text(ended: &FinishedRun) -> String {

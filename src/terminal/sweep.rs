@@ -9,8 +9,8 @@ use super::parallel;
 use super::run::late_topology_note;
 use crate::analysis::measures::MeasureId;
 use crate::experiments::sweep::{Contrast, Effects, Grid, RunResult};
-use crate::scenario::loader::Content;
-use crate::scenario::scheduled_run::ScenarioError;
+use crate::runs::loader::Content;
+use crate::runs::scheduled_run::ScenarioError;
 
 /// One of several equal parts of a sweep.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,11 +4,11 @@ use std::cell::Cell;
 
 use crate::base::time::SimTime;
 use crate::command::{Command, Moment, Statement, parse};
-use crate::experiments::job::{AnyJob as _, Job, JobSpec};
-use crate::history::runs::History;
-use crate::recording::TimedCommand;
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::scheduled_run::{ScheduledRun, StopReason};
+use crate::runs::history::History;
+use crate::runs::job::{AnyJob as _, Job, JobSpec};
+use crate::runs::scenario::ScenarioFile;
+use crate::runs::scheduled_run::{ScheduledRun, StopReason};
+use crate::simulation::recording::TimedCommand;
 use crate::simulation::{Goal, Simulation};
 
 pub(crate) fn ms(millis: u64) -> SimTime {

@@ -2,16 +2,16 @@
 
 use std::fs;
 
+use crate::analysis::caption::{YOU, paused_caption};
+use crate::analysis::snapshot::Snapshotter;
 use crate::base::rng::Seed;
 use crate::base::time::Span;
 use crate::command::{Statement, parse, parse_recorded, statements};
-use crate::display::caption::{YOU, paused_caption};
-use crate::display::snapshot::Snapshotter;
 use crate::message::WireMessage;
-use crate::recording::EXACT;
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::loader::{LoadedRun, to_script};
+use crate::runs::loader::{LoadedRun, to_script};
+use crate::runs::scenario::ScenarioFile;
 use crate::simulation::Simulation;
+use crate::simulation::recording::EXACT;
 use proptest::prelude::*;
 
 use crate::tests::cases;

@@ -10,7 +10,7 @@ use proptest::prelude::*;
 use proptest::sample::Index;
 
 use crate::base::encoding;
-use crate::graph::{self, Graph, GraphForm};
+use crate::runs::graph::{self, Graph, GraphForm};
 
 use crate::tests::cases;
 

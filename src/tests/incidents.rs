@@ -1,7 +1,7 @@
 //! A test that docs/incidents.md matches the built-in real failures, from which it is generated: `BLESS=1 cargo test
 //! --lib tests::incidents::` updates it.
 
-use crate::scenario::file::ScenarioFile;
+use crate::runs::scenario::ScenarioFile;
 use crate::teaching::lesson::{BuiltInLesson, FAILURE_LESSONS};
 
 use crate::tests::manual::APP;

@@ -11,11 +11,11 @@ use std::path::{Path, PathBuf};
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::command::Moment;
-use crate::recording::Recording;
-use crate::scenario::file::{SCENARIOS, ScenarioFile};
-use crate::scenario::link::{Extent, Link, VERSION};
-use crate::scenario::loader::LoadedRun;
-use crate::scenario::scheduled_run::ScheduledRun;
+use crate::runs::link::{Extent, Link, VERSION};
+use crate::runs::loader::LoadedRun;
+use crate::runs::scenario::{SCENARIOS, ScenarioFile};
+use crate::runs::scheduled_run::ScheduledRun;
+use crate::simulation::recording::Recording;
 use crate::simulation::{Goal, Simulation};
 
 fn folder() -> PathBuf {

@@ -7,8 +7,8 @@ use crate::command::{Command, GRAMMAR, settings};
 use crate::page::mode::Mode;
 use crate::protocol::guide::{Entry, entries};
 use crate::protocol::{Layer, ProtocolOption};
-use crate::scenario::file::SCENARIOS;
-use crate::scenario::link::Link;
+use crate::runs::link::Link;
+use crate::runs::scenario::SCENARIOS;
 
 /// The address by which documents link to the app; the site puts its own in its place.
 pub(crate) const APP: &str = "http://127.0.0.1:8080/";

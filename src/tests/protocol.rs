@@ -4,12 +4,12 @@
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::time::{SimTime, Span};
 use crate::command::Moment;
-use crate::history::runs::History;
 use crate::message::Liveness;
 use crate::protocol::{Dissemination, Membership};
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::link::{Extent, Link};
-use crate::scenario::loader::LoadedRun;
+use crate::runs::history::History;
+use crate::runs::link::{Extent, Link};
+use crate::runs::loader::LoadedRun;
+use crate::runs::scenario::ScenarioFile;
 use crate::simulation::{Ran, Simulation};
 use rayon::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Lessons and exercises, as files of the releases.
 
-use crate::scenario::file::ScenarioFile;
+use crate::runs::scenario::ScenarioFile;
 use crate::teaching::exercise::{Exercise, is_exercise};
 use crate::teaching::lesson::{CommandButton, Count, Lesson, Stop, fill_placeholders, is_lesson};
 

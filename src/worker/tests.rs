@@ -1,8 +1,8 @@
 use super::*;
 use crate::base::time::Span;
-use crate::experiments::job::{AnyJob, Job};
 use crate::experiments::lab::published::TABLES;
 use crate::experiments::sweep::Grid;
+use crate::runs::job::{AnyJob, Job};
 use crate::test_support::sessions::{finished, script, slice};
 
 fn papers() -> Papers {

@@ -8,12 +8,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The folders whose files are modules in their own right.
-const LAYERS: [&str; 10] = [
+const LAYERS: [&str; 9] = [
     "base",
+    "draw",
     "analysis",
-    "display",
-    "scenario",
-    "history",
+    "runs",
     "experiments",
     "check",
     "teaching",
@@ -232,6 +231,15 @@ fn the_network_does_not_know_the_nodes() {
         &["network"],
         |import| ["node", "simulation"].contains(&import),
         "To the network a port is open, paused or closed, and the content of a timer is opaque.",
+    );
+}
+
+#[test]
+fn drawing_reads_no_run() {
+    never(
+        &["draw"],
+        |import| ["node", "command", "simulation"].contains(&import),
+        "A layout or a label gets plain numbers and names, so that every picture can use it.",
     );
 }
 
@@ -494,7 +502,8 @@ fn the_core_has_no_clock_no_entropy_and_no_page() {
         for outside in OUTSIDE.iter().filter(|outside| words.contains(**outside)) {
             violations += &format!("src/{} mentions {outside}\n", source.path);
         }
-        let may_use_files = ["terminal", "testing"].contains(&layer(source.module()));
+        let may_use_files =
+            layer(source.module()) == "terminal" || source.path == "search/testing.rs";
         if code.contains("std::fs") && !may_use_files && !source.is_tests() {
             violations += &format!("src/{} uses files\n", source.path);
         }
@@ -551,9 +560,9 @@ fn imports_are_found_in_any_form() {
     let code = "use crate::a::B;\nuse crate::{b, c::{self, X, Y}, d as e,\n    f::Z};\nlet x = crate::g::h(crate::i);";
     let found: Vec<String> = imports(code).into_iter().collect();
     assert_eq!(found, ["a", "b", "c", "d", "f", "g", "i"]);
-    let layers = "use crate::analysis::why::Answer;\nuse crate::history::{self, Session};\nuse crate::history::Session;";
+    let layers = "use crate::analysis::why::Answer;\nuse crate::runs::{self, Session};\nuse crate::runs::Session;";
     let found: Vec<String> = imports(layers).into_iter().collect();
-    assert_eq!(found, ["analysis/why", "history"]);
+    assert_eq!(found, ["analysis/why", "runs"]);
     let source = Source {
         path: "node/books.rs".to_owned(),
         text: "//! crate::x\nuse a; // crate::y\n#[cfg(test)]\nmod tests { use crate::z; }"

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use super::{Detection, Failure, SuspicionCurve, law};
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
-use crate::journal::turn::{Turn, Way};
-use crate::journal::{Entry, EventKind};
 use crate::message::{Liveness, NodeId};
 use crate::protocol::Reason;
+use crate::simulation::journal::turn::{Turn, Way};
+use crate::simulation::journal::{Entry, EventKind};
 use crate::simulation::watchers::FAILURES_MAX;
 use crate::simulation::{Simulation, Status};
 

@@ -1,8 +1,8 @@
 use super::absences::Absence;
 use super::*;
-use crate::display::spread::FalseAlarms;
-use crate::journal::EventKind;
+use crate::analysis::curves::FalseAlarms;
 use crate::message::Liveness;
+use crate::simulation::journal::EventKind;
 use crate::test_support::played;
 
 impl Absences {

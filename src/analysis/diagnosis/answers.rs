@@ -5,9 +5,9 @@ use super::{
     Cause, Forgetting, Imbalance, LostCopy, Outlook, Silence, blocks, gap_in_log, is_long_ago,
 };
 use crate::base::time::SimTime;
-use crate::journal::{Entry, EventKind};
 use crate::message::{Liveness, NodeId};
 use crate::protocol::Answer;
+use crate::simulation::journal::{Entry, EventKind};
 use crate::simulation::question::{Flaw, WrongAnswer};
 use crate::simulation::{Simulation, Status, Tellers};
 

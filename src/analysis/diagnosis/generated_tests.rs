@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::*;
 use crate::protocol::Question;
-use crate::scenario::scheduled_run::Checks;
+use crate::runs::scheduled_run::Checks;
 use crate::simulation::{Goal, StopCondition};
 use crate::test_support::cases;
 use crate::test_support::rooms::Room;

@@ -16,10 +16,10 @@ use crate::network::LinkSetting;
 use crate::network::Loss;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
+use crate::protocol::settings::FORWARD;
+use crate::protocol::settings::RETRY_JOIN;
+use crate::protocol::settings::TTL;
 use crate::protocol::{FULL_MEMBERSHIP_PROTOCOL, Question, REPAIR_PROTOCOL};
-use crate::settings::FORWARD;
-use crate::settings::RETRY_JOIN;
-use crate::settings::TTL;
 use crate::simulation::{PendingJoin, Simulation, Status, Ways};
 
 /// The most nodes for which it is harmless if all begin to gossip.

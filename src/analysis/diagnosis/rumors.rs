@@ -10,11 +10,11 @@ use super::{
     is_long_ago, is_quiet, scripts,
 };
 use crate::base::time::SimTime;
-use crate::journal::EventKind;
 use crate::message::{Message, NodeId, Packet};
 use crate::network::Flight;
+use crate::protocol::settings::{EXPIRE, VERSIONS};
 use crate::protocol::{Forwarding, Retransmission, Verdict};
-use crate::settings::{EXPIRE, VERSIONS};
+use crate::simulation::journal::EventKind;
 use crate::simulation::{Simulation, Status, Tellers, Ways};
 
 /// Adds the cause for each node that lacks the newest favourite of `origin`, or for `only` one of them.

@@ -117,7 +117,7 @@ fn a_stuck_wait_ends_early_and_at_the_same_event_whatever_its_slices() {
         ),
     ] {
         let ends = [7, 1_000, u64::MAX].map(|slice| {
-            let file = crate::scenario::file::ScenarioFile::parse(&format!(
+            let file = crate::runs::scenario::ScenarioFile::parse(&format!(
                 "seed 5\n{room}\nrun until converged"
             ));
             let mut run = file.expect(room).begin(None, &[]).expect(room);
@@ -153,7 +153,7 @@ fn the_end_of_a_wait_has_advice_that_fits() {
         ),
     ] {
         let file =
-            crate::scenario::file::ScenarioFile::parse(&format!("{room}\nrun until converged"));
+            crate::runs::scenario::ScenarioFile::parse(&format!("{room}\nrun until converged"));
         let why = file
             .expect(room)
             .begin(None, &[])
@@ -189,7 +189,7 @@ fn the_standstill_is_named_once_nothing_has_arrived_for_three_rounds() {
 
 /// Runs a file. Returns its run, and why it was given up.
 fn finished(lines: &str) -> (Simulation, String) {
-    let file = crate::scenario::file::ScenarioFile::parse(lines).expect(lines);
+    let file = crate::runs::scenario::ScenarioFile::parse(lines).expect(lines);
     let mut run = file.begin(None, &[]).expect(lines);
     let why = run.finish().err().map(|error| error.sentence);
     (run.simulation, why.unwrap_or_default())

@@ -1,5 +1,5 @@
 use super::*;
-use crate::scenario::file::ScenarioFile;
+use crate::runs::scenario::ScenarioFile;
 use crate::simulation::CompactRun;
 use crate::test_support::played;
 

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use crate::base::time::SimTime;
-use crate::journal::Entry;
 use crate::message::NodeId;
+use crate::simulation::journal::Entry;
 
 /// The kind of an event, which decides its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

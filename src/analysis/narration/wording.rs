@@ -7,9 +7,9 @@ use crate::base::english::{capital, counted};
 use crate::base::text::printable;
 use crate::base::time::{SimTime, seconds};
 use crate::command::Command;
-use crate::journal::{Entry, EventKind, NOBODY, ScheduleAction, ScheduleResult};
 use crate::message::{BookId, Kind, Liveness, Message, NodeId, Packet, Place};
 use crate::protocol::{Memory, Reason};
+use crate::simulation::journal::{Entry, EventKind, NOBODY, ScheduleAction, ScheduleResult};
 
 mod messages;
 

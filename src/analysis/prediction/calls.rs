@@ -8,7 +8,7 @@ use crate::base::time::{SimTime, Span, elapsed};
 use crate::command::{Command, Scope};
 use crate::network::{Latency, Loss, Ratio};
 use crate::protocol::GossipDirection;
-use crate::settings::Rounds;
+use crate::protocol::settings::Rounds;
 use crate::simulation::{NodeEntry, Simulation};
 
 /// The fewest nodes, and the most loss, with which the curves were compared with runs.

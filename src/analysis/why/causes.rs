@@ -5,10 +5,10 @@
 use crate::base::time::{SimTime, Span, seconds};
 use crate::command::MessageAction;
 use crate::command::{Command, LinkRef, NodeFault, NodeRef, Scope, Target};
-use crate::journal::{EventKind, Intervention, ScheduleResult, Transit};
 use crate::message::NodeId;
 use crate::network::{LinkSetting, Loss};
 use crate::simulation::Simulation;
+use crate::simulation::journal::{EventKind, Intervention, ScheduleResult, Transit};
 
 /// A cause.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::layout::PageLayout;
+use crate::analysis::notices::switched;
 use crate::app::Page;
 use crate::components::inspector::Inspector;
 use crate::components::inspector::panel::MessageDraft;
@@ -10,7 +11,6 @@ use crate::components::room::command_bar::CommandBar;
 use crate::components::room::toolbar::StageTools;
 use crate::components::stage::Stage;
 use crate::components::time::playback::Transport;
-use crate::display::notices::switched;
 use crate::page::action::View;
 
 impl Page {

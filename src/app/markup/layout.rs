@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
+use crate::analysis::snapshot::cards::CardViews;
 use crate::components::stage::crowd_class;
-use crate::display::snapshot::cards::CardViews;
 use crate::page::action::{Place, View};
 use crate::page::model::Model;
 use crate::page::writing::Writing;

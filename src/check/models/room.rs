@@ -11,11 +11,11 @@ use crate::base::english::grouped;
 use crate::base::rng::Seed;
 use crate::base::time::Span;
 use crate::check::words::time;
-use crate::journal::EventKind;
 use crate::message::{Liveness, NodeId};
 use crate::protocol::Reason;
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::scheduled_run::ScheduledRun;
+use crate::runs::scenario::ScenarioFile;
+use crate::runs::scheduled_run::ScheduledRun;
+use crate::simulation::journal::EventKind;
 
 /// The largest room for crashes and pauses.
 const ROOM_MAX: u32 = 1_000;

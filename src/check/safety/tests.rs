@@ -8,8 +8,8 @@ use crate::check::configuration::keys::Role;
 use crate::check::configuration::setup::Values;
 use crate::check::systems::SYSTEMS;
 use crate::check::systems::tests::read;
-use crate::experiments::job::{AnyJob as _, Job, JobRunner as _};
-use crate::scenario::file::ScenarioFile;
+use crate::runs::job::{AnyJob as _, Job, JobRunner as _};
+use crate::runs::scenario::ScenarioFile;
 
 mod advice;
 mod cases;

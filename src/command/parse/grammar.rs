@@ -7,9 +7,9 @@ use crate::base::rng::Seed;
 use crate::command::placeholders::PLACEHOLDERS;
 use crate::command::{Command, NodeFault, Statement};
 use crate::network::LinkSetting;
+use crate::network::topology::Topology;
 use crate::protocol;
-use crate::settings::{GOSSIP, SETTINGS};
-use crate::topology::Topology;
+use crate::protocol::settings::{GOSSIP, SETTINGS};
 
 /// One command of the language.
 #[derive(Clone, Copy, Debug)]

@@ -15,7 +15,7 @@ use crate::command::{
 };
 use crate::message::SyntaxError;
 use crate::protocol::guide::entries;
-use crate::settings::{SettingId, TTL, Values, one_of, period};
+use crate::protocol::settings::{SettingId, TTL, Values, one_of, period};
 
 /// The most commands inside each other, as in `every 1s set loss 5%`. Without a limit a long line would overflow the stack.
 const DEPTH_MAX: u32 = 8;

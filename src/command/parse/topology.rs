@@ -2,7 +2,7 @@
 
 use super::reader::{Read, Reader};
 use crate::base::text::nearest;
-use crate::topology::Topology;
+use crate::network::topology::Topology;
 
 impl Reader<'_> {
     pub(super) fn topology(&mut self) -> Read<Topology> {

@@ -8,7 +8,7 @@ use crate::check::answer::{Curve, Headline};
 use crate::check::figure::Basis;
 use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
-use crate::display::chart::pauses::pauses;
+use crate::page::chart::pauses::pauses;
 
 /// A card for each key figure, which also has its value under the default settings, and its evidence.
 pub(super) fn figure_cards(figures: &[Headline]) -> Html {

@@ -8,7 +8,7 @@ use super::{Exhibit, playground_link, prefers_stillness};
 use crate::base::time::{Span, elapsed};
 use crate::components::figure::FigurePicture;
 use crate::components::widgets::handlers::target_value;
-use crate::display::animation::Animation;
+use crate::page::animation::Animation;
 use crate::page::essay::close_up::{CloseUp, Method};
 use crate::page::figure::{Figure, Target};
 

@@ -4,10 +4,10 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{Exhibit, film_buttons, legend, playground_link};
+use crate::analysis::film;
 use crate::components::widgets::handlers::target_value;
 use crate::components::widgets::shapes::{shape_elements, view_box};
-use crate::display::film;
-use crate::display::geometry::Size;
+use crate::draw::geometry::Size;
 use crate::experiments::essay::Topic;
 use crate::page::essay::crowd::CrowdFigure;
 use crate::page::essay::words;

@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::{Exhibit, film_buttons, legend};
+use crate::analysis::film;
 use crate::base::english::counted;
 use crate::components::widgets::handlers::target_value;
 use crate::components::widgets::shapes::{shape_elements, view_box};
-use crate::display::film;
 use crate::experiments::essay::race::Conditions;
 use crate::page::essay::race::{Race, Standing};
 use crate::page::essay::words::OF_RACE;

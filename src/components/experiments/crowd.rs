@@ -16,11 +16,11 @@ use crate::components::widgets::controls::{
 use crate::components::widgets::handlers::{state_setter, store_on_click, target_value};
 use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::shapes::shape_elements;
-use crate::display::crowd::{CHART, curves};
+use crate::draw::crowd::{CHART, curves};
 use crate::experiments::crowd::{CrowdConditions, CrowdSpread, DEAD, NEVER, SIZES};
 use crate::page::action::{Action, CrowdAction, Dialog, Place};
 use crate::page::panels::CrowdPageState;
-use crate::scenario::link::Extent;
+use crate::runs::link::Extent;
 use own_book::OwnBookForm;
 use picture::{CrowdPicture, colour_scale_for};
 

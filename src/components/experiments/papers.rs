@@ -8,11 +8,11 @@ use crate::components::widgets::controls::{
     button, labelled_select, paragraph, stop_or_continue_button,
 };
 use crate::components::widgets::keys::key_of;
-use crate::experiments::job::Job;
 use crate::experiments::lab::measure_called;
 use crate::experiments::lab::published::{Cell, Row, TABLES};
 use crate::experiments::papers::{Papers, RUNS};
 use crate::page::action::{Action, PapersAction};
+use crate::runs::job::Job;
 
 /// The page: the choice of a published table, the progress, and our results beside the printed ones.
 pub(crate) fn papers_page(dispatch: &Callback<Action>, job: &Job<Papers>) -> Html {

@@ -4,17 +4,17 @@ use yew::prelude::*;
 
 use super::{conclusion, without_faults_button};
 use crate::analysis::rumor_metrics::RumorMetrics;
+use crate::analysis::snapshot::bytes;
 use crate::base::english::grouped;
 use crate::base::time::{SimTime, Span, elapsed, tenths};
 use crate::components::widgets::controls::{button, paragraph, stop_or_continue_button};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_chart_size;
-use crate::display::chart::protocol_comparison::{Mark, contest as comparison_plot};
-use crate::display::snapshot::bytes;
-use crate::experiments::job::Job;
 use crate::experiments::protocol_comparison::{Candidate, Cost, ProtocolComparison};
 use crate::page::action::{Action, ContestAction};
+use crate::page::chart::protocol_comparison::{Mark, contest as comparison_plot};
+use crate::runs::job::Job;
 
 /// The height of the plot, in CSS pixels at the default text size.
 const PLOT_HEIGHT: f64 = 320.0;

@@ -5,11 +5,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::{book_offset, clamp_tag_centre, tag, tag_size};
-use crate::display::animation::Animation;
-use crate::display::geometry::{Size, Spot, distance, put_place, px, segment};
-use crate::display::layout::figure::{Placing, Way};
-use crate::display::snapshot::Dot;
-use crate::display::snapshot::titles::Titles;
+use crate::analysis::snapshot::Dot;
+use crate::analysis::snapshot::titles::Titles;
+use crate::draw::geometry::{Size, Spot, distance, put_place, px, segment};
+use crate::draw::layout::figure::{Placing, Way};
+use crate::page::animation::Animation;
 use crate::page::figure::{Figure, MESSAGES, message_class};
 use crate::protocol::PacketMark;
 

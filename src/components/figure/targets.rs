@@ -5,8 +5,8 @@ use yew::prelude::*;
 use super::messages::LinkCurves;
 use crate::base::english::capital;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::geometry::{Size, Spot, distance, px};
-use crate::display::layout::figure::Placing;
+use crate::draw::geometry::{Size, Spot, distance, px};
+use crate::draw::layout::figure::Placing;
 use crate::page::figure::{Figure, Stroke, Target, Tone};
 
 /// The thickness of a link's button, and the margin of a person's, in CSS pixels.

@@ -6,12 +6,12 @@ use yew::prelude::*;
 
 use super::links::LinksPanel;
 use super::scheduled_faults::ScheduledFaultsPanel;
+use crate::analysis::snapshot::{Fault, NodeView, Snapshot};
 use crate::command;
 use crate::command::Command;
 use crate::components::widgets::controls::{folded_section, paragraph, send_on_click};
 use crate::components::widgets::handlers::send_on_submit;
 use crate::components::widgets::keys::{key_of, renewed_with};
-use crate::display::snapshot::{Fault, NodeView, Snapshot};
 use crate::message::NodeId;
 use crate::page::action::Action;
 

@@ -8,9 +8,9 @@ use crate::components::widgets::controls::{paragraph, send_on_click};
 use crate::components::widgets::handlers::{field_value, send_on_submit};
 use crate::components::widgets::keys::{key_of, renewed_with};
 use crate::components::widgets::popover::Popover;
-use crate::history::timeline::RunRow;
 use crate::page::action::{Action, RunAction};
 use crate::page::panels::PanelData;
+use crate::runs::timeline::RunRow;
 
 /// The deepest indentation in the tree of runs.
 const INDENT_MAX: usize = 6;

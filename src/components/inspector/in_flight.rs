@@ -3,13 +3,13 @@
 use yew::prelude::*;
 
 use super::panel::InspectorProps;
+use crate::analysis::highlight::{Highlights, Pointed};
+use crate::analysis::snapshot::{FlightRow, progress, seconds};
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{
     BAR_LEVEL_MAX, log_filter_field, named_table_head, paragraph, table_cell, toggle_button,
 };
 use crate::components::widgets::handlers::open_message_action;
-use crate::display::highlight::{Highlights, Pointed};
-use crate::display::snapshot::{FlightRow, progress, seconds};
 use crate::page::action::{Action, InspectorAction, Tab};
 
 /// The columns of the table, each with its CSS class.

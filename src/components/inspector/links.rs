@@ -7,6 +7,8 @@ use yew::prelude::*;
 
 use super::command_select::CommandOption;
 use super::command_select::CommandSelect;
+use crate::analysis::snapshot::LinkSettings;
+use crate::analysis::snapshot::NodeView;
 use crate::base::ratio::Ratio;
 use crate::base::time::Span;
 use crate::command;
@@ -28,8 +30,6 @@ use crate::components::widgets::handlers::{
     use_select_synced_to,
 };
 use crate::components::widgets::keys::{key_of, renewed_with};
-use crate::display::snapshot::LinkSettings;
-use crate::display::snapshot::NodeView;
 use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::action::BarAction;

@@ -5,14 +5,14 @@ use yew::prelude::*;
 use super::in_flight::in_flight_toggle;
 use super::node::node_panel;
 use super::panel::InspectorProps;
+use crate::analysis::highlight::{Highlights, Pointed};
+use crate::analysis::snapshot::{LogRow, seconds};
 use crate::base::time::{SimTime, tenths};
 use crate::components::widgets::controls::{
     button, log_filter_field, named_table_head, paragraph, send_on_click, table_cell, toggle_button,
 };
 use crate::components::widgets::handlers::open_message_action;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::highlight::{Highlights, Pointed};
-use crate::display::snapshot::{LogRow, seconds};
 use crate::page::action::{
     Action, FileKind, InspectorAction, LogAction, SelectAction, ShareAction, Tab,
 };

@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use super::why::answer_section;
+use crate::analysis::snapshot::{NodeView, Status};
 use crate::analysis::why::Answer;
 use crate::base::english::{capital, counted, plural};
 use crate::components::widgets::controls::{self, paragraph};
 use crate::components::widgets::icons::{status_icon, status_word};
-use crate::display::snapshot::{NodeView, Status};
 use crate::page::action::Action;
 
 /// The answer to "Why?", if that was asked, and the facts about a node, if one is given.

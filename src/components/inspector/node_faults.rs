@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use super::command_select::{CommandOption, CommandSelect};
+use crate::analysis::snapshot::NodeView;
 use crate::base::ratio::ClockDrift;
 use crate::base::time::Span;
 use crate::command::{CITIES, City};
 use crate::command::{Command, Lie, NodeFault};
-use crate::display::snapshot::NodeView;
 use crate::page::action::Action;
 
 const PROCESSING_TIMES: [(NodeFault, &str); 5] = [

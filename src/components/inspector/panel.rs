@@ -4,14 +4,14 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::analysis::highlight::Highlights;
+use crate::analysis::snapshot::{NodeView, Preview, Snapshot};
 use crate::base::time::SimTime;
-use crate::display::highlight::Highlights;
-use crate::display::snapshot::{NodeView, Preview, Snapshot};
-use crate::history::timeline::Strip;
 use crate::message::NodeId;
 use crate::page::action::{Action, Tab};
 use crate::page::model::state::HandwrittenMessage;
 use crate::page::panels::PanelData;
+use crate::runs::timeline::Strip;
 
 /// A handwritten message in the Send tab, and what it would do.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -6,15 +6,15 @@ use yew::prelude::*;
 
 use super::traffic::TrafficTables;
 use crate::analysis::narration::MessageOutcomes;
+use crate::analysis::notices::state_with_question;
+use crate::analysis::snapshot::{Snapshot, Summary, TrafficView, bytes, seconds};
 use crate::base::english::percent;
 use crate::base::time::SimTime;
 use crate::components::question::use_question;
 use crate::components::widgets::controls::{button, paragraph, table_row};
-use crate::display::notices::state_with_question;
-use crate::display::snapshot::{Snapshot, Summary, TrafficView, bytes, seconds};
-use crate::history::runs::CheckpointUsage;
-use crate::history::timeline::Strip;
 use crate::page::action::{Action, StageAction, View};
+use crate::runs::history::CheckpointUsage;
+use crate::runs::timeline::Strip;
 
 #[derive(PartialEq, Properties)]
 struct RoomStateProps {

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::node_faults::fault_selects;
+use crate::analysis::snapshot::{NodeView, ScheduleView, Snapshot};
 use crate::base::english::counted;
 use crate::base::ratio::Ratio;
 use crate::base::time::Span;
@@ -25,7 +26,6 @@ use crate::components::widgets::handlers::{
 };
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::keys::renewed_with;
-use crate::display::snapshot::{NodeView, ScheduleView, Snapshot};
 use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::action::BarAction;

@@ -7,12 +7,12 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::panel::InspectorProps;
+use crate::analysis::snapshot::{Preview, seconds};
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::{
     index_or_zero, labelled_select, paragraph, send_on_click, table_head, table_row,
 };
 use crate::components::widgets::handlers::{send_if_some, target_value};
-use crate::display::snapshot::{Preview, seconds};
 use crate::message::HOME;
 use crate::page::action::{Action, DraftAction, InspectorAction};
 

@@ -2,6 +2,10 @@
 
 use yew::prelude::*;
 
+use crate::analysis::snapshot::traffic::ACCOUNTS_MAX;
+use crate::analysis::snapshot::traffic::LinkTraffic;
+use crate::analysis::snapshot::traffic::NodeTraffic;
+use crate::analysis::snapshot::{Amount, TrafficView, bytes, seconds};
 use crate::base::english::counted;
 use crate::base::sort;
 use crate::base::time::SimTime;
@@ -9,10 +13,6 @@ use crate::components::widgets::controls::{
     BAR_LEVEL_MAX, paragraph, send_on_click, table_cell, table_head, table_row,
 };
 use crate::components::widgets::keys::key_of;
-use crate::display::snapshot::traffic::ACCOUNTS_MAX;
-use crate::display::snapshot::traffic::LinkTraffic;
-use crate::display::snapshot::traffic::NodeTraffic;
-use crate::display::snapshot::{Amount, TrafficView, bytes, seconds};
 use crate::page::action::{Action, SelectAction};
 
 /// The sort orders of the table of nodes.

@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
+use crate::analysis::highlight::Pointed;
+use crate::analysis::snapshot::seconds;
 use crate::analysis::why::Answer;
 use crate::components::widgets::controls::{button, paragraph};
-use crate::display::highlight::Pointed;
-use crate::display::snapshot::seconds;
 use crate::page::action::{Action, KnowledgeAction, TimeAction};
 
 /// The answer, with a button to each instant it mentions.

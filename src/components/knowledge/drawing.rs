@@ -7,18 +7,18 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 use yew::prelude::*;
 
 use super::{CellIndex, KnowledgeProps, TopicTexts, cell_nodes, on_matrix_key};
+use crate::analysis::highlight::Pointed;
+use crate::analysis::snapshot::Status;
 use crate::base::sort;
 use crate::components::widgets::controls::{number_row, paragraph};
 use crate::components::widgets::handlers::{send_if_some, state_setter};
 use crate::components::widgets::icons::status_word;
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::size::use_size;
-use crate::display::highlight::Pointed;
-use crate::display::knowledge::{Cell, Matrix, Topic};
-use crate::display::snapshot::Status;
 use crate::message::NodeId;
 use crate::page::action::KnowledgeAction;
 use crate::page::action::{Action, SelectAction};
+use crate::page::knowledge::{Cell, Matrix, Topic};
 
 /// The most nodes in the ranking beside the drawing.
 const RANKING_ROWS_MAX: usize = 12;

@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use super::MessagesProps;
+use crate::analysis::lanes::{EventStep, LaneOrder, LaneSeat, SPANS, Zoom};
 use crate::components::widgets::controls::{
     button, checkbox, index_or_zero, labelled_select, paragraph, save_picture_buttons,
     send_on_click, toggle_button,
 };
-use crate::display::messages::{EventStep, LaneOrder, LaneSeat, SPANS, Zoom};
 use crate::page::action::{Action, Figure, LanesAction};
 
 pub(super) fn menu(props: &MessagesProps) -> Html {

@@ -6,6 +6,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
+use crate::analysis::highlight::{Highlights, Pointed};
+use crate::analysis::lanes::tree::{DRAWN_MAX, Heard, NAMED_MAX, Tree, TreeLayout};
 use crate::base::english::counted;
 use crate::base::time::tenths;
 use crate::components::side_view::{
@@ -19,13 +21,11 @@ use crate::components::widgets::handlers::{consume_event, store_on_click};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::{use_chart_size, use_size};
-use crate::display::chart::tree::{Across, Drawn, hops};
-use crate::display::geometry::px;
-use crate::display::highlight::{Highlights, Pointed};
-use crate::display::messages::tree::{DRAWN_MAX, Heard, NAMED_MAX, Tree, TreeLayout};
-use crate::display::people::Colours;
+use crate::draw::geometry::px;
+use crate::draw::people::Colours;
 use crate::message::NodeId;
 use crate::page::action::{Action, Figure, FileKind, LanesAction, SelectAction, ShareAction, View};
+use crate::page::chart::tree::{Across, Drawn, hops};
 use crate::page::side_views::{BookFacts, RoomFacts};
 
 const TITLE: &str = "Who first told whom";

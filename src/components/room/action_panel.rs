@@ -7,6 +7,7 @@ use web_sys::Node;
 use yew::prelude::*;
 
 use super::favourite_field::FavouriteField;
+use crate::analysis::snapshot::Snapshot;
 use crate::command::one_line;
 use crate::components::widgets::context::use_page;
 use crate::components::widgets::floating::{InSight, focus_first, use_placement};
@@ -14,7 +15,6 @@ use crate::components::widgets::handlers::{consume_event, send_on_first_click, s
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::{is_within, move_focus};
 use crate::components::widgets::sentence::sentence;
-use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
 use crate::page::things::menu::Menu;

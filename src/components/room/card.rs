@@ -5,6 +5,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::action_panel::icon_path;
+use crate::analysis::highlight::Pointed;
+use crate::analysis::snapshot::cards::CardView;
+use crate::analysis::snapshot::{NodeView, Status};
 use crate::base::english::{counted, plural};
 use crate::components::widgets::controls::{BAR_LEVEL_MAX, send_on_click, tab_index};
 use crate::components::widgets::handlers::{
@@ -14,12 +17,9 @@ use crate::components::widgets::icons::{status_icon, status_word};
 use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::is_within;
-use crate::display::geometry::card::CardLines;
-use crate::display::geometry::{Density, width_of};
-use crate::display::highlight::Pointed;
-use crate::display::people::colour_class;
-use crate::display::snapshot::cards::CardView;
-use crate::display::snapshot::{NodeView, Status};
+use crate::draw::geometry::card::CardLines;
+use crate::draw::geometry::{Density, width_of};
+use crate::draw::people::colour_class;
 use crate::message::NodeId;
 use crate::page::action::{Action, MenuAt, SelectAction};
 use crate::page::room::shade::Shade;

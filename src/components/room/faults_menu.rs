@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::sliders::link_sliders;
+use crate::analysis::snapshot::{Snapshot, Status};
 use crate::command::Command;
 use crate::command::Memory;
 use crate::command::Target;
@@ -16,7 +17,6 @@ use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::snapshot::{Snapshot, Status};
 use crate::page::action::{Action, Dialog, FaultAction};
 use crate::page::room::lasting_faults::{LastingFault, open_end};
 

@@ -3,10 +3,10 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::analysis::snapshot::Status;
 use crate::base::text::is_blank;
 use crate::components::widgets::handlers::{consume_event, field_value};
 use crate::components::widgets::lucide::{self, icon};
-use crate::display::snapshot::Status;
 use crate::message::PAYLOAD_CHARS_MAX;
 
 #[derive(PartialEq, Properties)]

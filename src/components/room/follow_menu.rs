@@ -3,14 +3,14 @@
 use yew::prelude::*;
 
 use super::picture::names::short_name;
+use crate::analysis::snapshot::Snapshot;
 use crate::components::widgets::context::use_page;
 use crate::components::widgets::controls::{
     button, folded_section, labelled_select, paragraph, toggle_button,
 };
 use crate::components::widgets::popover::Popover;
-use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
-use crate::display::people::shortened;
-use crate::display::snapshot::Snapshot;
+use crate::draw::geometry::table::WHOLE_TITLE_LETTERS;
+use crate::draw::people::shortened;
 use crate::page::action::{Action, RoomAction, StageAction, View};
 use crate::page::room::following::Choice;
 use crate::page::room_view::RoomView;

@@ -6,6 +6,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::caption::bind_units_to_numbers;
+use crate::analysis::snapshot::{Change, Status};
 use crate::command;
 use crate::command::Command;
 use crate::components::widgets::context::use_page;
@@ -19,7 +20,6 @@ use crate::components::widgets::floating::{
 use crate::components::widgets::handlers::{send_on_first_click, target_value};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
-use crate::display::snapshot::{Change, Status};
 use crate::page::action::{Action, MessageAction, RoomAction};
 use crate::page::message::{Field, MessageView};
 use crate::page::things::reach::Anchor;

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::analysis::snapshot::Snapshot;
 use crate::base::english::{grouped, percent};
-use crate::display::snapshot::Snapshot;
 use crate::page::room_view::{HeardCount, RoomView};
 
 #[derive(PartialEq, Properties)]

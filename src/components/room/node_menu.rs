@@ -5,9 +5,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::action_panel::{ActionPanel, Choice};
+use crate::analysis::snapshot::Snapshot;
 use crate::components::widgets::floating::{use_dismiss, use_focus_return};
-use crate::display::geometry::Spot;
-use crate::display::snapshot::Snapshot;
+use crate::draw::geometry::Spot;
 use crate::page::action::{Action, MenuAt, SelectAction};
 use crate::page::room_view::RoomView;
 use crate::page::things::menu::Menu;

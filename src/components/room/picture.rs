@@ -10,15 +10,15 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::faults_menu::FaultChips;
+use crate::analysis::exchange::inset::Inset;
+use crate::analysis::highlight::Highlights;
+use crate::analysis::snapshot::Snapshot;
 use crate::components::widgets::size::use_size;
-use crate::display::animation::Animation;
-use crate::display::exchange::inset::Inset;
-use crate::display::geometry::px;
-use crate::display::highlight::Highlights;
-use crate::display::layout::Layout;
-use crate::display::snapshot::Snapshot;
+use crate::draw::geometry::px;
+use crate::draw::layout::Layout;
 use crate::message::NodeId;
 use crate::page::action::Action;
+use crate::page::animation::Animation;
 
 use crate::page::room_view::RoomView;
 use board::InteractivePicture;

@@ -6,21 +6,21 @@ use yew::prelude::*;
 
 use super::picture::{PictureFrame, PictureProps};
 use super::read_the_code::read_the_code;
+use crate::analysis::exchange::view::ExchangeView;
 use crate::components::widgets::controls::{button, paragraph};
 use crate::components::widgets::dialogs::ModalDialog;
 use crate::components::widgets::handlers::send_on_first_click;
 use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::animation::Animation;
-use crate::display::exchange::view::ExchangeView;
 use crate::page::action::{Action, Place, RulesAction};
+use crate::page::animation::Animation;
 use crate::page::lesson::thumbnail::still;
 use crate::page::remake::begin_again::{FITTED_MAX, fitted_config};
 use crate::page::room_view::RoomView;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::{Entry, Purpose, entries};
-use crate::scenario::showcase::Showcase;
+use crate::runs::showcase::Showcase;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ProtocolDialogProps {

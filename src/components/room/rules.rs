@@ -12,8 +12,8 @@ use crate::components::widgets::handlers::{
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::size::{use_size, use_style_flag};
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::geometry::Size;
-use crate::display::geometry::rules::rules_fit;
+use crate::draw::geometry::Size;
+use crate::draw::geometry::rules::rules_fit;
 use crate::page::action::{Action, RoomAction, WhatIfAction};
 use crate::page::room::rule_numbers::{OtherOption, RuleNumber, RuleNumbers, RulePiece};
 use crate::page::room::switches::{Rule, Switch, Switches};

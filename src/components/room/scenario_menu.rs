@@ -10,7 +10,7 @@ use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, RunAction};
 use crate::page::scenario_groups::{groups, leading};
-use crate::scenario::file::SCENARIOS;
+use crate::runs::scenario::SCENARIOS;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ScenarioMenuProps {

@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
+use crate::analysis::snapshot::LinkSettings;
 use crate::base::english::capital;
 use crate::components::widgets::handlers::target_value;
 use crate::components::widgets::keys::renewed_with;
-use crate::display::snapshot::LinkSettings;
 use crate::page::action::Action;
 use crate::page::sliders::{Slider, sliders};
 

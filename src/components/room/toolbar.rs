@@ -10,6 +10,8 @@ use super::node_form::{ManyNodesForm, NodeForm};
 use super::rules::numbers_line;
 use super::scenario_menu::ScenarioMenu;
 use super::view_tabs::{Views, view_rows, view_tabs};
+use crate::analysis::joining::add_node_command;
+use crate::analysis::snapshot::Snapshot;
 use crate::base::english::capital;
 use crate::command::Command;
 use crate::command::Target;
@@ -18,9 +20,6 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::picture_controls::PictureControls;
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::joining::add_node_command;
-use crate::display::snapshot::Snapshot;
-use crate::history::timeline::Strip;
 use crate::page::action::{
     Action, Dialog, FaultAction, RoomAction, RunAction, StageAction, TimeAction,
 };
@@ -28,6 +27,7 @@ use crate::page::room::following::Choice;
 use crate::page::room::node_form::NodeFormView;
 use crate::page::room::rule_numbers::RuleNumbers;
 use crate::page::room_view::RoomView;
+use crate::runs::timeline::Strip;
 
 /// What the toolbar shows of a run. It seldom changes, so the toolbar is seldom drawn.
 #[derive(Clone, PartialEq)]

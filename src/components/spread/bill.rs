@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 
+use crate::analysis::highlight::Pointed;
 use crate::base::english::{counted, grouped, plural};
 use crate::components::side_view::panel;
 use crate::components::widgets::controls::paragraph;
-use crate::display::highlight::Pointed;
-use crate::display::people::Colours;
+use crate::draw::people::Colours;
 use crate::page::spread::book_curve::Bill;
 
 pub(super) fn bill_panel(bill: Option<&Bill>, colours: &Colours) -> Html {

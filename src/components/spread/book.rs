@@ -5,12 +5,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::crosshair_slider;
+use crate::analysis::curves::Curves;
 use crate::base::time::{SimTime, seconds, tenths};
 use crate::components::widgets::handlers::state_setter;
 use crate::components::widgets::shapes::{shape_elements, view_box};
 use crate::components::widgets::size::use_chart_size;
-use crate::display::geometry::px;
-use crate::display::spread::Curves;
+use crate::draw::geometry::px;
 use crate::page::action::{Action, TimeAction};
 use crate::page::spread::book_chart;
 use crate::page::spread::book_curve::BookCurve;

@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
+use crate::analysis::curves::{Curves, Ranking};
 use crate::base::english::percent;
 use crate::base::time::{SimTime, Span, seconds, tenths};
 use crate::components::widgets::controls::{number_row, paragraph, table_head};
-use crate::display::chart::detection::{Table, alarms_table, detection_table, doubt_table};
-use crate::display::chart::overlay::{aftermath_table, costs_table};
-use crate::display::chart::{self, Chart};
-use crate::display::spread::{Curves, Ranking};
+use crate::page::chart::detection::{Table, alarms_table, detection_table, doubt_table};
+use crate::page::chart::overlay::{aftermath_table, costs_table};
+use crate::page::chart::{self, Chart};
 
 /// The number of intervals into which the table of coverage divides the time.
 const COVERAGE_INTERVALS: u64 = 20;

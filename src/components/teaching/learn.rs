@@ -18,7 +18,7 @@ use crate::page::lesson::worksheet::suits_paper;
 use crate::page::lesson_plan::LessonPlan;
 use crate::page::writing::assignment::Assignment;
 use crate::protocol::guide::{Purpose, entries};
-use crate::scenario::showcase::Showcase;
+use crate::runs::showcase::Showcase;
 use crate::teaching::exercise::challenges::{CHALLENGES, Challenge};
 use crate::teaching::lesson::built_in::{PUZZLES, chapters};
 use crate::teaching::lesson::part::Part;

@@ -17,13 +17,13 @@ use crate::components::widgets::handlers::{send_on_first_click, store_on_click};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::animation::Animation;
-use crate::display::people::{colour_class, initial};
+use crate::draw::people::{colour_class, initial};
 use crate::page::action::BarAction;
 use crate::page::action::{Action, LessonAction, RunAction, TimeAction};
+use crate::page::animation::Animation;
 use crate::page::figure::Figure;
 use crate::page::lesson::{LessonView, StepContext};
-use crate::scenario::showcase::Showcase;
+use crate::runs::showcase::Showcase;
 use crate::teaching::lesson::IncidentReport;
 use crate::teaching::lesson::presentation::UsedIn;
 

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::components::room::caption::bind_units_to_numbers;
 use crate::components::widgets::sentence::sentence;
-use crate::display::people::{colour_class, mentions};
+use crate::draw::people::{colour_class, mentions};
 use crate::page::figure::Figure;
 
 /// The text with the words between stars in bold, and the names of the people in a picture in their colours.

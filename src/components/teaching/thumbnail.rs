@@ -2,16 +2,16 @@
 
 use yew::prelude::*;
 
+use crate::analysis::snapshot::{Snapshot, Status};
 use crate::components::figure::colour_style;
 use crate::components::widgets::deferred::use_deferred;
-use crate::display::geometry::{Seat, Spot, distance, px, segment};
-use crate::display::layout::figure::{Widths, place};
-use crate::display::people::{colour_class, colours};
-use crate::display::snapshot::{Snapshot, Status};
+use crate::draw::geometry::{Seat, Spot, distance, px, segment};
+use crate::draw::layout::figure::{Widths, place};
+use crate::draw::people::{colour_class, colours};
 use crate::page::figure::Figure;
 use crate::page::lesson::thumbnail::{PuzzleStill, still, thumbnail};
 use crate::page::room::seat_plan::SeatPlan;
-use crate::scenario::showcase::Showcase;
+use crate::runs::showcase::Showcase;
 use crate::teaching::lesson::built_in::PUZZLES;
 use crate::teaching::lesson::find_built_in;
 

@@ -10,7 +10,7 @@ use crate::components::figure::{FigureDrawing, colour_style, legend};
 use crate::components::share::{address_with, qr_code, typeable_address};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
-use crate::display::geometry::Size;
+use crate::draw::geometry::Size;
 use crate::page::lesson::Series;
 use crate::page::lesson::worksheet::Worksheet;
 use crate::page::place::is_local;

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::timeline::Timeline;
+use crate::analysis::snapshot::{Snapshot, seconds};
 use crate::base::time::{MINUTES_FROM, SimTime, clock_label};
 use crate::components::question::QuestionMeterOrChildren;
 use crate::components::room::meter::{MessageMeter, SpreadMeter};
@@ -13,12 +14,11 @@ use crate::components::widgets::handlers::{store_on_click, target_value};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::snapshot::{Snapshot, seconds};
-use crate::history::playback::{REAL_TIME, SPEEDS};
-use crate::history::timeline::Strip;
 use crate::page::action::{Action, TimeAction, Travel};
 use crate::page::room_view::RoomView;
-use crate::settings::GOSSIP;
+use crate::protocol::settings::GOSSIP;
+use crate::runs::playback::{REAL_TIME, SPEEDS};
+use crate::runs::timeline::Strip;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct TransportProps {

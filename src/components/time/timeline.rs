@@ -11,9 +11,9 @@ use crate::components::widgets::keys::key_of;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::history::runs::MarkKind;
-use crate::history::timeline::{Strip, next_of, stops, stretch};
 use crate::page::action::{Action, TimeAction};
+use crate::runs::history::MarkKind;
+use crate::runs::timeline::{Strip, next_of, stops, stretch};
 
 /// The number of steps of the scrubber; the last is the end of the strip.
 const SCRUBBER_STEPS: u64 = 1_000;

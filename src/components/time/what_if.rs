@@ -14,7 +14,7 @@ use crate::components::widgets::handlers::{
 };
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::popover::Popover;
-use crate::display::layout::{Layout, PLANNED_MAX};
+use crate::draw::layout::{Layout, PLANNED_MAX};
 use crate::page::action::{Action, WhatIfAction};
 use crate::page::panels::PanelData;
 use crate::page::what_if::{ShownRoom, Values, WhatIfView};

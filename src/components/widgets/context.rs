@@ -5,8 +5,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::picture_controls::PictureControls;
-use crate::display::question::QuestionView;
-use crate::display::snapshot::Snapshot;
+use crate::analysis::question::QuestionView;
+use crate::analysis::snapshot::Snapshot;
 use crate::page::action::Action;
 
 #[derive(Clone)]

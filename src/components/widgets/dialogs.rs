@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::controls::{button, checkbox, index_or_zero, labelled_select};
 use super::size::may_move_focus;
-use crate::display::geometry::Density;
+use crate::draw::geometry::Density;
 use crate::page::action::{Action, Display, StageAction, TEXT_SIZES, Theme};
 
 /// The usual size of text, in percent.

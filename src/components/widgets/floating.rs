@@ -9,7 +9,7 @@ use web_sys::{Element, FocusOptions, HtmlElement, Node};
 use yew::prelude::*;
 
 use super::size::may_move_focus;
-use crate::display::geometry::{Area, Size, Spot, px};
+use crate::draw::geometry::{Area, Size, Spot, px};
 use crate::message::NodeId;
 use crate::page::things::reach::{Anchor, within_window};
 

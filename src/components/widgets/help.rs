@@ -91,7 +91,7 @@ pub(crate) fn commands_dialog(
     html! {
         <ModalDialog {dispatch} title="Help">
             { help_table("help", "Commands", "Command", rows) }
-            if let Some(setting) = command_name.and_then(crate::settings::SettingId::named) {
+            if let Some(setting) = command_name.and_then(crate::protocol::settings::SettingId::named) {
                 <p>{ setting.info().extremes }</p>
             }
             <p

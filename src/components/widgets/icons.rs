@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::display::snapshot::Status;
+use crate::analysis::snapshot::Status;
 
 /// Returns the word for a status. It is also a CSS class.
 pub(crate) fn status_word(status: Status) -> &'static str {

@@ -8,8 +8,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yew::virtual_dom::Key;
 
-use crate::history::runs::RunId;
 use crate::message::NodeId;
+use crate::runs::history::RunId;
 
 /// An id or a position: a value that a list cannot have twice.
 pub(crate) trait Identity {

@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::lucide;
-use crate::display::geometry::{Size, px};
-use crate::display::snapshot::Status;
+use crate::analysis::snapshot::Status;
+use crate::draw::geometry::{Size, px};
 
 /// A rectangle with round corners.
 pub(crate) fn rounded_rect(class: &'static str, (width, height): Size, radius: f64) -> Html {

@@ -2,7 +2,7 @@
 
 use yew::Callback;
 
-use crate::display::layout::Layout;
+use crate::draw::layout::Layout;
 
 /// The state of a picture as its controls show it, and the way to change it.
 #[derive(Clone, PartialEq)]

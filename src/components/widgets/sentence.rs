@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::context::PageContext;
 use crate::base::names::SHELF;
-use crate::display::people::{ProperName, proper_names};
+use crate::draw::people::{ProperName, proper_names};
 
 /// The most nodes whose names and books are looked for.
 const NODES_MAX: usize = 200;

@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::display::geometry::{Seating, Size, on_circle, px, segment};
-use crate::display::svg::Shape;
+use crate::draw::geometry::{Seating, Size, on_circle, px, segment};
+use crate::draw::svg::Shape;
 
 /// The SVG elements of shapes, which are given from the back to the front.
 pub(crate) fn shape_elements(shapes: &[Shape]) -> Html {

@@ -5,7 +5,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, ResizeObserver};
 use yew::prelude::*;
 
-use crate::display::geometry::Size;
+use crate::draw::geometry::Size;
 
 /// Returns the width and height of the element behind `element_ref`, in CSS pixels; zero until it is on the screen.
 #[hook]

@@ -1,6 +1,6 @@
 use super::*;
 use crate::analysis::spread::{Rumors, Spread, SpreadEvent};
-use crate::experiments::job::JobRunner as _;
+use crate::runs::job::JobRunner as _;
 use crate::test_support::sessions::begin;
 
 /// Computes one of the rooms, as a worker does.

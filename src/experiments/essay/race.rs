@@ -1,13 +1,13 @@
 //! The race at the end of docs/gossip.md: five methods spread one book, under the same loss and crashes.
 
 use super::{FIRST, SETTLED_AT, Tracer, room, timetable};
+use crate::analysis::film::{Film, Seats};
 use crate::base::ratio::Ratio;
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
 use crate::command::NodeRef;
-use crate::display::film::{Film, Seats};
-use crate::experiments::trial::Trial;
 use crate::network::Loss;
+use crate::runs::trial::Trial;
 use crate::simulation::Simulation;
 
 /// The methods: their names in rooms.txt, and on the page.

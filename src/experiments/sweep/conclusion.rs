@@ -5,7 +5,7 @@ use crate::analysis::measures::MeasureId;
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, tenths};
 use crate::command::Command;
-use crate::scenario::scheduled_run::ScenarioAction;
+use crate::runs::scheduled_run::ScenarioAction;
 
 /// The ratio of two medians below which they count as about the same.
 const ALIKE: f64 = 1.2;

@@ -5,7 +5,7 @@ use crate::base::rng::mix;
 use crate::base::text::joined;
 use crate::base::time::SimTime;
 use crate::command::{Axis, Command, Setting, Variation};
-use crate::scenario::scheduled_run::{ScenarioAction, Step};
+use crate::runs::scheduled_run::{ScenarioAction, Step};
 
 const REPLACED_BY_SCRIPT: &str = "your script spreads the news in every run, whatever the value of protocol; \
     for the results of those protocols, sweep them without the script";

@@ -6,9 +6,9 @@ use crate::base::time_slice::WORK_PER_LOOK;
 use crate::base::{csv, sort};
 use crate::command::between;
 use crate::experiments::faults::Faults;
-use crate::experiments::job::JobSpec;
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::scheduled_run::ScenarioError;
+use crate::runs::job::JobSpec;
+use crate::runs::scenario::ScenarioFile;
+use crate::runs::scheduled_run::ScenarioError;
 
 /// A sweep in progress and its results so far.
 #[derive(Debug)]

@@ -7,8 +7,8 @@ use crate::analysis::news::News;
 use crate::base::stats;
 use crate::base::stats::share;
 use crate::command::{Command, Sweep};
-use crate::experiments::trial::never_rests;
 use crate::protocol::Question;
+use crate::runs::trial::never_rests;
 use crate::simulation::Simulation;
 
 /// The results of the runs at one point.

@@ -1,8 +1,8 @@
 use super::*;
 use crate::analysis::measures::MEASURES;
 use crate::base::time_slice::WORK_PER_LOOK;
-use crate::experiments::job::JobSpec as _;
 use crate::message::NodeId;
+use crate::runs::job::JobSpec as _;
 use crate::simulation::Simulation;
 use crate::test_support::sessions::{command, done, done_in_slices, finished, ms, script};
 
@@ -377,7 +377,7 @@ fn a_sweep_names_each_setting_that_has_no_effect() {
 
 #[test]
 fn a_setting_that_a_protocol_is_said_to_ignore_changes_no_run() {
-    use crate::settings::{CACHE, FORGET, TTL};
+    use crate::protocol::settings::{CACHE, FORGET, TTL};
     use crate::test_support::{cases, played, rooms::Room};
 
     for seed in 0..cases(26, 234) {

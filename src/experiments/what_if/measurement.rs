@@ -6,11 +6,11 @@ use crate::analysis::measures::own::{Focus, Overlay, guess_error_ppm};
 use crate::analysis::news::{Audience, News};
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
-use crate::experiments::trial::{
-    LOOKS, Observer, ROUNDS_MAX, Stop, Trial, is_all_right, is_telling, never_rests,
-};
 use crate::message::NodeId;
 use crate::protocol::Question;
+use crate::runs::trial::{
+    LOOKS, Observer, ROUNDS_MAX, Stop, Trial, is_all_right, is_telling, never_rests,
+};
 use crate::simulation::Simulation;
 
 /// The fewest rounds over which steady traffic is counted.

@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::display::chart::Chart;
-use crate::scenario::link::Extent;
+use crate::page::chart::Chart;
+use crate::runs::link::Extent;
 
 /// The views of the stage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
@@ -277,8 +277,8 @@ impl FileKind {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::storage::backend::Storage;
-    use crate::scenario::storage::backend::tests::Memory;
+    use crate::runs::storage::backend::Storage;
+    use crate::runs::storage::backend::tests::Memory;
 
     #[test]
     fn the_preferences_that_c190ec9_stored_are_read() {

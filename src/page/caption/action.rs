@@ -5,7 +5,7 @@ use super::parts::{ACTION_WORDS_MAX, word_count};
 use super::switch;
 use crate::base::english::{capital, counted};
 use crate::command::{Command, Memory, Nemesis, NodeRef, Target};
-use crate::display::geometry::FULL_CARDS_MAX;
+use crate::draw::geometry::FULL_CARDS_MAX;
 use crate::message::NodeId;
 use crate::page::room::forecast::Change;
 use crate::page::room::switches::Rule;

@@ -6,7 +6,7 @@ use crate::analysis::diagnosis::Cause;
 use crate::analysis::news::Audience;
 use crate::message::Liveness;
 use crate::page::room::membership::Standing;
-use crate::scenario::showcase::Showcase;
+use crate::runs::showcase::Showcase;
 
 /// The kind of result that a room has come to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

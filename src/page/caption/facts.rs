@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use super::parts::Button;
 use crate::analysis::news::{Audience, News};
+use crate::analysis::question::QuestionView;
+use crate::analysis::snapshot::Snapshot;
 use crate::base::english::{capital, counted, listed};
 use crate::command::Command;
-use crate::display::question::QuestionView;
-use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::first_minute::{Path, Step};
@@ -18,7 +18,7 @@ use crate::page::subject::actions::Actions;
 use crate::page::subject::case::Case;
 use crate::page::subject::dare::Dare;
 use crate::page::subject::showcase::Progress;
-use crate::scenario::showcase::Showcase;
+use crate::runs::showcase::Showcase;
 use crate::simulation::Simulation;
 
 /// What only the page knows.

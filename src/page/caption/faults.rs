@@ -8,7 +8,7 @@ use crate::analysis::diagnosis::{Barrier, Cause, Remedy, missing};
 use crate::analysis::news::{Audience, News};
 use crate::base::english::counted;
 use crate::command::{Command, Scope};
-use crate::display::geometry::FULL_CARDS_MAX;
+use crate::draw::geometry::FULL_CARDS_MAX;
 use crate::network::{LinkSetting, Loss};
 use crate::page::action::{Action, RoomAction};
 use crate::page::room::forecast::{Change, Fate, Forecast, have_all_running_heard};

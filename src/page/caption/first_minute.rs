@@ -9,7 +9,7 @@ use crate::base::time::Span;
 use crate::page::action::{Action, PathAction, RunAction};
 use crate::page::first_minute::{Path, Step, action, first_running};
 use crate::page::subject::viewpoint::Viewpoint;
-use crate::scenario::file::SCENARIOS;
+use crate::runs::scenario::SCENARIOS;
 
 /// The time after which news that is still on its way is no longer waited for.
 const PATIENCE: Span = Span::from_secs(25);

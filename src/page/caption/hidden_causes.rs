@@ -4,18 +4,18 @@ use super::facts::Facts;
 use super::parts::{Button, Headline, Line};
 use super::rounds;
 use crate::analysis::diagnosis::Cause;
+use crate::analysis::snapshot::cards::rival_book;
 use crate::base::english::{counted, listed};
 use crate::base::ratio::ClockDrift;
 use crate::base::text::isolated;
 use crate::command::{Command, Lie, Memory, NodeFault, Setting, Target};
-use crate::display::snapshot::cards::rival_book;
-use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::action::WhatIfAction;
 use crate::page::room::switches::Rule;
 use crate::protocol::Verdict;
 use crate::simulation::Status;
+use crate::simulation::journal::EventKind;
 
 /// The latest entries of the log in which a corrected lie is looked for.
 const RECENT_ENTRIES: usize = 5_000;

@@ -8,7 +8,7 @@ use crate::base::text::joined;
 use crate::page::room::membership::Standing;
 use crate::page::subject::showcase::Progress;
 use crate::protocol::guide::Entry;
-use crate::scenario::showcase::Showcase;
+use crate::runs::showcase::Showcase;
 use crate::simulation::Simulation;
 
 /// Says what the task was, because the class has seen no button being pressed. Its effect waits, so that the lecturer can ask first.

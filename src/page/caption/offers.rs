@@ -3,18 +3,18 @@
 use super::buttons;
 use super::facts::Facts;
 use super::parts::{Button, Headline, Kind};
+use crate::analysis::exchange::Target;
 use crate::analysis::news::News;
 use crate::base::time::SimTime;
 use crate::command::Command;
-use crate::display::exchange::Target;
-use crate::journal::EventKind;
 use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, FaultAction, RoomAction};
 use crate::page::room::forecast::Change;
 use crate::protocol::Layer;
 use crate::protocol::guide::{Entry, Purpose};
-use crate::recording::TimedCommand;
 use crate::simulation::Status;
+use crate::simulation::journal::EventKind;
+use crate::simulation::recording::TimedCommand;
 
 /// The latest entries of the log in which a node's loss of a peer is looked for.
 const RECENT_ENTRIES: usize = 5_000;

@@ -2,12 +2,12 @@
 
 use super::facts::{Facts, Halt, Notice};
 use super::parts::{Button, Headline, Kind, Line, LineStyle, Look};
+use crate::analysis::caption;
 use crate::base::english::capital;
 use crate::command::Command;
-use crate::display::caption;
-use crate::journal::EventKind;
 use crate::page::action::{Action, RunAction};
 use crate::protocol::Verdict;
+use crate::simulation::journal::EventKind;
 
 pub(crate) const RECORDING_ENDS: &str = "The recording ends here; press Play to go on.";
 

@@ -3,12 +3,12 @@
 use super::facts::Facts;
 use super::parts::{Button, Headline, Line, fitting_after};
 use super::{buttons, causes};
+use crate::analysis::caption;
 use crate::analysis::diagnosis::{Barrier, Blockage, Cause, is_long_ago};
+use crate::analysis::question::QuestionView;
 use crate::base::english::counted;
 use crate::base::time::{Span, clock_label};
 use crate::command::Command;
-use crate::display::caption;
-use crate::display::question::QuestionView;
 use crate::message::Liveness;
 use crate::protocol::Question;
 use crate::simulation::Status;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::facts::Facts;
 use super::parts::{Button, Headline, Kind, Line, fitting_after};
-use crate::display::exchange::{Exchange, Step, words};
+use crate::analysis::exchange::{Exchange, Step, words};
 use crate::page::action::{Action, RoomAction};
 
 /// The most steps of one instant that the caption tells.

@@ -5,9 +5,9 @@ use std::ops::RangeInclusive;
 use super::ending::Ending;
 use super::facts::{Facts, PageFacts};
 use super::headlines;
+use crate::analysis::snapshot::Snapshotter;
 use crate::base::time::SimTime;
-use crate::display::snapshot::Snapshotter;
-use crate::history::runs::History;
+use crate::runs::history::History;
 use crate::simulation::Simulation;
 
 const LOOKS_PER_ROUND: u64 = 10;

@@ -8,7 +8,7 @@ use crate::command::{Command, Target};
 use crate::page::action::{Action, RunAction};
 use crate::page::room::membership::Standing;
 use crate::page::subject::showcase::Progress;
-use crate::scenario::showcase::Showcase;
+use crate::runs::showcase::Showcase;
 use crate::simulation::Simulation;
 
 /// Tells who is connected or right about the others, in the scenario of a membership protocol.

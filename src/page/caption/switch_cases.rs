@@ -14,7 +14,7 @@ use crate::page::room::switches::Rule;
 use crate::page::subject::case::{Case, Harm};
 use crate::page::subject::cases::Staging;
 use crate::page::subject::showcase::Progress;
-use crate::settings::{DEDUP, GOSSIP};
+use crate::protocol::settings::{DEDUP, GOSSIP};
 use crate::simulation::switches::StormCause;
 use crate::simulation::{Simulation, Status};
 

@@ -1,13 +1,13 @@
 //! Tests of the story: its sentences, its offers and its pace.
 
 use super::*;
+use crate::analysis::question::QuestionView;
 use crate::base::time::Span;
-use crate::display::question::QuestionView;
-use crate::history::session::Session;
 use crate::page::action::{Action, RoomAction, TimeAction};
 use crate::page::model::tests::browser::{Browser, Tab};
 use crate::page::subject::Subject;
-use crate::scenario::showcase::Showcase;
+use crate::runs::session::Session;
+use crate::runs::showcase::Showcase;
 use crate::simulation::Simulation;
 use crate::test_support::{give, played};
 
@@ -455,7 +455,7 @@ fn caption_why_not_and_terminal_name_each_cause_alike() {
             .expect(&room)
             .sentence;
         let file =
-            crate::scenario::file::ScenarioFile::parse(&format!("{room}\nrun until converged"))
+            crate::runs::scenario::ScenarioFile::parse(&format!("{room}\nrun until converged"))
                 .expect(&room);
         let terminal = file
             .begin(None, &[])

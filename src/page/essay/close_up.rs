@@ -8,9 +8,9 @@ use crate::command::Command;
 use crate::command::LinkRef;
 use crate::command::NodeRef;
 use crate::experiments::essay::{SETTLED_AT, room, timetable};
-use crate::experiments::trial::{Stop, Trial};
 use crate::message::{Liveness, NodeId};
 use crate::page::figure::{Target, opinion};
+use crate::runs::trial::{Stop, Trial};
 use crate::simulation::{Simulation, Status};
 pub(crate) use scenes::{Method, Scene};
 

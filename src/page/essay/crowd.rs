@@ -2,14 +2,14 @@
 
 use super::words::{self, Design, Measure};
 use super::{address, passed};
+use crate::analysis::film::Film;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
-use crate::display::chart::runs;
-use crate::display::film::Film;
-use crate::display::geometry::Size;
-use crate::display::svg::Shape;
+use crate::draw::geometry::Size;
+use crate::draw::svg::Shape;
 use crate::experiments::essay::{CURVE_STEPS, FigureRun, Outcome, RUNS, Series, Setup, Topic};
-use crate::experiments::job::{AnyJob, Job};
+use crate::page::chart::runs;
+use crate::runs::job::{AnyJob, Job};
 
 #[cfg(test)]
 mod tests;

@@ -1,10 +1,10 @@
 //! The race of five methods, on one clock.
 
 use super::{address, passed};
+use crate::analysis::film::Mark;
 use crate::base::english::{counted, grouped};
 use crate::base::time::{SimTime, Span, tenths};
-use crate::display::film::Mark;
-use crate::display::svg::Shape;
+use crate::draw::svg::Shape;
 use crate::experiments::essay::SETTLED_AT;
 use crate::experiments::essay::race::{Conditions, LENGTH, Lane, METHODS, NODES};
 

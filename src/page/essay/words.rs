@@ -1,8 +1,8 @@
 //! What each figure measures, and its words.
 
+use crate::analysis::film::{Film, Mark};
 use crate::base::english::{counted, grouped};
 use crate::base::time::{SimTime, Span, tenths};
-use crate::display::film::{Film, Mark};
 use crate::experiments::essay::{FAULT_AT, Outcome, Setup, Topic};
 
 /// A result of a run, with its chart.

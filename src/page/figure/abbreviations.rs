@@ -1,6 +1,6 @@
 //! Short forms of names that tell the people in a picture apart.
 
-use crate::display::people::initial;
+use crate::draw::people::initial;
 
 /// Returns a different short form for each name: its initial, and where others share that, a later letter or else a number.
 pub(super) fn of(names: &[&str]) -> Vec<String> {

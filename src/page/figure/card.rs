@@ -2,9 +2,9 @@
 
 use super::Subject;
 use super::states::title;
+use crate::analysis::snapshot::{NodeView, Snapshot, Status};
 use crate::base::english::{counted, grouped};
 use crate::base::time::Span;
-use crate::display::snapshot::{NodeView, Snapshot, Status};
 
 /// The most people with faults who all get a note.
 const NOTES_MAX: usize = 3;
@@ -78,7 +78,7 @@ pub(super) fn facts(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::display::snapshot::Snapshotter;
+    use crate::analysis::snapshot::Snapshotter;
     use crate::test_support::played;
 
     #[test]

@@ -4,8 +4,8 @@ use super::messages::RECENT;
 use super::states::{are_apart, opinion};
 use super::{Subject, is_alive};
 use crate::base::sort;
-use crate::journal::EventKind;
 use crate::message::Liveness;
+use crate::simulation::journal::EventKind;
 use crate::teaching::lesson::Count;
 use crate::teaching::lesson::presentation::Arrangement;
 

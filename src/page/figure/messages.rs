@@ -1,14 +1,14 @@
 //! The past messages that a lesson's picture shows.
 
 use super::short;
+use crate::analysis::snapshot::Dot;
+use crate::analysis::snapshot::titles::title_of;
 use crate::base::english::grouped;
 use crate::base::text::printable;
 use crate::base::time::Span;
-use crate::display::snapshot::Dot;
-use crate::display::snapshot::titles::title_of;
-use crate::journal::EventKind;
 use crate::protocol::kind;
 use crate::simulation::Simulation;
+use crate::simulation::journal::EventKind;
 use crate::teaching::lesson::presentation::PictureOptions;
 
 /// The time for which a delivered message or a lost connection stays.

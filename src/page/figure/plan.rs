@@ -3,11 +3,11 @@
 use super::Subject;
 use super::links::{Stroke, of_peers};
 use super::states::parts;
+use crate::analysis::snapshot::Snapshot;
 use crate::base::english::counted;
 use crate::base::time::SimTime;
-use crate::display::layout::figure::Plan;
-use crate::display::layout::walls::SIDES_MAX;
-use crate::display::snapshot::Snapshot;
+use crate::draw::layout::figure::Plan;
+use crate::draw::layout::walls::SIDES_MAX;
 use crate::teaching::lesson::Count;
 use crate::teaching::lesson::presentation::Arrangement;
 

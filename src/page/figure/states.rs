@@ -1,14 +1,14 @@
 //! The state of each person in a lesson's picture.
 
 use super::{Subject, is_alive};
+use crate::analysis::snapshot::Status;
 use crate::base::english::grouped;
 use crate::base::text::printable;
-use crate::display::layout::components;
-use crate::display::snapshot::Status;
-use crate::journal::{Entry, EventKind};
+use crate::draw::layout::components;
 use crate::message::{BookId, Liveness, NodeId};
 use crate::node::{KnownBook, Source, Verdict};
 use crate::protocol::Retransmission;
+use crate::simulation::journal::{Entry, EventKind};
 use crate::simulation::{NodeEntry, Simulation};
 use crate::teaching::lesson::Count;
 

@@ -2,7 +2,7 @@
 //!
 //! A word is only ever added to what is stored at that moment, so no tab undoes the progress of another.
 
-use crate::scenario::storage::backend::Storage;
+use crate::runs::storage::backend::Storage;
 use crate::teaching::lesson::LESSONS;
 
 /// The storage key of the names of the finished lessons.
@@ -36,7 +36,7 @@ pub(crate) fn next_lesson(finished: &[String]) -> Option<usize> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::storage::backend::tests::Memory;
+    use crate::runs::storage::backend::tests::Memory;
 
     #[test]
     fn two_tabs_add_to_each_others_progress() {

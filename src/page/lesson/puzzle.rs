@@ -2,10 +2,10 @@
 
 use crate::base::time::SimTime;
 use crate::command::Moment;
-use crate::history::playback::SPEEDS;
-use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::LessonAction;
+use crate::runs::playback::SPEEDS;
+use crate::runs::session::Session;
 use crate::teaching::lesson::Lesson;
 use crate::teaching::lesson::puzzle::game::{Game, Outcome};
 use crate::teaching::lesson::puzzle::moves::{Allowance, Move};

@@ -1,11 +1,11 @@
 use super::worksheet::Worksheet;
 use super::*;
+use crate::analysis::snapshot::titles::{Titles, ttl_titles};
+use crate::analysis::snapshot::{Snapshotter, frame};
 use crate::command::{Statement, parse, statements};
-use crate::display::layout::figure::Plan;
-use crate::display::snapshot::titles::{Titles, ttl_titles};
-use crate::display::snapshot::{Snapshotter, frame};
-use crate::history::session::Session;
+use crate::draw::layout::figure::Plan;
 use crate::page::figure::{Figure, Stroke, Subject, Theme, Tone};
+use crate::runs::session::Session;
 use crate::teaching::lesson::FAILURE_LESSONS;
 
 /// Everything on the screen at a stop.
@@ -446,7 +446,7 @@ fn a_worksheet_has_the_room_before_the_news_and_the_results_apart() {
 
 #[test]
 fn lessons_lead_to_the_scenarios_of_their_protocols_and_no_thumbnail_counts_steps() {
-    use crate::scenario::showcase::Showcase;
+    use crate::runs::showcase::Showcase;
     use crate::teaching::lesson::presentation::LessonPresentation;
     let mut scenarios = Vec::new();
     for lesson in LESSONS.iter().map(BuiltInLesson::lesson) {
@@ -454,7 +454,7 @@ fn lessons_lead_to_the_scenarios_of_their_protocols_and_no_thumbnail_counts_step
             .expect("a picture")
             .plan;
         assert!(
-            !matches!(plan, crate::display::layout::figure::Plan::Columns(_)),
+            !matches!(plan, crate::draw::layout::figure::Plan::Columns(_)),
             "{}",
             lesson.title
         );

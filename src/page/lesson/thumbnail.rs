@@ -2,19 +2,19 @@
 
 use std::rc::Rc;
 
+use crate::analysis::exchange::Target;
+use crate::analysis::exchange::view::ExchangeView;
+use crate::analysis::highlight::named_in;
+use crate::analysis::snapshot::{Snapshot, Snapshotter, frame};
 use crate::base::time::SimTime;
-use crate::display::exchange::Target;
-use crate::display::exchange::view::ExchangeView;
-use crate::display::highlight::named_in;
-use crate::display::layout::figure::Plan;
-use crate::display::snapshot::{Snapshot, Snapshotter, frame};
-use crate::history::session::Session;
+use crate::draw::layout::figure::Plan;
 use crate::message::NodeId;
 use crate::page::figure::{Figure, Subject, Theme};
 use crate::page::room::implied_links::implied_links;
 use crate::page::room::seat_plan::SeatPlan;
 use crate::page::subject::exchange::find;
-use crate::scenario::showcase::Showcase;
+use crate::runs::session::Session;
+use crate::runs::showcase::Showcase;
 use crate::simulation::Simulation;
 use crate::teaching::lesson::presentation::{Arrangement, LessonPresentation, PictureOptions};
 use crate::teaching::lesson::puzzle::game::Game;

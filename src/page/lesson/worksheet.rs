@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use super::fixes::letter;
 use super::result;
+use crate::analysis::snapshot::Snapshotter;
 use crate::base::english::{capital, listed};
-use crate::display::layout::figure::Plan;
-use crate::display::layout::untangle::USUAL_SIZE;
-use crate::display::snapshot::Snapshotter;
+use crate::draw::layout::figure::Plan;
+use crate::draw::layout::untangle::USUAL_SIZE;
 use crate::page::figure::{Figure, PEOPLE_MAX, Subject, Theme};
 use crate::page::room::seat_plan::SeatPlan;
 use crate::simulation::Simulation;

@@ -6,17 +6,17 @@ use serde_json::Value;
 
 use super::name;
 use crate::analysis::narration::Narrator;
+use crate::analysis::snapshot::Change;
 use crate::base::english::{capital, counted, listed};
 use crate::base::text::printable;
 use crate::base::time::SimTime;
-use crate::display::snapshot::Change;
-use crate::journal::{Entry, EventKind, Transit};
 use crate::message::{Mass, Message, NodeId, Packet};
 use crate::node::Node;
 use crate::protocol::guide::running;
 use crate::protocol::script::values::brief;
 use crate::protocol::{Forwarding, MemberView, Verdict};
 use crate::simulation::Simulation;
+use crate::simulation::journal::{Entry, EventKind, Transit};
 use crate::simulation::trail::{Act, By};
 
 /// The most receivers that a sentence names.

@@ -8,13 +8,13 @@ use super::arrival::{Arrival, VALUE_CHARS_MAX, units};
 use super::{Field, name};
 use crate::base::text::{printable, quoted};
 use crate::base::time::tenths;
-use crate::journal::Transit;
 use crate::message::{CustomPacket, HOME, Message, NodeId, Opinion, Packet};
 use crate::protocol::guide::{VERSION, running};
 use crate::protocol::script::values::brief;
+use crate::protocol::settings::DEDUP;
 use crate::protocol::{Forwarding, Layer, Membership, Verdict, kind, subject};
-use crate::settings::DEDUP;
 use crate::simulation::Simulation;
+use crate::simulation::journal::Transit;
 
 /// The meaning of a field that the receiver has not read.
 const SKIPPED: &str = "not looked at";

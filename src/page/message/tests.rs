@@ -1,11 +1,11 @@
 //! Tests of opened messages: their words in small rooms, and their truth under every protocol.
 
 use super::*;
-use crate::history::session::Session;
-use crate::journal::EventKind;
 use crate::protocol::Verdict;
 use crate::protocol::guide::entries;
-use crate::scenario::file::ScenarioFile;
+use crate::runs::scenario::ScenarioFile;
+use crate::runs::session::Session;
+use crate::simulation::journal::EventKind;
 
 const TRIANGLE: &str = "set gossip off\nlatency 100ms\nset peers 0\n\
     new ada book Dune\nnew bob\nnew cat\nlink ada bob\nlink bob cat\nlink ada cat";
@@ -200,7 +200,7 @@ fn a_script_shows_its_fields_its_memory_and_its_line() {
 #[test]
 fn under_every_protocol_a_logged_message_opens_and_agrees_with_the_log() {
     for entry in entries() {
-        let scenario = crate::scenario::file::SCENARIOS
+        let scenario = crate::runs::scenario::SCENARIOS
             .iter()
             .position(|it| it.slug == entry.guide.scenario);
         let Some(scenario) = scenario else { continue };

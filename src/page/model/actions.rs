@@ -4,14 +4,12 @@ use super::Model;
 use super::changes::Change;
 use super::echo::Echo;
 use super::state::{Author, LOG_ROWS, LOG_ROWS_MAX};
+use crate::analysis::highlight::Pointed;
+use crate::analysis::lanes::SPANS;
 use crate::base::rng::Seed;
 use crate::base::text::printable;
 use crate::command::Until;
-use crate::display::geometry::Density;
-use crate::display::highlight::Pointed;
-use crate::display::knowledge::{RowOrder, Topic};
-use crate::display::messages::SPANS;
-use crate::history::runs::RunId;
+use crate::draw::geometry::Density;
 use crate::message::NodeId;
 use crate::page::action::{
     Action, BarAction, Dialog, DraftAction, FaultAction, InspectorAction, KnowledgeAction,
@@ -20,7 +18,9 @@ use crate::page::action::{
 };
 use crate::page::drawing::halves;
 use crate::page::env::Effect;
+use crate::page::knowledge::{RowOrder, Topic};
 use crate::page::screens::Request;
+use crate::runs::history::RunId;
 
 impl Model {
     /// Carries out an action of the visitor. Returns whether that may have changed anything.

@@ -1,16 +1,16 @@
 //! How the page looks: the user's display settings, those of the system, and the title of the tab.
 //!
-//! This module computes the one scale that all font sizes of the page follow. `display/geometry/pane.rs` then arranges the cards,
-//! `display/geometry/card.rs` divides each card among its table, peers and log, and `display/geometry/table.rs` picks the table's columns.
+//! This module computes the one scale that all font sizes of the page follow. `draw/geometry/pane.rs` then arranges the cards,
+//! `draw/geometry/card.rs` divides each card among its table, peers and log, and `draw/geometry/table.rs` picks the table's columns.
 //! The style sheet receives these sizes as CSS custom properties.
 //!
-//! Layout code estimates the width of a text only with `width_of` in `display/geometry.rs`. The caption measures its own text in the
+//! Layout code estimates the width of a text only with `width_of` in `draw/geometry.rs`. The caption measures its own text in the
 //! browser instead (`components/widgets/fitted.rs`).
 
 use super::Model;
 use crate::page::action::{Display, Place, TEXT_SIZES, Theme};
 use crate::page::env::Effect;
-use crate::scenario::storage::backend::Storage;
+use crate::runs::storage::backend::Storage;
 
 /// The storage key of the display settings.
 const DISPLAY_KEY: &str = "watercooler.display";

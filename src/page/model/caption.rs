@@ -10,7 +10,7 @@ use crate::page::caption::parts::Kind;
 use crate::page::caption::{Button, Caption, Facts, Halt, Notice, Opening, PageFacts};
 use crate::page::room::rounds::watchable_round;
 use crate::page::subject::actions::Actions;
-use crate::scenario::showcase::Showcase;
+use crate::runs::showcase::Showcase;
 
 impl Model {
     /// Returns the caption on the page, with the notes on what was opened.

@@ -5,7 +5,10 @@ use std::rc::Rc;
 
 use super::Model;
 use super::changes::Change;
+use crate::analysis::curves::band::{Band, ResilienceCurve};
+use crate::analysis::curves::{ChartInputs, Curves, FalseAlarms, costs, stretch};
 use crate::analysis::detection::Detection;
+use crate::analysis::lanes::tree::Tree;
 use crate::analysis::measures::Values;
 use crate::analysis::narration::{Narrator, told_apart};
 use crate::analysis::prediction::{Prediction, predict};
@@ -13,21 +16,18 @@ use crate::analysis::spread::Spread;
 use crate::base::english::capital;
 use crate::base::time::{SimTime, Span};
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
-use crate::display::chart::tree::Across;
-use crate::display::messages::tree::Tree;
-use crate::display::spread::band::{Band, ResilienceCurve};
-use crate::display::spread::{ChartInputs, Curves, FalseAlarms, costs, stretch};
+use crate::page::chart::tree::Across;
 
-use crate::display::snapshot::keep_if_equal;
-use crate::experiments::job::Job;
+use crate::analysis::snapshot::keep_if_equal;
 use crate::experiments::resilience::Resilience;
 use crate::experiments::seeds::{BandJob, SeedsKey};
-use crate::history::log_replay::{LogDigest, LogReplay};
-use crate::history::rumor_replay::RumorReplay;
-use crate::history::runs::{History, PastView, RunId};
 use crate::message::NodeId;
 use crate::page::action::View;
 use crate::page::panels::SeedRunsStatus;
+use crate::runs::history::{History, PastView, RunId};
+use crate::runs::job::Job;
+use crate::runs::log_replay::{LogDigest, LogReplay};
+use crate::runs::rumor_replay::RumorReplay;
 use crate::simulation::Simulation;
 
 /// The most rumors in the selection list.

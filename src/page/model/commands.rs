@@ -7,6 +7,8 @@ use super::changes::Change;
 use super::echo::Echo;
 use super::state::{Author, Input, Line, Revision};
 use super::texts::short;
+use crate::analysis::joining::{introducer, join_of_newest};
+use crate::analysis::snapshot;
 use crate::base::english::plural;
 use crate::base::text::printable;
 use crate::base::time::clock_label;
@@ -17,9 +19,7 @@ use crate::command::{
     Command, Completion, Moment, NodeRef, ParseError, Parsed, SplitTitle, Statement, Target, Until,
     UsualLine, complete, parse, split_titles, statements,
 };
-use crate::display::geometry::FULL_CARDS_MAX;
-use crate::display::joining::{introducer, join_of_newest};
-use crate::display::snapshot;
+use crate::draw::geometry::FULL_CARDS_MAX;
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::{Action, Dialog};
 use crate::page::env::Effect;
@@ -27,7 +27,7 @@ use crate::page::keys::TimeWord;
 use crate::page::room::lasting_faults::repair_commands;
 use crate::page::room::rehearsal::{Growth, growth};
 use crate::page::room_view::NamedCard;
-use crate::settings::TTL;
+use crate::protocol::settings::TTL;
 use std::collections::VecDeque;
 
 /// The most lines in the command bar's history.

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use super::Model;
+use crate::analysis::exchange::view::ExchangeView;
+use crate::analysis::exchange::{Stride, Target};
 use crate::base::time::Span;
-use crate::display::exchange::view::ExchangeView;
-use crate::display::exchange::{Stride, Target};
 use crate::page::action::Travel;
 use crate::page::room::membership::Standing;
 

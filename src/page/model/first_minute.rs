@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use super::Model;
 use super::echo::Echo;
+use crate::analysis::exchange::Stride;
 use crate::analysis::news::News;
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
 use crate::command::one_line;
-use crate::display::exchange::Stride;
 use crate::message::PAYLOAD_CHARS_MAX;
 use crate::page::action::{Action, PathAction, Place, StageAction, View};
 use crate::page::env::Effect;

@@ -3,16 +3,16 @@
 use std::rc::Rc;
 
 use super::Model;
+use crate::analysis::book_trace::BookTrace;
+use crate::analysis::exchange::Exchange;
+use crate::analysis::lanes::tree::Tree;
 use crate::analysis::news::{Audience, News};
 use crate::base::time::SimTime;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
-use crate::display::book_trace::BookTrace;
-use crate::display::exchange::Exchange;
-use crate::display::messages::tree::Tree;
-use crate::history::runs::{History, RunId};
 use crate::page::action::View;
 use crate::page::room::following::usual_news;
 use crate::page::spread::book_curve::{Bill, BookCurve, missing_in_words};
+use crate::runs::history::{History, RunId};
 use crate::simulation::Simulation;
 
 #[derive(Default)]

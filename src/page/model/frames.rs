@@ -4,8 +4,8 @@ use super::Model;
 use super::changes::Change;
 use super::echo::Echo;
 use crate::command::Until;
-use crate::history::session::Progress;
 use crate::page::env::Stopwatch;
+use crate::runs::session::Progress;
 use crate::simulation::Goal;
 
 /// The interval between renderings of everything except the moving picture, in milliseconds.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::Model;
 use super::changes::Change;
 use super::overlays::OpenMessage;
-use crate::display::geometry::Spot;
+use crate::draw::geometry::Spot;
 use crate::page::action::{Action, DraftAction, InspectorAction, MessageAction, Place, Tab};
 use crate::page::env::Effect;
 use crate::page::message::{MessageView, Opening};

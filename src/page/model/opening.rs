@@ -9,22 +9,20 @@ use super::run_notes::RunNote;
 use super::state::StoredAt;
 use super::story::Recalled;
 use super::texts::short;
+use crate::analysis::snapshot::seconds;
 use crate::base::english::{capital, counted};
 use crate::check::safety::{LINK as CHECK, Question};
 use crate::command::Sweep;
 use crate::command::Until;
-use crate::display::snapshot::seconds;
-use crate::history::session::Session;
 use crate::page::action::Travel;
 use crate::page::action::{Action, Place, RunAction, SafetyAction, TimeAction};
 use crate::page::caption::Notice;
 use crate::page::caption::Work;
 use crate::page::env::{Stopwatch, Visit};
 use crate::page::route::{Address, part_in};
-use crate::scenario::loader::{
-    LoadProgress, LoadedRun, Loader, decoded, is_script, is_script_name,
-};
-use crate::scenario::storage::SavedRun;
+use crate::runs::loader::{LoadProgress, LoadedRun, Loader, decoded, is_script, is_script_name};
+use crate::runs::session::Session;
+use crate::runs::storage::SavedRun;
 use crate::teaching::homework::hand_in::HandIn;
 use crate::teaching::lesson::link::open_link_body;
 use crate::teaching::lesson::{LINK_PREFIX as LESSON, restore_failure_story};

@@ -1,11 +1,11 @@
 //! A run that waits while a lesson or another run has the room.
 
 use super::run_notes::{Rooms, RunNote};
-use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::View;
 use crate::page::first_minute::Path;
 use crate::page::subject::Subject;
+use crate::runs::session::Session;
 
 pub(super) struct ParkedRun {
     pub(super) session: Session,

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use super::Model;
+use crate::analysis::snapshot::{CutLinks, keep_if_equal};
 use crate::base::english::counted;
-use crate::display::snapshot::{CutLinks, keep_if_equal};
 use crate::page::action::{Dialog, View};
 use crate::page::lesson::{OpenLesson, progress};
 use crate::page::room::implied_links::implied_links;
@@ -12,7 +12,7 @@ use crate::page::room::seat_plan::SeatPlan;
 use crate::page::room_view::RoomView;
 use crate::page::room_view::RulesFold;
 use crate::protocol::guide::running;
-use crate::scenario::link::Extent;
+use crate::runs::link::Extent;
 use crate::teaching::lesson::puzzle::review::deciding_layer;
 use crate::teaching::lesson::rooms::PuzzleRoom;
 

@@ -5,18 +5,18 @@ use std::rc::Rc;
 use super::Model;
 use super::changes::Change;
 use super::state::LOG_ROWS_MAX;
+use crate::analysis::highlight::{Highlights, Pointed};
+use crate::analysis::snapshot::cards::{LogFocus, Viewer};
+use crate::analysis::snapshot::{self, Frame, keep_if_equal};
 use crate::analysis::why::{why, why_alive};
 use crate::base::time::{SimTime, Span};
-use crate::display::geometry::Density;
-use crate::display::highlight::{Highlights, Pointed};
-use crate::display::knowledge::{Matrix, Topic, matrix};
-use crate::display::snapshot::cards::{LogFocus, Viewer};
-use crate::display::snapshot::{self, Frame, keep_if_equal};
-use crate::history::timeline;
+use crate::draw::geometry::Density;
 use crate::message::{HOME, NodeId, WireMessage};
 use crate::page::action::{Place, Tab, View};
 use crate::page::env::Effect;
+use crate::page::knowledge::{Matrix, Topic, matrix};
 use crate::page::room::following::playground_titles;
+use crate::runs::timeline;
 use crate::simulation::Simulation;
 
 /// The time for which the cross of a lost message is shown, in real milliseconds.

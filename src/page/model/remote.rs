@@ -8,9 +8,9 @@
 
 use super::Model;
 use crate::base::time::{SimTime, Span};
-use crate::history::session::Progress;
 use crate::page::action::Travel;
 use crate::page::caption::results;
+use crate::runs::session::Progress;
 
 /// The most steps of the exchange before the task, and after it. With both results, the task and the way out, that makes twelve presses.
 const STEPS_MAX: (usize, usize) = (5, 3);

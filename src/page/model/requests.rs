@@ -8,7 +8,7 @@ use crate::command::{Sweep, Until};
 use crate::page::route::Route;
 use crate::page::screens::write::WriteRequest;
 use crate::page::screens::{Cx, Request, Screens};
-use crate::scenario::loader::Loader;
+use crate::runs::loader::Loader;
 
 impl Model {
     /// Lets a screen update itself, and then grants its requests.

@@ -12,7 +12,7 @@ use crate::page::action::{Action, CrowdAction, Place, View};
 use crate::page::env::Effect;
 use crate::page::experiment::{Experiment, ExperimentPage};
 use crate::page::route::{Address, Route};
-use crate::scenario::link::Extent;
+use crate::runs::link::Extent;
 
 impl Model {
     pub(crate) fn place(&self) -> Place {

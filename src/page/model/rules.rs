@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::Model;
-use crate::display::snapshot::keep_if_equal;
+use crate::analysis::snapshot::keep_if_equal;
 use crate::page::action::{Place, View};
 use crate::page::room::following::UNFOLLOWED_MAX;
 use crate::page::room::rule_numbers::RuleNumbers;
@@ -11,7 +11,7 @@ use crate::page::room::switches::Switches;
 use crate::page::room_view::RulesFold;
 use crate::protocol::Layer;
 use crate::protocol::guide::{Entry, running};
-use crate::scenario::showcase::Showcase;
+use crate::runs::showcase::Showcase;
 
 impl Model {
     /// Updates the rules. They are those of the exchange that is followed, or else of the protocol that the room is about.

@@ -10,13 +10,13 @@ use super::Model;
 use super::changes::Change;
 use super::state::StoredAt;
 use super::story::Recalled;
-use crate::history::runs::{Edit, Edits};
 use crate::page::action::{Place, Travel, View};
 use crate::page::first_minute::Path;
 use crate::page::room::following::Choice;
 use crate::page::subject::viewpoint::Viewpoint;
-use crate::scenario::link::{Extent, Link};
-use crate::scenario::storage::backend::Storage;
+use crate::runs::history::{Edit, Edits};
+use crate::runs::link::{Extent, Link};
+use crate::runs::storage::backend::Storage;
 
 /// The key in the tab's storage, with the version of the format, and that of the format up to 1.5.0.
 const KEY: &str = "watercooler.run-notes.2";
@@ -349,8 +349,8 @@ mod tests {
     use super::*;
     use crate::message::NodeId;
     use crate::page::model::tests::browser::Browser;
-    use crate::scenario::storage::backend::Refusal;
-    use crate::scenario::storage::backend::tests::Memory;
+    use crate::runs::storage::backend::Refusal;
+    use crate::runs::storage::backend::tests::Memory;
 
     #[test]
     fn released_notes_are_read() {

@@ -6,7 +6,6 @@ use super::echo::Echo;
 use super::parked_run::ParkedRun;
 use crate::base::rng::Seed;
 use crate::command::Command;
-use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::View;
 use crate::page::remake::Remade;
@@ -16,8 +15,9 @@ use crate::page::remake::begin_again::{
 use crate::page::remake::named;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
-use crate::scenario::loader::LoadedRun;
-use crate::scenario::showcase::Showcase;
+use crate::runs::loader::LoadedRun;
+use crate::runs::session::Session;
+use crate::runs::showcase::Showcase;
 
 impl Model {
     /// Loads a scenario, at its first instant and paused. Returns the run that it replaces.

@@ -3,7 +3,7 @@
 use super::Model;
 use super::state::Revision;
 use crate::page::env::{Effect, Visit};
-use crate::scenario::link::Extent;
+use crate::runs::link::Extent;
 
 /// The quiet time before the address and the storage are updated, in milliseconds. Browsers block a page
 /// that changes its address a few times a second.

@@ -2,21 +2,21 @@
 
 use super::Model;
 use super::echo::Echo;
+use crate::analysis::lanes;
+use crate::analysis::snapshot::story;
 use crate::command::Sweep;
-use crate::display::chart;
-use crate::display::knowledge;
-use crate::display::messages;
-use crate::display::snapshot::story;
-use crate::display::svg::Svg;
+use crate::draw::svg::Svg;
 use crate::experiments::sweep::SweepJob;
 use crate::page::action::{Dialog, Figure, FileKind, Format, Place};
 use crate::page::caption;
+use crate::page::chart;
 use crate::page::env::Effect;
 use crate::page::experiment::Experiment;
+use crate::page::knowledge;
 use crate::page::lesson_plan::LessonPlan;
 use crate::page::panels::ShareData;
 use crate::page::route::{Route, with_presenting};
-use crate::scenario::link::{Extent, Link};
+use crate::runs::link::{Extent, Link};
 use crate::teaching::lesson::{LINK_PREFIX as LESSON, encode_link_body};
 
 impl Model {
@@ -220,7 +220,7 @@ impl Model {
                     .map(|trace| self.session.run().directory().title(trace.news.book));
                 let title =
                     book.map_or_else(|| title.to_string(), |book| format!("{title}: {book}"));
-                Ok(messages::sheet(
+                Ok(lanes::sheet(
                     &self.lanes.seen,
                     &title,
                     self.lanes.emphasized,

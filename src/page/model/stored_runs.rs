@@ -7,10 +7,10 @@ use super::opening::{OpenedFrom, Returning};
 use super::run_notes::RunNote;
 use super::state::{Revision, StoredAt};
 use crate::page::env::Env;
-use crate::scenario::link::Extent;
-use crate::scenario::loader::{LoadedRun, Loader};
-use crate::scenario::storage::backend::Storage;
-use crate::scenario::storage::{PREFIX, SavedRun, SavedRuns};
+use crate::runs::link::Extent;
+use crate::runs::loader::{LoadedRun, Loader};
+use crate::runs::storage::backend::Storage;
+use crate::runs::storage::{PREFIX, SavedRun, SavedRuns};
 
 /// The storage key of this tab's id.
 const PAGE_KEY: &str = "watercooler.page";

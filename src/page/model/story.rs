@@ -6,13 +6,13 @@ use super::Model;
 use super::changes::Change;
 use super::echo::Echo;
 use crate::analysis::news::News;
+use crate::analysis::snapshot::{CutLinks, keep_if_equal};
 use crate::command::CommandLine;
 use crate::command::one_line;
 use crate::command::{Statement, parse, statements};
-use crate::display::geometry::FULL_CARDS_MAX;
-use crate::display::geometry::card::SHARED_ROW_COUNT;
-use crate::display::geometry::pane::open_cards;
-use crate::display::snapshot::{CutLinks, keep_if_equal};
+use crate::draw::geometry::FULL_CARDS_MAX;
+use crate::draw::geometry::card::SHARED_ROW_COUNT;
+use crate::draw::geometry::pane::open_cards;
 use crate::message::NodeId;
 use crate::page::action::{RoomAction, Tab, View};
 use crate::page::caption::switch_cases::case_label;
@@ -32,8 +32,8 @@ use crate::page::subject::actions::Actions;
 use crate::page::subject::showcase::Progress;
 use crate::page::subject::viewpoint::Viewpoint;
 use crate::page::subject::{Attention, Subject};
-use crate::scenario::file::SCENARIOS;
-use crate::scenario::showcase::Showcase;
+use crate::runs::scenario::SCENARIOS;
+use crate::runs::showcase::Showcase;
 
 /// The most people of a story whose cards open, and the most whose names the picture always shows.
 const NAMED_MAX: usize = 2;

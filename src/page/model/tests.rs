@@ -2,7 +2,7 @@
 
 use crate::page::action::{Action, RunAction, TimeAction};
 use crate::page::caption::Caption;
-use crate::scenario::file::SCENARIOS;
+use crate::runs::scenario::SCENARIOS;
 use crate::simulation::Status;
 
 use browser::{Browser, Tab};

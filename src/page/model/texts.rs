@@ -2,9 +2,9 @@
 
 use super::Model;
 use super::echo::Echo;
+use crate::analysis::notices;
+use crate::analysis::question::QuestionView;
 use crate::base::english::capital;
-use crate::display::notices;
-use crate::display::question::QuestionView;
 use crate::page::caption::Notice;
 use crate::page::caption::RECORDING_ENDS;
 use std::rc::Rc;

@@ -3,13 +3,13 @@
 use super::Model;
 use super::changes::Change;
 use super::echo::Echo;
+use crate::analysis::caption::event_since;
 use crate::base::time::{SimTime, clock_label};
 use crate::command::{Moment, Until};
-use crate::display::caption::event_since;
-use crate::history::runs::RunId;
-use crate::history::timeline::neighbour;
 use crate::page::action::Travel;
 use crate::page::caption::Notice;
+use crate::runs::history::RunId;
+use crate::runs::timeline::neighbour;
 
 impl Model {
     pub(super) fn step_event(&mut self) {

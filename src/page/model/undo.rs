@@ -1,7 +1,7 @@
 //! *Undo* and *Redo*. They walk the list of all that the visitor has done in a tab.
 //!
 //! An action either adds commands to the run, or replaces the run. So the list is cut at each replacement: every room has the actions
-//! that were done in it (`history/runs/edits.rs`), and the rooms before and after the open one are in the tab's notes (`run_notes.rs`).
+//! that were done in it (`runs/history/edits.rs`), and the rooms before and after the open one are in the tab's notes (`run_notes.rs`).
 
 use super::Model;
 use super::changes::Change;
@@ -9,9 +9,9 @@ use super::echo::Echo;
 use super::opening::OpenedFrom;
 use super::parked_run::ParkedRun;
 use super::run_notes::RunNote;
-use crate::history::session::Session;
 use crate::page::action::Travel;
-use crate::scenario::loader::Loader;
+use crate::runs::loader::Loader;
+use crate::runs::session::Session;
 
 /// The most runs that wait in memory, with their forks. Any other opens from its link.
 const IN_MEMORY_MAX: usize = 3;

@@ -5,18 +5,18 @@ use std::rc::Rc;
 use super::Model;
 use super::changes::Change;
 use super::state::{LOG_ROWS, LaneState};
-use crate::base::time::{SimTime, Span, tenths};
-use crate::display::book_trace::BookTrace;
-use crate::display::exchange::Exchange;
-use crate::display::highlight::Pointed;
-use crate::display::messages::labels::Annotations;
-use crate::display::messages::subject::{SUBJECT, Subject, carrier_event, carriers_in};
-use crate::display::messages::tree::Tree;
-use crate::display::messages::{
+use crate::analysis::book_trace::BookTrace;
+use crate::analysis::exchange::Exchange;
+use crate::analysis::highlight::Pointed;
+use crate::analysis::lanes::labels::Annotations;
+use crate::analysis::lanes::subject::{SUBJECT, Subject, carrier_event, carriers_in};
+use crate::analysis::lanes::tree::Tree;
+use crate::analysis::lanes::{
     self, EventStep, LaneLog, LaneOptions, Range, RumorColours, SPANS, is_of, lanes, step, window,
     zoomed,
 };
-use crate::display::snapshot::keep_if_equal;
+use crate::analysis::snapshot::keep_if_equal;
+use crate::base::time::{SimTime, Span, tenths};
 use crate::page::action::{LanesAction, View};
 use crate::page::caption::Notice;
 use crate::page::room_view::RoomView;
@@ -173,7 +173,7 @@ impl Model {
         self.changed(Change::Run);
     }
 
-    fn aspect(&mut self) -> &mut messages::Aspect {
+    fn aspect(&mut self) -> &mut lanes::Aspect {
         Rc::make_mut(&mut self.lanes.aspect)
     }
 
@@ -188,9 +188,9 @@ impl Model {
         };
         let arrangement = &self.lanes.aspect.arrangement;
         let selected = self.selection.node;
-        let wanted = |entry: &crate::journal::Entry| match selected {
+        let wanted = |entry: &crate::simulation::journal::Entry| match selected {
             Some(id) => is_of(entry, id),
-            None => arrangement.seat(entry.node) != Some(messages::LaneSeat::Hidden),
+            None => arrangement.seat(entry.node) != Some(lanes::LaneSeat::Hidden),
         };
         let live = history.current().live();
         let now = self.session.run().now();
@@ -198,7 +198,7 @@ impl Model {
         let event = match self.lanes_subject().as_ref().and_then(Subject::sole_book) {
             Some(trace) => self.step_in_book(trace, within, way),
             None => step(live, within, &wanted, here, now, way)
-                .and_then(|number| messages::event(live, number)),
+                .and_then(|number| lanes::event(live, number)),
         };
         let Some(event) = event else {
             let said = match way {
@@ -225,7 +225,7 @@ impl Model {
         trace: &BookTrace,
         within: Range,
         way: EventStep,
-    ) -> Option<messages::Event> {
+    ) -> Option<lanes::Event> {
         let here = self.lanes.seen.event.as_ref().map(|event| event.number);
         let mut carriers = carriers_in(trace, within).filter(|carrier| {
             self.selection

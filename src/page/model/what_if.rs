@@ -10,10 +10,7 @@ use crate::base::text::printable;
 use crate::base::time::SimTime;
 use crate::base::time_slice::in_slices;
 use crate::command::Moment;
-use crate::experiments::trial::{Timetable, Trial};
 use crate::experiments::what_if::Measurement;
-use crate::history::runs::{Run, RunId};
-use crate::history::session::Session;
 use crate::message::NodeId;
 use crate::page::action::{Action, Axis, SweepAction, View, WhatIfAction};
 use crate::page::caption::Caption;
@@ -27,6 +24,9 @@ use crate::page::what_if::premise::Premise;
 use crate::page::what_if::questions::{Question, questions};
 use crate::page::what_if::race::Race;
 use crate::protocol::guide::Entry;
+use crate::runs::history::{Run, RunId};
+use crate::runs::session::Session;
+use crate::runs::trial::{Timetable, Trial};
 use crate::teaching::lesson::find_node;
 
 /// The time per frame for the two rooms of a race, in milliseconds.

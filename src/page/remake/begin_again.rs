@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::Remade;
+use crate::analysis::snapshot::{NodeView, Snapshot, Status};
 use crate::base::ratio::ClockDrift;
 use crate::base::time::SimTime;
 use crate::base::time::Span;
@@ -15,8 +16,6 @@ use crate::command::Moment;
 use crate::command::Nemesis;
 use crate::command::Setting;
 use crate::command::{Command, NodeFault, NodeRef, Scope, Target, command_of};
-use crate::display::snapshot::{NodeView, Snapshot, Status};
-use crate::history::runs::{Edit, History};
 use crate::message::BookId;
 use crate::message::NodeId;
 use crate::network::{Latency, LinkSetting};
@@ -24,14 +23,15 @@ use crate::page::drawing::partition;
 use crate::page::room::lasting_faults::chosen_latency;
 use crate::page::room::rehearsal::Rehearsal;
 use crate::protocol::guide::{Entry, Fit, Wiring, running};
+use crate::protocol::settings::{REPICK, RETRY_JOIN, ROUNDS, TTL};
 use crate::protocol::{Layer, ProtocolConfig};
-use crate::recording::TimedCommand;
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::scheduled_run::ScenarioAction;
-use crate::scenario::scheduled_run::Step;
-use crate::scenario::showcase::Showcase;
-use crate::settings::{REPICK, RETRY_JOIN, ROUNDS, TTL};
+use crate::runs::history::{Edit, History};
+use crate::runs::scenario::ScenarioFile;
+use crate::runs::scheduled_run::ScenarioAction;
+use crate::runs::scheduled_run::Step;
+use crate::runs::showcase::Showcase;
 use crate::simulation::Simulation;
+use crate::simulation::recording::TimedCommand;
 
 /// The largest room that is fitted. A larger one switches its protocol while it runs.
 pub(crate) const FITTED_MAX: usize = 200;

@@ -6,17 +6,17 @@ use super::at_start;
 use super::begin_again::{fitted_config, link, protocol_commands, round_for, wired};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Moment, Nemesis, Setting, Statement, parse, statements};
-use crate::experiments::trial::Timetable;
+use crate::network::topology::Topology;
 use crate::network::{LinkSetting, Loss};
 use crate::page::room::rehearsal::Rehearsal;
 use crate::page::room::rule_numbers::span_in_words;
 use crate::protocol::guide::{Entry, Wiring, running};
+use crate::protocol::settings::{GOSSIP, PEERS, TTL};
 use crate::protocol::{Layer, ProtocolConfig};
-use crate::recording::TimedCommand;
-use crate::scenario::file::is_same_thing;
-use crate::settings::{GOSSIP, PEERS, TTL};
+use crate::runs::scenario::is_same_thing;
+use crate::runs::trial::Timetable;
+use crate::simulation::recording::TimedCommand;
 use crate::simulation::{Simulation, Status};
-use crate::topology::Topology;
 
 /// A change to a room. An index is that of one of its commands.
 #[derive(Clone, Debug, PartialEq)]

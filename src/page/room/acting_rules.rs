@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use crate::base::time::{SimTime, Span};
-use crate::history::runs::{History, RunId};
 use crate::protocol::Layer;
+use crate::runs::history::{History, RunId};
 use crate::simulation::trail::By;
 
 /// The real time for which a rule stays lit after it has acted, in microseconds.

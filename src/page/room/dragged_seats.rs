@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::display::bodies::Bodies;
-use crate::display::geometry::{Area, HALO, Size, Spot};
-use crate::display::layout::untangle::Pair;
+use crate::draw::bodies::Bodies;
+use crate::draw::geometry::{Area, HALO, Size, Spot};
+use crate::draw::layout::untangle::Pair;
 use crate::message::NodeId;
 
 /// The most people in a room in which they can be dragged.
@@ -145,9 +145,9 @@ fn around(middle: Spot, distance: f64) -> impl Iterator<Item = Spot> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::display::geometry::{Seating, distance};
-    use crate::display::layout::circular;
-    use crate::display::layout::walls::apart;
+    use crate::draw::geometry::{Seating, distance};
+    use crate::draw::layout::circular;
+    use crate::draw::layout::walls::apart;
 
     const SIZE: Size = (400.0, 300.0);
     const PEOPLE: [NodeId; 4] = [NodeId(1), NodeId(2), NodeId(3), NodeId(4)];

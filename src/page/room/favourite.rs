@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use crate::analysis::snapshot::Snapshot;
 use crate::base::names::SHELF;
 use crate::command::Command;
-use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::simulation::Simulation;
 

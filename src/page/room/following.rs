@@ -6,15 +6,15 @@ use serde::{Deserialize, Serialize};
 
 use super::prospect::{Prospects, Stop};
 use crate::analysis::news::{Audience, News};
+use crate::analysis::snapshot::titles::{Titles, titled, ttl_matters, ttl_titles};
+use crate::analysis::snapshot::{Snapshot, Status};
 use crate::base::text::isolated;
 use crate::base::time::Span;
-use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
-use crate::display::labels::notes::{Meaning, NoteLine, TITLED_MAX};
-use crate::display::layout::PLANNED_MAX;
-use crate::display::layout::rings::Rings;
-use crate::display::people::colours;
-use crate::display::snapshot::titles::{Titles, titled, ttl_matters, ttl_titles};
-use crate::display::snapshot::{Snapshot, Status};
+use crate::draw::geometry::table::WHOLE_TITLE_LETTERS;
+use crate::draw::labels::notes::{Meaning, NoteLine, TITLED_MAX};
+use crate::draw::layout::PLANNED_MAX;
+use crate::draw::layout::rings::Rings;
+use crate::draw::people::colours;
 use crate::message::{BookId, NodeId};
 use crate::simulation::Simulation;
 

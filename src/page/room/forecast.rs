@@ -8,7 +8,7 @@ use crate::analysis::news::{Audience, News};
 use crate::command::{Command, NodeFault, NodeRef, Scope, Setting, Target};
 use crate::message::NodeId;
 use crate::network::{LinkSetting, Loss};
-use crate::settings::{GOSSIP, TTL};
+use crate::protocol::settings::{GOSSIP, TTL};
 use crate::simulation::{Ran, Simulation, Status};
 
 /// The most rounds and the most [work](Simulation::work) of a rehearsal. It runs between two frames.

@@ -1,7 +1,7 @@
 //! Links that only say that all know all. They are faint lines in a small room, and left out beside a tree or a mesh.
 
 use super::following::UNFOLLOWED_MAX;
-use crate::display::snapshot::LinkMark;
+use crate::analysis::snapshot::LinkMark;
 use crate::simulation::Simulation;
 
 /// Returns the pairs of nodes, by index, between which nothing is cut; none in other rooms.

@@ -1,13 +1,13 @@
 //! The faults of the network that last until somebody ends them: each with a short name, and the command that ends it.
 
+use crate::analysis::snapshot::{FAULTS_TOLD_MAX, Fault, Snapshot};
 use crate::base::english::capital;
 use crate::command::{Command, Scope};
-use crate::display::snapshot::{FAULTS_TOLD_MAX, Fault, Snapshot};
-use crate::history::runs::History;
 use crate::network::LinkSelector;
 use crate::network::LinkSetting;
 use crate::page::room::rehearsal::Rehearsal;
-use crate::recording::TimedCommand;
+use crate::runs::history::History;
+use crate::simulation::recording::TimedCommand;
 
 /// A fault as a chip on the picture.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use crate::analysis::joining::introducer;
+use crate::analysis::snapshot::{Snapshot, Status};
 use crate::base::english::capital;
 use crate::base::text::{composed, is_blank, is_name, quoted};
 use crate::command::{Command, NodeRef, parse};
-use crate::display::joining::introducer;
-use crate::display::snapshot::{Snapshot, Status};
+use crate::network::topology::Topology;
 use crate::simulation::Simulation;
-use crate::topology::Topology;
 
 /// The topologies to choose from, with their labels.
 pub(crate) const SHAPES: [(Topology, &str); 8] = [
@@ -129,7 +129,7 @@ impl NodeDraft {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::display::snapshot::Snapshotter;
+    use crate::analysis::snapshot::Snapshotter;
     use crate::test_support::played;
 
     const ROOM: &str = "new ada\nnew bob\nlink ada bob";

@@ -2,8 +2,8 @@
 
 use super::following::Followed;
 use super::shade::Shade;
-use crate::display::labels::notes::{Meaning, NoteLine, TITLED_MAX};
-use crate::display::snapshot::{NodeView, Status};
+use crate::analysis::snapshot::{NodeView, Status};
+use crate::draw::labels::notes::{Meaning, NoteLine, TITLED_MAX};
 
 fn line(meaning: Meaning, text: String) -> NoteLine {
     NoteLine { text, meaning }
@@ -131,7 +131,7 @@ impl PersonFacts<'_> {
 mod tests {
     use super::*;
     use crate::analysis::news::News;
-    use crate::display::snapshot::Snapshotter;
+    use crate::analysis::snapshot::Snapshotter;
     use crate::message::NodeId;
     use crate::page::room::following::belief;
     use crate::test_support::played;

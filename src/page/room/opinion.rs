@@ -1,7 +1,7 @@
 //! How a node seems to a failure detector, in as many words as its row has room for.
 
-use crate::display::geometry::table::TableColumns;
-use crate::display::snapshot::cards::Seems;
+use crate::analysis::snapshot::cards::Seems;
+use crate::draw::geometry::table::TableColumns;
 use crate::message::Liveness;
 
 /// The words at the end of a row.
@@ -81,7 +81,7 @@ fn sign(seems: &Seems) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::display::geometry::table::TableNeeds;
+    use crate::draw::geometry::table::TableNeeds;
 
     #[test]
     fn an_opinion_gets_shorter_before_a_title_is_cut() {

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::analysis::snapshot::{Snapshot, Snapshotter};
 use crate::base::ratio::ClockDrift;
 use crate::base::time::Span;
 use crate::command::Command;
@@ -9,11 +10,10 @@ use crate::command::Memory;
 use crate::command::NodeFault;
 use crate::command::NodeRef;
 use crate::command::Target;
-use crate::display::snapshot::{Snapshot, Snapshotter};
 use crate::message::NodeId;
 use crate::page::room::welcome::welcome;
 use crate::protocol::ProtocolConfig;
-use crate::settings::EXPIRE;
+use crate::protocol::settings::EXPIRE;
 use crate::simulation::{Simulation, Status, Tellers, Ways};
 
 /// The hops that a raised TTL has to spare: a copy that took a longer way may arrive first.

@@ -6,10 +6,10 @@ use std::rc::Rc;
 
 use crate::analysis::news::Audience;
 use crate::base::time::Span;
-use crate::history::playback::Speed;
 use crate::message::NodeId;
 use crate::protocol::Layer;
 use crate::protocol::guide::running;
+use crate::runs::playback::Speed;
 use crate::simulation::{Simulation, Status};
 
 /// The shortest round that can be watched, in real microseconds.
@@ -122,7 +122,7 @@ pub(crate) fn countdown(run: &Simulation, audience: &Audience, speed: Speed) -> 
 mod tests {
     use super::*;
     use crate::analysis::news::News;
-    use crate::history::playback::{REAL_TIME, SPEEDS};
+    use crate::runs::playback::{REAL_TIME, SPEEDS};
     use crate::test_support::{give, played};
 
     const ADA: NodeId = NodeId(8001);

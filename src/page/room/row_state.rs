@@ -1,8 +1,8 @@
 //! A protocol's own state about a row of a card, in as many words as the row has room for.
 
+use crate::analysis::snapshot::cards::{RowState, TableRow};
 use crate::base::english::plural;
-use crate::display::geometry::table::TableColumns;
-use crate::display::snapshot::cards::{RowState, TableRow};
+use crate::draw::geometry::table::TableColumns;
 use crate::message::Liveness;
 use crate::protocol::{Layer, Mark};
 

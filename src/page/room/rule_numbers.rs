@@ -7,8 +7,8 @@ use crate::command::{Command, Setting};
 use crate::page::action::{Action, RulesAction};
 use crate::page::room::rounds::has_rounds;
 use crate::protocol::guide::{Entry, Piece, entries, running};
+use crate::protocol::settings::{GOSSIP, SettingId, TTL};
 use crate::protocol::{Layer, ProtocolConfig};
-use crate::settings::{GOSSIP, SettingId, TTL};
 use crate::simulation::{Simulation, Status};
 
 /// The values to choose from, besides the room's own.

@@ -1,21 +1,21 @@
 //! The seats of a small room: the positions of its nodes in the picture.
 //!
 //! The seats change only with the nodes and the links, so that nobody moves while the room plays. This module plays a copy of the run
-//! ahead to learn which links the room is about to have. `display/layout/untangle.rs` searches for seats that suit those links, and the
+//! ahead to learn which links the room is about to have. `draw/layout/untangle.rs` searches for seats that suit those links, and the
 //! picture scales the result to its own size.
 
 use std::rc::Rc;
 
 use super::implied_links::is_implied;
+use crate::analysis::snapshot::LinkMark;
+use crate::analysis::snapshot::links::{links, marks};
 use crate::base::time::Span;
 use crate::command::Command;
-use crate::display::geometry::{Seating, Size, Spot, away_from_line};
-use crate::display::layout::figure::{self, Plan, Widths};
-use crate::display::layout::untangle::{Graph, Pair, SMALL_MAX, USUAL_SIZE, crossings};
-use crate::display::layout::{self, LEVEL_NAMES_MAX, PLANNED_MAX, walls};
-use crate::display::people::{name_scale, name_width};
-use crate::display::snapshot::LinkMark;
-use crate::display::snapshot::links::{links, marks};
+use crate::draw::geometry::{Seating, Size, Spot, away_from_line};
+use crate::draw::layout::figure::{self, Plan, Widths};
+use crate::draw::layout::untangle::{Graph, Pair, SMALL_MAX, USUAL_SIZE, crossings};
+use crate::draw::layout::{self, LEVEL_NAMES_MAX, PLANNED_MAX, walls};
+use crate::draw::people::{name_scale, name_width};
 use crate::message::NodeId;
 use crate::simulation::Simulation;
 

@@ -1,7 +1,7 @@
 //! What the colour of a node says in the picture and on its tile.
 
 use super::following::Followed;
-use crate::display::question::Verdict;
+use crate::analysis::question::Verdict;
 
 /// The meaning of a node's colour.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

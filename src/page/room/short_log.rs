@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::display::snapshot::cards::LogLine;
+use crate::analysis::snapshot::cards::LogLine;
 
 /// Returns the lines of a log that has room for `line_count` of them. They keep their order, but the line with the id `news` takes the
 /// last place in sight if it would be below that.
@@ -23,7 +23,7 @@ pub(crate) fn with_news_in_sight(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::display::snapshot::Snapshotter;
+    use crate::analysis::snapshot::Snapshotter;
     use crate::message::NodeId;
     use crate::test_support::played;
 

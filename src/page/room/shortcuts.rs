@@ -2,7 +2,7 @@
 
 use crate::command::{Command, Setting};
 use crate::message::NodeId;
-use crate::settings::{EXPIRE, FORWARD, TTL};
+use crate::protocol::settings::{EXPIRE, FORWARD, TTL};
 use crate::simulation::{Simulation, Tellers, Ways};
 
 /// The most nodes of a room that is built a second time, to find its first links.

@@ -1,6 +1,6 @@
 //! The lines in the picture that show who doubts whom.
 
-use crate::display::geometry::FULL_CARDS_MAX;
+use crate::draw::geometry::FULL_CARDS_MAX;
 use crate::message::Liveness;
 use crate::simulation::Simulation;
 

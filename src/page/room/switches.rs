@@ -2,16 +2,16 @@
 
 use crate::base::time::Span;
 use crate::command::{Command, Setting};
-use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::page::room::acting_rules::LIT_MICROS;
 use crate::protocol::guide::entries;
-use crate::protocol::{Forwarding, Verdict};
-use crate::recording::TimedCommand;
-use crate::settings::{
+use crate::protocol::settings::{
     DEDUP, EXPIRE, FORWARD, GOSSIP, PEERS, REFUTE, RETRY_JOIN, SettingId, VERSIONS,
 };
+use crate::protocol::{Forwarding, Verdict};
 use crate::simulation::Simulation;
+use crate::simulation::journal::EventKind;
+use crate::simulation::recording::TimedCommand;
 
 /// The latest entries of the log in which the acts of rules are looked for.
 const RECENT_ENTRIES: usize = 3_000;

@@ -1,7 +1,7 @@
 //! The commands that the page adds to one that creates nodes, so that the newcomers get in.
 
+use crate::analysis::joining::is_join_one_way;
 use crate::command::{Command, NodeRef};
-use crate::display::joining::is_join_one_way;
 use crate::message::NodeId;
 use crate::page::drawing::partition;
 use crate::protocol::guide::Wiring;

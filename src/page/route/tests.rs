@@ -2,12 +2,12 @@
 
 use super::*;
 use crate::check::safety::{LINK as CHECK_PREFIX, Question};
-use crate::history::session::Session;
 use crate::page::experiment::PAGES;
 use crate::page::model::tests::browser::Browser;
 use crate::page::wins::STUDENT_KEY;
-use crate::scenario::link::Extent;
-use crate::scenario::storage::backend::Storage as _;
+use crate::runs::link::Extent;
+use crate::runs::session::Session;
+use crate::runs::storage::backend::Storage as _;
 
 /// What the page of 0.7.0 shows at each kind of address.
 const ADDRESSES: &str = include_str!("../../../tests/data/links/addresses.txt");

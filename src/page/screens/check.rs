@@ -4,10 +4,10 @@ use super::{Cx, Request};
 use crate::base::time::Span;
 use crate::check::safety::{Conditions, LINK, Question, SafetyCheck};
 use crate::check::systems::Configuration;
-use crate::experiments::job::Job;
 use crate::page::action::SafetyAction;
 use crate::page::env::{Effect, Env};
 use crate::page::panels::CheckPageState;
+use crate::runs::job::Job;
 
 pub(crate) struct CheckScreen {
     pub page: CheckPageState,

@@ -4,12 +4,9 @@ use super::{Cx, Request};
 use crate::command::{Command, Statement, Sweep, Until, parse};
 use crate::experiments::crowd::{Crowds, SIZES};
 use crate::experiments::faults::Faults;
-use crate::experiments::job::{AnyJob, Job};
 use crate::experiments::papers::Papers;
 use crate::experiments::protocol_comparison::{EXAMPLE, ProtocolComparison};
 use crate::experiments::sweep::{Gauge, Grid, SweepJob};
-use crate::experiments::trial::ROUNDS_MAX;
-use crate::history::session::Session;
 use crate::page::action::WhatIfAction;
 use crate::page::action::{Action, ContestAction, CrowdAction, PapersAction, SweepAction};
 use crate::page::env::Env;
@@ -18,8 +15,11 @@ use crate::page::lesson::progress;
 use crate::page::panels::{CrowdPageState, SweepPageState, SweptRoom};
 use crate::page::route::Route;
 use crate::page::what_if::premise::after_all;
-use crate::scenario::link::{Extent, Link};
-use crate::scenario::loader::LoadedRun;
+use crate::runs::job::{AnyJob, Job};
+use crate::runs::link::{Extent, Link};
+use crate::runs::loader::LoadedRun;
+use crate::runs::session::Session;
+use crate::runs::trial::ROUNDS_MAX;
 
 /// The experiments, with their results so far.
 #[derive(Default)]

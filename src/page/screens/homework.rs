@@ -5,7 +5,7 @@ use crate::page::action::HomeworkAction;
 use crate::page::env::{Effect, Env};
 use crate::page::route::Route;
 use crate::page::wins::{STUDENT_KEY, Wins, can_store};
-use crate::scenario::storage::backend::Storage;
+use crate::runs::storage::backend::Storage;
 use crate::teaching::homework::hand_in::HandIn;
 use crate::teaching::homework::{Homework, Student};
 use crate::teaching::lesson::rooms::PuzzleRoom;

@@ -2,7 +2,6 @@
 
 use super::{Cx, Request};
 use crate::base::time::SimTime;
-use crate::history::runs::RunId;
 use crate::message::NodeId;
 use crate::page::action::{Action, BugAction, DraftsAction, Place, WriteAction};
 use crate::page::env::{Effect, Env};
@@ -13,7 +12,8 @@ use crate::page::writing::assignment::Assignment;
 use crate::page::writing::bug_hunt::BugHunt;
 use crate::page::writing::drafts::Drafts;
 use crate::page::writing::protocol_script::ProtocolScript;
-use crate::scenario::loader::LoadedRun;
+use crate::runs::history::RunId;
+use crate::runs::loader::LoadedRun;
 use crate::simulation::Simulation;
 use crate::teaching::lesson::{LINK_PREFIX, encode_link_body};
 
@@ -380,7 +380,7 @@ fn show(writing: Writing, cx: &mut Cx<'_>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::loader::is_script_name;
+    use crate::runs::loader::is_script_name;
 
     #[test]
     fn a_script_is_saved_as_text_only_over_plain_http_from_another_device() {

@@ -1,14 +1,14 @@
 //! The chart of how many have heard of a book, with their names and the visitor's actions.
 
 use super::book_curve::BookCurve;
+use crate::analysis::curves::{Curves, nice};
 use crate::base::english::grouped;
 use crate::base::time::{SimTime, elapsed, tenths};
-use crate::display::chart::{Plot, beside_theory, label_width, other_seeds, theory};
-use crate::display::geometry::{Area, Size, Spot, px};
-use crate::display::labels::{Placer, moved_into};
-use crate::display::people::{name_in_picture, shortened};
-use crate::display::spread::{Curves, nice};
-use crate::display::svg::Shape;
+use crate::draw::geometry::{Area, Size, Spot, px};
+use crate::draw::labels::{Placer, moved_into};
+use crate::draw::people::{name_in_picture, shortened};
+use crate::draw::svg::Shape;
+use crate::page::chart::{Plot, beside_theory, label_width, other_seeds, theory};
 
 /// The height of a name's pill, and of a line of text, in pixels.
 const PILL_PX: f64 = 21.0;

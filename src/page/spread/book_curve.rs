@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use crate::analysis::book_trace::{BookTrace, Count};
+use crate::analysis::curves::band::Band;
 use crate::analysis::news::Audience;
 use crate::base::english::{counted, grouped, listed};
 use crate::base::sort;
 use crate::base::time::{SimTime, tenths};
 use crate::command::{Command, NodeRef};
-use crate::display::book_trace::{BookTrace, Count};
-use crate::display::spread::band::Band;
 use crate::message::NodeId;
 use crate::simulation::{BookOutcomes, Simulation, Status};
 

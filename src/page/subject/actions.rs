@@ -4,11 +4,11 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
+use crate::analysis::caption::YOU;
 use crate::command::Command;
-use crate::display::caption::YOU;
-use crate::history::runs::History;
-use crate::recording::TimedCommand;
+use crate::runs::history::History;
 use crate::simulation::Simulation;
+use crate::simulation::recording::TimedCommand;
 
 /// The sources of commands beside [`YOU`], as the subject of a sentence.
 const SENDER: &str = "Someone";

@@ -7,6 +7,7 @@ use std::cell::Cell;
 use serde::{Deserialize, Serialize};
 
 use crate::analysis::news::News;
+use crate::analysis::snapshot::Snapshot;
 use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::command::CommandLine;
@@ -15,14 +16,13 @@ use crate::command::Moment;
 use crate::command::NodeRef;
 use crate::command::Statement;
 use crate::command::{Command, Setting};
-use crate::display::snapshot::Snapshot;
-use crate::experiments::trial::Stop;
 use crate::message::NodeId;
 use crate::page::room::favourite;
 use crate::page::room::rehearsal::Rehearsal;
 use crate::page::room::switches::Rule;
-use crate::recording::TimedCommand;
-use crate::settings::{DEDUP, GOSSIP, TTL};
+use crate::protocol::settings::{DEDUP, GOSSIP, TTL};
+use crate::runs::trial::Stop;
+use crate::simulation::recording::TimedCommand;
 use crate::simulation::{Ran, Simulation, Status};
 
 /// The most nodes, the most origins that are tried, and the most [work](Simulation::work) of a search. It runs between two frames.

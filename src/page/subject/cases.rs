@@ -6,13 +6,13 @@
 use std::cell::RefCell;
 
 use super::case::Case;
+use crate::analysis::snapshot::Snapshot;
 use crate::base::time::SimTime;
 use crate::command::{Command, Setting};
-use crate::display::snapshot::Snapshot;
 use crate::page::room::prospect::{Dated, refreshed};
 use crate::page::room::rehearsal::Rehearsal;
 use crate::page::room::switches::Rule;
-use crate::settings::{DEDUP, GOSSIP, TTL};
+use crate::protocol::settings::{DEDUP, GOSSIP, TTL};
 use crate::simulation::Simulation;
 
 /// A room without a case is searched again after so many rounds, but no sooner than after this time.

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::analysis::news::News;
 use crate::message::NodeId;
-use crate::settings::{EXPIRE, FORWARD};
+use crate::protocol::settings::{EXPIRE, FORWARD};
 use crate::simulation::{Simulation, Status};
 
 /// A dare that the user has accepted.

@@ -6,11 +6,11 @@ use serde::{Deserialize, Serialize};
 
 use super::actions::Actions;
 use super::showcase::Progress;
+use crate::analysis::exchange::{Exchange, Target};
 use crate::analysis::news::News;
 use crate::base::time::SimTime;
 use crate::command::Command;
-use crate::display::exchange::{Exchange, Target};
-use crate::history::runs::{History, RunId};
+use crate::runs::history::{History, RunId};
 
 pub(crate) use search::find;
 

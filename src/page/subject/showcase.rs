@@ -1,10 +1,10 @@
 //! How far the visitor has come in a protocol's own scenario.
 
 use super::actions::Actions;
+use crate::analysis::exchange::Target;
 use crate::base::time::SimTime;
 use crate::command::Command;
-use crate::display::exchange::Target;
-use crate::scenario::showcase::Showcase;
+use crate::runs::showcase::Showcase;
 
 /// How far the user has come in a protocol's scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

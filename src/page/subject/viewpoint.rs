@@ -15,12 +15,12 @@ use super::exchange::Wish;
 use crate::analysis::news::News;
 use crate::base::time::SimTime;
 use crate::command::Command;
-use crate::history::runs::History;
 use crate::message::NodeId;
 use crate::page::room::following::Choice;
 use crate::page::room::switches::Rule;
-use crate::recording::TimedCommand;
+use crate::runs::history::History;
 use crate::simulation::Simulation;
+use crate::simulation::recording::TimedCommand;
 
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
 #[serde(default)]

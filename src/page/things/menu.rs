@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::person::Features;
 use super::{Icon, Thing, ThingAction, person};
+use crate::analysis::snapshot::{CutLinks, Dot, Snapshot, Status};
 use crate::base::english::{counted, listed};
 use crate::base::time::Span;
 use crate::command;
 use crate::command::Command;
 use crate::command::LinkRef;
-use crate::display::snapshot::{CutLinks, Dot, Snapshot, Status};
 use crate::message::NodeId;
 use crate::page::action::{Action, MessageAction, RoomAction};
 use crate::page::room::implied_links::is_implied;

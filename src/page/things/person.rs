@@ -1,6 +1,7 @@
 //! The actions on a node: the same in the picture, on its card and on keys.
 
 use super::{Effect, Icon, Thing, ThingAction};
+use crate::analysis::snapshot::{NodeView, Snapshot, Status};
 use crate::base::ratio::ClockDrift;
 use crate::base::time::Span;
 use crate::command::Command;
@@ -10,7 +11,6 @@ use crate::command::Memory;
 use crate::command::Nemesis;
 use crate::command::NodeFault;
 use crate::command::Target;
-use crate::display::snapshot::{NodeView, Snapshot, Status};
 use crate::page::action::{Action, InspectorAction, RoomAction, SelectAction, Tab};
 
 const RESTART_AT_ONE: &str = "Restart at version 1";

@@ -1,7 +1,7 @@
 //! The thing that a pointer has narrowly missed, and the place for a panel beside it. All lengths are in CSS pixels.
 
 use super::Thing;
-use crate::display::geometry::{Area, Size, Spot, away_from_line};
+use crate::draw::geometry::{Area, Size, Spot, away_from_line};
 
 /// The distances from its outline at which a finger and a mouse hit a thing.
 pub(crate) const FINGER_REACH: f64 = 22.0;

@@ -3,8 +3,8 @@
 use super::menu::{Menu, Things};
 use super::reach::{Anchor, FINGER_REACH, MOUSE_REACH, Outline, nearest};
 use super::{Effect, Icon, Thing, ThingAction};
-use crate::display::geometry::{Area, Spot};
-use crate::display::snapshot::{CutLinks, Snapshotter, frame};
+use crate::analysis::snapshot::{CutLinks, Snapshotter, frame};
+use crate::draw::geometry::{Area, Spot};
 use crate::message::NodeId;
 use crate::page::action::{Action, RunAction};
 use crate::page::room::implied_links::implied_links;

@@ -1,12 +1,12 @@
 //! The results of the two rooms in words: the headline with the gain and the price, and the figures under each picture.
 
 use crate::analysis::measures::own::{Focus, Overlay};
+use crate::analysis::question::Phrase;
+use crate::analysis::snapshot::bytes;
 use crate::base::english::{counted, grouped};
 use crate::base::time::{Span, elapsed};
-use crate::display::question::Phrase;
-use crate::display::snapshot::bytes;
-use crate::experiments::trial::ROUNDS_MAX;
 use crate::experiments::what_if::{Cost, Finding, Reading};
+use crate::runs::trial::ROUNDS_MAX;
 
 /// The ratio below which two rates count as the same.
 const ALIKE: f64 = 1.1;

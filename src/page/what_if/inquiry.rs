@@ -9,14 +9,12 @@ use super::questions::{Question, Variant};
 use super::shown::Sides;
 use super::sweep::{gauge_of, sweep_over};
 use super::{ShownRoom, Values, WhatIfView, answer};
+use crate::analysis::question::Phrase;
 use crate::base::english::{capital, counted};
 use crate::base::sort;
 use crate::base::time::{elapsed, tenths};
 use crate::command::Command;
-use crate::display::question::Phrase;
-use crate::experiments::job::Job;
 use crate::experiments::sweep::Gauge;
-use crate::experiments::trial::Timetable;
 use crate::experiments::what_if::{Reading, SEEDS, SeedSeries};
 use crate::page::action::{Action, Axis, WhatIfAction};
 use crate::page::caption::parts::{LineStyle, Look};
@@ -24,6 +22,8 @@ use crate::page::caption::{Button, Caption};
 use crate::page::remake::named;
 use crate::page::remake::replay::Change;
 use crate::page::room_view::RoomView;
+use crate::runs::job::Job;
+use crate::runs::trial::Timetable;
 
 /// The most columns of the chart, and the longest label that fits under one of so many.
 const COLUMNS_MAX: usize = 6;

@@ -2,10 +2,10 @@
 
 use super::answer::{error, rate};
 use crate::analysis::measures::own::Focus;
+use crate::analysis::snapshot::bytes;
 use crate::base::english::{capital, counted, grouped};
 use crate::base::sort;
 use crate::base::time::{Span, elapsed};
-use crate::display::snapshot::bytes;
 use crate::experiments::what_if::{Cost, Finding, Reading, SeedSeries};
 use crate::page::action::Axis;
 

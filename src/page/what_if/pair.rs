@@ -4,12 +4,12 @@ use super::premise::Premise;
 use crate::analysis::measures::own::Focus;
 use crate::base::time::{SimTime, tenths};
 use crate::command::Command;
-use crate::experiments::trial::Timetable;
 use crate::experiments::what_if::Plan;
 use crate::page::remake::named;
 use crate::page::remake::replay::{Change, Replay, with_round_of_race};
 use crate::page::room::rule_numbers::span_in_words;
-use crate::recording::TimedCommand;
+use crate::runs::trial::Timetable;
+use crate::simulation::recording::TimedCommand;
 use crate::simulation::{Simulation, Status};
 
 pub(crate) struct Pair {

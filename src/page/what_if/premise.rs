@@ -1,19 +1,19 @@
 //! What is measured in the visitor's room, and from which event on. A room that has no such event gets one.
 
 use crate::analysis::measures::own::Focus;
+use crate::analysis::snapshot::Snapshotter;
 use crate::base::english::capital;
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span, tenths};
 use crate::command::{Command, Nemesis, NodeRef, Scope, Target};
-use crate::display::snapshot::Snapshotter;
-use crate::experiments::trial::Timetable;
 use crate::experiments::what_if::Plan;
 use crate::message::NodeId;
 use crate::page::remake::replay::is_normal;
 use crate::page::room::favourite;
 use crate::protocol::guide::{Entry, Purpose, running};
 use crate::protocol::{Layer, Question};
-use crate::recording::{Recording, TimedCommand};
+use crate::runs::trial::Timetable;
+use crate::simulation::recording::{Recording, TimedCommand};
 use crate::simulation::{Simulation, Status};
 
 /// The visitor's room as an experiment.

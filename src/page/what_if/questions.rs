@@ -11,8 +11,8 @@ use crate::base::sort;
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span, tenths};
 use crate::command::{Command, NodeRef, Scope, Setting, Target};
-use crate::display::people::shortened;
-use crate::experiments::trial::Timetable;
+use crate::draw::people::shortened;
+use crate::network::topology::Topology;
 use crate::network::{Latency, LinkSetting, Loss};
 use crate::page::remake::begin_again::{FITTED_MAX, fitted_config};
 use crate::page::remake::replay::{Change, new_refusals};
@@ -20,8 +20,8 @@ use crate::page::room::rule_numbers::{RuleNumber, RuleNumbers, RulePiece, span_i
 use crate::page::room::switches::Switches;
 use crate::protocol::Layer;
 use crate::protocol::guide::{Entry, Purpose, entries, running};
+use crate::runs::trial::Timetable;
 use crate::simulation::{Simulation, Ways};
-use crate::topology::Topology;
 
 const LOSSES_PERCENT: [u32; 7] = [0, 5, 10, 20, 30, 50, 70];
 /// The loss that a room without any is asked about first.

@@ -4,18 +4,18 @@ use std::rc::Rc;
 
 use super::ShownRoom;
 use super::shown::room_view;
+use crate::analysis::book_trace::{BookTrace, Count};
+use crate::analysis::caption::settings::in_prose;
 use crate::analysis::measures::own::Focus;
 use crate::analysis::news::{Audience, News};
+use crate::analysis::question::Phrase;
+use crate::analysis::snapshot::{Frame, Snapshot, Snapshotter};
 use crate::base::english::{capital, counted, grouped};
 use crate::base::text::printable;
 use crate::base::time::{SimTime, elapsed};
 use crate::base::time_slice::in_slices;
-use crate::display::animation::Animation;
-use crate::display::book_trace::{BookTrace, Count};
-use crate::display::caption::settings::in_prose;
-use crate::display::question::Phrase;
-use crate::display::snapshot::{Frame, Snapshot, Snapshotter};
-use crate::experiments::trial::{Observer, Timetable, Trial};
+use crate::page::animation::Animation;
+use crate::runs::trial::{Observer, Timetable, Trial};
 use crate::simulation::{BookCost, Simulation, Status};
 
 /// The most differences in a title.

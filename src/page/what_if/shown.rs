@@ -4,20 +4,20 @@ use std::rc::Rc;
 
 use crate::analysis::measures::own::Focus;
 use crate::analysis::news::{Audience, News};
+use crate::analysis::question::QuestionView;
+use crate::analysis::snapshot::{Frame, Snapshot, Snapshotter, frame_following};
 use crate::base::time::{SimTime, Span};
 use crate::base::time_slice::in_slices;
 use crate::command::Command;
-use crate::display::animation::Animation;
-use crate::display::question::QuestionView;
-use crate::display::snapshot::{Frame, Snapshot, Snapshotter, frame_following};
-use crate::experiments::trial::Trial;
 use crate::experiments::what_if::{Measurement, Plan, Reading};
+use crate::page::animation::Animation;
 use crate::page::remake::begin_again::FITTED_MAX;
 use crate::page::room::following::Followed;
 use crate::page::room::implied_links::implied_links;
 use crate::page::room::prospect::Prospects;
 use crate::page::room::suspicions::suspicions;
 use crate::page::room_view::RoomView;
+use crate::runs::trial::Trial;
 use crate::simulation::Simulation;
 
 /// The real time that a replay takes, in milliseconds.

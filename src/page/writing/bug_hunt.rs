@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
+use crate::analysis::lanes::Lanes;
 use crate::base::english::{capital, counted};
 use crate::base::rng::Seed;
 use crate::base::time::SimTime;
 use crate::command::Moment;
-use crate::display::messages::Lanes;
-use crate::experiments::job::Job;
 use crate::protocol::Question;
-use crate::scenario::file::ScenarioFile;
+use crate::runs::job::Job;
+use crate::runs::scenario::ScenarioFile;
 use crate::search::{Bug, DEFAULT_RUNS, Detail, Faults, Search, Tried, Vacuity};
 
 /// The runs after which a search says what it has tried. It goes on, and a later bug takes that back.

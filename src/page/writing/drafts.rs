@@ -11,7 +11,7 @@ use super::protocol_script::{ProtocolScript, is_unedited};
 use crate::base::sort;
 use crate::base::text::joined;
 use crate::protocol::script::{EXAMPLES, Program};
-use crate::scenario::storage::backend::{Refusal, Storage};
+use crate::runs::storage::backend::{Refusal, Storage};
 use crate::search::PUZZLE_SCRIPT;
 
 /// The ending of a protocol's file.

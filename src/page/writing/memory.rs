@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use crate::base::text::printable;
-use crate::directory::Directory;
-use crate::display::people::shortened;
+use crate::draw::people::shortened;
 use crate::message::NodeId;
+use crate::message::directory::Directory;
 use crate::protocol::script::values::brief;
 use crate::simulation::Simulation;
 

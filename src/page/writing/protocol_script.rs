@@ -4,7 +4,7 @@ use crate::base::rng::{Fingerprint, Seed};
 use crate::command::Command;
 use crate::protocol::Layer;
 use crate::protocol::guide::{Entry, TeachingScript, entries};
-use crate::scenario::showcase::Showcase;
+use crate::runs::showcase::Showcase;
 use crate::search::Faults;
 use crate::teaching::exercise::PROTOCOL_NAME;
 

@@ -1,7 +1,7 @@
 //! Checks that the reference (docs/language.md), from which the editor also completes names, agrees with the engine.
 
 use crate::protocol::script::language::HOOKS;
-use crate::scenario::file::ScenarioFile;
+use crate::runs::scenario::ScenarioFile;
 
 const PAGE: &str = include_str!("../../../docs/language.md");
 /// The heading of the table of things that scripts cannot do.

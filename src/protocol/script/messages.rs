@@ -8,7 +8,7 @@ use super::json::{AsJson, Purpose};
 use super::mistake::Diagnostic;
 use super::values::{describe_for_error, integer, port_of, to_json};
 use crate::base::text::quoted;
-use crate::directory::Directory;
+use crate::message::directory::Directory;
 use crate::message::{CustomPacket, Message, NodeId, VERSION_MAX, WireMessage};
 use crate::protocol::Context;
 

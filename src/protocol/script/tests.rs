@@ -4,9 +4,9 @@ use super::*;
 use crate::analysis::narration::Narrator;
 use crate::base::rng::Seed;
 use crate::command::Command;
-use crate::journal::EventKind;
-use crate::scenario::room::Room;
+use crate::runs::room::Room;
 use crate::simulation::Simulation;
+use crate::simulation::journal::EventKind;
 
 mod findings;
 
@@ -321,7 +321,7 @@ fn a_run_with_a_script_can_be_recorded_and_replayed() {
         file.contains("script mine\n```\nfn news(book, version) {"),
         "{file}"
     );
-    let scenario = crate::scenario::file::ScenarioFile::parse(&file).expect("a file");
+    let scenario = crate::runs::scenario::ScenarioFile::parse(&file).expect("a file");
     let mut from_file = scenario.begin(Some(Seed(3)), &[]).expect("a start");
     from_file.finish().expect("a run");
     assert_eq!(from_file.simulation.fingerprint(), run.fingerprint());

@@ -1,8 +1,8 @@
 //! Gossipsub, step by step at one node.
 
 use super::*;
-use crate::journal::EventKind;
 use crate::simulation::Status;
+use crate::simulation::journal::EventKind;
 
 const IHAVE: u8 = 1;
 const IWANT: u8 = 2;

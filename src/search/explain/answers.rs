@@ -2,14 +2,14 @@
 
 use super::{CHAIN_MESSAGES_MAX, Explainer, Slot};
 use crate::analysis::diagnosis::Lack;
+use crate::analysis::question::script::describe_with;
 use crate::base::english::whole;
 use crate::base::time::Span;
-use crate::display::question::script::describe_with;
-use crate::journal::{Entry, EventKind};
 use crate::message::{Liveness, NodeId};
 use crate::protocol::Question;
 use crate::search::report::{BugKind, rough_duration};
 use crate::search::witness::{Wanted, Witness};
+use crate::simulation::journal::{Entry, EventKind};
 use crate::simulation::question::{Flaw, Judgement, WrongAnswer};
 
 impl Explainer<'_> {

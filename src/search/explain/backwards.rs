@@ -11,7 +11,7 @@ use super::facts::{Fact, FactKind, Facts, is_about};
 use crate::base::sort;
 use crate::message::NodeId;
 use crate::protocol::script::{BUILT_IN_FIELDS, Token, Write};
-use crate::scenario::room::Room;
+use crate::runs::room::Room;
 use crate::search::replay::SentMessage;
 use crate::search::source::{calls, computes, fields_of_this};
 use crate::search::what_if::Change;

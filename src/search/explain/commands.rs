@@ -4,12 +4,12 @@ use super::{Explainer, SentencePosition, Slot};
 use crate::base::english::{capital, plural};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Memory, Scope, Setting};
-use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::network::{Latency, LinkSetting};
+use crate::protocol::settings::{GOSSIP, PEERS, REPICK};
 use crate::search::replay::Step;
 use crate::search::tables::News;
-use crate::settings::{GOSSIP, PEERS, REPICK};
+use crate::simulation::journal::EventKind;
 
 /// If partitions and crashes stop so few messages, each of them may matter.
 const NARRATED_BLOCKED_MAX: usize = 2;

@@ -4,14 +4,14 @@ use super::{CHAIN_MESSAGES_MAX, Explainer, SentencePosition};
 use crate::base::english::whole;
 use crate::base::text::quoted;
 use crate::base::time::SimTime;
-use crate::invariants::Invariant;
-use crate::journal::EventKind;
 use crate::message::NodeId;
 use crate::protocol::script::Finding;
-use crate::scenario::room::Room;
+use crate::runs::room::Room;
 use crate::search::replay::SentMessage;
 use crate::search::subject::Subject;
 use crate::search::tables::RowChange;
+use crate::simulation::invariants::Invariant;
+use crate::simulation::journal::EventKind;
 
 /// The most messages that are dropped in forks, to see whether a broken rule depends on them.
 const CAUSES_TRIED_MAX: usize = 40;

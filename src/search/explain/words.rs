@@ -6,11 +6,11 @@ use crate::base::english::{capital, counted};
 use crate::base::text::{joined, quoted};
 use crate::command::Command;
 use crate::message::{NodeId, Packet};
+use crate::network::topology::Topology;
 use crate::protocol::script::ConditionResult;
 use crate::search::excerpt::excerpt;
 use crate::search::replay::{DeliveryOutcome, SentMessage, Step};
 use crate::search::tables::News;
-use crate::topology::Topology;
 
 /// The most nodes that are named in the first sentence.
 const NAMED_NODES_MAX: usize = 9;

@@ -1,7 +1,7 @@
 //! Random cases that may be smaller than a given one. They help where every single change hides the bug.
 
 use super::smaller::{renumbered, without_node};
-use crate::scenario::file::SEED;
+use crate::runs::scenario::SEED;
 use crate::search::case::{Case, CaseAction, Interception, NodeIndex, TimedAction};
 use crate::search::faults::FaultKind;
 use crate::search::generator::{CaseBuilder, Draws, random_case};

@@ -6,7 +6,7 @@ use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::command::Command;
 use crate::message::NodeId;
-use crate::scenario::file::SEED;
+use crate::runs::scenario::SEED;
 use crate::search::case::{
     Case, CaseAction, Interception, MessageFault, NodeIndex, TITLES, TimedAction, node_id,
 };

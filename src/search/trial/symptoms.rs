@@ -1,11 +1,11 @@
 //! The bugs that show in one event.
 
 use super::Trial;
-use crate::invariants::Invariant;
-use crate::journal::{Entry, EventKind};
 use crate::network::Flight;
 use crate::search::tables::RowChange;
 use crate::search::verdict::{Failure, Symptom};
+use crate::simulation::invariants::Invariant;
+use crate::simulation::journal::{Entry, EventKind};
 
 impl Trial {
     /// Returns the earliest failure since the last slice; `state_failure` is one that was seen during the slice.

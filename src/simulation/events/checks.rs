@@ -2,13 +2,13 @@
 
 use crate::base::time::SimTime;
 use crate::command::{Command, MessageAction};
-use crate::invariants::{Invariant, Invariants};
 use crate::message::{BookId, Message, NodeId, Packet};
 use crate::network::Flight;
 use crate::node::{Input, Verdict};
+use crate::protocol::settings::{DEDUP, VERSIONS};
 use crate::protocol::{self, Membership, PacketMark};
-use crate::recording::TimedCommand;
-use crate::settings::{DEDUP, VERSIONS};
+use crate::simulation::invariants::{Invariant, Invariants};
+use crate::simulation::recording::TimedCommand;
 use crate::simulation::{Cause, NodeEntry, Simulation, Status};
 
 impl Simulation {

@@ -5,11 +5,11 @@
 
 use crate::base::heap::{CAN_PREFETCH, unshare};
 use crate::base::time::{SimTime, Span};
-use crate::invariants::Invariant;
 use crate::network::{Delivered, FastOutcome, Flight};
 use crate::node::Timer;
 use crate::protocol::ProtocolConfig;
-use crate::settings::{DEDUP, Rounds};
+use crate::protocol::settings::{DEDUP, Rounds};
+use crate::simulation::invariants::Invariant;
 use crate::simulation::{Goal, NodeEntry, Simulation, Status};
 
 /// The work of an idle round: one unit for the event, and one for the node's input.

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use crate::journal::note::{Note, Outline};
-use crate::journal::{EventKind, Transit};
 use crate::message::{Liveness, Message, NodeId, Packet};
 use crate::network::Flight;
 use crate::node::{Forwarding, Report, Verdict};
 use crate::protocol::{Layer, Mark, Reason};
 use crate::simulation::fingerprint::fingerprint_heard;
+use crate::simulation::journal::note::{Note, Outline};
+use crate::simulation::journal::{EventKind, Transit};
 use crate::simulation::{Cause, Simulation, Status};
 
 impl Simulation {

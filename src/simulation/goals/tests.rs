@@ -1,7 +1,7 @@
 use super::*;
 use crate::base::rng::Seed;
 use crate::command::Statement;
-use crate::journal::EventKind;
+use crate::simulation::journal::EventKind;
 use crate::simulation::tests::{room, statement};
 
 /// Parses the goal of a `run` line.

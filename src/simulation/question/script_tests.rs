@@ -1,8 +1,8 @@
 use super::*;
 use crate::analysis::detection::Absences;
 use crate::analysis::measures::{MeasureId, Values};
+use crate::analysis::question::script::describe;
 use crate::command::{Command, Statement, parse};
-use crate::display::question::script::describe;
 use crate::protocol::script::Program;
 use crate::test_support::{at, give, played};
 

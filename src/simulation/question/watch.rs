@@ -8,11 +8,11 @@ use std::rc::Rc;
 use super::judgement::only_in;
 use super::{Judgement, Poll, WrongAnswer};
 use crate::base::time::{SimTime, Span};
-use crate::journal::EventKind;
 use crate::message::{Liveness, NodeId};
 use crate::protocol::script::{Finding, Script};
 use crate::protocol::{Answer, Question, Reason};
 use crate::simulation::Simulation;
+use crate::simulation::journal::EventKind;
 
 /// The time between two polls.
 pub(crate) const POLL_PERIOD: Span = Span::from_millis(100);

@@ -4,8 +4,8 @@ use super::barriers::Barrier;
 use crate::base::time::SimTime;
 use crate::message::{Message, NodeId, Packet};
 use crate::network::Flight;
+use crate::protocol::settings::FORWARD;
 use crate::protocol::{Dissemination, Retransmission, Routes};
-use crate::settings::FORWARD;
 use crate::simulation::{NodeEntry, Simulation, Status};
 
 /// The rounds, each with the trip of a message, for which a user's protocol may keep news without showing it in its table.

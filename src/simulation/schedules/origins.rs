@@ -4,9 +4,11 @@ use std::rc::Rc;
 
 use super::{is_of_links, link_named, timing};
 use crate::command::{Command, NodeRef, Target};
-use crate::journal::{CommandLine, EventKind, NAMED_MAX, ScheduleAction, ScheduleResult};
 use crate::message::NodeId;
 use crate::network::{Cuts, Links};
+use crate::simulation::journal::{
+    CommandLine, EventKind, NAMED_MAX, ScheduleAction, ScheduleResult,
+};
 use crate::simulation::pending::{Refusal, Steps};
 use crate::simulation::{CommandOrigin, Simulation, Status};
 

@@ -6,10 +6,10 @@ use super::{ScheduledEvent, is_of_links, timing};
 use crate::base::rng::{Purpose, Stream};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Nemesis, NodeRef, Target};
-use crate::journal::ScheduleResult;
 use crate::message::NodeId;
 use crate::network::Latency;
 use crate::protocol::Memory;
+use crate::simulation::journal::ScheduleResult;
 use crate::simulation::{CommandOrigin, NodeEntry, Simulation, Status};
 
 impl Simulation {

@@ -1,7 +1,7 @@
 //! Checks that the journal shows every change made to a run.
 
 use super::*;
-use crate::journal::{NAMED_MAX, NOBODY};
+use crate::simulation::journal::{NAMED_MAX, NOBODY};
 
 /// Three nodes that know each other and do not gossip, with a message in flight from ada to tod.
 const ROOM: &str = "set gossip off\nset topology complete\nset peers 0\nlatency 100ms\nnew ada:1\nnew tod:2\n\

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::command::{Nemesis, SCHEDULES_MAX};
-use crate::journal::ScheduleResult;
+use crate::simulation::journal::ScheduleResult;
 
 /// Three nodes that know each other and do not gossip.
 const ROOM: &str = "set gossip off\nset topology complete\nset peers 0\nlatency 100ms\nnew ada:1\nnew tod:2\n\

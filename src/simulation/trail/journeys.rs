@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use crate::base::time::SimTime;
-use crate::journal::loss::Loss;
-use crate::journal::{EventKind, Transit};
 use crate::message::NodeId;
+use crate::simulation::journal::loss::Loss;
+use crate::simulation::journal::{EventKind, Transit};
 
 /// The journey of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::time::{SimTime, Span, tenths};
 use crate::command::Command;
-use crate::journal::{Entry, EventKind};
 use crate::message::{Liveness, NodeId};
 use crate::protocol::{Answer, Question};
+use crate::simulation::journal::{Entry, EventKind};
 use crate::simulation::question::{Flaw, Poll, WrongAnswer};
 use crate::simulation::{Ran, Simulation, Status};
 

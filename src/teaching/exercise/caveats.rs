@@ -6,7 +6,7 @@ use crate::base::text::printable;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, CommandLine, Nemesis, Setting, Statement, Until, parse, statements};
 use crate::protocol::script::CLOCK_CAVEAT;
-use crate::settings::SWITCHES;
+use crate::protocol::settings::SWITCHES;
 
 const DEADLINE_CAVEAT: &str = "requests come faster than the deadline, and each of them starts it anew, so it counts only from the last; \
     to time each request, let the judge compare room.time with request.time";

@@ -8,11 +8,11 @@ use std::collections::BTreeMap;
 
 use uuid::Uuid;
 
-use crate::journal::{EventKind, Transit};
 use crate::message::{Message, NodeId};
 use crate::network::Flight;
 use crate::protocol::Forwarding;
 use crate::simulation::Simulation;
+use crate::simulation::journal::{EventKind, Transit};
 
 /// A broken rule.
 pub(super) struct RuleViolation {

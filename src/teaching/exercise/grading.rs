@@ -10,10 +10,10 @@ use crate::base::sort;
 use crate::command::Moment;
 use crate::message::NodeId;
 use crate::protocol::script::{Diagnostic, Program};
-use crate::recording::Recording;
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::link::{Extent, Link};
+use crate::runs::link::{Extent, Link};
+use crate::runs::scenario::ScenarioFile;
 use crate::search::Bug;
+use crate::simulation::recording::Recording;
 
 /// About the work of one slice of the search, and the most slices of one call.
 const WORK_PER_SEARCH_SLICE: u64 = 500;

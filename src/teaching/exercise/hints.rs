@@ -8,8 +8,8 @@ use crate::command::Command;
 use crate::message::NodeId;
 use crate::protocol::Answer;
 use crate::protocol::script::Tokens;
-use crate::recording::Recording;
 use crate::simulation::Simulation;
+use crate::simulation::recording::Recording;
 
 /// Returns why a node does not know the newest favourite of `origin`, in whole sentences. `None` if the log does not show it.
 ///

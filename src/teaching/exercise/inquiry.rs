@@ -1,6 +1,6 @@
 //! The explanation of a failed room by the search for bugs: the room runs again, and on past its time.
 
-use crate::experiments::job::JobSpec as _;
+use crate::runs::job::JobSpec as _;
 use crate::search::{Bug, Piece, Search};
 use crate::simulation::Simulation;
 

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::{Exercise, GradedSearch};
 use crate::base::rng::Seed;
-use crate::experiments::job::JobSpec as _;
+use crate::runs::job::JobSpec as _;
 use crate::search::{Bug, Faults, Piece, Search};
 
 /// The numbers of its runs. Earlier ones have only the smallest rooms.

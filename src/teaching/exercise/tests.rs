@@ -4,7 +4,7 @@ use super::grading::{FailureReport, Grading, Scope};
 use super::room::FailureKind;
 use super::*;
 use crate::base::time_slice::WORK_PER_LOOK;
-use crate::scenario::link::Link;
+use crate::runs::link::Link;
 
 impl RoomAttempt {
     /// Runs until about `work_max` work is done. Returns the result once the room is over: what went wrong, if anything did.

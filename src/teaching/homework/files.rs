@@ -7,7 +7,7 @@ use rawzip::{CompressionMethod, ZipArchive, ZipFileHeaderRecord, ZipSliceArchive
 
 use crate::base::english::grouped;
 use crate::base::sort;
-use crate::scenario::loader::is_script_name;
+use crate::runs::loader::is_script_name;
 
 /// The most bytes of a homework file.
 const FILE_BYTES_MAX: usize = 100_000;

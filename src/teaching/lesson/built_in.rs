@@ -4,9 +4,9 @@ use crate::base::comment::values;
 use std::ops::Range;
 
 use super::{Lesson, lines_with_keys};
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::loader::LoadedRun;
-use crate::scenario::scheduled_run::ScenarioAction;
+use crate::runs::loader::LoadedRun;
+use crate::runs::scenario::ScenarioFile;
+use crate::runs::scheduled_run::ScenarioAction;
 use crate::simulation::Simulation;
 
 /// A built-in lesson: its name in addresses, and its file.

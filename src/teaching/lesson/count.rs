@@ -5,8 +5,8 @@ use super::rehearsal::{REHEARSALS_WORK_MAX, Rehearsal};
 use crate::base::english::grouped;
 use crate::base::sort;
 use crate::base::text::printable;
-use crate::journal::EventKind;
 use crate::message::{BookId, Liveness, NodeId};
+use crate::simulation::journal::EventKind;
 use crate::simulation::{NodeEntry, Simulation, Status};
 
 /// What a lesson counts in its run.

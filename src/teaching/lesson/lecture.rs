@@ -4,7 +4,7 @@ use super::part::Part;
 use super::{KeyedLine, Lesson, is_lesson, lines_with_keys};
 use crate::base::comment::Comment;
 use crate::base::text::is_blank;
-use crate::scenario::file::ScenarioFile;
+use crate::runs::scenario::ScenarioFile;
 
 /// The lines of a file from one `# lesson:` or `# part:` to the next.
 #[derive(Default)]

@@ -6,7 +6,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 
 use super::lecture::{is_lecture, read_parts};
-use crate::scenario::link::checksum;
+use crate::runs::link::checksum;
 use crate::teaching::exercise::{Exercise, is_exercise};
 
 /// The beginning of a link to a lesson or an exercise.

@@ -6,7 +6,7 @@ use super::Lesson;
 use super::built_in::{FAILURE_LESSONS, LESSONS, PUZZLES, find_built_in};
 use crate::base::text::{nearest, printable};
 use crate::protocol::guide::entries;
-use crate::scenario::showcase::Showcase;
+use crate::runs::showcase::Showcase;
 
 /// A part of a plan.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use super::{KeyedLine, Problem, lines_with_keys};
 use crate::base::comment::Comment;
 use crate::base::text::{printable, quoted};
 use crate::base::time::{SimTime, Span};
-use crate::scenario::file::ScenarioFile;
+use crate::runs::scenario::ScenarioFile;
 
 use goal::PuzzleGoal;
 use moves::Allowance;

@@ -3,8 +3,8 @@
 use super::{Lesson, Try};
 use crate::base::time::SimTime;
 use crate::command::{Command, Moment, Statement, parse, statements};
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::scheduled_run::{ScenarioError, ScheduledRun};
+use crate::runs::scenario::ScenarioFile;
+use crate::runs::scheduled_run::{ScenarioError, ScheduledRun};
 use crate::simulation::Simulation;
 
 /// The most [work](Simulation::work) for all rehearsals of a file. The built-in lessons need far less together.

@@ -9,7 +9,7 @@ use super::report::is_grades;
 use crate::base::encoding;
 use crate::base::english::{counted, listed};
 use crate::base::text::printable;
-use crate::scenario::loader::{is_script, is_script_name};
+use crate::runs::loader::{is_script, is_script_name};
 use crate::teaching::exercise::is_exercise;
 use crate::teaching::homework::course_site::{
     GRADESCOPE_METADATA, canvas_student, is_canvas_class, is_gradescope_folder, is_index,

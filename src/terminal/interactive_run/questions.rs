@@ -2,16 +2,16 @@
 
 use crate::analysis::diagnosis::{Lack, Outlook, Wording, diagnose, goals, is_long_ago};
 use crate::analysis::narration::Narrator;
+use crate::analysis::question::{AnswerView, QuestionView};
 use crate::analysis::why::why as explain;
 use crate::base::english::{capital, whole};
 use crate::base::text::{composed, printable};
 use crate::base::time::seconds;
 use crate::command::NodeRef;
-use crate::display::question::{AnswerView, QuestionView};
-use crate::journal::Entry;
 use crate::message::NodeId;
 use crate::protocol::script::values::brief_fields;
 use crate::protocol::script::{Call, Program};
+use crate::simulation::journal::Entry;
 use crate::simulation::question::{Poll, Reply};
 use crate::simulation::{Simulation, Status};
 

@@ -4,7 +4,7 @@ use crate::analysis::detection::{Absences, Detection};
 use crate::analysis::measures::Values;
 use crate::experiments::sweep::{Grid, PATIENCE};
 use crate::protocol::Membership;
-use crate::scenario::file::ScenarioFile;
+use crate::runs::scenario::ScenarioFile;
 use proptest::prelude::*;
 
 /// Returns the measures and the detection times of a file, whose log is read after each of these amounts of work in turn.

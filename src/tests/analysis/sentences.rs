@@ -11,17 +11,17 @@ use std::cell::RefCell;
 use proptest::prelude::*;
 use proptest::test_runner::TestRunner;
 
+use crate::analysis::caption::{YOU, paused_caption};
 use crate::analysis::narration::MessageOutcomes;
+use crate::analysis::notices::state;
+use crate::analysis::snapshot::{Preview, Snapshot, Snapshotter, happened, seconds};
 use crate::analysis::why::{Cause, why};
 use crate::base::rng::Seed;
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
-use crate::display::caption::{YOU, paused_caption};
-use crate::display::notices::state;
-use crate::display::snapshot::{Preview, Snapshot, Snapshotter, happened, seconds};
-use crate::journal::{EventKind, Intervention};
 use crate::message::NodeId;
-use crate::scenario::loader::to_script;
+use crate::runs::loader::to_script;
+use crate::simulation::journal::{EventKind, Intervention};
 use crate::simulation::{Goal, Simulation, Status};
 
 mod commands;

@@ -3,7 +3,7 @@
 use crate::base::time::Span;
 use crate::check::safety::{Conditions, Figures, SafetyCheck};
 use crate::check::systems::Configuration;
-use crate::experiments::job::{JobRunner as _, JobSpec as _};
+use crate::runs::job::{JobRunner as _, JobSpec as _};
 use serde_json::Value;
 
 /// The largest deviation of a median from that of the real agents.

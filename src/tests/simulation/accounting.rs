@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::time::Span;
-use crate::journal::{EventKind, Intervention};
 use crate::message::NodeId;
 use crate::network::DeliveryOutcome;
 use crate::simulation::Simulation;
+use crate::simulation::journal::{EventKind, Intervention};
 
 use crate::test_support::{command, give, set_up};
 
@@ -122,7 +122,8 @@ fn check(run: &Simulation, script: &str) {
         );
     }
     let (_, spans) = run.traffic();
-    let sum = |of: fn(&crate::metrics::Traffic) -> u64| spans.iter().map(of).sum::<u64>();
+    let sum =
+        |of: fn(&crate::simulation::metrics::Traffic) -> u64| spans.iter().map(of).sum::<u64>();
     let ended = tally.lost + tally.cut + tally.dead + tally.dropped;
     assert_eq!(
         (

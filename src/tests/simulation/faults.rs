@@ -9,11 +9,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::rng::{Draw, Purpose, Seed, Stream};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, MessageAction};
-use crate::invariants::Invariant;
-use crate::journal::{Entry, EventKind, Intervention, ScheduleResult};
 use crate::message::NodeId;
 use crate::network::{CITIES, Flight, LinkSetting};
 use crate::node::Verdict;
+use crate::simulation::invariants::Invariant;
+use crate::simulation::journal::{Entry, EventKind, Intervention, ScheduleResult};
 use crate::simulation::{Simulation, Status};
 
 use crate::test_support::{command, give, set_up};

@@ -12,11 +12,11 @@ use crate::analysis::narration::Narrator;
 use crate::base::rng::Seed;
 use crate::base::time::Span;
 use crate::command::{Statement, Until, parse, statements};
-use crate::history::session::Session;
-use crate::journal::Entry;
 use crate::node::Source;
 use crate::page::action::LessonAction;
 use crate::page::lesson::{Cue, OpenLesson};
+use crate::runs::session::Session;
+use crate::simulation::journal::Entry;
 use crate::simulation::{Goal, Ran, Simulation, StopCondition};
 use crate::teaching::lesson::{BuiltInLesson, FAILURE_LESSONS, LESSONS};
 

@@ -9,9 +9,9 @@ use serde_json::Value;
 
 use checks::{Kind, corpus, sealed, tried, unsealed};
 
-use crate::recording::{BYTES_MAX, Recording};
-use crate::scenario::link::{CHARS_MAX, Link};
-use crate::scenario::loader::LoadedRun;
+use crate::runs::link::{CHARS_MAX, Link};
+use crate::runs::loader::LoadedRun;
+use crate::simulation::recording::{BYTES_MAX, Recording};
 
 mod checks;
 mod storms;

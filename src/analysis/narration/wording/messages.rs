@@ -5,10 +5,10 @@ use std::rc::Rc;
 use super::{Sentence, Wording, Writer};
 use crate::analysis::narration::{Tone, names};
 use crate::base::english::counted;
-use crate::journal::loss::Loss;
-use crate::journal::{EventKind, Intervention, Transit};
 use crate::message::{Kind, Message, NodeId, Packet};
 use crate::protocol::{Forwarding, Verdict, kind};
+use crate::simulation::journal::loss::Loss;
+use crate::simulation::journal::{EventKind, Intervention, Transit};
 
 /// What became of a message.
 struct Fate {

@@ -8,9 +8,9 @@ use yew::prelude::*;
 
 use crate::base::english::grouped;
 use crate::components::widgets::handlers::{consume_event, state_setter};
-use crate::display::crowd::Crowd;
-use crate::display::crowd::rings::{Rings, SIDE};
-use crate::display::geometry::{px, segment};
+use crate::draw::crowd::Crowd;
+use crate::draw::crowd::rings::{Rings, SIDE};
+use crate::draw::geometry::{px, segment};
 use crate::experiments::crowd::{CrowdSpread, DEAD};
 
 /// The most people who may have heard in a round that is drawn with a circle, and with lines from the senders.

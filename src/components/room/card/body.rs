@@ -7,17 +7,17 @@ use yew::prelude::*;
 use super::log::{CardLog, stop_scroll_key_propagation};
 use super::table::BooksTable;
 use super::{RoomCardProps, name_with_left_mark, status_line, waiting_text};
+use crate::analysis::snapshot::cards::{
+    CardView, PEERS, PeerGroup, Person, TABLE_ROWS_MAX, TableRow,
+};
+use crate::analysis::snapshot::{NodeView, Status};
 use crate::components::question::{RequestButton, card_answer};
 use crate::components::widgets::controls::{send_on_click, tab_index};
 use crate::components::widgets::icons::status_word;
-use crate::display::geometry::card::{CardLines, StatusPlace};
-use crate::display::geometry::table::TableColumns;
-use crate::display::geometry::width_of;
-use crate::display::people::colour_class;
-use crate::display::snapshot::cards::{
-    CardView, PEERS, PeerGroup, Person, TABLE_ROWS_MAX, TableRow,
-};
-use crate::display::snapshot::{NodeView, Status};
+use crate::draw::geometry::card::{CardLines, StatusPlace};
+use crate::draw::geometry::table::TableColumns;
+use crate::draw::geometry::width_of;
+use crate::draw::people::colour_class;
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
 use crate::page::room::excerpt::{Excerpt, named_peer_count};

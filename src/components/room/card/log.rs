@@ -6,14 +6,14 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::analysis::highlight::Pointed;
+use crate::analysis::snapshot::cards::LogLine;
 use crate::components::widgets::controls::tab_index;
 use crate::components::widgets::floating::focus_first;
 use crate::components::widgets::handlers::{consume_event, open_message_action, state_setter};
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::popover::{is_within, move_focus};
-use crate::display::geometry::width_of;
-use crate::display::highlight::Pointed;
-use crate::display::snapshot::cards::LogLine;
+use crate::draw::geometry::width_of;
 use crate::page::action::Action;
 use crate::page::room::short_log::with_news_in_sight;
 

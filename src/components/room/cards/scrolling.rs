@@ -8,9 +8,9 @@ use gloo_timers::callback::Timeout;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::analysis::snapshot::Snapshot;
 use crate::base::time::SimTime;
-use crate::display::geometry::pane::Grid;
-use crate::display::snapshot::Snapshot;
+use crate::draw::geometry::pane::Grid;
 use crate::page::action::{Action, RoomAction};
 use crate::page::room_view::NamedCard;
 

@@ -3,8 +3,8 @@
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d as Context, HtmlCanvasElement};
 
-use crate::display::geometry::Size;
-use crate::display::people::COLOURS;
+use crate::draw::geometry::Size;
+use crate::draw::people::COLOURS;
 
 /// Clears a canvas, sizes it for the screen's resolution, and returns its context, in CSS pixels; `None` if the browser provides none.
 pub(super) fn reset_canvas(canvas: &HtmlCanvasElement, (width, height): Size) -> Option<Context> {

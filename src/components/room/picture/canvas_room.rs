@@ -8,8 +8,8 @@ use super::canvas::{
     Palette, SpriteSheet, add_circle, begin_line, draw_cross, draw_ring, reset_canvas,
 };
 use super::scene::{PictureScene, mark_of};
-use crate::display::geometry::{Seat, Size, Spot};
-use crate::display::snapshot::{LinkMark, NodeView, Status};
+use crate::analysis::snapshot::{LinkMark, NodeView, Status};
+use crate::draw::geometry::{Seat, Size, Spot};
 use crate::page::room::shade::Shade;
 
 /// The most links that are drawn; if there are more, only every n-th is.

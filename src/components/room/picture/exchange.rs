@@ -5,15 +5,15 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::names::clipped_at;
+use crate::analysis::exchange::drawing::{Drawing, Kind, Label};
+use crate::analysis::exchange::view::{ArrowView, Dial, Emphasis, ExchangeView};
 use crate::base::time::SimTime;
 use crate::components::widgets::person::outline;
 use crate::components::widgets::shapes::{line_path, view_box};
-use crate::display::animation::Animation;
-use crate::display::bodies::{Bodies, OUTLINE_PX};
-use crate::display::exchange::drawing::{Drawing, Kind, Label};
-use crate::display::exchange::view::{ArrowView, Dial, Emphasis, ExchangeView};
-use crate::display::geometry::{Area, Seating, Size, Spot, distance, px, segment};
-use crate::display::layout::figure::Way;
+use crate::draw::bodies::{Bodies, OUTLINE_PX};
+use crate::draw::geometry::{Area, Seating, Size, Spot, distance, px, segment};
+use crate::draw::layout::figure::Way;
+use crate::page::animation::Animation;
 
 /// Half the size of an arrow's head and of a cross, in CSS pixels.
 const ARM_PX: f64 = 5.0;

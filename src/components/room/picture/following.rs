@@ -5,9 +5,9 @@ use yew::prelude::*;
 use super::names::clipped_at;
 use crate::analysis::diagnosis::Cause;
 use crate::components::widgets::shapes::view_box;
-use crate::display::bodies::Bodies;
-use crate::display::geometry::{Area, HALO, Size, Spot, distance, on_circle, px, segment};
-use crate::display::labels::Placer;
+use crate::draw::bodies::Bodies;
+use crate::draw::geometry::{Area, HALO, Size, Spot, distance, on_circle, px, segment};
+use crate::draw::labels::Placer;
 use crate::page::room::prospect::Stop;
 use crate::page::room_view::RoomView;
 

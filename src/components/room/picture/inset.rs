@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
+use crate::analysis::exchange::inset::{ComparedRow, Inset, Owner, SetRow};
 use crate::components::question::AnswerChart;
-use crate::display::exchange::inset::{ComparedRow, Inset, Owner, SetRow};
-use crate::display::people::colour_class;
+use crate::draw::people::colour_class;
 
 pub(super) fn view(inset: &Inset, text: f64) -> Html {
     match inset {

@@ -9,9 +9,9 @@ use web_sys::HtmlCanvasElement;
 use super::canvas_room::{LinkLayer, NodeLayer};
 use super::message_layer::MessageLayer;
 use super::scene::PictureScene;
-use crate::display::animation::{Animation, Subscription};
-use crate::display::geometry::Size;
-use crate::display::snapshot::Frame;
+use crate::analysis::snapshot::Frame;
+use crate::draw::geometry::Size;
+use crate::page::animation::{Animation, Subscription};
 
 /// The layers of a picture. Clones share their state.
 #[derive(Clone, Default)]

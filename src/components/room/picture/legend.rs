@@ -4,10 +4,10 @@ use yew::prelude::*;
 
 use super::canvas_room::link_stride;
 use super::following::stop_key;
+use crate::analysis::snapshot::{Dot, Frame, LinkMark, Snapshot, Status};
 use crate::base::time::{SimTime, Span};
-use crate::display::geometry::table::WHOLE_TITLE_LETTERS;
-use crate::display::people::shortened;
-use crate::display::snapshot::{Dot, Frame, LinkMark, Snapshot, Status};
+use crate::draw::geometry::table::WHOLE_TITLE_LETTERS;
+use crate::draw::people::shortened;
 use crate::page::room::following::UNFOLLOWED_MAX;
 use crate::page::room::implied_links::is_implied;
 use crate::page::room::prospect::Stop;

@@ -8,11 +8,11 @@ use super::canvas::{
 };
 use super::scene::{Journey, PictureScene, uses_origin_colours};
 use super::titles::{TitleBox, titles_fit};
-use crate::display::geometry::{Size, Spot, away_from_line};
-use crate::display::people::COLOURS;
-use crate::display::raster::{self, Colour, MarkStyle, Raster};
-use crate::display::snapshot::Dot;
-use crate::display::snapshot::titles::Titles;
+use crate::analysis::snapshot::Dot;
+use crate::analysis::snapshot::titles::Titles;
+use crate::draw::geometry::{Size, Spot, away_from_line};
+use crate::draw::people::COLOURS;
+use crate::draw::raster::{self, Colour, MarkStyle, Raster};
 use crate::protocol::PacketMark;
 
 /// The most messages that are drawn as sprites. More are drawn as one image: without a graphics processor, sprites would take many

@@ -3,12 +3,12 @@
 use yew::prelude::*;
 
 use super::PictureProps;
-use crate::display::bodies::Bodies;
-use crate::display::geometry::seating::NAMED_FROM;
-use crate::display::geometry::{Area, Size, Spot, Viewport, px, width_of};
-use crate::display::labels;
-use crate::display::people::{name_in_picture, name_scale};
-use crate::display::snapshot::NodeView;
+use crate::analysis::snapshot::NodeView;
+use crate::draw::bodies::Bodies;
+use crate::draw::geometry::seating::NAMED_FROM;
+use crate::draw::geometry::{Area, Size, Spot, Viewport, px, width_of};
+use crate::draw::labels;
+use crate::draw::people::{name_in_picture, name_scale};
 
 /// The horizontal space around a name, in CSS pixels.
 const PADDING_PX: f64 = 6.0;

@@ -6,17 +6,17 @@ use yew::prelude::*;
 
 use super::names::{NamePlacement, level_name, short_name};
 use super::scene::node_description;
+use crate::analysis::highlight::Pointed;
+use crate::analysis::question::Verdict;
+use crate::analysis::snapshot::{NodeView, Status};
 use crate::components::widgets::handlers::select_node_on_key;
 use crate::components::widgets::icons::status_word;
 use crate::components::widgets::person::{body, outline};
 use crate::components::widgets::shapes::arc_path;
-use crate::display::bodies::OUTLINE_PX;
-use crate::display::geometry::{Seat, Size, px};
-use crate::display::highlight::Pointed;
-use crate::display::labels::notes::{LINE_EM, Meaning, Note};
-use crate::display::people::colour_class;
-use crate::display::question::Verdict;
-use crate::display::snapshot::{NodeView, Status};
+use crate::draw::bodies::OUTLINE_PX;
+use crate::draw::geometry::{Seat, Size, px};
+use crate::draw::labels::notes::{LINE_EM, Meaning, Note};
+use crate::draw::people::colour_class;
 use crate::page::action::Action;
 use crate::page::room::shade::Shade;
 

@@ -3,8 +3,8 @@
 use web_sys::CanvasRenderingContext2d as Context;
 
 use super::canvas::begin_line;
-use crate::display::geometry::{Area, Size, Spot, px, width_of};
-use crate::display::snapshot::titles::Titles;
+use crate::analysis::snapshot::titles::Titles;
+use crate::draw::geometry::{Area, Size, Spot, px, width_of};
 
 /// The height of a label and the size of its letters, in CSS pixels at the default text size.
 const BOX_HEIGHT_PX: f64 = 20.0;

@@ -6,7 +6,7 @@ use crate::components::widgets::controls::{button, index_or_zero, labelled_selec
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::picture_controls::{PictureControls, Request};
 use crate::components::widgets::popover::Popover;
-use crate::display::layout::Layout;
+use crate::draw::layout::Layout;
 use crate::page::action::{Action, RoomAction, StageAction};
 use crate::page::room_view::{RoomView, RulesFold};
 

@@ -4,15 +4,15 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::analysis::lanes::drawing::{NUMBER_SPACING_PX, space_out};
+use crate::analysis::lanes::{MessageOutcome, Plan};
 use crate::base::time::SimTime;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
-use crate::display::geometry::px;
-use crate::display::messages::drawing::{NUMBER_SPACING_PX, space_out};
-use crate::display::messages::{MessageOutcome, Plan};
-use crate::display::people::{colour_class, own_colour};
-use crate::display::svg::Shape;
+use crate::draw::geometry::px;
+use crate::draw::people::{colour_class, own_colour};
+use crate::draw::svg::Shape;
 use crate::message::NodeId;
 use crate::page::action::{Action, BugAction, SelectAction, WriteAction};
 use crate::page::writing::bug_hunt::Case;

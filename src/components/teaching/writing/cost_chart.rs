@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::display::geometry::px;
+use crate::draw::geometry::px;
 use crate::page::writing::report::CostChart;
 
 /// The size of the drawing, and the edges of the plot in it.

@@ -5,6 +5,9 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::analysis::highlight::Pointed;
+use crate::analysis::snapshot::cards::{CardView, LogLine, TABLE_ROWS_MAX};
+use crate::analysis::snapshot::{NodeView, Status};
 use crate::analysis::why::Answer;
 use crate::base::english::counted;
 use crate::components::inspector::why::answer_section;
@@ -17,10 +20,7 @@ use crate::components::widgets::icons::status_word;
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
-use crate::display::highlight::Pointed;
-use crate::display::people::colour_class;
-use crate::display::snapshot::cards::{CardView, LogLine, TABLE_ROWS_MAX};
-use crate::display::snapshot::{NodeView, Status};
+use crate::draw::people::colour_class;
 use crate::page::action::Action;
 use crate::page::writing::memory::{MapTable, Memory};
 

@@ -8,9 +8,9 @@ use crate::base::english::counted;
 use crate::components::widgets::handlers::target_selected_index;
 use crate::components::widgets::shapes::{shape_elements, view_box};
 use crate::components::widgets::size::use_chart_size;
-use crate::display::chart::runs::{Marked, dots};
-use crate::display::geometry::{Size, Spot, px};
+use crate::draw::geometry::{Size, Spot, px};
 use crate::page::action::WhatIfAction;
+use crate::page::chart::runs::{Marked, dots};
 use crate::page::what_if::WhatIfView;
 use crate::page::what_if::luck::DotChart;
 

@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use crate::components::widgets::shapes::{shape_elements, view_box};
 use crate::components::widgets::size::use_chart_size;
-use crate::display::chart;
-use crate::display::geometry::px;
+use crate::draw::geometry::px;
+use crate::page::chart;
 use crate::page::what_if::race::RaceCurves;
 
 #[derive(PartialEq, Properties)]

@@ -2,18 +2,18 @@
 
 use super::{CloseUp, Method, id};
 use crate::analysis::narration::Narrator;
+use crate::analysis::snapshot::titles::{Titles, title_of};
+use crate::analysis::snapshot::{Frame, Snapshotter, frame};
 use crate::base::sort;
 use crate::base::time::Span;
-use crate::display::geometry::Spot;
-use crate::display::layout::figure::Plan;
-use crate::display::snapshot::titles::{Titles, title_of};
-use crate::display::snapshot::{Frame, Snapshotter, frame};
+use crate::draw::geometry::Spot;
+use crate::draw::layout::figure::Plan;
 use crate::experiments::essay::SETTLED_AT;
-use crate::journal::EventKind;
 use crate::message::{Liveness, Packet};
 use crate::page::essay::passed;
 use crate::page::figure::{Figure, Link, Stroke, Subject, Target, Theme, Tone};
 use crate::protocol::{PacketMark, Reason, Verdict, kind};
+use crate::simulation::journal::EventKind;
 use crate::teaching::lesson::Count;
 use crate::teaching::lesson::presentation::PictureOptions;
 

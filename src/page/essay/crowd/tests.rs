@@ -1,8 +1,8 @@
 //! Tests of what docs/gossip.md claims, of the premises of its figures, and of their stills.
 
 use super::*;
-use crate::display::film::{self, Mark};
-use crate::display::svg::Svg;
+use crate::analysis::film::{self, Mark};
+use crate::draw::svg::Svg;
 use crate::experiments::essay::FAULT_AT;
 use crate::message::NodeId;
 use crate::simulation::Simulation;

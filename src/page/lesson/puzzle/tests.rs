@@ -2,13 +2,13 @@
 
 use super::view::PuzzleView;
 use super::*;
+use crate::analysis::snapshot::frame;
 use crate::base::rng::mix;
-use crate::display::snapshot::frame;
-use crate::journal::{Entry, EventKind};
 use crate::message::Liveness;
 use crate::page::action::LessonAction::{Back, Finish, Hint, Next};
 use crate::page::route::Address;
 use crate::simulation::Goal;
+use crate::simulation::journal::{Entry, EventKind};
 use crate::teaching::lesson::built_in::PUZZLES;
 use crate::teaching::lesson::find_built_in;
 use crate::test_support::{cases, played};

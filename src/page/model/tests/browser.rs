@@ -5,8 +5,6 @@ use std::rc::Rc;
 
 use crate::base::rng::{Seed, mix};
 use crate::base::time::SimTime;
-use crate::experiments::job::AnyJob;
-use crate::history::session::Session;
 use crate::page::action::{Action, BarAction};
 use crate::page::caption::Caption;
 use crate::page::env::{Device, Effect, Env, Location, Visit};
@@ -14,10 +12,12 @@ use crate::page::keys::Focus;
 use crate::page::model::echo::Echo;
 use crate::page::model::keyboard::{KeyMeaning, KeyPress};
 use crate::page::model::{Event, Model};
-use crate::scenario::loader::LoadedRun;
-use crate::scenario::scheduled_run::ScheduledRun;
-use crate::scenario::storage::backend::Storage;
-use crate::scenario::storage::backend::tests::Memory;
+use crate::runs::job::AnyJob;
+use crate::runs::loader::LoadedRun;
+use crate::runs::scheduled_run::ScheduledRun;
+use crate::runs::session::Session;
+use crate::runs::storage::backend::Storage;
+use crate::runs::storage::backend::tests::Memory;
 use crate::simulation::Simulation;
 
 pub(crate) const BASE: &str = "https://example.org/";

@@ -8,7 +8,7 @@ use crate::analysis::why::why;
 use crate::message::NodeId;
 use crate::page::action::tests::pressed;
 use crate::page::action::{Action, FaultAction, RoomAction, TimeAction};
-use crate::scenario::link::Extent;
+use crate::runs::link::Extent;
 use crate::test_support::played;
 
 fn after(address: &str, steps: &[&str]) -> Tab {

@@ -13,7 +13,7 @@ use crate::page::action::{Action, RoomAction};
 use crate::page::caption::parts::{HEADLINE_WORDS_MAX, LINE_WORDS_MAX};
 use crate::page::model::Model;
 use crate::protocol::guide::{Entry, entries};
-use crate::scenario::link::Extent;
+use crate::runs::link::Extent;
 use crate::simulation::Simulation;
 use crate::test_support::cases;
 

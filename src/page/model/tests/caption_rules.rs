@@ -7,7 +7,7 @@ use super::browser::Tab;
 use super::caption_laws::{VISITS, guest_of, is_short};
 use super::write::judged;
 use super::{open, printed};
-use crate::display::exchange::Target;
+use crate::analysis::exchange::Target;
 use crate::page::action::BarAction;
 use crate::page::action::{Action, RoomAction, TimeAction, WriteAction};
 use crate::page::first_minute::Step;

@@ -2,7 +2,7 @@
 
 use super::browser::Tab;
 use super::caption;
-use crate::display::snapshot::cards::TableRow;
+use crate::analysis::snapshot::cards::TableRow;
 use crate::message::NodeId;
 use crate::protocol::Mark;
 use crate::test_support::played;

@@ -91,10 +91,7 @@ fn an_experiment_without_the_split_is_shared_without_it() {
     sweep(&mut tab, begin());
     let conclusion = sweep(&mut tab, SweepAction::WithoutFaults);
 
-    let address = tab
-        .model
-        .share(crate::scenario::link::Extent::Commands)
-        .address;
+    let address = tab.model.share(crate::runs::link::Extent::Commands).address;
     let mut other = open(&address[address.find('#').expect("a link")..]);
     assert_eq!(sweep(&mut other, SweepAction::Run(true)), conclusion);
 }

@@ -4,7 +4,7 @@ use super::browser::{BASE, Browser, Tab};
 use super::{UNDO, caption, open, scenario};
 use crate::page::action::{Action, Dialog, LessonAction, PathAction, Place, RunAction};
 use crate::page::first_minute::{self, Step};
-use crate::scenario::link::Extent;
+use crate::runs::link::Extent;
 
 fn tell(title: &str) -> Action {
     first_minute::action(PathAction::Tell(title.to_owned()))

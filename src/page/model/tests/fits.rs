@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::{Tab, UNDO, caption, open};
+use crate::analysis::joining::add_node_command;
+use crate::analysis::snapshot::Status;
 use crate::base::time::Span;
-use crate::display::joining::add_node_command;
-use crate::display::snapshot::Status;
 use crate::page::action::tests::pressed;
 use crate::page::action::{Action, RoomAction, RulesAction, StageAction, TimeAction, View};
 use crate::page::model::Event;
@@ -14,8 +14,8 @@ use crate::page::room::lasting_faults::{open_end, repair_commands};
 use crate::page::room::rule_numbers::RulePiece;
 use crate::page::room_view::RulesFold;
 use crate::protocol::guide::{Entry, entries};
-use crate::scenario::link::Extent;
-use crate::scenario::showcase::Timing;
+use crate::runs::link::Extent;
+use crate::runs::showcase::Timing;
 
 pub(super) fn named(name: &str) -> Entry {
     entries()

@@ -5,15 +5,15 @@ use super::visitor::checklist::Checklist;
 use super::visitor::oracle;
 use super::{UNDO, caption, open};
 use crate::analysis::diagnosis::missing;
+use crate::analysis::joining::add_node_command;
 use crate::base::rng::{Purpose, Seed, Stream};
-use crate::display::joining::add_node_command;
 use crate::page::action::tests::pressed;
 use crate::page::action::{Action, Dialog, FaultAction, Place, RoomAction, RunAction, WriteAction};
 use crate::page::caption::Caption;
 use crate::page::first_minute::Step;
 use crate::page::room::forecast::Fate;
 use crate::protocol::Membership;
-use crate::scenario::link::Extent;
+use crate::runs::link::Extent;
 use crate::simulation::Status;
 use crate::test_support::cases;
 

@@ -4,11 +4,10 @@ use std::collections::BTreeSet;
 
 use super::fits::{choose, click, named};
 use super::{Tab, UNDO, caption, open};
+use crate::analysis::joining::add_node_command;
+use crate::analysis::snapshot::cards::CardView;
 use crate::base::time::SimTime;
-use crate::display::geometry::table::TableColumns;
-use crate::display::joining::add_node_command;
-use crate::display::snapshot::cards::CardView;
-use crate::journal::note::Note;
+use crate::draw::geometry::table::TableColumns;
 use crate::page::action::{Action, FaultAction, RoomAction, RulesAction, StageAction, View};
 use crate::page::caption::Button;
 use crate::page::model::Event;
@@ -16,6 +15,7 @@ use crate::page::room::row_state::StateNote;
 use crate::page::room::rule_numbers::RulePiece;
 use crate::protocol::guide::{Entry, Purpose, entries};
 use crate::protocol::{Layer, Question};
+use crate::simulation::journal::note::Note;
 use crate::simulation::trail::By;
 
 fn settled(entry: Entry) -> Tab {

@@ -8,7 +8,7 @@ use crate::page::action::{
 };
 use crate::page::lesson::progress;
 use crate::page::room::following::Choice;
-use crate::scenario::link::Extent;
+use crate::runs::link::Extent;
 use crate::simulation::Status;
 
 mod lectures;

@@ -1,10 +1,10 @@
 //! What a visitor can press and type on the screen that the model shows. Each function returns groups of actions that belong together.
 
 use super::scenario;
+use crate::analysis::joining::add_node_command;
 use crate::base::time::SimTime;
 use crate::check::safety::{Conditions, Fault, Question};
 use crate::check::systems::SYSTEMS;
-use crate::display::joining::add_node_command;
 use crate::message::NodeId;
 use crate::page::action::{
     Action, BarAction, Dialog, Display, DraftAction, DraftsAction, FaultAction, FileKind,
@@ -20,8 +20,8 @@ use crate::page::route::Route;
 use crate::page::things::menu::Menu;
 use crate::page::things::{Effect, ThingAction};
 use crate::protocol::guide::entries;
-use crate::scenario::link::Extent;
-use crate::scenario::showcase::Showcase;
+use crate::runs::link::Extent;
+use crate::runs::showcase::Showcase;
 use crate::teaching::lesson::puzzle::game::Outcome;
 
 /// Small rooms of several kinds.

@@ -8,7 +8,7 @@ use super::{UNDO, caption, open, status};
 use crate::base::time::SimTime;
 use crate::command::Command;
 use crate::page::action::{Action, SweepAction, TimeAction, WhatIfAction};
-use crate::scenario::link::Extent;
+use crate::runs::link::Extent;
 use crate::simulation::Status;
 
 fn asked(lines: &[&str]) -> Tab {

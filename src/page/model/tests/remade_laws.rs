@@ -5,9 +5,9 @@ use super::fits::choose;
 use super::undo::REDO;
 use super::{UNDO, open};
 use crate::base::rng::{Purpose, Seed, Stream};
-use crate::experiments::trial::{Timetable, Trial};
 use crate::page::action::{Action, RunAction, WhatIfAction};
 use crate::protocol::guide::{Entry, entries};
+use crate::runs::trial::{Timetable, Trial};
 use crate::test_support::cases;
 
 /// Returns all commands of the open run, given or planned.

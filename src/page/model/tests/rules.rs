@@ -3,15 +3,15 @@
 use super::browser::Tab;
 use super::{UNDO, caption, open};
 use crate::analysis::news::News;
+use crate::analysis::snapshot::cards::RowState;
 use crate::base::time::Span;
 use crate::command::Command;
-use crate::display::snapshot::cards::RowState;
 use crate::message::NodeId;
 use crate::page::action::{Action, RulesAction, TimeAction};
 use crate::page::caption::Caption;
 use crate::page::room::switches::{Rule, Switch};
 use crate::page::room_view::RulesFold;
-use crate::recording::TimedCommand;
+use crate::simulation::recording::TimedCommand;
 use crate::simulation::{Simulation, Status};
 use crate::test_support::{cases, played};
 

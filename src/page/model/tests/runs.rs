@@ -3,12 +3,12 @@
 use super::browser::{BASE, Browser, Tab};
 use super::{UNDO, caption, open, scenario, status};
 use crate::base::time::SimTime;
-use crate::history::runs::MarkKind;
 use crate::page::action::tests::pressed;
 use crate::page::action::{Action, BarAction, Dialog, LessonAction, RunAction, TimeAction};
-use crate::scenario::link::Extent;
-use crate::scenario::storage::PREFIX;
-use crate::scenario::storage::backend::Storage as _;
+use crate::runs::history::MarkKind;
+use crate::runs::link::Extent;
+use crate::runs::storage::PREFIX;
+use crate::runs::storage::backend::Storage as _;
 use crate::simulation::Status;
 
 fn echo(tab: &Tab) -> String {
@@ -297,7 +297,7 @@ fn a_planned_name_in_another_case_works_here_and_in_the_link() {
     let link = tab
         .model
         .session
-        .link(crate::scenario::link::Extent::Commands, None);
+        .link(crate::runs::link::Extent::Commands, None);
 
     for mut tab in [tab, open(&format!("#{link}"))] {
         tab.give("run 5s");

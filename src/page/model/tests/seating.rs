@@ -4,12 +4,12 @@ use serde_json::json;
 
 use super::browser::Tab;
 use super::{UNDO, open};
+use crate::analysis::highlight::Highlights;
+use crate::analysis::joining::add_node_command;
 use crate::base::rng::mix;
-use crate::display::bodies::Bodies;
-use crate::display::geometry::{Size, Spot};
-use crate::display::highlight::Highlights;
-use crate::display::joining::add_node_command;
-use crate::display::layout::untangle::{Pair, crossings, movement};
+use crate::draw::bodies::Bodies;
+use crate::draw::geometry::{Size, Spot};
+use crate::draw::layout::untangle::{Pair, crossings, movement};
 use crate::page::action::{Action, FaultAction, RunAction};
 use crate::test_support::cases;
 

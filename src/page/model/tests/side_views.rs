@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use super::browser::Tab;
 use super::open;
+use crate::analysis::book_trace::Fate;
+use crate::analysis::curves::band::Band;
+use crate::analysis::lanes::subject::SUBJECT;
+use crate::analysis::lanes::{EventStep, MessageOutcome, Plan, Zoom};
 use crate::base::time::SimTime;
-use crate::display::book_trace::Fate;
-use crate::display::messages::subject::SUBJECT;
-use crate::display::messages::{EventStep, MessageOutcome, Plan, Zoom};
-use crate::display::spread::band::Band;
-use crate::display::svg::Shape;
+use crate::draw::svg::Shape;
 use crate::page::action::{Action, LanesAction, RoomAction, SpreadAction, StageAction, View};
 use crate::page::spread::book_chart;
 use crate::page::spread::book_curve::BookCurve;

@@ -11,7 +11,7 @@ use crate::page::action::{Action, TimeAction};
 use crate::page::first_minute::Step;
 use crate::page::model::Model;
 use crate::protocol::guide::entries;
-use crate::scenario::file::{SCENARIOS, Scenario};
+use crate::runs::scenario::{SCENARIOS, Scenario};
 use crate::test_support::played;
 
 const PLAY: Action = Action::Time(TimeAction::Play);

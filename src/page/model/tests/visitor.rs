@@ -18,9 +18,9 @@ use crate::page::room_view::TypedTitles;
 use crate::page::route::Route;
 use crate::page::wins::is_of_win;
 use crate::protocol::Question;
-use crate::scenario::link::{Extent, Link};
-use crate::scenario::storage::PREFIX;
-use crate::scenario::storage::backend::{Refusal, Storage as _};
+use crate::runs::link::{Extent, Link};
+use crate::runs::storage::PREFIX;
+use crate::runs::storage::backend::{Refusal, Storage as _};
 
 use checklist::{Checklist, Fault, panel_of};
 

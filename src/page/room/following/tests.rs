@@ -1,8 +1,8 @@
 //! Tests of what is followed, and of when the nodes change seats.
 
 use super::*;
+use crate::analysis::snapshot::Snapshotter;
 use crate::base::time::Span;
-use crate::display::snapshot::Snapshotter;
 use crate::message::NodeId;
 use crate::test_support::{give, played};
 

@@ -1,7 +1,7 @@
 //! Tests of when people change seats. The geometry of whole pictures is tested in `page/subject/exchange/geometry_tests.rs`.
 
 use super::*;
-use crate::display::layout::untangle::crossings;
+use crate::draw::layout::untangle::crossings;
 use crate::test_support::{give, played};
 
 const SIZE: Size = (760.0, 380.0);

@@ -1,8 +1,6 @@
 //! "Find a bug", in Write and in Experiments: its actions and its job.
 
 use super::{WriteRequest, WriteScreen};
-use crate::history::runs::RunId;
-use crate::history::session::Session;
 use crate::page::action::{BugAction, Place, View};
 use crate::page::env::Effect;
 use crate::page::experiment::Experiment;
@@ -11,6 +9,8 @@ use crate::page::screens::{Cx, Request};
 use crate::page::writing::bug_hunt::{BugHunt, Subject};
 use crate::page::writing::protocol_script::ProtocolScript;
 use crate::protocol::Dissemination;
+use crate::runs::history::RunId;
+use crate::runs::session::Session;
 
 /// Returns whether a screen can show a search.
 pub(super) fn has_search(route: &Route) -> bool {

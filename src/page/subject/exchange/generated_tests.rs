@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use super::*;
+use crate::analysis::exchange::words;
 use crate::base::rng::mix;
 use crate::base::time::Span;
-use crate::display::exchange::words;
-use crate::journal::Transit;
-use crate::scenario::scheduled_run::ScheduledRun;
+use crate::runs::scheduled_run::ScheduledRun;
+use crate::simulation::journal::Transit;
 use crate::simulation::{Goal, Simulation};
 use crate::test_support::cases;
 use crate::test_support::rooms::Room;

@@ -1,21 +1,21 @@
 //! Tests that whole pictures can be read: seats, names, links, and the arrows and labels of exchanges.
 
 use super::find;
+use crate::analysis::exchange::drawing::{Drawing, Kind};
+use crate::analysis::exchange::view::ExchangeView;
+use crate::analysis::exchange::{Exchange, Target};
+use crate::analysis::snapshot::Snapshotter;
 use crate::base::rng::mix;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Moment, Until};
-use crate::display::bodies::Bodies;
-use crate::display::exchange::drawing::{Drawing, Kind};
-use crate::display::exchange::view::ExchangeView;
-use crate::display::exchange::{Exchange, Target};
-use crate::display::geometry::{Area, Size};
-use crate::display::layout::untangle::{Pair, clearance, crossings};
-use crate::display::snapshot::Snapshotter;
-use crate::history::session::Session;
+use crate::draw::bodies::Bodies;
+use crate::draw::geometry::{Area, Size};
+use crate::draw::layout::untangle::{Pair, clearance, crossings};
 use crate::page::room::implied_links::{implied_links, is_implied};
 use crate::page::room::seat_plan::{Planner, SeatPlan};
 use crate::protocol::guide::entries;
-use crate::scenario::showcase::Showcase;
+use crate::runs::session::Session;
+use crate::runs::showcase::Showcase;
 use crate::simulation::Simulation;
 use crate::test_support::{cases, give, played};
 

@@ -1,8 +1,8 @@
 //! Finds an exchange: replays the run from its beginning to its end, as far as a bounded amount of work goes.
 
+use crate::analysis::exchange::{Exchange, Target};
 use crate::base::time::{SimTime, Span};
-use crate::display::exchange::{Exchange, Target};
-use crate::history::runs::History;
+use crate::runs::history::History;
 use crate::simulation::Simulation;
 
 /// How far the replays reach back that look for the beginning, in turn. In a busy room only the shortest get to the target.

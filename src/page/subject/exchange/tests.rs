@@ -1,15 +1,15 @@
 use super::*;
+use crate::analysis::exchange::drawing::Drawing;
+use crate::analysis::exchange::inset::Inset;
+use crate::analysis::exchange::view::ExchangeView;
 use crate::base::time::Span;
 use crate::command::Until;
 use crate::command::{Moment, Statement, parse, statements};
-use crate::display::bodies::Bodies;
-use crate::display::exchange::drawing::Drawing;
-use crate::display::exchange::inset::Inset;
-use crate::display::exchange::view::ExchangeView;
-use crate::display::layout::circular;
-use crate::history::session::Session;
+use crate::draw::bodies::Bodies;
+use crate::draw::layout::circular;
 use crate::protocol::guide::entries;
-use crate::scenario::showcase::Showcase;
+use crate::runs::session::Session;
+use crate::runs::showcase::Showcase;
 use crate::simulation::trail::By;
 
 fn go_to(session: &mut Session, at: SimTime) {

@@ -1,7 +1,7 @@
 //! Tests of the search's stages.
 
 use super::*;
-use crate::experiments::job::AnyJob as _;
+use crate::runs::job::AnyJob as _;
 
 const TELLS: &str = "fn on_timer() { for peer in this.peers { send(peer, #{ books: this.books }); } }
 fn on_message(m, from) {

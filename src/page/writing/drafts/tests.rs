@@ -1,6 +1,6 @@
 use super::*;
 use crate::page::action::WriteAction;
-use crate::scenario::storage::backend::tests::Memory;
+use crate::runs::storage::backend::tests::Memory;
 use crate::teaching::exercise::BUILT_IN_EXERCISE;
 
 const TEACHERS: &str = "# Say yes\n\nnew 3\n\n# step: Answer\n# begin:\n#     fn answer() { }\n# check: Yes\n\

@@ -2,7 +2,7 @@
 //! Also timers and `shuffle`.
 
 use super::*;
-use crate::invariants::Invariant;
+use crate::simulation::invariants::Invariant;
 use crate::test_support::played;
 
 /// Returns the number of rows that each node shows, after checking them and the coverage against `this.books`.

@@ -6,12 +6,12 @@
 
 use super::{FailureKind, RoomFailure};
 use crate::analysis::diagnosis::is_long_ago;
+use crate::analysis::question::script::describe;
 use crate::base::english::grouped;
 use crate::base::time::{SimTime, Span, tenths};
-use crate::display::question::script::describe;
 use crate::protocol::Question;
 use crate::protocol::script::{Objection, Ruling};
-use crate::scenario::scheduled_run::ScheduledRun;
+use crate::runs::scheduled_run::ScheduledRun;
 use crate::simulation::Simulation;
 use crate::simulation::question::{Flaw, Judgement, WrongAnswer};
 use crate::teaching::exercise::answer_delays::{

@@ -4,7 +4,7 @@ use super::*;
 use crate::base::names::PEOPLE;
 use crate::base::rng::Seed;
 use crate::message::NodeId;
-use crate::scenario::link::{Extent, Link};
+use crate::runs::link::{Extent, Link};
 use crate::teaching::lesson::{Count, find_node};
 use crate::test_support::sessions::{begin, finished, ms, pass, script, set_up};
 

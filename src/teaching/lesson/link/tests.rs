@@ -1,7 +1,7 @@
 //! Tests that links to lessons of every version open whole, and that damaged ones are refused.
 
 use super::*;
-use crate::scenario::loader::LoadedRun;
+use crate::runs::loader::LoadedRun;
 use crate::teaching::lesson::Lesson;
 
 /// A link to a lesson and one to an exercise, a line each, as commit c190ec9 reads them. Never change these files: people have such links.

@@ -14,7 +14,7 @@ use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
 use crate::message::NodeId;
-use crate::scenario::file::ScenarioFile;
+use crate::runs::scenario::ScenarioFile;
 use crate::simulation::Simulation;
 use crate::teaching::lesson::count::unknown_name_sentence;
 use crate::teaching::lesson::rehearsal::{Halt, Rehearsal};

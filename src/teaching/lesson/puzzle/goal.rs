@@ -1,9 +1,9 @@
 //! The goal of a puzzle, and whether a run meets it.
 
 use crate::base::text::printable;
-use crate::journal::EventKind;
 use crate::message::{BookId, Liveness, NodeId};
 use crate::protocol::Verdict;
+use crate::simulation::journal::EventKind;
 use crate::simulation::{Goal, Simulation, Status};
 use crate::teaching::lesson::find_node;
 

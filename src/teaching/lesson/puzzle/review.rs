@@ -8,10 +8,10 @@ use super::moves::{Move, MoveKind, Subject};
 use crate::analysis::diagnosis::{Lack, Wording, diagnose};
 use crate::base::english::{capital, listed, whole};
 use crate::base::time::{SimTime, tenths};
-use crate::journal::{Entry, EventKind};
 use crate::message::{BookId, Liveness, Mass, Message, NodeId, Packet};
 use crate::protocol::{Forwarding, Layer, Memory, Verdict};
 use crate::simulation::Simulation;
+use crate::simulation::journal::{Entry, EventKind};
 use crate::simulation::trail::{Act, By};
 
 /// The account of a play that is over.

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::*;
+use crate::analysis::snapshot::Snapshotter;
 use crate::base::rng::{Fingerprint, Seed};
-use crate::display::geometry::nearest_gap;
-use crate::display::layout::untangle::{clearance, crossings};
-use crate::display::people::mentions;
-use crate::display::snapshot::Snapshotter;
+use crate::draw::geometry::nearest_gap;
+use crate::draw::layout::untangle::{clearance, crossings};
+use crate::draw::people::mentions;
 use crate::page::room::seat_plan::SeatPlan;
 use crate::teaching::lesson::puzzle::game::{Game, Outcome};
 use crate::teaching::lesson::puzzle::notation;

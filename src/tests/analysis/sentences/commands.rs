@@ -1,8 +1,8 @@
 //! Checks of the sentences about the last command: separated groups, messages in flight and knowledge.
 
+use crate::analysis::caption::{YOU, paused_caption};
+use crate::analysis::snapshot::Snapshot;
 use crate::command::{Command, Target};
-use crate::display::caption::{YOU, paused_caption};
-use crate::display::snapshot::Snapshot;
 use crate::message::NodeId;
 use crate::simulation::Simulation;
 

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
+use crate::analysis::snapshot::{NodeView, ScheduleView, Snapshot, Snapshotter};
 use crate::command::NodeFault;
-use crate::display::snapshot::{NodeView, ScheduleView, Snapshot, Snapshotter};
-use crate::journal::{EventKind, ScheduleResult};
 use crate::message::NodeId;
 use crate::simulation::Simulation;
+use crate::simulation::journal::{EventKind, ScheduleResult};
 
 use super::{Seen, is_given};
 

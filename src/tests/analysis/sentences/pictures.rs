@@ -2,21 +2,21 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::spread::{Rumors, Spread, in_flight};
-use crate::base::english::{grouped, percent};
-use crate::base::time::{SimTime, Span};
-use crate::display::messages::tree::Tree;
-use crate::display::messages::{
+use crate::analysis::curves::{ChartInputs, Curves};
+use crate::analysis::lanes::tree::Tree;
+use crate::analysis::lanes::{
     Arrangement, LINES_MAX, LaneLog, LaneOptions, Lanes, MessageOutcome, REPEATS_MAX, TOLD_MAX,
     followed, lanes,
 };
-use crate::display::snapshot::seconds;
-use crate::display::spread::{ChartInputs, Curves};
-use crate::journal::{Entry, EventKind, Intervention, NOBODY, Transit};
+use crate::analysis::snapshot::seconds;
+use crate::analysis::spread::{Rumors, Spread, in_flight};
+use crate::base::english::{grouped, percent};
+use crate::base::time::{SimTime, Span};
 use crate::message::{Message, NodeId, Packet};
 use crate::node::Verdict;
 use crate::protocol::Memory;
 use crate::simulation::Simulation;
+use crate::simulation::journal::{Entry, EventKind, Intervention, NOBODY, Transit};
 
 use super::{Seen, is_given, is_up, number_before, running};
 

@@ -10,13 +10,13 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use crate::base::rng::{Fingerprint, Seed};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, parse};
-use crate::graph;
-use crate::recording::Recording;
-use crate::scenario::file::ScenarioFile;
-use crate::scenario::link::{self, Extent, Link};
-use crate::scenario::loader::{self, LoadedRun};
-use crate::scenario::room::Room;
-use crate::scenario::scheduled_run::{ScenarioAction, ScheduledRun};
+use crate::runs::graph;
+use crate::runs::link::{self, Extent, Link};
+use crate::runs::loader::{self, LoadedRun};
+use crate::runs::room::Room;
+use crate::runs::scenario::ScenarioFile;
+use crate::runs::scheduled_run::{ScenarioAction, ScheduledRun};
+use crate::simulation::recording::Recording;
 use crate::simulation::{Goal, Simulation};
 
 /// The maximum number of events of an opened run. Failures show up early.

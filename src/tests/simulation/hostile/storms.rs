@@ -4,8 +4,8 @@
 
 use serde::Deserialize;
 
-use crate::history::session::{Progress, Session};
-use crate::scenario::loader::{LoadProgress, Loader, WORK_PER_LOOK};
+use crate::runs::loader::{LoadProgress, Loader, WORK_PER_LOOK};
+use crate::runs::session::{Progress, Session};
 
 use super::checks::sealed;
 
@@ -135,7 +135,7 @@ fn a_file_is_read_in_slices_and_has_a_maximum_number_of_lines() {
 fn a_command_planned_for_now_is_run_in_slices() {
     let storm = &storms()[0];
     let text = storm.first[..storm.first.len() - 1].join("\n");
-    let opened = crate::scenario::loader::LoadedRun::file("a storm", &text).expect("it begins");
+    let opened = crate::runs::loader::LoadedRun::file("a storm", &text).expect("it begins");
     let mut session = Session::opened(opened);
     let line = crate::command::parse("at 0s freeze")
         .expect("a line")
@@ -193,7 +193,7 @@ fn a_large_command_is_run_in_slices() {
         (complete, "new 1", 100),
     ] {
         let text = setup.join("\n");
-        let opened = crate::scenario::loader::LoadedRun::file("a room", &text).expect(&text);
+        let opened = crate::runs::loader::LoadedRun::file("a room", &text).expect(&text);
         let mut session = Session::opened(opened);
         let most = largest_slice_of_command(&mut session, line);
         let bound = 2 * WORK_PER_LOOK + largest_step;
@@ -212,7 +212,7 @@ fn a_large_command_is_run_in_slices() {
 #[test]
 fn seeking_past_a_large_command_is_done_in_slices() {
     let text = "set topology complete\nset gossip off";
-    let opened = crate::scenario::loader::LoadedRun::file("a room", text).expect(text);
+    let opened = crate::runs::loader::LoadedRun::file("a room", text).expect(text);
     let mut session = Session::opened(opened);
     let mut largest = 0;
     for line in ["set ttl 8", "new 500", "set ttl 9"] {

@@ -3,7 +3,7 @@
 
 use crate::base::rng::Seed;
 use crate::base::time::SimTime;
-use crate::scenario::loader::PATIENCE;
+use crate::runs::loader::PATIENCE;
 use crate::simulation::Simulation;
 
 use crate::test_support::give;

@@ -9,13 +9,13 @@ use super::targets::person_of;
 use super::{
     Gesture, InteractivePicture, NODE_TARGET_RADIUS_MIN_PX, PictureMsg, PressedPointer, can_drag,
 };
+use crate::analysis::highlight::Pointed;
 use crate::components::widgets::handlers::{
     consume_event, context_menu_action, has_shortcut_modifier, is_simulated,
 };
 use crate::components::widgets::picture_controls::Request;
-use crate::display::bodies::OUTLINE_PX;
-use crate::display::geometry::{Direction, Spot, Viewport, distance};
-use crate::display::highlight::Pointed;
+use crate::draw::bodies::OUTLINE_PX;
+use crate::draw::geometry::{Direction, Spot, Viewport, distance};
 use crate::message::NodeId;
 use crate::page::action::{Action, SelectAction};
 use crate::page::things::Thing;

@@ -7,12 +7,12 @@
 use yew::prelude::*;
 
 use super::{InteractivePicture, allows_titles};
+use crate::analysis::exchange::drawing::Drawing;
+use crate::analysis::snapshot::Dot;
 use crate::components::room::picture::scene::{Hit, Journey, hit_test};
 use crate::components::room::picture::titles::{TitleBox, titles_fit};
-use crate::display::bodies::OUTLINE_PX;
-use crate::display::exchange::drawing::Drawing;
-use crate::display::geometry::Spot;
-use crate::display::snapshot::Dot;
+use crate::draw::bodies::OUTLINE_PX;
+use crate::draw::geometry::Spot;
 use crate::message::NodeId;
 use crate::page::things::Thing;
 use crate::page::things::menu::Things;

@@ -10,8 +10,8 @@ use crate::components::room::picture::scene::Journey;
 use crate::components::room::picture::svg_room::suspicion_line;
 use crate::components::room::picture::titles::TitleBox;
 use crate::components::widgets::shapes::view_box;
-use crate::display::geometry::{Area, Spot, px};
-use crate::display::labels::waiting::{Label, spread};
+use crate::draw::geometry::{Area, Spot, px};
+use crate::draw::labels::waiting::{Label, spread};
 use crate::page::things::Thing;
 
 /// The side of the square that stands for a link or the sign of a suspicion, in CSS pixels.
