@@ -6,7 +6,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-const SCRIPTS = new URL("../../tests/scripts/", import.meta.url);
+const SCRIPTS = new URL("../../tests/protocols/", import.meta.url);
 const script = (path) => readFileSync(new URL(path, SCRIPTS), "utf8");
 const SOLUTION = script("solution.rhai");
 const ROUNDS = 3;

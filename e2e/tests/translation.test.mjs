@@ -6,7 +6,7 @@ import { test } from "../support/harness.mjs";
 import { becomes, card, eventually, must, open, run } from "../support/page.mjs";
 import { skip } from "../support/playing.mjs";
 
-const SOLUTION = readFileSync(new URL("../../tests/scripts/solution.rhai", import.meta.url), "utf8");
+const SOLUTION = readFileSync(new URL("../../tests/protocols/solution.rhai", import.meta.url), "utf8");
 
 /** Runs in the page. Replaces each text by two <font> elements. In a sentence it also merges texts, and copies the elements between. */
 function translator() {

@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { axe, shot, test } from "../support/harness.mjs";
 import { becomes, button, caption, clock, echo, give, go, isPlaying, open, rest, stopSoon } from "../support/page.mjs";
 
-const SOLUTION = await readFile(new URL("../../tests/scripts/solution.rhai", import.meta.url), "utf8");
+const SOLUTION = await readFile(new URL("../../tests/protocols/solution.rhai", import.meta.url), "utf8");
 
 const LAPTOP = { width: 1280, height: 720 };
 /** The time for many runs on a busy machine, in milliseconds. */
@@ -36,7 +36,7 @@ async function write(page, code) {
 }
 
 test("writing: a challenge leads from Learn to a wrong answer, its hint and the search", async ({ newPage }) => {
-  const counter = await readFile(new URL("../../tests/scripts/counter/counts.rhai", import.meta.url), "utf8");
+  const counter = await readFile(new URL("../../tests/protocols/counter/counts.rhai", import.meta.url), "utf8");
   const page = await newPage({ path: "?learn", viewport: LAPTOP });
   await page.getByRole("button", { name: /^Counter/ }).click();
   const panel = page.getByRole("complementary", { name: "Your protocol" });
@@ -329,7 +329,7 @@ test("writing: a file or a link with a script shows that script, and changes no 
 const runFile = (script, commands) => `script mine\n\`\`\`\n${script}\n\`\`\`\n${commands}\n`;
 
 test("writing: Memory shows ten rows on a laptop, and a challenge's script needs its question", async ({ newPage }) => {
-  const script = await readFile(new URL("../../tests/scripts/alive/heartbeats.rhai", import.meta.url), "utf8");
+  const script = await readFile(new URL("../../tests/protocols/alive/heartbeats.rhai", import.meta.url), "utf8");
   const page = await open(newPage, { path: "?write", viewport: { width: 1366, height: 768 } });
   await openFile(page, "run.txt", runFile(script, "set gossip 1s\nnew 10"));
   await rest(page);
@@ -443,7 +443,7 @@ test("writing: Experiments finds the node that infect and die misses", async ({ 
 test("writing: an exercise's own judge fails, passes, or does not grade", async ({ newPage }) => {
   const read = (path) => readFile(new URL(`../../${path}`, import.meta.url), "utf8");
   const [exercise, right] = await Promise.all(
-    ["examples/exercises/membership.txt", "tests/scripts/membership.rhai"].map(read),
+    ["examples/exercises/membership.txt", "tests/protocols/membership.rhai"].map(read),
   );
   const page = await open(newPage, { path: "?write", viewport: LAPTOP });
   const results = page.getByRole("group", { name: "Results" });

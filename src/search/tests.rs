@@ -344,7 +344,7 @@ fn a_token_that_can_get_lost_is_not_taken_for_a_protocol_that_falls_silent() {
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_long_freeze_does_not_make_a_storm_of_a_right_flood() {
-    let solution = include_str!("../../tests/scripts/solution.rhai");
+    let solution = include_str!("../../tests/protocols/solution.rhai");
     let new_uuid_per_peer = "{ send(peer, this.news(mine.book, mine.version)); }\n}";
     let code = solution.replace("{ send(peer, m); }\n}", new_uuid_per_peer);
     assert_ne!(code, solution);
@@ -358,7 +358,7 @@ fn a_long_freeze_does_not_make_a_storm_of_a_right_flood() {
 fn a_flood_may_pass_on_again_what_it_was_made_to_forget() {
     let code = format!(
         "{}\nconst FLOODS = true;",
-        include_str!("../../tests/scripts/solution.rhai")
+        include_str!("../../tests/protocols/solution.rhai")
     );
     let scenario = "set gossip 100ms; new 3; message 1 of 8001 -> 8002 delay 25s";
     assert_eq!(check_scenario(&code, scenario), Ok(None));

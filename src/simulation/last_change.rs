@@ -155,7 +155,7 @@ mod tests {
 
     #[test]
     fn a_script_with_a_question_counts_from_its_last_request() {
-        let code = include_str!("../../tests/scripts/counter/counts.rhai");
+        let code = include_str!("../../tests/protocols/counter/counts.rhai");
         let run = played(&format!(
             "script mine\n```\n{code}```\n{RING}\nrequest 8001\nrun 20s\nbook 8002 Kim\nrun 5s"
         ));

@@ -13,11 +13,11 @@ const GENERATING_WORK_MAX: u64 = 30_000;
 const SCRIPTS: [&str; 7] = [
     include_str!("../../protocols/anti-entropy.rhai"),
     include_str!("../../protocols/scuttlebutt.rhai"),
-    include_str!("../../tests/scripts/inbox.rhai"),
-    include_str!("../../tests/scripts/counter/counts.rhai"),
-    include_str!("../../tests/scripts/broadcast/repair.rhai"),
-    include_str!("../../tests/scripts/register.rhai"),
-    include_str!("../../tests/scripts/alive/heartbeats.rhai"),
+    include_str!("../../tests/protocols/inbox.rhai"),
+    include_str!("../../tests/protocols/counter/counts.rhai"),
+    include_str!("../../tests/protocols/broadcast/repair.rhai"),
+    include_str!("../../tests/protocols/register.rhai"),
+    include_str!("../../tests/protocols/alive/heartbeats.rhai"),
 ];
 
 /// A run, and the command lines that repeat it.

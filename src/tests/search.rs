@@ -80,7 +80,7 @@ fn a_found_bug_is_small_fails_again_and_needs_every_line() {
 fn right_protocols_are_not_accused() {
     for code in [
         include_str!("../../protocols/anti-entropy.rhai"),
-        include_str!("../../tests/scripts/solution.rhai"),
+        include_str!("../../tests/protocols/solution.rhai"),
         include_str!("../../tests/bugs/slow-but-right.rhai"),
     ] {
         let search = Search::of_script(code, Faults::default(), 60, Seed(1));

@@ -353,7 +353,7 @@ fn a_message_or_the_memory_of_a_script_may_have_the_news() {
     for wait in (2_400..5_000).step_by(200) {
         let lines = room(wait).replace("freeze", "isolate").replace("1s", "1ms");
         assert_eq!(
-            finished_with_script(include_str!("../../../tests/scripts/inbox.rhai"), &lines).1,
+            finished_with_script(include_str!("../../../tests/protocols/inbox.rhai"), &lines).1,
             "",
             "{lines}"
         );
@@ -375,7 +375,7 @@ fn a_wait_for_answers_names_the_node_that_is_in_the_way() {
             "on ivo for the news; restart ivo",
         ),
     ] {
-        let code = include_str!("../../../tests/scripts/counter/counts.rhai");
+        let code = include_str!("../../../tests/protocols/counter/counts.rhai");
         let (_, why) =
             finished_with_script(code, &format!("set topology line; new 3; run 1s; {lines}"));
         assert!(why.contains(says) && !why.contains("slow"), "{why}");

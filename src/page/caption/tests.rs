@@ -637,7 +637,7 @@ fn a_large_room_follows_news_that_leaves_at_once() {
 fn a_room_with_a_question_names_the_node_that_is_in_the_way() {
     let counter = format!(
         "script counts\n```\n{}```",
-        include_str!("../../../tests/scripts/counter/counts.rhai")
+        include_str!("../../../tests/protocols/counter/counts.rhai")
     );
     for (protocol, news) in [
         (&*counter, "request 8001 5"),

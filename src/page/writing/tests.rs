@@ -15,7 +15,7 @@ fn small() -> Writing {
 
 #[test]
 fn code_that_passes_a_step_does_not_get_its_beginning() {
-    let solution = include_str!("../../../tests/scripts/solution.rhai");
+    let solution = include_str!("../../../tests/protocols/solution.rhai");
     let code = solution.replace("fn on_start(book)", "fn unused(book)");
     let mut writing = Writing::of(
         Exercise::read(crate::teaching::exercise::BUILT_IN_EXERCISE).expect("an exercise"),
@@ -159,7 +159,7 @@ fn the_editor_is_sent_to_a_new_stub_each_time_it_is_added() {
 
 #[test]
 fn a_misspelt_field_is_a_warning_at_its_line() {
-    let solution = include_str!("../../../tests/scripts/solution.rhai");
+    let solution = include_str!("../../../tests/protocols/solution.rhai");
     let code = solution.replace("known.version", "known.verison");
     let line = 1 + code
         .lines()

@@ -11,7 +11,7 @@ use crate::simulation::journal::EventKind;
 mod findings;
 
 /// The solution of the built-in exercise: flooding.
-const SOLUTION: &str = include_str!("../../../tests/scripts/solution.rhai");
+const SOLUTION: &str = include_str!("../../../tests/protocols/solution.rhai");
 
 /// Returns a room whose nodes run a script.
 fn scripted_room(seed: u64, name: &str, text: &str, setup_commands: &str) -> Room {

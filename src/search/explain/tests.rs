@@ -304,7 +304,7 @@ fn a_ttl_that_is_too_short_is_explained() {
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_script_that_claims_the_rules_of_flooding_has_to_follow_them() {
-    let script = include_str!("../../../tests/scripts/solution.rhai");
+    let script = include_str!("../../../tests/protocols/solution.rhai");
     let claims_flooding = format!("{script}\nconst FLOODS = true;");
     let expected_parts = ["passes it on with TTL 8, although it came with TTL 8, at line "];
     assert_explains(
@@ -328,7 +328,7 @@ fn a_script_that_claims_the_rules_of_flooding_has_to_follow_them() {
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_node_that_ignores_the_news_is_blamed_before_one_that_could_send_it() {
-    let script = include_str!("../../../tests/scripts/solution.rhai");
+    let script = include_str!("../../../tests/protocols/solution.rhai");
     let amnesia = "at 3s kill 8001; at 3s restart 8001 amnesia; at 3s link 8001 8002";
     let scenario = format!("new 2; book 8001 \"Emma\"; {amnesia}");
     assert_explains(
@@ -345,7 +345,7 @@ fn a_node_that_ignores_the_news_is_blamed_before_one_that_could_send_it() {
 #[test]
 #[ignore = "slow"]
 fn a_flood_that_goes_wrong_without_any_condition_is_explained() {
-    let script = include_str!("../../../tests/scripts/solution.rhai");
+    let script = include_str!("../../../tests/protocols/solution.rhai");
     let star_of_four = "set peers 0; set topology star; new 4";
     let line_of_three = "set peers 0; set topology line; new 3";
     let only_first_peer = [(

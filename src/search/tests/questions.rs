@@ -306,7 +306,7 @@ fn answers_that_nothing_has_put_to_the_test_do_not_pass() {
 fn a_slow_link_shows_a_flood_that_keeps_only_the_first_copy() {
     let scenario =
         "set peers 0; set topology line; new 10; link 8001 8003; latency 1s 8001 <-> 8003";
-    let flood = include_str!("../../../tests/scripts/solution.rhai");
+    let flood = include_str!("../../../tests/protocols/solution.rhai");
     let explanation = bug_in(flood, scenario).to_string();
     assert!(
         explanation.contains("is slow: its messages take 1s.") && explanation.contains("this.seen"),
@@ -365,14 +365,14 @@ fn answer() { this.v }";
     assert!(!bug.to_string().contains("right"), "{bug}");
 }
 
-const MAXIMUM: &str = include_str!("../../../tests/scripts/maximum.rhai");
-const LEADER: &str = include_str!("../../../tests/scripts/leader.rhai");
-const PUSH_SUM: &str = include_str!("../../../tests/scripts/wrong/mean-plain-push-sum.rhai");
+const MAXIMUM: &str = include_str!("../../../tests/protocols/maximum.rhai");
+const LEADER: &str = include_str!("../../../tests/protocols/leader.rhai");
+const PUSH_SUM: &str = include_str!("../../../tests/protocols/wrong/mean-plain-push-sum.rhai");
 
 #[test]
 #[ignore = "slow"]
 fn right_scripts_for_a_maximum_an_average_and_a_leader_pass_with_crashes_and_newcomers() {
-    let table = include_str!("../../../tests/scripts/mean-table.rhai");
+    let table = include_str!("../../../tests/protocols/mean-table.rhai");
     for code in [MAXIMUM, table, LEADER] {
         let search =
             Search::of_script(code, Faults::parse("crash,join,loss").unwrap(), 1, Seed(1)).unwrap();

@@ -40,7 +40,7 @@ fn a_tie_is_shown_in_the_table() {
 #[test]
 #[ignore = "slow"]
 fn the_line_that_writes_a_wrong_count_is_named() {
-    let code = include_str!("../../../tests/scripts/counter/counts.rhai").replace("max(", "min(");
+    let code = include_str!("../../../tests/protocols/counter/counts.rhai").replace("max(", "min(");
     assert_shows(
         &code,
         "set gossip 1s; new 2; request 8001 1",
@@ -106,7 +106,7 @@ fn a_shortcut_that_skips_a_removal_is_named() {
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_field_that_was_written_long_ago_is_not_traced_to_its_first_value() {
-    let code = include_str!("../../../tests/scripts/wrong/broadcast-quiet-backoff.rhai");
+    let code = include_str!("../../../tests/protocols/wrong/broadcast-quiet-backoff.rhai");
     let scenario = "set gossip 1s; new 2; partition 8001 | 8002; request 8001 7; at 1500s heal; run to 1501s\n# expect: no bug within 60s";
     assert_shows(
         code,

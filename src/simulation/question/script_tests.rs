@@ -21,9 +21,9 @@ const MEMBERS: &str = "const QUESTION = \"members\"; fn on_start(book) { this.he
 const MAX: &str =
     "const QUESTION = \"max\"; fn on_request(r) { this.map.top = max(this.map.top ?? 0, r.value); }
     fn answer() { this.map.top }";
-const AVERAGE: &str = include_str!("../../../tests/scripts/mean-table.rhai");
-const PUSH_SUM: &str = include_str!("../../../tests/scripts/wrong/mean-plain-push-sum.rhai");
-const LEADER: &str = include_str!("../../../tests/scripts/leader.rhai");
+const AVERAGE: &str = include_str!("../../../tests/protocols/mean-table.rhai");
+const PUSH_SUM: &str = include_str!("../../../tests/protocols/wrong/mean-plain-push-sum.rhai");
+const LEADER: &str = include_str!("../../../tests/protocols/leader.rhai");
 
 fn room(code: &str, then: &str) -> Simulation {
     let code = if code.contains("on_start") {

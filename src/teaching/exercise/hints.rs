@@ -170,7 +170,7 @@ mod tests {
     fn a_room_gets_the_line_that_a_fork_shows_and_else_the_diagnosis() {
         let flood =
             include_str!("../../../protocols/flooding.rhai").replace("const SAME_AS", "// ");
-        let counter = include_str!("../../../tests/scripts/counter/counts.rhai");
+        let counter = include_str!("../../../tests/protocols/counter/counts.rhai");
         let line = "set peers 0; set topology line; new 3";
         let sum = "new 2; at 3s request 8001 5";
         for (code, commands, cause) in [

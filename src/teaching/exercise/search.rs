@@ -113,7 +113,7 @@ mod tests {
     #[test]
     #[ignore = "slow"]
     fn steady_loss_shows_misses_that_add_up() {
-        let code = include_str!("../../../tests/scripts/wrong/alive-misses-add-up.rhai");
+        let code = include_str!("../../../tests/protocols/wrong/alive-misses-add-up.rhai");
         let forgiving = code.replace("this.meet(from);", "this.misses[from] = 0;");
         assert!(!passes_extreme_rooms("alive", code));
         assert!(passes_extreme_rooms("alive", &forgiving));
@@ -122,7 +122,7 @@ mod tests {
     #[test]
     #[cfg_attr(feature = "quick-tests", ignore)]
     fn a_long_cut_shows_a_backoff_without_a_bound() {
-        let code = include_str!("../../../tests/scripts/wrong/broadcast-endless-backoff.rhai");
+        let code = include_str!("../../../tests/protocols/wrong/broadcast-endless-backoff.rhai");
         let bounded = code.replace("*= 2", "= min(2 * it.pause, 16000)");
         assert!(!passes_extreme_rooms("broadcast", code));
         assert!(passes_extreme_rooms("broadcast", &bounded));
@@ -130,7 +130,7 @@ mod tests {
 
     #[test]
     fn a_quiet_cut_shows_a_backoff_that_news_resets() {
-        let code = include_str!("../../../tests/scripts/wrong/broadcast-quiet-backoff.rhai");
+        let code = include_str!("../../../tests/protocols/wrong/broadcast-quiet-backoff.rhai");
         let bounded = code.replace("*= 2", "= min(2 * this.pause, 16)");
         assert!(!passes_extreme_rooms("broadcast", code));
         assert!(passes_extreme_rooms("broadcast", &bounded));

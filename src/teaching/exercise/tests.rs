@@ -52,7 +52,7 @@ impl ExerciseStep {
     }
 }
 
-const SOLUTION: &str = include_str!("../../../tests/scripts/solution.rhai");
+const SOLUTION: &str = include_str!("../../../tests/protocols/solution.rhai");
 
 // Parts of the solution, which the tests replace.
 const SKIP_DUPLICATE: &str = "    if m.uuid in this.seen { return; }\n    this.seen.push(m.uuid);";

@@ -405,7 +405,7 @@ Points: 1 of 2.
 
 #[test]
 fn a_challenge_ends_with_the_search_and_is_not_graded_as_another_exercise() {
-    let right = include_str!("../../scripts/counter/counts.rhai");
+    let right = include_str!("../../protocols/counter/counts.rhai");
     let misspelt = right.replace("\"sum\"", "\"Sum\"");
     folder(
         "counters",

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::{fed, refused, text, write};
 
-const SOLUTION: &str = include_str!("../../scripts/solution.rhai");
+const SOLUTION: &str = include_str!("../../protocols/solution.rhai");
 
 /// Runs a scenario with a script. Returns the exit status, the output and the notes.
 fn run(script: &str, lines: &str, flags: &[&str]) -> (Option<i32>, String, String) {

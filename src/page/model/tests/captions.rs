@@ -6,7 +6,7 @@ use crate::page::action::{Action, RoomAction, TimeAction, WriteAction};
 use crate::page::first_minute::Step;
 use crate::test_support::played;
 
-const LEADER: &str = include_str!("../../../../tests/scripts/leader.rhai");
+const LEADER: &str = include_str!("../../../../tests/protocols/leader.rhai");
 const PLAY: Action = Action::Time(TimeAction::Play);
 
 #[test]

@@ -135,7 +135,7 @@ fn a_pass_comes_while_the_search_goes_on_and_is_taken_back_by_a_bug() {
 
 #[test]
 fn a_script_with_a_question_passes_with_the_faults_of_that_question() {
-    let code = include_str!("../../../../tests/scripts/alive/heartbeats.rhai");
+    let code = include_str!("../../../../tests/protocols/alive/heartbeats.rhai");
     let mut hunt = BugHunt::default();
     hunt.search(Subject::Script(code.to_owned()));
     hunt.answer = Some(Ending::NoBug.with(Vec::new()));

@@ -329,11 +329,11 @@ fn each_entry_of_the_menu_keeps_its_own_draft_and_survives_a_reload() {
 fn a_file_opens_with_what_it_is_written_for() {
     for (code, title) in [
         (
-            include_str!("../../../../tests/scripts/solution.rhai"),
+            include_str!("../../../../tests/protocols/solution.rhai"),
             "Built-in exercise",
         ),
         (
-            include_str!("../../../../tests/scripts/counter/log.rhai"),
+            include_str!("../../../../tests/protocols/counter/log.rhai"),
             "Counter",
         ),
         (

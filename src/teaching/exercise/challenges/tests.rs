@@ -8,7 +8,7 @@ use crate::teaching::exercise::grading::{Grading, Scope};
 
 macro_rules! solutions {
     ($challenge:literal: $($name:literal)+) => {
-        [$(include_str!(concat!("../../../../tests/scripts/", $challenge, "/", $name, ".rhai"))),+]
+        [$(include_str!(concat!("../../../../tests/protocols/", $challenge, "/", $name, ".rhai"))),+]
     };
 }
 
@@ -460,8 +460,8 @@ fn mean_is_solved_in_two_styles_and_not_by_plain_push_sum_or_a_table() {
         failing_step_number,
         explanation_parts,
     };
-    let plain = include_str!("../../../../tests/scripts/wrong/mean-plain-push-sum.rhai");
-    let table = include_str!("../../../../tests/scripts/mean-table.rhai");
+    let plain = include_str!("../../../../tests/protocols/wrong/mean-plain-push-sum.rhai");
+    let table = include_str!("../../../../tests/protocols/mean-table.rhai");
     assert_all_fail(
         "mean",
         &[
@@ -495,7 +495,7 @@ fn the_examples_for_authors_pass_a_right_solution_and_no_wrong_one() {
         ($name:literal) => {
             (
                 include_str!(concat!("../../../../examples/exercises/", $name, ".txt")),
-                include_str!(concat!("../../../../tests/scripts/", $name, ".rhai")),
+                include_str!(concat!("../../../../tests/protocols/", $name, ".rhai")),
             )
         };
     }
@@ -735,7 +735,7 @@ fn a_detector_that_takes_a_member_back_is_not_called_slow() {
 #[test]
 #[ignore = "slow"]
 fn differences_of_lists_fit_the_limit_that_the_task_states_and_a_costly_function_is_named() {
-    let code = include_str!("../../../../tests/scripts/broadcast-difference.rhai");
+    let code = include_str!("../../../../tests/protocols/broadcast-difference.rhai");
     let mut exercise = Exercise::read(Challenge::named("broadcast").expect("a challenge").text)
         .expect("an exercise");
     exercise.graded_search = None;

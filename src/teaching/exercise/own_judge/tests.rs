@@ -351,7 +351,7 @@ fn its_deadline_counts_from_the_latest_request_or_fault() {
 
 #[test]
 fn a_built_in_deadline_counts_from_a_restart_or_an_arrival() {
-    let maximum = include_str!("../../../../tests/scripts/maximum.rhai");
+    let maximum = include_str!("../../../../tests/protocols/maximum.rhai");
     let members = include_str!("../../../../protocols/heartbeat.rhai");
     let restart = "at 10s kill 8003; at 40050ms restart 8003";
     let request = "request 8001 7;";

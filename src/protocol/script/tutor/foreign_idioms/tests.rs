@@ -313,10 +313,10 @@ fn apply_all_changes_nothing_in_our_own_scripts() {
     let folders = [
         "protocols",
         "tests/bugs",
-        "tests/scripts",
-        "tests/scripts/alive",
-        "tests/scripts/broadcast",
-        "tests/scripts/counter",
+        "tests/protocols",
+        "tests/protocols/alive",
+        "tests/protocols/broadcast",
+        "tests/protocols/counter",
     ];
     let files = folders
         .iter()
