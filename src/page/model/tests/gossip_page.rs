@@ -1,9 +1,11 @@
 //! Tests that each figure of docs/gossip.md opens its very run in the playground.
 
 use super::open;
+use crate::experiments::essay::race::LENGTH;
 use crate::experiments::essay::{FigureRun, Topic};
 use crate::page::essay::close_up::{CloseUp, Method};
 use crate::page::essay::crowd::CrowdFigure;
+use crate::page::essay::race::Race;
 use crate::page::figure::Target;
 
 #[test]
@@ -38,6 +40,33 @@ fn each_figure_opens_the_run_that_it_plays() {
                 "{name}"
             );
         }
+    }
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn each_room_of_the_race_opens_with_its_result() {
+    let mut race = Race::default();
+    while race.has_work() {
+        race.work();
+    }
+    race.skip_to_end();
+
+    for standing in race.standings() {
+        let mut tab = open(standing.address.trim_start_matches("./"));
+        tab.give(&format!("run {LENGTH}"));
+        let audience = &tab
+            .model
+            .story
+            .room
+            .followed_news
+            .as_ref()
+            .expect(standing.method)
+            .audience;
+        assert_eq!(
+            format!("{} of {} heard", audience.heard, audience.alive),
+            standing.heard
+        );
     }
 }
 

@@ -2,8 +2,9 @@
 
 use super::fits::{choose, named};
 use super::{Tab, UNDO, caption, open};
+use crate::analysis::measures::MeasureId;
 use crate::experiments::sweep::Gauge;
-use crate::page::action::{Action, StageAction, SweepAction, TimeAction, View, WhatIfAction};
+use crate::page::action::{Action, Axis, StageAction, SweepAction, TimeAction, View, WhatIfAction};
 use crate::page::what_if::{ShownRoom, WhatIfView};
 
 const TELL_A_FEW: &str = "?scenario=tell-a-few&view=compare";
@@ -247,6 +248,21 @@ fn a_sweep_opens_on_the_rooms_own_measure() {
         "loss 0%,10%, seeds 2".to_owned(),
     )));
     assert_eq!(tab.model.screens.experiments.sweep.outcome, Gauge::TIME);
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_sweep_of_a_question_opens_on_the_measure_of_its_chart() {
+    let mut tab = open("?explore");
+    tab.give("run 10s; book ada Kim; run 20s");
+    act(&mut tab, WhatIfAction::Open);
+    ask(&mut tab, "the loss");
+    act(&mut tab, WhatIfAction::Show(Axis::Time));
+    tab.act(Action::WhatIf(WhatIfAction::Sweep));
+    assert_eq!(
+        tab.model.screens.experiments.sweep.outcome,
+        Gauge::Measure(MeasureId::TimeToAgree as usize)
+    );
 }
 
 #[test]
