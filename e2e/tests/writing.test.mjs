@@ -98,7 +98,8 @@ test("writing: from the first step to a protocol that runs in the room", async (
   await becomes(async () => /no function newid/.test(await hint.innerText()), true);
   await write(page, SOLUTION);
   for (const title of ["What a node remembers", "Learn from a message", "Pass it on", "Test it in a room"]) {
-    await button(page, "Next step").click();
+    // The second click lands on the button of the next step, and must not press it.
+    await button(page, "Next step").dblclick();
     await panel.getByRole("heading", { name: title }).waitFor();
     assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), 720, "the page does not scroll");
   }

@@ -47,6 +47,11 @@ impl Simulation {
         })
     }
 
+    /// Returns whether a node is killed, frozen, removed or cut off from all others.
+    pub(crate) fn has_failed(&self, node: NodeId) -> bool {
+        self.failures.gone.contains_key(&node)
+    }
+
     /// Returns the nodes of the latest failures that are not back, latest first.
     pub(super) fn latest_failures(&self) -> impl Iterator<Item = NodeId> {
         let latest = self.failures.latest.iter().rev();

@@ -116,8 +116,8 @@ pub(crate) fn fitted(
     let latency_chosen_in = chosen_latency(history).map(|_| run);
 
     let links = if let Some(flooding) = flooding {
-        let own = flooding.commands.iter().chain([&flooding.latency]).cloned();
-        for command in own.chain(latency_chosen_in.map(latency_command)) {
+        let of_flooding = flooding.commands.iter().chain([&flooding.latency]).cloned();
+        for command in of_flooding.chain(latency_chosen_in.map(latency_command)) {
             room.give(command);
         }
         remembered_links(flooding, &ports)

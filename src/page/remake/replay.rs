@@ -102,8 +102,8 @@ impl Replay {
             Change::Add(ref added) => replay.left_out = add(commands, added, room.choice()),
             Change::Without(index) => replay.repaired_at = leave_out(&mut replay.timetable, index),
             Change::Size { index, count } => {
-                if let Command::NewMany { count: own, .. } = &mut commands[index].command {
-                    *own = count;
+                if let Command::NewMany { count: size, .. } = &mut commands[index].command {
+                    *size = count;
                 }
             }
             Change::Shape { index, shape } => {
@@ -151,7 +151,7 @@ fn set(commands: &mut Vec<TimedCommand>, command: Command, since: SimTime) {
         .iter_mut()
         .rfind(|given| is_same_thing(&given.command, &command));
     match last {
-        Some(own) if own.moment.at >= since => own.command = command,
+        Some(given) if given.moment.at >= since => given.command = command,
         _ if since == SimTime::ZERO => commands.insert(0, at_start(command)),
         _ => insert(commands, since, command),
     }
@@ -383,9 +383,9 @@ pub(crate) fn with_round_of_race(
 
 /// Puts a rival in the place of the protocol that a room has chosen last, from the same time on. Returns what else it has changed.
 fn switch(timetable: &mut Timetable, room: &Simulation, rival: Entry) -> Vec<String> {
-    let own = room.choice();
+    let ours = room.choice();
     let fit = (rival.guide.fit)(room.members().len());
-    let config = rival_config(own, rival, room.members().len());
+    let config = rival_config(ours, rival, room.members().len());
     let round = round_of_race(room, rival);
     let mut remarks =
         Vec::from_iter(round.map(|round| format!("Both have rounds of {}.", span_in_words(round))));
@@ -424,9 +424,9 @@ fn switch(timetable: &mut Timetable, room: &Simulation, rival: Entry) -> Vec<Str
     let title = rival.guide.title;
     let is_dense = matches!(fit.wiring, Wiring::Complete | Wiring::Cluster);
     let needs_links = !config.knows_everybody()
-        && (own.knows_everybody() || is_dense && !own.about_membership().keeps_watch);
+        && (ours.knows_everybody() || is_dense && !ours.about_membership().keeps_watch);
     let rehearsal = rehearse(timetable, since, needs_links.then_some(fit.wiring));
-    if config.knows_everybody() && !own.knows_everybody() {
+    if config.knows_everybody() && !ours.knows_everybody() {
         remarks.push(format!("With {title}, everyone knows everyone."));
     } else if needs_links {
         let links = if is_dense {
@@ -449,23 +449,23 @@ fn switch(timetable: &mut Timetable, room: &Simulation, rival: Entry) -> Vec<Str
         set(&mut timetable.commands, Command::set(TTL, ttl), since);
         remarks.push(format!("It has TTL {ttl}, which reaches everyone."));
     }
-    remarks.extend(partner_remark(own, &config, rival));
+    remarks.extend(partner_remark(ours, &config, rival));
     remarks
 }
 
 /// Returns the rival with the options that suit the room. It keeps the room's partner, unless it needs another.
-fn rival_config(own: &ProtocolConfig, rival: Entry, node_count: usize) -> ProtocolConfig {
+fn rival_config(ours: &ProtocolConfig, rival: Entry, node_count: usize) -> ProtocolConfig {
     let fitted = fitted_config(rival, node_count);
-    let membership = own.about_membership();
+    let membership = ours.about_membership();
     let has_real_membership = membership.keeps_watch || membership.has_partial_views();
     match rival.layer {
         Layer::Dissemination if rival.about.rides_along && !membership.keeps_watch => fitted,
         Layer::Dissemination
-            if has_real_membership || !own.knows_everybody() && !fitted.knows_everybody() =>
+            if has_real_membership || !ours.knows_everybody() && !fitted.knows_everybody() =>
         {
-            fitted.over_that_of(own)
+            fitted.over_that_of(ours)
         }
-        Layer::Membership if !own.about().rides_along => own.over_that_of(&fitted),
+        Layer::Membership if !ours.about().rides_along => ours.over_that_of(&fitted),
         _ => fitted,
     }
 }
@@ -539,12 +539,12 @@ fn rehearse(timetable: &mut Timetable, since: SimTime, wiring: Option<Wiring>) -
 }
 
 /// Names the rival's partner on the other layer, if it is a new one that sends messages of its own.
-fn partner_remark(own: &ProtocolConfig, config: &ProtocolConfig, rival: Entry) -> Option<String> {
+fn partner_remark(ours: &ProtocolConfig, config: &ProtocolConfig, rival: Entry) -> Option<String> {
     let (layer, role) = match rival.layer {
         Layer::Dissemination => (Layer::Membership, "runs over"),
         Layer::Membership => (Layer::Dissemination, "leaves the books to"),
     };
-    let partner = running(config, layer).filter(|partner| !partner.is_in(own))?;
+    let partner = running(config, layer).filter(|partner| !partner.is_in(ours))?;
     (layer == Layer::Dissemination || partner.about.keeps_watch)
         .then(|| format!("{} {role} {}.", rival.guide.title, partner.guide.title))
 }

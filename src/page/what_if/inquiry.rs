@@ -280,7 +280,7 @@ impl Inquiry {
         let asked = &question.variants[self.asked.1];
         let own = &question.variants[question.own].name;
         let title = match side {
-            0 if let Some(change) = &self.pair.own_change => format!("{own} with {change}"),
+            0 if let Some(change) = &self.pair.our_change => format!("{own} with {change}"),
             0 => format!("Your room: {own}"),
             _ if matches!(asked.change, Change::Without(_)) => format!("What if {}", asked.name),
             _ => format!("What if: {}", asked.name),

@@ -1,6 +1,6 @@
 //! The two rooms of a question, and the event from which both are measured.
 
-use super::premise::Premise;
+use super::premise::{Premise, last_failure};
 use crate::analysis::measures::own::Focus;
 use crate::base::time::{SimTime, tenths};
 use crate::command::Command;
@@ -19,7 +19,7 @@ pub(crate) struct Pair {
     /// What else differs between them, a sentence each.
     pub remarks: Vec<String>,
     /// What the first has that the visitor's room has not: "rounds of 1 s".
-    pub own_change: Option<String>,
+    pub our_change: Option<String>,
     /// The visitor's commands that the second lacks, although the change does not take them out.
     pub left_out: Vec<Command>,
 }
@@ -37,13 +37,13 @@ impl Pair {
         let (mut ours, counted) =
             other_event.unwrap_or_else(|| (plan.clone(), premise.remark.clone()));
 
-        let mut own_change = None;
+        let mut our_change = None;
         match change {
             Change::Protocol(rival)
                 if let Some((timetable, round)) = with_round_of_race(&plan.room, room, *rival) =>
             {
                 ours.room = timetable;
-                own_change = Some(format!("rounds of {}", span_in_words(round)));
+                our_change = Some(format!("rounds of {}", span_in_words(round)));
             }
             Change::Run(other) => replay.remarks = differences(&plan.room, other),
             _ => {}
@@ -56,7 +56,7 @@ impl Pair {
             plans: [ours, theirs],
             counted,
             remarks: replay.remarks,
-            own_change,
+            our_change,
             left_out: replay.left_out,
         }
     }
@@ -78,7 +78,7 @@ fn added_event(premise: &Premise, change: &Change, replay: &Replay) -> Option<(P
         }
         Change::Add(_) | Change::Run(_)
             if !premise.has_event_in(&replay.timetable)
-                || is_owner_down(&premise.plan, &replay.timetable) =>
+                || spoils_event(&premise.plan, &replay.timetable) =>
         {
             premise.with_added_event(None, &[without_time(&replay.timetable, SimTime::MAX)])
         }
@@ -86,12 +86,16 @@ fn added_event(premise: &Premise, change: &Change, replay: &Replay) -> Option<(P
     }
 }
 
-/// Returns whether the node whose book is measured could not pick it in another room.
-fn is_owner_down(plan: &Plan, other: &Timetable) -> bool {
-    let Focus::Book(owner) = plan.focus else {
-        return false;
-    };
-    without_time(other, plan.since.unwrap_or(SimTime::MAX)).status_of(owner) != Some(Status::Up)
+/// Returns whether the measured book could not be picked in another room, or the measured node fails at another time there.
+fn spoils_event(plan: &Plan, other: &Timetable) -> bool {
+    match plan.focus {
+        Focus::Book(owner) => {
+            without_time(other, plan.since.unwrap_or(SimTime::MAX)).status_of(owner)
+                != Some(Status::Up)
+        }
+        Focus::Crash(victim) => last_failure(other, victim) != plan.since,
+        Focus::Agreement | Focus::Guesses | Focus::Peers => false,
+    }
 }
 
 /// Returns a room after its commands up to an instant, without the time between them.

@@ -39,11 +39,12 @@ impl Premise {
         let entry =
             entry.filter(|entry| entry.is_in(room.choice()) && !entry.guide.rules.is_empty());
         let entry = entry.or_else(|| running(room.choice(), Layer::Dissemination));
-        let (focus, since) = own_event(&recording.commands, &room, entry, followed)?;
+        let timetable = Timetable::of(recording, live);
+        let (focus, since) = event_of_room(&timetable, &room, entry, followed)?;
 
         let mut premise = Self {
             plan: Plan {
-                room: Timetable::of(recording, live),
+                room: timetable,
                 focus,
                 since,
                 added: None,
@@ -92,10 +93,12 @@ impl Premise {
         let (Focus::Book(usual) | Focus::Crash(usual)) = self.plan.focus else {
             return None;
         };
+        let is_crash = matches!(self.plan.focus, Focus::Crash(_));
         let is_running = |id: &NodeId| {
             let mut rooms = others.iter().chain([room]);
             rooms.all(|it| {
                 it.status_of(*id) == Some(Status::Up)
+                    && !(is_crash && it.has_failed(*id))
                     && it.directory().label(*id) == room.directory().label(*id)
             })
         };
@@ -117,19 +120,13 @@ impl Premise {
             .chain(room.ids_where(|it| it.status == Status::Up));
         let node = candidates.filter(is_running).min_by_key(is_busy)?;
 
-        let (focus, command, deed) = if matches!(self.plan.focus, Focus::Book(_)) {
-            let snapshot = Snapshotter::default().snapshot(room);
-            (
-                Focus::Book(node),
-                favourite::command(room, &snapshot, node)?,
-                "picks a new book",
-            )
+        let (focus, command, deed) = if is_crash {
+            let kill = Command::Kill(Target::Node(NodeRef::Port(node.port()?)));
+            (Focus::Crash(node), kill, "crashes")
         } else {
-            (
-                Focus::Crash(node),
-                Command::Kill(Target::Node(NodeRef::Port(node.port()?))),
-                "crashes",
-            )
+            let snapshot = Snapshotter::default().snapshot(room);
+            let pick = favourite::command(room, &snapshot, node)?;
+            (Focus::Book(node), pick, "picks a new book")
         };
         let when = at.map_or("once they have settled".to_owned(), |at| {
             format!("when the fault begins at {}", tenths(at))
@@ -165,9 +162,24 @@ pub(crate) fn after_all(recording: &Recording, live: &Simulation) -> Simulation 
     room
 }
 
+/// Returns the time at which a node fails last. One that is killed while it is frozen or cut off has failed before.
+pub(super) fn last_failure(timetable: &Timetable, node: NodeId) -> Option<SimTime> {
+    let mut room = Simulation::new(timetable.seed);
+    let mut failed_at = None;
+    for given in &timetable.commands {
+        let had_failed = room.has_failed(node);
+        // The real run would refuse it too.
+        let _ = room.apply(&given.command);
+        if !had_failed && room.has_failed(node) {
+            failed_at = Some(given.moment.at);
+        }
+    }
+    failed_at
+}
+
 /// Returns what the room is about, and the time of its event if it has one.
-fn own_event(
-    commands: &[TimedCommand],
+fn event_of_room(
+    timetable: &Timetable,
     room: &Simulation,
     entry: Option<Entry>,
     followed: Option<NodeId>,
@@ -175,6 +187,7 @@ fn own_event(
     let [first, second, ..] = room.ids_where(|it| it.status == Status::Up)[..] else {
         return None;
     };
+    let commands = &timetable.commands;
     let purpose = entry.map(|entry| entry.guide.purpose);
     let last_change = commands.last().map(|given| given.moment.at);
     let latest = |node_of: &dyn Fn(&Command) -> Option<NodeId>| {
@@ -195,6 +208,7 @@ fn own_event(
             }
             _ => None,
         });
+        let crash = crash.filter(|(node, at)| last_failure(timetable, *node) == Some(*at));
         // The first node is often the introducer.
         return Some(crash.map_or((Focus::Crash(second), None), |(node, at)| {
             (Focus::Crash(node), Some(at))

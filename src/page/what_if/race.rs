@@ -70,16 +70,16 @@ impl Runner {
                 .status_of(origin)
                 .is_some_and(|status| status != Status::Dead);
         let [heard, alive] = [audience.heard, audience.alive].map(|count| grouped(count as u64));
-        let strong = match has_owner {
-            true if audience.is_complete() => format!("All {alive}"),
-            true => {
-                let owner = capital(&printable(&run.directory().label(origin)));
-                format!(
-                    "{owner} + {} of {alive}",
-                    grouped(audience.heard.saturating_sub(1) as u64)
-                )
-            }
-            false => format!("{heard} of {alive}"),
+        let strong = if !has_owner {
+            format!("{heard} of {alive}")
+        } else if audience.is_complete() {
+            format!("All {alive}")
+        } else {
+            let owner = capital(&printable(&run.directory().label(origin)));
+            format!(
+                "{owner} + {} of {alive}",
+                grouped(audience.heard.saturating_sub(1) as u64)
+            )
         };
         let began_at = self.trace.began_at().filter(|_| audience.is_complete());
         let rest = began_at.map_or("heard".to_owned(), |at| {

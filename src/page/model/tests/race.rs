@@ -101,6 +101,47 @@ fn a_typed_change_that_makes_a_later_command_impossible_names_that() {
 }
 
 #[test]
+fn a_crash_is_counted_only_from_the_time_at_which_the_node_fails_in_both_rooms() {
+    let counts_from_crash = |before: &str, change: &str| {
+        let tab = typed(
+            &format!("protocol flooding over swim; run 3s; {before}; run 2s; kill grace; run 5s"),
+            change,
+        );
+        let remarks = view(&tab).remarks.concat();
+        assert_ne!(
+            remarks.contains("failure at 5.0 s"),
+            remarks.contains("crashes in both rooms"),
+            "{remarks}"
+        );
+        remarks.contains("failure at 5.0 s")
+    };
+
+    for change in [
+        "loss 10%",
+        "at 1s kill ada",
+        "at 1s freeze grace; at 2s thaw grace",
+        "at 6s restart grace",
+    ] {
+        assert!(counts_from_crash("book ada Kim", change), "{change}");
+    }
+    for change in [
+        "at 2s kill grace",
+        "at 2s freeze grace",
+        "at 2s isolate grace",
+        "at 2s remove grace",
+        "at 5100ms restart grace; at 5200ms kill grace",
+    ] {
+        assert!(!counts_from_crash("book ada Kim", change), "{change}");
+    }
+    for earlier_failure in ["freeze grace", "isolate grace"] {
+        assert!(
+            !counts_from_crash(earlier_failure, "loss 10%"),
+            "{earlier_failure}"
+        );
+    }
+}
+
+#[test]
 fn a_later_command_does_not_override_the_typed_setting() {
     for before in ["", "run 20s;"] {
         let tab = typed(

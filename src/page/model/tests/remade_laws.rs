@@ -46,11 +46,11 @@ fn keep(tab: &mut Tab, change: &str) {
 fn assert_replay_is_same(tab: &Tab, what: &str) {
     let run = tab.model.session.history.current();
     let mut trial = Trial::of(Timetable::of(run.recording(), run.live()));
-    let mut own = run.live().clone();
-    let until = own.now();
-    own.run_until(until, u64::MAX);
+    let mut original = run.live().clone();
+    let until = original.now();
+    original.run_until(until, u64::MAX);
     trial.run_until(until, &mut ());
-    assert_eq!(trial.run.fingerprint(), own.fingerprint(), "{what}");
+    assert_eq!(trial.run.fingerprint(), original.fingerprint(), "{what}");
 }
 
 /// Takes a step, and returns its name. It is at most one action.
