@@ -16,7 +16,7 @@
 //!    updates her table and, while the TTL lasts, passes the message on.
 //!
 //! The [message](crate::message) is in `src/message.rs`. Flooding is in `src/protocol/flooding.rs`, and as a short script in
-//! `protocols/flooding.rhai`. Grace's card is drawn by `src/components/room/card.rs`, and her table by `card/table.rs` beside it.
+//! `protocols/flooding.rhai`. Grace's card is drawn by `src/components/cards/card.rs`, and her table by `card/table.rs` beside it.
 //!
 //! # Modules
 //!

@@ -13,7 +13,7 @@ use web_sys::{
 
 use crate::components::widgets::size::may_move_focus;
 use crate::page::action::{Action, SelectAction};
-use crate::page::keys::Focus;
+use crate::page::keyboard::keys::Focus;
 use crate::page::model::keyboard::KeyPress;
 use crate::page::model::state::Appearance;
 

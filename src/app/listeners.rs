@@ -8,9 +8,9 @@ use yew::prelude::*;
 use super::browser::window;
 use super::{Page, PageMsg, browser};
 use crate::page::action::{Action, BarAction};
+use crate::page::homework::wins::is_of_win;
 use crate::page::lesson::progress;
 use crate::page::model::{self, Model};
-use crate::page::wins::is_of_win;
 
 pub(super) fn listen(ctx: &Context<Page>, is_embedded: bool) -> Vec<EventListener> {
     let link = ctx.link().clone();

@@ -7,9 +7,9 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use super::waker::next_task;
-use crate::components::teaching::homework::marking::{marks_page, students_page};
+use crate::components::homework::marking::{marks_page, students_page};
 use crate::page::action::{Action, HomeworkAction};
-use crate::page::marking::Marking;
+use crate::page::homework::marking::Marking;
 use crate::teaching::homework::Homework;
 use crate::teaching::homework::files::{GivenFile, unpacked};
 

@@ -7,9 +7,9 @@ use yew::prelude::*;
 
 use super::{Page, PageMsg, browser};
 use crate::components::page_header::PageHeader;
-use crate::components::room::toolbar::{RoomToolbar, ToolbarSummary};
-use crate::components::room::view_tabs::Views;
 use crate::components::share::invitation;
+use crate::components::toolbar::view_tabs::Views;
+use crate::components::toolbar::{RoomToolbar, ToolbarSummary};
 use crate::components::widgets::context::PageContext;
 use crate::components::widgets::controls::button;
 use crate::components::widgets::live_region::live_region;

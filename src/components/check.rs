@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::widgets::controls::paragraph;
 use super::widgets::dialogs::ModalDialog;
 use crate::base::time::Span;
+use crate::components::widgets::copy::CopyButton;
 use crate::page::action::Action;
 use crate::page::panels::CheckPageState;
 
@@ -13,8 +14,6 @@ mod examples;
 mod figures;
 mod question;
 mod reading;
-
-use crate::components::widgets::copy::CopyButton;
 
 /// The page. `detection_goal` is the time in which a crash has to be noticed, and `copy_result` tells whether the last copying worked.
 pub(crate) fn check_page(

@@ -13,8 +13,8 @@ use crate::components::widgets::size::use_size;
 use crate::draw::geometry::{Size, Spot, px, width_of};
 use crate::draw::layout::figure::{Placing, TAG_FONT_EM, TAG_HEIGHT_EM, Way, place};
 use crate::draw::people::colour_class;
-use crate::page::animation::Animation;
 use crate::page::figure::{Figure, Person, Target, Tone, short};
+use crate::page::picture::animation::Animation;
 
 use messages::{FigureMessages, LinkCurves};
 use targets::targets;

@@ -14,17 +14,11 @@ use super::widgets::handlers::send_on_key;
 use super::widgets::lucide::{self, icon};
 use crate::page::action::{Action, InspectorAction, Tab};
 
-mod command_select;
-pub(crate) mod faults;
-pub(crate) mod history;
 pub(crate) mod in_flight;
-pub(crate) mod links;
 pub(crate) mod log;
 pub(crate) mod node;
-pub(crate) mod node_faults;
 pub(crate) mod panel;
 pub(crate) mod run;
-pub(crate) mod scheduled_faults;
 pub(crate) mod send;
 pub(crate) mod traffic;
 pub(crate) mod why;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::side_view::{foot, panel};
+use super::side_views::{foot, panel};
 use crate::analysis::highlight::{Highlights, Pointed};
 use crate::components::question::{answer_table, use_question};
 use crate::components::widgets::controls::{paragraph, save_picture_buttons, toggle_button};
@@ -12,7 +12,7 @@ use crate::components::widgets::handlers::{consume_event, has_shortcut_modifier,
 use crate::components::widgets::size::use_chart_size;
 use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, Figure, KnowledgeAction, SelectAction};
-use crate::page::knowledge::{Cell, Matrix, RowOrder, TITLED_MAX, Topic};
+use crate::page::knowledge::matrix::{Cell, Matrix, RowOrder, TITLED_MAX, Topic};
 use crate::page::side_views::RoomFacts;
 use crate::protocol::Question;
 use drawing::MatrixDrawing;

@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 
-use super::side_view::{REPLAYING, foot, panel, pill, ways_to_look};
+use super::side_views::{REPLAYING, foot, panel, pill, ways_to_look};
 use crate::analysis::highlight::{Highlights, Pointed};
 use crate::analysis::lanes::subject::SUBJECT;
 use crate::analysis::lanes::{

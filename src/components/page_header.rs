@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use super::teaching::lesson::PLAYGROUND_LABEL;
-use super::teaching::plan_menu::PlanMenu;
+use super::lesson::page::PLAYGROUND_LABEL;
+use super::lesson::plan_menu::PlanMenu;
 use super::widgets::controls::{button, paragraph, send_on_click};
 use super::widgets::handlers::send_if_some;
 use super::widgets::help::help_rows;
@@ -12,7 +12,7 @@ use super::widgets::lucide::{self, icon};
 use super::widgets::popover::Popover;
 use super::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, Dialog, LessonAction, Place, StageAction};
-use crate::page::lesson_plan::LessonPlan;
+use crate::page::lesson::plan::LessonPlan;
 use crate::page::route::Route;
 
 #[derive(PartialEq, Properties)]

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::side_view::{REPLAYING, foot, menu_switch, panel, table_region};
+use super::side_views::{REPLAYING, foot, menu_switch, panel, table_region};
 use crate::analysis::curves::Curves;
 use crate::analysis::highlight::{Highlights, Pointed};
 use crate::base::time::{SimTime, Span};

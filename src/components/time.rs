@@ -1,5 +1,5 @@
-//! The time controls, and the view *What if*.
+//! The time controls.
 
+pub(crate) mod meter;
 pub(crate) mod playback;
 pub(crate) mod timeline;
-pub(crate) mod what_if;

@@ -20,4 +20,5 @@ pub(crate) mod popover;
 pub(crate) mod sentence;
 pub(crate) mod shapes;
 pub(crate) mod size;
+pub(crate) mod storage_expiry;
 pub(crate) mod toolbar;

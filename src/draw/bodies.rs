@@ -1,6 +1,6 @@
 //! The shapes of the people in a picture: pills (rounded labels with their names) wherever those fit, and otherwise dots.
 //!
-//! This module fits the pills to the positions of the nodes. The text beside a person comes from `page/room/notes.rs`, and
+//! This module fits the pills to the positions of the nodes. The text beside a person comes from `page/picture/notes.rs`, and
 //! `draw/labels/notes.rs` finds a place for that text.
 
 use std::ops::Deref;

@@ -9,13 +9,9 @@ pub(crate) use self::cards::{FULL_CARDS_MAX, WHOLE_TABLES_MAX};
 pub(crate) use self::viewport::{Direction, Viewport, ZOOM_MAX};
 pub(crate) use seating::{Cluster, DISC, HALO, NAME_BELOW, NAMES_BELOW_MAX, RIM, Seating};
 
-pub(crate) mod card;
 pub(crate) mod cards;
 
-pub(crate) mod pane;
-pub(crate) mod rules;
 pub(crate) mod seating;
-pub(crate) mod table;
 mod viewport;
 
 /// Estimates the width of a bold text, relative to the size of its letters.

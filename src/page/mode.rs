@@ -1,9 +1,9 @@
 //! Page options in the address: embedding and projector mode.
 
-use super::experiment::ExperimentPage;
-use super::lesson_plan::LessonPlan;
+use super::experiments::pages::ExperimentPage;
+use super::lesson::plan::LessonPlan;
 use crate::page::action::{Theme, View};
-use crate::page::experiment::CROWD_PAGE;
+use crate::page::experiments::pages::CROWD_PAGE;
 use crate::runs::link::query_value;
 use crate::runs::scenario::SCENARIOS;
 use crate::teaching::lesson::part::mistakes;

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use super::experiment::{CROWD_PAGE, Experiment, ExperimentPage};
-use super::lesson::OpenLesson;
-use super::lesson_plan::LessonPlan;
+use super::experiments::pages::{CROWD_PAGE, Experiment, ExperimentPage};
+use super::lesson::open::OpenLesson;
+use super::lesson::plan::LessonPlan;
 use super::mode::{Mode, scenario_named};
 use super::place::Place;
 use crate::base::text::printable;

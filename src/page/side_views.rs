@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use super::room::shade::Shade;
-use super::room_view::RoomView;
+use super::picture::shade::Shade;
+use super::room::view::RoomView;
 use super::spread::book_curve::{Bill, BookCurve};
 use crate::analysis::lanes::RumorColours;
 use crate::analysis::lanes::labels::Annotations;

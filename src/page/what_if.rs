@@ -8,8 +8,8 @@ use std::rc::Rc;
 
 use crate::analysis::question::Phrase;
 use crate::analysis::snapshot::Snapshot;
-use crate::page::animation::Animation;
-use crate::page::room_view::RoomView;
+use crate::page::picture::animation::Animation;
+use crate::page::room::view::RoomView;
 use luck::DotChart;
 use race::RaceCurves;
 

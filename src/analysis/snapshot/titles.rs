@@ -3,11 +3,11 @@
 use crate::analysis::narration::Narrator;
 use crate::base::sort;
 use crate::base::text::printable;
-use crate::draw::geometry::table::WHOLE_TITLE_LETTERS;
 use crate::draw::layout::PLANNED_MAX;
 use crate::draw::people::shortened;
 use crate::message::{NodeId, Packet};
 use crate::network::Flight;
+use crate::page::cards::geometry::table::WHOLE_TITLE_LETTERS;
 use crate::protocol::settings::EXPIRE;
 use crate::protocol::{PacketMark, kind};
 use crate::simulation::{Simulation, Ways};

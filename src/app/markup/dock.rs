@@ -5,12 +5,12 @@ use yew::prelude::*;
 use super::layout::PageLayout;
 use crate::analysis::notices::switched;
 use crate::app::Page;
+use crate::components::command_bar::CommandBar;
 use crate::components::inspector::Inspector;
 use crate::components::inspector::panel::MessageDraft;
-use crate::components::room::command_bar::CommandBar;
-use crate::components::room::toolbar::StageTools;
 use crate::components::stage::Stage;
 use crate::components::time::playback::Transport;
+use crate::components::toolbar::StageTools;
 use crate::page::action::View;
 
 impl Page {

@@ -6,7 +6,7 @@ use crate::analysis::snapshot::cards::CardViews;
 use crate::components::stage::crowd_class;
 use crate::page::action::{Place, View};
 use crate::page::model::Model;
-use crate::page::writing::Writing;
+use crate::page::write::writing::Writing;
 
 /// The facts that decide which parts of the page are on the screen.
 pub(super) struct PageLayout<'a> {

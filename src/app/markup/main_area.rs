@@ -6,16 +6,16 @@ use yew::prelude::*;
 
 use super::layout::PageLayout;
 use crate::app::Page;
-use crate::components::room::caption;
-use crate::components::room::node_menu::NodeMenu;
-use crate::components::room::path::PathCaption;
+use crate::components::caption;
+use crate::components::first_minute::PathCaption;
 use crate::components::stage::{Charts, PlaygroundData, Stage};
+use crate::components::things::node_menu::NodeMenu;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::keys::key_of;
 use crate::page::action::{Action, Place, View, WriteAction};
 use crate::page::caption::Caption;
 use crate::page::model::Model;
-use crate::page::room_view::RoomView;
+use crate::page::room::view::RoomView;
 
 impl Page {
     /// Returns what the stage shows.

@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use crate::app::Page;
 use crate::components::check::share_check_dialog;
-use crate::components::room::faults_menu::faults_dialog;
-use crate::components::room::message_panel::MessagePanel;
-use crate::components::room::protocol_dialog::ProtocolDialog;
+use crate::components::faults::menu::faults_dialog;
+use crate::components::message_panel::MessagePanel;
+use crate::components::rules::protocol_dialog::ProtocolDialog;
 use crate::components::share::{
     qr_code_dialog, share_dialog, share_puzzle_dialog, share_screen_dialog, share_sweep_dialog,
 };

@@ -4,10 +4,10 @@ use yew::prelude::*;
 
 use crate::app::Page;
 use crate::app::marking::MarkingDesk;
+use crate::components::homework::{HomeworkPage, homework_toolbar};
+use crate::components::lesson::page::{LessonPage, lesson_toolbar};
+use crate::components::lesson::puzzle::PuzzlePage;
 use crate::components::stage::Stage;
-use crate::components::teaching::homework::{HomeworkPage, homework_toolbar};
-use crate::components::teaching::lesson::{LessonPage, lesson_toolbar};
-use crate::components::teaching::puzzle::PuzzlePage;
 use crate::components::widgets::keys::renewed_with;
 use crate::page::route::Route;
 use crate::teaching::homework::Homework;

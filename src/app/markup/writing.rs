@@ -5,12 +5,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::app::Page;
-use crate::components::teaching::writing::bug_hunt::built_in_search_page;
-use crate::components::teaching::writing::case_diagram::CaseDiagram;
-use crate::components::teaching::writing::node::NodePanel;
-use crate::components::teaching::writing::{EditorState, WritingPanel};
-use crate::page::writing::Writing;
-use crate::page::writing::memory::Memory;
+use crate::components::write::bug_hunt::built_in_search_page;
+use crate::components::write::case_diagram::CaseDiagram;
+use crate::components::write::node::NodePanel;
+use crate::components::write::{EditorState, WritingPanel};
+use crate::page::write::memory::Memory;
+use crate::page::write::writing::Writing;
 use crate::protocol::Dissemination;
 
 impl Page {

@@ -8,9 +8,9 @@ use super::{Exhibit, playground_link, prefers_stillness};
 use crate::base::time::{Span, elapsed};
 use crate::components::figure::FigurePicture;
 use crate::components::widgets::handlers::target_value;
-use crate::page::animation::Animation;
 use crate::page::essay::close_up::{CloseUp, Method};
 use crate::page::figure::{Figure, Target};
+use crate::page::picture::animation::Animation;
 
 /// The step of the slider, in milliseconds.
 const STEP_MS: u64 = 50;

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::components::widgets::controls::{button, send_all_on_click};
 use crate::experiments::sweep::Gauge;
 use crate::page::action::{Action, BugAction, StageAction, SweepAction, View, WriteAction};
-use crate::page::experiment::Experiment;
+use crate::page::experiments::pages::Experiment;
 use crate::page::panels::EXAMPLE_SWEEP;
 use crate::protocol::Dissemination;
 

@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use super::papers::time_left_clause;
 use super::{conclusion, without_faults_button};
-
 use crate::base::english::{capital, counted};
 use crate::command::between;
 use crate::components::widgets::controls::{

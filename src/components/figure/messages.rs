@@ -9,8 +9,8 @@ use crate::analysis::snapshot::Dot;
 use crate::analysis::snapshot::titles::Titles;
 use crate::draw::geometry::{Size, Spot, distance, put_place, px, segment};
 use crate::draw::layout::figure::{Placing, Way};
-use crate::page::animation::Animation;
 use crate::page::figure::{Figure, MESSAGES, message_class};
+use crate::page::picture::animation::Animation;
 use crate::protocol::PacketMark;
 
 /// The curve of each link, with the indexes of its two people; sorted by those.

@@ -2,9 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::analysis::snapshot::traffic::ACCOUNTS_MAX;
-use crate::analysis::snapshot::traffic::LinkTraffic;
-use crate::analysis::snapshot::traffic::NodeTraffic;
+use crate::analysis::snapshot::traffic::{ACCOUNTS_MAX, LinkTraffic, NodeTraffic};
 use crate::analysis::snapshot::{Amount, TrafficView, bytes, seconds};
 use crate::base::english::counted;
 use crate::base::sort;

@@ -16,9 +16,8 @@ use crate::components::widgets::icons::status_word;
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::size::use_size;
 use crate::message::NodeId;
-use crate::page::action::KnowledgeAction;
-use crate::page::action::{Action, SelectAction};
-use crate::page::knowledge::{Cell, Matrix, Topic};
+use crate::page::action::{Action, KnowledgeAction, SelectAction};
+use crate::page::knowledge::matrix::{Cell, Matrix, Topic};
 
 /// The most nodes in the ranking beside the drawing.
 const RANKING_ROWS_MAX: usize = 12;

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::{CellIndex, KnowledgeProps, TopicTexts, on_matrix_key};
 use crate::analysis::highlight::Pointed;
-use crate::components::side_view::pill;
+use crate::components::side_views::pill;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::state_setter;
 use crate::components::widgets::icons::status_word;
@@ -14,7 +14,7 @@ use crate::components::widgets::keys::key_of;
 use crate::draw::people::shortened;
 use crate::message::NodeId;
 use crate::page::action::{Action, KnowledgeAction};
-use crate::page::knowledge::{Cell, Column, MatrixRow, Topic};
+use crate::page::knowledge::matrix::{Cell, Column, MatrixRow, Topic};
 
 /// The most nodes whose rows have gaps and outlined pills, and the most letters of a title.
 const SPACIOUS_MAX: usize = 14;

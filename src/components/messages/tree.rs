@@ -10,7 +10,7 @@ use crate::analysis::highlight::{Highlights, Pointed};
 use crate::analysis::lanes::tree::{DRAWN_MAX, Heard, NAMED_MAX, Tree, TreeLayout};
 use crate::base::english::counted;
 use crate::base::time::tenths;
-use crate::components::side_view::{
+use crate::components::side_views::{
     REPLAYING, foot, menu_switch, panel, table_region, ways_to_look,
 };
 use crate::components::spread::replay_progress;

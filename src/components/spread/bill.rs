@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::analysis::highlight::Pointed;
 use crate::base::english::{counted, grouped, plural};
-use crate::components::side_view::panel;
+use crate::components::side_views::panel;
 use crate::components::widgets::controls::paragraph;
 use crate::draw::people::Colours;
 use crate::page::spread::book_curve::Bill;

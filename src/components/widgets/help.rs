@@ -8,8 +8,8 @@ use super::size::is_in_frame;
 use crate::command::placeholders::PLACEHOLDERS;
 use crate::command::{GRAMMAR, settings};
 use crate::page::action::{Action, Dialog, PathAction};
-use crate::page::first_minute;
-use crate::page::keys::KEYS;
+use crate::page::first_minute::path;
+use crate::page::keyboard::keys::KEYS;
 use crate::protocol;
 
 /// The rows of the menu *Help*.
@@ -17,14 +17,12 @@ pub(crate) fn help_rows(dispatch: &Callback<Action>) -> Html {
     let dialog_row = |label, dialog| button(dispatch, "", label, Action::Dialog(Some(dialog)));
     html! {
         <>
-            if !is_in_frame() {
-                { button(dispatch, "", "Bring back the four steps", first_minute::action(PathAction::Open)) }
-            }
+            if !is_in_frame() { { button(dispatch, "", "Bring back the four steps", path::action(PathAction::Open)) } }
             { manual_link("manual-gossip.html", "How gossip works") }
             { manual_link("manual-tour.html", "Take the tour") }
             { manual_link("manual.html", "Manual") }
             { manual_link("manual-glossary.html", "Glossary") }
-            <hr/>
+            <hr />
             { dialog_row("Keys", Dialog::Help(None)) }
             { all_commands_button(dispatch, "") }
             { dialog_row("Display: colours and size of text", Dialog::Display) }

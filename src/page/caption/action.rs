@@ -7,8 +7,8 @@ use crate::base::english::{capital, counted};
 use crate::command::{Command, Memory, Nemesis, NodeRef, Target};
 use crate::draw::geometry::FULL_CARDS_MAX;
 use crate::message::NodeId;
-use crate::page::room::forecast::Change;
-use crate::page::room::switches::Rule;
+use crate::page::rules::switches::Rule;
+use crate::page::subject::forecast::Change;
 use crate::page::subject::showcase::Progress;
 use crate::simulation::Status;
 

@@ -3,7 +3,7 @@
 use super::facts::Facts;
 use crate::command::Lie;
 use crate::network::{Latency, Loss};
-use crate::page::room::following::UNFOLLOWED_MAX;
+use crate::page::subject::following::UNFOLLOWED_MAX;
 use crate::simulation::{Simulation, Status, Ways};
 
 /// The fewest hops across a small room that are worth a sentence.

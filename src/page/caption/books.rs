@@ -9,8 +9,8 @@ use crate::base::english::{counted, grouped, percent};
 use crate::base::time::{SimTime, clock_label, elapsed};
 use crate::message::{BookId, NodeId};
 use crate::page::action::{Action, RoomAction};
-use crate::page::room::following::UNFOLLOWED_MAX;
-use crate::page::room::prospect::{Divide, Stop};
+use crate::page::subject::following::UNFOLLOWED_MAX;
+use crate::page::subject::prospect::{Divide, Stop};
 use crate::page::subject::showcase::Progress;
 use crate::simulation::{Simulation, Status};
 

@@ -11,8 +11,8 @@ use crate::command::Command;
 use crate::message::NodeId;
 use crate::network::Loss;
 use crate::page::action::{Action, BugAction, RoomAction, WriteAction};
-use crate::page::room::prospect::Stop;
-use crate::page::room::switches::Rule;
+use crate::page::rules::switches::Rule;
+use crate::page::subject::prospect::Stop;
 
 /// The shortest wait for a node's round that is worth skipping.
 const LONG_WAIT: Span = Span::from_secs(6);

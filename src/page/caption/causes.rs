@@ -7,7 +7,7 @@ use crate::analysis::diagnosis::{Blockage, Cause, Finding, Wording};
 use crate::base::english::whole;
 use crate::command::Command;
 use crate::message::{BookId, NodeId};
-use crate::page::room::prospect::{Divide, Stop};
+use crate::page::subject::prospect::{Divide, Stop};
 use crate::simulation::{Simulation, Status};
 
 /// Returns why a book has stopped: the cause that leaves most nodes out, with its remedy, and then as many other causes as fit.

@@ -7,7 +7,7 @@ use crate::analysis::diagnosis::{Cause, Outlook, Remedy};
 use crate::analysis::news::Audience;
 use crate::message::NodeId;
 use crate::page::action::{Action, LessonAction, RoomAction};
-use crate::page::first_minute::Step;
+use crate::page::first_minute::path::Step;
 use crate::page::subject::dare::Dare;
 use crate::protocol::Source;
 use crate::simulation::Status;

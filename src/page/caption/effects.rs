@@ -6,7 +6,7 @@ use super::parts::{Headline, Kind, Line};
 use crate::command::Command;
 use crate::message::NodeId;
 use crate::network::{LinkSetting, Loss};
-use crate::page::room::forecast::Change;
+use crate::page::subject::forecast::Change;
 use crate::protocol::guide::{Effects, Purpose, running};
 use crate::protocol::{Layer, Question};
 use crate::simulation::{Simulation, Status};

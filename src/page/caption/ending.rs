@@ -5,7 +5,7 @@ use super::parts::Headline;
 use crate::analysis::diagnosis::Cause;
 use crate::analysis::news::Audience;
 use crate::message::Liveness;
-use crate::page::room::membership::Standing;
+use crate::page::subject::membership::Standing;
 use crate::runs::showcase::Showcase;
 
 /// The kind of result that a room has come to.

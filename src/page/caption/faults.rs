@@ -11,7 +11,7 @@ use crate::command::{Command, Scope};
 use crate::draw::geometry::FULL_CARDS_MAX;
 use crate::network::{LinkSetting, Loss};
 use crate::page::action::{Action, RoomAction};
-use crate::page::room::forecast::{Change, Fate, Forecast, have_all_running_heard};
+use crate::page::subject::forecast::{Change, Fate, Forecast, have_all_running_heard};
 use crate::simulation::{Simulation, Status};
 
 /// Tells what the visitor's last command changes for the next book. It stays silent while a book still spreads, which shows the effect.

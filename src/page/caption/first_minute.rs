@@ -7,7 +7,7 @@ use crate::analysis::news::{Audience, News};
 use crate::base::english::{counted, grouped};
 use crate::base::time::Span;
 use crate::page::action::{Action, PathAction, RunAction};
-use crate::page::first_minute::{Path, Step, action, first_running};
+use crate::page::first_minute::path::{Path, Step, action, first_running};
 use crate::page::subject::viewpoint::Viewpoint;
 use crate::runs::scenario::SCENARIOS;
 

@@ -9,7 +9,7 @@ use crate::base::time::SimTime;
 use crate::command::Command;
 use crate::message::{Liveness, NodeId};
 use crate::page::action::{Action, FaultAction, RoomAction};
-use crate::page::room::forecast::Change;
+use crate::page::subject::forecast::Change;
 use crate::protocol::Layer;
 use crate::protocol::guide::{Entry, Purpose};
 use crate::simulation::Status;

@@ -5,7 +5,7 @@ use crate::base::text::printable;
 use crate::command::Command;
 use crate::message::NodeId;
 use crate::page::action::{Action, RoomAction};
-use crate::page::first_minute::Step;
+use crate::page::first_minute::path::Step;
 
 /// The most words for what was done, so that a headline has space left for the state of the room.
 pub(super) const ACTION_WORDS_MAX: usize = 9;

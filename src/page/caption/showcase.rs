@@ -6,7 +6,7 @@ use crate::analysis::news::News;
 use crate::base::english::counted;
 use crate::command::{Command, Target};
 use crate::page::action::{Action, RunAction};
-use crate::page::room::membership::Standing;
+use crate::page::subject::membership::Standing;
 use crate::page::subject::showcase::Progress;
 use crate::runs::showcase::Showcase;
 use crate::simulation::Simulation;

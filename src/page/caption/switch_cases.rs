@@ -10,7 +10,7 @@ use crate::base::text::isolated;
 use crate::command::{Command, Setting};
 use crate::message::NodeId;
 use crate::page::action::{Action, RulesAction, TimeAction};
-use crate::page::room::switches::Rule;
+use crate::page::rules::switches::Rule;
 use crate::page::subject::case::{Case, Harm};
 use crate::page::subject::cases::Staging;
 use crate::page::subject::showcase::Progress;

@@ -1,13 +1,12 @@
 //! Charts for protocols whose nodes know only some of the others: RMR and LDH over time, and the effect of failures.
 
+use super::detection::Table;
 use super::{Caption, Plot};
 use crate::analysis::curves::Curves;
 use crate::base::csv;
 use crate::base::english::percent;
 use crate::base::time::{SimTime, Span, seconds};
 use crate::draw::svg::Shape;
-
-use super::detection::Table;
 
 /// Returns the texts of the chart of RMR and LDH.
 pub(super) fn about_costs(curves: &Curves) -> Caption {

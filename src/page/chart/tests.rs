@@ -1,3 +1,5 @@
+use std::rc::Rc;
+
 use super::*;
 use crate::analysis::curves::Bar;
 use crate::analysis::curves::band::{Band, ResilienceCurve, ResiliencePoint};
@@ -7,7 +9,6 @@ use crate::analysis::prediction::Prediction;
 use crate::message::NodeId;
 use crate::page::chart::tree::{Across, Drawn, hops};
 use crate::test_support::{at, paths, rects, texts};
-use std::rc::Rc;
 
 /// A plot of 100 by 100 pixels that shows a second.
 fn plot() -> Plot {

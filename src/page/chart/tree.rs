@@ -2,8 +2,7 @@
 
 use crate::analysis::lanes::ticks;
 use crate::analysis::lanes::tree::{NAMED_MAX, Tree, TreeLayout, TreeSeat};
-use crate::base::time::SimTime;
-use crate::base::time::tick_label;
+use crate::base::time::{SimTime, tick_label};
 use crate::draw::geometry::{px, segment, width_of};
 use crate::draw::svg::{Shape, Svg};
 use crate::page::chart::STYLE;

@@ -1,6 +1,6 @@
 //! The fixes of the open lesson: the order in which they run, and what the page shows of each.
 
-use super::Stop;
+use super::open::Stop;
 use crate::teaching::lesson::Lesson;
 use crate::teaching::lesson::fixes::FIX_LETTERS;
 

@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use super::fixes::letter;
-use super::result;
+use super::open::result;
 use crate::analysis::snapshot::Snapshotter;
 use crate::base::english::{capital, listed};
 use crate::draw::layout::figure::Plan;
 use crate::draw::layout::untangle::USUAL_SIZE;
 use crate::page::figure::{Figure, PEOPLE_MAX, Subject, Theme};
-use crate::page::room::seat_plan::SeatPlan;
+use crate::page::picture::seat_plan::SeatPlan;
 use crate::simulation::Simulation;
 use crate::teaching::lesson::built_in::PUZZLES;
 use crate::teaching::lesson::presentation::LessonPresentation;

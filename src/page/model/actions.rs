@@ -2,7 +2,6 @@
 
 use super::Model;
 use super::changes::Change;
-use super::echo::Echo;
 use super::state::{Author, LOG_ROWS, LOG_ROWS_MAX};
 use crate::analysis::highlight::Pointed;
 use crate::analysis::lanes::SPANS;
@@ -16,10 +15,11 @@ use crate::page::action::{
     LessonAction, LogAction, MenuAt, RulesAction, RunAction, SelectAction, ShareAction,
     SpreadAction, StageAction, Tab, TimeAction, Travel, View,
 };
-use crate::page::drawing::halves;
 use crate::page::env::Effect;
-use crate::page::knowledge::{RowOrder, Topic};
-use crate::page::screens::Request;
+use crate::page::feature::Request;
+use crate::page::feedback::echo::Echo;
+use crate::page::knowledge::matrix::{RowOrder, Topic};
+use crate::page::room::sides::halves;
 use crate::runs::history::RunId;
 
 impl Model {

@@ -1,10 +1,10 @@
 //! Carries out the commands of buttons and typed lines, and says beforehand what a typed line would do.
 
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use super::Model;
 use super::changes::Change;
-use super::echo::Echo;
 use super::state::{Author, Input, Line, Revision};
 use super::texts::short;
 use crate::analysis::joining::{introducer, join_of_newest};
@@ -12,23 +12,21 @@ use crate::analysis::snapshot;
 use crate::base::english::plural;
 use crate::base::text::printable;
 use crate::base::time::clock_label;
-use crate::command::CommandLine;
-use crate::command::one_line;
 use crate::command::parse::LINE_BYTES_MAX;
 use crate::command::{
-    Command, Completion, Moment, NodeRef, ParseError, Parsed, SplitTitle, Statement, Target, Until,
-    UsualLine, complete, parse, split_titles, statements,
+    Command, CommandLine, Completion, Moment, NodeRef, ParseError, Parsed, SplitTitle, Statement,
+    Target, Until, UsualLine, complete, one_line, parse, split_titles, statements,
 };
 use crate::draw::geometry::FULL_CARDS_MAX;
 use crate::message::{NodeId, WireMessage};
 use crate::page::action::{Action, Dialog};
 use crate::page::env::Effect;
-use crate::page::keys::TimeWord;
-use crate::page::room::lasting_faults::repair_commands;
+use crate::page::faults::lasting::repair_commands;
+use crate::page::feedback::echo::Echo;
+use crate::page::keyboard::keys::TimeWord;
 use crate::page::room::rehearsal::{Growth, growth};
-use crate::page::room_view::NamedCard;
+use crate::page::room::view::NamedCard;
 use crate::protocol::settings::TTL;
-use std::collections::VecDeque;
 
 /// The most lines in the command bar's history.
 const HISTORY_MAX: usize = 200;

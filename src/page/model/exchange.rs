@@ -7,7 +7,7 @@ use crate::analysis::exchange::view::ExchangeView;
 use crate::analysis::exchange::{Stride, Target};
 use crate::base::time::Span;
 use crate::page::action::Travel;
-use crate::page::room::membership::Standing;
+use crate::page::subject::membership::Standing;
 
 impl Model {
     /// Follows the exchange for a target. Returns whether there is one.

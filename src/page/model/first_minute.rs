@@ -3,19 +3,18 @@
 use std::rc::Rc;
 
 use super::Model;
-use super::echo::Echo;
 use crate::analysis::exchange::Stride;
 use crate::analysis::news::News;
 use crate::base::text::printable;
 use crate::base::time::{SimTime, Span};
-use crate::command::Command;
-use crate::command::one_line;
+use crate::command::{Command, one_line};
 use crate::message::PAYLOAD_CHARS_MAX;
 use crate::page::action::{Action, PathAction, Place, StageAction, View};
 use crate::page::env::Effect;
-use crate::page::first_minute::{EXAMPLE_TITLE, Path, Step};
-use crate::page::room::following::Choice;
+use crate::page::feedback::echo::Echo;
+use crate::page::first_minute::path::{EXAMPLE_TITLE, Path, Step};
 use crate::page::route::Route;
+use crate::page::subject::following::Choice;
 
 /// The storage key that is set while the visitor has closed the path.
 const CLOSED_KEY: &str = "watercooler.path-closed";

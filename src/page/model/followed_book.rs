@@ -10,8 +10,8 @@ use crate::analysis::news::{Audience, News};
 use crate::base::time::SimTime;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::page::action::View;
-use crate::page::room::following::usual_news;
 use crate::page::spread::book_curve::{Bill, BookCurve, missing_in_words};
+use crate::page::subject::following::usual_news;
 use crate::runs::history::{History, RunId};
 use crate::simulation::Simulation;
 

@@ -2,9 +2,9 @@
 
 use super::Model;
 use super::changes::Change;
-use super::echo::Echo;
 use crate::command::Until;
 use crate::page::env::Stopwatch;
+use crate::page::feedback::echo::Echo;
 use crate::runs::session::Progress;
 use crate::simulation::Goal;
 

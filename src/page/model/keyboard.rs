@@ -6,7 +6,7 @@ use crate::page::action::{
     Action, BarAction, CrowdAction, Dialog, InspectorAction, MessageAction, RoomAction,
     SelectAction, StageAction, TimeAction,
 };
-use crate::page::keys::{self, Focus, KeyContext};
+use crate::page::keyboard::keys::{self, Focus, KeyContext};
 use crate::page::things::person;
 
 /// A press of a key, as the browser reports it.

@@ -3,8 +3,8 @@
 use super::Model;
 use crate::base::time::SimTime;
 use crate::page::action::{Action, LessonAction};
-use crate::page::keys::Focus;
-use crate::page::lesson_plan::is_at_end;
+use crate::page::keyboard::keys::Focus;
+use crate::page::lesson::plan::is_at_end;
 use crate::page::route::Route;
 use crate::teaching::lesson::part::Part;
 

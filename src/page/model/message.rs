@@ -8,7 +8,7 @@ use super::overlays::OpenMessage;
 use crate::draw::geometry::Spot;
 use crate::page::action::{Action, DraftAction, InspectorAction, MessageAction, Place, Tab};
 use crate::page::env::Effect;
-use crate::page::message::{MessageView, Opening};
+use crate::page::message_panel::view::{MessageView, Opening};
 use crate::page::things::reach::Anchor;
 
 impl Model {

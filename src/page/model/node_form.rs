@@ -6,7 +6,7 @@ use super::Model;
 use super::changes::Change;
 use crate::page::action::FormAction;
 use crate::page::env::Effect;
-use crate::page::room::node_form::{NodeDraft, NodeFormView};
+use crate::page::node_form::form::{NodeDraft, NodeFormView};
 
 impl Model {
     pub(super) fn act_on_form(&mut self, action: FormAction) {

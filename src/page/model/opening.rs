@@ -2,7 +2,6 @@
 
 use super::Model;
 use super::changes::Change;
-use super::echo::Echo;
 use super::frames::{OPENING_BUDGET_MS, REFRESH_MS};
 use super::parked_run::ParkedRun;
 use super::run_notes::RunNote;
@@ -12,13 +11,11 @@ use super::texts::short;
 use crate::analysis::snapshot::seconds;
 use crate::base::english::{capital, counted};
 use crate::check::safety::{LINK as CHECK, Question};
-use crate::command::Sweep;
-use crate::command::Until;
-use crate::page::action::Travel;
-use crate::page::action::{Action, Place, RunAction, SafetyAction, TimeAction};
-use crate::page::caption::Notice;
-use crate::page::caption::Work;
+use crate::command::{Sweep, Until};
+use crate::page::action::{Action, Place, RunAction, SafetyAction, TimeAction, Travel};
+use crate::page::caption::{Notice, Work};
 use crate::page::env::{Stopwatch, Visit};
+use crate::page::feedback::echo::Echo;
 use crate::page::route::{Address, part_in};
 use crate::runs::loader::{LoadProgress, LoadedRun, Loader, decoded, is_script, is_script_name};
 use crate::runs::session::Session;

@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use super::state::Revision;
 use crate::page::action::{Dialog, MenuAt};
-use crate::page::message::{MessageView, Opening};
+use crate::page::feature::Request;
+use crate::page::message_panel::view::{MessageView, Opening};
 use crate::page::panels::ShareData;
-use crate::page::screens::Request;
 
 /// The message whose panel is open.
 pub(crate) struct OpenMessage {

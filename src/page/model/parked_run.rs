@@ -3,7 +3,7 @@
 use super::run_notes::{Rooms, RunNote};
 use crate::message::NodeId;
 use crate::page::action::View;
-use crate::page::first_minute::Path;
+use crate::page::first_minute::path::Path;
 use crate::page::subject::Subject;
 use crate::runs::session::Session;
 

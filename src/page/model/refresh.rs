@@ -14,8 +14,8 @@ use crate::draw::geometry::Density;
 use crate::message::{HOME, NodeId, WireMessage};
 use crate::page::action::{Place, Tab, View};
 use crate::page::env::Effect;
-use crate::page::knowledge::{Matrix, Topic, matrix};
-use crate::page::room::following::playground_titles;
+use crate::page::knowledge::matrix::{Matrix, Topic, matrix};
+use crate::page::subject::following::playground_titles;
 use crate::runs::timeline;
 use crate::simulation::Simulation;
 

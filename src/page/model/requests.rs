@@ -2,12 +2,12 @@
 
 use super::Model;
 use super::changes::Change;
-use super::echo::Echo;
 use super::opening::OpenedFrom;
 use crate::command::{Sweep, Until};
+use crate::page::feature::{Cx, Request, Screens};
+use crate::page::feedback::echo::Echo;
 use crate::page::route::Route;
-use crate::page::screens::write::WriteRequest;
-use crate::page::screens::{Cx, Request, Screens};
+use crate::page::write::WriteRequest;
 use crate::runs::loader::Loader;
 
 impl Model {

@@ -4,13 +4,13 @@ use std::mem::take;
 
 use super::Model;
 use super::changes::Change;
-use super::echo::Echo;
 use super::navigation::NavigationRequest;
 use super::settling::ADDRESS_CHARS_MAX;
 use crate::experiments::crowd::CrowdConditions;
 use crate::page::action::{Action, CrowdAction, Place, View};
 use crate::page::env::Effect;
-use crate::page::experiment::{Experiment, ExperimentPage};
+use crate::page::experiments::pages::{Experiment, ExperimentPage};
+use crate::page::feedback::echo::Echo;
 use crate::page::route::{Address, Route};
 use crate::runs::link::Extent;
 

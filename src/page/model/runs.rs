@@ -2,17 +2,16 @@
 
 use super::Model;
 use super::changes::Change;
-use super::echo::Echo;
 use super::parked_run::ParkedRun;
 use crate::base::rng::Seed;
 use crate::command::Command;
 use crate::message::NodeId;
 use crate::page::action::View;
-use crate::page::remake::Remade;
+use crate::page::feedback::echo::Echo;
 use crate::page::remake::begin_again::{
     FITTED_MAX, FloodingRoom, fitted, showcase_with_own_options,
 };
-use crate::page::remake::named;
+use crate::page::remake::{Remade, named};
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
 use crate::runs::loader::LoadedRun;

@@ -1,21 +1,20 @@
 //! Shares what is on the screen: as a link, in a frame, or as a file.
 
 use super::Model;
-use super::echo::Echo;
 use crate::analysis::lanes;
 use crate::analysis::snapshot::story;
 use crate::command::Sweep;
 use crate::draw::svg::Svg;
 use crate::experiments::sweep::SweepJob;
 use crate::page::action::{Dialog, Figure, FileKind, Format, Place};
-use crate::page::caption;
-use crate::page::chart;
 use crate::page::env::Effect;
-use crate::page::experiment::Experiment;
-use crate::page::knowledge;
-use crate::page::lesson_plan::LessonPlan;
+use crate::page::experiments::pages::Experiment;
+use crate::page::feedback::echo::Echo;
+use crate::page::knowledge::matrix;
+use crate::page::lesson::plan::LessonPlan;
 use crate::page::panels::ShareData;
 use crate::page::route::{Route, with_presenting};
+use crate::page::{caption, chart};
 use crate::runs::link::{Extent, Link};
 use crate::teaching::lesson::{LINK_PREFIX as LESSON, encode_link_body};
 
@@ -226,7 +225,7 @@ impl Model {
                     self.lanes.emphasized,
                 ))
             }
-            Figure::Matrix => knowledge::sheet(&self.matrix(), title, self.session.run().now()),
+            Figure::Matrix => matrix::sheet(&self.matrix(), title, self.session.run().now()),
         }
     }
 

@@ -1,34 +1,32 @@
 //! The state of the page, one type for each feature.
 
 use std::collections::VecDeque;
+use std::fmt;
 use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use super::echo::Echo;
 use crate::analysis::highlight::{Highlights, Pointed};
 use crate::analysis::lanes::labels::Annotations;
 use crate::analysis::lanes::{Aspect, LaneLog, Lanes, RumorColours};
 use crate::analysis::snapshot::{LogFilter, Preview};
 use crate::base::text::printable;
 use crate::base::time::SimTime;
-use crate::command::CommandLine;
-use crate::command::Completion;
-use crate::command::{Command, Moment};
+use crate::command::{Command, CommandLine, Completion, Moment};
 use crate::draw::geometry::Density;
 use crate::draw::layout::Layout;
 use crate::draw::people::shortened;
 use crate::message::NodeId;
 use crate::page::action::{Display, Tab, View};
-use crate::page::announcements::Announcer;
 use crate::page::env::Stopwatch;
-use crate::page::knowledge::{Matrix, RowOrder, Topic};
+use crate::page::feedback::announcements::Announcer;
+use crate::page::feedback::echo::Echo;
+use crate::page::knowledge::matrix::{Matrix, RowOrder, Topic};
+use crate::page::node_form::form::{NodeDraft, NodeFormView};
 use crate::page::panels::PanelData;
-use crate::page::room::following::Choice;
-use crate::page::room::node_form::{NodeDraft, NodeFormView};
-use crate::page::room_view::TypedTitles;
+use crate::page::room::view::TypedTitles;
+use crate::page::subject::following::Choice;
 use crate::runs::history::RunId;
-use std::fmt;
 
 /// The number of log rows shown at first, and of those that "more" adds.
 pub(super) const LOG_ROWS: usize = 40;

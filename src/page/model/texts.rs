@@ -1,13 +1,13 @@
 //! What the page says beside its caption: refusals, notes, and announcements for screen readers.
 
+use std::rc::Rc;
+
 use super::Model;
-use super::echo::Echo;
 use crate::analysis::notices;
 use crate::analysis::question::QuestionView;
 use crate::base::english::capital;
-use crate::page::caption::Notice;
-use crate::page::caption::RECORDING_ENDS;
-use std::rc::Rc;
+use crate::page::caption::{Notice, RECORDING_ENDS};
+use crate::page::feedback::echo::Echo;
 
 /// The longest error about something that cannot be opened, in characters.
 const SENTENCE_CHARS_MAX: usize = 300;

@@ -2,12 +2,12 @@
 
 use super::Model;
 use super::changes::Change;
-use super::echo::Echo;
 use crate::analysis::caption::event_since;
 use crate::base::time::{SimTime, clock_label};
 use crate::command::{Moment, Until};
 use crate::page::action::Travel;
 use crate::page::caption::Notice;
+use crate::page::feedback::echo::Echo;
 use crate::runs::history::RunId;
 use crate::runs::timeline::neighbour;
 

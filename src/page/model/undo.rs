@@ -5,11 +5,11 @@
 
 use super::Model;
 use super::changes::Change;
-use super::echo::Echo;
 use super::opening::OpenedFrom;
 use super::parked_run::ParkedRun;
 use super::run_notes::RunNote;
 use crate::page::action::Travel;
+use crate::page::feedback::echo::Echo;
 use crate::runs::loader::Loader;
 use crate::runs::session::Session;
 

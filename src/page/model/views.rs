@@ -19,7 +19,7 @@ use crate::analysis::snapshot::keep_if_equal;
 use crate::base::time::{SimTime, Span, tenths};
 use crate::page::action::{LanesAction, View};
 use crate::page::caption::Notice;
-use crate::page::room_view::RoomView;
+use crate::page::room::view::RoomView;
 use crate::page::side_views::{BookFacts, DiagramFacts, RoomFacts, SideViews};
 
 impl LaneState {

@@ -2,14 +2,14 @@
 
 use super::Model;
 use super::changes::Change;
-use super::echo::Echo;
 use crate::analysis::highlight::Pointed;
 use crate::command::Command;
 use crate::page::action::{Action, KnowledgeAction, Place, View};
 use crate::page::env::Effect;
-use crate::page::screens::write::{Arrival, ShownRuling, WriteRequest};
-use crate::page::writing::Writing;
-use crate::page::writing::bug_hunt::{BugHunt, HuntView};
+use crate::page::feedback::echo::Echo;
+use crate::page::write::bug_hunt::{BugHunt, HuntView};
+use crate::page::write::writing::Writing;
+use crate::page::write::{Arrival, ShownRuling, WriteRequest};
 use crate::runs::loader::LoadedRun;
 use crate::teaching::exercise::PROTOCOL_NAME;
 use crate::teaching::trace::{trace, trace_with_notes};

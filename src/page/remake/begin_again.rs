@@ -8,27 +8,22 @@ use std::collections::BTreeSet;
 use super::Remade;
 use crate::analysis::snapshot::{NodeView, Snapshot, Status};
 use crate::base::ratio::ClockDrift;
-use crate::base::time::SimTime;
-use crate::base::time::Span;
-use crate::command::LinkRef;
-use crate::command::MessageAction;
-use crate::command::Moment;
-use crate::command::Nemesis;
-use crate::command::Setting;
-use crate::command::{Command, NodeFault, NodeRef, Scope, Target, command_of};
-use crate::message::BookId;
-use crate::message::NodeId;
+use crate::base::time::{SimTime, Span};
+use crate::command::{
+    Command, LinkRef, MessageAction, Moment, Nemesis, NodeFault, NodeRef, Scope, Setting, Target,
+    command_of,
+};
+use crate::message::{BookId, NodeId};
 use crate::network::{Latency, LinkSetting};
-use crate::page::drawing::partition;
-use crate::page::room::lasting_faults::chosen_latency;
+use crate::page::faults::lasting::chosen_latency;
 use crate::page::room::rehearsal::Rehearsal;
+use crate::page::room::sides::partition;
 use crate::protocol::guide::{Entry, Fit, Wiring, running};
 use crate::protocol::settings::{REPICK, RETRY_JOIN, ROUNDS, TTL};
 use crate::protocol::{Layer, ProtocolConfig};
 use crate::runs::history::{Edit, History};
 use crate::runs::scenario::ScenarioFile;
-use crate::runs::scheduled_run::ScenarioAction;
-use crate::runs::scheduled_run::Step;
+use crate::runs::scheduled_run::{ScenarioAction, Step};
 use crate::runs::showcase::Showcase;
 use crate::simulation::Simulation;
 use crate::simulation::recording::TimedCommand;

@@ -9,7 +9,7 @@ use crate::command::{Command, Moment, Nemesis, Setting, Statement, parse, statem
 use crate::network::topology::Topology;
 use crate::network::{LinkSetting, Loss};
 use crate::page::room::rehearsal::Rehearsal;
-use crate::page::room::rule_numbers::span_in_words;
+use crate::page::rules::rule_numbers::span_in_words;
 use crate::protocol::guide::{Entry, Wiring, running};
 use crate::protocol::settings::{GOSSIP, PEERS, TTL};
 use crate::protocol::{Layer, ProtocolConfig};

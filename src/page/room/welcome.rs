@@ -3,7 +3,7 @@
 use crate::analysis::joining::is_join_one_way;
 use crate::command::{Command, NodeRef};
 use crate::message::NodeId;
-use crate::page::drawing::partition;
+use crate::page::room::sides::partition;
 use crate::protocol::guide::Wiring;
 use crate::simulation::{Simulation, Status};
 

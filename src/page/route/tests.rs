@@ -2,9 +2,9 @@
 
 use super::*;
 use crate::check::safety::{LINK as CHECK_PREFIX, Question};
-use crate::page::experiment::PAGES;
+use crate::page::experiments::pages::PAGES;
+use crate::page::homework::wins::STUDENT_KEY;
 use crate::page::model::tests::browser::Browser;
-use crate::page::wins::STUDENT_KEY;
 use crate::runs::link::Extent;
 use crate::runs::session::Session;
 use crate::runs::storage::backend::Storage as _;

@@ -9,9 +9,9 @@ use super::case::Case;
 use crate::analysis::snapshot::Snapshot;
 use crate::base::time::SimTime;
 use crate::command::{Command, Setting};
-use crate::page::room::prospect::{Dated, refreshed};
 use crate::page::room::rehearsal::Rehearsal;
-use crate::page::room::switches::Rule;
+use crate::page::rules::switches::Rule;
+use crate::page::subject::prospect::{Dated, refreshed};
 use crate::protocol::settings::{DEDUP, GOSSIP, TTL};
 use crate::simulation::Simulation;
 

@@ -1,11 +1,11 @@
 //! The book or question that each of the visitor's commands makes the subject.
 //!
-//! If the subject is a book, `page/room/following.rs` reads from the run how far that book has spread.
+//! If the subject is a book, `page/subject/following.rs` reads from the run how far that book has spread.
 
 use crate::analysis::news::News;
 use crate::command::{Command, Target};
 use crate::message::NodeId;
-use crate::page::room::following::{Choice, UNFOLLOWED_MAX, usual_news};
+use crate::page::subject::following::{Choice, UNFOLLOWED_MAX, usual_news};
 use crate::simulation::Simulation;
 
 /// The most subjects that are remembered for *Undo* and for going back in time.

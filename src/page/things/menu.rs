@@ -8,11 +8,10 @@ use crate::analysis::snapshot::{CutLinks, Dot, Snapshot, Status};
 use crate::base::english::{counted, listed};
 use crate::base::time::Span;
 use crate::command;
-use crate::command::Command;
-use crate::command::LinkRef;
+use crate::command::{Command, LinkRef};
 use crate::message::NodeId;
 use crate::page::action::{Action, MessageAction, RoomAction};
-use crate::page::room::implied_links::is_implied;
+use crate::page::picture::implied_links::is_implied;
 
 /// The most messages that the menu of a link leads to.
 const MESSAGES_MAX: usize = 4;

@@ -4,13 +4,7 @@ use super::{Effect, Icon, Thing, ThingAction};
 use crate::analysis::snapshot::{NodeView, Snapshot, Status};
 use crate::base::ratio::ClockDrift;
 use crate::base::time::Span;
-use crate::command::Command;
-use crate::command::Flapping;
-use crate::command::Lie;
-use crate::command::Memory;
-use crate::command::Nemesis;
-use crate::command::NodeFault;
-use crate::command::Target;
+use crate::command::{Command, Flapping, Lie, Memory, Nemesis, NodeFault, Target};
 use crate::page::action::{Action, InspectorAction, RoomAction, SelectAction, Tab};
 
 const RESTART_AT_ONE: &str = "Restart at version 1";

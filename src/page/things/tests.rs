@@ -7,7 +7,7 @@ use crate::analysis::snapshot::{CutLinks, Snapshotter, frame};
 use crate::draw::geometry::{Area, Spot};
 use crate::message::NodeId;
 use crate::page::action::{Action, RunAction};
-use crate::page::room::implied_links::implied_links;
+use crate::page::picture::implied_links::implied_links;
 use crate::simulation::Simulation;
 use crate::test_support::{give, played};
 

@@ -21,7 +21,7 @@ use crate::page::caption::parts::{LineStyle, Look};
 use crate::page::caption::{Button, Caption};
 use crate::page::remake::named;
 use crate::page::remake::replay::Change;
-use crate::page::room_view::RoomView;
+use crate::page::room::view::RoomView;
 use crate::runs::job::Job;
 use crate::runs::trial::Timetable;
 

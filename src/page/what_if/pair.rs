@@ -7,7 +7,7 @@ use crate::command::Command;
 use crate::experiments::what_if::Plan;
 use crate::page::remake::named;
 use crate::page::remake::replay::{Change, Replay, with_round_of_race};
-use crate::page::room::rule_numbers::span_in_words;
+use crate::page::rules::rule_numbers::span_in_words;
 use crate::runs::trial::Timetable;
 use crate::simulation::recording::TimedCommand;
 use crate::simulation::{Simulation, Status};

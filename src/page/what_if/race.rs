@@ -14,7 +14,7 @@ use crate::base::english::{capital, counted, grouped};
 use crate::base::text::printable;
 use crate::base::time::{SimTime, elapsed};
 use crate::base::time_slice::in_slices;
-use crate::page::animation::Animation;
+use crate::page::picture::animation::Animation;
 use crate::runs::trial::{Observer, Timetable, Trial};
 use crate::simulation::{BookCost, Simulation, Status};
 

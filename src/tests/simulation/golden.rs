@@ -14,7 +14,7 @@ use crate::base::time::Span;
 use crate::command::{Statement, Until, parse, statements};
 use crate::node::Source;
 use crate::page::action::LessonAction;
-use crate::page::lesson::{Cue, OpenLesson};
+use crate::page::lesson::open::{Cue, OpenLesson};
 use crate::runs::session::Session;
 use crate::simulation::journal::Entry;
 use crate::simulation::{Goal, Ran, Simulation, StopCondition};

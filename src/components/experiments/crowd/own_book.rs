@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::components::widgets::handlers::{field_value, send_on_submit};
 use crate::message::PAYLOAD_CHARS_MAX;
 use crate::page::action::{Action, PathAction};
-use crate::page::first_minute::{EXAMPLE_TITLE, action};
+use crate::page::first_minute::path::{EXAMPLE_TITLE, action};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct OwnBookFormProps {

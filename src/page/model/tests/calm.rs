@@ -5,8 +5,8 @@ use crate::page::action::tests::pressed;
 use crate::page::action::{
     Action, BarAction, FaultAction, RoomAction, StageAction, TimeAction, View,
 };
-use crate::page::model::echo::Echo;
-use crate::page::room_view::RulesFold;
+use crate::page::feedback::echo::Echo;
+use crate::page::room::view::RulesFold;
 
 fn click(tab: &mut Tab, line: &str) {
     tab.act(pressed(line));

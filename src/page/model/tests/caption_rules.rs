@@ -8,9 +8,8 @@ use super::caption_laws::{VISITS, guest_of, is_short};
 use super::write::judged;
 use super::{open, printed};
 use crate::analysis::exchange::Target;
-use crate::page::action::BarAction;
-use crate::page::action::{Action, RoomAction, TimeAction, WriteAction};
-use crate::page::first_minute::Step;
+use crate::page::action::{Action, BarAction, RoomAction, TimeAction, WriteAction};
+use crate::page::first_minute::path::Step;
 use crate::page::model::Event;
 
 pub(super) const FORGED: &str = r#"send grace {"uuid":"x","address":"127.0.0.1","port":8001,"version":9,"ttl":4,"payload":"Kim"}"#;

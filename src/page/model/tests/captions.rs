@@ -3,7 +3,7 @@
 use super::browser::Tab;
 use super::{caption, open};
 use crate::page::action::{Action, RoomAction, TimeAction, WriteAction};
-use crate::page::first_minute::Step;
+use crate::page::first_minute::path::Step;
 use crate::test_support::played;
 
 const LEADER: &str = include_str!("../../../../tests/protocols/leader.rhai");

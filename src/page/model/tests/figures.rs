@@ -4,7 +4,7 @@ use super::browser::Tab;
 use super::open;
 use crate::experiments::sweep::Gauge;
 use crate::page::action::{Action, ContestAction, FaultAction, SweepAction, View};
-use crate::page::experiment::Experiment;
+use crate::page::experiments::pages::Experiment;
 
 fn sweep(tab: &mut Tab, action: SweepAction) -> String {
     tab.act(Action::Sweep(action));

@@ -3,11 +3,11 @@
 use super::browser::{BASE, Browser, Tab};
 use super::{UNDO, caption, open, scenario};
 use crate::page::action::{Action, Dialog, LessonAction, PathAction, Place, RunAction};
-use crate::page::first_minute::{self, Step};
+use crate::page::first_minute::path::{self, Step};
 use crate::runs::link::Extent;
 
 fn tell(title: &str) -> Action {
-    first_minute::action(PathAction::Tell(title.to_owned()))
+    path::action(PathAction::Tell(title.to_owned()))
 }
 
 fn step(tab: &Tab) -> Option<Step> {
@@ -86,12 +86,12 @@ fn it_belongs_to_the_bare_address_stays_closed_and_help_brings_it_back() {
 
     tab.act(Step::Grow.action());
     tab.act(Step::Block.action());
-    tab.act(first_minute::action(PathAction::Close));
+    tab.act(path::action(PathAction::Close));
     tab.act(UNDO);
     assert_eq!((step(&tab), step(&browser.open(""))), (None, None));
 
     tab.act(scenario("fifty-people"));
-    tab.act(first_minute::action(PathAction::Open));
+    tab.act(path::action(PathAction::Open));
     assert_eq!(
         (step(&tab), tab.model.snapshot.nodes.len()),
         (Some(Step::Spread), 5)

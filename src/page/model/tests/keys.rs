@@ -1,7 +1,7 @@
 //! Tests of where a key goes.
 
 use super::open;
-use crate::page::keys::Focus;
+use crate::page::keyboard::keys::Focus;
 use crate::page::model::keyboard::{KeyMeaning, KeyPress};
 
 #[test]

@@ -7,7 +7,7 @@ use crate::page::action::{
     TimeAction, View,
 };
 use crate::page::lesson::progress;
-use crate::page::room::following::Choice;
+use crate::page::subject::following::Choice;
 use crate::runs::link::Extent;
 use crate::simulation::Status;
 

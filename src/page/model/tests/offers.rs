@@ -12,8 +12,8 @@ use crate::page::action::{
     Place, RoomAction, RulesAction, RunAction, SafetyAction, SelectAction, ShareAction,
     StageAction, SweepAction, Tab, TimeAction, View, WriteAction,
 };
-use crate::page::experiment::Experiment;
-use crate::page::first_minute::{self, Step};
+use crate::page::experiments::pages::Experiment;
+use crate::page::first_minute::path::{self, Step};
 use crate::page::model::Model;
 use crate::page::remake::begin_again::fitted_config;
 use crate::page::route::Route;
@@ -117,7 +117,7 @@ pub(super) fn typings(model: &Model) -> Vec<Vec<Action>> {
     if model.path_in_sight().is_some() {
         groups.push(
             [PathAction::Type, PathAction::Tell]
-                .map(|action| first_minute::action(action("Kim & <b>#1".to_owned())))
+                .map(|action| path::action(action("Kim & <b>#1".to_owned())))
                 .to_vec(),
         );
     }
@@ -185,7 +185,7 @@ fn of_dialog(model: &Model, dialog: Dialog) -> Vec<Action> {
             Action::Share(ShareAction::Download(FileKind::Scenario)),
         ],
         Dialog::Share(_) | Dialog::Code => vec![copy],
-        Dialog::Help(None) => vec![all_commands, first_minute::action(PathAction::Open)],
+        Dialog::Help(None) => vec![all_commands, path::action(PathAction::Open)],
         Dialog::Help(Some(_)) => vec![all_commands],
         Dialog::Display => vec![
             Action::Stage(StageAction::Display(Display {
@@ -324,7 +324,7 @@ fn of_room(model: &Model) -> Vec<Action> {
         [View::Both, View::Matrix, View::Lanes, View::Tree]
             .map(|it| Action::Stage(StageAction::View(it))),
     );
-    actions.extend([PathAction::Open, PathAction::Close].map(first_minute::action));
+    actions.extend([PathAction::Open, PathAction::Close].map(path::action));
     actions.push(Action::Dialog(Some(Dialog::Share(Extent::Commands))));
     actions.push(Action::from(add_node_command(&model.snapshot)));
     actions.extend((model.snapshot.nodes.len() > 1).then_some(Action::Faults(FaultAction::Split)));

@@ -5,7 +5,7 @@ use super::{UNDO, open};
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::page::action::tests::pressed;
 use crate::page::action::{Action, FaultAction, RoomAction, TimeAction};
-use crate::page::room::switches::Rule;
+use crate::page::rules::switches::Rule;
 use crate::protocol::guide::Entry;
 use crate::simulation::Status;
 

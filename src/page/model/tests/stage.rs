@@ -6,7 +6,7 @@ use crate::page::action::{
     Action, BarAction, PathAction, RoomAction, SelectAction, StageAction, TimeAction,
 };
 use crate::page::env::Effect;
-use crate::page::first_minute;
+use crate::page::first_minute::path;
 use crate::page::model::Event;
 use crate::test_support::commands_in;
 
@@ -225,7 +225,7 @@ fn a_repair_gives_nobody_the_book_of_another() {
     let mut tab = open("");
     tab.give("new jimmy:81 join ada; book jimmy Kim; kill jimmy");
 
-    tab.act(first_minute::action(PathAction::Again));
+    tab.act(path::action(PathAction::Again));
     assert_eq!(
         [favourite(&tab, "ada"), favourite(&tab, "jimmy")],
         ["Dune", "Kim"]
@@ -235,9 +235,9 @@ fn a_repair_gives_nobody_the_book_of_another() {
 #[test]
 fn the_third_step_compares_its_hops_with_those_of_the_small_room() {
     let mut tab = open("");
-    tab.act(first_minute::Step::Block.action());
+    tab.act(path::Step::Block.action());
     tab.give("freeze grace");
-    tab.act(first_minute::Step::Grow.action());
+    tab.act(path::Step::Grow.action());
     tab.wait(16_000);
 
     let story = tab.model.story.pacer.shown();
@@ -305,7 +305,7 @@ fn the_premise_outlasts_the_start_and_the_timetable_but_not_a_command() {
 #[test]
 fn a_newcomer_in_the_first_minute_is_followed() {
     let mut tab = open("");
-    tab.act(first_minute::action(PathAction::Tell("Kim".to_owned())));
+    tab.act(path::action(PathAction::Tell("Kim".to_owned())));
     tab.give("new momo book Momo join ada");
 
     assert!(

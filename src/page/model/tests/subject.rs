@@ -10,7 +10,7 @@ use crate::message::NodeId;
 use crate::page::action::tests::pressed;
 use crate::page::action::{Action, RoomAction, StageAction, TimeAction};
 use crate::page::caption::parts::Look;
-use crate::page::first_minute::Step;
+use crate::page::first_minute::path::Step;
 use crate::test_support::played;
 
 /// Returns the owner of the book that the room is about, after checking that caption, picture and cards agree.

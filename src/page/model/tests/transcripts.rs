@@ -8,7 +8,7 @@ use super::{open, printed, scenario};
 use crate::base::english::percent;
 use crate::base::time::{SimTime, tenths};
 use crate::page::action::{Action, TimeAction};
-use crate::page::first_minute::Step;
+use crate::page::first_minute::path::Step;
 use crate::page::model::Model;
 use crate::protocol::guide::entries;
 use crate::runs::scenario::{SCENARIOS, Scenario};

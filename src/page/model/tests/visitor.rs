@@ -11,12 +11,12 @@ use crate::page::action::{
     RoomAction, RunAction, View, WriteAction,
 };
 use crate::page::caption::parts::Kind;
-use crate::page::first_minute;
+use crate::page::first_minute::path;
+use crate::page::homework::wins::is_of_win;
 use crate::page::model::Model;
 use crate::page::model::run_notes::RunNote;
-use crate::page::room_view::TypedTitles;
+use crate::page::room::view::TypedTitles;
 use crate::page::route::Route;
-use crate::page::wins::is_of_win;
 use crate::protocol::Question;
 use crate::runs::link::{Extent, Link};
 use crate::runs::storage::PREFIX;
@@ -411,7 +411,7 @@ struct Sight {
     screen: String,
     /// The link to the run and its moment. Lessons, plans and the greeting begin again.
     run: Option<String>,
-    step: Option<first_minute::Step>,
+    step: Option<path::Step>,
     /// The view of the playground.
     view: Option<View>,
     student: Option<String>,

@@ -8,7 +8,7 @@ use crate::base::rng::{Fingerprint, Seed};
 use crate::draw::geometry::nearest_gap;
 use crate::draw::layout::untangle::{clearance, crossings};
 use crate::draw::people::mentions;
-use crate::page::room::seat_plan::SeatPlan;
+use crate::page::picture::seat_plan::SeatPlan;
 use crate::teaching::lesson::puzzle::game::{Game, Outcome};
 use crate::teaching::lesson::puzzle::notation;
 use crate::teaching::lesson::puzzle::solver::Solver;

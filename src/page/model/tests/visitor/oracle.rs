@@ -6,7 +6,7 @@ use crate::message::NodeId;
 use crate::page::action::{Place, View};
 use crate::page::model::Model;
 use crate::page::model::tests::browser::Tab;
-use crate::page::room::following::Followed;
+use crate::page::subject::following::Followed;
 use crate::simulation::{Simulation, Status};
 
 pub(crate) fn check(model: &Model, list: &mut Checklist) -> Result<(), Fault> {

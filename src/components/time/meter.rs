@@ -1,0 +1,87 @@
+//! The meter in the time bar: how far the news has spread, and how many messages that has taken.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::analysis::snapshot::Snapshot;
+use crate::base::english::{grouped, percent};
+use crate::page::room::view::{HeardCount, RoomView};
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct MeterProps {
+    pub snapshot: Rc<Snapshot>,
+    pub room: Rc<RoomView>,
+}
+
+/// The number of nodes that have heard the followed news, and the share of all favourites that is known. While news is followed, only
+/// screen readers get the share.
+#[component]
+pub(crate) fn SpreadMeter(props: &MeterProps) -> Html {
+    let room = &props.room;
+    if let Some(standing) = room.standing.clone() {
+        return html! { <span><strong class="share">{ standing.figures }</strong>{ " " }{ standing.counted }</span> };
+    }
+
+    let count = room.heard_count(&props.snapshot);
+    let heard_label = count.map(|HeardCount { heard, alive, title }| {
+        html! {
+            <span title={format!("The running nodes that have {title} in their tables")}>
+                <strong class="heard-by">{ format!("{} of {}", grouped(heard as u64), grouped(alive as u64)) }</strong>
+                { if !room.may_have_lost_news() { " heard" } else if heard == 1 { " has it" } else { " have it" } }
+            </span>
+        }
+    });
+    let share_class = heard_label.as_ref().map(|_| "unseen");
+    html! {
+        <>
+            { for heard_label }
+            <span class={share_class} title="100% when every node knows the newest favourite of every other">
+                <strong class="share">{ percent(props.snapshot.summary.coverage) }</strong>
+                { " known" }
+            </span>
+        </>
+    }
+}
+
+/// The number of messages for the followed book, or else that of all messages.
+#[component]
+pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
+    let room = &props.room;
+    let summary = &props.snapshot.summary;
+    let book = room
+        .followed_news
+        .as_ref()
+        .filter(|_| room.exchange.is_none());
+
+    let (count, scope, title) = if let Some((book, count)) = book.zip(room.followed_messages) {
+        let title = format!(
+            "The messages that have carried {}. The room has sent {} in all",
+            book.audience.title,
+            grouped(summary.sent)
+        );
+        (count, " for it", title)
+    } else {
+        let is_about_one_book = room.heard_count(&props.snapshot).is_some();
+        let riders = match summary.riders {
+            0 => String::new(),
+            riders => format!(". Books have ridden on them {} times", grouped(riders)),
+        };
+        let title = format!(
+            "All messages since 0 s; {} in flight{riders}",
+            summary.in_flight
+        );
+        (
+            summary.sent,
+            if is_about_one_book { " in all" } else { "" },
+            title,
+        )
+    };
+    html! {
+        <span class="sent-so-far" {title}>
+            <strong>{ grouped(count) }</strong>
+            { if count == 1 { " message" } else { " messages" } }
+            { scope }
+        </span>
+    }
+}

@@ -1,0 +1,4 @@
+//! The menu *Faults*.
+
+pub(crate) mod lasting;
+pub(crate) mod sliders;

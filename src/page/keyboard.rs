@@ -1,0 +1,3 @@
+//! The keyboard.
+
+pub(crate) mod keys;

@@ -1,0 +1,3 @@
+//! The panel of an opened message.
+
+pub(crate) mod view;

@@ -1,0 +1,3 @@
+//! The form for a new node.
+
+pub(crate) mod form;

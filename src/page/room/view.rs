@@ -1,0 +1,305 @@
+//! What the room's components show beyond the snapshot of the run. They get it as a property.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use crate::analysis::exchange::view::ExchangeView;
+use crate::analysis::highlight::Highlights;
+use crate::analysis::question::Verdict;
+use crate::analysis::snapshot::cards::CardViews;
+use crate::analysis::snapshot::{CutLinks, Snapshot, Status, keep_if_equal};
+use crate::draw::labels::notes::NoteLine;
+use crate::message::NodeId;
+use crate::page::faults::lasting::LastingFault;
+use crate::page::picture::notes::PersonFacts;
+use crate::page::picture::seat_plan::SeatPlan;
+use crate::page::picture::shade::Shade;
+use crate::page::picture::suspicions::Suspicion;
+use crate::page::rules::acting_rules::ActingRules;
+use crate::page::rules::rule_numbers::RuleNumbers;
+use crate::page::rules::switches::{Rule, Switches};
+use crate::page::subject::following::{Choice, Followed};
+use crate::page::subject::membership::Standing;
+use crate::page::things::ThingAction;
+use crate::page::things::person::Features;
+use crate::protocol::ProtocolConfig;
+use crate::protocol::guide::Entry;
+
+/// The playground's state that cards and picture show. A lesson gets the default.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct RoomView {
+    /// Clicks on books and people have an effect.
+    pub is_interactive: bool,
+    /// The only actions that the picture offers; `None` for those of the playground.
+    pub allowed_actions: Option<Rc<Vec<ThingAction>>>,
+    /// A puzzle waits for a move, or is over: its messages stand still.
+    pub is_puzzle_waiting: bool,
+    /// The legend's words for the links that a puzzle's moves have opened.
+    pub opened_links: Option<&'static str>,
+    /// The protocol spreads favourite books.
+    pub has_books: bool,
+    /// An exercise's own judge rules on the answers, so no figure may call them right or wrong.
+    pub is_under_judge: bool,
+    /// The user's choice of the news to follow.
+    pub follow_choice: Choice,
+    /// The news that is followed, and who has heard it.
+    pub followed_news: Option<Rc<Followed>>,
+    /// The words beside its owner while it waits for a round.
+    pub countdown: Option<String>,
+    /// The messages that have carried it, if they are counted.
+    pub followed_messages: Option<u64>,
+    /// The person from whom the user is to keep it.
+    pub outsider: Option<NodeId>,
+    /// The subject is a node that is down, or that others doubt.
+    pub asks_who_is_alive: bool,
+    /// The seats of a small room.
+    pub seats: Option<Rc<SeatPlan>>,
+    /// The exchange that is followed.
+    pub exchange: Option<Rc<ExchangeView>>,
+    /// The protocol whose rules the room is about; `None` for a script.
+    pub rules: Option<Entry>,
+    /// Its title and its rules, under the options with which it runs.
+    pub rules_title: &'static str,
+    pub rule_texts: Vec<&'static str>,
+    /// The switches of flooding's rules, in free play and in its own scenario.
+    pub switches: Option<Rc<Switches>>,
+    /// The protocol that the room was fitted to.
+    pub chosen_protocol: Option<Entry>,
+    pub rules_fold: RulesFold,
+    /// The numbers that the user can change there.
+    pub numbers: Rc<RuleNumbers>,
+    /// The room is about an exchange, whose labels need space.
+    pub has_wide_picture: bool,
+    /// The rules that act at present, unless an exchange is followed.
+    pub acting_rules: ActingRules,
+    /// The numbers of the rules that have decided a puzzle.
+    pub lit_rules: Vec<u8>,
+    /// What the user has done to break the protocol, in the words of its scenario.
+    pub done_task: Option<&'static str>,
+    /// The state of the members, in a scenario that is about them and not about books.
+    pub standing: Option<Standing>,
+    /// The nodes with full cards in a large room.
+    pub full_card_nodes: Rc<Vec<NodeId>>,
+    /// The nodes whose rows all cards show where no table is whole, the first most urgently.
+    pub shared_rows: Rc<Vec<NodeId>>,
+    /// The user has asked for whole tables on all cards.
+    pub has_unfolded_tables: bool,
+    /// The page is embedded in another one, without a toolbar.
+    pub is_in_frame: bool,
+    /// The user needs no invitation to click the picture.
+    pub has_clicked_picture: bool,
+    pub faults: Rc<Vec<LastingFault>>,
+    /// The number of the message that is open.
+    pub open_message: Option<u64>,
+    /// The page has an inspector.
+    pub has_inspector: bool,
+    /// The number of runs that were opened before this one. Dragged people go back to their seats when it changes.
+    pub opening_count: u64,
+    /// The card that the user's latest command names.
+    pub named_card: Option<NamedCard>,
+    /// The nodes whose names the picture shows even where others have no room.
+    pub always_named_nodes: Rc<Vec<NodeId>>,
+    /// The nodes that suspect another or think it dead.
+    pub suspicions: Rc<Vec<Suspicion>>,
+    /// The pairs of nodes that can talk, by index, in a small room in which everyone knows everyone.
+    pub implied_links: Rc<Vec<(usize, usize)>>,
+    /// The cuts, which decide the actions of a link.
+    pub cuts: Rc<CutLinks>,
+
+    /// The verdict on each node's answer; empty unless the answers are single values.
+    pub verdicts: Rc<Vec<Option<Verdict>>>,
+}
+
+/// How much of the rules is shown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum RulesFold {
+    #[default]
+    Absent,
+    /// Only their heading.
+    Folded,
+    /// All of them, if that leaves the picture enough space.
+    OpenIfTheyFit,
+    Open,
+}
+
+/// The titles that the user has typed into the room's fields. They outlast the fields.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct TypedTitles {
+    /// The visitor's favourite, in the first minute.
+    pub first: String,
+    /// The favourites on cards that are not set yet.
+    pub favourites: BTreeMap<NodeId, String>,
+}
+
+/// A card that comes into view because a command names its node, or the user selects it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct NamedCard {
+    pub node: NodeId,
+    /// The number of the command in its run.
+    pub command: usize,
+}
+
+/// The meter's count of the nodes that are not dead, and of those among them that have heard of a book.
+pub(crate) struct HeardCount<'a> {
+    pub heard: usize,
+    pub alive: usize,
+    pub title: &'a str,
+}
+
+impl RoomView {
+    pub(crate) fn is_puzzle(&self) -> bool {
+        self.allowed_actions.is_some()
+    }
+
+    /// Returns whether the room is about a membership protocol that talks all the time, so that its partner stays in the background.
+    pub(crate) fn is_news_quiet(&self) -> bool {
+        self.chosen_protocol
+            .is_some_and(|entry| entry.about.keeps_watch || entry.about.has_partial_views())
+    }
+
+    /// Returns the count for the news in the caption: that of an exchange while it lasts.
+    pub(crate) fn heard_count(&self, snapshot: &Snapshot) -> Option<HeardCount<'_>> {
+        if let Some(exchange) = &self.exchange
+            && !exchange.is_over
+            && let Some((_, has_heard)) = &exchange.hearers
+        {
+            let nodes = has_heard.iter().zip(snapshot.nodes.iter());
+            let living = nodes.filter(|(_, node)| node.status != Status::Dead);
+            return Some(HeardCount {
+                heard: living.clone().filter(|(has, _)| **has).count(),
+                alive: living.count(),
+                title: &exchange.title,
+            });
+        }
+
+        let audience = &self.followed_news.as_ref()?.audience;
+        Some(HeardCount {
+            heard: audience.heard,
+            alive: audience.alive,
+            title: &audience.title,
+        })
+    }
+
+    /// Returns whether nodes may have heard the followed book and replaced it since: it is an old one, or versions are ignored.
+    pub(crate) fn may_have_lost_news(&self) -> bool {
+        let is_old = self
+            .followed_news
+            .as_ref()
+            .is_some_and(|it| !it.audience.has(it.audience.origin));
+        let mut switches = self.switches.iter().flat_map(|it| &it.numbered);
+        is_old || switches.any(|switch| switch.rule == Rule::Version && !switch.is_on)
+    }
+
+    /// Returns the state of the room on which a node's menu depends.
+    pub(crate) fn features(&self) -> Features {
+        Features {
+            has_books: self.has_books,
+            has_inspector: self.has_inspector,
+        }
+    }
+
+    /// Copies the verdicts on all answers from the cards.
+    pub(crate) fn update_verdicts(&mut self, cards: &CardViews) {
+        let answers = cards.question().and_then(|view| view.answers.as_ref());
+        let verdicts = answers.map(|answers| answers.verdicts.clone());
+        keep_if_equal(&mut self.verdicts, verdicts.unwrap_or_default());
+    }
+
+    /// Sets the protocol whose rules the room is about.
+    pub(crate) fn set_rules(&mut self, entry: Option<Entry>, config: &ProtocolConfig) {
+        self.rules = entry;
+        self.rules_title = entry.map_or("", |entry| entry.title(config));
+        self.rule_texts = entry.map(|entry| entry.rules(config)).unwrap_or_default();
+    }
+
+    /// Returns the rules that have decided a puzzle, each with its number.
+    pub(crate) fn quoted_rules(&self) -> Vec<String> {
+        let lit = (1..)
+            .zip(&self.rule_texts)
+            .filter(|(number, _)| self.lit_rules.contains(number));
+        lit.map(|(number, rule)| format!("Rule {number}: {rule}"))
+            .collect()
+    }
+
+    /// Returns what the colour of the node at an index says.
+    pub(crate) fn shade(&self, index: usize) -> Shade {
+        match self.exchange.as_ref().map(|exchange| &exchange.hearers) {
+            Some(Some((_, hearers))) => Shade::Heard(hearers.get(index) == Some(&true)),
+            Some(None) => Shade::Person,
+            None => Shade::of(self.followed_news.as_deref(), &self.verdicts, index),
+        }
+    }
+
+    /// Returns whether the nodes give answers to a question, and tell no books.
+    pub(crate) fn is_about_answers(&self) -> bool {
+        !self.has_books && !self.verdicts.is_empty()
+    }
+
+    /// Returns whether the picture shows what people know. An exchange has its own labels, and some rooms are about their members.
+    pub(crate) fn shows_knowledge(&self) -> bool {
+        let is_puzzle_of_members = self.allowed_actions.is_some() && !self.has_books;
+        self.exchange.is_none() && self.standing.is_none() && !is_puzzle_of_members
+    }
+
+    /// Returns the words beside each person in the picture.
+    pub(crate) fn note_lines(
+        &self,
+        snapshot: &Snapshot,
+        highlights: &Highlights,
+    ) -> Vec<Vec<NoteLine>> {
+        let beliefs = self
+            .followed_news
+            .as_ref()
+            .map_or(&[][..], |followed| &followed.beliefs);
+        let in_legend = [false, true]
+            .map(|has_heard| Some(self.followed_news.as_ref()?.common_belief(has_heard)?.line));
+        let own_belief = |index: usize| {
+            let has_heard = self.shade(index) == Shade::Heard(true);
+            beliefs
+                .get(index)?
+                .as_ref()
+                .filter(|line| Some(*line) != in_legend[usize::from(has_heard)])
+        };
+        let owner = self.followed_news.as_ref().map(|it| it.audience.origin);
+        let people = snapshot
+            .nodes
+            .iter()
+            .enumerate()
+            .map(|(index, node)| PersonFacts {
+                node,
+                shade: self.shows_knowledge().then(|| self.shade(index)),
+                belief: own_belief(index),
+                countdown: self.countdown.as_deref().filter(|_| owner == Some(index)),
+                is_outsider: self.outsider == Some(node.id),
+                remark: highlights.note(node.id).map(|note| &**note),
+                doubts: self.doubt_counts(&snapshot.doubts, index),
+            });
+        people.map(|person| person.lines()).collect()
+    }
+
+    /// Returns how many suspect a node, and how many think that it is dead. `of_snapshot` has that for each node.
+    ///
+    /// The lines in the picture also count those that have declared a node dead and then forgotten it, as the caption does.
+    pub(crate) fn doubt_counts(&self, of_snapshot: &[[u32; 2]], index: usize) -> [u32; 2] {
+        let mut counts = [0; 2];
+        for line in self.suspicions.iter().filter(|line| line.about == index) {
+            counts[usize::from(line.is_final)] += 1;
+        }
+        if counts == [0, 0] {
+            of_snapshot.get(index).copied().unwrap_or_default()
+        } else {
+            counts
+        }
+    }
+
+    /// Returns the colour of the news that is followed, alone or in an exchange.
+    pub(crate) fn news_colour(&self) -> Option<usize> {
+        let hearers = self
+            .exchange
+            .as_ref()
+            .and_then(|exchange| exchange.hearers.as_ref());
+        hearers
+            .map(|(colour, _)| *colour)
+            .or(self.followed_news.as_ref().map(|followed| followed.colour))
+    }
+}

@@ -1,0 +1,3 @@
+//! The toolbar above the room.
+
+pub(crate) mod scenario_groups;

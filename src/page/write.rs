@@ -1,0 +1,407 @@
+//! Write: the user's protocol, its drafts, and the actions of its panel.
+
+use super::feature::{Cx, Request};
+use crate::base::time::SimTime;
+use crate::message::NodeId;
+use crate::page::action::{Action, BugAction, DraftsAction, Place, WriteAction};
+use crate::page::env::{Effect, Env};
+use crate::page::lesson::progress;
+use crate::page::place::is_local;
+use crate::page::write::assignment::Assignment;
+use crate::page::write::bug_hunt::BugHunt;
+use crate::page::write::drafts::Drafts;
+use crate::page::write::protocol_script::ProtocolScript;
+use crate::page::write::writing::Writing;
+use crate::runs::history::RunId;
+use crate::runs::loader::LoadedRun;
+use crate::simulation::Simulation;
+use crate::teaching::lesson::{LINK_PREFIX, encode_link_body};
+
+pub(crate) mod assignment;
+pub(crate) mod bug_hunt;
+pub(crate) mod bugs;
+pub(crate) mod drafts;
+pub(crate) mod memory;
+pub(crate) mod messages;
+pub(crate) mod protocol_script;
+pub(crate) mod report;
+pub(crate) mod writing;
+
+/// The reason why no editor opens.
+const EMBEDDED: &str = "an embedded page has no editor; remove embed=1 from the address";
+
+/// The reason why an exercise with its own judge has no search.
+const NO_SEARCH: &str =
+    "the search for bugs does not know this exercise's judge; try the rooms instead";
+
+/// Returns the name and the media type with which a page at this address saves a script.
+fn script_download(name: String, address: &str) -> (String, &'static str) {
+    if address.starts_with("http:") && !is_local(address) {
+        // Chromium holds back a download over plain HTTP unless it knows its kind to be harmless.
+        (name + ".txt", "text/plain")
+    } else {
+        // With text/plain some browsers add .txt to the name.
+        (name, "application/octet-stream")
+    }
+}
+
+/// What Write asks of the room beside it.
+pub(crate) enum WriteRequest {
+    /// Goes to Write, with this draft in the editor.
+    ShowDraft(Box<Writing>),
+    /// Opens the room that the draft's step or protocol has.
+    OpenRoomOfStep,
+    /// Opens a run under a title, and points something out at its moment.
+    OpenRun(Box<Result<LoadedRun, String>>, String, Arrival),
+    /// Opens the case that the search has found.
+    OpenCase,
+    /// Goes to the moment of this sentence of the case.
+    ShowSentence(usize),
+    /// Shows the room instead of the case's diagram.
+    ShowRoom,
+    /// Lets the room run the code in the editor.
+    RunCode,
+    /// Marks the lines that ran for the thing under the pointer.
+    Trace,
+}
+
+impl From<WriteRequest> for Request {
+    fn from(request: WriteRequest) -> Self {
+        Self::Write(request)
+    }
+}
+
+/// What to point out in the room once it has reached the moment that was asked for.
+pub(crate) enum Arrival {
+    /// The lines that ran for the latest event, and its node.
+    Event,
+    /// The lines that ran last at the selected node, and why it lacks the favourite of this origin, if there is one.
+    Node(Option<NodeId>),
+    /// This sentence of the exercise's judge, and the lines that ran last at the node that it has named.
+    Ruling(String),
+}
+
+/// What the exercise's judge has said of one instant of the open run.
+pub(crate) struct ShownRuling {
+    pub run: RunId,
+    pub at: SimTime,
+    /// The number of commands up to then. A further command makes it another room.
+    pub command_count: usize,
+    pub sentence: String,
+}
+
+/// The user's protocol.
+pub(crate) struct WriteScreen {
+    /// What is written; `None` while the panel is closed.
+    pub open: Option<Box<Writing>>,
+    /// What was written when the user went to another place.
+    pub parked: Option<Box<Writing>>,
+    /// The number of mistakes in the run that have been shown.
+    pub mistakes: u64,
+    pub drafts: Drafts,
+    /// Whether a link to the exercise is on its way to the clipboard.
+    is_copying: bool,
+    /// The search for a bug in the code, if it has the place of the task.
+    pub hunt: Option<BugHunt>,
+    /// The search for a bug in a built-in protocol, in Experiments.
+    pub built_in_hunt: BugHunt,
+    /// The run and the number of its commands, when it was opened as the case that the search in the code found.
+    case_run: Option<(RunId, usize)>,
+    pub arrival: Option<Arrival>,
+    pub ruling: Option<ShownRuling>,
+    /// The values beside the lines that are marked as having run.
+    pub notes: Vec<(usize, String)>,
+}
+
+impl WriteScreen {
+    pub(crate) fn new(env: &dyn Env) -> Self {
+        Self {
+            open: None,
+            parked: None,
+            mistakes: 0,
+            drafts: Drafts::new(env.shared_storage(), env.tab_storage()),
+            is_copying: false,
+            hunt: None,
+            built_in_hunt: BugHunt::default(),
+            case_run: None,
+            arrival: None,
+            ruling: None,
+            notes: Vec::new(),
+        }
+    }
+
+    /// Forgets what belonged to the run that is being replaced.
+    pub(crate) fn forget_run(&mut self) {
+        self.case_run = None;
+        self.arrival = None;
+        self.ruling = None;
+        for writing in self.open.iter_mut().chain(&mut self.parked) {
+            writing.forget_room();
+        }
+    }
+
+    pub(crate) fn is_trying(&self) -> bool {
+        self.open
+            .as_ref()
+            .is_some_and(|writing| writing.is_trying())
+    }
+
+    /// Goes on with the rooms; returns whether they are done.
+    pub(crate) fn work(&mut self, is_late: &dyn Fn() -> bool) -> bool {
+        let writing = self.open.as_mut();
+        writing.is_none_or(|writing| {
+            writing.work(is_late);
+            !writing.is_trying()
+        })
+    }
+
+    pub(crate) fn update(&mut self, action: &WriteAction, cx: &mut Cx<'_>) {
+        match action {
+            WriteAction::Bugs(BugAction::Search) if !bugs::has_search(cx.route) => {
+                self.search_script_of_room(cx);
+            }
+            WriteAction::Bugs(_) if self.open.as_ref().is_some_and(|it| it.has_judge()) => {
+                cx.ask(Request::Refuse(NO_SEARCH.to_owned()));
+            }
+            WriteAction::Bugs(action) => self.update_search(*action, cx),
+            WriteAction::Drafts(action) => self.update_drafts(*action, cx),
+            WriteAction::Example(at) => show(self.drafts.open_example(*at), cx),
+            WriteAction::Trace => cx.ask(WriteRequest::Trace),
+            WriteAction::Run => cx.ask(WriteRequest::RunCode),
+            WriteAction::Show(room) => self.show_failed_room(*room, cx),
+            action => {
+                let Some(writing) = &mut self.open else {
+                    return;
+                };
+                writing.act(action);
+                self.drafts.save(writing);
+                if writing.is_trying() {
+                    // Long work waits while the room plays.
+                    cx.ask(Request::Pause);
+                }
+                if matches!(action, WriteAction::Step(_)) {
+                    cx.ask(WriteRequest::OpenRoomOfStep);
+                }
+            }
+        }
+    }
+
+    /// Opens the room's script in the editor, and searches it for a bug.
+    fn search_script_of_room(&self, cx: &mut Cx<'_>) {
+        if cx.is_embedded {
+            return cx.ask(Request::Refuse(EMBEDDED.to_owned()));
+        }
+
+        cx.go(Place::Write);
+        let script = cx.session.run().script();
+        let is_parked = self
+            .parked
+            .as_ref()
+            .zip(script)
+            .is_some_and(|(writing, script)| writing.has_code(script.source()));
+        if !is_parked {
+            cx.ask(Request::Act(Action::Write(WriteAction::Drafts(
+                DraftsAction::OfRoom,
+            ))));
+        }
+        cx.ask(Request::Act(Action::Write(WriteAction::Bugs(
+            BugAction::Search,
+        ))));
+    }
+
+    /// Opens a room of the exercise at the moment at which it failed.
+    fn show_failed_room(&self, room: usize, cx: &mut Cx<'_>) {
+        let failed = self
+            .open
+            .as_ref()
+            .and_then(|writing| writing.fault_in_room(room));
+        if let Some((title, fault)) = failed
+            && let Some(run) = &fault.run
+        {
+            let opened = Box::new(LoadedRun::link(&run.link().encode()));
+            let arrival = match &run.ruling {
+                Some(sentence) => Arrival::Ruling(sentence.clone()),
+                None => Arrival::Node(run.missed_origin),
+            };
+            cx.ask(WriteRequest::OpenRun(opened, title.to_owned(), arrival));
+        }
+    }
+
+    fn update_drafts(&mut self, action: DraftsAction, cx: &mut Cx<'_>) {
+        let drafts = &mut self.drafts;
+        let writing = match action {
+            DraftsAction::Choose(at) => drafts.choose(at),
+            DraftsAction::Assignment(at) => drafts.open_assignment(at),
+            DraftsAction::OfProtocol(index) => return self.open_protocol_script(index, cx),
+            DraftsAction::Delete => Some(drafts.delete()),
+            DraftsAction::Undelete => drafts.undelete(),
+            DraftsAction::Puzzle(opens) => Some(drafts.open_puzzle(opens)),
+            DraftsAction::OfRoom => {
+                let script = cx.session.run().script();
+                script.map(|script| drafts.open_script(script.name(), script.source()))
+            }
+            DraftsAction::Download => {
+                let (name, code) = drafts.file();
+                let (name, media_type) = script_download(name, &cx.env.location().base);
+                let text = code.to_owned();
+                return cx.effects.push(Effect::Download {
+                    name,
+                    media_type,
+                    text,
+                });
+            }
+            DraftsAction::CopyLink => {
+                let link = encode_link_body(drafts.exercise_file().unwrap_or_default());
+                self.is_copying = true;
+                let address = format!("{}#{LINK_PREFIX}{link}", cx.env.location().base);
+                return cx.effects.push(Effect::Copy(address));
+            }
+        };
+        if let Some(writing) = writing {
+            show(writing, cx);
+        }
+        if matches!(action, DraftsAction::Assignment(_)) {
+            cx.ask(WriteRequest::OpenRoomOfStep);
+        }
+    }
+
+    /// Opens the script of a built-in protocol, and plays it in its room.
+    fn open_protocol_script(&mut self, index: usize, cx: &mut Cx<'_>) {
+        if cx.is_embedded {
+            return cx.ask(Request::Refuse(EMBEDDED.to_owned()));
+        }
+        if let Some(protocol) = ProtocolScript::all().find(|it| it.index == index) {
+            cx.ask(Request::LeaveLesson);
+            show(self.drafts.open_protocol(protocol), cx);
+            cx.ask(WriteRequest::RunCode);
+        }
+    }
+
+    /// Opens an exercise from a file, or says why not.
+    pub(crate) fn open_exercise(&mut self, file: &str, cx: &mut Cx<'_>) -> Result<(), String> {
+        if cx.is_embedded {
+            return Err(EMBEDDED.to_owned());
+        }
+
+        let writing = self.drafts.open_exercise(file)?;
+        cx.ask(Request::LeaveLesson);
+        show(writing, cx);
+        Ok(())
+    }
+
+    /// Opens a protocol's file as a new draft, or says why not.
+    pub(crate) fn open_protocol(
+        &mut self,
+        name: &str,
+        code: &str,
+        cx: &mut Cx<'_>,
+    ) -> Result<(), String> {
+        if cx.is_embedded {
+            return Err(format!("{name}: {EMBEDDED}"));
+        }
+        if self.open.is_none() {
+            self.drafts.open_last();
+        }
+
+        let writing = self.drafts.open_file(name, code)?;
+        cx.ask(Request::LeaveLesson);
+        show(writing, cx);
+        cx.ask(Request::Confirm(format!(
+            "opened {name} as a draft of its own"
+        )));
+        Ok(())
+    }
+
+    /// Says whether the link to the exercise was copied, if that is what was being copied.
+    pub(crate) fn note_copied(&mut self, is_done: bool, cx: &mut Cx<'_>) {
+        if !std::mem::take(&mut self.is_copying) {
+            return;
+        }
+
+        cx.ask(if is_done {
+            Request::Confirm("copied a link to the exercise, without your code".to_owned())
+        } else {
+            Request::Refuse(
+                "this browser does not let the page copy the link; pass on the exercise's file"
+                    .to_owned(),
+            )
+        });
+    }
+
+    /// Remembers that the built-in exercise or a challenge is finished, once the last of its graded steps has passed.
+    pub(crate) fn note_progress(&self, env: &dyn Env) {
+        let view = self.open.as_deref().map(Writing::view);
+        if !view.is_some_and(|view| view.is_done && view.at.0 == view.at.1) {
+            return;
+        }
+
+        match self.drafts.view().assignment {
+            Assignment::BuiltIn => progress::add(&*env.shared_storage(), progress::EXERCISE),
+            Assignment::Challenge(challenge) => {
+                progress::add(&*env.shared_storage(), challenge.name);
+            }
+            Assignment::Free | Assignment::File { .. } => {}
+        }
+    }
+
+    /// Takes up the last draft again after a reload outside Write, if its exercise has a judge. The room that runs it needs to know that.
+    pub(crate) fn recall_judge(&mut self) {
+        if self.open.is_none() && self.parked.is_none() {
+            let writing = self.drafts.open_last();
+            self.parked = writing.has_judge().then(|| Box::new(writing));
+        }
+    }
+
+    /// Puts what is written aside. Returns a warning if it could not be saved.
+    pub(crate) fn close(&mut self) -> Option<String> {
+        self.parked = Some(self.open.take()?);
+
+        let names = self.drafts.unsaved_names()?;
+        Some(format!(
+            "{names} could not be saved; go to Write and press Download before you close the page"
+        ))
+    }
+
+    /// Returns the room of the step, if the exercise has a question, or that of the built-in protocol that the draft began as.
+    pub(crate) fn room_of_step(&self) -> Option<LoadedRun> {
+        let writing = self.open.as_ref()?;
+        let file = match self.drafts.protocol() {
+            Some(protocol) => writing.compiles().then(|| protocol.room(writing.code())),
+            None => writing.room_of_step(),
+        };
+        LoadedRun::file("room.txt", &file?).ok()
+    }
+
+    /// Returns what is written, if the room runs exactly that code.
+    pub(crate) fn writing_in(&mut self, room: &Simulation) -> Option<&mut Writing> {
+        let script = room.script()?;
+        self.open
+            .as_deref_mut()
+            .filter(|writing| writing.has_code(script.source()))
+    }
+}
+
+fn show(writing: Writing, cx: &mut Cx<'_>) {
+    cx.ask(WriteRequest::ShowDraft(Box::new(writing)));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::runs::loader::is_script_name;
+
+    #[test]
+    fn a_script_is_saved_as_text_only_over_plain_http_from_another_device() {
+        for (address, expected) in [
+            ("http://192.0.2.7:8080/", "mine.rhai.txt"),
+            ("http://school.example/gossip/", "mine.rhai.txt"),
+            ("https://school.example/", "mine.rhai"),
+            ("http://localhost:8080/", "mine.rhai"),
+            ("http://127.0.0.1:8080/", "mine.rhai"),
+        ] {
+            let (name, _) = script_download("mine.rhai".to_owned(), address);
+            assert_eq!(name, expected);
+            assert!(is_script_name(&name));
+        }
+    }
+}
