@@ -6,7 +6,7 @@ const SIZES = [5, 12, 24, 60, 200];
 /** The lines before `new N`, by the name of the protocol. */
 const PROTOCOLS = { flooding: "", SWIM: "protocol flooding over swim; " };
 /** The key of each view beside the room. */
-const VIEW_KEYS = { Knowledge: "4", Messages: "5", Spread: "6", Tree: "7" };
+export const VIEW_KEYS = { Knowledge: "4", Messages: "5", Spread: "6", Tree: "7" };
 const VIEW_SIZES = [5, 12, 60, 200];
 const VIEW_ROUNDS = 3;
 const PLAY_MS = 6_000;
@@ -27,7 +27,7 @@ async function openRoom(browser, site, lines) {
 }
 
 /** Plays a room, in the view of a key if one is given. Returns the CPU milliseconds for a frame, and the frames in a second. */
-async function play(browser, site, lines, viewKey) {
+export async function play(browser, site, lines, viewKey) {
   const { page, cpuMs } = await openRoom(browser, site, lines);
   if (viewKey) await page.locator("#stage").press(viewKey);
   await page.click(".play");
@@ -44,10 +44,10 @@ async function play(browser, site, lines, viewKey) {
   return { ms: spent / frameCount, rate: Math.round((frameCount * 1000) / PLAY_MS) };
 }
 
-/** Returns the CPU seconds of `run 25s` among 200 nodes. */
-async function seek(browser, site) {
-  const { page, cpuMs } = await openRoom(browser, site, "new 200");
-  await page.fill("#command-input", "run 25s");
+/** Returns the CPU seconds of a command such as `run 25s` in the room that `lines` make. */
+export async function seek(browser, site, lines, command) {
+  const { page, cpuMs } = await openRoom(browser, site, lines);
+  await page.fill("#command-input", command);
   const before = await cpuMs();
   await page.press("#command-input", "Enter");
   // By a timer: waiting for a selector would search the page in every frame.
@@ -57,7 +57,7 @@ async function seek(browser, site) {
   });
   const spent = (await cpuMs()) - before;
   await page.context().close();
-  return (spent / 1000).toFixed(1);
+  return spent / 1000;
 }
 
 const row = (name, cells) => console.log(name.padEnd(20) + cells.map((cell) => `${cell}`.padStart(12)).join(""));
@@ -96,5 +96,8 @@ export async function frames(browser, sites) {
     rows.forEach((cells, index) => row(rowName(name, index), cells));
   }
   console.log("\nCPU seconds of the main thread for run 25s among 200 nodes");
-  for (const [index, site] of sites.entries()) row(rowName("flooding", index), [await seek(browser, site)]);
+  for (const [index, site] of sites.entries()) {
+    const seconds = await seek(browser, site, "new 200", "run 25s");
+    row(rowName("flooding", index), [seconds.toFixed(1)]);
+  }
 }
