@@ -103,6 +103,17 @@ pub(crate) struct NodeView {
 const TTL_OFFERED: u8 = 4;
 
 impl NodeView {
+    /// Returns it without the counts and facts that change with nearly every message.
+    pub(crate) fn without_traffic(&self) -> Self {
+        Self {
+            facts: Vec::new(),
+            sent: 0,
+            delivered: 0,
+            seen: (0, 0),
+            ..self.clone()
+        }
+    }
+
     /// Returns the message that tells of its current favourite.
     pub(crate) fn message(&self) -> WireMessage {
         WireMessage {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::cards::card::RoomCard;
+use super::cards::card::{RoomCard, is_small};
 use crate::analysis::highlight::Highlights;
 use crate::analysis::joining::add_node_command;
 use crate::analysis::snapshot::Snapshot;
@@ -360,12 +360,18 @@ impl CardBuilder<'_> {
         // A card that was not updated keeps its properties, and is not rendered again.
         let node = full_card.map_or(node, |card| &card.node);
         let content = full_card.map(|card| Rc::clone(&card.content));
+        // Tiles and cells show no traffic, so a message is no reason to render hundreds of them again.
+        let node = if is_small(density) {
+            Rc::new(node.without_traffic())
+        } else {
+            Rc::clone(node)
+        };
 
         html! {
             <RoomCard
                 key={key_of(node.id)}
                 dispatch={&props.dispatch}
-                node={Rc::clone(node)}
+                node={&node}
                 side={props.snapshot.sides.get(index).copied()}
                 {density}
                 is_selected={Some(node.id) == props.selected}

@@ -115,7 +115,7 @@ fn track_hover(is_hovered: UseStateSetter<bool>, is_entering: bool) -> Callback<
 }
 
 /// Returns whether a card of this size is only one button, without a body or actions.
-fn is_small(density: Density) -> bool {
+pub(super) fn is_small(density: Density) -> bool {
     matches!(density, Density::Cell | Density::Tile)
 }
 
@@ -162,7 +162,7 @@ fn head(props: &RoomCardProps) -> Html {
                 aria-pressed={props.is_selected.to_string()}
                 aria-label={(props.density == Density::Cell).then_some(description)}
             >
-                { name_button_content(node, props.side, props.density, props.lines) }
+                { name_button_content(props) }
             </button>
             if !is_small(props.density) {
                 <span class="signs">
@@ -247,12 +247,11 @@ pub(crate) fn side_class(side: u32) -> String {
 }
 
 /// The content of the button that selects the node: as much of its name and state as the size allows.
-fn name_button_content(
-    node: &NodeView,
-    side: Option<u32>,
-    density: Density,
-    lines: CardLines,
-) -> Html {
+fn name_button_content(props: &RoomCardProps) -> Html {
+    let node = &props.node;
+    let side = props.side;
+    let lines = props.lines;
+
     // Without a line about the table's other rows, the head says how many favourites the node knows, in place of its port.
     let beside_name = if lines.has_line_for_rest {
         format!(":{}", node.port)
@@ -264,7 +263,7 @@ fn name_button_content(
         let number = side + 1;
         html! { <span class="side-tag" title={format!("on side {number} of the partition")}>{ number }</span> }
     });
-    match density {
+    match props.density {
         Density::Cell => html! {
             <span class="cell-fill" data-level={knowledge_level(node)}>
                 { status_icon(node.status) }
@@ -273,11 +272,7 @@ fn name_button_content(
         },
         Density::Tile => html! {
             <>
-                if node.status == Status::Up {
-                    <span class="tile-dot" style={format!("--level: {}", knowledge_level(node))} />
-                } else {
-                    { status_icon(node.status) }
-                }
+                if node.status == Status::Up { { tile_dot(node, props.shade) } } else { { status_icon(node.status) } }
                 <span class="tile-name" translate="no">{ &*node.name }</span>
                 if node.status != Status::Up { <span class="unseen">{ status_word(node.status) }</span> }
                 { fault_mark(node, FaultStyle::Symbol) }
@@ -293,6 +288,13 @@ fn name_button_content(
             </>
         },
     }
+}
+
+/// The dot of a tile. It shows how much the node knows, unless the class of a shade gives it another meaning.
+fn tile_dot(node: &NodeView, shade: Shade) -> Html {
+    let shows_level = shade.class().is_none();
+    let style = shows_level.then(|| format!("--level: {}", knowledge_level(node)));
+    html! { <span class="tile-dot" {style} /> }
 }
 
 /// Returns whether a name is too wide for one line of its card's head.
