@@ -3,7 +3,7 @@
 //! In a large run nearly everything that a message needs has to be fetched from memory, and each of these reads waits for
 //! the one before: the message, its receiver, the receiver's books. The processor can wait for many reads at once, if
 //! they do not depend on each other. The functions in this file therefore fetch what later messages need, one step for each
-//! of several messages. They change nothing, and are not used in WebAssembly.
+//! of several messages. They change nothing. WebAssembly cannot prefetch, and uses only `upcoming`, to read messages early.
 
 use super::{Flight, Network, Pending};
 use crate::base::heap::prefetch;

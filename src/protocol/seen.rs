@@ -68,6 +68,14 @@ impl SeenCache {
         table.get(at).map(prefetch)
     }
 
+    /// Returns the first part of the table that a search for an identity reads, so that a caller can read it early.
+    #[inline(always)]
+    pub(crate) fn first_tags(&self, uuid: Uuid) -> Option<u64> {
+        let table = self.0.as_deref()?.table.borrow();
+        let at = hash(uuid) as usize & table.len().wrapping_sub(1);
+        table.get(at).map(|bucket| bucket.tags)
+    }
+
     /// Returns the number of entries.
     pub(crate) fn len(&self) -> usize {
         self.0.as_ref().map_or(0, |cache| cache.ring.len())

@@ -34,8 +34,9 @@ impl Simulation {
         let ignores_lost = self.may_ignore_lost(goals);
         let ignores_seen = self.may_ignore_seen();
         let is_whole = self.network.links.is_whole();
-        // This only decides what is prefetched, so it may get out of date.
+        // These only decide what is fetched early, so they may get out of date.
         let should_prefetch = self.should_prefetch();
+        let should_read_ahead = self.should_read_ahead();
 
         let mut lost = 0;
         let mut duplicates = 0;
@@ -45,6 +46,8 @@ impl Simulation {
                 self.look_far_ahead();
             } else if CAN_PREFETCH {
                 self.look_ahead(ignores_seen);
+            } else if should_read_ahead {
+                self.read_ahead();
             }
 
             let before = self.now();
