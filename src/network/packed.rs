@@ -160,12 +160,13 @@ fn read(bytes: &mut std::slice::Iter<'_, u8>) -> u64 {
 
 /// Writes a row as its differences from another.
 fn write_row(bytes: &mut Vec<u8>, row: &Row, other: &Row) {
-    let pairs = || row.iter().zip(other);
-    let bits = pairs().enumerate();
-    let mask = bits.fold(0, |mask, (at, (a, b))| mask | u64::from(a != b) << at);
+    let pairs = row.iter().zip(other).enumerate();
+    let mut mask = pairs.fold(0, |mask, (at, (a, b))| mask | u64::from(a != b) << at);
     write(bytes, mask);
-    for (a, b) in pairs().filter(|(a, b)| a != b) {
-        let by = a.wrapping_sub(*b) as i64;
+    while mask != 0 {
+        let at = mask.trailing_zeros() as usize;
+        mask &= mask - 1;
+        let by = row[at].wrapping_sub(other[at]) as i64;
         // Zigzag encoding keeps small negative differences short.
         write(bytes, (by << 1 ^ by >> 63) as u64);
     }
