@@ -30,6 +30,12 @@ pub(super) const SPACING: u64 = 700;
 pub(super) const STEPS_PER_NODE: u64 = 24;
 /// Messages in flight per additional step between checkpoints.
 pub(super) const FLIGHTS_PER_STEP: u64 = 2;
+/// The number of messages in flight that fit the processor's cache. Each further one takes longer to copy, and adds
+/// [`STEPS_PER_FURTHER_FLIGHT`].
+const FLIGHTS_IN_CACHE: u64 = 4_000;
+const STEPS_PER_FURTHER_FLIGHT: u64 = 2;
+/// The most steps that those further messages add. A browser replays them within a frame.
+const FURTHER_STEPS_MAX: u64 = 16_000;
 
 /// The checkpoints of a run, in order of steps; the first is its beginning.
 #[derive(Clone, Debug)]
@@ -75,10 +81,7 @@ impl Checkpoints {
         let bytes = copy.heap_bytes_beside(last.map(|last| &*last.copy));
         self.bytes += bytes;
         self.room = copy.heap_bytes_of_room();
-        let nodes = simulation.members().len() as u64;
-        let flights = simulation.network().in_flight() as u64;
-        let effort = nodes * STEPS_PER_NODE + flights / FLIGHTS_PER_STEP;
-        self.due = simulation.steps() + self.spacing.max(effort);
+        self.due = simulation.steps() + self.spacing.max(steps_worth_a_copy(simulation));
         self.copies.push(Checkpoint {
             copy: Rc::new(copy),
             bytes,
@@ -152,6 +155,14 @@ impl Checkpoints {
         let gaps = steps.zip(next).map(|(one, next)| next.saturating_sub(one));
         gaps.max().unwrap_or(0)
     }
+}
+
+/// Returns the number of steps beside which a copy of the run takes little time.
+fn steps_worth_a_copy(simulation: &Simulation) -> u64 {
+    let nodes = simulation.members().len() as u64;
+    let flights = simulation.network().in_flight() as u64;
+    let further_steps = flights.saturating_sub(FLIGHTS_IN_CACHE) * STEPS_PER_FURTHER_FLIGHT;
+    nodes * STEPS_PER_NODE + flights / FLIGHTS_PER_STEP + further_steps.min(FURTHER_STEPS_MAX)
 }
 
 impl History {
