@@ -28,6 +28,7 @@ pub(crate) mod remake;
 pub(crate) mod room;
 pub(crate) mod route;
 pub(crate) mod rules;
+pub(crate) mod screens;
 pub(crate) mod side_views;
 pub(crate) mod spread;
 pub(crate) mod subject;

@@ -9,9 +9,8 @@ use crate::components::widgets::controls::{
     button, folded_section, labelled_select, paragraph, toggle_button,
 };
 use crate::components::widgets::popover::Popover;
-use crate::draw::people::shortened;
+use crate::draw::people::{WHOLE_TITLE_LETTERS, shortened};
 use crate::page::action::{Action, RoomAction, StageAction, View};
-use crate::page::cards::geometry::table::WHOLE_TITLE_LETTERS;
 use crate::page::room::view::RoomView;
 use crate::page::subject::following::Choice;
 

@@ -141,6 +141,8 @@ pub(crate) fn proper_names<'a>(
 
 /// The most letters of a name in the picture.
 pub(crate) const NAME_CHARS_MAX: usize = 12;
+/// A title of up to so many letters is never cut.
+pub(crate) const WHOLE_TITLE_LETTERS: usize = 18;
 
 /// Returns a name as the picture has it. A long one keeps its end, which may be all that tells it from another.
 pub(crate) fn name_in_picture(name: &str) -> String {

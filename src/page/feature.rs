@@ -1,40 +1,11 @@
-//! The screens that own their state and their `update`. They read the run, and ask the root of the model for anything else.
+//! What a screen is lent, and what it may ask for. It reads the run, and asks the root of the model for anything else.
 
-use crate::page::action::{Action, Place, View};
+use crate::page::action::{Action, View};
 use crate::page::env::{Effect, Env};
+use crate::page::lesson::request::LessonRequest;
 use crate::page::route::Route;
-use crate::page::{check, experiments, homework, lesson, write};
-use crate::runs::job::AnyJob;
+use crate::page::write::request::WriteRequest;
 use crate::runs::session::Session;
-
-pub(crate) struct Screens {
-    pub check: check::CheckScreen,
-    pub experiments: experiments::Experiments,
-    pub homework: homework::HomeworkScreen,
-    pub lesson: lesson::LessonScreen,
-    pub write: write::WriteScreen,
-}
-
-impl Screens {
-    pub(crate) fn new(env: &dyn Env) -> Self {
-        Self {
-            check: check::CheckScreen::default(),
-            experiments: experiments::Experiments::default(),
-            homework: homework::HomeworkScreen::new(env),
-            lesson: lesson::LessonScreen::default(),
-            write: write::WriteScreen::new(env),
-        }
-    }
-
-    /// Returns the job of the screen that a route leads to.
-    pub(crate) fn job(&mut self, route: &Route) -> Option<&mut dyn AnyJob> {
-        match route.experiment() {
-            Some(page) => self.experiments.job(page),
-            None if route.place() == Place::Check => Some(self.check.page.job.as_mut()?),
-            None => None,
-        }
-    }
-}
 
 /// What a screen is lent while it takes an action.
 pub(crate) struct Cx<'a> {
@@ -78,6 +49,18 @@ pub(crate) enum Request {
     Refresh,
     /// Leaves the lesson, if one is open, for the first scenario.
     LeaveLesson,
-    Lesson(lesson::LessonRequest),
-    Write(write::WriteRequest),
+    Lesson(LessonRequest),
+    Write(WriteRequest),
+}
+
+impl From<LessonRequest> for Request {
+    fn from(request: LessonRequest) -> Self {
+        Self::Lesson(request)
+    }
+}
+
+impl From<WriteRequest> for Request {
+    fn from(request: WriteRequest) -> Self {
+        Self::Write(request)
+    }
 }

@@ -11,31 +11,19 @@ use crate::page::homework::wins::play_key;
 use crate::page::lesson::open::{Cue, LessonView, OpenLesson, StepContext};
 use crate::page::lesson::puzzle::OpenPuzzle;
 use crate::page::lesson::puzzle::view::PuzzleView;
+use crate::page::lesson::request::LessonRequest;
 use crate::page::route::Route;
 use crate::teaching::homework::{Homework, Student};
 use crate::teaching::lesson::rooms::PuzzleRoom;
 use crate::teaching::lesson::{FAILURE_LESSONS, LESSONS};
 
-pub(crate) mod fixes;
 pub(crate) mod open;
 pub(crate) mod plan;
 pub(crate) mod progress;
 pub(crate) mod puzzle;
+pub(crate) mod request;
 pub(crate) mod thumbnail;
 pub(crate) mod worksheet;
-
-/// What a lesson asks of its room.
-pub(crate) enum LessonRequest {
-    Follow(Vec<Cue>),
-    /// Puts the puzzle's play into the room.
-    SetPuzzleUp,
-}
-
-impl From<LessonRequest> for Request {
-    fn from(request: LessonRequest) -> Self {
-        Self::Lesson(request)
-    }
-}
 
 /// The open lesson, and what the page shows of it.
 #[derive(Default)]

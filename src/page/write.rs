@@ -2,7 +2,6 @@
 
 use super::feature::{Cx, Request};
 use crate::base::time::SimTime;
-use crate::message::NodeId;
 use crate::page::action::{Action, BugAction, DraftsAction, Place, WriteAction};
 use crate::page::env::{Effect, Env};
 use crate::page::lesson::progress;
@@ -11,6 +10,7 @@ use crate::page::write::assignment::Assignment;
 use crate::page::write::bug_hunt::BugHunt;
 use crate::page::write::drafts::Drafts;
 use crate::page::write::protocol_script::ProtocolScript;
+use crate::page::write::request::{Arrival, WriteRequest};
 use crate::page::write::writing::Writing;
 use crate::runs::history::RunId;
 use crate::runs::loader::LoadedRun;
@@ -25,6 +25,7 @@ pub(crate) mod memory;
 pub(crate) mod messages;
 pub(crate) mod protocol_script;
 pub(crate) mod report;
+pub(crate) mod request;
 pub(crate) mod writing;
 
 /// The reason why no editor opens.
@@ -43,42 +44,6 @@ fn script_download(name: String, address: &str) -> (String, &'static str) {
         // With text/plain some browsers add .txt to the name.
         (name, "application/octet-stream")
     }
-}
-
-/// What Write asks of the room beside it.
-pub(crate) enum WriteRequest {
-    /// Goes to Write, with this draft in the editor.
-    ShowDraft(Box<Writing>),
-    /// Opens the room that the draft's step or protocol has.
-    OpenRoomOfStep,
-    /// Opens a run under a title, and points something out at its moment.
-    OpenRun(Box<Result<LoadedRun, String>>, String, Arrival),
-    /// Opens the case that the search has found.
-    OpenCase,
-    /// Goes to the moment of this sentence of the case.
-    ShowSentence(usize),
-    /// Shows the room instead of the case's diagram.
-    ShowRoom,
-    /// Lets the room run the code in the editor.
-    RunCode,
-    /// Marks the lines that ran for the thing under the pointer.
-    Trace,
-}
-
-impl From<WriteRequest> for Request {
-    fn from(request: WriteRequest) -> Self {
-        Self::Write(request)
-    }
-}
-
-/// What to point out in the room once it has reached the moment that was asked for.
-pub(crate) enum Arrival {
-    /// The lines that ran for the latest event, and its node.
-    Event,
-    /// The lines that ran last at the selected node, and why it lacks the favourite of this origin, if there is one.
-    Node(Option<NodeId>),
-    /// This sentence of the exercise's judge, and the lines that ran last at the node that it has named.
-    Ruling(String),
 }
 
 /// What the exercise's judge has said of one instant of the open run.

@@ -328,20 +328,33 @@ fn named_paths(source: &Source) -> Vec<Vec<String>> {
     paths
 }
 
-/// A file counts together with the folder of its name.
+/// A file counts together with the folder of its name. In `page` the parts of a feature count by themselves, because features use each
+/// other's plain data.
 #[test]
 fn the_files_of_a_folder_have_no_cycle() {
     // A script runs in a node's context, which also carries the budget of all scripts of the room.
     const ALLOWED: (&str, &str) = ("protocol/context", "protocol/script");
     let mut uses: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-    for source in sources().iter().filter(|source| !source.is_tests()) {
+    let sources = sources();
+    let part_of_feature = |path: &str| {
+        let part = Vec::from_iter(path.split('/').take(3)).join("/");
+        let is_file = sources
+            .iter()
+            .any(|source| source.path.strip_suffix(".rs") == Some(&part));
+        is_file.then_some(part)
+    };
+    for source in sources.iter().filter(|source| !source.is_tests()) {
         let own: Vec<&str> = source.path.trim_end_matches(".rs").split('/').collect();
         for path in named_paths(source) {
             let Some(parting) = own.iter().zip(&path).position(|(own, other)| own != other) else {
                 continue;
             };
-            let user = own[..=parting].join("/");
-            let used = path[..=parting].join("/");
+            let mut user = own[..=parting].join("/");
+            let mut used = path[..=parting].join("/");
+            if own[0] == "page" && parting == 1 {
+                user = part_of_feature(&own.join("/")).unwrap_or(user);
+                used = part_of_feature(&path.join("/")).unwrap_or(used);
+            }
             if (&*user, &*used) != ALLOWED {
                 uses.entry(user).or_default().insert(used);
             }

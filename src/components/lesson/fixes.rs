@@ -8,7 +8,7 @@ use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::page::action::{Action, LessonAction};
-use crate::page::lesson::fixes::FixView;
+use crate::page::lesson::open::fixes::FixView;
 
 /// The list of fixes. With `on_hands`, each has a field for its hands.
 pub(super) fn fix_list(

@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use super::fixes::{self, FixOrder, FixView};
+use self::fixes::{FixOrder, FixView};
 use crate::base::time::SimTime;
 use crate::page::action::LessonAction;
 use crate::simulation::Simulation;
@@ -15,6 +15,8 @@ use crate::teaching::lesson::rooms::PuzzleRoom;
 use crate::teaching::lesson::{
     BuiltInLesson, Count, IncidentReport, LESSONS, Lesson, Try, fill_placeholders, format_run_time,
 };
+
+pub(crate) mod fixes;
 
 /// A point in a lesson at which time is paused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::fixes::letter;
+use super::open::fixes::letter;
 use super::open::result;
 use crate::analysis::snapshot::Snapshotter;
 use crate::base::english::{capital, listed};

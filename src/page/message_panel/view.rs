@@ -1,6 +1,6 @@
 //! An opened message: its fields, what each field meant to the receiver, what changed at the receiver, and which nodes it told.
 //!
-//! `runs/history/retracing.rs` replays the run to just before and just after the message's arrival. The modules in `page/message/` compare
+//! `runs/history/retracing.rs` replays the run to just before and just after the message's arrival. The modules in `view/` compare
 //! these two states. They read the rule that the receiver applied, and its replies, from the trail that the replay records
 //! (`simulation/trail.rs`).
 

@@ -1,7 +1,6 @@
 //! How the page looks: the user's display settings, those of the system, and the title of the tab.
 //!
-//! This module computes the one scale that all font sizes of the page follow. `page/cards/geometry/pane.rs` then arranges the cards,
-//! `page/cards/geometry/card.rs` divides each card among its table, peers and log, and `page/cards/geometry/table.rs` picks the table's columns.
+//! This module computes the one scale that all font sizes of the page follow. `page/cards/geometry.rs` then arranges the cards.
 //! The style sheet receives these sizes as CSS custom properties.
 //!
 //! Layout code estimates the width of a text only with `width_of` in `draw/geometry.rs`. The caption measures its own text in the

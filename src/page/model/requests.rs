@@ -4,10 +4,11 @@ use super::Model;
 use super::changes::Change;
 use super::opening::OpenedFrom;
 use crate::command::{Sweep, Until};
-use crate::page::feature::{Cx, Request, Screens};
+use crate::page::feature::{Cx, Request};
 use crate::page::feedback::echo::Echo;
 use crate::page::route::Route;
-use crate::page::write::WriteRequest;
+use crate::page::screens::Screens;
+use crate::page::write::request::WriteRequest;
 use crate::runs::loader::Loader;
 
 impl Model {

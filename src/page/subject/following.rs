@@ -13,9 +13,8 @@ use crate::base::time::Span;
 use crate::draw::labels::notes::{Meaning, NoteLine, TITLED_MAX};
 use crate::draw::layout::PLANNED_MAX;
 use crate::draw::layout::rings::Rings;
-use crate::draw::people::colours;
+use crate::draw::people::{WHOLE_TITLE_LETTERS, colours};
 use crate::message::{BookId, NodeId};
-use crate::page::cards::geometry::table::WHOLE_TITLE_LETTERS;
 use crate::simulation::Simulation;
 
 /// The most nodes among which all news can be watched at once. Larger rooms follow one piece by default.

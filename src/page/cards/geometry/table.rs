@@ -3,9 +3,8 @@
 //! All widths are relative to the size of the table's letters.
 
 use crate::draw::geometry::width_of;
+use crate::draw::people::WHOLE_TITLE_LETTERS;
 
-/// A title of up to so many letters is never cut.
-pub(crate) const WHOLE_TITLE_LETTERS: usize = 18;
 /// The width that such a title gets. A wider one has smaller letters.
 const WHOLE_TITLE: f64 = 8.75;
 /// The width of the longest built-in name. A user's longer name is cut.

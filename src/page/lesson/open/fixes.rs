@@ -1,6 +1,6 @@
 //! The fixes of the open lesson: the order in which they run, and what the page shows of each.
 
-use super::open::Stop;
+use super::Stop;
 use crate::teaching::lesson::Lesson;
 use crate::teaching::lesson::fixes::FIX_LETTERS;
 
@@ -84,7 +84,7 @@ impl FixOrder {
 }
 
 /// Returns the name of a fix.
-pub(super) fn letter(fix: usize) -> char {
+pub(crate) fn letter(fix: usize) -> char {
     FIX_LETTERS.get(fix).copied().unwrap_or('?')
 }
 

@@ -1,0 +1,34 @@
+//! What Write asks of the room beside it.
+
+use super::writing::Writing;
+use crate::message::NodeId;
+use crate::runs::loader::LoadedRun;
+
+pub(crate) enum WriteRequest {
+    /// Goes to Write, with this draft in the editor.
+    ShowDraft(Box<Writing>),
+    /// Opens the room that the draft's step or protocol has.
+    OpenRoomOfStep,
+    /// Opens a run under a title, and points something out at its moment.
+    OpenRun(Box<Result<LoadedRun, String>>, String, Arrival),
+    /// Opens the case that the search has found.
+    OpenCase,
+    /// Goes to the moment of this sentence of the case.
+    ShowSentence(usize),
+    /// Shows the room instead of the case's diagram.
+    ShowRoom,
+    /// Lets the room run the code in the editor.
+    RunCode,
+    /// Marks the lines that ran for the thing under the pointer.
+    Trace,
+}
+
+/// What to point out in the room once it has reached the moment that was asked for.
+pub(crate) enum Arrival {
+    /// The lines that ran for the latest event, and its node.
+    Event,
+    /// The lines that ran last at the selected node, and why it lacks the favourite of this origin, if there is one.
+    Node(Option<NodeId>),
+    /// This sentence of the exercise's judge, and the lines that ran last at the node that it has named.
+    Ruling(String),
+}
