@@ -124,8 +124,14 @@ fn group(marks: &[Mark]) -> MarkGroup {
     ats.dedup();
     let is_to_come = marks.iter().all(|mark| mark.is_to_come);
     let still = if is_to_come { "to come at " } else { "" };
-    let described = marks.iter().take(DESCRIBED_MAX).map(|mark| &*mark.what);
-    let described = described.collect::<Vec<_>>().join("; ");
+    let mut described = marks[0].what.clone();
+    for [before, mark] in marks.array_windows().take(DESCRIBED_MAX - 1) {
+        described += "; ";
+        if tenths(mark.at) != tenths(before.at) {
+            described += &format!("{}: ", tenths(mark.at));
+        }
+        described += &mark.what;
+    }
     let mut what = format!("{still}{}: {described}", tenths(ats[0]));
     if marks.len() > DESCRIBED_MAX {
         what.push_str(&format!(" and {} more", marks.len() - DESCRIBED_MAX));

@@ -237,8 +237,12 @@ impl Measurement {
         let is_over = is_reached && has_cost || watch.looks >= watch.looks_max;
         is_over.then(|| {
             let cost = watch.told.unwrap_or_else(|| self.traffic(watch));
-            let finding = self.finding(watch);
-            finding.map_or(Reading::Void, |finding| Reading::Measured(finding, cost))
+            let is_crash = matches!(self.plan.focus, Focus::Crash(_));
+            match self.finding(watch) {
+                Some(finding) if is_crash && finding.time == Some(Span::ZERO) => Reading::Premature,
+                Some(finding) => Reading::Measured(finding, cost),
+                None => Reading::Void,
+            }
         })
     }
 

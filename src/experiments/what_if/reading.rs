@@ -12,6 +12,8 @@ pub(crate) enum Reading {
     Storm,
     /// It was stopped, because it took too much work, or more messages than the simulator can hold.
     TooLong,
+    /// All had declared the failed node dead before it failed, so nobody has noticed anything.
+    Premature,
     /// There is nothing to count: for example, the book's owner was dead when it was to pick the book.
     Void,
 }

@@ -49,15 +49,14 @@ pub(crate) fn headline(condition: &str, focus: Focus, readings: &[Reading; 2]) -
     let verdicts = (ours.false_verdicts.max(theirs.false_verdicts) > 0
         && matches!(focus, Focus::Crash(_)))
     .then(|| {
-        let own = if ours.false_verdicts == 0 {
-            "none".to_owned()
-        } else {
-            grouped(ours.false_verdicts)
-        };
-        format!(
-            "It makes {}, against {own}.",
-            false_verdicts(theirs.false_verdicts)
-        )
+        let made = false_verdicts(theirs.false_verdicts);
+        match ours.false_verdicts {
+            0 => format!("It makes {made}, against none."),
+            count if count == theirs.false_verdicts => {
+                format!("It makes {made}, as your room does.")
+            }
+            count => format!("It makes {made}, against {}.", grouped(count)),
+        }
     });
     let traffic = price(focus, our_cost, their_cost).map(|price| format!("{it} {price}"));
     let is_same_traffic = traffic.is_none();
@@ -86,9 +85,10 @@ fn outcome(focus: Focus, reading: &Reading) -> String {
         Reading::Measured(finding, _) => clause(focus, finding),
         Reading::Storm => "the copies multiply into a storm".to_owned(),
         Reading::TooLong => "there are too many messages to tell the end".to_owned(),
+        Reading::Premature => "all have declared the node dead before it fails".to_owned(),
         Reading::Void => match focus {
             Focus::Book(_) => "there is no book to follow: its owner was down, or picked another",
-            Focus::Crash(_) => "nobody was watching the node that failed",
+            Focus::Crash(_) => "nobody who watched the failed node is running",
             _ => "nobody is left to measure",
         }
         .to_owned(),

@@ -1,8 +1,8 @@
 //! The two rooms of a question, and the event from which both are measured.
 
-use super::premise::{Premise, last_failure};
+use super::premise::{Premise, lasting_failure};
 use crate::analysis::measures::own::Focus;
-use crate::base::time::{SimTime, tenths};
+use crate::base::time::{SimTime, seconds, tenths};
 use crate::command::Command;
 use crate::experiments::what_if::Plan;
 use crate::page::remake::named;
@@ -11,6 +11,9 @@ use crate::page::rules::rule_numbers::span_in_words;
 use crate::runs::trial::Timetable;
 use crate::simulation::recording::TimedCommand;
 use crate::simulation::{Simulation, Status};
+
+/// The most commands whose times in two runs are named.
+const MOVED_MAX: usize = 2;
 
 pub(crate) struct Pair {
     pub plans: [Plan; 2],
@@ -86,14 +89,14 @@ fn added_event(premise: &Premise, change: &Change, replay: &Replay) -> Option<(P
     }
 }
 
-/// Returns whether the measured book could not be picked in another room, or the measured node fails at another time there.
+/// Returns whether the measured book could not be picked in another room, or the measured node fails at another time there, or comes back.
 fn spoils_event(plan: &Plan, other: &Timetable) -> bool {
     match plan.focus {
         Focus::Book(owner) => {
             without_time(other, plan.since.unwrap_or(SimTime::MAX)).status_of(owner)
                 != Some(Status::Up)
         }
-        Focus::Crash(victim) => last_failure(other, victim) != plan.since,
+        Focus::Crash(victim) => lasting_failure(other, victim) != plan.since,
         Focus::Agreement | Focus::Guesses | Focus::Peers => false,
     }
 }
@@ -159,26 +162,59 @@ fn brings_news(command: &Command) -> bool {
         )
 }
 
-/// Names the commands that only one of two runs has.
+/// Names the commands that only one of two runs has, or that they give at different times.
 fn differences(ours: &Timetable, theirs: &Timetable) -> Vec<String> {
-    let only_in = |one: &Timetable, other: &Timetable| {
-        let is_shared = |given: &TimedCommand| {
-            other
-                .commands
-                .iter()
-                .any(|it| it.moment.at == given.moment.at && it.command == given.command)
-        };
-        named(
-            one.commands
-                .iter()
-                .filter(|given| !is_shared(given))
-                .map(|given| &given.command),
-        )
+    let mut only_ours = only_in(ours, theirs);
+    let mut only_theirs = only_in(theirs, ours);
+    let mut sentences = Vec::new();
+
+    while sentences.len() < MOVED_MAX
+        && let Some((our_index, their_index)) = first_in_both(&only_ours, &only_theirs)
+    {
+        let [our_time, their_time] =
+            [only_ours[our_index], only_theirs[their_index]].map(|given| seconds(given.moment.at));
+        let name = named([&only_ours.remove(our_index).command]).unwrap_or_default();
+        only_theirs.remove(their_index);
+        sentences.push(format!(
+            "Your room has {name} at {our_time}, and the other at {their_time}."
+        ));
+    }
+
+    // The same names on both sides would contradict each other.
+    if first_in_both(&only_ours, &only_theirs).is_some() {
+        sentences.push("They differ in further commands.".to_owned());
+    } else {
+        let [our_names, their_names] =
+            [only_ours, only_theirs].map(|only| named(only.iter().map(|given| &given.command)));
+        sentences.extend(our_names.map(|names| format!("Only your room has {names}.")));
+        sentences.extend(their_names.map(|names| format!("Only the other has {names}.")));
+    }
+    sentences.extend((ours.seed != theirs.seed).then(|| "Their seeds differ.".to_owned()));
+    sentences
+}
+
+/// Returns the commands of one run that another does not give at the same time.
+fn only_in<'a>(one: &'a Timetable, other: &Timetable) -> Vec<&'a TimedCommand> {
+    let is_shared = |given: &TimedCommand| {
+        other
+            .commands
+            .iter()
+            .any(|it| it.moment.at == given.moment.at && it.command == given.command)
     };
-    let sentences = [
-        only_in(ours, theirs).map(|names| format!("Only your room has {names}.")),
-        only_in(theirs, ours).map(|names| format!("Only the other has {names}.")),
-        (ours.seed != theirs.seed).then(|| "Their seeds differ.".to_owned()),
-    ];
-    sentences.into_iter().flatten().collect()
+    one.commands
+        .iter()
+        .filter(|given| !is_shared(given))
+        .collect()
+}
+
+/// Returns the places of the first command that two lists have, at whatever times.
+fn first_in_both(ours: &[&TimedCommand], theirs: &[&TimedCommand]) -> Option<(usize, usize)> {
+    let place_in_theirs = |given: &TimedCommand| {
+        theirs
+            .iter()
+            .position(|other| other.command == given.command)
+    };
+    (0..)
+        .zip(ours)
+        .find_map(|(index, given)| Some((index, place_in_theirs(given)?)))
 }

@@ -162,8 +162,8 @@ pub(crate) fn after_all(recording: &Recording, live: &Simulation) -> Simulation 
     room
 }
 
-/// Returns the time at which a node fails last. One that is killed while it is frozen or cut off has failed before.
-pub(super) fn last_failure(timetable: &Timetable, node: NodeId) -> Option<SimTime> {
+/// Returns the time at which a node fails for good. One that is killed while it is frozen or cut off has failed before.
+pub(super) fn lasting_failure(timetable: &Timetable, node: NodeId) -> Option<SimTime> {
     let mut room = Simulation::new(timetable.seed);
     let mut failed_at = None;
     for given in &timetable.commands {
@@ -174,7 +174,7 @@ pub(super) fn last_failure(timetable: &Timetable, node: NodeId) -> Option<SimTim
             failed_at = Some(given.moment.at);
         }
     }
-    failed_at
+    failed_at.filter(|_| room.has_failed(node))
 }
 
 /// Returns what the room is about, and the time of its event if it has one.
@@ -208,7 +208,7 @@ fn event_of_room(
             }
             _ => None,
         });
-        let crash = crash.filter(|(node, at)| last_failure(timetable, *node) == Some(*at));
+        let crash = crash.filter(|(node, at)| lasting_failure(timetable, *node) == Some(*at));
         // The first node is often the introducer.
         return Some(crash.map_or((Focus::Crash(second), None), |(node, at)| {
             (Focus::Crash(node), Some(at))

@@ -50,7 +50,7 @@ fn close_marks_are_one_group_of_the_most_severe_kind() {
     assert_eq!(millis(&stops[0].ats), [0, 100, 200, 300, 400, 500]);
     assert_eq!(
         stops[0].what,
-        "0.0 s: book ada \"Emma\"; book ada \"Emma\"; book ada \"Emma\"; kill ada and 2 more"
+        "0.0 s: book ada \"Emma\"; 0.1 s: book ada \"Emma\"; 0.2 s: book ada \"Emma\"; 0.3 s: kill ada and 2 more"
     );
 }
 

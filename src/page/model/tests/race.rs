@@ -120,7 +120,6 @@ fn a_crash_is_counted_only_from_the_time_at_which_the_node_fails_in_both_rooms()
         "loss 10%",
         "at 1s kill ada",
         "at 1s freeze grace; at 2s thaw grace",
-        "at 6s restart grace",
     ] {
         assert!(counts_from_crash("book ada Kim", change), "{change}");
     }
@@ -129,6 +128,7 @@ fn a_crash_is_counted_only_from_the_time_at_which_the_node_fails_in_both_rooms()
         "at 2s freeze grace",
         "at 2s isolate grace",
         "at 2s remove grace",
+        "at 6s restart grace",
         "at 5100ms restart grace; at 5200ms kill grace",
     ] {
         assert!(!counts_from_crash("book ada Kim", change), "{change}");
@@ -139,6 +139,49 @@ fn a_crash_is_counted_only_from_the_time_at_which_the_node_fails_in_both_rooms()
             "{earlier_failure}"
         );
     }
+}
+
+#[test]
+fn a_headline_counts_neither_earlier_verdicts_nor_dead_watchers_as_noticing() {
+    for (change, outcome) in [
+        (
+            "at 11s loss 100%",
+            "all have declared the node dead before it fails",
+        ),
+        (
+            "at 11s stop",
+            "nobody who watched the failed node is running",
+        ),
+    ] {
+        let tab = typed(
+            "protocol flooding over swim; run 10s; kill grace; run 25s",
+            change,
+        );
+        assert!(
+            caption(&tab).contains(outcome),
+            "{change}: {}",
+            caption(&tab)
+        );
+    }
+}
+
+#[test]
+fn a_fork_names_the_times_of_a_command_that_both_runs_have() {
+    let mut tab = open("?explore");
+    tab.give("run 10s; kill grace; run 10s");
+    tab.act(Action::Time(TimeAction::Seek(SimTime::from_micros(
+        5_000_000,
+    ))));
+    tab.give("kill grace");
+    tab.act(Action::Stage(StageAction::View(View::Compare)));
+    finish(&mut tab);
+
+    let remarks = view(&tab).remarks.join(" ");
+    assert!(
+        remarks.contains("Your room has “kill grace” at 5.000 s, and the other at 10.000 s."),
+        "{remarks}"
+    );
+    assert!(!remarks.contains("Only"), "{remarks}");
 }
 
 #[test]
