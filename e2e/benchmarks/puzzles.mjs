@@ -25,7 +25,7 @@ export function puzzleCheck(command) {
  */
 export function marking(command) {
   const FILES = 300;
-  const text = readFileSync(new URL("../../tests/released/c3e9dc5/homework.txt", import.meta.url), "utf8");
+  const text = readFileSync(new URL("../../tests/released/output/c3e9dc5/homework.txt", import.meta.url), "utf8");
   const link = `?lesson=${text.match(/^\w+(?=: \d)/gm).join()}&homework=week-3`;
   const folder = mkdtempSync(join(tmpdir(), "homework-"));
   for (let number = 0; number < FILES; number += 1) writeFileSync(join(folder, `${number}.txt`), text);

@@ -11,7 +11,9 @@ import { becomes, open } from "../support/page.mjs";
 
 const DIST = new URL("../../dist/", import.meta.url);
 
-const RELEASED_WORKER = readFileSync(new URL("../../tests/released/d166828/offline.js", import.meta.url));
+const RELEASED_WORKER = readFileSync(
+  new URL("../../tests/released/service-workers/d166828/offline.js", import.meta.url),
+);
 
 /** The caching headers of GitHub Pages. */
 const KEPT = { "last-modified": new Date("2020-02-02").toUTCString(), etag: '"5e36"', "cache-control": "max-age=600" };
@@ -184,7 +186,7 @@ test("update: a page without its files says so, and reloads only once", async ({
 });
 
 test("update: the service worker of 0.6.0 stores the new page in one visit", async ({ newPage, serve }) => {
-  const worker = readFileSync(new URL("../../tests/released/772b2d2/offline.js", import.meta.url));
+  const worker = readFileSync(new URL("../../tests/released/service-workers/772b2d2/offline.js", import.meta.url));
   const oldPage = `<link rel="icon" href="data:,"><script data-rest="x">navigator.serviceWorker.register("offline.js")</script>`;
   // The old worker stays, as it does until the browser looks for a new one.
   const rules = [

@@ -1,5 +1,5 @@
 // Prints the `values.txt` of a release, which tests/native/released/values.rs compares with today's command.
-//   cd tests/released/RELEASE && node ../../../scripts/release/pin-values.mjs path/to/its/watercooler <LIST >values.txt
+//   cd tests/released/output/RELEASE && node ../../../../scripts/release/pin-values.mjs path/to/its/watercooler <LIST >values.txt
 // Each line of the list has arguments that make the command print JSON, or CSV with --csv. Other lines are copied.
 
 import { spawnSync } from "node:child_process";

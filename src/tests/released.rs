@@ -6,7 +6,7 @@ use crate::teaching::lesson::{CommandButton, Count, Lesson, Stop, fill_placehold
 
 #[test]
 fn a_lesson_keeps_every_kind_of_line() {
-    let file = include_str!("../../tests/released/c190ec9/lessons.txt");
+    let file = include_str!("../../tests/released/lessons/c190ec9.txt");
     assert!(is_lesson(file));
     let lessons = Lesson::read_all(file).expect("two lessons");
     let [lesson, numbers] = &lessons[..] else {
@@ -80,7 +80,7 @@ fn a_lesson_keeps_every_kind_of_line() {
 
 #[test]
 fn an_exercise_keeps_its_checks_and_rooms() {
-    let file = include_str!("../../tests/released/c190ec9/exercise.txt");
+    let file = include_str!("../../tests/released/output/c190ec9/exercise.txt");
     assert!(is_exercise(file));
     let exercise = Exercise::read(file).expect("an exercise");
     let [remember, tell] = &exercise.steps[..] else {
@@ -120,7 +120,7 @@ fn an_exercise_keeps_its_checks_and_rooms() {
 
 #[test]
 fn a_lesson_keeps_its_fixes() {
-    let file = include_str!("../../tests/released/ad1a0a2/fixes.txt");
+    let file = include_str!("../../tests/released/output/ad1a0a2/fixes.txt");
     let lessons = Lesson::read_all(file).expect("a lesson");
     let lesson = &lessons[0];
     assert_eq!(

@@ -9,10 +9,11 @@ mod output;
 mod values;
 
 const COMMAND: &str = env!("CARGO_BIN_EXE_watercooler");
+const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released");
 
-/// Returns the folder with the files of a release.
+/// Returns the folder with the pins of a release and their input files.
 fn folder(release: &str) -> PathBuf {
-    Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released")).join(release)
+    Path::new(RELEASED).join("output").join(release)
 }
 
 /// Returns the output of a command that runs in the folder of a release, and has a result.

@@ -355,7 +355,7 @@ mod tests {
     #[test]
     fn released_notes_are_read() {
         let storage = Memory::default();
-        let json = include_str!("../../../tests/released/a183744/run-notes.json");
+        let json = include_str!("../../../tests/released/run-notes/a183744.json");
         storage.set("watercooler.run-notes.1", json).expect("room");
 
         let note = RunNotes::read(&storage).of_any_run("w2.a").expect("a note");
@@ -369,7 +369,7 @@ mod tests {
     #[test]
     fn released_notes_that_follow_a_nodes_book_are_read() {
         let storage = Memory::default();
-        let json = include_str!("../../../tests/released/fd3ae1c/run-notes.json");
+        let json = include_str!("../../../tests/released/run-notes/fd3ae1c.json");
         storage.set("watercooler.run-notes.1", json).expect("room");
 
         let note = RunNotes::read(&storage).of_any_run("w2.a").expect("a note");
@@ -378,8 +378,8 @@ mod tests {
 
     #[test]
     fn notes_with_actions_or_a_viewpoint_are_read_and_written_whole() {
-        let with_actions = include_str!("../../../tests/released/8b1c917/run-notes.json");
-        let with_viewpoint = include_str!("../../../tests/released/a6d0a50/run-notes.json");
+        let with_actions = include_str!("../../../tests/released/run-notes/8b1c917.json");
+        let with_viewpoint = include_str!("../../../tests/released/run-notes/a6d0a50.json");
         for json in [with_actions, with_viewpoint] {
             let storage = Memory::default();
             storage.set(FORMER_KEY, json).expect("room");

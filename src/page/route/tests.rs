@@ -24,7 +24,9 @@ fn opened(address: &str) -> Address {
                 .link(Extent::Moment, None)
         ),
         "lesson" => of_file(include_str!("../../../lessons/ttl.txt")),
-        "exercise" => of_file(include_str!("../../../tests/released/c190ec9/exercise.txt")),
+        "exercise" => of_file(include_str!(
+            "../../../tests/released/output/c190ec9/exercise.txt"
+        )),
         "check" => format!("#{CHECK_PREFIX}{}", Question::default().link()),
         _ => String::new(),
     };

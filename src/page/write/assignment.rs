@@ -179,10 +179,10 @@ mod tests {
     #[test]
     fn the_texts_of_d166828_open_todays_assignments() {
         let texts = [
-            include_str!("../../../tests/released/d166828/write-it-yourself.txt"),
-            include_str!("../../../tests/released/d166828/counter.txt"),
-            include_str!("../../../tests/released/d166828/broadcast.txt"),
-            include_str!("../../../tests/released/d166828/alive.txt"),
+            include_str!("../../../tests/released/exercises/d166828/write-it-yourself.txt"),
+            include_str!("../../../tests/released/exercises/d166828/counter.txt"),
+            include_str!("../../../tests/released/exercises/d166828/broadcast.txt"),
+            include_str!("../../../tests/released/exercises/d166828/alive.txt"),
         ];
 
         for (text, assignment) in texts.into_iter().zip(Assignment::menu()) {

@@ -254,7 +254,7 @@ fn a_file_of_version_1_keeps_its_points() {
     let mut marks = Marks::new(Homework::of_address(link).unwrap().unwrap());
     marks.give(
         "a",
-        include_bytes!("../../../tests/released/c3e9dc5/homework.txt"),
+        include_bytes!("../../../tests/released/output/c3e9dc5/homework.txt"),
     );
 
     assert_eq!(marks.solved_by().collect::<Vec<_>>(), [1; 8]);

@@ -626,7 +626,7 @@ mod tests {
     #[test]
     #[cfg_attr(feature = "quick-tests", ignore)]
     fn scenarios_and_the_lessons_that_we_ship_have_no_problems() {
-        let released = include_str!("../../../tests/released/c190ec9/lessons.txt");
+        let released = include_str!("../../../tests/released/lessons/c190ec9.txt");
         let scenario = "# A room\n#\n# Question: why?\n# Note: it is small.\nnew 3";
         let built_in = LESSONS
             .iter()

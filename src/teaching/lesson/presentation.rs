@@ -155,8 +155,10 @@ mod tests {
 
     #[test]
     fn a_released_lesson_keeps_its_race() {
-        let lessons = Lesson::read_all(include_str!("../../../tests/released/a183744/race.txt"))
-            .expect("a lesson");
+        let lessons = Lesson::read_all(include_str!(
+            "../../../tests/released/output/a183744/race.txt"
+        ))
+        .expect("a lesson");
         let rival = LessonPresentation::of(&lessons[0]).rival.expect("a race");
         assert!(rival.contains("pull over everyone"), "{rival}");
     }

@@ -2,12 +2,12 @@
 
 use std::fs;
 
-use super::{COMMAND, folder, printed};
+use super::{COMMAND, RELEASED, folder, printed};
 
 #[test]
 fn an_interrupted_sweep_is_continued_with_the_same_rows() {
-    for (name, format) in [("sweep.csv", &[][..]), ("sweep.jsonl", &["--json"])] {
-        let whole = fs::read_to_string(folder("c190ec9").join(name)).expect(name);
+    for (name, format) in [("c190ec9.csv", &[][..]), ("c190ec9.jsonl", &["--json"])] {
+        let whole = fs::read_to_string(format!("{RELEASED}/sweeps/{name}")).expect(name);
         let output = format!("{}/released-{name}", env!("CARGO_TARGET_TMPDIR"));
         let begun: String = whole.split_inclusive('\n').take(4).collect();
         fs::write(&output, begun).expect("a writable folder");
@@ -63,7 +63,7 @@ fn a_puzzle_keeps_its_ways_to_win() {
 
 #[test]
 fn a_graded_search_still_begins_with_its_extreme_rooms() {
-    let arguments = "run ../5310be9/once.rhai --exercise exercise.txt";
+    let arguments = "run ../5310be9/once.rhai --exercise ../../exercises/ad1a0a2.txt";
     let said = printed(COMMAND, "ad1a0a2", arguments.split(' '));
     for part in ["A partition separates", "Points: 0 of 1."] {
         assert!(said.contains(part), "{said}");

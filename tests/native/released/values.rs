@@ -2,7 +2,7 @@
 //!
 //! A release's `values.txt` has lines of arguments, each followed by the indented values of its output.
 //! `scripts/release/pin-values.mjs` has taken them from that release's command, once, and nothing rewrites them.
-//! A value may differ only through `tests/released/corrections.txt`.
+//! A value may differ only through `tests/released/output/corrections.txt`.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -67,11 +67,22 @@ fn correct(released: &mut Values, correction: &[&str]) {
     }
 }
 
+/// Returns a pinned argument with the path that its file has today.
+///
+/// The pins of f7b1473 and ea5b190 name files outside `tests/released/` from one folder higher up, and pins are never edited.
+fn relocated(argument: &str) -> String {
+    if argument.starts_with("../../../scenarios/") || argument.starts_with("../../data/") {
+        format!("../{argument}")
+    } else {
+        argument.to_owned()
+    }
+}
+
 /// Runs today's command, and returns its exit status, the number of its lines, and those lines by their indexes.
 fn result(release: &str, arguments: &str) -> Value {
     let mut command = Command::new(COMMAND);
     command
-        .args(arguments.split(' '))
+        .args(arguments.split(' ').map(relocated))
         .current_dir(folder(release));
     let output = command.output().expect("the command runs");
     let printed = String::from_utf8(output.stdout).expect("output in UTF-8");
@@ -142,7 +153,7 @@ fn check(release: &str) {
 
     assert!(
         broken.is_empty(),
-        "Released values have changed. Restore them, or say in tests/released/corrections.txt why they were wrong.\n{broken}"
+        "Released values have changed. Restore them, or say in tests/released/output/corrections.txt why they were wrong.\n{broken}"
     );
 }
 

@@ -1,11 +1,11 @@
-//! Results that would mislead without a note or a warning. `tests/released/ea5b190/values.txt` pins their values.
+//! Results that would mislead without a note or a warning. `tests/released/output/ea5b190/values.txt` pins their values.
 
 use std::fs;
 use std::process::Command;
 
 use super::{fed, text};
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/ea5b190");
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/output/ea5b190");
 
 /// Returns both outputs of a command that runs in the folder of the inputs.
 fn said(line: &str) -> String {

@@ -298,7 +298,7 @@ fn a_staged_case_outlasts_a_reload_and_a_link() {
 
 #[test]
 fn a_released_address_with_a_viewpoint_has_its_headline() {
-    let address = include_str!("../../../../tests/released/a6d0a50/address.txt");
+    let address = include_str!("../../../../tests/released/addresses/a6d0a50.txt");
     let tab = Browser::default().open(address.trim_end());
     assert_says(&tab, &["The old book, Dune, is back on 4 cards"], &[]);
 }

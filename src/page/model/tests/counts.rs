@@ -9,7 +9,8 @@ use crate::test_support::played;
 
 #[test]
 fn nodes_without_an_opinion_do_not_think_a_node_dead() {
-    let lines = include_str!("../../../../tests/released/16dc17a/runs/phi-counts-strangers.txt");
+    let lines =
+        include_str!("../../../../tests/released/output/16dc17a/runs/phi-counts-strangers.txt");
     let tab = Tab::with_room(played(lines));
 
     let cards = tab.model.snapshotter.cards();
@@ -30,8 +31,9 @@ fn nodes_without_an_opinion_do_not_think_a_node_dead() {
 
 #[test]
 fn a_newcomer_does_not_still_tell_rumors_whose_ttl_is_spent() {
-    let lines =
-        include_str!("../../../../tests/released/16dc17a/runs/rumor-newcomer-never-tells.txt");
+    let lines = include_str!(
+        "../../../../tests/released/output/16dc17a/runs/rumor-newcomer-never-tells.txt"
+    );
     let tab = Tab::with_room(played(lines));
 
     let cards = tab.model.snapshotter.cards();

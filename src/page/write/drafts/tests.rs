@@ -382,7 +382,7 @@ fn the_script_of_a_protocol_keeps_its_changes_and_its_room() {
 
 #[test]
 fn a_copy_that_was_never_edited_gives_way_to_the_current_script() {
-    let released = include_str!("../../../../tests/released/c190ec9/infect-and-die.rhai");
+    let released = include_str!("../../../../tests/released/scripts/c190ec9/infect-and-die.rhai");
     let protocol = ProtocolScript::all()
         .find(|it| it.code() == EXAMPLES[1].1)
         .unwrap();

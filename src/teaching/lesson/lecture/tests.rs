@@ -96,7 +96,7 @@ fn the_first_lesson_keeps_the_numbers_of_its_lines() {
 
 #[test]
 fn a_released_lecture_keeps_its_parts() {
-    let text = include_str!("../../../../tests/released/f7b1473/lecture.txt");
+    let text = include_str!("../../../../tests/released/output/f7b1473/lecture.txt");
     assert_eq!(read_parts(text).map(|parts| parts.len()), Ok(6));
     assert_eq!(describe_problems(text), [""; 0]);
 }
