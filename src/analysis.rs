@@ -3,6 +3,7 @@
 
 pub(crate) mod book_trace;
 pub(crate) mod caption;
+pub(crate) mod card_log;
 pub(crate) mod curves;
 pub(crate) mod detection;
 pub(crate) mod diagnosis;

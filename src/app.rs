@@ -14,9 +14,10 @@ use yew::prelude::*;
 use crate::base::text::printable;
 use crate::components::essay;
 use crate::components::widgets::picture_controls::PictureControls;
-use crate::page::action::{Action, BarAction};
+use crate::page::action::Action;
+use crate::page::command_bar::action::BarAction;
 use crate::page::env::{Effect, Env, Stopwatch};
-use crate::page::model::keyboard::KeyMeaning;
+use crate::page::keyboard::KeyMeaning;
 use crate::page::model::{Event, Model};
 use crate::runs::loader::check_size;
 
@@ -180,7 +181,7 @@ impl Page {
         }
 
         if has_changed {
-            browser::set_title(&self.model.title());
+            browser::set_title(&self.model.route.title(&self.model.session));
             self.update_leave_guard();
         }
 
@@ -201,7 +202,7 @@ impl Page {
 
     /// Makes the browser ask before it closes the page, for as long as the user has something to lose.
     fn update_leave_guard(&mut self) {
-        if !self.model.has_something_to_lose() {
+        if !self.model.features.has_something_to_lose() {
             self.leave_guard = None;
         } else if self.leave_guard.is_none() {
             self.leave_guard = Some(browser::ask_before_leaving());
@@ -266,7 +267,7 @@ impl Page {
     /// Returns the action of a key press, and then prevents the browser's default. A key that starts a command moves the focus to the
     /// command bar instead, if it can.
     fn take_key(&self, event: &KeyboardEvent) -> Option<Action> {
-        let action = match self.model.key(&browser::key_press(event))? {
+        let action = match self.model.keyboard().key(&browser::key_press(event))? {
             KeyMeaning::Act(action) => action,
             KeyMeaning::Type {
                 replaces_line,
@@ -285,7 +286,10 @@ impl Page {
 
     /// Returns what Escape does on the stage, unless a panel that the model does not know of takes the key.
     fn escape_from_stage(&self, event: &KeyboardEvent) -> Option<Action> {
-        let action = self.model.escape_from_stage(browser::focus_of(event))?;
+        let action = self
+            .model
+            .keyboard()
+            .escape_from_stage(browser::focus_of(event))?;
         if browser::has(".popover[open], .thing-actions, .thing-note:not(.with-undo)") {
             return None;
         }

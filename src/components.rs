@@ -29,6 +29,7 @@ pub(crate) mod share;
 pub(crate) mod side_views;
 pub(crate) mod spread;
 pub(crate) mod stage;
+pub(crate) mod stored_runs;
 pub(crate) mod subject;
 pub(crate) mod things;
 pub(crate) mod time;

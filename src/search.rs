@@ -20,7 +20,7 @@ use plan::Plan;
 use report::Criterion;
 use shrink::{ShrinkResult, Shrinker};
 use subject::Patience;
-use trial::Trial;
+use trial::SearchRun;
 use verdict::Verdict;
 
 pub(crate) use expectation::NoBugExpectation;
@@ -33,7 +33,7 @@ pub(crate) use report::Vacuity;
 pub use report::{Bug, Tried};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use subject::NODES_MAX;
-pub(crate) use subject::{Rule, Subject};
+pub(crate) use subject::{Rule, SearchSetup};
 pub(crate) use trial::panic_text;
 
 mod case;
@@ -121,7 +121,7 @@ struct FailedRun {
 #[derive(Clone, Debug)]
 pub(crate) struct Search {
     parameters: Parameters,
-    subject: Subject,
+    subject: SearchSetup,
     /// The scenario as it is, if it is to be checked.
     plan_to_check: Option<Plan>,
     /// The cases of the first runs, before the random ones.
@@ -141,7 +141,7 @@ pub(crate) struct Piece(PieceState);
 
 #[derive(Debug)]
 enum PieceState {
-    Run(Box<Trial>),
+    Run(Box<SearchRun>),
     Shrink(Box<Shrinker>),
 }
 
@@ -204,12 +204,12 @@ impl Search {
         run_count: u64,
         seed: Seed,
     ) -> Result<Self, String> {
-        Self::of_subject(Subject::default(), text, faults, run_count, seed)
+        Self::of_subject(SearchSetup::default(), text, faults, run_count, seed)
     }
 
     /// The same for a protocol in Rust, with rules of its own.
     pub(crate) fn of_subject(
-        subject: Subject,
+        subject: SearchSetup,
         text: &str,
         faults: Faults,
         run_count: u64,
@@ -234,7 +234,7 @@ impl Search {
         }
         Self::from_scenario_file(
             Parameters::new(&file.lines(), faults, run_count, seed)?,
-            Subject::default(),
+            SearchSetup::default(),
             file,
         )
     }
@@ -244,21 +244,21 @@ impl Search {
     /// # Errors
     /// One sentence if the scenario is invalid.
     pub(crate) fn of_single_run(text: &str) -> Result<Self, String> {
-        Self::of_single_run_with_subject(Subject::default(), "", text)
+        Self::of_single_run_with_subject(SearchSetup::default(), "", text)
     }
 
     /// The same for a scenario that is known to fail. It waits only briefly for agreement, and not for silence.
     pub(crate) fn of_failed_run(text: &str) -> Result<Self, String> {
-        let subject = Subject {
+        let subject = SearchSetup {
             patience: Patience::Short(1),
-            ..Subject::default()
+            ..SearchSetup::default()
         };
         Self::of_single_run_with_subject(subject, "", text)
     }
 
     /// The same for a protocol in Rust, with rules of its own. Those of the `settings` that the scenario lacks come first.
     pub(crate) fn of_single_run_with_subject(
-        subject: Subject,
+        subject: SearchSetup,
         settings: &str,
         text: &str,
     ) -> Result<Self, String> {
@@ -277,14 +277,14 @@ impl Search {
         Self::from_scenario_file(parameters, subject, &file)
     }
 
-    fn from_parameters(parameters: Parameters, subject: Subject) -> Result<Self, String> {
+    fn from_parameters(parameters: Parameters, subject: SearchSetup) -> Result<Self, String> {
         let file = ScenarioFile::parse(&parameters.scenario).map_err(|e| e.to_string())?;
         Self::from_scenario_file(parameters, subject, &file)
     }
 
     fn from_scenario_file(
         mut parameters: Parameters,
-        mut subject: Subject,
+        mut subject: SearchSetup,
         file: &ScenarioFile,
     ) -> Result<Self, String> {
         let is_checking = parameters.stage == Stage::Checking;
@@ -493,7 +493,7 @@ impl JobSpec for Search {
 
     fn ordered(order: &str) -> Result<Self, String> {
         let parameters = serde_json::from_str(order).map_err(|why| why.to_string())?;
-        Self::from_parameters(parameters, Subject::default())
+        Self::from_parameters(parameters, SearchSetup::default())
     }
 
     fn needs(&self, number: u64) -> bool {
@@ -513,7 +513,7 @@ impl JobSpec for Search {
         }
         let random_plan = || self.case(self.parameters.runs.start + number).plan(subject);
         let plan = self.plan_to_check.clone().unwrap_or_else(random_plan);
-        let mut trial = Trial::new(subject, plan, subject.patience);
+        let mut trial = SearchRun::new(subject, plan, subject.patience);
         if self.parameters.stage == Stage::Searching {
             trial.room.simulation.note_reach_of_scripts();
         }

@@ -21,7 +21,7 @@ pub(crate) use self::link_settings::LinkSettings;
 pub(crate) use self::links::LinkMark;
 pub(crate) use self::log::{LogFilter, caption, story};
 pub(crate) use self::nemesis::{HealthView, ScheduleView};
-pub(crate) use self::preview::{Change, Preview, happened};
+pub(crate) use self::preview::{Difference, Preview, happened};
 pub(crate) use self::traffic::{Amount, TrafficView, bytes, traffic};
 pub(crate) use self::{
     cuts::CutLinks,
@@ -34,7 +34,6 @@ pub(crate) use crate::simulation::invariants::InvariantResult;
 pub(crate) use crate::simulation::{Islands, Status, Summary};
 
 mod capture;
-pub(crate) mod cards;
 mod cuts;
 mod faults;
 mod flight;

@@ -16,11 +16,11 @@ use crate::protocol::script::values::brief;
 use crate::simulation::journal::{Entry, EventKind, Intervention, Transit};
 use crate::simulation::{NodeEntry, Simulation, Status};
 
-pub(crate) use self::beliefs::{why_alive, why_doubted};
+pub(crate) use self::beliefs::why_doubted;
 pub(crate) use self::causes::Cause;
 use self::causes::{Causes, because};
 
-mod beliefs;
+pub(crate) mod beliefs;
 mod causes;
 
 /// The longest chain. A TTL allows at most 255 links.

@@ -13,9 +13,9 @@ use web_sys::{
 
 use crate::components::widgets::size::may_move_focus;
 use crate::page::action::{Action, SelectAction};
+use crate::page::appearance::Appearance;
+use crate::page::keyboard::KeyPress;
 use crate::page::keyboard::keys::Focus;
-use crate::page::model::keyboard::KeyPress;
-use crate::page::model::state::Appearance;
 
 /// How often focusing an element is tried again if it cannot take the focus yet.
 const FOCUS_RETRIES: u32 = 20;

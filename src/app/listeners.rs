@@ -7,9 +7,11 @@ use yew::prelude::*;
 
 use super::browser::window;
 use super::{Page, PageMsg, browser};
-use crate::page::action::{Action, BarAction};
+use crate::page::action::Action;
+use crate::page::command_bar::action::BarAction;
 use crate::page::homework::wins::is_of_win;
 use crate::page::lesson::progress;
+use crate::page::model::settling::forget_run_left_for_reload;
 use crate::page::model::{self, Model};
 
 pub(super) fn listen(ctx: &Context<Page>, is_embedded: bool) -> Vec<EventListener> {
@@ -52,11 +54,9 @@ pub(super) fn listen(ctx: &Context<Page>, is_embedded: bool) -> Vec<EventListene
     let mut listeners = vec![composing, escape, keys];
     listeners.extend(listen_for_files(ctx));
     listeners.push(call_at_once(ctx, "pagehide", Model::leave_run_for_reload));
-    listeners.push(call_at_once(
-        ctx,
-        "pageshow",
-        Model::forget_run_left_for_reload,
-    ));
+    listeners.push(call_at_once(ctx, "pageshow", |model| {
+        forget_run_left_for_reload(&*model.env);
+    }));
     listeners.push(listen_for_wins(ctx));
     let mut on = |target: &EventTarget, name: &'static str, message: fn(&Event) -> model::Event| {
         let link = ctx.link().clone();

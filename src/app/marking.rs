@@ -8,7 +8,8 @@ use yew::prelude::*;
 
 use super::waker::next_task;
 use crate::components::homework::marking::{marks_page, students_page};
-use crate::page::action::{Action, HomeworkAction};
+use crate::page::action::Action;
+use crate::page::homework::action::HomeworkAction;
 use crate::page::homework::marking::Marking;
 use crate::teaching::homework::Homework;
 use crate::teaching::homework::files::{GivenFile, unpacked};

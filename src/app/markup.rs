@@ -15,6 +15,7 @@ use crate::components::widgets::controls::button;
 use crate::components::widgets::live_region::live_region;
 use crate::components::widgets::toolbar::Toolbar;
 use crate::page::action::{Action, SelectAction};
+use crate::page::model::Model;
 
 use layout::PageLayout;
 
@@ -36,7 +37,7 @@ impl Page {
         let room = Rc::new(model.room_view());
         let caption = model.caption();
         let has_strong_caption = caption.is_strong();
-        let stage = self.stage(&layout, &room);
+        let stage = self.stage(Rc::clone(&room));
 
         let page = html! {
             <div
@@ -51,8 +52,8 @@ impl Page {
                         {dispatch}
                         place={layout.place}
                         is_presenting={model.mode.is_presenting}
-                        way_back={model.way_back()}
-                        share_dialog={model.share_dialog()}
+                        way_back={model.features.lesson.way_back(&model.route)}
+                        share_dialog={model.sharing().usual_dialog()}
                         plan={model.route.plan().cloned()}
                     />
                     if let Some(writing) = layout.writing { { self.view_writing(writing) } }
@@ -62,7 +63,7 @@ impl Page {
                         { self.view_room_toolbar(&layout) }
                     }
                 }
-                if let Some(address) = model.invitation_address() {
+                if let Some(address) = self.invitation_address() {
                     { invitation(&address) }
                 }
                 if layout.has_controls || layout.is_lesson {
@@ -74,7 +75,7 @@ impl Page {
                 { self.view_dialog() }
                 { self.view_message() }
                 { picker(ctx) }
-                { live_region(&Rc::clone(&model.texts.spoken).into()) }
+                { live_region(&Rc::clone(&model.feedback.spoken).into()) }
             </div>
         };
 
@@ -86,6 +87,27 @@ impl Page {
             on_picture: ctx.link().callback(PageMsg::Picture),
         };
         html! { <ContextProvider<PageContext> {context}>{ page }</ContextProvider<PageContext>> }
+    }
+
+    /// Returns the address of a plan whose first screen is being presented.
+    fn invitation_address(&self) -> Option<String> {
+        let Model {
+            features,
+            route,
+            session,
+            mode,
+            env,
+            ..
+        } = &self.model;
+        let has_crowd_begun = features
+            .experiments
+            .crowd()
+            .is_some_and(|crowd| crowd.job.is_some());
+        let options = features
+            .lesson
+            .invitation(route, session, has_crowd_begun)
+            .filter(|_| mode.is_presenting)?;
+        Some(format!("{}?{options}", env.location().base))
     }
 
     /// The links by which keyboard users skip the header.
@@ -125,8 +147,8 @@ impl Page {
                 summary={self.toolbar_summary()}
                 {views}
                 picture={self.picture.clone()}
-                can_start_afresh={model.can_start_afresh()}
-                numbers={is_writing.then(|| Rc::clone(&model.story.room.numbers))}
+                can_start_afresh={model.session.can_start_afresh()}
+                numbers={is_writing.then(|| Rc::clone(&model.room.rules.numbers))}
             />
         }
     }
@@ -135,9 +157,9 @@ impl Page {
         let model = &self.model;
         ToolbarSummary::of(
             &model.snapshot,
-            &model.story.room,
-            &model.strip,
-            model.stage.form.view.clone(),
+            &model.room,
+            model.features.time.strip(),
+            model.features.node_form.view(),
         )
     }
 }

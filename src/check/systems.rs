@@ -72,7 +72,7 @@ mod prelude {
     pub(super) use crate::check::configuration::keys::{Quirk::*, Role::*, Row, keys};
     pub(super) use crate::check::configuration::mistakes::*;
     pub(super) use crate::check::configuration::names::{Name, before, has_word};
-    pub(super) use crate::check::configuration::paste::{Change, Program};
+    pub(super) use crate::check::configuration::paste::{Amendment, Program};
     pub(super) use crate::check::configuration::setup::*;
     pub(super) use crate::check::configuration::values::{EMPTY, Gap, NOT_SHARED, Notation};
     pub(super) use crate::check::configuration::vendor::{Example, Info, Vendor};

@@ -10,7 +10,6 @@ use super::cards::card::{RoomCard, is_small};
 use crate::analysis::highlight::Highlights;
 use crate::analysis::joining::add_node_command;
 use crate::analysis::snapshot::Snapshot;
-use crate::analysis::snapshot::cards::{CARDS_MAX, CardView, CardViews};
 use crate::base::english::grouped;
 use crate::base::names::PEOPLE;
 use crate::components::widgets::controls::send_on_click;
@@ -23,12 +22,14 @@ use crate::draw::geometry::cards::columns;
 use crate::draw::geometry::{Density, FULL_CARDS_MAX};
 use crate::draw::people::colours;
 use crate::message::NodeId;
-use crate::page::action::{Action, RoomAction, SelectAction};
+use crate::page::action::{Action, SelectAction};
+use crate::page::cards::action::CardsAction;
+use crate::page::cards::contents::{CARDS_MAX, CardView, CardViews};
 use crate::page::cards::geometry::card::{CardLines, CardNeeds};
 use crate::page::cards::geometry::pane::{Grid, Pane, Priority, Screen, Tiles};
 use crate::page::cards::geometry::table::TableNeeds;
-use crate::page::room::rounds::RoundBars;
-use crate::page::room::view::{NamedCard, RoomView, TypedTitles};
+use crate::page::cards::{CardsView, NamedCard};
+use crate::page::room::view::RoomView;
 use scrolling::{
     OutOfSight, use_cards_in_sight, use_keep_pressed_card, use_scroll_to_named,
     use_scroll_to_top_at_start,
@@ -40,12 +41,11 @@ mod scrolling;
 #[derive(PartialEq, Properties)]
 pub(crate) struct CardsProps {
     pub dispatch: Callback<Action>,
+    pub view: CardsView,
     /// The run at the current instant.
     pub snapshot: Rc<Snapshot>,
     /// The selected node.
     pub selected: Option<NodeId>,
-    /// The size of the cards; `None` chooses one that fits.
-    pub density: Option<Density>,
     /// The factor by which the text is scaled; 1 is the default size.
     pub text: f64,
     /// The highlighted nodes and messages.
@@ -53,9 +53,6 @@ pub(crate) struct CardsProps {
     /// The cards are narrower and lower, so that more of them fit on a projector.
     pub is_presenting: bool,
     pub room: Rc<RoomView>,
-    pub contents: CardViews,
-    pub round_bars: RoundBars,
-    pub typed_titles: Rc<TypedTitles>,
 }
 
 /// The padding of the pane on two sides of its cards, together, in CSS pixels.
@@ -104,9 +101,10 @@ pub(crate) fn Cards(props: &CardsProps) -> Html {
         size: (width - PANE_PADDING_PX, height - PANE_PADDING_PX),
         text: props.text,
     };
-    let needs = needs_of(&props.snapshot, &props.contents, room);
-    let has_tiles = props.density.is_none() && (nodes.len() > FULL_CARDS_MAX || room.is_puzzle());
-    let density = props.density.unwrap_or(if has_tiles {
+    let needs = needs_of(props);
+    let has_tiles =
+        props.view.density.is_none() && (nodes.len() > FULL_CARDS_MAX || room.is_puzzle());
+    let density = props.view.density.unwrap_or(if has_tiles {
         Density::Tile
     } else {
         Density::Full
@@ -146,10 +144,10 @@ pub(crate) fn Cards(props: &CardsProps) -> Html {
     let selected_card = props.selected.map(|node| NamedCard { node, command: 0 });
     use_scroll_to_named(
         &container,
-        room.named_card.or(selected_card),
+        props.view.named_card.or(selected_card),
         &props.snapshot,
     );
-    let onclick = use_keep_pressed_card(&container, room.has_unfolded_tables);
+    let onclick = use_keep_pressed_card(&container, props.view.has_unfolded_tables);
     let in_sight = use_cards_in_sight(
         &container,
         &props.dispatch,
@@ -197,7 +195,7 @@ fn use_report_of_fit(dispatch: &Callback<Action>, full_card_count: Option<usize>
     let dispatch = dispatch.clone();
     use_effect_with(full_card_count, move |count| {
         if let Some(count) = *count {
-            dispatch.emit(Action::Room(RoomAction::FitCards(count)));
+            dispatch.emit(Action::Cards(CardsAction::Fit(count)));
         }
     });
 }
@@ -250,7 +248,9 @@ fn style_of(grid: &Grid, tiles: Tiles, text: f64, news_colour: Option<usize>) ->
 }
 
 /// Returns what the full cards of a room need space for.
-fn needs_of(snapshot: &Snapshot, cards: &CardViews, room: &RoomView) -> CardNeeds {
+fn needs_of(props: &CardsProps) -> CardNeeds {
+    let CardsProps { snapshot, room, .. } = props;
+    let cards = &props.view.contents;
     let node_count = snapshot.nodes.len();
     let table_rows = if cards.contents().all(|content| content.has_books) {
         node_count.max(longest(cards, |content| content.table.len()))
@@ -272,7 +272,7 @@ fn needs_of(snapshot: &Snapshot, cards: &CardViews, room: &RoomView) -> CardNeed
         answer_lines: longest(cards, CardView::answer_lines),
         has_subject_row: room.followed_news.is_some() || has_opinions,
         has_facts: cards.contents().any(|content| !content.facts.is_empty()),
-        is_unfolded: room.has_unfolded_tables,
+        is_unfolded: props.view.has_unfolded_tables,
     }
 }
 
@@ -338,7 +338,7 @@ impl CardBuilder<'_> {
     /// The full cards of a large room.
     fn full_cards(&self, count: usize, columns: usize) -> Html {
         let nodes = &self.props.snapshot.nodes;
-        let ids = self.props.room.full_card_nodes.iter().take(count);
+        let ids = self.props.view.full_card_nodes.iter().take(count);
         let indexes = ids.filter_map(|id| nodes.iter().position(|node| node.id == *id));
         html! {
             <ul class="open-cards full" style={format!("--columns: {columns}")} aria-label="Open cards">
@@ -354,6 +354,7 @@ impl CardBuilder<'_> {
         let node = &props.snapshot.nodes[index];
         let full_card = self
             .props
+            .view
             .contents
             .card(node.id)
             .filter(|_| density == Density::Full);
@@ -380,16 +381,16 @@ impl CardBuilder<'_> {
                 {content}
                 colour_index={self.colour_indexes[index]}
                 lines={if density == Density::Full { self.lines } else { CardLines::ALL }}
-                is_playing={full_card.is_some() && self.props.contents.is_playing}
-                shared_rows={(density == Density::Full).then(|| Rc::clone(&self.props.room.shared_rows))}
+                is_playing={full_card.is_some() && self.props.view.contents.is_playing}
+                shared_rows={(density == Density::Full).then(|| Rc::clone(&self.props.view.shared_rows))}
                 open_message={self.props.room.open_message.filter(|_| density == Density::Full)}
                 shade={self.props.room.shade(index)}
-                has_full_card={!has_tile && self.props.room.full_card_nodes.contains(&node.id)}
+                has_full_card={!has_tile && self.props.view.full_card_nodes.contains(&node.id)}
                 {has_tile}
                 is_in_puzzle={props.room.is_puzzle()}
                 has_inspector={props.room.has_inspector}
-                round_share={props.round_bars.of_node(node.id).filter(|_| density == Density::Full).map(|bar| bar.share)}
-                typed_title={props.typed_titles.favourites.get(&node.id).cloned()}
+                round_share={props.view.round_bars.of_node(node.id).filter(|_| density == Density::Full).map(|bar| bar.share)}
+                typed_title={props.view.typed_titles.get(&node.id).cloned()}
             />
         }
     }

@@ -7,7 +7,7 @@ use super::widgets::dialogs::ModalDialog;
 use crate::base::time::Span;
 use crate::components::widgets::copy::CopyButton;
 use crate::page::action::Action;
-use crate::page::panels::CheckPageState;
+use crate::page::check::state::CheckPageState;
 
 mod answer;
 mod examples;

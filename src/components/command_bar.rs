@@ -9,8 +9,10 @@ use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::{send_if_some, send_on_submit, target_value};
 use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
-use crate::page::action::{Action, BarAction, TimeAction};
+use crate::page::action::Action;
+use crate::page::command_bar::action::BarAction;
 use crate::page::feedback::echo::Echo;
+use crate::page::time::action::TimeAction;
 
 /// Properties of [`CommandBar`].
 #[derive(PartialEq, Properties)]

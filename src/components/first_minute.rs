@@ -11,10 +11,11 @@ use crate::components::widgets::handlers::{
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, PathAction};
+use crate::page::action::Action;
 use crate::page::caption::Caption;
 use crate::page::caption::parts::Steps;
-use crate::page::first_minute::path::{EXAMPLE_TITLE, Step, action};
+use crate::page::first_minute::action::PathAction;
+use crate::page::first_minute::path::{EXAMPLE_TITLE, Step};
 
 /// The steps, as dots that begin them.
 pub(crate) fn path_steps(
@@ -47,7 +48,7 @@ pub(crate) fn path_steps(
                     class="inline close"
                     aria-label="Close the four steps"
                     title="Close the four steps. Help brings them back"
-                    onclick={send_on_click(dispatch, action(PathAction::Close))}
+                    onclick={send_on_click(dispatch, Action::Path(PathAction::Close))}
                 >
                     { icon(lucide::X) }
                 </button>
@@ -83,7 +84,7 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
         }
     });
     let oninput =
-        dispatch.reform(|event: InputEvent| action(PathAction::Type(target_value(&event))));
+        dispatch.reform(|event: InputEvent| Action::Path(PathAction::Type(target_value(&event))));
 
     let next_steps = html! {
         if request.is_none() {
@@ -104,7 +105,7 @@ pub(crate) fn PathCaption(props: &PathCaptionProps) -> Html {
             if let Some(input) = input.cast::<HtmlInputElement>() {
                 let _ = input.blur();
             }
-            action(PathAction::Tell(field_value(&input)))
+            Action::Path(PathAction::Tell(field_value(&input)))
         })
     };
 

@@ -7,7 +7,8 @@ use crate::base::english::whole;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::handlers::target_value;
 use crate::components::widgets::lucide::{self, icon};
-use crate::page::action::{Action, HomeworkAction, SelectAction};
+use crate::page::action::{Action, SelectAction};
+use crate::page::homework::action::HomeworkAction;
 use crate::teaching::homework::Homework;
 use crate::teaching::homework::hand_in::HandIn;
 

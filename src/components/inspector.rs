@@ -12,7 +12,8 @@ use super::inspector::send::send_panel;
 use super::widgets::controls::{index_or_zero, send_on_click};
 use super::widgets::handlers::send_on_key;
 use super::widgets::lucide::{self, icon};
-use crate::page::action::{Action, InspectorAction, Tab};
+use crate::page::action::Action;
+use crate::page::inspector::action::{InspectorAction, Tab};
 
 pub(crate) mod in_flight;
 pub(crate) mod log;
@@ -39,7 +40,7 @@ fn visible_tab_for(panel: Tab) -> Tab {
 #[component]
 pub(crate) fn Inspector(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
-    let selected_tab = visible_tab_for(props.tab);
+    let selected_tab = visible_tab_for(props.view.tab);
     let selected_index = index_or_zero(VISIBLE_TABS, selected_tab);
     let tab_count = VISIBLE_TABS.len();
     let onkeydown = send_on_key(dispatch, move |event| {
@@ -79,15 +80,15 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
             let _ = selected_button.unchecked_into::<HtmlElement>().focus();
         }
     });
-    let panel = match props.tab {
+    let panel = match props.view.tab {
         Tab::Run => run_panel(
             dispatch,
             &props.snapshot,
             (&props.title, &props.story, &props.switched),
             props.is_untouched,
             &props.strip,
-            props.panel.budget.as_ref(),
-            props.panel.held,
+            props.view.budget.as_ref(),
+            props.view.held,
         ),
         Tab::Log | Tab::Node => log_panel(props),
         Tab::Flights => in_flight_panel(props),

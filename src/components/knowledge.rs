@@ -11,9 +11,12 @@ use crate::components::widgets::controls::{paragraph, save_picture_buttons, togg
 use crate::components::widgets::handlers::{consume_event, has_shortcut_modifier, store_on_click};
 use crate::components::widgets::size::use_chart_size;
 use crate::message::{Liveness, NodeId};
-use crate::page::action::{Action, Figure, KnowledgeAction, SelectAction};
+use crate::page::action::{Action, SelectAction};
+use crate::page::knowledge::KnowledgeView;
+use crate::page::knowledge::action::KnowledgeAction;
 use crate::page::knowledge::matrix::{Cell, Matrix, RowOrder, TITLED_MAX, Topic};
-use crate::page::side_views::RoomFacts;
+use crate::page::share::action::Sheet;
+use crate::page::side_views::room_facts::RoomFacts;
 use crate::protocol::Question;
 use drawing::MatrixDrawing;
 use table::{Detail, MatrixTable, cell_words};
@@ -36,8 +39,7 @@ const SIZES_PX: [(Detail, (f64, f64), f64); 5] = [
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct KnowledgeProps {
     pub dispatch: Callback<Action>,
-    pub matrix: Rc<Matrix>,
-    pub order: RowOrder,
+    pub view: KnowledgeView,
     pub selected: Option<NodeId>,
     /// The cell that "Why?" was asked about: the node that knows, and the node that it knows about.
     pub asked: Option<(NodeId, NodeId)>,
@@ -164,7 +166,7 @@ pub(crate) fn Knowledge(props: &KnowledgeProps) -> Html {
         .as_ref()
         .and_then(|question_view| Some((question_view, question_view.answers.as_ref()?)))
     else {
-        return html! { <MatrixPanel view={props.clone()} switch={Html::default()} answers={None::<Html>} /> };
+        return html! { <MatrixPanel props={props.clone()} switch={Html::default()} answers={None::<Html>} /> };
     };
     let mode_button = |label: &'static str, selects_matrix: bool| {
         let onclick = store_on_click(&shows_matrix, selects_matrix);
@@ -187,7 +189,7 @@ pub(crate) fn Knowledge(props: &KnowledgeProps) -> Html {
     };
     html! {
         <MatrixPanel
-            view={props.clone()}
+            props={props.clone()}
             {switch}
             answers={(!*shows_matrix).then(|| answer_table(question_view, answers))}
         />
@@ -196,7 +198,7 @@ pub(crate) fn Knowledge(props: &KnowledgeProps) -> Html {
 
 #[derive(PartialEq, Properties)]
 struct MatrixPanelProps {
-    view: KnowledgeProps,
+    props: KnowledgeProps,
     /// The switch between the answers and the matrix, and the answers while they are shown.
     switch: Html,
     answers: Option<Html>,
@@ -206,27 +208,27 @@ struct MatrixPanelProps {
 #[component]
 fn MatrixPanel(
     MatrixPanelProps {
-        view,
+        props,
         switch,
         answers,
     }: &MatrixPanelProps,
 ) -> Html {
-    let matrix = &view.matrix;
+    let matrix = &props.view.matrix;
     let container = use_node_ref();
     let (size, _) = use_chart_size(&container);
-    let detail = fitting_detail(view, size);
-    let has_followed_book = view.room.owner.is_some();
+    let detail = fitting_detail(props, size);
+    let has_followed_book = props.room.owner.is_some();
     let classes = use_memo(Rc::clone(matrix), |matrix| matrix.classes());
 
-    let controls = html! { <>if matrix.has_views && answers.is_none() { { topic_switch(view) } }{ switch.clone() }</> };
+    let controls = html! { <>if matrix.has_views && answers.is_none() { { topic_switch(props) } }{ switch.clone() }</> };
     let body = html! {
         <div class={classes!("matrix-room", (matrix.topic == Topic::Views).then_some("of-views"))} ref={container}>
             if let Some(answers) = answers {
                 { answers.clone() }
             } else if let Some(detail) = detail {
-                <MatrixTable view={view.clone()} {detail} />
+                <MatrixTable props={props.clone()} {detail} />
             } else {
-                <MatrixDrawing ..view.clone() />
+                <MatrixDrawing ..props.clone() />
             }
         </div>
     };
@@ -238,16 +240,16 @@ fn MatrixPanel(
     html! {
         <>
             { panel("", title, controls, body) }
-            if answers.is_none() { { foot(legend(matrix.topic, detail, &classes, has_followed_book), menu(view)) } }
+            if answers.is_none() { { foot(legend(matrix.topic, detail, &classes, has_followed_book), menu(props)) } }
         </>
     }
 }
 
 /// Returns the most that the cells of a table have room for; `None` if only a raster fits.
-fn fitting_detail(view: &KnowledgeProps, (width, height): (f64, f64)) -> Option<Detail> {
-    let node_count = view.matrix.rows.len();
+fn fitting_detail(props: &KnowledgeProps, (width, height): (f64, f64)) -> Option<Detail> {
+    let node_count = props.view.matrix.rows.len();
     if node_count
-        > if view.is_presenting {
+        > if props.is_presenting {
             PROJECTOR_TABLE_NODES_MAX
         } else {
             TITLED_MAX
@@ -266,20 +268,20 @@ fn fitting_detail(view: &KnowledgeProps, (width, height): (f64, f64)) -> Option<
     fitting.map(|(detail, ..)| detail)
 }
 
-fn topic_switch(view: &KnowledgeProps) -> Html {
+fn topic_switch(props: &KnowledgeProps) -> Html {
     let mut topics = vec![
         (Topic::Favourites, "Favourites"),
         (Topic::Views, "Membership"),
     ];
-    if view.matrix.keeps_watch {
+    if props.view.matrix.keeps_watch {
         topics.push((Topic::Alive, "Who is alive"));
     }
     let buttons = topics.into_iter().map(|(topic, label)| {
         toggle_button(
-            &view.dispatch,
+            &props.dispatch,
             "segment",
             label,
-            topic == view.matrix.topic,
+            topic == props.view.matrix.topic,
             Some(Action::Knowledge(KnowledgeAction::Topic(topic))),
         )
     });
@@ -319,18 +321,21 @@ fn legend(topic: Topic, detail: Option<Detail>, classes: &[&str], has_followed_b
     }
 }
 
-fn menu(view: &KnowledgeProps) -> Html {
-    let ranking_label = format!("{} first", TopicTexts::of(view.matrix.topic).ranking_title);
+fn menu(props: &KnowledgeProps) -> Html {
+    let ranking_label = format!(
+        "{} first",
+        TopicTexts::of(props.view.matrix.topic).ranking_title
+    );
     let orders = [
         (RowOrder::Created, "By creation".to_owned()),
         (RowOrder::Lag, ranking_label),
     ];
     let orders = orders.map(|(order, label)| {
         toggle_button(
-            &view.dispatch,
+            &props.dispatch,
             "",
             label,
-            order == view.order,
+            order == props.view.order,
             Some(Action::Knowledge(KnowledgeAction::Order(order))),
         )
     });
@@ -338,7 +343,7 @@ fn menu(view: &KnowledgeProps) -> Html {
         <>
             { paragraph("group", "Order of the rows") }
             { for orders }
-            <div class="view-exports">{ save_picture_buttons(&view.dispatch, Figure::Matrix) }</div>
+            <div class="view-exports">{ save_picture_buttons(&props.dispatch, Sheet::Matrix) }</div>
         </>
     }
 }
@@ -392,7 +397,7 @@ fn on_matrix_key(
 
         if let "Enter" | " " = key.as_str() {
             if let Some((node, origin)) = cell_nodes(&matrix, cursor) {
-                dispatch.emit(Action::Knowledge(KnowledgeAction::Ask(node, origin)));
+                dispatch.emit(Action::Select(SelectAction::Ask(node, origin)));
             }
         } else if let Some(target) = cell_after_key(&key, cursor, &matrix) {
             let pointed =

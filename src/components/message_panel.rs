@@ -6,7 +6,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::caption::bind_units_to_numbers;
-use crate::analysis::snapshot::{Change, Status};
+use crate::analysis::snapshot::{Difference, Status};
 use crate::command;
 use crate::command::Command;
 use crate::components::widgets::context::use_page;
@@ -20,7 +20,8 @@ use crate::components::widgets::floating::{
 use crate::components::widgets::handlers::{send_on_first_click, target_value};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
-use crate::page::action::{Action, MessageAction, RoomAction};
+use crate::page::action::Action;
+use crate::page::message_panel::action::MessagePanelAction;
 use crate::page::message_panel::view::{Field, MessageView};
 use crate::page::things::reach::Anchor;
 
@@ -50,7 +51,7 @@ pub(crate) fn MessagePanel(props: &MessagePanelProps) -> Html {
     use_dismiss(
         &root,
         true,
-        dispatch.reform(|()| Action::Room(RoomAction::Message(MessageAction::Close))),
+        dispatch.reform(|()| Action::Message(MessagePanelAction::Close)),
     );
     use_focus_return(&root);
     use_effect_with((root.clone(), props.anchor), |(root, _)| {
@@ -59,9 +60,9 @@ pub(crate) fn MessagePanel(props: &MessagePanelProps) -> Html {
         }
     });
 
-    let on_message = |action| Action::Room(RoomAction::Message(action));
+    let on_message = |action| Action::Message(action);
     let copy_button = |(number, receiver): &(u64, Rc<str>)| {
-        let action = on_message(MessageAction::Copy(*number));
+        let action = on_message(MessagePanelAction::Copy(*number));
         toggle_button(
             dispatch,
             "small",
@@ -89,7 +90,7 @@ pub(crate) fn MessagePanel(props: &MessagePanelProps) -> Html {
                     type="button"
                     class="quiet wordless"
                     aria-label="Close the message"
-                    onclick={send_on_click(dispatch, Action::Room(RoomAction::Message(MessageAction::Close)))}
+                    onclick={send_on_click(dispatch, Action::Message(MessagePanelAction::Close))}
                 >
                     { icon(lucide::X) }
                 </button>
@@ -124,10 +125,10 @@ pub(crate) fn MessagePanel(props: &MessagePanelProps) -> Html {
             }
             <p class="message-buttons">
                 if props.has_actions && can_follow {
-                    { button(dispatch, "", "Follow it", Action::Room(RoomAction::FollowMessage)) }
+                    { button(dispatch, "", "Follow it", Action::Message(MessagePanelAction::Follow)) }
                 }
                 if let Some(wire) = &view.wire {
-                    if props.can_send { { button(dispatch, "", "Edit and send", on_message(MessageAction::Edit)) } }
+                    if props.can_send { { button(dispatch, "", "Edit and send", on_message(MessagePanelAction::Edit)) } }
                     <CopyButton
                         {dispatch}
                         class="quiet"
@@ -157,7 +158,7 @@ fn field_row(field: &Field) -> Html {
     }
 }
 
-fn change_row(change: &Change) -> Html {
+fn change_row(change: &Difference) -> Html {
     let value = |text: &str| html! { if text.is_empty() { { "none" } } else { <span translate="no">{ text }</span> } };
     html! {
         <tr class={change.is_change().then_some("changed")}>

@@ -11,7 +11,7 @@ use super::side_views::{REPLAYING, foot, panel, pill, ways_to_look};
 use crate::analysis::highlight::{Highlights, Pointed};
 use crate::analysis::lanes::subject::SUBJECT;
 use crate::analysis::lanes::{
-    Aspect, EventStep, Lanes, MessageLine, MessageOutcome, Plan, Range, TOLD_MAX, Zoom, followed,
+    EventStep, Lanes, MessageLine, MessageOutcome, Plan, Range, TOLD_MAX, Zoom, followed,
 };
 use crate::analysis::snapshot::seconds;
 use crate::base::english::counted;
@@ -26,8 +26,11 @@ use crate::draw::geometry::px;
 use crate::draw::people::colour_class;
 use crate::draw::svg::Shape;
 use crate::message::NodeId;
-use crate::page::action::{Action, LanesAction, RoomAction, SelectAction, TimeAction, View};
-use crate::page::side_views::{DiagramFacts, RoomFacts};
+use crate::page::action::{Action, SelectAction, View};
+use crate::page::messages::MessagesView;
+use crate::page::messages::action::MessagesAction;
+use crate::page::side_views::room_facts::RoomFacts;
+use crate::page::time::action::TimeAction;
 
 mod tools;
 pub(crate) mod tree;
@@ -49,18 +52,11 @@ const DRAG_THRESHOLD_PX: f64 = 4.0;
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct MessagesProps {
     pub dispatch: Callback<Action>,
-    pub lanes: Rc<Lanes>,
-    /// The duration on display, as an index into [`SPANS`](crate::analysis::lanes::SPANS), unless a range is selected.
-    pub span: usize,
+    pub view: MessagesView,
     pub range: Option<Range>,
-    /// The user's arrangement of the diagram.
-    pub aspect: Rc<Aspect>,
-    /// The id of the rumor that the user follows; all others fade.
-    pub following: Option<u64>,
     pub selected: Option<NodeId>,
     pub lit: Rc<Highlights>,
     pub room: RoomFacts,
-    pub diagram: DiagramFacts,
     /// A part of the followed book's spread is still being read from a replay.
     pub is_replaying: bool,
 }
@@ -69,7 +65,7 @@ pub(crate) struct MessagesProps {
 #[component]
 pub(crate) fn Messages(props: &MessagesProps) -> Html {
     let dispatch = &props.dispatch;
-    let lanes = &props.lanes;
+    let lanes = &props.view.lanes;
     let highlights = &props.lit;
     let controls = html! {
         <>
@@ -83,20 +79,26 @@ pub(crate) fn Messages(props: &MessagesProps) -> Html {
     let note = diagram_note(props);
     let body = html! {
         <>
-            if props.aspect.is_table { { events_table(dispatch, lanes, highlights) } } else { <Diagram ..props.clone() /> }
-            if !note.is_empty() { <p class="view-note" role="note">{ note }</p> }
+            if props.view.aspect.is_table {
+                { events_table(dispatch, lanes, highlights) }
+            } else {
+                <Diagram ..props.clone() />
+            }
+            if !note.is_empty() {
+                <p class="view-note" role="note">{ note }</p>
+            }
         </>
     };
 
-    let class = (props.following == Some(SUBJECT)).then_some("of-subject");
+    let class = (props.view.following == Some(SUBJECT)).then_some("of-subject");
     html! { <>{ panel(class, "Who told whom, and when", controls, body) }{ foot(legend(props), tools::menu(props)) }</> }
 }
 
 /// Returns the progress of a followed wave or the meaning of the colours, and what is not drawn.
 fn diagram_note(props: &MessagesProps) -> String {
-    let lanes = &props.lanes;
-    let omissions = &props.diagram.annotations.omissions;
-    let lead = match props.following {
+    let lanes = &props.view.lanes;
+    let omissions = &props.view.annotations.omissions;
+    let lead = match props.view.following {
         Some(SUBJECT) if props.is_replaying => REPLAYING.to_owned(),
         Some(SUBJECT) => omissions.clone(),
         Some(rumor) => followed(lanes, rumor).unwrap_or_default(),
@@ -110,12 +112,13 @@ fn diagram_note(props: &MessagesProps) -> String {
 
 /// The legend of the marks on the screen. Those that come and go are first, where they do not move the others.
 fn legend(props: &MessagesProps) -> Html {
-    let is_faded = |line: &&MessageLine| props.following.is_some() && line.rumor != props.following;
-    let lines = || props.lanes.lines.iter().filter(|line| !is_faded(line));
+    let is_faded =
+        |line: &&MessageLine| props.view.following.is_some() && line.rumor != props.view.following;
+    let lines = || props.view.lanes.lines.iter().filter(|line| !is_faded(line));
     let of_fate = |fate: MessageOutcome, meaning| {
         (fate.name(), meaning, lines().any(|line| line.fate == fate))
     };
-    let other = if props.room.is_about_answers || props.following.is_some() {
+    let other = if props.room.is_about_answers || props.view.following.is_some() {
         "arrived"
     } else {
         "without a book"
@@ -130,18 +133,18 @@ fn legend(props: &MessagesProps) -> Html {
         (
             "faded",
             "other talk",
-            props.lanes.lines.iter().any(|line| is_faded(&line)),
+            props.view.lanes.lines.iter().any(|line| is_faded(&line)),
         ),
         of_fate(MessageOutcome::Lost, "never arrived"),
         of_fate(MessageOutcome::Other, other),
         of_fate(MessageOutcome::Repeat, "no news"),
         of_fate(MessageOutcome::News, "news"),
-        ("has-it", "has it", props.diagram.annotations.has_holdings()),
+        ("has-it", "has it", props.view.annotations.has_holdings()),
     ];
 
     let present = keys
         .into_iter()
-        .filter(|(.., is_present)| *is_present && !props.aspect.is_table);
+        .filter(|(.., is_present)| *is_present && !props.view.aspect.is_table);
     present.map(|(class, meaning, _)| html! { <span class={classes!("lane-key", class)}>{ meaning }</span> }).collect()
 }
 
@@ -152,7 +155,7 @@ fn events_table(dispatch: &Callback<Action>, lanes: &Lanes, highlights: &Highlig
             .message
             .is_some_and(|number| highlights.has_message(number));
         let is_current = lanes.event.as_ref().map(|current| current.number) == Some(event.number);
-        let select_event = Action::Lanes(LanesAction::Event(Some(event.number)));
+        let select_event = Action::Messages(MessagesAction::Event(Some(event.number)));
         html! {
             <tr
                 class={classes!(is_highlighted.then_some("lit"), is_current.then_some("selected"))}
@@ -191,19 +194,19 @@ fn events_table(dispatch: &Callback<Action>, lanes: &Lanes, highlights: &Highlig
 #[component]
 fn Diagram(props: &MessagesProps) -> Html {
     let dispatch = &props.dispatch;
-    let lanes = &props.lanes;
+    let lanes = &props.view.lanes;
     let highlights = &props.lit;
-    let followed_rumor = props.following;
+    let followed_rumor = props.view.following;
     let selected = props.selected;
     let drawing_area = use_node_ref();
     let scroll_area = use_node_ref();
     let (width, _) = use_size(&drawing_area);
     let (_, height) = use_size(&scroll_area);
-    let DiagramFacts {
+    let MessagesView {
         rumor_colours,
         annotations,
         ..
-    } = &props.diagram;
+    } = &props.view;
     let text = type_scale().unwrap_or(1.0);
     let fitting_height = (height - AXIS_HEIGHT_PX - 2.0).max(1.0) / lanes.lanes.len().max(1) as f64;
     let geometry = Plan {
@@ -267,10 +270,10 @@ fn Diagram(props: &MessagesProps) -> Html {
             let nearest_line = line_at_pointer(&event);
             let rumor = nearest_line.and_then(|line| line.rumor);
             if rumor != Some(SUBJECT) {
-                dispatch.emit(Action::Room(RoomAction::FollowRumor(rumor)));
+                dispatch.emit(Action::FollowWave(rumor));
             }
             let entry_number = nearest_line.and_then(|line| line.entry);
-            dispatch.emit(Action::Lanes(LanesAction::Event(entry_number)));
+            dispatch.emit(Action::Messages(MessagesAction::Event(entry_number)));
         })
     };
     let onpointermove = dispatch.reform(move |event: PointerEvent| {
@@ -317,8 +320,8 @@ fn Diagram(props: &MessagesProps) -> Html {
 
 /// The names beside the lanes. A click on one selects its node.
 fn lane_names(props: &MessagesProps, lane_height: f64) -> Html {
-    if props.diagram.annotations.is_crowd {
-        let nodes = counted(props.lanes.lanes.len() as u64, "node");
+    if props.view.annotations.is_crowd {
+        let nodes = counted(props.view.lanes.lanes.len() as u64, "node");
         return html! {
             <div class="crowd-axis">
                 <p>{ "first to hear" }</p>
@@ -328,7 +331,7 @@ fn lane_names(props: &MessagesProps, lane_height: f64) -> Html {
         };
     }
 
-    let names = props.lanes.lanes.iter().enumerate().map(|(index, lane)| {
+    let names = props.view.lanes.lanes.iter().enumerate().map(|(index, lane)| {
         let style = format!("--row: {}px", px(lane_height));
         let Some(id) = lane.id else {
             return html! {
@@ -359,7 +362,7 @@ fn lane_names(props: &MessagesProps, lane_height: f64) -> Html {
                         </span>
                     }
                 </@>
-                <span class="unseen">{ props.diagram.annotations.description(lane, index) }</span>
+                <span class="unseen">{ props.view.annotations.description(lane, index) }</span>
             </li>
         }
     });
@@ -386,7 +389,7 @@ fn on_zoom_wheel(
         } else {
             Zoom::Out(time)
         };
-        Action::Lanes(LanesAction::Zoom(zoom))
+        Action::Messages(MessagesAction::Zoom(zoom))
     })
 }
 
@@ -407,8 +410,8 @@ fn on_diagram_key(
             let id = index.and_then(|index| nodes.get(index)).copied();
             Action::Select(SelectAction::Node(id.or(selected)))
         };
-        let zoom = |zoom| Action::Lanes(LanesAction::Zoom(zoom));
-        let step = |step| Action::Lanes(LanesAction::Step(step));
+        let zoom = |zoom| Action::Messages(MessagesAction::Zoom(zoom));
+        let step = |step| Action::Messages(MessagesAction::Step(step));
         Some(match event.key().as_str() {
             "ArrowLeft" if event.shift_key() => zoom(Zoom::Earlier),
             "ArrowRight" if event.shift_key() => zoom(Zoom::Later),

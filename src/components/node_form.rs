@@ -13,7 +13,8 @@ use crate::components::widgets::handlers::{
     send_on_submit, store_on_input, target_value, use_select_synced_to,
 };
 use crate::components::widgets::keys::renewed_with;
-use crate::page::action::{Action, FormAction, RoomAction};
+use crate::page::action::Action;
+use crate::page::node_form::action::FormAction;
 use crate::page::node_form::form::{NodeFormView, SHAPES};
 
 /// The number of nodes that are added at once, unless the user types another.
@@ -49,7 +50,7 @@ pub(crate) fn NodeForm(props: &NodeFormProps) -> Html {
     let send = |action: fn(String) -> FormAction| {
         props
             .dispatch
-            .reform(move |text| Action::Room(RoomAction::Form(action(text))))
+            .reform(move |text| Action::Form(action(text)))
     };
     let field =
         |label: &'static str, class: &'static str, value: &str, placeholder: String, action| {
@@ -80,9 +81,7 @@ pub(crate) fn NodeForm(props: &NodeFormProps) -> Html {
     };
 
     let draft = &view.draft;
-    let onsubmit = send_on_submit(&props.dispatch, || {
-        Action::Room(RoomAction::Form(FormAction::Submit))
-    });
+    let onsubmit = send_on_submit(&props.dispatch, || Action::Form(FormAction::Submit));
     html! {
         <form
             class="node-form"

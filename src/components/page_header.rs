@@ -11,7 +11,8 @@ use super::widgets::icons::logo;
 use super::widgets::lucide::{self, icon};
 use super::widgets::popover::Popover;
 use super::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, Dialog, LessonAction, Place, StageAction};
+use crate::page::action::{Action, Dialog, Place, StageAction};
+use crate::page::lesson::action::LessonAction;
 use crate::page::lesson::plan::LessonPlan;
 use crate::page::route::Route;
 

@@ -13,11 +13,14 @@ use crate::components::widgets::keys::key_of;
 use crate::components::widgets::size::{use_size, use_style_flag};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::draw::geometry::Size;
-use crate::page::action::{Action, RoomAction, WhatIfAction};
-use crate::page::room::view::{RoomView, RulesFold};
+use crate::page::action::Action;
+use crate::page::room::view::RoomView;
+use crate::page::rules::action::RulesAction;
 use crate::page::rules::geometry::rules_fit;
 use crate::page::rules::rule_numbers::{OtherOption, RuleNumber, RuleNumbers, RulePiece};
 use crate::page::rules::switches::{Rule, Switch, Switches};
+use crate::page::rules::view::RulesFold;
+use crate::page::what_if::action::WhatIfAction;
 
 pub(crate) mod protocol_dialog;
 pub(crate) mod read_the_code;
@@ -45,15 +48,15 @@ pub(crate) fn WithRules(
     let size = use_size(&column);
     // Above the cards, open rules would push those out of sight.
     let is_stacked = use_style_flag(&column, size, "--is-stacked");
-    let is_open = match room.rules_fold {
+    let is_open = match room.rules.fold {
         // A protocol that the visitor has chosen is there to be read, so its rules would rather scroll.
         RulesFold::OpenIfTheyFit => {
             !is_stacked && (room.chosen_protocol.is_some() || fit_under_picture(room, size, *text))
         }
         fold => fold == RulesFold::Open,
     };
-    let has_rules = room.rules_fold != RulesFold::Absent
-        && (room.rules.is_some() || room.numbers.round.is_some());
+    let has_rules = room.rules.fold != RulesFold::Absent
+        && (room.rules.entry.is_some() || room.rules.numbers.round.is_some());
 
     html! {
         <div class="rules-column" ref={column}>
@@ -68,14 +71,14 @@ fn fit_under_picture(room: &RoomView, size: Size, text: f64) -> bool {
         return rules_fit(Rule::NUMBERED.map(Rule::label).into_iter(), size, text);
     }
     rules_fit(
-        room.rule_texts.iter().copied().chain(["A round every"]),
+        room.rules.texts.iter().copied().chain(["A round every"]),
         size,
         text,
     )
 }
 
 fn has_switches_in_front(room: &RoomView) -> bool {
-    room.switches.is_some() && room.rules.is_some_and(|entry| entry.about.floods)
+    room.rules.switches.is_some() && room.rules.entry.is_some_and(|entry| entry.about.floods)
 }
 
 #[derive(PartialEq, Properties)]
@@ -95,13 +98,13 @@ fn Rules(
     }: &RulesProps,
 ) -> Html {
     let wants_more = use_state_eq(|| false);
-    let name = if room.rules.is_some() {
-        room.rules_title
+    let name = if room.rules.entry.is_some() {
+        room.rules.title
     } else {
         "This script"
     };
     let title = format!("{name}: the rules");
-    let has_more = room.switches.is_some() || !room.numbers.more.is_empty();
+    let has_more = room.rules.switches.is_some() || !room.rules.numbers.more.is_empty();
     let shows_more = *wants_more && has_more;
     let in_front = has_switches_in_front(room);
     let rows = |switches: &Switches, shown: &[Switch]| {
@@ -112,7 +115,7 @@ fn Rules(
         )
     };
 
-    let rules = match room.switches.as_deref() {
+    let rules = match room.rules.switches.as_deref() {
         _ if !is_open => Html::default(),
         Some(switches) if in_front || shows_more => {
             // A room that floods over a failure detector has the rules of both.
@@ -128,13 +131,13 @@ fn Rules(
         _ => html! {
             <>
                 <ol>
-                    { for (1..).zip(&room.rule_texts).map(|(number, text)| plain_rule(dispatch, room, number, text)) }
+                    { for (1..).zip(&room.rules.texts).map(|(number, text)| plain_rule(dispatch, room, number, text)) }
                 </ol>
-                { numbers_line(dispatch, &room.numbers) }
+                { numbers_line(dispatch, &room.rules.numbers) }
             </>
         },
     };
-    let fold = send_on_click(dispatch, Action::Room(RoomAction::ShowRules(!is_open)));
+    let fold = send_on_click(dispatch, Action::Rules(RulesAction::Show(!is_open)));
 
     html! {
         <section class={classes!("rules", is_open.then_some("open"))} aria-label={title.clone()}>
@@ -159,14 +162,14 @@ fn Rules(
                             { if shows_more { "Back" } else { "More" } }
                         </button>
                     }
-                    if let Some(entry) = room.rules.filter(|_| *is_open && !room.is_puzzle()) {
+                    if let Some(entry) = room.rules.entry.filter(|_| *is_open && !room.is_puzzle()) {
                         { read_the_code(dispatch, &entry, "Code") }
                     }
                 </header>
                 { rules }
-                if *is_open && shows_more { { other_options(dispatch, &room.numbers.more) } }
+                if *is_open && shows_more { { other_options(dispatch, &room.rules.numbers.more) } }
             </Toolbar>
-            if let Some(task) = room.done_task.filter(|_| *is_open) {
+            if let Some(task) = room.rules.done_task.filter(|_| *is_open) {
                 <p class="done-task">{ "You tried: " }<strong>{ task }</strong></p>
             }
         </section>
@@ -180,12 +183,17 @@ fn plain_rule(
     text: &'static str,
 ) -> Html {
     let exchange = room.exchange.as_deref();
-    let is_lit = room.lit_rules.contains(&number)
-        || room.acting_rules.lit.contains(&number)
+    let is_lit = room.rules.lit.contains(&number)
+        || room.rules.acting.lit.contains(&number)
         || exchange.is_some_and(|exchange| exchange.lit_rules.contains(&number));
-    let is_applied = room.acting_rules.busy.contains(&number)
+    let is_applied = room.rules.acting.busy.contains(&number)
         || exchange.is_some_and(|exchange| exchange.applied_rules.contains(&number));
-    let with_numbers = room.numbers.rules.iter().find(|(rule, _)| *rule == number);
+    let with_numbers = room
+        .rules
+        .numbers
+        .rules
+        .iter()
+        .find(|(rule, _)| *rule == number);
     let piece = |piece: &RulePiece| match piece {
         RulePiece::Words(words) => html! { { words } },
         RulePiece::Number(number) => html! { <NumberField {dispatch} number={number.clone()} /> },
@@ -236,7 +244,7 @@ fn switch_row(
     let around = |before: &str, number: &RuleNumber, after: &str| {
         html! { <>{ label(before.to_owned()) }<NumberField {dispatch} number={number.clone()} />{ after }</> }
     };
-    let words = match (rule, &room.numbers.round, &room.numbers.ttl) {
+    let words = match (rule, &room.rules.numbers.round, &room.rules.numbers.ttl) {
         (Rule::Rounds, Some(round), _) if switch.is_on => {
             around("Every ", round, ", tell your peers your book.")
         }

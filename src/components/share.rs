@@ -7,9 +7,10 @@ use super::widgets::controls::{button, folded_section, paragraph, send_on_click,
 use super::widgets::dialogs::ModalDialog;
 use super::widgets::help::manual_link;
 use super::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, Dialog, FileKind, ShareAction};
-use crate::page::panels::ShareData;
+use crate::page::action::{Action, Dialog};
 use crate::page::place::is_local;
+use crate::page::share::ShareData;
+use crate::page::share::action::{FileKind, ShareAction};
 use crate::runs::link::{CHARS_MAX, CHARS_SAFE, Extent};
 
 /// The width of the empty border that scanners need around a QR code, in modules.

@@ -9,7 +9,8 @@ use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::icons::status_word;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
-use crate::page::action::{Action, InspectorAction, SelectAction, StageAction, View};
+use crate::page::action::{Action, SelectAction, StageAction, View};
+use crate::page::inspector::action::InspectorAction;
 
 /// What a view says while a replay reads the part of a book's spread that the log has dropped.
 pub(super) const REPLAYING: &str = "Not complete yet: replaying what the log no longer has…";

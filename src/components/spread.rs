@@ -21,13 +21,14 @@ use crate::draw::geometry::px;
 use crate::draw::svg::Shape;
 use crate::experiments::seeds::RUNS;
 use crate::message::NodeId;
-use crate::page::action::{
-    Action, Figure, FileKind, SelectAction, ShareAction, SpreadAction, TimeAction,
-};
+use crate::page::action::{Action, SelectAction};
 use crate::page::chart::{self, Chart};
-use crate::page::panels::SeedRunsStatus;
-use crate::page::side_views::{BookFacts, RoomFacts};
+use crate::page::share::action::{FileKind, ShareAction, Sheet};
+use crate::page::side_views::room_facts::RoomFacts;
+use crate::page::spread::action::SpreadAction;
 use crate::page::spread::book_curve::BookCurve;
+use crate::page::spread::{SeedRunsStatus, SpreadView};
+use crate::page::time::action::TimeAction;
 use bill::bill_panel;
 use book::BookChart;
 use measure_table::measure_table;
@@ -50,29 +51,28 @@ const PAGE_KEY_STEPS: u64 = 10;
 #[derive(PartialEq, Properties)]
 pub(crate) struct SpreadProps {
     pub dispatch: Callback<Action>,
-    pub curves: Rc<Curves>,
-    pub seeds: SeedRunsStatus,
+    pub view: SpreadView,
     /// The progress of the replay that finds the rumor's beginning, if one is needed.
     pub replay_percent: Option<u64>,
+    /// A part of the followed book's spread is still being read from a replay.
+    pub is_replaying: bool,
     pub now: SimTime,
     pub selected: Option<NodeId>,
     pub lit: Rc<Highlights>,
     pub room: RoomFacts,
-    pub book: BookFacts,
 }
 
 /// The Spread view.
 #[component]
 pub(crate) fn Spread(props: &SpreadProps) -> Html {
-    let SpreadProps {
-        curves, room, book, ..
-    } = props;
+    let SpreadProps { view, room, .. } = props;
+    let curves = &view.curves;
     let crosshair = use_state_eq(|| None::<SimTime>);
     let shows_tables = use_state_eq(|| false);
     let shows_all_charts = use_state_eq(|| false);
 
     // Until a book's first rumor has been found, `curves` is about all news.
-    let is_awaited = book.curve.is_some() && curves.rumor.is_none();
+    let is_awaited = view.curve.is_some() && curves.rumor.is_none();
     let charts = if is_awaited {
         Vec::new()
     } else {
@@ -80,8 +80,8 @@ pub(crate) fn Spread(props: &SpreadProps) -> Html {
     };
     let controls = html! {
         <>
-            if !book.is_replaying { { replay_progress(props.replay_percent) } }
-            if !room.lacks_books && !is_awaited { { seeds_controls(&props.dispatch, &props.seeds) } }
+            if !props.is_replaying { { replay_progress(props.replay_percent) } }
+            if !room.lacks_books && !is_awaited { { seeds_controls(&props.dispatch, &props.view.seeds) } }
         </>
     };
     let menu = html! {
@@ -89,14 +89,14 @@ pub(crate) fn Spread(props: &SpreadProps) -> Html {
             if is_awaited {
                 { paragraph("group", "Tables and exports follow once the book's first message has been found.") }
             } else {
-                if book.curve.is_some() { { menu_switch("All charts", &shows_all_charts) } }
+                if view.curve.is_some() { { menu_switch("All charts", &shows_all_charts) } }
                 { menu_switch("As tables", &shows_tables) }
             }
             { for charts.iter().map(|chart| export_row(props, *chart)) }
         </>
     };
 
-    if let Some(curve) = book
+    if let Some(curve) = view
         .curve
         .as_ref()
         .filter(|_| is_awaited || !*shows_all_charts && !*shows_tables)
@@ -116,7 +116,7 @@ pub(crate) fn Spread(props: &SpreadProps) -> Html {
             <>
                 <div class="view-pair">
                     { panel("", title, controls, book_chart(props, curve, comparisons)) }
-                    { bill_panel(book.bill.as_deref(), &room.colours) }
+                    { bill_panel(view.bill.as_deref(), &room.colours) }
                 </div>
                 { foot(legend(&keys.unwrap_or_default()), menu) }
             </>
@@ -134,7 +134,7 @@ fn book_chart(props: &SpreadProps, curve: &Rc<BookCurve>, comparisons: Option<Rc
         .filter(|band| !band.notes.is_empty())
         .map(|band| format!("Of the other seeds: {}.", band.notes));
     let luck = band
-        .filter(|_| props.seeds == SeedRunsStatus::Done)
+        .filter(|_| props.view.seeds == SeedRunsStatus::Done)
         .map(|band| curve.luck_in_words(band) + " ");
     let theory_note = comparisons.as_deref().map(theory_note);
     html! {
@@ -147,7 +147,7 @@ fn book_chart(props: &SpreadProps, curve: &Rc<BookCurve>, comparisons: Option<Rc
             />
             <p class="view-note">
                 { for luck }
-                { if props.book.is_replaying { REPLAYING } else { &props.book.missing } }
+                { if props.is_replaying { REPLAYING } else { &props.view.missing } }
                 { " " }
                 { for seeds_note }
             </p>
@@ -196,11 +196,11 @@ fn all_charts(
 ) -> Html {
     let SpreadProps {
         dispatch,
-        curves,
+        view,
         room,
-        book,
         ..
     } = props;
+    let curves = &view.curves;
     let on_crosshair = state_setter(crosshair);
     let time = crosshair
         .unwrap_or(props.now)
@@ -242,7 +242,7 @@ fn all_charts(
             if curves.rumor.is_some() {
                 <p class="view-note">
                     <strong>
-                        { if book.curve.is_some() { "Only the waves that brought news." } else { "Only one wave." } }
+                        { if view.curve.is_some() { "Only the waves that brought news." } else { "Only one wave." } }
                     </strong>
                     { " Unlike the meter, these charts count a node from its first copy on, even an old or altered one." }
                 </p>
@@ -269,12 +269,12 @@ fn all_charts(
 
 /// The buttons that save a chart's data or its picture.
 fn export_row(props: &SpreadProps, chart: Chart) -> Html {
-    let title = chart::kinds::caption(&props.curves, chart).title;
+    let title = chart::kinds::caption(&props.view.curves, chart).title;
     html! {
         <div class="view-exports" role="group" aria-label={title}>
             <p>{ title }</p>
             { button(&props.dispatch, "small", "Save as CSV", Action::Share(ShareAction::Download(FileKind::Table(chart)))) }
-            { save_picture_buttons(&props.dispatch, Figure::Chart(chart)) }
+            { save_picture_buttons(&props.dispatch, Sheet::Chart(chart)) }
         </div>
     }
 }
@@ -504,17 +504,10 @@ fn NodeChart(props: &NodeChartProps) -> Html {
     let drawing = chart::ranking(ranking, width, 0.0);
     let caption = chart::kinds::caption(curves, chart);
     let part_labels = labels.parts;
-    let rows = drawing
-        .rows
-        .iter()
-        .zip(&ranking.nodes)
-        .map(|(&(y, height), node)| {
+    let rows = drawing.rows.iter().zip(&ranking.nodes).map(|(&(y, height), node)| {
             let is_highlighted =
                 props.highlights.has_node(node.id) || props.selected == Some(node.id);
-            let counts = part_labels
-                .iter()
-                .zip(node.parts)
-                .map(|(part, count)| format!("{part} {count}"));
+            let counts = part_labels.iter().zip(node.parts).map(|(part, count)| format!("{part} {count}"));
             let counts: Vec<String> = counts.collect();
             html! {
                 <rect

@@ -15,101 +15,32 @@ use super::spread::Spread;
 use super::subject::{Waves, follow_menu};
 use super::what_if::WhatIf;
 use super::widgets::controls::button;
-use crate::analysis::curves::Curves;
-use crate::analysis::highlight::Highlights;
-use crate::analysis::lanes::tree::Tree;
-use crate::analysis::lanes::{Aspect, Lanes, Range};
 use crate::analysis::snapshot::Snapshot;
-use crate::analysis::snapshot::cards::CardViews;
 use crate::command::Command;
 use crate::components::node_form::NodeForm;
-use crate::draw::geometry::{Density, FULL_CARDS_MAX, WHOLE_TABLES_MAX};
-use crate::draw::layout::Layout;
-use crate::message::NodeId;
+use crate::draw::geometry::{FULL_CARDS_MAX, WHOLE_TABLES_MAX};
 use crate::page::action::{Action, View};
-use crate::page::chart::tree::Across;
-use crate::page::knowledge::matrix::{Matrix, RowOrder};
+use crate::page::appearance::Appearance;
+use crate::page::model::features::Features;
 use crate::page::node_form::form::NodeFormView;
-use crate::page::panels::{PanelData, SeedRunsStatus};
 use crate::page::picture::animation::Animation;
-use crate::page::room::rounds::RoundBars;
-use crate::page::room::view::{RoomView, TypedTitles};
-use crate::page::side_views::SideViews;
-use crate::page::what_if::WhatIfView;
+use crate::page::room::view::RoomView;
+use crate::page::selection::Selection;
+use crate::page::side_views::room_facts::RoomFacts;
 use crate::protocol::Question;
 
-/// The data of all views on the stage.
+/// What all views on the stage share, and the features that have the rest.
 pub(crate) struct Stage<'a> {
+    pub features: &'a Features,
+    pub view: View,
     /// The run at the current instant.
     pub snapshot: &'a Rc<Snapshot>,
+    pub room: Rc<RoomView>,
     /// The moving messages.
     pub moving: &'a Animation,
-    /// The selected node.
-    pub selected: Option<NodeId>,
-    /// The current view.
-    pub view: View,
-    /// The picture's layout; `None` chooses one that suits the room.
-    pub layout: Option<Layout>,
-    /// The size of the cards; `None` chooses one that fits.
-    pub density: Option<Density>,
-    /// The factor by which text is scaled; 1 is the default.
-    pub text: f64,
-    /// Projector mode is on.
+    pub selection: &'a Selection,
+    pub appearance: &'a Appearance,
     pub is_presenting: bool,
-    /// Messages are drawn without motion.
-    pub is_still: bool,
-    /// The dark theme is on; canvases read their colours again when this changes.
-    pub is_dark: bool,
-    /// The knowledge matrix; updated only while it is shown.
-    pub matrix: &'a Rc<Matrix>,
-    /// The order of its rows.
-    pub order: RowOrder,
-    /// The cell that "Why?" was asked about.
-    pub asked: Option<(NodeId, NodeId)>,
-    /// The highlighted nodes and messages.
-    pub lit: &'a Rc<Highlights>,
-    /// The space-time diagram; updated only while it is shown.
-    pub lanes: &'a Rc<Lanes>,
-    /// The user's arrangement of the diagram.
-    pub lanes_aspect: &'a Rc<Aspect>,
-    /// The duration that the diagram shows, as an index into its list of spans.
-    pub lane_span: usize,
-    /// The selected range of the run.
-    pub range: Option<Range>,
-    /// The id of the rumor that the user follows in the charts.
-    pub following: Option<u64>,
-    /// The charts and the tree; updated only while they are shown.
-    pub charts: Charts<'a>,
-    pub playground: PlaygroundData,
-}
-
-/// The data of the room and of the views beside it.
-pub(crate) struct PlaygroundData {
-    pub room: Rc<RoomView>,
-    pub cards: CardViews,
-    pub round_bars: RoundBars,
-    pub typed_titles: Rc<TypedTitles>,
-    pub node_form: Option<Rc<NodeFormView>>,
-    /// The data of the menu of all runs.
-    pub runs: Option<PanelData>,
-    pub what_if: Option<Rc<WhatIfView>>,
-    pub side_views: SideViews,
-}
-
-/// The data of the charts and the tree.
-pub(crate) struct Charts<'a> {
-    /// The charts.
-    pub curves: &'a Rc<Curves>,
-    /// The state of the runs with other seeds.
-    pub seeds: &'a SeedRunsStatus,
-    /// The tree.
-    pub tree: &'a Rc<Tree>,
-    /// The rumors to choose from, latest first.
-    pub offered: &'a Rc<Vec<(u64, String)>>,
-    /// The tree's horizontal axis.
-    pub across: Across,
-    /// The progress, in percent, of replaying the run to find the rumor's beginning; `None` if that is not needed.
-    pub retold: Option<u64>,
 }
 
 /// The stage of a room without nodes, with the form and the buttons that add some.
@@ -129,7 +60,7 @@ impl Stage<'_> {
         let snapshot = self.snapshot;
         let view = self.view;
         if snapshot.nodes.is_empty() {
-            return empty_stage(dispatch, self.playground.node_form.clone());
+            return empty_stage(dispatch, self.features.node_form.view());
         }
         let class = match view {
             View::Both | View::Cards | View::Picture => classes!(
@@ -140,15 +71,17 @@ impl Stage<'_> {
             View::Compare => classes!("stage", "what-if-stage"),
             _ => classes!("stage", "matrix-stage", "side-view"),
         };
-        let content = match view {
-            View::Matrix => self.knowledge_view(dispatch),
-            View::Curves => self.spread_view(dispatch),
-            View::Tree => self.tree_view(dispatch),
-            View::Compare => self.what_if_view(dispatch),
-            View::Lanes => self.messages_view(dispatch),
-            View::Both | View::Cards | View::Picture => self.room_view(dispatch),
+
+        let (content, news_colour) = match view {
+            View::Both | View::Cards | View::Picture => (self.room_view(dispatch), None),
+            View::Compare => (self.what_if_view(dispatch), None),
+            View::Matrix | View::Lanes | View::Curves | View::Tree => {
+                let room =
+                    RoomFacts::of(snapshot, &self.room, self.features.side_views.trace(), view);
+                let news_colour = room.news_colour;
+                (self.side_view(dispatch, room), news_colour)
+            }
         };
-        let news_colour = self.playground.side_views.room.news_colour;
         let style = news_colour.map(|colour| format!("--rumor: var(--person-{colour})"));
         html! { <div {class} {style}>{ content }</div> }
     }
@@ -156,12 +89,18 @@ impl Stage<'_> {
     /// The menu of what is followed, for the last row of the page. Only the views of one book's messages offer its waves.
     pub(crate) fn follow_menu(&self, dispatch: &Callback<Action>) -> Html {
         let has_waves = matches!(self.view, View::Lanes | View::Curves | View::Tree);
+        let side_views = &self.features.side_views;
+        let trace = side_views.trace();
         let waves = Waves {
-            offered: if has_waves { self.charts.offered } else { &[] },
-            is_followed: has_waves && self.playground.side_views.room.follows_wave,
-            rumor: self.following,
+            offered: if has_waves { &trace.offered } else { &[] },
+            is_followed: has_waves && trace.follows_wave(),
+            rumor: if self.view == View::Lanes {
+                side_views.messages().view().following
+            } else {
+                trace.rumor
+            },
         };
-        let room = &self.playground.room;
+        let room = &self.room;
         // Some rooms are about their members, whatever books those have.
         let is_about_members = self.view.kind() == View::Both
             && room.standing.is_some()
@@ -179,20 +118,29 @@ impl Stage<'_> {
             dispatch: dispatch.clone(),
             snapshot: Rc::clone(self.snapshot),
             moving: self.moving.clone(),
-            selected: self.selected,
-            lit: Rc::clone(self.lit),
-            layout: self.layout,
-            text: self.text,
-            is_still: self.is_still,
-            is_dark: self.is_dark,
+            selected: self.selection.node,
+            lit: Rc::clone(&self.selection.lit),
+            layout: self.features.picture.layout(),
+            text: self.appearance.scale,
+            is_still: self.appearance.is_still,
+            is_dark: self.appearance.is_dark,
             side: None,
         }
     }
 
     fn what_if_view(&self, dispatch: &Callback<Action>) -> Html {
-        let PlaygroundData { what_if, runs, .. } = &self.playground;
+        let Features {
+            what_if,
+            stored_runs,
+            ..
+        } = self.features;
         html! {
-            <WhatIf {dispatch} view={what_if.clone()} picture_props={self.picture_props(dispatch)} runs={runs.clone()} />
+            <WhatIf
+                {dispatch}
+                view={what_if.view().cloned()}
+                picture_props={self.picture_props(dispatch)}
+                runs={stored_runs.view().clone()}
+            />
         }
     }
 
@@ -200,34 +148,22 @@ impl Stage<'_> {
     fn room_view(&self, dispatch: &Callback<Action>) -> Html {
         let Self {
             snapshot,
-            selected,
             view,
-            density,
-            text,
             is_presenting,
-            lit,
+            ref room,
             ..
         } = *self;
-        let PlaygroundData {
-            room,
-            cards,
-            round_bars,
-            typed_titles,
-            ..
-        } = &self.playground;
+        let text = self.appearance.scale;
         let cards = html! {
             <Cards
                 {dispatch}
+                view={self.features.cards.view().clone()}
                 {snapshot}
-                {selected}
-                {density}
+                selected={self.selection.node}
                 {text}
-                {lit}
+                lit={&self.selection.lit}
                 {is_presenting}
                 {room}
-                contents={cards.clone()}
-                round_bars={round_bars.clone()}
-                {typed_titles}
             />
         };
         let picture_props = self.picture_props(dispatch);
@@ -251,7 +187,8 @@ impl Stage<'_> {
 
     /// Returns whether the chart of a built-in protocol's guesses takes the picture's place. That of an exchange has the chart beside it.
     fn shows_average(&self) -> bool {
-        let PlaygroundData { room, cards, .. } = &self.playground;
+        let room = &self.room;
+        let cards = &self.features.cards.view().contents;
         let needs_picture = room.exchange.is_some() || room.allowed_actions.is_some();
         !needs_picture
             && cards
@@ -259,76 +196,66 @@ impl Stage<'_> {
                 .is_some_and(|view| !view.is_of_script && view.question == Question::Average)
     }
 
-    fn knowledge_view(&self, dispatch: &Callback<Action>) -> Html {
-        let Self {
-            matrix,
-            order,
-            selected,
-            asked,
-            lit,
-            is_dark,
-            is_presenting,
+    /// The view beside the room that is open.
+    fn side_view(&self, dispatch: &Callback<Action>, room: RoomFacts) -> Html {
+        let Selection {
+            node: selected,
+            cell: asked,
+            range,
+            ref lit,
             ..
-        } = *self;
-        let room = self.playground.side_views.room.clone();
-        html! { <Knowledge {dispatch} {matrix} {order} {selected} {asked} {lit} {is_dark} {is_presenting} {room} /> }
-    }
+        } = *self.selection;
+        let side_views = &self.features.side_views;
+        let replay_percent = side_views.trace().replay_percent;
+        let is_replaying = side_views.trace().book.is_replaying();
 
-    fn spread_view(&self, dispatch: &Callback<Action>) -> Html {
-        let SideViews { room, book, .. } = &self.playground.side_views;
-        html! {
-            <Spread
-                {dispatch}
-                curves={self.charts.curves}
-                seeds={self.charts.seeds.clone()}
-                replay_percent={self.charts.retold}
-                now={self.snapshot.now}
-                selected={self.selected}
-                lit={self.lit}
-                room={room.clone()}
-                book={book.clone()}
-            />
-        }
-    }
-
-    fn tree_view(&self, dispatch: &Callback<Action>) -> Html {
-        let SideViews { room, book, .. } = &self.playground.side_views;
-        let tree = self.charts.tree;
-        html! {
-            <MessageTree
-                {dispatch}
-                {tree}
-                heard_count={tree.heard_by(self.snapshot.now)}
-                across={self.charts.across}
-                replay_percent={self.charts.retold}
-                selected={self.selected}
-                lit={self.lit}
-                room={room.clone()}
-                book={book.clone()}
-            />
-        }
-    }
-
-    fn messages_view(&self, dispatch: &Callback<Action>) -> Html {
-        let SideViews {
-            room,
-            book,
-            diagram,
-        } = &self.playground.side_views;
-        html! {
-            <Messages
-                {dispatch}
-                lanes={self.lanes}
-                aspect={self.lanes_aspect}
-                span={self.lane_span}
-                range={self.range}
-                following={self.following}
-                selected={self.selected}
-                lit={self.lit}
-                room={room.clone()}
-                diagram={diagram.clone()}
-                is_replaying={book.is_replaying}
-            />
+        match self.view {
+            View::Matrix => html! {
+                <Knowledge
+                    {dispatch}
+                    view={self.features.knowledge.view().clone()}
+                    {selected}
+                    {asked}
+                    {lit}
+                    is_dark={self.appearance.is_dark}
+                    is_presenting={self.is_presenting}
+                    {room}
+                />
+            },
+            View::Curves => html! {
+                <Spread
+                    {dispatch}
+                    view={side_views.spread().view().clone()}
+                    {replay_percent}
+                    {is_replaying}
+                    now={self.snapshot.now}
+                    {selected}
+                    {lit}
+                    {room}
+                />
+            },
+            View::Tree => html! {
+                <MessageTree
+                    {dispatch}
+                    view={side_views.messages().tree_view().clone()}
+                    {replay_percent}
+                    {is_replaying}
+                    {selected}
+                    {lit}
+                    {room}
+                />
+            },
+            _ => html! {
+                <Messages
+                    {dispatch}
+                    view={side_views.messages().view().clone()}
+                    {range}
+                    {selected}
+                    {lit}
+                    {room}
+                    {is_replaying}
+                />
+            },
         }
     }
 }

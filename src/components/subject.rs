@@ -10,8 +10,9 @@ use crate::components::widgets::controls::{
 };
 use crate::components::widgets::popover::Popover;
 use crate::draw::people::{WHOLE_TITLE_LETTERS, shortened};
-use crate::page::action::{Action, RoomAction, StageAction, View};
+use crate::page::action::{Action, StageAction, View};
 use crate::page::room::view::RoomView;
+use crate::page::subject::action::FollowAction;
 use crate::page::subject::following::Choice;
 
 /// The most books in the menu. A click on any book on a card follows it too.
@@ -32,7 +33,7 @@ pub(crate) fn follow_menu(
     room: &RoomView,
     waves: &Waves<'_>,
 ) -> Html {
-    let row = |label, action| button(dispatch, "", label, Action::Room(action));
+    let row = |label, action| button(dispatch, "", label, Action::Follow(action));
     let wave_index = waves
         .offered
         .iter()
@@ -70,8 +71,8 @@ pub(crate) fn follow_menu(
     html! {
         <Popover class="following quiet upward" title="Choose the news to follow" {face}>
             if exchange.is_some() {
-                { row("Watch it again", RoomAction::ReplayExchange) }
-                { row("Everything at once", RoomAction::LeaveExchange) }
+                { row("Watch it again", FollowAction::ReplayExchange) }
+                { row("Everything at once", FollowAction::LeaveExchange) }
             } else {
                 { book_rows(dispatch, snapshot, room.follow_choice) }
                 if !waves.offered.is_empty() { { wave_field(dispatch, waves, wave_index) } }
@@ -102,18 +103,24 @@ pub(super) fn FollowFold(props: &FollowFoldProps) -> Html {
 
 fn book_rows(dispatch: &Callback<Action>, snapshot: &Snapshot, choice: Choice) -> Html {
     let row = |label: String, is_current: bool, action| {
-        toggle_button(dispatch, "", label, is_current, Some(Action::Room(action)))
+        toggle_button(
+            dispatch,
+            "",
+            label,
+            is_current,
+            Some(Action::Follow(action)),
+        )
     };
     let favourites = snapshot.nodes.iter().take(BOOKS_MAX).map(|node| {
         let label = format!("{}, from {}", shortened(&node.favourite, WHOLE_TITLE_LETTERS), short_name(node));
         let is_current = choice == Choice::BookOf(node.id)
             || matches!(choice, Choice::News(news) if (news.origin, news.version) == (node.id, node.version));
-        row(label, is_current, RoomAction::Follow { holder: node.id, origin: node.id })
+        row(label, is_current, FollowAction::Row { holder: node.id, origin: node.id })
     });
     html! {
         <>
-            { row("Everything at once".to_owned(), choice == Choice::Everything, RoomAction::FollowAll) }
-            { row("The latest change".to_owned(), choice == Choice::Automatic, RoomAction::FollowLatest) }
+            { row("Everything at once".to_owned(), choice == Choice::Everything, FollowAction::All) }
+            { row("The latest change".to_owned(), choice == Choice::Automatic, FollowAction::Latest) }
             { paragraph("group", "Or one book") }
             { for favourites }
         </>
@@ -125,11 +132,11 @@ fn wave_field(dispatch: &Callback<Action>, waves: &Waves<'_>, wave_index: Option
     let options = std::iter::once("all waves".into()).chain(labels).collect();
     let ids = Vec::from_iter(waves.offered.iter().map(|(id, _)| *id));
     let on_choice = dispatch.reform(move |index: usize| {
-        Action::Room(RoomAction::FollowRumor(
+        Action::FollowWave(
             index
                 .checked_sub(1)
                 .and_then(|index| ids.get(index).copied()),
-        ))
+        )
     });
     labelled_select(
         "rumor",

@@ -19,13 +19,14 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::picture_controls::PictureControls;
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{
-    Action, Dialog, FaultAction, RoomAction, RunAction, StageAction, TimeAction,
-};
+use crate::page::action::{Action, Dialog, StageAction};
+use crate::page::faults::action::FaultAction;
 use crate::page::node_form::form::NodeFormView;
 use crate::page::room::view::RoomView;
 use crate::page::rules::rule_numbers::RuleNumbers;
 use crate::page::subject::following::Choice;
+use crate::page::time::action::TimeAction;
+use crate::page::toolbar::action::RunAction;
 use crate::runs::timeline::Strip;
 
 pub(crate) mod scenario_menu;
@@ -312,7 +313,7 @@ pub(crate) fn StageTools(props: &StageToolsProps) -> Html {
                     class="quiet"
                     title="Scenarios, faults, views, steps, the command bar and more"
                     aria-expanded={shows_more.to_string()}
-                    onclick={send_on_click(dispatch, Action::Room(RoomAction::ShowMore(!shows_more)))}
+                    onclick={send_on_click(dispatch, Action::Stage(StageAction::ShowMore(!shows_more)))}
                 >
                     { if *shows_more { "Less" } else { "More" } }
                 </button>

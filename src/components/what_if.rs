@@ -8,22 +8,23 @@ use yew::prelude::*;
 
 use crate::components::caption::bind_units_to_numbers;
 use crate::components::picture::{PictureFrame, PictureProps, Side};
-use crate::components::what_if::runs_menu::runs_menu;
+use crate::components::stored_runs::runs_menu;
 use crate::components::widgets::handlers::{
     field_value, target_selected_index, use_select_synced_to,
 };
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::popover::Popover;
 use crate::draw::layout::{Layout, PLANNED_MAX};
-use crate::page::action::{Action, WhatIfAction};
-use crate::page::panels::PanelData;
-use crate::page::what_if::{ShownRoom, Values, WhatIfView};
+use crate::page::action::Action;
+use crate::page::stored_runs::RunList;
+use crate::page::what_if::action::WhatIfAction;
+use crate::page::what_if::shown::ShownRoom;
+use crate::page::what_if::view::{Values, WhatIfView};
 use dots::Dots;
 use race::RaceChart;
 
 mod dots;
 mod race;
-pub(crate) mod runs_menu;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct WhatIfProps {
@@ -33,7 +34,7 @@ pub(crate) struct WhatIfProps {
     /// The look of the pictures. Each gets its own run.
     pub picture_props: PictureProps,
     /// The data of the menu of all runs.
-    pub runs: Option<PanelData>,
+    pub runs: RunList,
 }
 
 #[component]
@@ -85,7 +86,7 @@ pub(crate) fn WhatIf(
                             <TypedChange act={&act} typed={view.typed.clone()} />
                         </Popover>
                     }
-                    { for runs.as_ref().map(|runs| runs_menu(&picture_props.dispatch, runs)) }
+                    { runs_menu(&picture_props.dispatch, runs) }
                 </div>
             </div>
             if let Some(view) = view {

@@ -1,6 +1,6 @@
 //! The lab: experiments with published or computable results, run with the page's protocols.
 //!
-//! An [`Experiment`] defines a run, its [settings](Parameters) and its measures. One run of it is a [`Trial`], which is
+//! An [`Experiment`] defines a run, its [settings](Parameters) and its measures. One run of it is a [`LabRun`], which is
 //! time-sliced so that the page can advance it between two frames. Trials are independent: the seed of each is derived
 //! from the seed of the whole and the trial's number. The published results are in
 //! [`published`].
@@ -12,7 +12,7 @@ use crate::command::{Statement, parse};
 use crate::protocol::ProtocolConfig;
 
 pub(crate) use catalog::{PARAMETERS, experiment, measure_called};
-pub(crate) use trial::{Outcome, Trial, kill_percent};
+pub(crate) use trial::{LabRun, Outcome, kill_percent};
 pub(crate) use trials::Trials;
 
 pub(crate) mod catalog;
@@ -189,7 +189,7 @@ impl Parameters {
         Seed(self.number("seed")).nth(nth)
     }
 
-    /// Returns the commands that set up and start a trial, in order. The page runs them to show one. A [`Trial`] gets the same measures
+    /// Returns the commands that set up and start a trial, in order. The page runs them to show one. A [`LabRun`] gets the same measures
     /// without links that its nodes would not use.
     pub(crate) fn lines(&self, experiment: &Experiment) -> Vec<String> {
         let plan = (experiment.plan)(self);

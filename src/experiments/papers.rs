@@ -2,8 +2,9 @@
 
 use crate::base::stats::Estimate;
 use crate::base::time_slice::WORK_PER_LOOK;
+use crate::experiments::lab::LabRun;
 use crate::experiments::lab::published::{Cell, Row, TABLES, Table};
-use crate::experiments::lab::{Outcome, Parameters, Trial, Trials, experiment};
+use crate::experiments::lab::{Outcome, Parameters, Trials, experiment};
 use crate::runs::job::JobSpec;
 
 /// The number of trials per row.
@@ -81,7 +82,7 @@ impl Papers {
 /// One trial of every row after another, so that all rows fill up together.
 impl JobSpec for Papers {
     const KIND: &'static str = "papers";
-    type Piece = Trial;
+    type Piece = LabRun;
     /// The measured values, as the bits of each number because JSON would round it, and the number of violations.
     type Outcome = (Vec<u64>, u64);
 
@@ -100,13 +101,13 @@ impl JobSpec for Papers {
         number < self.progress().1
     }
 
-    fn begin(&self, number: u64) -> Trial {
+    fn begin(&self, number: u64) -> LabRun {
         let rows = self.rows.len() as u64;
         let trial = self.rows[(number % rows) as usize].begin(number / rows);
         trial.expect("BUG: a table has settings that cannot be run")
     }
 
-    fn go_on(&self, trial: &mut Trial) -> Option<Self::Outcome> {
+    fn go_on(&self, trial: &mut LabRun) -> Option<Self::Outcome> {
         let outcome = trial.advance(WORK_PER_LOOK)?;
         let measures = outcome.measures.into_iter().map(f64::to_bits);
         Some((measures.collect(), outcome.violations))

@@ -36,7 +36,7 @@ const NTH_MAX: u64 = 100_000;
 
 /// The subject of the curves, and their length.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-struct Subject {
+struct CurveSpec {
     /// The rumor; `None`: the coverage of all news.
     rumor: Option<Followed>,
     /// The version of the origin's favourite, if that is followed through all rounds.
@@ -48,7 +48,7 @@ struct Subject {
     patience: Span,
 }
 
-impl Subject {
+impl CurveSpec {
     /// Returns the times of a curve's points since its beginning.
     fn offsets(&self) -> impl Iterator<Item = Span> {
         let window = self.window.as_micros();
@@ -81,7 +81,7 @@ pub(crate) struct SeedsKey {
 #[derive(Clone, Debug)]
 pub(crate) struct BandJob {
     timetable: Timetable,
-    subject: Subject,
+    subject: CurveSpec,
     /// Shares in parts per million, by run and instant.
     curves: Vec<Vec<u32>>,
     runs: u64,
@@ -151,7 +151,7 @@ impl BandJob {
                  follow an earlier rumor, or make the room smaller"
             ));
         }
-        let subject = Subject {
+        let subject = CurveSpec {
             rumor,
             version: None,
             from,
@@ -167,7 +167,7 @@ impl BandJob {
         let subject = &mut self.subject;
         let from = subject.from.min(picked_at);
         let until = subject.from.max(from + round) + subject.window;
-        *subject = Subject {
+        *subject = CurveSpec {
             version: Some(version),
             from,
             window: until.since(from),
@@ -180,7 +180,7 @@ impl BandJob {
         self
     }
 
-    fn of(timetable: Timetable, subject: Subject) -> Self {
+    fn of(timetable: Timetable, subject: CurveSpec) -> Self {
         Self {
             timetable,
             subject,
@@ -288,7 +288,7 @@ impl JobSpec for BandJob {
 
     /// Lets a few events of a run happen.
     fn go_on(&self, background: &mut BackgroundRun) -> Option<SeedResult> {
-        let Subject {
+        let CurveSpec {
             from,
             window,
             patience,

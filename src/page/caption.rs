@@ -29,10 +29,8 @@
 //! | first minute | the four steps that greet a new visitor on the home page. The *path* is the visitor's place in them |
 //! | ending | the kind of result that a room has come to: it has settled, or is stuck |
 
-pub(crate) use facts::{Facts, Halt, Notice, Opening, PageFacts, Work};
+pub(crate) use facts::{Facts, Notice, PageFacts, Work};
 pub(crate) use first_minute::viewpoint_for_others;
-pub(crate) use pace::Pacer;
-pub(crate) use page::RECORDING_ENDS;
 pub(crate) use parts::{Button, Caption};
 
 use crate::analysis::news::News;
@@ -52,13 +50,14 @@ mod headlines;
 mod hidden_causes;
 mod lecture;
 mod offers;
-mod pace;
+pub(crate) mod pace;
 mod page;
 pub(crate) mod parts;
 mod question;
 mod replay;
 pub(crate) mod results;
 mod rounds;
+pub(crate) mod scene;
 mod second_lines;
 mod showcase;
 mod switch;

@@ -4,15 +4,22 @@ use super::feature::{Cx, Request};
 use crate::base::time::Span;
 use crate::check::safety::{Conditions, LINK, Question, SafetyCheck};
 use crate::check::systems::Configuration;
-use crate::page::action::SafetyAction;
+use crate::page::action::Place;
+use crate::page::check::action::SafetyAction;
+use crate::page::check::state::CheckPageState;
 use crate::page::env::{Effect, Env};
-use crate::page::panels::CheckPageState;
-use crate::runs::job::Job;
+use crate::page::feature::{Feature, Work};
+use crate::page::job_clock::JobClock;
+use crate::runs::job::{AnyJob, Job};
+
+pub(crate) mod action;
+pub(crate) mod state;
 
 pub(crate) struct CheckScreen {
-    pub page: CheckPageState,
+    page: CheckPageState,
+    clock: JobClock,
     /// The time in which the checked system has to notice a crash.
-    pub detect_within: Option<Span>,
+    detect_within: Option<Span>,
 }
 
 impl Default for CheckScreen {
@@ -21,25 +28,56 @@ impl Default for CheckScreen {
         page.question.given.nodes = Conditions::ANY_SIZE;
         Self {
             page,
+            clock: JobClock::default(),
             detect_within: None,
         }
     }
 }
 
+impl Feature for CheckScreen {
+    fn is_in_sight(&self, cx: &Cx<'_>) -> bool {
+        cx.route.place() == Place::Check && cx.route.experiment().is_none()
+    }
+
+    fn hide(&mut self) {
+        self.clock = JobClock::default();
+    }
+
+    fn offer_work(&mut self, _: &Cx<'_>) -> Option<Work> {
+        AnyJob::is_running(self.page.job.as_ref()?).then_some(Work::JOB)
+    }
+
+    fn work(&mut self, now_ms: f64, is_late: &dyn Fn() -> bool, cx: &mut Cx<'_>) -> bool {
+        self.page
+            .job
+            .as_mut()
+            .is_none_or(|job| self.clock.advance(job, now_ms, is_late, &**cx.env))
+    }
+}
+
 impl CheckScreen {
+    pub(crate) fn page(&self) -> &CheckPageState {
+        &self.page
+    }
+
+    pub(crate) fn detect_within(&self) -> Option<Span> {
+        self.detect_within
+    }
+
     pub(crate) fn update(&mut self, action: SafetyAction, cx: &mut Cx<'_>) {
+        self.clock = JobClock::default();
         match (action, &mut self.page.job) {
             (SafetyAction::Begin(question), _) => {
                 // The example's tile had the focus. On a phone it lay far below the place of the verdict.
                 if self.page.question.text.trim().is_empty() {
-                    cx.effects.push(Effect::Focus("check-answer".to_owned()));
+                    cx.ask(Effect::Focus("check-answer".to_owned()));
                 }
-                self.ask(question, None, cx.env);
+                self.ask(question, None, &**cx.env);
             }
-            (SafetyAction::Ask(question, within), _) => self.ask(question, within, cx.env),
+            (SafetyAction::Ask(question, within), _) => self.ask(question, within, &**cx.env),
             (SafetyAction::Run(is_running), Some(job)) => job.is_running = is_running,
             (SafetyAction::Open(point, fault), Some(job)) => {
-                cx.ask(Request::OpenRun(job.work.example(point, fault)));
+                cx.ask(Request::OpenText(job.work.example(point, fault)));
             }
             (SafetyAction::Run(_) | SafetyAction::Open(..), None) => {}
         }
@@ -70,6 +108,7 @@ impl CheckScreen {
         let check = check.and_then(|read| SafetyCheck::plan(read, question.given, within));
         let link = question.link_within(within);
 
+        self.clock = JobClock::default();
         self.detect_within = within;
         self.page = CheckPageState {
             address: format!("{}#{LINK}{link}", env.location().base),

@@ -2,19 +2,21 @@
 
 use super::feature::{Cx, Request};
 use crate::command::{Command, Statement, Sweep, Until, parse};
-use crate::experiments::crowd::{Crowds, SIZES};
+use crate::experiments::crowd::{CrowdConditions, Crowds, SIZES};
 use crate::experiments::faults::Faults;
 use crate::experiments::papers::Papers;
 use crate::experiments::protocol_comparison::{EXAMPLE, ProtocolComparison};
 use crate::experiments::sweep::{Gauge, Grid, SweepJob};
-use crate::page::action::{
-    Action, ContestAction, CrowdAction, PapersAction, SweepAction, WhatIfAction,
-};
-use crate::page::env::Env;
+use crate::page::action::Action;
+use crate::page::env::{Effect, Env};
+use crate::page::experiments::action::{ContestAction, CrowdAction, PapersAction, SweepAction};
 use crate::page::experiments::pages::{Experiment, ExperimentPage, SWEEP_PAGE};
+use crate::page::experiments::state::{CrowdPageState, SweepPageState, SweptRoom};
+use crate::page::feature::{Changed, Feature, Work};
+use crate::page::job_clock::JobClock;
 use crate::page::lesson::progress;
-use crate::page::panels::{CrowdPageState, SweepPageState, SweptRoom};
 use crate::page::route::Route;
+use crate::page::what_if::action::WhatIfAction;
 use crate::page::what_if::premise::after_all;
 use crate::runs::job::{AnyJob, Job};
 use crate::runs::link::{Extent, Link};
@@ -22,26 +24,94 @@ use crate::runs::loader::LoadedRun;
 use crate::runs::session::Session;
 use crate::runs::trial::ROUNDS_MAX;
 
+pub(crate) mod action;
 pub(crate) mod pages;
+pub(crate) mod state;
 
 /// The experiments, with their results so far.
 #[derive(Default)]
 pub(crate) struct Experiments {
-    pub papers: Option<Job<Papers>>,
-    pub contest: Option<Job<ProtocolComparison>>,
+    papers: Option<Job<Papers>>,
+    contest: Option<Job<ProtocolComparison>>,
     /// The title of the room in which the protocols are compared.
     contest_room: String,
-    pub sweep: SweepPageState,
+    sweep: SweepPageState,
     /// The faults of the room that the comparison and the sweep leave out.
     contest_without: Faults,
     sweep_without: Faults,
     /// `None` unless its page is open.
-    pub crowd: Option<CrowdPageState>,
+    crowd: Option<CrowdPageState>,
+    clock: JobClock,
+}
+
+impl Feature for Experiments {
+    fn is_in_sight(&self, cx: &Cx<'_>) -> bool {
+        cx.route.experiment().is_some()
+    }
+
+    fn offer_work(&mut self, cx: &Cx<'_>) -> Option<Work> {
+        self.job(cx.route.experiment()?)?
+            .is_running()
+            .then_some(Work::JOB)
+    }
+
+    fn work(&mut self, now_ms: f64, is_late: &dyn Fn() -> bool, cx: &mut Cx<'_>) -> bool {
+        let mut clock = std::mem::take(&mut self.clock);
+        let job = cx.route.experiment().and_then(|page| self.job(page));
+        let has_stopped = job.is_none_or(|job| clock.advance(job, now_ms, is_late, &**cx.env));
+        self.clock = clock;
+        has_stopped
+    }
+
+    /// A sweep that searches for the limit is repeated once it is done.
+    fn show_work(&mut self, is_done: bool, cx: &mut Cx<'_>) {
+        if is_done && cx.route.experiment() == Some(&SWEEP_PAGE) && self.sweep.finds {
+            self.find_limit(cx);
+        }
+    }
 }
 
 impl Experiments {
+    pub(crate) fn papers(&self) -> Option<&Job<Papers>> {
+        self.papers.as_ref()
+    }
+
+    pub(crate) fn contest(&self) -> Option<&Job<ProtocolComparison>> {
+        self.contest.as_ref()
+    }
+
+    pub(crate) fn sweep(&self) -> &SweepPageState {
+        &self.sweep
+    }
+
+    /// Returns the state of the crowd, while its page is open.
+    pub(crate) fn crowd(&self) -> Option<&CrowdPageState> {
+        self.crowd.as_ref()
+    }
+
+    /// Returns the sweep on the screen, if there is one.
+    pub(crate) fn sweep_in_sight(&self, route: &Route) -> Option<&Sweep> {
+        let job = self
+            .sweeping()
+            .filter(|_| route.experiment() == Some(&SWEEP_PAGE))?;
+        Some(job.grid.sweep())
+    }
+
+    /// Shows a page that has just been gone to.
+    pub(crate) fn enter(&mut self, page: &ExperimentPage, cx: &mut Cx<'_>) {
+        self.open(page, cx.session);
+        if cx.route.crowd_book().is_some() {
+            self.update_crowd(CrowdAction::Begin(CrowdConditions::default()), cx);
+        }
+        cx.changed(Changed::Run);
+        cx.say(format!("{}.", page.title));
+        // The button that led here is gone.
+        cx.ask(Effect::Focus("stage".to_owned()));
+    }
+
     /// Prepares the job of a page, for the playground's session.
-    pub(crate) fn open(&mut self, page: &ExperimentPage, session: &Session) {
+    fn open(&mut self, page: &ExperimentPage, session: &Session) {
+        self.clock = JobClock::default();
         match page.experiment {
             Experiment::Papers => {
                 self.papers.get_or_insert_with(|| Job::of(Papers::of(0)));
@@ -76,20 +146,13 @@ impl Experiments {
         }
     }
 
-    pub(crate) fn job(&mut self, page: &ExperimentPage) -> Option<&mut dyn AnyJob> {
+    fn job(&mut self, page: &ExperimentPage) -> Option<&mut dyn AnyJob> {
         match page.experiment {
             Experiment::Papers => Some(self.papers.as_mut()?),
             Experiment::Contest => Some(self.contest.as_mut()?),
             Experiment::Sweep => Some(self.sweep.job.as_mut()?),
             Experiment::Crowd => Some(self.crowd.as_mut()?.job.as_mut()?),
             Experiment::Bugs => None,
-        }
-    }
-
-    /// Goes on after the job of the open page is done: a sweep that searches for the limit is repeated.
-    pub(crate) fn follow_job(&mut self, cx: &mut Cx<'_>) {
-        if cx.route.experiment() == Some(&SWEEP_PAGE) && self.sweep.finds {
-            self.find_limit(cx);
         }
     }
 
@@ -128,6 +191,7 @@ impl Experiments {
         until: Until,
         cx: &mut Cx<'_>,
     ) -> Result<(), String> {
+        self.clock = JobClock::default();
         if cx.route.experiment() != Some(&SWEEP_PAGE) || self.sweep.of != swept_room(cx.session) {
             self.sweep_without = Faults::default();
         }
@@ -167,6 +231,7 @@ impl Experiments {
     }
 
     pub(crate) fn update_sweep(&mut self, action: SweepAction, cx: &mut Cx<'_>) {
+        self.clock = JobClock::default();
         match action {
             SweepAction::Find => self.find_limit(cx),
             SweepAction::WithoutFaults => {
@@ -198,7 +263,7 @@ impl Experiments {
             SweepAction::Show(outcome) => self.sweep.outcome = outcome,
             SweepAction::Open(point) => {
                 let text = self.sweeping().map(|sweep| sweep.one_of(point));
-                cx.requests.extend(text.map(Request::OpenRun));
+                cx.requests.extend(text.map(Request::OpenText));
             }
         }
     }
@@ -214,17 +279,19 @@ impl Experiments {
     }
 
     pub(crate) fn update_papers(&mut self, action: PapersAction, cx: &mut Cx<'_>) {
+        self.clock = JobClock::default();
         match (action, &mut self.papers) {
             (PapersAction::Choose(table), _) => self.papers = Some(Job::of(Papers::of(table))),
             (PapersAction::Run(is_running), Some(papers)) => papers.is_running = is_running,
             (PapersAction::Open(row), Some(papers)) => {
-                cx.ask(Request::OpenRun(papers.work.script(row)));
+                cx.ask(Request::OpenText(papers.work.script(row)));
             }
             (PapersAction::Run(_) | PapersAction::Open(_), None) => {}
         }
     }
 
     pub(crate) fn update_crowd(&mut self, action: CrowdAction, cx: &mut Cx<'_>) {
+        self.clock = JobClock::default();
         let Some(crowd) = &mut self.crowd else {
             return;
         };
@@ -239,12 +306,13 @@ impl Experiments {
             CrowdAction::Open(size) => {
                 let job = crowd.job.as_ref();
                 let text = job.map(|job| job.work.given.scenario(&SIZES[size]));
-                cx.requests.extend(text.map(Request::OpenRun));
+                cx.requests.extend(text.map(Request::OpenText));
             }
         }
     }
 
     pub(crate) fn update_contest(&mut self, action: ContestAction, cx: &mut Cx<'_>) {
+        self.clock = JobClock::default();
         let Some(contest) = &mut self.contest else {
             return;
         };

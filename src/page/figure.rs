@@ -110,7 +110,7 @@ impl<'a> Theme<'a> {
 }
 
 /// The inputs of a picture.
-pub(crate) struct Subject<'a> {
+pub(crate) struct FigureInputs<'a> {
     pub theme: Theme<'a>,
     pub show: &'a PictureOptions,
     pub caption: &'a str,
@@ -122,8 +122,8 @@ pub(crate) struct Subject<'a> {
 
 impl Figure {
     /// Returns the picture. Groups stay as they were `before` when their wall is gone.
-    pub(crate) fn of(subject: &Subject<'_>, before: &Plan) -> Self {
-        let Subject { theme, run, .. } = *subject;
+    pub(crate) fn of(subject: &FigureInputs<'_>, before: &Plan) -> Self {
+        let FigureInputs { theme, run, .. } = *subject;
         let nodes = &subject.snapshot.nodes;
         let show = subject.show;
         let place =

@@ -1,8 +1,8 @@
 //! Leads a student through a homework, and keeps the moves of all wins.
 
 use super::feature::Cx;
-use crate::page::action::HomeworkAction;
 use crate::page::env::{Effect, Env};
+use crate::page::homework::action::HomeworkAction;
 use crate::page::homework::wins::{STUDENT_KEY, Wins, can_store};
 use crate::page::route::Route;
 use crate::runs::storage::backend::Storage;
@@ -10,22 +10,35 @@ use crate::teaching::homework::hand_in::HandIn;
 use crate::teaching::homework::{Homework, Student};
 use crate::teaching::lesson::rooms::PuzzleRoom;
 
+pub(crate) mod action;
 pub(crate) mod marking;
 pub(crate) mod wins;
 
 pub(crate) struct HomeworkScreen {
     /// The text in the field for the student's name.
-    pub typed_name: String,
-    pub wins: Wins,
+    typed_name: String,
+    wins: Wins,
     /// Whether the storage took a trial when the screen was opened.
     is_storage_usable: bool,
     /// A win is neither stored nor downloaded.
-    pub has_win_to_lose: bool,
+    has_win_to_lose: bool,
     /// The name of the file to hand in, while the browser is saving it.
     being_saved: Option<String>,
 }
 
 impl HomeworkScreen {
+    pub(crate) fn typed_name(&self) -> &str {
+        &self.typed_name
+    }
+
+    pub(crate) fn wins(&self) -> &Wins {
+        &self.wins
+    }
+
+    pub(crate) fn has_win_to_lose(&self) -> bool {
+        self.has_win_to_lose
+    }
+
     pub(crate) fn new(env: &dyn Env) -> Self {
         Self {
             typed_name: env
@@ -67,7 +80,7 @@ impl HomeworkScreen {
                 name,
                 media_type,
                 text,
-            } => cx.effects.push(Effect::Download {
+            } => cx.ask(Effect::Download {
                 name,
                 media_type,
                 text,
@@ -81,7 +94,7 @@ impl HomeworkScreen {
         };
 
         self.being_saved = Some(hand_in.file_name());
-        cx.effects.push(Effect::Download {
+        cx.ask(Effect::Download {
             name: hand_in.file_name(),
             media_type: "text/plain",
             text: hand_in.text(),

@@ -2,7 +2,7 @@
 
 use super::experiments::pages::ExperimentPage;
 use super::lesson::plan::LessonPlan;
-use crate::page::action::{Theme, View};
+use crate::page::action::{Place, Theme, View};
 use crate::page::experiments::pages::CROWD_PAGE;
 use crate::runs::link::query_value;
 use crate::runs::scenario::SCENARIOS;
@@ -47,6 +47,11 @@ pub(crate) struct Mode {
 }
 
 impl Mode {
+    /// Returns whether a screen offers the inspector. Only the playground does, unless it is embedded.
+    pub(crate) fn has_inspector(self, place: Place) -> bool {
+        !self.is_embedded && place == Place::Playground
+    }
+
     /// Parses the query part of an address, and returns a sentence for each value that is wrong. Unknown names are ignored: other tools
     /// add theirs.
     pub(crate) fn parse(query: &str) -> (Self, Vec<String>) {

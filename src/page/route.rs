@@ -11,6 +11,7 @@ use crate::base::text::printable;
 use crate::message::PAYLOAD_CHARS_MAX;
 use crate::runs::link::{percent_encoded, query_value};
 use crate::runs::scenario::SCENARIOS;
+use crate::runs::session::Session;
 use crate::runs::showcase::Showcase;
 use crate::teaching::homework::{Homework, Student};
 use crate::teaching::lesson::part::Part;
@@ -158,6 +159,62 @@ impl Route {
             Self::Lesson(_) | Self::Puzzle(_) | Self::File(..) | Self::Homework(_, Some(_)) => true,
             _ => matches!(self.part(), Some(Part::Lesson(_) | Part::Own(_))),
         }
+    }
+
+    /// Returns whether a room is on the screen, with its controls or in a lesson.
+    pub(crate) fn shows_room(&self) -> bool {
+        self.place().has_room() || self.has_lesson()
+    }
+
+    /// Returns whether the room on the screen has the playground's run.
+    pub(crate) fn shows_playground_run(&self) -> bool {
+        self.place().has_room() && !self.has_own_room()
+    }
+
+    /// Returns whether the playground is presented, with only what a class has to see. Plans and frames keep their own controls.
+    pub(crate) fn is_on_stage(&self, mode: Mode) -> bool {
+        let has_room = *self == Place::Playground.into() || self.showcase().is_some();
+        mode.is_presenting && !mode.is_embedded && has_room
+    }
+
+    /// Returns the visitor's favourite, if the crowd on the screen tells of it.
+    pub(crate) fn crowd_book(&self) -> Option<&str> {
+        match self {
+            Self::Crowd(title) => Some(title),
+            _ => None,
+        }
+    }
+
+    /// Returns the open plan, if it is from a file.
+    pub(crate) fn lecture(&self) -> Option<&LessonPlan> {
+        match self {
+            Self::Plan(plan) | Self::PlanEnd(plan) => plan.link.is_some().then_some(plan),
+            _ => None,
+        }
+    }
+
+    /// Returns the title of the screen, if that has nothing to do with the playground's room.
+    pub(crate) fn roomless_title(&self) -> Option<&'static str> {
+        match self.experiment() {
+            Some(page) => matches!(page.experiment, Experiment::Crowd | Experiment::Papers)
+                .then_some(page.title),
+            None => (*self == Place::Learn.into()).then(|| Place::Learn.label()),
+        }
+    }
+
+    /// Returns the title of the tab.
+    pub(crate) fn title(&self, session: &Session) -> String {
+        let place = self.place();
+        if place == Place::Playground || self.has_lesson() {
+            let state = if session.playback.is_playing {
+                "running"
+            } else {
+                "paused"
+            };
+            return format!("{} ({state}) - Watercooler", session.title);
+        }
+        let name = self.experiment().map_or(place.label(), |page| page.title);
+        format!("{name} - Watercooler")
     }
 
     /// Returns whether it brings a room of its own, behind which the playground's run waits.

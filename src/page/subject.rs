@@ -20,6 +20,7 @@ use crate::runs::history::{History, RunId};
 use crate::simulation::Simulation;
 use crate::simulation::recording::TimedCommand;
 
+pub(crate) mod action;
 pub(crate) mod actions;
 pub(crate) mod case;
 pub(crate) mod cases;
@@ -32,6 +33,7 @@ pub(crate) mod membership;
 pub(crate) mod prospect;
 pub(crate) mod shortcuts;
 pub(crate) mod showcase;
+pub(crate) mod story;
 pub(crate) mod viewpoint;
 
 #[derive(Debug, Default)]

@@ -1,22 +1,30 @@
 //! Write: the user's protocol, its drafts, and the actions of its panel.
 
+use std::rc::Rc;
+
 use super::feature::{Cx, Request};
+use crate::analysis::snapshot::NodeView;
+use crate::base::text::printable;
 use crate::base::time::SimTime;
-use crate::page::action::{Action, BugAction, DraftsAction, Place, WriteAction};
+use crate::page::action::{Action, Place};
 use crate::page::env::{Effect, Env};
+use crate::page::feature::{Changed, Feature, Work};
 use crate::page::lesson::progress;
 use crate::page::place::is_local;
+use crate::page::write::action::{BugAction, DraftsAction, WriteAction};
 use crate::page::write::assignment::Assignment;
 use crate::page::write::bug_hunt::BugHunt;
 use crate::page::write::drafts::Drafts;
 use crate::page::write::protocol_script::ProtocolScript;
-use crate::page::write::request::{Arrival, WriteRequest};
+use crate::page::write::step::{Arrival, WriteStep};
 use crate::page::write::writing::Writing;
 use crate::runs::history::RunId;
 use crate::runs::loader::LoadedRun;
 use crate::simulation::Simulation;
+use crate::teaching::exercise::{Exercise, is_exercise};
 use crate::teaching::lesson::{LINK_PREFIX, encode_link_body};
 
+pub(crate) mod action;
 pub(crate) mod assignment;
 pub(crate) mod bug_hunt;
 pub(crate) mod bugs;
@@ -25,7 +33,8 @@ pub(crate) mod memory;
 pub(crate) mod messages;
 pub(crate) mod protocol_script;
 pub(crate) mod report;
-pub(crate) mod request;
+pub(crate) mod room;
+pub(crate) mod step;
 pub(crate) mod writing;
 
 /// The reason why no editor opens.
@@ -47,38 +56,115 @@ fn script_download(name: String, address: &str) -> (String, &'static str) {
 }
 
 /// What the exercise's judge has said of one instant of the open run.
-pub(crate) struct ShownRuling {
-    pub run: RunId,
-    pub at: SimTime,
+struct ShownRuling {
+    run: RunId,
+    at: SimTime,
     /// The number of commands up to then. A further command makes it another room.
-    pub command_count: usize,
-    pub sentence: String,
+    command_count: usize,
+    sentence: String,
 }
 
 /// The user's protocol.
 pub(crate) struct WriteScreen {
     /// What is written; `None` while the panel is closed.
-    pub open: Option<Box<Writing>>,
+    open: Option<Box<Writing>>,
     /// What was written when the user went to another place.
-    pub parked: Option<Box<Writing>>,
+    parked: Option<Box<Writing>>,
     /// The number of mistakes in the run that have been shown.
-    pub mistakes: u64,
-    pub drafts: Drafts,
+    mistakes: u64,
+    drafts: Drafts,
     /// Whether a link to the exercise is on its way to the clipboard.
     is_copying: bool,
     /// The search for a bug in the code, if it has the place of the task.
-    pub hunt: Option<BugHunt>,
+    hunt: Option<BugHunt>,
     /// The search for a bug in a built-in protocol, in Experiments.
-    pub built_in_hunt: BugHunt,
+    built_in_hunt: BugHunt,
     /// The run and the number of its commands, when it was opened as the case that the search in the code found.
     case_run: Option<(RunId, usize)>,
-    pub arrival: Option<Arrival>,
-    pub ruling: Option<ShownRuling>,
+    arrival: Option<Arrival>,
+    ruling: Option<ShownRuling>,
+    /// The node beside the editor, in full.
+    node: Option<Rc<NodeView>>,
     /// The values beside the lines that are marked as having run.
-    pub notes: Vec<(usize, String)>,
+    notes: Vec<(usize, String)>,
+}
+
+impl Feature for WriteScreen {
+    fn is_in_sight(&self, cx: &Cx<'_>) -> bool {
+        bugs::has_search(cx.route)
+    }
+
+    fn follows(&self) -> &'static [Changed] {
+        &[Changed::Selection, Changed::Panel]
+    }
+
+    /// Updates the node beside the editor: the selected one, or else the first.
+    fn refresh(&mut self, _: Changed, cx: &mut Cx<'_>) {
+        // Beside a judge's sentence, the first node would look like the culprit.
+        let first = cx
+            .snapshot
+            .nodes
+            .first()
+            .filter(|_| self.ruling(cx.session).is_none());
+        let node = cx.selection.node.or(first.map(|node| node.id));
+        cx.room.node_beside_editor = node;
+        self.node = node.and_then(|id| cx.snapshotter.detail(cx.session.run(), id));
+    }
+
+    fn forget_run(&mut self) {
+        self.case_run = None;
+        self.arrival = None;
+        self.ruling = None;
+        for writing in self.open.iter_mut().chain(&mut self.parked) {
+            writing.forget_room();
+        }
+    }
+
+    fn offer_work(&mut self, cx: &Cx<'_>) -> Option<Work> {
+        if self.is_searching(cx.route) {
+            return Some(Work::JOB);
+        }
+        self.open.as_ref()?.is_trying().then_some(Work::AWAITED)
+    }
+
+    /// Goes on with the search, or else with the rooms of the step.
+    fn work(&mut self, _: f64, is_late: &dyn Fn() -> bool, cx: &mut Cx<'_>) -> bool {
+        if self.is_searching(cx.route) {
+            return self.advance_search(is_late, cx);
+        }
+        let is_done = self.open.as_mut().is_none_or(|writing| {
+            writing.work(is_late);
+            !writing.is_trying()
+        });
+        if is_done {
+            self.note_progress(&**cx.env);
+        }
+        is_done
+    }
 }
 
 impl WriteScreen {
+    /// Returns what is written; `None` while the panel is closed.
+    pub(crate) fn writing(&self) -> Option<&Writing> {
+        self.open.as_deref()
+    }
+
+    pub(crate) fn drafts(&self) -> &Drafts {
+        &self.drafts
+    }
+
+    pub(crate) fn notes(&self) -> &[(usize, String)] {
+        &self.notes
+    }
+
+    pub(crate) fn node(&self) -> Option<&Rc<NodeView>> {
+        self.node.as_ref()
+    }
+
+    pub(crate) fn built_in_hunt(&self) -> &BugHunt {
+        &self.built_in_hunt
+    }
+
     pub(crate) fn new(env: &dyn Env) -> Self {
         Self {
             open: None,
@@ -91,33 +177,9 @@ impl WriteScreen {
             case_run: None,
             arrival: None,
             ruling: None,
+            node: None,
             notes: Vec::new(),
         }
-    }
-
-    /// Forgets what belonged to the run that is being replaced.
-    pub(crate) fn forget_run(&mut self) {
-        self.case_run = None;
-        self.arrival = None;
-        self.ruling = None;
-        for writing in self.open.iter_mut().chain(&mut self.parked) {
-            writing.forget_room();
-        }
-    }
-
-    pub(crate) fn is_trying(&self) -> bool {
-        self.open
-            .as_ref()
-            .is_some_and(|writing| writing.is_trying())
-    }
-
-    /// Goes on with the rooms; returns whether they are done.
-    pub(crate) fn work(&mut self, is_late: &dyn Fn() -> bool) -> bool {
-        let writing = self.open.as_mut();
-        writing.is_none_or(|writing| {
-            writing.work(is_late);
-            !writing.is_trying()
-        })
     }
 
     pub(crate) fn update(&mut self, action: &WriteAction, cx: &mut Cx<'_>) {
@@ -131,8 +193,11 @@ impl WriteScreen {
             WriteAction::Bugs(action) => self.update_search(*action, cx),
             WriteAction::Drafts(action) => self.update_drafts(*action, cx),
             WriteAction::Example(at) => show(self.drafts.open_example(*at), cx),
-            WriteAction::Trace => cx.ask(WriteRequest::Trace),
-            WriteAction::Run => cx.ask(WriteRequest::RunCode),
+            WriteAction::Trace if cx.selection.pointed.is_some() => {
+                self.trace(cx.selection.pointed, cx);
+            }
+            WriteAction::Trace => {}
+            WriteAction::Run => cx.ask(WriteStep::RunCode),
             WriteAction::Show(room) => self.show_failed_room(*room, cx),
             action => {
                 let Some(writing) = &mut self.open else {
@@ -145,7 +210,7 @@ impl WriteScreen {
                     cx.ask(Request::Pause);
                 }
                 if matches!(action, WriteAction::Step(_)) {
-                    cx.ask(WriteRequest::OpenRoomOfStep);
+                    cx.ask(WriteStep::OpenRoomOfStep);
                 }
             }
         }
@@ -153,7 +218,7 @@ impl WriteScreen {
 
     /// Opens the room's script in the editor, and searches it for a bug.
     fn search_script_of_room(&self, cx: &mut Cx<'_>) {
-        if cx.is_embedded {
+        if cx.mode.is_embedded {
             return cx.ask(Request::Refuse(EMBEDDED.to_owned()));
         }
 
@@ -188,7 +253,7 @@ impl WriteScreen {
                 Some(sentence) => Arrival::Ruling(sentence.clone()),
                 None => Arrival::Node(run.missed_origin),
             };
-            cx.ask(WriteRequest::OpenRun(opened, title.to_owned(), arrival));
+            cx.ask(WriteStep::OpenRun(opened, title.to_owned(), arrival));
         }
     }
 
@@ -209,7 +274,7 @@ impl WriteScreen {
                 let (name, code) = drafts.file();
                 let (name, media_type) = script_download(name, &cx.env.location().base);
                 let text = code.to_owned();
-                return cx.effects.push(Effect::Download {
+                return cx.ask(Effect::Download {
                     name,
                     media_type,
                     text,
@@ -219,39 +284,51 @@ impl WriteScreen {
                 let link = encode_link_body(drafts.exercise_file().unwrap_or_default());
                 self.is_copying = true;
                 let address = format!("{}#{LINK_PREFIX}{link}", cx.env.location().base);
-                return cx.effects.push(Effect::Copy(address));
+                return cx.ask(Effect::Copy(address));
             }
         };
         if let Some(writing) = writing {
             show(writing, cx);
         }
         if matches!(action, DraftsAction::Assignment(_)) {
-            cx.ask(WriteRequest::OpenRoomOfStep);
+            cx.ask(WriteStep::OpenRoomOfStep);
         }
     }
 
     /// Opens the script of a built-in protocol, and plays it in its room.
     fn open_protocol_script(&mut self, index: usize, cx: &mut Cx<'_>) {
-        if cx.is_embedded {
+        if cx.mode.is_embedded {
             return cx.ask(Request::Refuse(EMBEDDED.to_owned()));
         }
         if let Some(protocol) = ProtocolScript::all().find(|it| it.index == index) {
             cx.ask(Request::LeaveLesson);
             show(self.drafts.open_protocol(protocol), cx);
-            cx.ask(WriteRequest::RunCode);
+            cx.ask(WriteStep::RunCode);
         }
     }
 
-    /// Opens an exercise from a file, or says why not.
-    pub(crate) fn open_exercise(&mut self, file: &str, cx: &mut Cx<'_>) -> Result<(), String> {
-        if cx.is_embedded {
-            return Err(EMBEDDED.to_owned());
+    /// Opens the exercise of a file, or says why not. Returns whether the file is one.
+    pub(crate) fn take_exercise(&mut self, name: &str, file: &str, cx: &mut Cx<'_>) -> bool {
+        if !is_exercise(file) {
+            return false;
         }
-
-        let writing = self.drafts.open_exercise(file)?;
-        cx.ask(Request::LeaveLesson);
-        show(writing, cx);
-        Ok(())
+        let opened = if cx.mode.is_embedded {
+            Err(EMBEDDED.to_owned())
+        } else {
+            self.drafts.open_exercise(file)
+        };
+        match opened {
+            Ok(writing) => {
+                cx.ask(Request::LeaveLesson);
+                show(writing, cx);
+                let caveats = Exercise::read(file)
+                    .map(|exercise| exercise.caveats())
+                    .unwrap_or_default();
+                cx.requests.extend(caveats.into_iter().map(Request::Report));
+            }
+            Err(why) => cx.refuse(format!("{}: {why}", printable(name))),
+        }
+        true
     }
 
     /// Opens a protocol's file as a new draft, or says why not.
@@ -261,7 +338,7 @@ impl WriteScreen {
         code: &str,
         cx: &mut Cx<'_>,
     ) -> Result<(), String> {
-        if cx.is_embedded {
+        if cx.mode.is_embedded {
             return Err(format!("{name}: {EMBEDDED}"));
         }
         if self.open.is_none() {
@@ -347,7 +424,7 @@ impl WriteScreen {
 }
 
 fn show(writing: Writing, cx: &mut Cx<'_>) {
-    cx.ask(WriteRequest::ShowDraft(Box::new(writing)));
+    cx.ask(WriteStep::ShowDraft(Box::new(writing)));
 }
 
 #[cfg(test)]

@@ -30,7 +30,7 @@ use memory::{GrowthWatch, SizeGuard, TimerValues};
 use messages::{MessageContent, extra_field_warning, prepare_message, rumor_to_map};
 pub(crate) use mistake::Diagnostic;
 pub(crate) use tokens::{Token, Tokens};
-pub(crate) use tutor::{Change, all_safe_changes, has_safe_advice};
+pub(crate) use tutor::{TextEdit, all_safe_changes, has_safe_advice};
 use values::{brief, heap_bytes, map_of, port_text, to_json};
 
 mod answers;

@@ -13,6 +13,7 @@ use crate::runs::loader::{LoadedRun, to_script};
 use crate::runs::playback::Playback;
 use crate::runs::scenario::{SCENARIOS, Scenario, ScenarioFile};
 use crate::runs::scheduled_run::{ScenarioError, ScheduledRun, StopReason, causes, gave_up};
+use crate::runs::showcase::Showcase;
 use crate::simulation::recording::Recording;
 use crate::simulation::{Goal, Simulation, Status, StopCondition};
 
@@ -220,6 +221,32 @@ impl Session {
     /// Returns whether time passes, at the playback speed or at full speed.
     pub(crate) fn is_moving(&self) -> bool {
         self.playback.is_playing || (self.seek.is_some() && !self.asks())
+    }
+
+    /// Returns the scenario, if it is that of a protocol.
+    pub(crate) fn showcase(&self) -> Option<Showcase> {
+        Showcase::at(self.scenario?)
+    }
+
+    /// Returns whether the user has given or undone a command.
+    pub(crate) fn is_edited(&self) -> bool {
+        !self.history.is_untouched() || self.history.can_redo()
+    }
+
+    /// Returns whether a run that the user has given no command is seeking, as it does after a link to a moment was opened.
+    pub(crate) fn is_on_way_to_linked_moment(&self) -> bool {
+        self.is_seeking() && !self.is_edited()
+    }
+
+    /// Returns whether the position is where the run ended when it was recorded.
+    pub(crate) fn is_at_recorded_end(&self) -> bool {
+        let run = self.history.current();
+        run.is_foreign() && run.recorded_end() == Some(self.run().now())
+    }
+
+    /// Returns whether the room differs from the one that it would be if it began afresh.
+    pub(crate) fn can_start_afresh(&self) -> bool {
+        !self.history.edits().is_empty() || self.scenario.is_some() && !self.history.is_untouched()
     }
 
     /// Returns whether a seek is in progress.

@@ -1,7 +1,7 @@
 //! A room with faults, in a form that is easy to generate at random and to shrink.
 
 use super::plan::Plan;
-use super::subject::Subject;
+use super::subject::SearchSetup;
 use crate::base::ratio::Ratio;
 use crate::base::rng::Seed;
 use crate::base::sort;
@@ -191,14 +191,14 @@ impl CaseAction {
 }
 
 impl Case {
-    fn topology(&self, subject: &Subject) -> Topology {
+    fn topology(&self, subject: &SearchSetup) -> Topology {
         subject
             .kept_topology
             .unwrap_or(TOPOLOGIES[self.topology_index])
     }
 
     /// Returns the links that the topology makes between its first nodes, in both directions.
-    pub(super) fn initial_links(&self, subject: &Subject) -> Vec<(NodeIndex, NodeIndex)> {
+    pub(super) fn initial_links(&self, subject: &SearchSetup) -> Vec<(NodeIndex, NodeIndex)> {
         let topology = self.topology(subject);
         let links = topology.links(self.node_count.into(), self.seed, node_id(0).0.into());
         let both_directions = |(a, b): (u32, u32)| {
@@ -223,7 +223,7 @@ impl Case {
     }
 
     /// Returns its commands. The last ones are those of its actions.
-    pub(super) fn plan(&self, subject: &Subject) -> Plan {
+    pub(super) fn plan(&self, subject: &SearchSetup) -> Plan {
         let subject_setup = self
             .setup_command_indices
             .iter()
@@ -253,7 +253,7 @@ impl Case {
     }
 
     /// Returns the commands of an action.
-    pub(super) fn commands_of(&self, action_index: usize, subject: &Subject) -> Vec<Command> {
+    pub(super) fn commands_of(&self, action_index: usize, subject: &SearchSetup) -> Vec<Command> {
         let target = |node| Target::Node(node_ref(node));
         let restart = |node, memory| Command::Restart {
             target: target(node),
@@ -323,7 +323,7 @@ impl Case {
         &self,
         earlier_actions: &[TimedAction],
         peer: NodeIndex,
-        subject: &Subject,
+        subject: &SearchSetup,
     ) -> Vec<Command> {
         let earlier_join_count = join_count(earlier_actions);
         let (newcomer, name) = match earlier_join_count {
@@ -360,7 +360,7 @@ impl Case {
         &self,
         ends: (NodeIndex, NodeIndex),
         latency: Span,
-        subject: &Subject,
+        subject: &SearchSetup,
     ) -> Vec<Command> {
         let (one, other) = ends;
         let new_link =

@@ -14,7 +14,7 @@ use super::plan::Plan;
 use super::replay::{Replay, SentMessage, Step};
 use super::report::{Bug, BugKind, Detail, NONDETERMINISM_ADVICE, rough_duration, scenario_text};
 use super::source::{ScriptSource, fields_of_this};
-use super::subject::Subject;
+use super::subject::SearchSetup;
 use super::tables::News;
 use super::verdict::{Failure, Symptom};
 use super::what_if::WhatIf;
@@ -114,7 +114,7 @@ struct Sentence {
 }
 
 /// Returns the bug that a plan shows.
-pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure) -> Bug {
+pub(super) fn explain_failure(subject: &SearchSetup, plan: &Plan, failure: &Failure) -> Bug {
     let replay = replay_to_failure(subject, plan, failure);
     let source = replay.room.script().map(|script| ScriptSource::new(script));
     let facts = source.as_ref().map(|source| Facts::new(&replay, source));
@@ -184,14 +184,19 @@ pub(super) fn explain_failure(subject: &Subject, plan: &Plan, failure: &Failure)
 }
 
 /// Runs a plan up to its failure.
-fn replay_to_failure(subject: &Subject, plan: &Plan, failure: &Failure) -> Replay {
+fn replay_to_failure(subject: &SearchSetup, plan: &Plan, failure: &Failure) -> Replay {
     Replay::run_until(subject, plan, failure.at, &|replay| {
         has_reached_symptom(replay, &failure.symptom, subject)
     })
 }
 
 /// Returns whether a repetition of a failed run has other messages than its `first` replay.
-fn is_nondeterministic(subject: &Subject, plan: &Plan, failure: &Failure, first: &Replay) -> bool {
+fn is_nondeterministic(
+    subject: &SearchSetup,
+    plan: &Plan,
+    failure: &Failure,
+    first: &Replay,
+) -> bool {
     // Only a protocol in Rust can be nondeterministic.
     subject.new_rust_simulation.is_some()
         && (0..DETERMINISM_CHECK_COUNT)
@@ -208,7 +213,7 @@ fn warning_sentence(warning: &Finding) -> String {
 }
 
 /// Returns the text of a scenario that tests for the bug with that title.
-fn test_scenario(subject: &Subject, plan: &Plan, replay: &Replay, bug_title: &str) -> String {
+fn test_scenario(subject: &SearchSetup, plan: &Plan, replay: &Replay, bug_title: &str) -> String {
     let title = format!("A test for this bug: {}", bug_title.to_lowercase());
     scenario_text(
         &title,
@@ -224,7 +229,7 @@ fn test_scenario(subject: &Subject, plan: &Plan, replay: &Replay, bug_title: &st
 fn has_reached_symptom(
     Replay { room, steps, .. }: &Replay,
     symptom: &Symptom,
-    subject: &Subject,
+    subject: &SearchSetup,
 ) -> bool {
     match symptom {
         Symptom::Mistake { entry_number } => room.journal().length() > *entry_number,
@@ -242,7 +247,7 @@ fn has_reached_symptom(
 }
 
 /// Returns the time up to which a diagram shows a failure whose last sentence is at an instant.
-fn diagram_end(last_sentence_at: SimTime, failure: &Failure, subject: &Subject) -> SimTime {
+fn diagram_end(last_sentence_at: SimTime, failure: &Failure, subject: &SearchSetup) -> SimTime {
     match failure.kind() {
         // A quarter more, and a quarter of a round, show that nothing helps.
         BugKind::Disagreement | BugKind::WrongAnswers => {
@@ -281,7 +286,7 @@ impl<'a> Explainer<'a> {
     }
 
     /// Narrates what has led to a failure, and returns the last sentence.
-    fn explain_symptom(&mut self, failure: &Failure, subject: &Subject) -> String {
+    fn explain_symptom(&mut self, failure: &Failure, subject: &SearchSetup) -> String {
         match &failure.symptom {
             Symptom::Mistake { entry_number } => self.explain_mistake(*entry_number),
             Symptom::Panic(text) => {

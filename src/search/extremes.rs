@@ -2,7 +2,7 @@
 
 use super::case::CaseAction::{Heal, Loss, NewFavourite, Partition, Request};
 use super::case::{Case, TITLES, TimedAction};
-use super::subject::Subject;
+use super::subject::SearchSetup;
 use crate::base::ratio::Ratio;
 use crate::base::time::Span;
 
@@ -17,7 +17,7 @@ pub(crate) enum Extreme {
 }
 
 impl Extreme {
-    pub(super) fn cases(self, subject: &Subject) -> Vec<Case> {
+    pub(super) fn cases(self, subject: &SearchSetup) -> Vec<Case> {
         let input = |at_ms, node, value: u64| match subject.question {
             Some(_) => (at_ms, Request(node, value as u32)),
             None => (at_ms, NewFavourite(node, value as usize % TITLES.len())),

@@ -9,7 +9,7 @@ use super::case::{
 use super::fairness::HOPS_MAX;
 use super::faults::{FaultKind, Faults};
 use super::preview::Preview;
-use super::subject::Subject;
+use super::subject::SearchSetup;
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::network::topology::Topology;
 use crate::protocol::Question;
@@ -82,7 +82,7 @@ impl Draws {
     }
 
     /// Returns the index of a topology in which no two of so many nodes are too far apart, and messages not too many.
-    pub(super) fn topology_index(&mut self, subject: &Subject, node_count: NodeIndex) -> usize {
+    pub(super) fn topology_index(&mut self, subject: &SearchSetup, node_count: NodeIndex) -> usize {
         if subject.kept_topology.is_some() {
             return 0;
         }
@@ -113,7 +113,12 @@ impl Draws {
 }
 
 /// Returns the case of a search's run with that number.
-pub(super) fn case_of_run(subject: &Subject, faults: Faults, seed: Seed, run_number: u64) -> Case {
+pub(super) fn case_of_run(
+    subject: &SearchSetup,
+    faults: Faults,
+    seed: Seed,
+    run_number: u64,
+) -> Case {
     let mut draws = Draws::new(seed, run_number);
     // The first runs have the smallest rooms. Later ones are mostly small, by a draw in percent.
     let (nodes_min, nodes_max) = match (run_number, draws.between(1, 100)) {
@@ -132,7 +137,7 @@ pub(super) fn case_of_run(subject: &Subject, faults: Faults, seed: Seed, run_num
 
 /// Returns a case with so many nodes, and some of these faults.
 pub(super) fn random_case(
-    subject: &Subject,
+    subject: &SearchSetup,
     faults: &[FaultKind],
     node_count: NodeIndex,
     draws: &mut Draws,
@@ -188,7 +193,7 @@ pub(super) fn random_case(
 pub(super) struct CaseBuilder<'a> {
     case: Case,
     draws: &'a mut Draws,
-    subject: &'a Subject,
+    subject: &'a SearchSetup,
     round_ms: u64,
     /// The links on which messages are likely.
     likely_links: Vec<(NodeIndex, NodeIndex)>,
@@ -197,7 +202,7 @@ pub(super) struct CaseBuilder<'a> {
 }
 
 impl<'a> CaseBuilder<'a> {
-    pub(super) fn new(subject: &'a Subject, case: Case, draws: &'a mut Draws) -> Self {
+    pub(super) fn new(subject: &'a SearchSetup, case: Case, draws: &'a mut Draws) -> Self {
         let node_count = case.node_count;
         // A script may also write to a node that it has only heard of.
         let initial_links = case.initial_links(subject);

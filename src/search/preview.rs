@@ -1,7 +1,7 @@
 //! A run of a case that is still being drawn, which shows who leads at a time.
 
 use super::plan::Plan;
-use super::subject::Subject;
+use super::subject::SearchSetup;
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
 use crate::message::NodeId;
@@ -18,7 +18,7 @@ pub(super) struct Preview {
 }
 
 impl Preview {
-    pub(super) fn of(plan: Plan, subject: &Subject) -> Self {
+    pub(super) fn of(plan: Plan, subject: &SearchSetup) -> Self {
         Self {
             run: subject.empty_room(plan.seed).simulation,
             commands: plan.commands,

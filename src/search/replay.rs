@@ -6,7 +6,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use serde_json::{Value, json};
 
 use super::plan::Plan;
-use super::subject::Subject;
+use super::subject::SearchSetup;
 use super::tables::{News, RowChange, TableDiff, TableSnapshots};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, MessageAction, NodeRef, Scope};
@@ -172,7 +172,7 @@ impl SentMessage {
 impl Replay {
     /// Runs a plan up to an instant, to a panic, or until `should_stop` returns true.
     pub(super) fn run_until(
-        subject: &Subject,
+        subject: &SearchSetup,
         plan: &Plan,
         until: SimTime,
         should_stop: &dyn Fn(&Self) -> bool,
@@ -186,7 +186,7 @@ impl Replay {
     }
 
     /// Returns the run before its first step.
-    pub(super) fn new(subject: &Subject, plan: &Plan, until: SimTime) -> Self {
+    pub(super) fn new(subject: &SearchSetup, plan: &Plan, until: SimTime) -> Self {
         let commands = plan.commands.iter().filter(|(at, _)| *at <= until);
         Self {
             room: subject.empty_room(plan.seed),

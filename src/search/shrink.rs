@@ -12,8 +12,8 @@ use super::faults::{FaultKind, Faults};
 use super::generator::Draws;
 use super::plan::Plan;
 use super::report::BugKind;
-use super::subject::{Patience, Subject};
-use super::trial::Trial;
+use super::subject::{Patience, SearchSetup};
+use super::trial::SearchRun;
 use super::verdict::{Failure, Verdict};
 use crate::base::rng::Seed;
 use crate::protocol::Question;
@@ -69,7 +69,7 @@ const PASSES: [Pass; 7] = [
 /// A shrinking in progress.
 #[derive(Debug)]
 pub(super) struct Shrinker {
-    subject: Subject,
+    subject: SearchSetup,
     fault_kinds: Vec<FaultKind>,
     original: Case,
     /// A case that is not random has no accidents for random changes to remove.
@@ -109,7 +109,7 @@ struct Effort {
 #[derive(Debug)]
 struct Attempt {
     case: Case,
-    trial: Trial,
+    trial: SearchRun,
     /// Whether it is the last check of the best case, with full patience.
     is_final: bool,
 }
@@ -164,8 +164,8 @@ impl Size {
 }
 
 impl Attempt {
-    fn new(subject: &Subject, case: Case, patience: Patience) -> Self {
-        let mut trial = Trial::new(subject, case.plan(subject), patience);
+    fn new(subject: &SearchSetup, case: Case, patience: Patience) -> Self {
+        let mut trial = SearchRun::new(subject, case.plan(subject), patience);
         if patience == Patience::Full {
             trial.allow_overtime();
         }
@@ -178,7 +178,7 @@ impl Attempt {
 }
 
 impl Shrinker {
-    pub(super) fn new(subject: &Subject, faults: Faults, case: Case, is_random: bool) -> Self {
+    pub(super) fn new(subject: &SearchSetup, faults: Faults, case: Case, is_random: bool) -> Self {
         Self {
             subject: subject.clone(),
             fault_kinds: faults.kinds().collect(),
@@ -371,7 +371,12 @@ impl Shrinker {
 }
 
 /// Returns what a failed run has used of its case: the actions that had an effect, with their real times and counts, up to the failure.
-fn trimmed_to_failure(case: &Case, trial: &Trial, failure: &Failure, subject: &Subject) -> Case {
+fn trimmed_to_failure(
+    case: &Case,
+    trial: &SearchRun,
+    failure: &Failure,
+    subject: &SearchSetup,
+) -> Case {
     let failed_at_ms = failure.at.as_micros().div_ceil(1_000);
     let mut command_index = trial.plan.commands.len();
     let mut actions = Vec::new();

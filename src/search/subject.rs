@@ -61,7 +61,7 @@ pub(super) enum Patience {
 
 /// What all runs of a search have in common.
 #[derive(Clone, Default)]
-pub(crate) struct Subject {
+pub(crate) struct SearchSetup {
     /// Returns an empty run with a protocol in Rust.
     pub(crate) new_rust_simulation: Option<Rc<dyn Fn(Seed) -> Simulation>>,
     /// Returns the file, line and column of its latest panic.
@@ -104,13 +104,13 @@ pub(crate) struct Subject {
     pub(super) kept_topology: Option<Topology>,
 }
 
-impl fmt::Debug for Subject {
+impl fmt::Debug for SearchSetup {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_list().entries(&self.setup_commands).finish()
     }
 }
 
-impl Subject {
+impl SearchSetup {
     /// Returns an empty room.
     pub(super) fn empty_room(&self, seed: Seed) -> Room {
         let simulation = match &self.new_rust_simulation {

@@ -11,7 +11,9 @@ use crate::command::Command;
 use crate::protocol::{CustomProtocol, ProtocolConfig};
 use crate::runs::room::Room;
 use crate::runs::scenario::SEED;
-use crate::search::{Bug, BugKind, DEFAULT_RUNS, Faults, Rule, Search, Subject, Tried, panic_text};
+use crate::search::{
+    Bug, BugKind, DEFAULT_RUNS, Faults, Rule, Search, SearchSetup, Tried, panic_text,
+};
 use crate::simulation::Simulation;
 
 /// A search for a bug in a [`CustomProtocol`]: it runs many small rooms with faults, and shrinks the first that fails.
@@ -48,7 +50,7 @@ use crate::simulation::Simulation;
 #[derive(Clone, Debug)]
 #[must_use = "a search does nothing until it is run"]
 pub struct BugSearch {
-    subject: Subject,
+    subject: SearchSetup,
     /// The lines that choose the protocol and its settings.
     lines: String,
     faults: Faults,
@@ -70,10 +72,10 @@ impl BugSearch {
     pub fn new(protocol: impl CustomProtocol + Clone + 'static) -> Self {
         let choice = ProtocolConfig::custom(&protocol);
         let new_run = move |seed| Simulation::new(seed).with_protocol(protocol.clone());
-        let subject = Subject {
+        let subject = SearchSetup {
             new_rust_simulation: Some(Rc::new(new_run)),
             latest_panic_location: Some(|| PANICKED_AT.take()),
-            ..Subject::default()
+            ..SearchSetup::default()
         };
         Self {
             subject,
@@ -202,7 +204,7 @@ impl BugSearch {
     #[track_caller]
     fn finish(
         &self,
-        begin: impl FnOnce(Subject) -> Result<Search, String>,
+        begin: impl FnOnce(SearchSetup) -> Result<Search, String>,
     ) -> Result<Tried, Box<Bug>> {
         let search = match quietly(|| begin(self.subject.clone()).map(Search::run_to_end)) {
             Ok(search) => search,

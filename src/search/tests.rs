@@ -174,7 +174,7 @@ fn a_periodic_protocol_is_not_endless_but_an_echo_is() {
 }
 
 /// Runs a scenario with a script as if it had been drawn.
-fn run_as_random(code: &str, scenario: &str) -> (Trial, Verdict) {
+fn run_as_random(code: &str, scenario: &str) -> (SearchRun, Verdict) {
     let text = format!("script mine\n```\n{code}\n```\n{scenario}");
     let Search {
         subject,
@@ -183,7 +183,7 @@ fn run_as_random(code: &str, scenario: &str) -> (Trial, Verdict) {
     } = Search::of_single_run(&text).expect("a case");
     let mut plan = plan_to_check.expect("a plan");
     plan.is_random = true;
-    let mut trial = Trial::new(&subject, plan, Patience::Short(1));
+    let mut trial = SearchRun::new(&subject, plan, Patience::Short(1));
     let verdict = std::iter::repeat_with(|| trial.advance()).flatten().next();
     (trial, verdict.expect("a verdict"))
 }

@@ -9,7 +9,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use super::fairness::is_fair_to_introducer;
 use super::plan::Plan;
 use super::report::BugKind;
-use super::subject::{Patience, Subject};
+use super::subject::{Patience, SearchSetup};
 use super::tables::TableSnapshots;
 use super::verdict::{Failure, Symptom, Verdict};
 use crate::base::time::{SimTime, Span};
@@ -39,8 +39,8 @@ const RUN_WORK_MAX: u64 = 60_000_000;
 
 /// A run in progress.
 #[derive(Debug)]
-pub(super) struct Trial {
-    subject: Subject,
+pub(super) struct SearchRun {
+    subject: SearchSetup,
     /// In a random run the last commands are moved forward if too many messages wait for frozen nodes.
     pub(super) plan: Plan,
     patience: Patience,
@@ -67,8 +67,8 @@ enum SliceEnd {
     Failed(Failure),
 }
 
-impl Trial {
-    pub(super) fn new(subject: &Subject, plan: Plan, patience: Patience) -> Self {
+impl SearchRun {
+    pub(super) fn new(subject: &SearchSetup, plan: Plan, patience: Patience) -> Self {
         Self {
             room: subject.empty_room(plan.seed),
             subject: subject.clone(),

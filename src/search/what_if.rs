@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::plan::Plan;
 use super::replay::Replay;
-use super::subject::Subject;
+use super::subject::SearchSetup;
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, MessageAction};
 use crate::protocol::script::ConditionResult;
@@ -23,7 +23,7 @@ const FORK_WORK_MAX: u64 = ALL_FORKS_WORK_MAX / 8;
 
 /// What a fork does differently.
 #[derive(Clone, Copy)]
-pub(super) enum Change<'a> {
+pub(super) enum Variation<'a> {
     /// A condition has the other result in the first step.
     ReverseOnce(ConditionResult),
     /// It has the other result from then on, at all nodes.
@@ -34,14 +34,14 @@ pub(super) enum Change<'a> {
 
 /// The forks of one failed run, which share a budget of work.
 pub(super) struct WhatIf<'a> {
-    subject: &'a Subject,
+    subject: &'a SearchSetup,
     plan: &'a Plan,
     replay: &'a Replay,
     work_left: Cell<u64>,
 }
 
 impl<'a> WhatIf<'a> {
-    pub(super) fn new(subject: &'a Subject, plan: &'a Plan, replay: &'a Replay) -> Self {
+    pub(super) fn new(subject: &'a SearchSetup, plan: &'a Plan, replay: &'a Replay) -> Self {
         Self {
             subject,
             plan,
@@ -54,7 +54,7 @@ impl<'a> WhatIf<'a> {
     pub(super) fn helps(
         &self,
         before: &Replay,
-        change: Change<'_>,
+        change: Variation<'_>,
         is_goal_reached: &dyn Fn(&Room) -> bool,
     ) -> bool {
         let Some(script) = before.room.script().filter(|_| self.work_left.get() > 0) else {
@@ -70,13 +70,13 @@ impl<'a> WhatIf<'a> {
 
         let fork = &mut before.fork();
         let is_reached = match change {
-            Change::ReverseOnce(condition) => {
+            Variation::ReverseOnce(condition) => {
                 script.with_reversed_condition(condition, || fork.advance()) && finish(fork)
             }
-            Change::ReverseAlways(condition) => {
+            Variation::ReverseAlways(condition) => {
                 script.with_reversed_condition(condition, || run(fork))
             }
-            Change::KeepField(field) => {
+            Variation::KeepField(field) => {
                 script.with_field_kept(field, || fork.advance()) && finish(fork)
             }
         };

@@ -10,8 +10,9 @@ use std::collections::BTreeMap;
 
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::time::{SimTime, Span};
+use crate::experiments::lab::LabRun;
 use crate::experiments::lab::published::TABLES;
-use crate::experiments::lab::{Outcome, Parameters, Trial, experiment};
+use crate::experiments::lab::{Outcome, Parameters, experiment};
 use crate::message::{NodeId, Packet};
 use crate::simulation::Simulation;
 use rayon::prelude::*;
@@ -93,7 +94,7 @@ fn lab(name: &str, set: &[(&str, &str)], runs: u64) -> (BTreeMap<&'static str, V
         settings.set(name, value).expect(name);
     }
     let one = |nth| {
-        let trial = Trial::begin(experiment, &settings, settings.seed_of(nth));
+        let trial = LabRun::begin(experiment, &settings, settings.seed_of(nth));
         trial
             .expect(name)
             .advance(u64::MAX)

@@ -33,7 +33,7 @@ fn few(all: impl Iterator<Item = String>, most: usize, noun: &str) -> String {
     }
 }
 
-fn books(run: &Simulation, rumors: &[Message]) -> String {
+pub(crate) fn books(run: &Simulation, rumors: &[Message]) -> String {
     few(rumors.iter().map(|rumor| book(run, rumor.book)), 2, "book")
 }
 

@@ -23,7 +23,7 @@ const NAMED_MAX: usize = 24;
 
 /// What a diagram is about. If there are both, it has the messages of the exchange, and shows who had the book.
 #[derive(Clone, Copy)]
-pub(crate) struct Subject<'a> {
+pub(crate) struct Emphasis<'a> {
     pub book: Option<&'a BookTrace>,
     pub exchange: Option<&'a Exchange>,
     /// The messages that belong to the book without carrying it.
@@ -32,7 +32,7 @@ pub(crate) struct Subject<'a> {
     pub has_other_talk: bool,
 }
 
-impl Subject<'_> {
+impl Emphasis<'_> {
     /// Returns the diagram. The arguments are those of [`lanes`](super::lanes).
     pub(crate) fn diagram(
         self,

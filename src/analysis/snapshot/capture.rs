@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use super::cards::{CardViews, Logs};
 use super::faults::Fault;
 use super::keep_if_equal;
 use super::links::LinkMark;
@@ -41,8 +40,6 @@ pub(crate) struct Snapshotter {
     commands: Rc<Vec<(SimTime, String)>>,
     /// The city of the first node, if latencies depend on cities. If this changes, all nodes are read again.
     first_city: Option<&'static str>,
-    pub(super) cards: CardViews,
-    pub(super) logs: Logs,
 }
 
 #[derive(Clone, Debug)]
@@ -88,8 +85,6 @@ impl Snapshotter {
         for kept in &mut self.nodes {
             kept.revision = u64::MAX;
         }
-        self.cards = CardViews::default();
-        self.logs = Logs::default();
     }
 
     /// Takes a snapshot.

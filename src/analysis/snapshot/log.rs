@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::cards::outcome_of_entry;
+use crate::analysis::card_log::outcome_of_entry;
 use crate::analysis::narration::{LogRow, Narrator};
 use crate::base::time::{SimTime, seconds};
 use crate::message::{Liveness, NodeId};

@@ -17,14 +17,14 @@ pub(crate) struct Preview {
     /// The node's name.
     pub name: Rc<str>,
     /// Its state before and after: its books, its peers, the messages it remembers and those that wait for it.
-    pub comparisons: Vec<Change>,
+    pub comparisons: Vec<Difference>,
     /// The node's reaction and its reason, in one sentence.
     pub reason: String,
 }
 
 /// A fact about a node, before and after.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Change {
+pub(crate) struct Difference {
     /// Its name.
     pub what: String,
     /// Its value before; empty if there was none.
@@ -33,7 +33,7 @@ pub(crate) struct Change {
     pub after: String,
 }
 
-impl Change {
+impl Difference {
     /// Returns whether the two values differ.
     pub(crate) fn is_change(&self) -> bool {
         self.before != self.after
@@ -93,12 +93,12 @@ fn remedy(entry: &Entry) -> String {
 }
 
 /// Returns the facts about a node in two runs; `None` if one of them lacks the node.
-fn comparisons(before: &Simulation, after: &Simulation, id: NodeId) -> Option<Vec<Change>> {
+fn comparisons(before: &Simulation, after: &Simulation, id: NodeId) -> Option<Vec<Difference>> {
     let old = &before.members().get(id)?.node;
     let new = &after.members().get(id)?.node;
     let mut changes = Vec::new();
     let mut compare = |what: &str, of: &dyn Fn(&Simulation, &Node) -> String| {
-        changes.push(Change {
+        changes.push(Difference {
             what: what.to_owned(),
             before: of(before, old),
             after: of(after, new),

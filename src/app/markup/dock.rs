@@ -7,7 +7,6 @@ use crate::analysis::notices::switched;
 use crate::app::Page;
 use crate::components::command_bar::CommandBar;
 use crate::components::inspector::Inspector;
-use crate::components::inspector::panel::MessageDraft;
 use crate::components::stage::Stage;
 use crate::components::time::playback::Transport;
 use crate::components::toolbar::StageTools;
@@ -53,19 +52,15 @@ impl Page {
         html! {
             <Inspector
                 {dispatch}
-                tab={model.inspector.tab}
+                view={model.features.inspector.view().clone()}
                 {snapshot}
-                strip={&model.strip}
-                panel={model.inspector.panel.clone()}
+                strip={model.features.time.strip()}
+                answer={model.selection.answer.clone()}
                 selected={model.selection.node}
-                draft={MessageDraft::from(&model.send_panel.draft)}
                 title={model.session.title.clone()}
                 story={model.session.story.clone()}
                 switched={switched(model.session.history.beginning().choice(), &model.snapshot.choice)}
                 is_untouched={model.session.history.is_untouched()}
-                is_held={model.inspector.log.filter.before.is_some()}
-                filter={model.inspector.log.filter.text.clone()}
-                is_log_of_selected={model.inspector.log.is_of_selected}
                 range={model.selection.range}
                 lit={&model.selection.lit}
             />
@@ -84,16 +79,19 @@ impl Page {
             snapshot.now
         };
         let seen = match model.stage.view {
-            View::Lanes => Some((model.lanes.seen.from, model.lanes.seen.until)),
+            View::Lanes => Some((
+                model.features.side_views.messages().view().lanes.from,
+                model.features.side_views.messages().view().lanes.until,
+            )),
             _ => model.selection.range,
         };
 
         html! {
             <Transport
                 {dispatch}
-                room={&stage.playground.room}
+                room={&stage.room}
                 {snapshot}
-                strip={&model.strip}
+                strip={model.features.time.strip()}
                 {now}
                 sought={model.session.history.destination()}
                 {seen}
@@ -112,18 +110,18 @@ impl Page {
     fn view_command_bar(&self) -> Html {
         let model = &self.model;
         let dispatch = &self.dispatch;
-        let completions = model.bar.completions.iter();
+        let completions = model.features.command_bar.completions().iter();
         let completions: Vec<AttrValue> = completions.map(|c| c.label.clone().into()).collect();
 
         html! {
             <CommandBar
                 {dispatch}
-                text={model.bar.text.clone()}
-                echo={model.bar.echo.clone()}
+                text={model.features.command_bar.text().to_owned()}
+                echo={model.feedback.echo.clone()}
                 {completions}
-                is_open={model.bar.is_open}
-                last_line={model.bar.last_line.clone()}
-                offered_line={model.offered_line().map(str::to_owned)}
+                is_open={model.features.command_bar.is_open()}
+                last_line={model.feedback.last_line.clone()}
+                offered_line={model.features.command_bar.offered_line(&model.session).map(str::to_owned)}
             />
         }
     }

@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use crate::analysis::snapshot::cards::CardViews;
 use crate::components::stage::crowd_class;
 use crate::page::action::{Place, View};
+use crate::page::cards::contents::CardViews;
 use crate::page::model::Model;
 use crate::page::write::writing::Writing;
 
@@ -27,17 +27,18 @@ pub(super) struct PageLayout<'a> {
 impl<'a> PageLayout<'a> {
     /// Returns the layout that the model has now.
     pub(super) fn of(model: &'a Model) -> Self {
-        let place = model.place();
-        let writing = model.screens.write.open.as_deref();
-        let is_on_stage = model.is_on_stage();
+        let place = model.route.place();
+        let writing = model.features.write.writing();
+        let is_on_stage = model.route.is_on_stage(model.mode);
 
         Self {
             place,
             has_controls: place.has_room(),
             is_lesson: model.route.has_lesson(),
-            is_puzzle: model.screens.lesson.puzzle.is_some(),
+            is_puzzle: model.features.lesson.puzzle().is_some(),
             writing: writing.filter(|_| !model.mode.is_embedded),
-            is_inspector_open: model.inspector.is_open && model.has_inspector(),
+            is_inspector_open: model.features.inspector.is_open()
+                && model.mode.has_inspector(model.route.place()),
             is_on_stage,
             is_bare: is_on_stage && !model.stage.shows_more,
         }
@@ -48,7 +49,7 @@ impl<'a> PageLayout<'a> {
         if self.is_lesson && !self.is_puzzle {
             CardViews::default()
         } else {
-            model.snapshotter.cards()
+            model.features.cards.view().contents.clone()
         }
     }
 
@@ -73,7 +74,7 @@ impl<'a> PageLayout<'a> {
             (!has_side_column).then_some("no-inspector"),
             inspector_place,
             self.has_controls.then(|| crowd_class(nodes.len())),
-            (model.story.room.has_wide_picture && !self.is_puzzle).then_some("wide-picture"),
+            (model.room.has_wide_picture && !self.is_puzzle).then_some("wide-picture"),
             is_in_room.then_some("in-room"),
             self.writing.map(|_| "writing"),
             model.mode.is_embedded.then_some("embedded"),

@@ -8,19 +8,33 @@ use super::layout::PageLayout;
 use crate::app::Page;
 use crate::components::caption;
 use crate::components::first_minute::PathCaption;
-use crate::components::stage::{Charts, PlaygroundData, Stage};
+use crate::components::stage::Stage;
 use crate::components::things::node_menu::NodeMenu;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::keys::key_of;
-use crate::page::action::{Action, Place, View, WriteAction};
+use crate::page::action::{Action, Place, View};
 use crate::page::caption::Caption;
-use crate::page::model::Model;
 use crate::page::room::view::RoomView;
+use crate::page::write::action::WriteAction;
 
 impl Page {
     /// Returns what the stage shows.
-    pub(super) fn stage<'a>(&'a self, layout: &PageLayout<'_>, room: &Rc<RoomView>) -> Stage<'a> {
-        stage(&self.model, playground(&self.model, layout, room))
+    pub(super) fn stage<'a>(&'a self, room: Rc<RoomView>) -> Stage<'a> {
+        let model = &self.model;
+        Stage {
+            features: &model.features,
+            view: match model.stage.view {
+                // Beside the editor, the selected node takes the place of the cards.
+                View::Both if model.route.place() == Place::Write => View::Picture,
+                view => view,
+            },
+            snapshot: &model.snapshot,
+            room,
+            moving: &model.animation,
+            selection: &model.selection,
+            appearance: &model.appearance,
+            is_presenting: model.mode.is_presenting,
+        }
     }
 
     /// The lesson or the room, and a node's menu if one is open.
@@ -33,7 +47,7 @@ impl Page {
         let model = &self.model;
         let dispatch = &self.dispatch;
         let snapshot = &model.snapshot;
-        let room = &stage.playground.room;
+        let room = &stage.room;
 
         html! {
             <main
@@ -51,7 +65,11 @@ impl Page {
                     { self.view_lesson(stage) }
                 } else {
                     { self.view_narration(caption, layout.is_bare) }
-                    if model.shows_case() { { self.view_case() } } else { { stage.view(dispatch) } }
+                    if model.features.write.shows_case(&model.route, model.stage.view, &model.session) {
+                        { self.view_case() }
+                    } else {
+                        { stage.view(dispatch) }
+                    }
                     if layout.writing.is_some() { { self.view_written_node() } }
                 }
                 if let Some(at) = model.overlays.menu {
@@ -76,67 +94,12 @@ impl Page {
                         dispatch={&self.dispatch}
                         {caption}
                         {steps}
-                        typed_title={model.stage.typed_titles.first.clone()}
+                        typed_title={model.features.first_minute.typed_title().to_owned()}
                     />
                 } else {
                     { caption::caption(&self.dispatch, &caption) }
                 }
             </div>
         }
-    }
-}
-
-fn playground(model: &Model, layout: &PageLayout<'_>, room: &Rc<RoomView>) -> PlaygroundData {
-    PlaygroundData {
-        room: Rc::clone(room),
-        cards: layout.cards(model),
-        round_bars: model.story.round_bars.clone(),
-        typed_titles: Rc::clone(&model.stage.typed_titles),
-        node_form: model.stage.form.view.clone(),
-        runs: Some(model.inspector.panel.clone()),
-        what_if: model.what_if.view.clone(),
-        side_views: model.side_views(room),
-    }
-}
-
-fn stage(model: &Model, playground: PlaygroundData) -> Stage<'_> {
-    let charts = &model.charts;
-    Stage {
-        playground,
-        snapshot: &model.snapshot,
-        moving: &model.animation,
-        selected: model.selection.node,
-        view: match model.stage.view {
-            // Beside the editor, the selected node takes the place of the cards.
-            View::Both if model.place() == Place::Write => View::Picture,
-            view => view,
-        },
-        layout: model.stage.layout,
-        density: model.stage.density,
-        text: model.appearance.scale,
-        is_presenting: model.mode.is_presenting,
-        is_still: model.appearance.is_still,
-        is_dark: model.appearance.is_dark,
-        matrix: &model.knowledge.matrix,
-        order: model.knowledge.order,
-        asked: model.selection.cell,
-        lit: &model.selection.lit,
-        lanes: &model.lanes.seen,
-        lanes_aspect: &model.lanes.aspect,
-        lane_span: model.lanes.span,
-        range: model.selection.range,
-        following: if model.stage.view == View::Lanes {
-            model.lanes.emphasized
-        } else {
-            model.selection.rumor
-        },
-        charts: Charts {
-            curves: &charts.curves,
-            seeds: &charts.seeds,
-            tree: &charts.tree,
-            offered: &charts.offered,
-            across: charts.across,
-            retold: charts.retold,
-        },
     }
 }

@@ -13,6 +13,7 @@ use crate::components::share::{
 use crate::components::widgets::dialogs::display_preferences_dialog;
 use crate::components::widgets::help::{commands_dialog, help_dialog};
 use crate::page::action::{Dialog, Place};
+use crate::page::rules::suited_protocol;
 
 impl Page {
     pub(super) fn view_dialog(&self) -> Html {
@@ -20,29 +21,39 @@ impl Page {
         let dispatch = &self.dispatch;
         match model.overlays.dialog {
             None => Html::default(),
-            Some(Dialog::Display) => {
-                display_preferences_dialog(dispatch, model.appearance.display, model.stage.density)
-            }
-            Some(Dialog::Share(_)) if model.shared_lecture().is_some() => share_screen_dialog(
+            Some(Dialog::Display) => display_preferences_dialog(
                 dispatch,
-                "the whole lecture, at its first part",
-                &model.overlays.shared,
+                model.appearance.display,
+                model.features.cards.view().density,
             ),
-            Some(Dialog::Share(_) | Dialog::Code) if model.screens.lesson.puzzle.is_some() => {
+            Some(Dialog::Share(_)) if model.sharing().shared_lecture().is_some() => {
+                share_screen_dialog(
+                    dispatch,
+                    "the whole lecture, at its first part",
+                    &model.overlays.shared,
+                )
+            }
+            Some(Dialog::Share(_) | Dialog::Code) if model.features.lesson.puzzle().is_some() => {
                 self.view_share_puzzle()
             }
             Some(Dialog::Share(_)) if model.route.homework().is_some() => {
                 qr_code_dialog(dispatch, &model.overlays.shared)
             }
-            Some(Dialog::Share(_)) if model.place() == Place::Check => share_check_dialog(
+            Some(Dialog::Share(_)) if model.route.place() == Place::Check => share_check_dialog(
                 dispatch,
-                &model.screens.check.page,
+                model.features.check.page(),
                 model.overlays.shared.copied,
             ),
-            Some(Dialog::Share(_)) if model.sweep_in_sight().is_some() => {
+            Some(Dialog::Share(_))
+                if model
+                    .features
+                    .experiments
+                    .sweep_in_sight(&model.route)
+                    .is_some() =>
+            {
                 share_sweep_dialog(dispatch, &model.overlays.shared)
             }
-            Some(Dialog::Share(_)) if let Some(title) = model.roomless_title() => {
+            Some(Dialog::Share(_)) if let Some(title) = model.route.roomless_title() => {
                 share_screen_dialog(dispatch, &format!("“{title}”"), &model.overlays.shared)
             }
             Some(Dialog::Share(extent)) => share_dialog(dispatch, extent, &model.overlays.shared),
@@ -52,13 +63,13 @@ impl Page {
                     <ProtocolDialog
                         {dispatch}
                         now={model.snapshot.choice}
-                        chosen={model.suited_protocol()}
+                        chosen={suited_protocol(&model.session)}
                         node_count={model.snapshot.nodes.len()}
                     />
                 }
             }
             Some(Dialog::Faults) => {
-                faults_dialog(dispatch, &model.snapshot, model.bar.echo.refused())
+                faults_dialog(dispatch, &model.snapshot, model.feedback.echo.refused())
             }
             Some(Dialog::Help(verb)) => help_dialog(dispatch, verb),
             Some(Dialog::Commands) => commands_dialog(dispatch, None),
@@ -69,15 +80,15 @@ impl Page {
         let model = &self.model;
         share_puzzle_dialog(
             &self.dispatch,
-            model.own_solution().is_some(),
-            model.shared_moves().is_some(),
+            model.sharing().solution.is_some(),
+            model.sharing().shared_moves().is_some(),
             &model.overlays.shared,
         )
     }
 
     pub(super) fn view_message(&self) -> Html {
         let model = &self.model;
-        let Some(open) = &model.overlays.message else {
+        let Some(open) = model.features.message_panel.open() else {
             return Html::default();
         };
 
@@ -87,7 +98,7 @@ impl Page {
                 view={&open.view}
                 anchor={open.opening.anchor}
                 has_actions={!model.route.has_lesson()}
-                can_send={model.has_inspector()}
+                can_send={model.mode.has_inspector(model.route.place())}
                 does_time_wait={model.session.playback.is_playing}
                 copy_result={model.overlays.shared.copied}
             />

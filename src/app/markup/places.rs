@@ -26,16 +26,16 @@ impl Page {
     pub(super) fn view_place(&self, place: Place) -> Html {
         let model = &self.model;
         let dispatch = &self.dispatch;
-        let check = &model.screens.check;
+        let check = &model.features.check;
         let copied = model.overlays.shared.copied;
         if let Some(page) = model.route.experiment() {
             return self.view_page(page);
         }
         html! {
             <main id="stage" class="place" aria-label={place.label()} tabindex="-1">
-                if let Some(why) = model.bar.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
+                if let Some(why) = model.feedback.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
                 { match place {
-                    Place::Check => check_page(dispatch, &check.page, check.detect_within, copied),
+                    Place::Check => check_page(dispatch, check.page(), check.detect_within(), copied),
                     Place::Experiments => html! { <Overview {dispatch} run_title={model.session.title.clone()} /> },
                     _ if let Route::PlanEnd(plan) = &model.route => plan_end(dispatch, plan),
                     _ if let Some(homework) = model.route.homework() => self.view_homework(homework),
@@ -51,32 +51,31 @@ impl Page {
     fn view_page(&self, page: &ExperimentPage) -> Html {
         let model = &self.model;
         let dispatch = &self.dispatch;
-        let all = &model.screens.experiments;
+        let all = &model.features.experiments;
         let look = &model.appearance;
         let content = match page.experiment {
-            Experiment::Papers => all.papers.as_ref().map(|job| papers_page(dispatch, job)),
+            Experiment::Papers => all.papers().map(|job| papers_page(dispatch, job)),
             Experiment::Contest => all
-                .contest
-                .as_ref()
+                .contest()
                 .map(|job| protocol_comparison_page(dispatch, job)),
             Experiment::Sweep => {
                 let commands = model.session.history.current().recording().commands;
-                Some(sweep_page(dispatch, &all.sweep, can_vary_size(&commands)))
+                Some(sweep_page(dispatch, all.sweep(), can_vary_size(&commands)))
             }
             Experiment::Bugs => Some(self.view_built_in_hunt()),
-            Experiment::Crowd => all.crowd.as_ref().map(|it| {
+            Experiment::Crowd => all.crowd().map(|it| {
                 crowd_page(
                     dispatch,
                     it,
-                    model.crowd_book().map(str::to_owned),
-                    !model.is_on_last_step(),
+                    model.route.crowd_book().map(str::to_owned),
+                    !model.features.first_minute.is_on_last_step(&model.route),
                     look.is_dark,
                     look.is_still,
                 )
             }),
         };
         // A frame has no other places.
-        let is_on_path = model.is_on_last_step();
+        let is_on_path = model.features.first_minute.is_on_last_step(&model.route);
         let back = if model.mode.is_embedded || is_on_path {
             Place::Playground
         } else {
@@ -94,7 +93,7 @@ impl Page {
                     <h2>{ page.title }</h2>
                     if is_on_path { { path_steps(dispatch, Some(Step::Crowd), false) } }
                 </div>
-                if let Some(why) = model.bar.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
+                if let Some(why) = model.feedback.echo.refused() { <p class="trouble">{ why.to_owned() }</p> }
                 if let Some(note) = all.room_note(page) { <p class="note">{ note }</p> }
                 { for content }
             </main>

@@ -20,61 +20,61 @@ impl Page {
                 &self.dispatch,
                 homework,
                 *part,
-                model.screens.homework.typed_name.trim(),
+                model.features.homework.typed_name().trim(),
             );
         }
 
         lesson_toolbar(
             &self.dispatch,
-            &model.screens.lesson.view,
+            model.features.lesson.view(),
             model
-                .screens
+                .features
                 .lesson
-                .puzzle
+                .puzzle()
                 .is_none()
-                .then_some(&model.screens.lesson.step_context),
+                .then_some(model.features.lesson.step_context()),
         )
     }
 
     pub(super) fn view_lesson(&self, stage: &Stage<'_>) -> Html {
         let model = &self.model;
-        if model.screens.lesson.puzzle.is_some() {
+        if model.features.lesson.puzzle().is_some() {
             return self.view_puzzle(stage);
         }
 
         let dispatch = &self.dispatch;
-        let lesson = &model.screens.lesson;
+        let lesson = &model.features.lesson;
         html! {
             <LessonPage
                 {dispatch}
-                view={lesson.view.clone()}
-                step_context={&lesson.step_context}
-                figure={lesson.figure.clone()}
+                view={lesson.view().clone()}
+                step_context={lesson.step_context()}
+                figure={lesson.figure().cloned()}
                 animation={model.animation.clone()}
-                file_errors={&lesson.problems}
-                refusal={model.bar.echo.refused().map(str::to_owned)}
-                is_motion_reduced={stage.is_still}
-                text_scale={model.chosen_scale()}
-                large_room_picture={lesson.figure.is_none().then(|| stage.view(dispatch))}
+                file_errors={lesson.problems()}
+                refusal={model.feedback.echo.refused().map(str::to_owned)}
+                is_motion_reduced={model.appearance.is_still}
+                text_scale={model.appearance.chosen_scale(model.mode.is_presenting)}
+                large_room_picture={lesson.figure().is_none().then(|| stage.view(dispatch))}
             />
         }
     }
 
     pub(super) fn view_puzzle(&self, stage: &Stage<'_>) -> Html {
         let model = &self.model;
-        let puzzle = model.screens.lesson.puzzle.as_ref();
+        let puzzle = model.features.lesson.puzzle();
         let has_outcome = puzzle.is_some_and(|puzzle| puzzle.game().outcome().is_some());
         html! {
             <PuzzlePage
                 dispatch={&self.dispatch}
-                view={&model.screens.lesson.puzzle_view}
-                figure={model.screens.lesson.figure.clone()}
-                quoted_rules={model.story.room.quoted_rules()}
+                view={model.features.lesson.puzzle_view()}
+                figure={model.features.lesson.figure().cloned()}
+                quoted_rules={model.room.rules.quoted()}
                 has_another_room={model.route.another_room().is_some()}
-                has_rules={model.story.room.rules.is_some()}
+                has_rules={model.room.rules.entry.is_some()}
                 is_over={has_outcome && !model.session.is_moving()}
-                file_errors={&model.screens.lesson.problems}
-                refusal={model.bar.echo.refused().or(model.route.homework().and(model.screens.homework.warning())).map(str::to_owned)}
+                file_errors={model.features.lesson.problems()}
+                refusal={model.feedback.echo.refused().or(model.route.homework().and(model.features.homework.warning())).map(str::to_owned)}
             >
                 { stage.view(&self.dispatch) }
             </PuzzlePage>
@@ -83,7 +83,7 @@ impl Page {
 
     pub(super) fn view_homework(&self, homework: &Homework) -> Html {
         let model = &self.model;
-        let screen = &model.screens.homework;
+        let screen = &model.features.homework;
         let storage = model.env.shared_storage();
         let is_open = matches!(model.route, Route::Marking(_));
         renewed_with(
@@ -93,9 +93,9 @@ impl Page {
                     <HomeworkPage
                         dispatch={&self.dispatch}
                         homework={homework.clone()}
-                        typed_name={screen.typed_name.clone()}
+                        typed_name={screen.typed_name().to_owned()}
                         hand_in={screen.hand_in(&*storage, homework)}
-                        on_device={screen.wins.of_all(&*storage, homework)}
+                        on_device={screen.wins().of_all(&*storage, homework)}
                         warning={screen.warning()}
                     />
                 </MarkingDesk>

@@ -20,14 +20,9 @@ impl Page {
         let script = model.session.run().script();
         let editor = EditorState {
             report: writing.report(),
-            notes: model.screens.write.notes.clone(),
-            drafts: model.screens.write.drafts.view(),
-            hunt: model
-                .screens
-                .write
-                .hunt
-                .as_ref()
-                .map(|hunt| model.hunt_view(hunt)),
+            notes: model.features.write.notes().to_vec(),
+            drafts: model.features.write.drafts().view(),
+            hunt: model.features.write.hunt_view(&model.session),
             room_runs_editor_code: script.map(|script| writing.has_code(script.source())),
         };
         html! { <WritingPanel dispatch={&self.dispatch} view={writing.view()} {editor} /> }
@@ -36,11 +31,12 @@ impl Page {
     /// The node below the picture: the selected one, or else the first.
     pub(super) fn view_written_node(&self) -> Html {
         let model = &self.model;
-        let panel = &model.inspector.panel;
-        let cards = model.snapshotter.cards();
-        let shown = panel
-            .detail
-            .as_ref()
+
+        let cards = model.features.cards.view().contents.clone();
+        let shown = model
+            .features
+            .write
+            .node()
             .and_then(|node| Some((node, cards.get(node.id)?)));
         html! {
             if let Some((node, card)) = shown {
@@ -49,8 +45,8 @@ impl Page {
                     {node}
                     {card}
                     memory={Rc::new(Memory::of(model.session.run(), node.id))}
-                    why_answer={panel.answer.clone()}
-                    typed_title={model.stage.typed_titles.favourites.get(&node.id).cloned()}
+                    why_answer={model.selection.answer.clone()}
+                    typed_title={model.features.cards.view().typed_titles.get(&node.id).cloned()}
                 />
             }
         }
@@ -58,12 +54,7 @@ impl Page {
 
     pub(super) fn view_case(&self) -> Html {
         let model = &self.model;
-        let view = model
-            .screens
-            .write
-            .hunt
-            .as_ref()
-            .map(|hunt| model.hunt_view(hunt));
+        let view = model.features.write.hunt_view(&model.session);
         let view = view.unwrap_or_default();
         html! {
             if let Some(case) = &view.case {
@@ -84,7 +75,7 @@ impl Page {
     /// The search for a bug in a built-in protocol.
     pub(super) fn view_built_in_hunt(&self) -> Html {
         let model = &self.model;
-        let hunt = &model.screens.write.built_in_hunt;
+        let hunt = model.features.write.built_in_hunt();
         let script = model.session.run().script();
         let name = script.map_or(model.snapshot.choice.about().name, |it| it.name());
         let current = format!("As in your playground: {name}");

@@ -33,11 +33,11 @@ pub(crate) struct Paste {
     pub(crate) amount: Amount,
     pub(crate) place: Destination,
     /// The changes to the text: one for each place that has the setting.
-    changes: Vec<Change>,
+    changes: Vec<Amendment>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Change {
+pub(crate) struct Amendment {
     line: usize,
     /// The text that is replaced; empty for new lines above that one, or at the end if there is none.
     old: String,
@@ -51,7 +51,7 @@ pub(crate) struct Change {
     place: Destination,
 }
 
-impl Change {
+impl Amendment {
     fn new(place: Destination, line: usize, old: &str, new: String) -> Self {
         Self {
             line,
@@ -108,7 +108,7 @@ impl Change {
 
 impl Paste {
     /// Returns its change, if that replaces a part of a line.
-    pub(crate) fn replaced(&self) -> Option<&Change> {
+    pub(crate) fn replaced(&self) -> Option<&Amendment> {
         let last = self.changes.last();
         last.filter(|it| matches!(it.place, Destination::Within(_)))
     }
@@ -154,7 +154,7 @@ impl Configuration {
         let readings = self.readings_of(key).filter(|it| is_replaced(it.gap()));
         let changes = readings.take(CHANGES_MAX);
         let changes = changes.filter_map(|it| self.replacement(&lines, it, &value));
-        let mut changes: Vec<Change> = changes.collect();
+        let mut changes: Vec<Amendment> = changes.collect();
         let spelling = self.system.vendor.spelling(self, key);
         let whole = self.value_of(key).map(|found| found.name).or(spelling);
         let whole = whole.unwrap_or(key.names[0]);
@@ -177,7 +177,7 @@ impl Configuration {
     pub(crate) fn pasted(&self, text: &str, paste: &Paste) -> String {
         let mut lines: Vec<String> = text.lines().map(|line| format!("{line}\n")).collect();
         for change in &paste.changes {
-            let Change { old, nth, new, .. } = change;
+            let Amendment { old, nth, new, .. } = change;
             match lines.get_mut(change.line - 1) {
                 Some(line) if old.is_empty() => *line = format!("{new}\n{line}"),
                 Some(line) => {
@@ -238,7 +238,7 @@ impl Configuration {
     }
 
     /// Returns the change that gives a reading another value.
-    fn replacement(&self, lines: &[&str], found: &Found, value: &str) -> Option<Change> {
+    fn replacement(&self, lines: &[&str], found: &Found, value: &str) -> Option<Amendment> {
         let key = found.key;
         let entry = self.entry_of(found)?;
         let line = *lines.get(entry.value_line - 1)?;
@@ -282,10 +282,10 @@ impl Configuration {
         let is_short = names.is_some() || self.is_alone(entry) && line.len() <= LINE_MAX;
         if is_short && is_plain(&line[..start]) && is_plain(&line[end..]) {
             let new = [&line[..start], &new, &line[end..]].concat();
-            return Some(Change::instead(entry.value_line, line, new));
+            return Some(Amendment::instead(entry.value_line, line, new));
         }
         let new = [&line[first..start], &new, &line[end..last]].concat();
-        let mut change = Change::within(entry.value_line, line, first..last, new);
+        let mut change = Amendment::within(entry.value_line, line, first..last, new);
         // A time with a wrong unit was still read as a number or a time.
         if found.shown().is_none() && found.gap() != Some(Gap::WrongUnit) {
             change.shown_old = [&line[first..start], HIDDEN, &line[end..last]].concat();

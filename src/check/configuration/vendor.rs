@@ -10,7 +10,7 @@ use super::facts::{Fact, Text};
 use super::keys::{Key, Quirk, Row};
 use super::mistakes::{BadValue, Rule};
 use super::names::Name;
-use super::paste::{Change, Program};
+use super::paste::{Amendment, Program};
 use super::setup::{Ladder, Setup, Values};
 use super::values::Notation;
 use crate::check::amount::Amount;
@@ -197,7 +197,7 @@ pub(crate) trait Vendor: Debug + Sync + RefUnwindSafe {
     }
 
     /// Returns the change that adds a setting to a program; `None` to assign it to the variable of a `Config`.
-    fn statement(&self, program: &Program<'_>) -> Option<Change> {
+    fn statement(&self, program: &Program<'_>) -> Option<Amendment> {
         program.beside_sibling(|_| true)
     }
 }

@@ -294,15 +294,18 @@ impl Vendor for Gossipsub {
         }
     }
 
-    fn statement(&self, program: &Program<'_>) -> Option<Change> {
+    fn statement(&self, program: &Program<'_>) -> Option<Amendment> {
         const CONSTRUCTOR: &[&str] = &["DefaultGossipSubParams()"];
         let leaf = program.name.leaf;
         let value = &program.value;
-        let inside =
-            |openers, it: String| program.inside(openers, &it).unwrap_or(Change::at_end(it));
+        let inside = |openers, it: String| {
+            program
+                .inside(openers, &it)
+                .unwrap_or(Amendment::at_end(it))
+        };
         Some(match self {
             Self::Rust => inside(&["ConfigBuilder::default()"], format!(".{leaf}({value})")),
-            _ if leaf.starts_with("With") => Change::at_end(format!("pubsub.{leaf}({value}),")),
+            _ if leaf.starts_with("With") => Amendment::at_end(format!("pubsub.{leaf}({value}),")),
             _ if let Some(change) = program.beside_sibling(|_| true) => change,
             Self::Js => inside(&["gossipsub({", "GossipSub({"], program.field()),
             _ if program.variable(CONSTRUCTOR).is_some() => program.assignment(CONSTRUCTOR),

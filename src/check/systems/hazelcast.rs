@@ -116,7 +116,7 @@ impl Vendor for Hazelcast {
         vec!["hazelcast", "properties", name.whole]
     }
 
-    fn statement(&self, program: &Program<'_>) -> Option<Change> {
+    fn statement(&self, program: &Program<'_>) -> Option<Amendment> {
         let name = program.name.whole;
         let value = &program.value;
         let owner = program.variable(&["= new Config("]);

@@ -56,7 +56,7 @@ impl Vendor for Iroh {
         TRAFFIC_OF_NEWS
     }
 
-    fn statement(&self, program: &Program<'_>) -> Option<Change> {
+    fn statement(&self, program: &Program<'_>) -> Option<Amendment> {
         let field = || program.inside(&["HyparviewConfig {"], &program.field());
         let literal = format!(
             "HyparviewConfig {{ {} ..Default::default() }}",

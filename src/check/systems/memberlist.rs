@@ -151,7 +151,7 @@ impl Vendor for Memberlist {
         Some(CONSTRUCTORS[profiles.position(|it| it == *amount)?].to_owned())
     }
 
-    fn statement(&self, program: &Program<'_>) -> Option<Change> {
+    fn statement(&self, program: &Program<'_>) -> Option<Amendment> {
         let value = &program.value;
         let list = program.variable(&["memberlist.Create("]);
         let list = list.unwrap_or("list");
@@ -162,8 +162,8 @@ impl Vendor for Memberlist {
         Some(match program.name.leaf {
             "Join" => program
                 .above_call(&format!("{list}.Join("), repeated)
-                .unwrap_or_else(|| Change::at_end(repeated("peers"))),
-            "profile" => Change::above(1, format!("config := memberlist.{value}()")),
+                .unwrap_or_else(|| Amendment::at_end(repeated("peers"))),
+            "profile" => Amendment::above(1, format!("config := memberlist.{value}()")),
             _ => sibling.unwrap_or_else(|| program.assignment(&CONSTRUCTORS)),
         })
     }

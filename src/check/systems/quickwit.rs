@@ -108,7 +108,7 @@ impl Vendor for Quickwit {
     }
 
     /// The fields are in two structures.
-    fn statement(&self, program: &Program<'_>) -> Option<Change> {
+    fn statement(&self, program: &Program<'_>) -> Option<Amendment> {
         let structure = |name: &str| match name {
             "gossip_interval" => "ChitchatConfig {",
             _ => "FailureDetectorConfig {",

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::analysis::highlight::Pointed;
-use crate::analysis::snapshot::cards::CardView;
 use crate::analysis::snapshot::{NodeView, Status};
 use crate::base::english::{counted, plural};
 use crate::components::things::action_panel::icon_path;
@@ -21,6 +20,7 @@ use crate::draw::geometry::{Density, width_of};
 use crate::draw::people::colour_class;
 use crate::message::NodeId;
 use crate::page::action::{Action, MenuAt, SelectAction};
+use crate::page::cards::contents::CardView;
 use crate::page::cards::geometry::card::CardLines;
 use crate::page::picture::shade::Shade;
 use crate::page::things::person::status_actions;

@@ -10,9 +10,10 @@ use yew::prelude::*;
 
 use crate::analysis::snapshot::Snapshot;
 use crate::base::time::SimTime;
-use crate::page::action::{Action, RoomAction};
+use crate::page::action::Action;
+use crate::page::cards::NamedCard;
+use crate::page::cards::action::CardsAction;
 use crate::page::cards::geometry::pane::Grid;
-use crate::page::room::view::NamedCard;
 
 /// The part of a card that may show at an edge without counting as in sight, in CSS pixels.
 const SLIVER_PX: f64 = 12.0;
@@ -61,7 +62,7 @@ pub(super) fn use_cards_in_sight(
     });
     let dispatch = dispatch.clone();
     use_effect_with(in_sight.at_least_partly.clone(), move |in_sight| {
-        dispatch.emit(Action::Room(RoomAction::CardsInSight(in_sight.clone())));
+        dispatch.emit(Action::Cards(CardsAction::InSight(in_sight.clone())));
     });
     in_sight.wholly.clone()
 }

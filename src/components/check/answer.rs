@@ -14,8 +14,9 @@ use crate::components::widgets::controls::{
 use crate::components::widgets::copy::CopyButton;
 use crate::components::widgets::handlers::store_on_click;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, SafetyAction};
-use crate::page::panels::CheckPageState;
+use crate::page::action::Action;
+use crate::page::check::action::SafetyAction;
+use crate::page::check::state::CheckPageState;
 use crate::runs::job::Job;
 
 /// The answer so far, or the reason why there is none.

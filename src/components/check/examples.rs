@@ -8,7 +8,8 @@ use crate::check::safety::{Conditions, Question};
 use crate::check::systems::SYSTEMS;
 use crate::components::widgets::controls::{button, send_on_click};
 use crate::components::widgets::popover::Popover;
-use crate::page::action::{Action, SafetyAction};
+use crate::page::action::Action;
+use crate::page::check::action::SafetyAction;
 
 fn examples() -> impl Iterator<Item = &'static Example> {
     let systems = SYSTEMS.iter();

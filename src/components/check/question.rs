@@ -15,7 +15,8 @@ use crate::check::safety::{Conditions, Question, Rejoin};
 use crate::check::systems::choices;
 use crate::components::widgets::controls::labelled_select;
 use crate::components::widgets::handlers::{store_on_input, target_value};
-use crate::page::action::{Action, SafetyAction};
+use crate::page::action::Action;
+use crate::page::check::action::SafetyAction;
 
 /// The least change of a text, in bytes, that counts as pasting another one.
 const PASTE_BYTES_MIN: usize = 200;

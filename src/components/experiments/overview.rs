@@ -4,9 +4,11 @@ use yew::prelude::*;
 
 use crate::components::widgets::controls::{button, send_all_on_click};
 use crate::experiments::sweep::Gauge;
-use crate::page::action::{Action, BugAction, StageAction, SweepAction, View, WriteAction};
+use crate::page::action::{Action, StageAction, View};
+use crate::page::experiments::action::SweepAction;
 use crate::page::experiments::pages::Experiment;
-use crate::page::panels::EXAMPLE_SWEEP;
+use crate::page::experiments::state::EXAMPLE_SWEEP;
+use crate::page::write::action::{BugAction, WriteAction};
 use crate::protocol::Dissemination;
 
 /// The protocol that the example searches for a bug.

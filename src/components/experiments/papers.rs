@@ -11,7 +11,8 @@ use crate::components::widgets::keys::key_of;
 use crate::experiments::lab::measure_called;
 use crate::experiments::lab::published::{Cell, Row, TABLES};
 use crate::experiments::papers::{Papers, RUNS};
-use crate::page::action::{Action, PapersAction};
+use crate::page::action::Action;
+use crate::page::experiments::action::PapersAction;
 use crate::runs::job::Job;
 
 /// The page: the choice of a published table, the progress, and our results beside the printed ones.

@@ -12,8 +12,9 @@ use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_chart_size;
 use crate::experiments::protocol_comparison::{Candidate, Cost, ProtocolComparison};
-use crate::page::action::{Action, ContestAction};
+use crate::page::action::Action;
 use crate::page::chart::protocol_comparison::{Mark, contest as comparison_plot};
+use crate::page::experiments::action::ContestAction;
 use crate::runs::job::Job;
 
 /// The height of the plot, in CSS pixels at the default text size.

@@ -14,9 +14,11 @@ use crate::components::widgets::keys::key_of;
 use crate::components::widgets::shapes::shape_elements;
 use crate::components::widgets::size::use_size;
 use crate::experiments::sweep::{Gauge, GridPoint, SAFE, SweepJob};
-use crate::page::action::{Action, FileKind, ShareAction, SweepAction};
+use crate::page::action::Action;
 use crate::page::chart::sweep::{SweepPoint, sweep as sweep_plot, up_to};
-use crate::page::panels::SweepPageState;
+use crate::page::experiments::action::SweepAction;
+use crate::page::experiments::state::SweepPageState;
+use crate::page::share::action::{FileKind, ShareAction};
 use crate::runs::job::Job;
 
 /// The size of the plot's coordinate system. A wider page enlarges the plot; a narrower one gets a narrower plot, with readable labels.

@@ -22,7 +22,8 @@ use crate::components::widgets::handlers::{
 };
 use crate::components::widgets::keys::{key_of, renewed_with};
 use crate::message::NodeId;
-use crate::page::action::{Action, BarAction};
+use crate::page::action::Action;
+use crate::page::command_bar::action::BarAction;
 
 const fn millis(millis: u64) -> Span {
     Span::from_millis(millis)

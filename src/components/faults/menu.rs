@@ -15,7 +15,8 @@ use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, Dialog, FaultAction};
+use crate::page::action::{Action, Dialog};
+use crate::page::faults::action::FaultAction;
 use crate::page::faults::lasting::{LastingFault, open_end};
 
 /// The most chips. One more counts the other faults.

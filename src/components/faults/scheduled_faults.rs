@@ -18,7 +18,8 @@ use crate::components::widgets::handlers::{
 };
 use crate::components::widgets::keys::{key_of, renewed_with};
 use crate::message::NodeId;
-use crate::page::action::{Action, BarAction};
+use crate::page::action::Action;
+use crate::page::command_bar::action::BarAction;
 use crate::page::room::sides::halves;
 use crate::page::things::person::flap_command;
 

@@ -10,7 +10,8 @@ use crate::components::widgets::controls::{
     BAR_LEVEL_MAX, log_filter_field, named_table_head, paragraph, table_cell, toggle_button,
 };
 use crate::components::widgets::handlers::open_message_action;
-use crate::page::action::{Action, InspectorAction, Tab};
+use crate::page::action::Action;
+use crate::page::inspector::action::{InspectorAction, Tab};
 
 /// The columns of the table, each with its CSS class.
 const COLUMNS: [(&str, &str); 5] = [
@@ -37,8 +38,8 @@ pub(super) fn in_flight_toggle(dispatch: &Callback<Action>, current_tab: Tab) ->
 /// The messages in flight.
 pub(crate) fn in_flight_panel(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
-    let rows = &props.panel.flights;
-    let total = props.panel.flights_total;
+    let rows = &props.view.flights;
+    let total = props.view.flights_total;
     let now = props.snapshot.now;
     let list = if rows.is_empty() {
         match total {
@@ -57,7 +58,7 @@ pub(crate) fn in_flight_panel(props: &InspectorProps) -> Html {
     html! {
         <>
             <div class="tools">
-                { log_filter_field(dispatch, "flights-filter", "Filter the messages in flight", &props.filter) }
+                { log_filter_field(dispatch, "flights-filter", "Filter the messages in flight", &props.view.filter.text) }
                 <span class="total">{ format!("{total} in flight") }</span>
                 { in_flight_toggle(dispatch, Tab::Flights) }
             </div>

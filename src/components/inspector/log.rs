@@ -13,9 +13,9 @@ use crate::components::widgets::controls::{
 };
 use crate::components::widgets::handlers::open_message_action;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{
-    Action, FileKind, InspectorAction, LogAction, SelectAction, ShareAction, Tab,
-};
+use crate::page::action::{Action, SelectAction};
+use crate::page::inspector::action::{InspectorAction, LogAction, Tab};
+use crate::page::share::action::{FileKind, ShareAction};
 
 /// The columns of the table, each with its CSS class.
 const COLUMNS: [(&str, &str); 5] = [
@@ -29,9 +29,9 @@ const COLUMNS: [(&str, &str); 5] = [
 /// The log. Above it stand the answer to "Why?", and the facts about the selected node if the log is limited to that.
 pub(crate) fn log_panel(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
-    let panel = &props.panel;
-    let is_paused = props.is_held;
-    let is_log_of_selected = props.is_log_of_selected;
+    let panel = &props.view;
+    let is_paused = props.view.filter.before.is_some();
+    let is_log_of_selected = props.view.is_log_of_selected;
     let selected_node = props.selected_node();
     let scope_label = selected_node.map_or(String::new(), |node| format!("Only {}", node.name));
     let toggle_pause = Action::Inspector(InspectorAction::Log(LogAction::Hold(!is_paused)));
@@ -50,15 +50,15 @@ pub(crate) fn log_panel(props: &InspectorProps) -> Html {
     });
     let node_detail = panel.detail.as_deref().filter(|_| is_log_of_selected);
     let empty_hint = match props.range {
-        _ if !props.filter.is_empty() => "Nothing here matches the filter.",
+        _ if !props.view.filter.text.is_empty() => "Nothing here matches the filter.",
         Some(_) => "Nothing happened in that time.",
         None => "Nothing has happened yet.",
     };
     html! {
         <>
-            { node_panel(dispatch, node_detail, panel.answer.as_deref()) }
+            { node_panel(dispatch, node_detail, props.answer.as_deref()) }
             <Toolbar class="tools" label="Log">
-                { log_filter_field(dispatch, "log-filter", "Filter the log", &props.filter) }
+                { log_filter_field(dispatch, "log-filter", "Filter the log", &props.view.filter.text) }
                 if selected_node.is_some() {
                     { toggle_button(dispatch, "small", scope_label, is_log_of_selected, toggle_scope_action) }
                 }

@@ -14,7 +14,8 @@ use crate::components::widgets::controls::{
 };
 use crate::components::widgets::handlers::{send_if_some, target_value};
 use crate::message::HOME;
-use crate::page::action::{Action, DraftAction, InspectorAction};
+use crate::page::action::Action;
+use crate::page::inspector::action::{DraftAction, InspectorAction};
 
 /// The most unchanged rows in the comparison.
 const UNCHANGED_ROWS_MAX: usize = 5;
@@ -23,7 +24,7 @@ const UNCHANGED_ROWS_MAX: usize = 5;
 pub(crate) fn send_panel(props: &InspectorProps) -> Html {
     let dispatch = &props.dispatch;
     let nodes = &props.snapshot.nodes;
-    let draft = &props.draft;
+    let draft = &props.view.draft;
     let oninput = dispatch.reform(|event: InputEvent| {
         Action::Inspector(InspectorAction::Draft(DraftAction::Write(target_value(
             &event,

@@ -6,7 +6,8 @@ use crate::analysis::highlight::Pointed;
 use crate::analysis::snapshot::seconds;
 use crate::analysis::why::Answer;
 use crate::components::widgets::controls::{button, paragraph};
-use crate::page::action::{Action, KnowledgeAction, TimeAction};
+use crate::page::action::{Action, SelectAction};
+use crate::page::time::action::TimeAction;
 
 /// The answer, with a button to each instant it mentions.
 pub(crate) fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Html {
@@ -46,7 +47,7 @@ pub(crate) fn answer_section(dispatch: &Callback<Action>, answer: &Answer) -> Ht
         <section class="answer" aria-label="Why">
             <div class="run-top">
                 <h2>{ &answer.question }</h2>
-                { button(dispatch, "small quiet", "Close answer", Action::Knowledge(KnowledgeAction::Unask)) }
+                { button(dispatch, "small quiet", "Close answer", Action::Select(SelectAction::Unask)) }
             </div>
             <p id="answer">{ &answer.sentence }</p>
             if !answer.chain.is_empty() {

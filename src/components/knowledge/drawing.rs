@@ -16,7 +16,7 @@ use crate::components::widgets::icons::status_word;
 use crate::components::widgets::keys::key_of;
 use crate::components::widgets::size::use_size;
 use crate::message::NodeId;
-use crate::page::action::{Action, KnowledgeAction, SelectAction};
+use crate::page::action::{Action, SelectAction};
 use crate::page::knowledge::matrix::{Cell, Matrix, Topic};
 
 /// The most nodes in the ranking beside the drawing.
@@ -35,7 +35,7 @@ const TICK_SPACING_MIN_PX: f64 = 44.0;
 /// keyboard's cell, a sentence describes the one in the middle, and the nodes with the highest numbers are listed.
 #[component]
 pub(super) fn MatrixDrawing(props: &KnowledgeProps) -> Html {
-    let matrix = &props.matrix;
+    let matrix = &props.view.matrix;
     let container = use_node_ref();
     let canvas = use_node_ref();
     let (width, height) = use_size(&container);
@@ -132,7 +132,7 @@ fn follow_pointer(
     on_move: Callback<CellIndex>,
 ) -> Callback<PointerEvent> {
     let dispatch = props.dispatch.clone();
-    let matrix = Rc::clone(&props.matrix);
+    let matrix = Rc::clone(&props.view.matrix);
     Callback::from(move |event: PointerEvent| {
         let target = cell_at_pointer(&matrix, cell_px, &event);
         let pointed = cell_nodes(&matrix, target).map(|(node, origin)| Pointed::Cell(node, origin));
@@ -155,8 +155,8 @@ fn cell_at_pointer(matrix: &Matrix, cell_px: f64, event: &MouseEvent) -> CellInd
 ///
 /// It ignores the position of the click, because a pixel may hold several cells, and a click rounds differently.
 fn ask_on_click(props: &KnowledgeProps, cursor: CellIndex) -> Callback<MouseEvent> {
-    let why_action = cell_nodes(&props.matrix, cursor)
-        .map(|(node, origin)| Action::Knowledge(KnowledgeAction::Ask(node, origin)));
+    let why_action = cell_nodes(&props.view.matrix, cursor)
+        .map(|(node, origin)| Action::Select(SelectAction::Ask(node, origin)));
     send_if_some(&props.dispatch, move |_: MouseEvent| why_action.clone())
 }
 
@@ -168,7 +168,7 @@ fn keyboard_grid(
     cell_px: f64,
     onkeydown: Callback<KeyboardEvent>,
 ) -> Html {
-    let matrix = &props.matrix;
+    let matrix = &props.view.matrix;
     let CellIndex { row, column } = cursor;
     let topic_description = TopicTexts::of(matrix.topic).description;
     // A new element for each cell, so that screen readers announce it.

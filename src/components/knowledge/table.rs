@@ -13,7 +13,7 @@ use crate::components::widgets::icons::status_word;
 use crate::components::widgets::keys::key_of;
 use crate::draw::people::shortened;
 use crate::message::NodeId;
-use crate::page::action::{Action, KnowledgeAction};
+use crate::page::action::{Action, SelectAction};
 use crate::page::knowledge::matrix::{Cell, Column, MatrixRow, Topic};
 
 /// The most nodes whose rows have gaps and outlined pills, and the most letters of a title.
@@ -33,20 +33,20 @@ pub(super) enum Detail {
 
 #[derive(PartialEq, Properties)]
 pub(super) struct MatrixTableProps {
-    pub view: KnowledgeProps,
+    pub props: KnowledgeProps,
     pub detail: Detail,
 }
 
 /// The table, with a cursor that the arrow keys move.
 #[component]
-pub(super) fn MatrixTable(MatrixTableProps { view, detail }: &MatrixTableProps) -> Html {
+pub(super) fn MatrixTable(MatrixTableProps { props, detail }: &MatrixTableProps) -> Html {
     let KnowledgeProps {
         dispatch,
-        matrix,
         lit,
         room,
         ..
-    } = view;
+    } = props;
+    let matrix = &props.view.matrix;
     // The keyboard's cell: the whole grid is one Tab stop.
     let cursor = use_state_eq(CellIndex::default);
     let texts = TopicTexts::of(matrix.topic);
@@ -64,12 +64,12 @@ pub(super) fn MatrixTable(MatrixTableProps { view, detail }: &MatrixTableProps) 
         }
     });
     let rows = matrix.rows.iter().enumerate().map(|(index, row)| {
-        let asked_origin = view.asked.filter(|(node, _)| *node == row.id).map(|(_, origin)| origin);
+        let asked_origin = props.asked.filter(|(node, _)| *node == row.id).map(|(_, origin)| origin);
         let highlighted_cells = lit.cells.iter().filter(|(node, _)| *node == row.id);
         let class = classes!(
             status_word(row.status),
             room.colours.class(row.id),
-            (view.selected == Some(row.id)).then_some("selected"),
+            (props.selected == Some(row.id)).then_some("selected"),
             lit.has_node(row.id).then_some("lit-row")
         );
         html! {
@@ -163,10 +163,7 @@ fn TableRow(props: &TableRowProps) -> Html {
             (props.heard_origin == Some(column.id) && cell.is_newest()).then_some("of-news"),
             is_cursor.then_some("cursor"),
             (props.asked_origin == Some(column.id)).then_some("asked"),
-            props
-                .highlighted_origins
-                .contains(&column.id)
-                .then_some("lit"),
+            props.highlighted_origins.contains(&column.id).then_some("lit"),
         );
         let mut title = props.topic.said(&row.name, &column.name, cell);
         title.extend(book.map(|book| format!(" ({book})")));
@@ -176,7 +173,7 @@ fn TableRow(props: &TableRowProps) -> Html {
             <td
                 key={key_of(column.id)}
                 id={is_cursor.then_some("matrix-cursor")}
-                onclick={send_on_click(&props.dispatch, Action::Knowledge(KnowledgeAction::Ask(row.id, column.id)))}
+                onclick={send_on_click(&props.dispatch, Action::Select(SelectAction::Ask(row.id, column.id)))}
                 {title}
                 {class}
                 data-point={Pointed::Cell(row.id, column.id).to_string()}

@@ -7,7 +7,8 @@ use crate::base::english::counted;
 use crate::components::widgets::controls::send_on_click;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
-use crate::page::action::{Action, LessonAction};
+use crate::page::action::Action;
+use crate::page::lesson::action::LessonAction;
 use crate::page::lesson::open::fixes::FixView;
 
 /// The list of fixes. With `on_hands`, each has a field for its hands.

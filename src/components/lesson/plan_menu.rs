@@ -5,7 +5,8 @@ use yew::prelude::*;
 use super::worksheet::PrintControls;
 use crate::components::widgets::controls::{button, toggle_button};
 use crate::components::widgets::popover::Popover;
-use crate::page::action::{Action, LessonAction, Place};
+use crate::page::action::{Action, Place};
+use crate::page::lesson::action::LessonAction;
 use crate::page::lesson::open::Series;
 use crate::page::lesson::plan::LessonPlan;
 

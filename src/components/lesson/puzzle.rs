@@ -12,8 +12,9 @@ use crate::components::widgets::handlers::{send_on_first_click, store_on_click};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, LessonAction};
+use crate::page::action::Action;
 use crate::page::figure::Figure;
+use crate::page::lesson::action::LessonAction;
 use crate::page::lesson::puzzle::view::PuzzleView;
 
 #[derive(PartialEq, Properties)]

@@ -8,17 +8,19 @@ use crate::components::widgets::controls::{
     button, checkbox, index_or_zero, labelled_select, paragraph, save_picture_buttons,
     send_on_click, toggle_button,
 };
-use crate::page::action::{Action, Figure, LanesAction};
+use crate::page::action::Action;
+use crate::page::messages::action::MessagesAction;
+use crate::page::share::action::Sheet;
 
 pub(super) fn menu(props: &MessagesProps) -> Html {
     let on_other_talk = props
         .dispatch
-        .reform(|it| Action::Lanes(LanesAction::OtherTalk(it)));
+        .reform(|it| Action::Messages(MessagesAction::OtherTalk(it)));
     html! {
         <>
             <div data-stays="">
-                if props.diagram.fits_subject.is_some() {
-                    { checkbox("other-talk", "Show other talk too", props.diagram.has_other_talk, on_other_talk) }
+                if props.view.fits_subject.is_some() {
+                    { checkbox("other-talk", "Show other talk too", props.view.has_other_talk, on_other_talk) }
                 }
                 { time_tools(props) }
                 { event_tools(props) }
@@ -33,25 +35,20 @@ pub(super) fn menu(props: &MessagesProps) -> Html {
 fn time_tools(props: &MessagesProps) -> Html {
     let dispatch = &props.dispatch;
     let mut span_labels: Vec<AttrValue> = SPANS.map(|(_, label)| label.into()).to_vec();
-    span_labels.extend(
-        props
-            .diagram
-            .fits_subject
-            .map(|_| "what is followed".into()),
-    );
+    span_labels.extend(props.view.fits_subject.map(|_| "what is followed".into()));
     span_labels.extend(props.range.map(|_| "a selected range".into()));
-    let selected_index = if props.range.is_some() || props.diagram.fits_subject == Some(true) {
+    let selected_index = if props.range.is_some() || props.view.fits_subject == Some(true) {
         span_labels.len() - 1
     } else {
-        props.span
+        props.view.span
     };
     let on_span = {
-        let subject_index = props.diagram.fits_subject.map(|_| SPANS.len());
+        let subject_index = props.view.fits_subject.map(|_| SPANS.len());
         dispatch.reform(move |index| {
-            Action::Lanes(if Some(index) == subject_index {
-                LanesAction::FitSubject
+            Action::Messages(if Some(index) == subject_index {
+                MessagesAction::FitSubject
             } else {
-                LanesAction::Span(index)
+                MessagesAction::Span(index)
             })
         })
     };
@@ -63,7 +60,7 @@ fn time_tools(props: &MessagesProps) -> Html {
         ("▸", "Later (Shift + →)", Zoom::Later),
     ];
     let zoom_buttons = zoom_actions.map(|(symbol, label, zoom)| {
-        symbol_button(dispatch, symbol, label, LanesAction::Zoom(zoom))
+        symbol_button(dispatch, symbol, label, MessagesAction::Zoom(zoom))
     });
     html! {
         <>
@@ -76,7 +73,7 @@ fn time_tools(props: &MessagesProps) -> Html {
 /// The tools that step through the events of the selected node, or of all nodes.
 fn event_tools(props: &MessagesProps) -> Html {
     let dispatch = &props.dispatch;
-    let is_synced = props.aspect.leads;
+    let is_synced = props.view.aspect.leads;
     let steps = [
         ("|‹", "First event (Home)", EventStep::First),
         ("‹", "Previous event (←)", EventStep::Previous),
@@ -84,13 +81,13 @@ fn event_tools(props: &MessagesProps) -> Html {
         ("›|", "Last event (End)", EventStep::Last),
     ];
     let step_buttons = steps.map(|(symbol, label, step)| {
-        symbol_button(dispatch, symbol, label, LanesAction::Step(step))
+        symbol_button(dispatch, symbol, label, MessagesAction::Step(step))
     });
     html! {
         <div class="field" role="group" aria-label="Events">
             <span>{ "Events" }</span>
             { for step_buttons }
-            { toggle_button(dispatch, "small", "Sync time", is_synced, Some(Action::Lanes(LanesAction::Leads(!is_synced)))) }
+            { toggle_button(dispatch, "small", "Sync time", is_synced, Some(Action::Messages(MessagesAction::Leads(!is_synced)))) }
         </div>
     }
 }
@@ -98,11 +95,11 @@ fn event_tools(props: &MessagesProps) -> Html {
 /// The tools that order the lanes, and move that of the selected node.
 fn lane_tools(props: &MessagesProps) -> Html {
     let dispatch = &props.dispatch;
-    let arrangement = &props.aspect.arrangement;
+    let arrangement = &props.view.aspect.arrangement;
     let order_labels = LaneOrder::ALL.map(|order| order.label().into()).to_vec();
     let order_index = index_or_zero(LaneOrder::ALL, arrangement.order);
-    let on_order =
-        dispatch.reform(|index: usize| Action::Lanes(LanesAction::Order(LaneOrder::ALL[index])));
+    let on_order = dispatch
+        .reform(|index: usize| Action::Messages(MessagesAction::Order(LaneOrder::ALL[index])));
     let placements = [
         (LaneSeat::Pinned, "Pin on top"),
         (LaneSeat::Merged, "Merge with others"),
@@ -111,24 +108,24 @@ fn lane_tools(props: &MessagesProps) -> Html {
     let placement_toggles = props.selected.into_iter().flat_map(|node| {
         placements.map(|(placement, label)| {
             let is_active = arrangement.seat(node) == Some(placement);
-            let action = LanesAction::Seat(node, (!is_active).then_some(placement));
+            let action = MessagesAction::Seat(node, (!is_active).then_some(placement));
             toggle_button(
                 dispatch,
                 "small",
                 label,
                 is_active,
-                Some(Action::Lanes(action)),
+                Some(Action::Messages(action)),
             )
         })
     });
-    let hidden_count = props.lanes.hidden;
+    let hidden_count = props.view.lanes.hidden;
     let merged_count = arrangement.count(LaneSeat::Merged);
     let restore_button = |label: String, placement| {
         button(
             dispatch,
             "small",
             label,
-            Action::Lanes(LanesAction::TakeBack(placement)),
+            Action::Messages(MessagesAction::TakeBack(placement)),
         )
     };
     html! {
@@ -148,11 +145,11 @@ fn lane_tools(props: &MessagesProps) -> Html {
 /// The buttons that show the diagram as a table, and save it as a file.
 fn export_tools(props: &MessagesProps) -> Html {
     let dispatch = &props.dispatch;
-    let is_table = props.aspect.is_table;
+    let is_table = props.view.aspect.is_table;
     html! {
         <div class="view-exports">
-            { toggle_button(dispatch, "small", "As a table", is_table, Some(Action::Lanes(LanesAction::Table(!is_table)))) }
-            { save_picture_buttons(dispatch, Figure::Lanes) }
+            { toggle_button(dispatch, "small", "As a table", is_table, Some(Action::Messages(MessagesAction::Table(!is_table)))) }
+            { save_picture_buttons(dispatch, Sheet::Lanes) }
         </div>
     }
 }
@@ -162,7 +159,7 @@ fn symbol_button(
     dispatch: &Callback<Action>,
     symbol: &'static str,
     label: &'static str,
-    action: LanesAction,
+    action: MessagesAction,
 ) -> Html {
     html! {
         <button
@@ -170,7 +167,7 @@ fn symbol_button(
             class="mark-button"
             title={label}
             aria-label={label}
-            onclick={send_on_click(dispatch, Action::Lanes(action))}
+            onclick={send_on_click(dispatch, Action::Messages(action))}
         >
             <span aria-hidden="true">{ symbol }</span>
         </button>

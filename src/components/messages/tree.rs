@@ -24,9 +24,12 @@ use crate::components::widgets::size::{use_chart_size, use_size};
 use crate::draw::geometry::px;
 use crate::draw::people::Colours;
 use crate::message::NodeId;
-use crate::page::action::{Action, Figure, FileKind, LanesAction, SelectAction, ShareAction, View};
+use crate::page::action::{Action, SelectAction, View};
 use crate::page::chart::tree::{Across, Drawn, hops};
-use crate::page::side_views::{BookFacts, RoomFacts};
+use crate::page::messages::action::MessagesAction;
+use crate::page::messages::tree::TreeView;
+use crate::page::share::action::{FileKind, ShareAction, Sheet};
+use crate::page::side_views::room_facts::RoomFacts;
 
 const TITLE: &str = "Who first told whom";
 /// The height of a bar in the chart of hops, in CSS pixels.
@@ -41,16 +44,14 @@ const TABLE_ROWS_MAX: usize = 400;
 #[derive(PartialEq, Properties)]
 pub(crate) struct MessageTreeProps {
     pub dispatch: Callback<Action>,
-    /// The tree of the waves that brought news, and the number of its nodes that have heard by now. The others are drawn hollow.
-    pub tree: Rc<Tree>,
-    pub heard_count: usize,
-    pub across: Across,
+    pub view: TreeView,
     /// The progress of the replay that finds the rumor's beginning, if one is needed.
     pub replay_percent: Option<u64>,
+    /// A part of the followed book's spread is still being read from a replay.
+    pub is_replaying: bool,
     pub selected: Option<NodeId>,
     pub lit: Rc<Highlights>,
     pub room: RoomFacts,
-    pub book: BookFacts,
 }
 
 /// The state that holds the rumor, and the node whose subtree is shown alone.
@@ -59,16 +60,16 @@ type SubtreeChoice = UseStateHandle<Option<(u64, NodeId)>>;
 #[component]
 pub(crate) fn MessageTree(props: &MessageTreeProps) -> Html {
     let dispatch = &props.dispatch;
-    let MessageTreeProps { room, book, .. } = props;
+    let MessageTreeProps { room, view, .. } = props;
     let shows_table = use_state_eq(|| false);
     let shows_measures = use_state_eq(|| false);
     // The measures, the table and the exports are those of the waves that brought news, with their repeats.
-    let is_measured = !props.tree.nodes.is_empty();
-    let of_book = book
-        .tree
+    let is_measured = !view.tree.nodes.is_empty();
+    let of_book = view
+        .of_book
         .as_ref()
         .filter(|_| !(is_measured && (*shows_table || *shows_measures)));
-    let (tree, heard_count) = of_book.map_or((&props.tree, props.heard_count), |(tree, count)| {
+    let (tree, heard_count) = of_book.map_or((&view.tree, view.heard_count), |(tree, count)| {
         (tree, *count)
     });
     let subtree_choice: SubtreeChoice = use_state_eq(|| None);
@@ -81,7 +82,7 @@ pub(crate) fn MessageTree(props: &MessageTreeProps) -> Html {
             if room.owner.is_none() && !room.follows_wave && !tree.nodes.is_empty() {
                 { paragraph("note", "No book is followed, so this is the latest rumor.") }
             }
-            if book.is_replaying {
+            if props.is_replaying {
                 { paragraph("note", REPLAYING) }
             } else {
                 { replay_progress(props.replay_percent) }
@@ -107,7 +108,7 @@ pub(crate) fn MessageTree(props: &MessageTreeProps) -> Html {
             "",
             TITLE,
             controls,
-            html! { if props.replay_percent.is_none() && !book.is_replaying { { paragraph("view-note", note) } } },
+            html! { if props.replay_percent.is_none() && !props.is_replaying { { paragraph("view-note", note) } } },
         );
     }
 
@@ -124,7 +125,7 @@ pub(crate) fn MessageTree(props: &MessageTreeProps) -> Html {
                         {dispatch}
                         {tree}
                         {layout}
-                        axis={props.across}
+                        axis={props.view.across}
                         {heard_count}
                         selected={props.selected}
                         highlights={&props.lit}
@@ -133,9 +134,9 @@ pub(crate) fn MessageTree(props: &MessageTreeProps) -> Html {
                 } else {
                     { subtree_list(tree, &subtree_choice) }
                 }
-                if has_measures { { side_panel(&props.tree) } }
+                if has_measures { { side_panel(&view.tree) } }
             </div>
-            <p class="view-note" id="tree-numbers">{ summary(&props.tree, room, book) }</p>
+            <p class="view-note" id="tree-numbers">{ summary(room, view) }</p>
         </>
     };
     let legend = html! {
@@ -159,7 +160,7 @@ fn menu(
     shows_measures: &UseStateHandle<bool>,
     shows_table: &UseStateHandle<bool>,
 ) -> Html {
-    if props.tree.nodes.is_empty() {
+    if props.view.tree.nodes.is_empty() {
         return paragraph(
             "group",
             "Tools and exports follow once the book's first message has been found.",
@@ -175,7 +176,7 @@ fn menu(
             { menu_switch("As a table", shows_table) }
             <div class="view-exports">
                 { button(&props.dispatch, "small", "Save as CSV", Action::Share(ShareAction::Download(FileKind::TreeTable))) }
-                { save_picture_buttons(&props.dispatch, Figure::Tree) }
+                { save_picture_buttons(&props.dispatch, Sheet::Tree) }
             </div>
         </>
     }
@@ -183,12 +184,12 @@ fn menu(
 
 /// The button that chooses what the horizontal axis shows.
 fn axis_toggle(props: &MessageTreeProps, label: &'static str, axis: Across) -> Html {
-    let action = Some(Action::Lanes(LanesAction::Across(axis)));
+    let action = Some(Action::Messages(MessagesAction::Across(axis)));
     toggle_button(
         &props.dispatch,
         "small",
         label,
-        props.across == axis,
+        props.view.across == axis,
         action,
     )
 }
@@ -251,20 +252,21 @@ fn side_panel(tree: &Rc<Tree>) -> Html {
 }
 
 /// Returns the cost of the followed book as the meter counts it, or else the measures of the tree's waves.
-fn summary(tree: &Tree, room: &RoomFacts, book: &BookFacts) -> String {
+fn summary(room: &RoomFacts, view: &TreeView) -> String {
+    let tree = &view.tree;
     let warning = if tree.is_whole {
         ""
     } else {
         " The log no longer has its beginning."
     };
-    match &book.bill {
+    match &view.bill {
         Some(bill) => format!(
             "{} {}. {}",
             counted(bill.messages, "message"),
             bill.scope(),
-            book.missing
+            view.missing
         ),
-        None if book.tree.is_some() => book.missing.to_string(),
+        None if view.of_book.is_some() => view.missing.to_string(),
         None if room.owner.is_some() => format!(
             "{}, in the waves that brought news: {}.{warning}",
             tree.words,

@@ -7,8 +7,11 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::picture_controls::{PictureControls, Request};
 use crate::components::widgets::popover::Popover;
 use crate::draw::layout::Layout;
-use crate::page::action::{Action, RoomAction, StageAction};
-use crate::page::room::view::{RoomView, RulesFold};
+use crate::page::action::Action;
+use crate::page::picture::action::PictureAction;
+use crate::page::room::view::RoomView;
+use crate::page::rules::action::RulesAction;
+use crate::page::rules::view::RulesFold;
 
 /// The controls, as rows of a menu. It stays open for several steps of zoom, unless it `covers_picture`.
 pub(crate) fn picture_rows(
@@ -26,7 +29,7 @@ pub(crate) fn picture_rows(
         .chosen_layout
         .map_or(0, |layout| index_or_zero(Layout::ALL, layout) + 1);
     let on_layout = dispatch.reform(|index: usize| {
-        Action::Stage(StageAction::Layout(
+        Action::Picture(PictureAction::Layout(
             index.checked_sub(1).map(|index| Layout::ALL[index]),
         ))
     });
@@ -78,8 +81,8 @@ pub(super) fn own_menu(
             face={icon(lucide::ELLIPSIS)}
         >
             { picture_rows(dispatch, controls, false) }
-            if room.rules.is_some() && room.rules_fold == RulesFold::Absent {
-                { button(dispatch, "", "Show the rules", Action::Room(RoomAction::ShowRules(true))) }
+            if room.rules.entry.is_some() && room.rules.fold == RulesFold::Absent {
+                { button(dispatch, "", "Show the rules", Action::Rules(RulesAction::Show(true))) }
             }
         </Popover>
     }

@@ -3,7 +3,8 @@
 use yew::prelude::*;
 
 use crate::components::widgets::controls::button;
-use crate::page::action::{Action, DraftsAction, WriteAction};
+use crate::page::action::Action;
+use crate::page::write::action::{DraftsAction, WriteAction};
 use crate::page::write::protocol_script::ProtocolScript;
 use crate::protocol::guide::Entry;
 

@@ -11,9 +11,10 @@ use crate::components::widgets::handlers::state_setter;
 use crate::components::widgets::shapes::{shape_elements, view_box};
 use crate::components::widgets::size::use_chart_size;
 use crate::draw::geometry::px;
-use crate::page::action::{Action, TimeAction};
+use crate::page::action::Action;
 use crate::page::spread::book_chart;
 use crate::page::spread::book_curve::BookCurve;
+use crate::page::time::action::TimeAction;
 
 /// The height of the line of actions below a low chart, in pixels.
 const ACTIONS_PX: f64 = 18.0;

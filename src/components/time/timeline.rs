@@ -11,7 +11,8 @@ use crate::components::widgets::keys::key_of;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::size::use_size;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, TimeAction};
+use crate::page::action::Action;
+use crate::page::time::action::TimeAction;
 use crate::runs::history::MarkKind;
 use crate::runs::timeline::{Strip, next_of, stops, stretch};
 

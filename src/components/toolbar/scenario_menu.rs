@@ -8,7 +8,8 @@ use crate::components::widgets::handlers::send_on_submit;
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, RunAction};
+use crate::page::action::Action;
+use crate::page::toolbar::action::RunAction;
 use crate::page::toolbar::scenario_groups::{groups, leading};
 use crate::runs::scenario::SCENARIOS;
 

@@ -7,7 +7,8 @@ use crate::components::widgets::controls::{button, paragraph, send_on_click, tog
 use crate::components::widgets::picture_controls::PictureControls;
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, InspectorAction, StageAction, View};
+use crate::page::action::{Action, StageAction, View};
+use crate::page::inspector::action::InspectorAction;
 
 /// The views that have a tab beside the room's. The tree is a way to look at the messages.
 const OTHER_VIEWS: [View; 4] = [View::Matrix, View::Lanes, View::Curves, View::Compare];

@@ -9,10 +9,10 @@ use crate::components::widgets::handlers::target_selected_index;
 use crate::components::widgets::shapes::{shape_elements, view_box};
 use crate::components::widgets::size::use_chart_size;
 use crate::draw::geometry::{Size, Spot, px};
-use crate::page::action::WhatIfAction;
 use crate::page::chart::runs::{Marked, dots};
-use crate::page::what_if::WhatIfView;
+use crate::page::what_if::action::WhatIfAction;
 use crate::page::what_if::luck::DotChart;
+use crate::page::what_if::view::WhatIfView;
 
 /// The distance within which a click hits a dot, in pixels.
 const REACH_PX: f64 = 10.0;

@@ -5,9 +5,9 @@ use yew::prelude::*;
 
 use super::handlers::{target_selected_index, target_value};
 use super::keys::{key_of, renewed_with};
-use crate::page::action::{
-    Action, Figure, FileKind, Format, InspectorAction, LogAction, ShareAction,
-};
+use crate::page::action::Action;
+use crate::page::inspector::action::{InspectorAction, LogAction};
+use crate::page::share::action::{FileKind, Format, ShareAction, Sheet};
 
 /// The number of steps in which the style sheet fills a bar, by its attribute `data-level`.
 pub(crate) const BAR_LEVEL_MAX: u32 = 20;
@@ -56,7 +56,7 @@ pub(crate) fn folded_section(title: &'static str, content: Html) -> Html {
 }
 
 /// The buttons that save a picture as a file.
-pub(crate) fn save_picture_buttons(dispatch: &Callback<Action>, figure: Figure) -> Html {
+pub(crate) fn save_picture_buttons(dispatch: &Callback<Action>, figure: Sheet) -> Html {
     let save_button = |label, format| {
         let kind = FileKind::Picture(figure, format);
         button(

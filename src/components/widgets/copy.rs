@@ -3,7 +3,8 @@
 use yew::prelude::*;
 
 use crate::components::widgets::lucide::{self, icon};
-use crate::page::action::{Action, ShareAction};
+use crate::page::action::Action;
+use crate::page::share::action::ShareAction;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct CopyButtonProps {

@@ -7,6 +7,7 @@ use super::controls::{button, checkbox, index_or_zero, labelled_select};
 use super::size::may_move_focus;
 use crate::draw::geometry::Density;
 use crate::page::action::{Action, Display, StageAction, TEXT_SIZES, Theme};
+use crate::page::cards::action::CardsAction;
 
 /// The usual size of text, in percent.
 const DEFAULT_TEXT_PERCENT: u32 = 100;
@@ -87,7 +88,7 @@ pub(crate) fn display_preferences_dialog(
     });
     // The first option is "automatic".
     let on_density = dispatch.reform(|index: usize| {
-        Action::Stage(StageAction::Density(
+        Action::Cards(CardsAction::Density(
             index
                 .checked_sub(1)
                 .and_then(|index| Density::ALL.get(index).copied()),

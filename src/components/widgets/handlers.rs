@@ -5,7 +5,8 @@ use web_sys::{HtmlSelectElement, SubmitEvent};
 use yew::prelude::*;
 
 use crate::message::NodeId;
-use crate::page::action::{Action, MenuAt, MessageAction, RoomAction, SelectAction};
+use crate::page::action::{Action, MenuAt, SelectAction};
+use crate::page::message_panel::action::MessagePanelAction;
 
 /// Returns a callback that stores its argument in a state.
 pub(crate) fn state_setter<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
@@ -123,11 +124,11 @@ pub(crate) fn open_message_action(event: &Event, numbers: Vec<u64>) -> Action {
         line.top() + line.height() / 2.0,
     );
     let at = (at.0 as i32, at.1 as i32);
-    Action::Room(RoomAction::Message(MessageAction::Open {
+    Action::Message(MessagePanelAction::Open {
         numbers,
         at,
         width: line.width() as u32,
-    }))
+    })
 }
 
 /// Returns the value of the input, text area or select that an event comes from.

@@ -7,8 +7,8 @@ use super::dialogs::ModalDialog;
 use super::size::is_in_frame;
 use crate::command::placeholders::PLACEHOLDERS;
 use crate::command::{GRAMMAR, settings};
-use crate::page::action::{Action, Dialog, PathAction};
-use crate::page::first_minute::path;
+use crate::page::action::{Action, Dialog};
+use crate::page::first_minute::action::PathAction;
 use crate::page::keyboard::keys::KEYS;
 use crate::protocol;
 
@@ -17,7 +17,7 @@ pub(crate) fn help_rows(dispatch: &Callback<Action>) -> Html {
     let dialog_row = |label, dialog| button(dispatch, "", label, Action::Dialog(Some(dialog)));
     html! {
         <>
-            if !is_in_frame() { { button(dispatch, "", "Bring back the four steps", path::action(PathAction::Open)) } }
+            if !is_in_frame() { { button(dispatch, "", "Bring back the four steps", Action::Path(PathAction::Open)) } }
             { manual_link("manual-gossip.html", "How gossip works") }
             { manual_link("manual-tour.html", "Take the tour") }
             { manual_link("manual.html", "Manual") }

@@ -9,7 +9,8 @@ use crate::base::english::{capital, counted};
 use crate::components::widgets::controls::{button, labelled_select, paragraph, send_on_click};
 use crate::components::widgets::keys::renewed_with;
 use crate::components::widgets::toolbar::Toolbar;
-use crate::page::action::{Action, BugAction, DraftsAction, WriteAction};
+use crate::page::action::Action;
+use crate::page::write::action::{BugAction, DraftsAction, WriteAction};
 use crate::page::write::bug_hunt::{Answer, Case, Ending, HuntView, Progress};
 use crate::search::{Faults, PUZZLE_TASK, PUZZLE_TITLE};
 

@@ -14,7 +14,8 @@ use crate::draw::geometry::px;
 use crate::draw::people::{colour_class, own_colour};
 use crate::draw::svg::Shape;
 use crate::message::NodeId;
-use crate::page::action::{Action, BugAction, SelectAction, WriteAction};
+use crate::page::action::{Action, SelectAction};
+use crate::page::write::action::{BugAction, WriteAction};
 use crate::page::write::bug_hunt::Case;
 
 /// The height of the row of numbers, in CSS pixels.

@@ -6,7 +6,9 @@ use crate::components::widgets::controls::{button, labelled_select, paragraph, s
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::components::widgets::storage_expiry::storage_expiry;
-use crate::page::action::{Action, DraftsAction, RunAction, WriteAction};
+use crate::page::action::Action;
+use crate::page::toolbar::action::RunAction;
+use crate::page::write::action::{DraftsAction, WriteAction};
 use crate::page::write::assignment::Assignment;
 use crate::page::write::drafts::DraftsView;
 use crate::protocol::script::EXAMPLES;

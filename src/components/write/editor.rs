@@ -6,7 +6,8 @@ use web_sys::{CustomEvent, Element};
 use yew::prelude::*;
 
 use crate::components::widgets::handlers::target_value;
-use crate::page::action::{Action, WriteAction};
+use crate::page::action::Action;
+use crate::page::write::action::WriteAction;
 use crate::page::write::messages::all_changes;
 use crate::page::write::report::ScrollRequest;
 

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::analysis::card_log::LogLine;
 use crate::analysis::highlight::Pointed;
-use crate::analysis::snapshot::cards::{CardView, LogLine, TABLE_ROWS_MAX};
 use crate::analysis::snapshot::{NodeView, Status};
 use crate::analysis::why::Answer;
 use crate::base::english::counted;
@@ -22,6 +22,7 @@ use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::toolbar::Toolbar;
 use crate::draw::people::colour_class;
 use crate::page::action::Action;
+use crate::page::cards::contents::{CardView, TABLE_ROWS_MAX};
 use crate::page::write::memory::{MapTable, Memory};
 
 #[derive(PartialEq, Properties)]

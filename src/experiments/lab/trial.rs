@@ -28,7 +28,7 @@ pub(crate) struct Outcome {
 
 /// A run that is being measured.
 #[derive(Debug)]
-pub(crate) struct Trial {
+pub(crate) struct LabRun {
     run: Simulation,
     experiment: &'static Experiment,
     settings: Parameters,
@@ -72,7 +72,7 @@ pub(crate) fn kill_percent(run: &mut Simulation, percent: u64) {
 /// The first two nodes, one of which monitors the other.
 const WATCHED: [NodeId; 2] = [NodeId(8001), NodeId(8002)];
 
-impl Trial {
+impl LabRun {
     /// Sets up and starts a trial.
     ///
     /// # Errors

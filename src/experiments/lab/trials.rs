@@ -1,6 +1,6 @@
 //! Many trials of an experiment with the same settings, and their results so far.
 
-use super::{Experiment, Outcome, Parameters, Trial};
+use super::{Experiment, LabRun, Outcome, Parameters};
 use crate::base::stats::Estimate;
 
 /// A series of trials, each with a seed of its own.
@@ -27,8 +27,8 @@ impl Trials {
     }
 
     /// Starts the `nth` trial.
-    pub(crate) fn begin(&self, nth: u64) -> Result<Trial, String> {
-        Trial::begin(self.experiment, &self.settings, self.settings.seed_of(nth))
+    pub(crate) fn begin(&self, nth: u64) -> Result<LabRun, String> {
+        LabRun::begin(self.experiment, &self.settings, self.settings.seed_of(nth))
     }
 
     /// Adds the outcome of the next trial. The order decides the last bits of the estimates.

@@ -1,8 +1,7 @@
-//! The things that a user chooses among: views, tabs, themes, dialogs and kinds of files.
+//! The things that a user chooses among: views, themes and dialogs.
 
 use serde::{Deserialize, Serialize};
 
-use crate::page::chart::Chart;
 use crate::runs::link::Extent;
 
 /// The views of the stage.
@@ -68,55 +67,6 @@ impl View {
             Self::Curves => "Spread",
             Self::Tree => "Tree",
             Self::Compare => "What if",
-        }
-    }
-}
-
-/// A direction in time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Travel {
-    /// Forward.
-    On,
-    /// Backward.
-    Back,
-}
-
-/// The tabs of the inspector.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Tab {
-    /// The story of the scenario and the numbers of the run.
-    #[default]
-    Run,
-    /// The selected node.
-    Node,
-    /// The log.
-    Log,
-    /// Messages in flight.
-    Flights,
-    /// The editor for a handwritten message.
-    Send,
-}
-
-impl Tab {
-    /// Returns its label.
-    pub(crate) fn label(self) -> &'static str {
-        match self {
-            Self::Run => "Run",
-            Self::Node => "Node",
-            Self::Log => "Log",
-            Self::Flights => "In flight",
-            Self::Send => "Send",
-        }
-    }
-
-    /// Returns its name in element ids.
-    pub(crate) fn slug(self) -> &'static str {
-        match self {
-            Self::Run => "run",
-            Self::Node => "node",
-            Self::Log => "log",
-            Self::Flights => "flights",
-            Self::Send => "send",
         }
     }
 }
@@ -193,85 +143,6 @@ pub(crate) enum Dialog {
     Help(Option<&'static str>),
     /// The list of all commands.
     Commands,
-}
-
-/// A kind of file to download.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum FileKind {
-    /// A recording in JSON.
-    Recording,
-    /// The command language.
-    Scenario,
-    /// A chart's data as comma-separated values.
-    Table(Chart),
-    /// The tree as comma-separated values.
-    TreeTable,
-    /// The results of a sweep as comma-separated values, a row per run.
-    Sweep,
-    /// The log, a sentence per line.
-    Story,
-    /// A picture of a view.
-    Picture(Figure, Format),
-}
-
-/// A view that can be saved as a picture.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Figure {
-    /// The space-time diagram.
-    Lanes,
-    /// The knowledge matrix.
-    Matrix,
-    /// A chart.
-    Chart(Chart),
-    /// The tree.
-    Tree,
-}
-
-/// A picture format.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Format {
-    /// Vector graphics.
-    Svg,
-    /// Pixels.
-    Png,
-}
-
-impl FileKind {
-    /// Returns the suffix after the run's title in the file name, so that the files of one run sort together.
-    pub(crate) fn part(self) -> &'static str {
-        match self {
-            Self::Recording | Self::Scenario => "",
-            Self::Story => "-story",
-            Self::Picture(Figure::Lanes, _) => "-lanes",
-            Self::Picture(Figure::Matrix, _) => "-matrix",
-            Self::Table(chart) | Self::Picture(Figure::Chart(chart), _) => match chart {
-                Chart::Share => "-curve",
-                Chart::Messages => "-messages",
-                Chart::Load => "-load",
-                Chart::Detection => "-detection",
-                Chart::Doubt => "-doubt",
-                Chart::Accusers => "-accusers",
-                Chart::Alarms => "-alarms",
-                Chart::InDegree => "-in-degree",
-                Chart::Costs => "-costs",
-                Chart::Aftermath => "-failures",
-            },
-            Self::TreeTable | Self::Picture(Figure::Tree, _) => "-tree",
-            Self::Sweep => "-sweep",
-        }
-    }
-
-    /// Returns the file name's extension and the media type.
-    pub(crate) fn ending(self) -> (&'static str, &'static str) {
-        match self {
-            Self::Recording => ("json", "application/json"),
-            Self::Scenario => ("txt", "text/plain"),
-            Self::Table(_) | Self::TreeTable | Self::Sweep => ("csv", "text/csv"),
-            Self::Story => ("txt", "text/plain"),
-            Self::Picture(_, Format::Svg) => ("svg", "image/svg+xml"),
-            Self::Picture(_, Format::Png) => ("png", "image/png"),
-        }
-    }
 }
 
 #[cfg(test)]

@@ -8,7 +8,7 @@ use crate::command::{Command, Memory, Nemesis, NodeRef, Target};
 use crate::draw::geometry::FULL_CARDS_MAX;
 use crate::message::NodeId;
 use crate::page::rules::switches::Rule;
-use crate::page::subject::forecast::Change;
+use crate::page::subject::forecast::Impact;
 use crate::page::subject::showcase::Progress;
 use crate::simulation::Status;
 
@@ -115,7 +115,7 @@ impl Facts<'_> {
                         ..
                     }
             );
-            !is_of_one_node && Change::of(self.run, command) == Some(Change::Repair)
+            !is_of_one_node && Impact::of(self.run, command) == Some(Impact::Repair)
         };
         let do_all_run = self
             .run

@@ -8,7 +8,8 @@ use crate::analysis::news::{Audience, News};
 use crate::base::english::{counted, grouped, percent};
 use crate::base::time::{SimTime, clock_label, elapsed};
 use crate::message::{BookId, NodeId};
-use crate::page::action::{Action, RoomAction};
+use crate::page::action::Action;
+use crate::page::subject::action::FollowAction;
 use crate::page::subject::following::UNFOLLOWED_MAX;
 use crate::page::subject::prospect::{Divide, Stop};
 use crate::page::subject::showcase::Progress;
@@ -67,7 +68,7 @@ pub(super) fn old_book(facts: &Facts<'_>) -> Option<Headline> {
         origin, version, ..
     } = audience.news;
     let name = facts.name(origin);
-    let follow = Action::Room(RoomAction::Follow {
+    let follow = Action::Follow(FollowAction::Row {
         holder: origin,
         origin,
     });

@@ -10,9 +10,12 @@ use crate::base::time::Span;
 use crate::command::Command;
 use crate::message::NodeId;
 use crate::network::Loss;
-use crate::page::action::{Action, BugAction, RoomAction, WriteAction};
+use crate::page::action::Action;
+use crate::page::room::action::RoomAction;
 use crate::page::rules::switches::Rule;
+use crate::page::subject::action::FollowAction;
 use crate::page::subject::prospect::Stop;
+use crate::page::write::action::{BugAction, WriteAction};
 
 /// The shortest wait for a node's round that is worth skipping.
 const LONG_WAIT: Span = Span::from_secs(6);
@@ -35,7 +38,7 @@ pub(super) fn dare(facts: &Facts<'_>, audience: &Audience) -> Option<Button> {
     let label = format!("Can you keep the next one from {}?", facts.name(outsider));
     Some(Button::new(
         label,
-        Action::Room(RoomAction::Dare { origin, outsider }),
+        Action::Follow(FollowAction::Dare { origin, outsider }),
     ))
 }
 

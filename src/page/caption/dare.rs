@@ -6,8 +6,10 @@ use super::{books, buttons, causes, first_minute};
 use crate::analysis::diagnosis::{Cause, Outlook, Remedy};
 use crate::analysis::news::Audience;
 use crate::message::NodeId;
-use crate::page::action::{Action, LessonAction, RoomAction};
+use crate::page::action::Action;
 use crate::page::first_minute::path::Step;
+use crate::page::lesson::action::LessonAction;
+use crate::page::subject::action::FollowAction;
 use crate::page::subject::dare::Dare;
 use crate::protocol::Source;
 use crate::simulation::Status;
@@ -43,7 +45,7 @@ pub(super) fn lost(facts: &Facts<'_>) -> Option<Headline> {
         Some(_) => first_minute::again("Try again"),
         None => Button::new(
             "Try again",
-            Action::Room(RoomAction::Dare {
+            Action::Follow(FollowAction::Dare {
                 origin: dare.before.origin,
                 outsider: dare.outsider,
             }),

@@ -6,7 +6,7 @@ use super::parts::{Headline, Kind, Line};
 use crate::command::Command;
 use crate::message::NodeId;
 use crate::network::{LinkSetting, Loss};
-use crate::page::subject::forecast::Change;
+use crate::page::subject::forecast::Impact;
 use crate::protocol::guide::{Effects, Purpose, running};
 use crate::protocol::{Layer, Question};
 use crate::simulation::{Simulation, Status};
@@ -20,7 +20,7 @@ pub(super) fn of_last_action(facts: &Facts<'_>, headline: &Headline) -> Option<L
 /// Returns the effect of the last action for a line that names an obstacle. What a repair usually does would there be a false promise.
 pub(super) fn of_last_fault(facts: &Facts<'_>) -> Option<String> {
     let command = &facts.actions.last()?.command;
-    sentence(facts).filter(|_| Change::of(facts.run, command) != Some(Change::Repair))
+    sentence(facts).filter(|_| Impact::of(facts.run, command) != Some(Impact::Repair))
 }
 
 /// Returns the sentence about the last action; `None` if the action says it all, or a protocol's scenario tells its effect.
@@ -66,12 +66,12 @@ fn on_messages(facts: &Facts<'_>, command: &Command) -> Option<String> {
     let has_rounds = run.settings().gossip().is_some();
     let floods_in_rounds = run.choice().about().floods && has_rounds;
 
-    let sentence = match (command, Change::of(run, command)) {
-        (Command::Kill(_), Some(Change::Without(dead))) if is_unnoticed(run, &dead) => &format!(
+    let sentence = match (command, Impact::of(run, command)) {
+        (Command::Kill(_), Some(Impact::Without(dead))) if is_unnoticed(run, &dead) => &format!(
             "Messages to {} are lost, and no sender notices.",
             facts.names(&dead)
         ),
-        (Command::Freeze(_), Some(Change::Without(frozen))) => {
+        (Command::Freeze(_), Some(Impact::Without(frozen))) => {
             &format!("Messages to {} wait until the thaw.", facts.names(&frozen))
         }
         (Command::Partition(_), _) => "No message gets from one side to another.",
@@ -81,7 +81,7 @@ fn on_messages(facts: &Facts<'_>, command: &Command) -> Option<String> {
         (Command::Heal(None), _) if has_rounds && purpose == Some(Purpose::Repair) => {
             "The next comparisons make up for what was missed."
         }
-        (Command::Links(LinkSetting::Loss(_), _), Some(Change::Conditions(_)))
+        (Command::Links(LinkSetting::Loss(_), _), Some(Impact::Conditions(_)))
             if floods_in_rounds =>
         {
             "A lost book has to come by another way, or in another round."

@@ -95,7 +95,7 @@ pub(crate) enum Halt {
 /// What a rule can read. `action.rs` adds `action`, the sentence about the last action.
 pub(crate) struct Facts<'a> {
     /// The simulation, with its `settings()`, its `members()` and its protocol, `choice()`.
-    pub(super) run: &'a Simulation,
+    pub run: &'a Simulation,
     /// The room as the page draws it, with its counts and its lists of faults and schedules.
     pub(super) snapshot: &'a Snapshot,
     /// The commands that were given since the subject was chosen.

@@ -10,15 +10,16 @@ use crate::base::english::counted;
 use crate::command::{Command, Scope};
 use crate::draw::geometry::FULL_CARDS_MAX;
 use crate::network::{LinkSetting, Loss};
-use crate::page::action::{Action, RoomAction};
-use crate::page::subject::forecast::{Change, Fate, Forecast, have_all_running_heard};
+use crate::page::action::Action;
+use crate::page::room::action::RoomAction;
+use crate::page::subject::forecast::{Fate, Forecast, Impact, have_all_running_heard};
 use crate::simulation::{Simulation, Status};
 
 /// Tells what the visitor's last command changes for the next book. It stays silent while a book still spreads, which shows the effect.
 pub(super) fn forecast(facts: &Facts<'_>) -> Option<Headline> {
     let run = facts.run;
     let command = free_play_command(facts, run.commands().len().checked_sub(1)?)?;
-    let change = Change::of(run, command).filter(|_| run.tells_favourites())?;
+    let change = Impact::of(run, command).filter(|_| run.tells_favourites())?;
     if facts.snapshot.summary.up < 2
         || facts.actions.newcomer_count().is_some()
         || !has_news_arrived(run, facts.followed, &change)
@@ -47,7 +48,7 @@ pub(super) fn forecast(facts: &Facts<'_>) -> Option<Headline> {
 }
 
 /// Returns what will stop the next book. Its remedy is offered only after a repair: a visitor who has just made a fault wants to try it.
-fn obstacle(facts: &Facts<'_>, forecast: &Forecast, change: &Change) -> Option<Line> {
+fn obstacle(facts: &Facts<'_>, forecast: &Forecast, change: &Impact) -> Option<Line> {
     match &forecast.fate {
         Fate::Blocked(finding) => {
             let line = match finding.cause {
@@ -62,7 +63,7 @@ fn obstacle(facts: &Facts<'_>, forecast: &Forecast, change: &Change) -> Option<L
             };
             Some(
                 line.button(
-                    buttons::for_finding(facts, finding).filter(|_| *change == Change::Repair),
+                    buttons::for_finding(facts, finding).filter(|_| *change == Impact::Repair),
                 ),
             )
         }
@@ -78,8 +79,8 @@ fn obstacle(facts: &Facts<'_>, forecast: &Forecast, change: &Change) -> Option<L
 pub(super) fn failed_repair(facts: &Facts<'_>) -> Option<Line> {
     let run = facts.run;
     let command = free_play_command(facts, run.commands().len().checked_sub(1)?)?;
-    Change::of(run, command)
-        .filter(|change| *change == Change::Repair && run.tells_favourites())?;
+    Impact::of(run, command)
+        .filter(|change| *change == Impact::Repair && run.tells_favourites())?;
 
     let Forecast {
         origin,
@@ -159,7 +160,7 @@ fn free_play_command<'a>(facts: &Facts<'a>, index: usize) -> Option<&'a Command>
 }
 
 /// Returns whether the followed book, or else all books, can no longer show the effect of the last command.
-fn has_news_arrived(run: &Simulation, followed: Option<&Audience>, change: &Change) -> bool {
+fn has_news_arrived(run: &Simulation, followed: Option<&Audience>, change: &Impact) -> bool {
     let (have_running, have_all, last_heard_at) = match followed {
         Some(audience) => (
             have_all_running_heard(run, audience),
@@ -179,7 +180,7 @@ fn has_news_arrived(run: &Simulation, followed: Option<&Audience>, change: &Chan
         .is_some_and(|given| last_heard_at < given.moment.at);
     // A visitor's own book that has met the fault on its way is the result that the visitor is waiting for.
     let is_first_book = followed.is_none_or(|audience| audience.news.version == 1);
-    have_running && (was_earlier || have_all && is_first_book && *change != Change::Repair)
+    have_running && (was_earlier || have_all && is_first_book && *change != Impact::Repair)
 }
 
 /// Returns whether a new book would wait for a round that never comes. A larger room may have its rounds off to stay fast.
@@ -193,7 +194,7 @@ fn lacks_rounds(run: &Simulation) -> bool {
 fn next_book(
     facts: &Facts<'_>,
     forecast: &Forecast,
-    change: &Change,
+    change: &Impact,
     command: &Command,
 ) -> [String; 2] {
     let run = facts.run;
@@ -203,7 +204,7 @@ fn next_book(
     } else {
         "everyone"
     };
-    let is_repair = *change == Change::Repair;
+    let is_repair = *change == Impact::Repair;
 
     // Of a link's settings, only a total loss puts up a wall. Any other wall is that of an earlier fault.
     let is_earlier = |cause: &Cause| {
@@ -258,13 +259,13 @@ pub(super) fn way_round(facts: &Facts<'_>, headline: &Headline) -> Option<String
 /// Returns the fault that a book has just tried out, and what that fault changes.
 ///
 /// That is so if the visitor's last two commands are the fault and the book, and all running nodes have heard the book.
-fn tried_fault<'a>(facts: &Facts<'a>, audience: &Audience) -> Option<(&'a Command, Change)> {
+fn tried_fault<'a>(facts: &Facts<'a>, audience: &Audience) -> Option<(&'a Command, Impact)> {
     let run = facts.run;
     let count = run.commands().len();
     let command = free_play_command(facts, count.checked_sub(2)?)?;
     News::changed_by(run, free_play_command(facts, count - 1)?)
         .filter(|given| *given == audience.news)?;
-    have_all_running_heard(run, audience).then_some((command, Change::of(run, command)?))
+    have_all_running_heard(run, audience).then_some((command, Impact::of(run, command)?))
 }
 
 /// Offers to end the fault of the network that a book has tried out. For a node that is down, the diagnosis has the remedy.
@@ -274,11 +275,11 @@ pub(super) fn repair_after(facts: &Facts<'_>, audience: &Audience) -> Option<But
         (Command::Cut(_) | Command::Isolate(_) | Command::Partition(_), _) => {
             return Some(buttons::remedy(facts, Remedy::Remove(Barrier::Cut)));
         }
-        (Command::Unlink(..), Change::Severed(a, b)) if !facts.run.can_tell(a, b) => {
+        (Command::Unlink(..), Impact::Severed(a, b)) if !facts.run.can_tell(a, b) => {
             return Some(buttons::remedy(facts, Remedy::Link(a, b)));
         }
         (Command::Hold(link), _) => ("Release what is held", Command::Release(link.clone())),
-        (Command::Links(LinkSetting::Loss(_), scope), Change::Conditions(_)) => (
+        (Command::Links(LinkSetting::Loss(_), scope), Impact::Conditions(_)) => (
             "Turn the loss off",
             Command::Links(LinkSetting::Loss(None), scope.clone()),
         ),

@@ -6,9 +6,11 @@ use super::{books, rounds};
 use crate::analysis::news::{Audience, News};
 use crate::base::english::{counted, grouped};
 use crate::base::time::Span;
-use crate::page::action::{Action, PathAction, RunAction};
-use crate::page::first_minute::path::{Path, Step, action, first_running};
+use crate::page::action::Action;
+use crate::page::first_minute::action::PathAction;
+use crate::page::first_minute::path::{Path, Step, first_running};
 use crate::page::subject::viewpoint::Viewpoint;
+use crate::page::toolbar::action::RunAction;
 use crate::runs::scenario::SCENARIOS;
 
 /// The time after which news that is still on its way is no longer waited for.
@@ -199,7 +201,7 @@ pub(super) fn next(step: Step) -> Button {
 }
 
 pub(super) fn again(label: &str) -> Button {
-    Button::new(label, action(PathAction::Again))
+    Button::new(label, Action::Path(PathAction::Again))
 }
 
 /// Offers to repair the room and begin the step again, if the step `has_failed` or its book is long overdue.
@@ -222,7 +224,7 @@ pub(super) fn fresh_start(facts: &Facts<'_>, has_failed: bool) -> Option<Button>
 fn tell(facts: &Facts<'_>) -> Button {
     Button::new(
         format!("Tell {}", first_name(facts)),
-        action(PathAction::Tell(String::new())),
+        Action::Path(PathAction::Tell(String::new())),
     )
 }
 

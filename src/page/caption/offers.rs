@@ -8,8 +8,10 @@ use crate::analysis::news::News;
 use crate::base::time::SimTime;
 use crate::command::Command;
 use crate::message::{Liveness, NodeId};
-use crate::page::action::{Action, FaultAction, RoomAction};
-use crate::page::subject::forecast::Change;
+use crate::page::action::Action;
+use crate::page::faults::action::FaultAction;
+use crate::page::subject::action::FollowAction;
+use crate::page::subject::forecast::Impact;
 use crate::protocol::Layer;
 use crate::protocol::guide::{Entry, Purpose};
 use crate::simulation::Status;
@@ -110,14 +112,14 @@ fn replay_of_join(facts: &Facts<'_>, entry: Entry, given: &TimedCommand) -> Opti
         at: given.moment.at,
     };
     (is_over && newcomer.node.introducer().is_some())
-        .then(|| Button::new(label, Action::Room(RoomAction::Watch(target))))
+        .then(|| Button::new(label, Action::Follow(FollowAction::Watch(target))))
 }
 
 fn replay(facts: &Facts<'_>, node: NodeId, at: SimTime) -> Button {
     let label = format!("Watch how {} found out", facts.name(node));
     Button::new(
         label,
-        Action::Room(RoomAction::Watch(Target::Deed { node, at })),
+        Action::Follow(FollowAction::Watch(Target::Deed { node, at })),
     )
 }
 
@@ -135,7 +137,7 @@ fn experiment(facts: &Facts<'_>, entry: Entry) -> Option<Button> {
     // After a repair the caption offers a book, which shows whether it has helped.
     let last = facts.actions.last_of_visitor();
     let is_repaired =
-        last.is_some_and(|given| Change::of(facts.run, &given.command) == Some(Change::Repair));
+        last.is_some_and(|given| Impact::of(facts.run, &given.command) == Some(Impact::Repair));
     if is_repaired || running.len() < RUNNING_MIN || !is_calm && !has_new_number {
         return None;
     }

@@ -5,7 +5,8 @@ use super::parts::{Button, Headline, Kind, Line, LineStyle, Look};
 use crate::analysis::caption;
 use crate::base::english::capital;
 use crate::command::Command;
-use crate::page::action::{Action, RunAction};
+use crate::page::action::Action;
+use crate::page::toolbar::action::RunAction;
 use crate::protocol::Verdict;
 use crate::simulation::journal::EventKind;
 

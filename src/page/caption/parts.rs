@@ -4,8 +4,9 @@ use crate::analysis::news::News;
 use crate::base::text::printable;
 use crate::command::Command;
 use crate::message::NodeId;
-use crate::page::action::{Action, RoomAction};
+use crate::page::action::Action;
 use crate::page::first_minute::path::Step;
+use crate::page::room::action::RoomAction;
 
 /// The most words for what was done, so that a headline has space left for the state of the room.
 pub(super) const ACTION_WORDS_MAX: usize = 9;

@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use super::facts::Facts;
 use super::parts::{Button, Headline, Kind, Line, fitting_after};
 use crate::analysis::exchange::{Exchange, Step, words};
-use crate::page::action::{Action, RoomAction};
+use crate::page::action::Action;
+use crate::page::subject::action::FollowAction;
 
 /// The most steps of one instant that the caption tells.
 const SENTENCES_MAX: usize = 3;
@@ -61,7 +62,10 @@ pub(super) fn end(facts: &Facts<'_>) -> Option<Headline> {
         ),
         None => (words::total(exchange), String::new()),
     };
-    let again = Button::new("Watch it again", Action::Room(RoomAction::ReplayExchange));
+    let again = Button::new(
+        "Watch it again",
+        Action::Follow(FollowAction::ReplayExchange),
+    );
     Some(about_step(lead, exchange, step).line(rest).button(again))
 }
 

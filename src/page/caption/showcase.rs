@@ -5,9 +5,10 @@ use super::parts::{Button, Headline, Line, LineStyle, fitting_after};
 use crate::analysis::news::News;
 use crate::base::english::counted;
 use crate::command::{Command, Target};
-use crate::page::action::{Action, RunAction};
+use crate::page::action::Action;
 use crate::page::subject::membership::Standing;
 use crate::page::subject::showcase::Progress;
+use crate::page::toolbar::action::RunAction;
 use crate::runs::showcase::Showcase;
 use crate::simulation::Simulation;
 

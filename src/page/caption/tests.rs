@@ -3,9 +3,11 @@
 use super::*;
 use crate::analysis::question::QuestionView;
 use crate::base::time::Span;
-use crate::page::action::{Action, RoomAction, TimeAction};
+use crate::page::action::Action;
 use crate::page::model::tests::browser::{Browser, Tab};
 use crate::page::subject::Subject;
+use crate::page::subject::action::FollowAction;
+use crate::page::time::action::TimeAction;
 use crate::runs::session::Session;
 use crate::runs::showcase::Showcase;
 use crate::simulation::Simulation;
@@ -43,7 +45,7 @@ impl Visit {
     }
 
     pub(crate) fn shown(&self) -> &Caption {
-        self.tab.model.story.pacer.shown()
+        self.tab.model.pacer.shown()
     }
 
     /// Returns the headline, with its button in brackets.
@@ -90,7 +92,7 @@ impl Visit {
 
     pub(crate) fn press(&mut self, action: impl Into<Action>) -> String {
         self.tab.act(action);
-        assert_eq!(self.tab.model.bar.echo.refused(), None);
+        assert_eq!(self.tab.model.feedback.echo.refused(), None);
         self.caption()
     }
 }
@@ -563,10 +565,10 @@ fn each_protocols_scenario_explains_its_idea_and_then_what_its_task_does() {
     for entry in crate::protocol::guide::entries() {
         let showcase = Showcase::of(&entry);
         let mut visit = Visit::at(&format!("?scenario={}", showcase.scenario().slug));
-        visit.press(Action::Room(RoomAction::LeaveExchange));
+        visit.press(Action::Follow(FollowAction::LeaveExchange));
         let mut aside_after = |lines: &str| {
             visit.give(lines);
-            visit.press(Action::Room(RoomAction::LeaveExchange));
+            visit.press(Action::Follow(FollowAction::LeaveExchange));
             visit.shown().second_line.clone()
         };
         let (_, task) = showcase.scenario().task().expect("a task");

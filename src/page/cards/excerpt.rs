@@ -1,9 +1,9 @@
 //! What a card shows of content that does not fit: the same few rows as all other cards, and the first peers.
 
-use crate::analysis::snapshot::cards::{PeerGroup, RowState, TableRow};
 use crate::base::english::grouped;
 use crate::draw::geometry::width_of;
 use crate::message::{Liveness, NodeId};
+use crate::page::cards::contents::{PeerGroup, RowState, TableRow};
 
 const STRANGER: &str = "stranger";
 
@@ -117,7 +117,7 @@ pub(crate) fn named_peer_count(groups: &[PeerGroup], width: f64) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::analysis::snapshot::cards::{Person, Seems};
+    use crate::page::cards::contents::{Person, Seems};
 
     fn person(id: u32, name: &str) -> Person {
         Person {

@@ -1,7 +1,7 @@
 //! How a node seems to a failure detector, in as many words as its row has room for.
 
-use crate::analysis::snapshot::cards::Seems;
 use crate::message::Liveness;
+use crate::page::cards::contents::Seems;
 use crate::page::cards::geometry::table::TableColumns;
 
 /// The words at the end of a row.

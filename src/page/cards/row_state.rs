@@ -1,8 +1,8 @@
 //! A protocol's own state about a row of a card, in as many words as the row has room for.
 
-use crate::analysis::snapshot::cards::{RowState, TableRow};
 use crate::base::english::plural;
 use crate::message::Liveness;
+use crate::page::cards::contents::{RowState, TableRow};
 use crate::page::cards::geometry::table::TableColumns;
 use crate::protocol::{Layer, Mark};
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::analysis::snapshot::cards::LogLine;
+use crate::analysis::card_log::LogLine;
 
 /// Returns the lines of a log that has room for `line_count` of them. They keep their order, but the line with the id `news` takes the
 /// last place in sight if it would be below that.
@@ -30,10 +30,10 @@ mod tests {
     #[test]
     fn the_news_takes_the_last_place_in_sight_and_no_line_is_lost() {
         let run = played("new 5\nrun 20s");
-        let mut snapshotter = Snapshotter::default();
-        let snapshot = snapshotter.snapshot(&run);
-        snapshotter.update_cards(&run, &snapshot, &[], false, None);
-        let lines = snapshotter.cards().get(NodeId(8001)).expect("a card").log[..4].to_vec();
+        let snapshot = Snapshotter::default().snapshot(&run);
+        let mut reader = crate::page::cards::contents::CardReader::default();
+        reader.update_cards(&run, &snapshot, &[], false, None);
+        let lines = reader.cards().get(NodeId(8001)).expect("a card").log[..4].to_vec();
 
         let order = |news: usize, line_count| {
             let ordered = with_news_in_sight(&lines, Some(lines[news].id()), line_count);

@@ -1,7 +1,7 @@
 //! Charts about failure detection: detection times, suspicion levels, false alarms.
 
-use super::{Caption, Plot, nice, patterned, stacked};
-use crate::analysis::curves::Curves;
+use super::{Caption, Plot, patterned, stacked};
+use crate::analysis::curves::{Curves, nice};
 use crate::analysis::detection::{Stage, by_when, span};
 use crate::base::csv;
 use crate::base::time::{SimTime, Span, seconds};

@@ -1,6 +1,7 @@
 //! The chance that a node is declared dead, by the length of its pause.
 
-use super::{Plot, ticks};
+use super::Plot;
+use crate::analysis::lanes::ticks;
 use crate::base::time::{SimTime, Span};
 use crate::draw::svg::Shape;
 

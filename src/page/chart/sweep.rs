@@ -1,6 +1,7 @@
 //! The plot of a sweep's results over the one setting that varies.
 
-use super::{Plot, label_width, nice};
+use super::{Plot, label_width};
+use crate::analysis::curves::nice;
 use crate::base::time::{SimTime, Span};
 use crate::draw::svg::Shape;
 

@@ -41,6 +41,20 @@ impl Echo {
         }
     }
 
+    /// Returns it with a further clause.
+    pub(crate) fn with_clause(&self, clause: &str) -> Self {
+        let text = self.text();
+        let text = if text.is_empty() {
+            clause.to_owned()
+        } else {
+            format!("{text}; {clause}")
+        };
+        match self {
+            Self::Refused(_) => Self::Refused(text.into()),
+            _ => Self::Done(text.into()),
+        }
+    }
+
     /// Returns the reason of a refusal.
     pub(crate) fn refused(&self) -> Option<&str> {
         match self {

@@ -1,6 +1,6 @@
 //! The words about single people in a lesson's picture: their faults, and the card of one of them.
 
-use super::Subject;
+use super::FigureInputs;
 use super::states::title;
 use crate::analysis::snapshot::{NodeView, Snapshot, Status};
 use crate::base::english::{counted, grouped};
@@ -35,11 +35,11 @@ pub(super) fn faults(snapshot: &Snapshot, about: Option<usize>) -> Vec<Option<St
 
 /// Returns the rows of a person's card.
 pub(super) fn facts(
-    subject: &Subject<'_>,
+    subject: &FigureInputs<'_>,
     person: usize,
     about: Option<usize>,
 ) -> Vec<(String, String)> {
-    let Subject { run, snapshot, .. } = *subject;
+    let FigureInputs { run, snapshot, .. } = *subject;
     let view = &snapshot.nodes[person];
     let mut facts = Vec::new();
     let Some(member) = run.members().get(view.id) else {

@@ -2,7 +2,7 @@
 
 use super::messages::RECENT;
 use super::states::{are_apart, opinion};
-use super::{Subject, is_alive};
+use super::{FigureInputs, is_alive};
 use crate::base::sort;
 use crate::message::Liveness;
 use crate::simulation::journal::EventKind;
@@ -60,7 +60,7 @@ pub(crate) struct Link {
 }
 
 /// Returns the links between peers; none if there are too many.
-pub(super) fn of_peers(subject: &Subject<'_>) -> Vec<Link> {
+pub(super) fn of_peers(subject: &FigureInputs<'_>) -> Vec<Link> {
     let snapshot = subject.snapshot;
     if snapshot.links.len() > DENSITY_MAX * snapshot.nodes.len() {
         return Vec::new();
@@ -86,7 +86,7 @@ fn link(a: usize, b: usize, stroke: Stroke) -> Link {
 
 /// Returns all lines; `tellers` has the person who told each one.
 pub(super) fn of(
-    subject: &Subject<'_>,
+    subject: &FigureInputs<'_>,
     about: Option<usize>,
     tellers: &[Option<usize>],
 ) -> Vec<Link> {

@@ -1,6 +1,6 @@
 //! Chooses the arrangement of a lesson's picture.
 
-use super::Subject;
+use super::FigureInputs;
 use super::links::{Stroke, of_peers};
 use super::states::parts;
 use crate::analysis::snapshot::Snapshot;
@@ -27,7 +27,7 @@ fn has_few(groups: &[u32]) -> bool {
 
 /// Returns the arrangement; `tellers` has the person who told each one.
 pub(super) fn of(
-    subject: &Subject<'_>,
+    subject: &FigureInputs<'_>,
     about: Option<usize>,
     tellers: &[Option<usize>],
     before: &Plan,
@@ -94,7 +94,7 @@ pub(super) fn of(
 }
 
 /// Returns whether the lesson counts who is cut off, so that old groups would mislead.
-fn is_connecting(subject: &Subject<'_>) -> bool {
+fn is_connecting(subject: &FigureInputs<'_>) -> bool {
     subject.theme.count == Some(Count::Alone)
 }
 

@@ -1,6 +1,6 @@
 //! The state of each person in a lesson's picture.
 
-use super::{Subject, is_alive};
+use super::{FigureInputs, is_alive};
 use crate::analysis::snapshot::Status;
 use crate::base::english::grouped;
 use crate::base::text::printable;
@@ -71,14 +71,14 @@ pub(crate) fn opinion(run: &Simulation, of: usize, about: usize) -> Option<Liven
 }
 
 /// Returns whether two people who are alive think each other dead.
-pub(super) fn are_apart(subject: &Subject<'_>, a: usize, b: usize) -> bool {
+pub(super) fn are_apart(subject: &FigureInputs<'_>, a: usize, b: usize) -> bool {
     let is_up = |at: usize| subject.snapshot.nodes[at].status == Status::Up;
     let thinks_dead = |of, about| opinion(subject.run, of, about) == Some(Liveness::Dead);
     is_up(a) && is_up(b) && thinks_dead(a, b) && thinks_dead(b, a)
 }
 
 /// Returns the connected part that each person is in.
-pub(super) fn parts(subject: &Subject<'_>) -> Vec<u32> {
+pub(super) fn parts(subject: &FigureInputs<'_>) -> Vec<u32> {
     let snapshot = subject.snapshot;
     let links = snapshot.links.iter().map(|&(a, b, _)| (a, b));
     let links = links.filter(|&(a, b)| is_alive(snapshot, a) && is_alive(snapshot, b));
@@ -86,8 +86,8 @@ pub(super) fn parts(subject: &Subject<'_>) -> Vec<u32> {
 }
 
 /// Returns the state of each person.
-pub(super) fn of(subject: &Subject<'_>, about: Option<usize>) -> Vec<State> {
-    let Subject { run, snapshot, .. } = *subject;
+pub(super) fn of(subject: &FigureInputs<'_>, about: Option<usize>) -> Vec<State> {
+    let FigureInputs { run, snapshot, .. } = *subject;
     let count = snapshot.nodes.len();
     let name = about.map_or("", |about| &*snapshot.nodes[about].name);
     let news = News::of(subject, about);
@@ -154,7 +154,7 @@ struct News {
 
 impl News {
     /// Returns the newest favourite of the person that the lesson is about, or else the last message that was delivered by hand.
-    fn of(subject: &Subject<'_>, about: Option<usize>) -> Option<Self> {
+    fn of(subject: &FigureInputs<'_>, about: Option<usize>) -> Option<Self> {
         let run = subject.run;
         let (origin, book, version) = match about {
             Some(about) => {
@@ -181,8 +181,8 @@ impl News {
         })
     }
 
-    fn state(&self, subject: &Subject<'_>, at: usize) -> State {
-        let Subject { theme, run, .. } = *subject;
+    fn state(&self, subject: &FigureInputs<'_>, at: usize) -> State {
+        let FigureInputs { theme, run, .. } = *subject;
         let view = &subject.snapshot.nodes[at];
         let Some(member) = run.members().get(view.id) else {
             return State::default();

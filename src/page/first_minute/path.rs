@@ -12,7 +12,8 @@ use crate::command::{Command, Setting};
 use crate::message::{BookId, NodeId};
 use crate::network::Latency;
 use crate::network::topology::Topology;
-use crate::page::action::{Action, PathAction, RoomAction};
+use crate::page::action::Action;
+use crate::page::first_minute::action::PathAction;
 use crate::page::room::favourite;
 use crate::page::room::rehearsal::Rehearsal;
 use crate::page::rules::switches::Rule;
@@ -61,16 +62,12 @@ impl Step {
 
     /// Returns the action that begins it.
     pub(crate) fn action(self) -> Action {
-        action(PathAction::Step(self as usize))
+        Action::Path(PathAction::Step(self as usize))
     }
 
     pub(crate) fn next(self) -> Self {
         Self::ALL.get(self as usize + 1).copied().unwrap_or(self)
     }
-}
-
-pub(crate) fn action(action: PathAction) -> Action {
-    Action::Room(RoomAction::Path(action))
 }
 
 /// A visitor's place on the path.
@@ -140,7 +137,7 @@ impl Path {
                 );
             }
             PathAction::Step(index) => self.begin(Step::ALL.get(*index).copied(), &mut rehearsal),
-            PathAction::Open | PathAction::Close | PathAction::Type(_) => {}
+            PathAction::Open | PathAction::Opened | PathAction::Close | PathAction::Type(_) => {}
         }
         rehearsal.given
     }

@@ -1,6 +1,6 @@
 //! The marking of a homework while its files come in, one after the other.
 
-use crate::page::action::HomeworkAction;
+use crate::page::homework::action::HomeworkAction;
 use crate::teaching::homework::Homework;
 use crate::teaching::homework::files::GivenFile;
 use crate::teaching::homework::marks::Marks;

@@ -4,10 +4,10 @@ use std::borrow::Cow;
 
 use crate::base::time::SimTime;
 use crate::command::Command;
-use crate::page::action::{
-    Action, Dialog, InspectorAction, LessonAction, SelectAction, StageAction, TimeAction, Travel,
-    View,
-};
+use crate::page::action::{Action, Dialog, SelectAction, StageAction, Travel, View};
+use crate::page::inspector::action::InspectorAction;
+use crate::page::lesson::action::LessonAction;
+use crate::page::time::action::TimeAction;
 use crate::runs::link::Extent;
 use crate::runs::playback::SPEEDS;
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use self::fixes::{FixOrder, FixView};
 use crate::base::time::SimTime;
-use crate::page::action::LessonAction;
+use crate::page::lesson::action::LessonAction;
 use crate::simulation::Simulation;
 use crate::teaching::lesson::built_in::{PUZZLES, named_in_line};
 use crate::teaching::lesson::presentation::{LessonPresentation, PictureOptions, UsedIn};

@@ -3,7 +3,7 @@
 use crate::base::time::SimTime;
 use crate::command::Moment;
 use crate::message::NodeId;
-use crate::page::action::LessonAction;
+use crate::page::lesson::action::LessonAction;
 use crate::runs::playback::SPEEDS;
 use crate::runs::session::Session;
 use crate::teaching::lesson::Lesson;

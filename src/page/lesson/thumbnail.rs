@@ -9,7 +9,7 @@ use crate::analysis::snapshot::{Snapshot, Snapshotter, frame};
 use crate::base::time::SimTime;
 use crate::draw::layout::figure::Plan;
 use crate::message::NodeId;
-use crate::page::figure::{Figure, Subject, Theme};
+use crate::page::figure::{Figure, FigureInputs, Theme};
 use crate::page::picture::implied_links::implied_links;
 use crate::page::picture::seat_plan::SeatPlan;
 use crate::page::subject::exchange::find;
@@ -83,7 +83,7 @@ fn contrast(figure: &Figure) -> (bool, usize, usize) {
 fn figure(lesson: &Lesson, run: &Simulation, show: &PictureOptions) -> Figure {
     let snapshot = Snapshotter::default().snapshot(run);
     let figure = |show: &PictureOptions| {
-        let subject = Subject {
+        let subject = FigureInputs {
             theme: Theme::of(lesson),
             show,
             caption: "",

@@ -8,7 +8,7 @@ use crate::analysis::snapshot::Snapshotter;
 use crate::base::english::{capital, listed};
 use crate::draw::layout::figure::Plan;
 use crate::draw::layout::untangle::USUAL_SIZE;
-use crate::page::figure::{Figure, PEOPLE_MAX, Subject, Theme};
+use crate::page::figure::{Figure, FigureInputs, PEOPLE_MAX, Theme};
 use crate::page::picture::seat_plan::SeatPlan;
 use crate::simulation::Simulation;
 use crate::teaching::lesson::built_in::PUZZLES;
@@ -186,7 +186,7 @@ fn solutions(game: &Game) -> String {
 }
 
 fn question_figure(lesson: &Lesson, question: &str, run: &Simulation) -> Figure {
-    let subject = Subject {
+    let subject = FigureInputs {
         theme: Theme::of(lesson),
         show: &LessonPresentation::of(lesson).question_picture,
         caption: question,

@@ -9,13 +9,14 @@ use std::rc::Rc;
 use crate::analysis::exchange::Target;
 use crate::analysis::narration::Narrator;
 use crate::analysis::news::News;
-use crate::analysis::snapshot::Change;
+use crate::analysis::snapshot::Difference;
 use crate::base::english::capital;
 use crate::base::time::{Span, tenths};
 use crate::command::{Command, MessageAction};
 use crate::message::{NodeId, Packet, WireMessage};
 use crate::network::Flight;
-use crate::page::action::{Action, BarAction};
+use crate::page::action::Action;
+use crate::page::command_bar::action::BarAction;
 use crate::page::things::reach::Anchor;
 use crate::runs::history::History;
 use crate::simulation::journal::loss::Loss;
@@ -64,7 +65,7 @@ pub(crate) struct MessageView {
     /// What the receiver did, or why it did nothing.
     pub sentences: Vec<String>,
     /// What it changed in the receiver, and the row of a single rumor even if that stayed.
-    pub changes: Vec<Change>,
+    pub changes: Vec<Difference>,
     pub unlisted_change_count: usize,
     /// The rules that the receiver applied, or the lines of its script.
     pub rules: Vec<String>,

@@ -1,59 +1,107 @@
 //! Lets time pass: playback, and seeks that take several frames.
 
 use super::Model;
-use super::changes::Change;
+use super::opening::BeingOpened;
 use crate::command::Until;
-use crate::page::env::Stopwatch;
+use crate::page::action::Travel;
+use crate::page::caption::Caption;
+use crate::page::caption::scene::state_in_words;
+use crate::page::env::{Effect, Stopwatch};
+use crate::page::feature::{Changed, Request};
 use crate::page::feedback::echo::Echo;
+use crate::page::lesson::remote::result_before_mark;
+use crate::page::time::action::TimeAction;
+use crate::runs::link::Extent;
 use crate::runs::session::Progress;
 use crate::simulation::Goal;
 
-/// The interval between renderings of everything except the moving picture, in milliseconds.
-pub(super) const REFRESH_MS: f64 = 120.0;
-/// On slow machines, the interval as a multiple of the rendering time, and its maximum.
-const REFRESH_REST: f64 = 2.0;
-const REFRESH_MS_MAX: f64 = 1_000.0;
 /// The computing time per frame, in milliseconds.
-pub(super) const FRAME_BUDGET_MS: f64 = 10.0;
-/// The computing time per frame while something is opened and only its progress is shown.
-pub(super) const OPENING_BUDGET_MS: f64 = 40.0;
+const FRAME_BUDGET_MS: f64 = 10.0;
 /// The computing time per frame during a seek, whose intermediate states are not drawn.
 const SEEK_BUDGET_MS: f64 = 24.0;
 /// The time after a user action in which a seek runs before anything is drawn, so that the user sees a
 /// result at once. On slow machines starting the seek uses all of it.
 const AT_ONCE_BUDGET_MS: f64 = 15.0;
-/// The duration from which a seek counts as long, in milliseconds: a shorter one ends before the user
-/// could read a message about it.
-const LONG_SEEK_MS: f64 = 300.0;
-/// The interval at which the link for static/stopped.js is updated during playback, in milliseconds.
-const CRASH_LINK_MS: f64 = 5_000.0;
 
 impl Model {
+    #[expect(
+        clippy::redundant_closure_for_method_calls,
+        reason = "a method of `Mover` is tied to one lifetime"
+    )]
+    pub(super) fn act_on_time(&mut self, action: TimeAction) {
+        if !matches!(action, TimeAction::Wait(_)) {
+            self.feedback.notes.clear();
+            self.lend(|features, cx| features.message_panel.close_message(cx));
+        }
+        match action {
+            TimeAction::Toggle if self.session.is_moving() || self.session.is_seeking() => {
+                self.pause();
+            }
+            TimeAction::Toggle | TimeAction::Play => self.play(),
+            TimeAction::Pause => self.pause(),
+            TimeAction::StepEvent | TimeAction::StepBack => {
+                let way = if action == TimeAction::StepBack {
+                    Travel::Back
+                } else {
+                    Travel::On
+                };
+                let in_exchange = self.story.stop_in_exchange(way, self.session.run().now());
+                self.travel(|mover| mover.step(way, in_exchange));
+            }
+            TimeAction::StepRound => self.grant(Request::Run(Until::Rounds(1))),
+            TimeAction::RoundBack => self.travel(|mover| mover.round_back()),
+            TimeAction::Seek(instant) => self.travel(|mover| mover.seek(instant)),
+            TimeAction::SeekLive => self.travel(|mover| mover.seek_live()),
+            TimeAction::Mark(way) => {
+                let is_presenting = self.mode.is_presenting;
+                let find_result = || {
+                    self.with_facts(None, |facts| {
+                        result_before_mark(&self.session.history, way, facts)
+                    })
+                };
+                let result = is_presenting.then(find_result).flatten();
+                self.travel(|mover| mover.go_to_mark(way, result, is_presenting));
+            }
+            TimeAction::Undo => self.walk_actions(Travel::Back),
+            TimeAction::Redo => self.walk_actions(Travel::On),
+            TimeAction::Bookmark => self.travel(|mover| mover.bookmark()),
+            TimeAction::Speed(speed) => {
+                self.session.playback.speed = speed;
+                // The rounds may have become too quick to watch, or slow enough.
+                self.changed(Changed::Panel);
+            }
+            // Playback is not paused, so the play button keeps its meaning.
+            TimeAction::Wait(is_waiting) => {
+                self.is_waiting = is_waiting;
+                if self.session.playback.is_playing {
+                    self.session.playback.play();
+                    self.changed(Changed::Run);
+                }
+            }
+        }
+    }
+
     pub(super) fn play(&mut self) {
-        self.pace.is_waiting = false;
+        self.is_waiting = false;
         self.session.play();
-        self.story.pacer.interrupt();
-        self.changed(Change::Status);
+        self.pacer.interrupt();
+        self.changed(Changed::Status);
     }
 
     pub(super) fn pause(&mut self) {
         self.session.pause();
-        self.changed(Change::Run);
-        self.say(self.state_in_words());
-    }
-
-    /// Makes playback wait, or go on without a leap. It is not paused, so the play button keeps its meaning.
-    pub(super) fn wait_for_choice(&mut self, is_waiting: bool) {
-        self.pace.is_waiting = is_waiting;
-        if self.session.playback.is_playing {
-            self.session.playback.play();
-            self.changed(Change::Run);
-        }
+        self.changed(Changed::Run);
+        self.say(state_in_words(
+            &self.session,
+            self.features.write.is_under_judge(self.session.run()),
+        ));
     }
 
     /// Returns whether the app has to send a frame.
     pub(crate) fn needs_frame(&mut self) -> bool {
-        self.session.is_moving() || self.is_opening() || self.is_working()
+        self.session.is_moving()
+            || self.opening.as_ref().is_some_and(BeingOpened::is_loading)
+            || self.is_working()
     }
 
     /// Returns whether there is work that ends by itself, such as a seek or a sweep. Unlike playback, it goes on in a hidden tab.
@@ -61,94 +109,84 @@ impl Model {
         self.needs_frame() && !self.session.playback.is_playing
     }
 
+    /// Lets time pass, or long work go on. Returns whether to render.
     pub(super) fn on_frame(&mut self, now_ms: f64) -> bool {
         let stopwatch = Stopwatch::start(&self.env);
-        if self.is_opening() {
+        if self.opening.as_ref().is_some_and(BeingOpened::is_loading) {
             return self.advance_loading(now_ms, &stopwatch);
         }
+
         let was_live = self.session.history.is_live();
         if self.session.is_seeking() {
-            if std::mem::take(&mut self.pace.is_unseen) {
+            if self.pace.waits_for_first_view() {
                 return false;
             }
             // If it fails, the command bar says why.
             let _ = self.advance(&stopwatch, SEEK_BUDGET_MS);
             if self.session.history.is_seeking() {
-                return self.show_seek_progress(now_ms);
+                // The room is not redrawn: the user did not ask for the states in between.
+                let is_shown = self.pace.shows_seek(now_ms);
+                if is_shown {
+                    self.changed(Changed::Status);
+                }
+                return is_shown;
             }
-            self.pace.seek_since_ms = None;
-            self.apply_next();
+            self.pace.end_seek();
+            self.apply_waiting(false);
         } else if self.session.playback.is_playing
-            && !self.pace.is_waiting
-            && self.overlays.message.is_none()
+            && !self.is_waiting
+            && self.features.message_panel.open().is_none()
         {
             self.play_on(now_ms, &stopwatch);
-            self.work_for_chart(now_ms);
-            if self.session.run().mistakes() != self.screens.write.mistakes {
-                self.stop_at_mistake();
-            }
+            self.work(now_ms, true);
+            self.lend(|features, cx| features.write.stop_at_mistake(cx));
         } else {
-            return self.is_working() && self.work(now_ms, &stopwatch);
+            return self.work(now_ms, false);
         }
-        let has_changed_place = was_live != self.session.history.is_live();
-        if has_changed_place
-            || !self.session.is_moving()
-            || now_ms - self.pace.refreshed_ms >= self.pace.refresh_ms
+        self.show_frame(now_ms, was_live != self.session.history.is_live())
+    }
+
+    /// Refreshes the page if that is due, and else only its moving parts. Returns whether to render.
+    fn show_frame(&mut self, now_ms: f64, has_changed_place: bool) -> bool {
+        if !self
+            .pace
+            .begin_refresh(now_ms, has_changed_place || !self.session.is_moving())
         {
-            self.pace.refreshed_ms = now_ms;
-            self.changed(Change::Run);
-            if now_ms - self.pace.crash_link_ms >= CRASH_LINK_MS {
-                self.pace.crash_link_ms = now_ms;
-                self.store_link_for_crash();
+            if self.session.playback.is_playing {
+                self.changed(Changed::Clock);
             }
-            if self.session.playback.is_playing && !self.route.has_lesson() {
-                self.advance_caption(now_ms);
+            return self.pace.pass_frame(now_ms);
+        }
+
+        self.changed(Changed::Run);
+        if self.pace.renews_crash_link(now_ms) {
+            self.effects.push(Effect::KeepForCrash(
+                self.session.link(Extent::Moment, self.selection.node),
+            ));
+        }
+        if self.session.playback.is_playing && !self.route.has_lesson() {
+            let next = self.with_facts(None, Caption::of);
+            if self.pacer.advance(next, now_ms) && self.features.what_if.caption().is_none() {
+                self.feedback.announce(self.pacer.shown());
             }
-            // Refreshing the state and rendering the page take a frame each, so that playback stays
-            // smooth. If playback has stopped there is no next frame: a lesson may have paused it.
-            self.pace.is_to_render = !has_changed_place && self.session.is_moving();
-            return !self.pace.is_to_render;
         }
-        // In between, only the moving parts are drawn.
-        if self.session.playback.is_playing {
-            self.changed(Change::Clock);
-        }
-        let is_to_render = std::mem::take(&mut self.pace.is_to_render);
-        if std::mem::replace(&mut self.pace.is_being_drawn, is_to_render) {
-            // The first frame after a full rendering.
-            let rest = REFRESH_REST * (now_ms - self.pace.refreshed_ms);
-            self.pace.refresh_ms = rest.clamp(REFRESH_MS, REFRESH_MS_MAX);
-        }
-        is_to_render
-    }
-
-    /// Shows the progress of a long seek; returns whether to render. The room is not redrawn: the user did
-    /// not ask for the states in between.
-    fn show_seek_progress(&mut self, now_ms: f64) -> bool {
-        let since_ms = *self.pace.seek_since_ms.get_or_insert(now_ms);
-        let is_due = now_ms - self.pace.refreshed_ms >= REFRESH_MS;
-        if now_ms - since_ms < LONG_SEEK_MS || !is_due {
-            return false;
-        }
-        self.pace.refreshed_ms = now_ms;
-        self.changed(Change::Status);
-        true
-    }
-
-    /// Returns whether a seek is in progress that is too short to mention.
-    pub(super) fn is_in_short_seek(&self) -> bool {
-        let is_long = |since_ms| self.pace.refreshed_ms - since_ms >= LONG_SEEK_MS;
-        self.session.history.is_seeking()
-            && !self.session.asks()
-            && !self.pace.seek_since_ms.is_some_and(is_long)
+        // If playback has stopped there is no next frame: a lesson may have paused it.
+        self.pace
+            .end_refresh(!has_changed_place && self.session.is_moving())
     }
 
     /// Advances playback.
     fn play_on(&mut self, now_ms: f64, stopwatch: &Stopwatch) {
         let is_late = || stopwatch.is_over(FRAME_BUDGET_MS);
-        let stride = self
-            .stride_of_exchange()
-            .or_else(|| self.stride_of_first_rumor());
+        // The steps of an exchange, and the first rumor, are slow enough to be read.
+        let of_exchange = self
+            .story
+            .subject
+            .tracker
+            .exchange()
+            .and_then(|exchange| exchange.stride(self.session.run().now()));
+        let stride = of_exchange
+            .or_else(|| self.lend(|features, cx| features.first_minute.stride_of_first_rumor(cx)));
         self.session.playback.set_stride(stride);
         let usual_stop = self.session.stop_at;
         self.session.stop_at = usual_stop.or(self.story.subject.cases.pause_at(self.session.run()));
@@ -158,7 +196,7 @@ impl Model {
             Progress::Ended => self.pause(),
             Progress::Stuck(why) => {
                 if !why.is_empty() {
-                    self.bar.echo = Echo::Refused(why.into());
+                    self.feedback.echo = Echo::Refused(why.into());
                 }
                 self.pause();
             }
@@ -168,18 +206,18 @@ impl Model {
 
     /// Starts a seek to a condition, and completes it at once if it is short.
     pub(super) fn seek_until(&mut self, until: &Until) -> Result<(), String> {
-        self.close_message();
+        self.lend(|features, cx| features.message_panel.close_message(cx));
         self.session.begin_seek(until)?;
         self.session.stop_seek_at_mistake();
         // Short seeks end before anything is drawn.
         let outcome = self.advance_briefly();
-        self.changed(Change::Run);
+        self.changed(Changed::Run);
         outcome
     }
 
     /// Advances a seek for a time too short to notice.
     pub(super) fn advance_briefly(&mut self) -> Result<(), String> {
-        let asked = self.pace.asked.clone();
+        let asked = self.asked.clone();
         self.advance(&asked, AT_ONCE_BUDGET_MS)
     }
 
@@ -189,29 +227,44 @@ impl Model {
         let known = self.session.notes.len();
         let passing = self.session.advance(&|| stopwatch.is_over(budget_ms));
         let new = &self.session.notes[known..];
-        self.texts.notes.extend_from_slice(new);
+        self.feedback.notes.extend_from_slice(new);
         match passing {
             Progress::GoesOn => Ok(()),
             Progress::Asks => {
-                self.changed(Change::Status);
-                self.say_caption();
+                self.changed(Changed::Status);
+                self.say(self.pacer.shown().spoken());
                 Ok(())
             }
             Progress::Over | Progress::GoalReached | Progress::Ended => {
                 match done {
                     Some(done) => {
-                        self.bar.echo = Echo::Done(done.into());
-                        self.say_echo();
+                        self.feedback.echo = Echo::Done(done.into());
+                        self.say(self.feedback.echo.text());
                     }
-                    None => self.say(self.state_in_words()),
+                    None => self.say(state_in_words(
+                        &self.session,
+                        self.features.write.is_under_judge(self.session.run()),
+                    )),
                 }
                 Ok(())
             }
             Progress::Stuck(why) => {
-                self.bar.echo = Echo::Refused(why.clone().into());
+                self.feedback.echo = Echo::Refused(why.clone().into());
                 self.say(why.clone());
                 Err(why)
             }
         }
+    }
+
+    /// Refreshes the page after a jump in time or to another run. During a long seek, it shows
+    /// the checkpoint where the seek started until the target is reached.
+    pub(super) fn jumped(&mut self) {
+        self.lend(|features, cx| features.message_panel.close_message(cx));
+        self.snapshotter.forget();
+        self.story.subject.jump();
+        self.pacer.interrupt();
+        self.features.for_each(|feature| feature.forget_moment());
+        self.pace.jump(self.session.history.is_seeking());
+        self.changed(Changed::Run);
     }
 }

@@ -1,173 +1,121 @@
-//! Keeps a lesson's room in step with its cues, and prepares its texts and its picture.
+//! Keeps a lesson's room in step with its cues, and leads from part to part of a plan.
 
 use std::rc::Rc;
 
 use super::Model;
-use super::changes::Change;
-use super::parked_run::ParkedRun;
-use super::state::{Author, Line};
-use crate::analysis::highlight::Highlights;
-use crate::analysis::snapshot::keep_if_equal;
-use crate::analysis::snapshot::titles::{Titles, titles, ttl_titles};
-use crate::base::text::printable;
+use super::features::Features;
+use crate::base::time::SimTime;
 use crate::command::statements;
-use crate::page::action::{Action, HomeworkAction, LessonAction, Place, View};
-use crate::page::feedback::announcements::Announcer;
-use crate::page::figure::{Figure, PEOPLE_MAX, Subject, Theme};
-use crate::page::lesson::open::{Cue, OpenLesson};
+use crate::page::action::{Action, Place, View};
+use crate::page::command_bar::input::{Author, Line};
+use crate::page::feature::Changed;
+use crate::page::lesson::action::LessonAction;
+use crate::page::lesson::open::Cue;
+use crate::page::lesson::puzzle::OpenPuzzle;
+use crate::page::lesson::remote::{protocol_stops, user_command_times};
 use crate::page::lesson::request::LessonRequest;
+use crate::page::picture::seat_plan::SeatPlan;
+use crate::page::room::action::RoomAction;
 use crate::page::route::Route;
-use crate::runs::playback::REAL_TIME;
-use crate::runs::session::Session;
-use crate::teaching::exercise::{Exercise, is_exercise};
-use crate::teaching::lesson::lecture::{is_lecture, read_parts};
-use crate::teaching::lesson::lint::describe_problems;
+use crate::page::undo::parked_run::ParkedRun;
+use crate::runs::session::{Progress, Session};
+use crate::teaching::lesson::find_node;
+use crate::teaching::lesson::part::Part;
 use crate::teaching::lesson::puzzle::is_puzzle;
-use crate::teaching::lesson::rooms::PuzzleRoom;
-use crate::teaching::lesson::{Count, find_node, informed_nodes};
-
-/// Returns the name of the node that the lesson is about.
-fn lesson_about(lesson: &Option<OpenLesson>) -> Option<&str> {
-    lesson.as_ref()?.lesson().about.as_deref()
-}
 
 impl Model {
-    /// Returns the label and the action of the button that leaves the open lesson.
-    pub(crate) fn way_back(&self) -> Option<(String, Action)> {
-        self.screens.lesson.open.as_ref()?;
-        let view = &self.screens.lesson.view;
-
-        Some(if self.route.homework().is_some() {
-            (
-                "Homework".to_owned(),
-                Action::Homework(HomeworkAction::List),
-            )
-        } else {
-            (
-                format!("{} {}{}", view.called, view.at + 1, self.room_suffix()),
-                Action::Go(Place::Learn),
-            )
-        })
-    }
-
-    /// Returns the words that follow the name of a puzzle in another room than its original.
-    fn room_suffix(&self) -> String {
-        self.puzzle_room()
-            .and_then(PuzzleRoom::number)
-            .map_or(String::new(), |number| format!(", room {number}"))
-    }
-
-    /// Opens the lessons or the exercise of a file, if it has any; returns whether it has. A lecture opens at the part with this index.
-    pub(super) fn open_lesson_file(&mut self, name: &str, text: &str, index: usize) -> bool {
-        if is_exercise(text) {
-            if let Err(why) = self.with_screens(|screens, cx| screens.write.open_exercise(text, cx))
-            {
-                self.refuse(format!("{}: {why}", printable(name)));
-            } else if let Ok(exercise) = Exercise::read(text) {
-                for caveat in exercise.caveats() {
-                    self.add_note(&caveat);
-                }
-            }
-            return true;
-        }
-        let problems = describe_problems(text);
-        if !is_lecture(text) {
-            // It opens as a scenario, which takes a while, and then says why it is no lesson.
-            self.screens.lesson.misspelt = problems.into_iter().next();
-            return false;
-        }
-        match read_parts(text) {
-            Ok(parts) => {
-                self.go(Route::of_file(text, parts, index));
-                if self.route.has_lesson() {
-                    self.screens.lesson.problems = problems.into();
-                } else {
-                    for problem in &problems {
-                        self.add_note(problem);
-                    }
-                }
-            }
-            Err(why) => {
-                let is_named = problems.is_empty() || problems.contains(&why);
-                let why = if is_named { why } else { problems.join("; ") };
-                self.refuse(format!("{}: {why}", printable(name)));
-            }
-        }
-        true
-    }
-
-    pub(super) fn open_lesson(&mut self, lesson: OpenLesson) {
-        self.texts.notes.clear();
-        self.texts.announcer = Announcer::default();
-        self.screens.lesson.problems = Rc::default();
-        self.screens.lesson.open = Some(lesson);
-        self.follow_cues(vec![Cue::Begin]);
-    }
-
-    pub(super) fn act_on_lesson(&mut self, action: &LessonAction) {
-        if !self.act_on_plan(action) {
-            self.with_screens(|screens, cx| screens.lesson.update(action, cx));
-        }
-    }
-
     pub(super) fn grant_to_lesson(&mut self, request: LessonRequest) {
         match request {
             LessonRequest::Follow(cues) => {
                 self.follow_cues(cues);
-                self.screens.lesson.note_progress(&*self.env);
+                self.features.lesson.note_progress(&*self.env);
             }
-            LessonRequest::SetPuzzleUp => self.set_puzzle_up(),
+            LessonRequest::SetPuzzleUp => {
+                match self.features.lesson.puzzle().map(OpenPuzzle::session) {
+                    Some(Ok(session)) => self.session = session,
+                    Some(Err(why)) => self.refuse(why),
+                    None => return,
+                }
+                self.jumped();
+            }
+            LessonRequest::ShowProblems(problems) => {
+                self.lend(|features, cx| features.lesson.show_problems(problems, cx));
+            }
+            LessonRequest::KeepWin(room, moves) => {
+                self.features
+                    .homework
+                    .add_win(&*self.env, self.route.homework(), room, moves);
+            }
         }
     }
 
     pub(super) fn follow_cues(&mut self, cues: Vec<Cue>) {
         for cue in cues {
             match cue {
-                Cue::Begin => {
-                    let Some(lesson) = &self.screens.lesson.open else {
-                        return;
-                    };
-                    let text = &lesson.lesson().text;
-                    let speed = lesson.lesson().speed;
-                    let has_puzzle = is_puzzle(text);
-                    let rival = lesson.rival().map(str::to_owned);
-                    match Session::of_text(text) {
-                        Ok(session) => {
-                            self.bar.queue.clear();
-                            self.screens.lesson.plays_to = None;
-                            self.screens.lesson.puzzle = None;
-                            self.begin(session);
-                            self.session.playback.speed = speed;
-                            self.show_view(View::Picture);
-                            self.selection.node = find_node(
-                                self.session.run(),
-                                lesson_about(&self.screens.lesson.open),
-                            );
-                            if has_puzzle {
-                                self.open_puzzle();
-                            } else if let Some(rival) = rival {
-                                self.begin_race(&rival);
-                            }
-                        }
-                        Err(why) => self.refuse(why),
-                    }
-                }
-                Cue::Give(commands) if self.is_catching_up() => {
+                Cue::Begin => self.begin_lesson_room(),
+                // The run is on its way to a stop at full speed.
+                Cue::Give(commands) if self.session.is_seeking() || !self.queue.is_empty() => {
                     let lines = statements(&commands).map(|piece| piece.text.trim().to_owned());
-                    self.bar.queue.extend(lines.map(Line::Typed));
+                    self.queue.extend(lines.map(Line::Typed));
                 }
                 Cue::Give(commands) => self.enter(&commands, Author::Program),
-                Cue::PlayTo(at) => self.screens.lesson.plays_to = Some(at),
+                Cue::PlayTo(at) => self.features.lesson.play_to(at),
                 Cue::Leave => {
-                    if self.screens.lesson.puzzle.is_none() {
-                        self.keep_lesson_seats();
+                    let Features {
+                        lesson, picture, ..
+                    } = &mut self.features;
+                    if let (None, Some(figure)) = (lesson.puzzle(), lesson.figure()) {
+                        picture.keep_seats(self.session.run(), figure);
                     }
                     self.keep_own_room();
                     self.go_paused(Place::Playground);
                 }
             }
         }
-        self.changed(Change::Run);
+        self.changed(Changed::Run);
+    }
+
+    /// Sets up the room of the open lesson, with its puzzle or its race.
+    fn begin_lesson_room(&mut self) {
+        let Some(open) = self.features.lesson.open().cloned() else {
+            return;
+        };
+        let lesson = open.lesson();
+        let session = match Session::of_text(&lesson.text) {
+            Ok(session) => session,
+            Err(why) => return self.refuse(why),
+        };
+
+        self.queue.clear();
+        self.features.lesson.forget_play();
+        self.begin(session);
+        self.session.playback.speed = lesson.speed;
+        self.show_view(View::Picture);
+        self.selection.node = find_node(self.session.run(), lesson.about.as_deref());
+
+        if is_puzzle(&lesson.text) {
+            let Features {
+                lesson,
+                homework,
+                cards,
+                ..
+            } = &mut self.features;
+            lesson.open_puzzle(self.route.homework(), homework.student().as_ref());
+            let Some(game) = lesson.puzzle().map(OpenPuzzle::game) else {
+                return;
+            };
+            self.room.seats = Some(Rc::new(SeatPlan::of(game.run())));
+            if let Some(person) = game.goal().people(game.run()).first() {
+                cards.pick(*person);
+            }
+            lesson.resume_play(&*self.env);
+            self.show_view(View::Both);
+            self.grant_to_lesson(LessonRequest::SetPuzzleUp);
+        } else if let Some(rival) = open.rival() {
+            self.selection.node = None;
+            self.show_view(View::Compare);
+            self.lend(|features, cx| features.what_if.begin_race(lesson, rival, cx));
+        }
     }
 
     /// Lets the room of a lesson or of a plan's protocol become the playground's. *Undo* leads to the run that it has interrupted.
@@ -186,9 +134,9 @@ impl Model {
     pub(super) fn leave_lesson_for(&mut self, scenario: usize) -> Option<ParkedRun> {
         let interrupted = self.interrupted.take()?;
         // The lesson's commands and its node mean nothing in another room.
-        self.bar.queue.clear();
+        self.queue.clear();
         self.selection.node = None;
-        self.close_puzzle();
+        self.lend(|features, cx| features.lesson.close_puzzle(cx));
 
         // Before the lesson is closed, so that its run is not stored.
         self.load(scenario, None);
@@ -196,157 +144,110 @@ impl Model {
         Some(*interrupted)
     }
 
-    /// Closes the lesson. If the run that it has interrupted was given up, its room stays.
-    pub(super) fn close_lesson(&mut self) {
-        let lesson = self.screens.lesson.open.take();
-        self.session.playback.speed = REAL_TIME;
+    /// Carries out an action unless it is one for the open lesson or puzzle; returns whether it did.
+    pub(super) fn act_on_plan(&mut self, action: &LessonAction) -> bool {
+        if let (Route::PlanEnd(plan), LessonAction::Back) = (&self.route, action) {
+            self.go_to_result(Route::Plan(plan.clone()));
+            return true;
+        }
+        let Some(plan) = self.route.plan().cloned() else {
+            return false;
+        };
+        let is_protocol = matches!(plan.part(), Part::Protocol(_));
+        let (is_at_start, is_over) = self.features.lesson.place_in_part();
 
-        if self.interrupted.is_none() {
-            self.screens.lesson.left = lesson;
-            self.session.stop_at = None;
-            if self.stage.view != View::Compare {
-                self.show_view(View::Both);
+        let at = match action {
+            LessonAction::Open(at) => *at,
+            LessonAction::Next if is_protocol && self.advance_protocol() => return true,
+            LessonAction::Next if is_over => plan.at + 1,
+            LessonAction::Back if is_protocol && self.rewind_protocol() => return true,
+            LessonAction::Back if is_at_start && let Some(before) = plan.at.checked_sub(1) => {
+                self.go_to_result(Route::in_plan(plan, before));
+                return true;
+            }
+            LessonAction::Back if is_at_start => 0,
+            _ => return false,
+        };
+
+        self.go(Route::in_plan(plan, at));
+        true
+    }
+
+    /// Opens a lesson or a protocol at its last screen, so that Page Up takes back one press too many. Other parts begin again.
+    fn go_to_result(&mut self, part: Route) {
+        self.go(part);
+
+        if let Some(cues) = self.features.lesson.jump_to_end() {
+            self.follow_cues(cues);
+        } else if self.route.showcase().is_some() {
+            // Its room is small, so the whole walk is taken at once.
+            while self.advance_protocol() {
+                while self.session.is_seeking()
+                    && matches!(self.session.advance(&|| false), Progress::GoesOn)
+                {}
+                self.tell_choice();
             }
         }
     }
 
-    /// Puts a second run beside the lesson's, which begins with these commands.
-    fn begin_race(&mut self, rival: &str) {
-        self.selection.node = None;
-        self.show_view(View::Compare);
-        self.type_change(rival);
+    /// Goes to the next stop of a protocol's walk. Returns whether one was left.
+    fn advance_protocol(&mut self) -> bool {
+        let now = self.session.run().now();
+        if let Some(stop) = self.protocol_stops().into_iter().find(|stop| *stop > now) {
+            self.show_stop(stop);
+            return true;
+        }
+        if self.story.open_task(&self.session).is_none() {
+            return false;
+        }
+
+        self.act(Action::Room(RoomAction::TryTask));
+        self.pause();
+        self.tell_choice();
+        self.feedback.echo.refused().is_none()
     }
 
-    /// Updates the lesson's texts and numbers. Playback stops where the lesson has something to say.
-    pub(super) fn refresh_lesson(&mut self) {
-        let is_seeking = self.is_catching_up();
-        let Some(lesson) = &mut self.screens.lesson.open else {
-            return;
-        };
-        let has_arrived = !is_seeking && lesson.look(self.session.run().now());
-        let mut view = lesson.view(self.session.run());
-        if lesson.keeps_caption() {
-            view.text.clone_from(&self.screens.lesson.view.text);
+    /// Goes to the previous stop of a protocol's walk. Returns whether there was one.
+    fn rewind_protocol(&mut self) -> bool {
+        let now = self.session.run().now();
+        if now == SimTime::ZERO {
+            return false;
         }
-        let mut step_context = lesson.step_context();
-        if let Some(plan) = self.route.plan() {
-            plan.adapt(&mut view, &mut step_context);
+
+        let mut stop = self.protocol_stops().into_iter().rfind(|stop| *stop < now);
+        if stop.is_none() {
+            // The part begins again, which takes the task back.
+            let has_commands = user_command_times(&self.session.history).contains(&now);
+            self.go(self.route.clone());
+            stop = self
+                .protocol_stops()
+                .into_iter()
+                .rfind(|stop| has_commands && *stop <= now);
         }
-        view.titles[view.at] += &self.room_suffix();
-        self.screens.lesson.view = view;
-        if self.screens.lesson.puzzle.is_some() {
-            return self.refresh_puzzle();
+        if let Some(stop) = stop {
+            self.show_stop(stop);
         }
-        keep_if_equal(&mut self.screens.lesson.step_context, step_context);
-        self.screens.lesson.figure = self.figure();
-        let plays_to = self.screens.lesson.plays_to.take_if(|_| !is_seeking);
-        if has_arrived {
-            self.session.pause();
-        } else if plays_to.is_some() {
-            self.play();
-            self.session.stop_at = plays_to;
-        }
+        true
     }
 
-    /// Returns whether the run is on its way to a stop at full speed. Playing would cancel that.
-    fn is_catching_up(&self) -> bool {
-        self.session.is_seeking() || !self.bar.queue.is_empty()
+    fn show_stop(&mut self, stop: SimTime) {
+        self.feedback.notes.clear();
+        self.features.cards.forget_picks();
+        self.travel(|mover| mover.seek(stop));
+        self.tell_choice();
     }
 
-    fn figure(&self) -> Option<Rc<Figure>> {
-        let open = self.screens.lesson.open.as_ref()?;
-        let run = self.session.run();
-        if run.members().len() > PEOPLE_MAX || self.stage.view == View::Compare {
-            return None;
-        }
-        let subject = Subject {
-            theme: Theme::of(open.lesson()),
-            show: &open.show(),
-            caption: &self.screens.lesson.view.text,
-            run,
-            snapshot: &self.snapshot,
-            dots: &self.frame_of(run).dots,
-        };
-        // A room at its start has nothing to do with the picture before it.
-        let before = self
-            .screens
-            .lesson
-            .figure
-            .clone()
-            .filter(|_| run.events() > 0);
-        let mut before = before.unwrap_or_default();
-        let mut figure = Figure::of(&subject, &before.plan);
-        if self.screens.lesson.step_context.is_playing {
-            figure.keep_keys(&before);
-        }
-        keep_if_equal(&mut before, figure);
-        Some(before)
-    }
-
-    /// Tells screen readers the words that have appeared in the open lesson or puzzle.
-    pub(super) fn announce_lesson(&mut self) {
-        if !self.route.has_lesson() {
-            return;
-        }
-
-        let mut shown = if self.screens.lesson.puzzle.is_some() {
-            self.puzzle_texts()
-        } else {
-            let view = &self.screens.lesson.view;
-            let step = &self.screens.lesson.step_context;
-            let count = view.count.as_ref().filter(|_| !self.session.is_moving());
-            let count = count.map_or(String::new(), |(number, label)| format!("{number} {label}"));
-            let mut texts = vec![
-                view.lead.clone(),
-                view.text.clone(),
-                count,
-                view.leads_to.clone(),
-            ];
-            texts.extend(
-                step.fixes
-                    .iter()
-                    .map(|fix| format!("Fix {}: {}", fix.letter, fix.label)),
-            );
-            texts.extend(step.story.iter().map(|report| report.story.clone()));
-            texts
-        };
-        shown.extend(self.bar.echo.refused().map(str::to_owned));
-
-        if let Some(news) = self.texts.announcer.news(shown) {
-            self.texts.spoken = news.into();
-        }
-    }
-
-    /// Returns the titles of the messages in the lesson's picture.
-    pub(super) fn lesson_titles(&self) -> Titles {
-        let shows_ttl = self
-            .screens
-            .lesson
-            .open
-            .as_ref()
-            .is_some_and(|open| open.show().shows_ttl);
-        match self.selection.node {
-            Some(origin) if shows_ttl => ttl_titles(self.session.run(), origin),
-            about => titles(self.session.run(), about),
-        }
-    }
-
-    /// Returns the nodes that have heard the lesson's news, as highlights.
-    pub(super) fn heard_in_lesson(&self) -> Highlights {
-        if let Some(puzzle) = &self.screens.lesson.puzzle {
-            return puzzle.highlights(self.session.run());
-        }
-        // Each side of a race has its own.
-        if self.stage.view == View::Compare {
-            return Highlights::default();
-        }
-
-        let lesson = self.screens.lesson.open.as_ref().map(OpenLesson::lesson);
-        let lesson = lesson.filter(|lesson| lesson.count != Some(Count::FalseAlarms));
-        let about = lesson.and_then(|lesson| lesson.about.as_deref());
-        Highlights {
-            nodes: informed_nodes(self.session.run(), about),
-            ..Highlights::default()
-        }
+    fn protocol_stops(&self) -> Vec<SimTime> {
+        self.with_facts(None, |facts| {
+            protocol_stops(
+                &self.session.history,
+                self.story
+                    .subject
+                    .tracker
+                    .exchange()
+                    .map(|exchange| &**exchange),
+                facts,
+            )
+        })
     }
 }

@@ -3,12 +3,15 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::parked_run::ParkedRun;
-use super::run_notes::RunNote;
 use crate::check::safety::LINK as CHECK;
-use crate::page::env::{Env, Location};
+use crate::page::env::{Effect, Env, Location};
+use crate::page::mode::Mode;
 use crate::page::route::{Address, Route, with_presenting, with_scenario};
 use crate::page::subject::viewpoint::Viewpoint;
+use crate::page::undo::notes::RunNote;
+use crate::page::undo::parked_run::ParkedRun;
+use crate::runs::link::Extent;
+use crate::runs::session::Session;
 use crate::teaching::lesson::LINK_PREFIX as LESSON;
 
 /// What a change of the address asks of the root.
@@ -31,6 +34,8 @@ pub(super) enum NavigationRequest {
     RenewLink,
 }
 
+/// The longest link that goes into the address bar, in characters.
+pub(super) const ADDRESS_CHARS_MAX: usize = 8_000;
 /// The rooms that wait in memory behind Back, and behind Forward. Those farther away open from their links.
 const NEAR_ROOMS: u32 = 3;
 
@@ -42,6 +47,8 @@ pub(super) struct Navigation {
     /// The link to that route's file.
     file: Option<Arc<str>>,
     query: String,
+    /// The link last read from or written to the address.
+    pub link: String,
     /// The number of the entry's room. Each choice of a scenario counts on.
     pub room: u32,
     /// The rooms that were left, by number, each with whether it played.
@@ -183,14 +190,39 @@ impl Navigation {
     }
 
     /// Returns the scenario that the current entry names.
-    pub(super) fn scenario(&self) -> Option<usize> {
+    fn scenario(&self) -> Option<usize> {
         Address::read(&self.query).scenario
     }
 
-    /// Lets the current entry name another scenario or none, and returns its query.
-    pub(super) fn name_scenario(&mut self, scenario: Option<usize>) -> String {
+    /// Returns the link that the address needs to lead to the file or the run; empty if its query does that, or if the run is too long.
+    pub(super) fn link_in_address(
+        &self,
+        route: &Route,
+        session: &Session,
+        outlasts_reload: bool,
+    ) -> String {
+        if let Some(link) = route.link() {
+            return link.to_string();
+        }
+
+        let is_named = || {
+            !session.has_begun()
+                && self.link == super::first_session(self.scenario()).link(Extent::Moment, None)
+        };
+        if !outlasts_reload || self.link.len() > ADDRESS_CHARS_MAX || is_named() {
+            return String::new();
+        }
+        self.link.clone()
+    }
+
+    /// Corrects the scenario that the current entry names, if *Undo* or a file has brought another run. Returns the new query.
+    pub(super) fn correct_scenario(&mut self, scenario: Option<usize>) -> Option<String> {
+        let is_stale = self.scenario().is_some_and(|named| Some(named) != scenario);
+        if !is_stale || self.waiting_link.is_some() {
+            return None;
+        }
         self.query = with_scenario(&self.query, scenario);
-        self.query.clone()
+        Some(self.query.clone())
     }
 
     /// Lets the current entry say whether it is presented, and returns its query if that has changed.
@@ -199,11 +231,17 @@ impl Navigation {
         Some(self.query.clone())
     }
 
-    /// Takes the entry with this query for that of the route and the room.
-    pub(super) fn note_entry(&mut self, route: &Route, query: String) {
+    /// Takes the entry with this query for that of the route and the room. Returns the effect that marks it.
+    pub(super) fn note_entry(
+        &mut self,
+        route: &Route,
+        query: String,
+        mode: Mode,
+    ) -> Option<Effect> {
         self.options = route.options();
         self.file = route.link().cloned();
         self.query = query;
+        (!mode.is_embedded).then_some(Effect::MarkEntry(self.room))
     }
 
     /// Returns the query of a new entry if the route has changed or a scenario was chosen, and whether it is the latter.

@@ -1,28 +1,31 @@
 //! Opens links, files and stored runs, in slices if that takes long.
 
 use super::Model;
-use super::changes::Change;
-use super::frames::{OPENING_BUDGET_MS, REFRESH_MS};
-use super::parked_run::ParkedRun;
-use super::run_notes::RunNote;
-use super::state::StoredAt;
-use super::story::Recalled;
-use super::texts::short;
 use crate::analysis::snapshot::seconds;
 use crate::base::english::{capital, counted};
 use crate::check::safety::{LINK as CHECK, Question};
 use crate::command::{Sweep, Until};
-use crate::page::action::{Action, Place, RunAction, SafetyAction, TimeAction, Travel};
+use crate::page::action::{Action, Place, Travel};
 use crate::page::caption::{Notice, Work};
+use crate::page::check::action::SafetyAction;
 use crate::page::env::{Stopwatch, Visit};
+use crate::page::feature::Changed;
 use crate::page::feedback::echo::Echo;
+use crate::page::feedback::short;
 use crate::page::route::{Address, part_in};
-use crate::runs::loader::{LoadProgress, LoadedRun, Loader, decoded, is_script, is_script_name};
+use crate::page::stored_runs::returning::Returning;
+use crate::page::subject::story::Recalled;
+use crate::page::time::action::TimeAction;
+use crate::page::toolbar::action::RunAction;
+use crate::page::undo::notes::{RunNote, StoredAt};
+use crate::page::undo::parked_run::ParkedRun;
+use crate::runs::loader::{LoadProgress, LoadedRun, Loader, decoded};
 use crate::runs::session::Session;
-use crate::runs::storage::SavedRun;
-use crate::teaching::homework::hand_in::HandIn;
 use crate::teaching::lesson::link::open_link_body;
 use crate::teaching::lesson::{LINK_PREFIX as LESSON, restore_failure_story};
+
+/// The computing time per frame while something is opened and only its progress is shown.
+const OPENING_BUDGET_MS: f64 = 40.0;
 
 /// A file or link that is being opened.
 pub(super) struct BeingOpened {
@@ -34,12 +37,15 @@ pub(super) struct BeingOpened {
     note: Option<RunNote>,
 }
 
-/// A stored run that is being restored.
-pub(super) struct Returning {
-    pub(super) key: String,
-    pub(super) kept: SavedRun,
-    /// The message for when it is open.
-    pub(super) what: &'static str,
+impl BeingOpened {
+    /// Returns whether it goes on without waiting for an answer.
+    pub(super) fn is_loading(&self) -> bool {
+        !self.opening.asks()
+    }
+
+    pub(super) fn lift_limit(&mut self) {
+        self.opening.lift_limit();
+    }
 }
 
 /// The source of something that is being opened.
@@ -63,37 +69,53 @@ impl Model {
     /// Opens the link in an address, given from `#` on, if there is one.
     pub(super) fn open_address(&mut self, hash: &str, is_loaded_with: bool) {
         let link = hash.trim_start_matches('#');
-        if link == self.address_link && matches!(self.bar.echo, Echo::Refused(_)) {
+        if link == self.navigation.link && matches!(self.feedback.echo, Echo::Refused(_)) {
             // The user came back from a link that did not open.
-            self.bar.echo = Echo::Idle;
-            self.changed(Change::Status);
+            self.feedback.echo = Echo::Idle;
+            self.changed(Changed::Status);
         }
-        if link.is_empty() || link == self.address_link {
+        if link.is_empty() || link == self.navigation.link {
             return;
         }
         if let Some(lesson) = link.strip_prefix(LESSON) {
             return match open_link_body(lesson) {
                 Ok((text, warning)) => {
                     let query = self.env.location().query;
-                    self.open_lesson_file("the link", &text, part_in(&query).unwrap_or(0));
+                    self.lend(|features, cx| {
+                        features.take_teaching("the link", &text, part_in(&query).unwrap_or(0), cx)
+                    });
                     let moves = Address::read(&query).moves;
-                    self.with_screens(|screens, cx| screens.lesson.watch_moves(moves, cx));
+                    self.lend(|features, cx| features.lesson.watch_moves(moves, cx));
                     if let Some(warning) = warning {
                         self.add_note(warning);
                     }
                 }
                 Err(why) => {
                     let from = OpenedFrom::Link(is_loaded_with);
-                    self.not_opened(&from, self.address_link.clone(), &why);
+                    self.not_opened(&from, self.navigation.link.clone(), &why);
                 }
             };
         }
         if let Some(check) = link.strip_prefix(CHECK) {
-            return self.open_check_link(check);
+            return match Question::of_link_within(check) {
+                Ok((question, within)) => {
+                    self.go(Place::Check);
+                    self.act(Action::Safety(SafetyAction::Ask(question, within)));
+                }
+                Err(why) => self.refuse(why),
+            };
         }
         let opening = Loader::link(link);
-        let written = std::mem::replace(&mut self.address_link, link.to_owned());
-        self.begin_opening(opening, OpenedFrom::Link(is_loaded_with), written);
+        let written = std::mem::replace(&mut self.navigation.link, link.to_owned());
+        let note = is_loaded_with
+            .then(|| self.run_notes.of_link(link, self.navigation.room))
+            .flatten();
+        self.begin_opening(
+            opening,
+            OpenedFrom::Link(is_loaded_with),
+            written,
+            note.map(|it| it.run),
+        );
     }
 
     /// Opens a file as a lesson, an exercise, a configuration, a script or a run, whichever it is.
@@ -103,7 +125,7 @@ impl Model {
             Err(why) => Err(format!("{name} cannot be read: {why}")),
         };
         if let Ok(read) = &read
-            && self.open_on_its_screen(name, &read.text)
+            && self.lend(|features, cx| features.take_file(name, &read.text, cx))
         {
             if let Some(guess) = read.guess_note() {
                 self.add_note(&format!("{name}: {guess}"));
@@ -111,54 +133,35 @@ impl Model {
             return;
         }
         let opening = read.and_then(|read| Loader::decoded(name, read));
-        let written = self.address_link.clone();
-        self.begin_opening(opening, OpenedFrom::File(name.to_owned()), written);
+        let written = self.navigation.link.clone();
+        self.begin_opening(opening, OpenedFrom::File(name.to_owned()), written, None);
     }
 
-    /// Opens or refuses a file that is no run. Returns whether it is such a file.
-    fn open_on_its_screen(&mut self, name: &str, text: &str) -> bool {
-        if HandIn::read(text).is_ok() {
-            self.refuse(format!(
-                "{name} is a student's homework; open the homework's link, and drop the file there"
-            ));
-            return true;
-        }
-        // A configuration in Rust has functions too.
-        if !is_script_name(name) && (self.open_lesson_file(name, text, 0) || self.check_file(text))
+    /// Opens the text of a scenario. One of a sweep's runs gets an entry of its own, so that Back leads to the sweep.
+    pub(super) fn open_text(&mut self, text: &str) {
+        let from = if self
+            .features
+            .experiments
+            .sweep_in_sight(&self.route)
+            .is_some()
         {
-            return true;
-        }
-        if !is_script(name, text) {
-            return false;
-        }
-        self.with_screens(|screens, cx| screens.write.open_protocol(name, text, cx))
-            .unwrap_or_else(|why| self.refuse(why));
-        true
-    }
-
-    /// Starts to open something, and finishes at once if that is quick.
-    pub(super) fn begin_opening(
-        &mut self,
-        opening: Result<Loader, String>,
-        from: OpenedFrom,
-        written: String,
-    ) {
-        let note = match &from {
-            OpenedFrom::Link(true) => self
-                .run_notes
-                .of_link(&self.address_link, self.navigation.room)
-                .map(|it| it.run),
-            OpenedFrom::Stored(returning) => self
-                .run_notes
-                .of_any_run(&returning.kept.link)
-                .map(RunNote::without_list),
-            _ => None,
+            self.settle();
+            OpenedFrom::Sweep {
+                room: self.navigation.begin_room(),
+            }
+        } else {
+            OpenedFrom::File("that run".to_owned())
         };
-        self.begin_opening_noted(opening, from, written, note);
+        self.begin_opening(
+            Loader::file("run.txt", text),
+            from,
+            self.navigation.link.clone(),
+            None,
+        );
     }
 
-    /// Does the same for a run that this tab may have had before.
-    pub(super) fn begin_opening_noted(
+    /// Starts to open something, and finishes at once if that is quick. A run that this tab has had before has a `note`.
+    pub(super) fn begin_opening(
         &mut self,
         opening: Result<Loader, String>,
         from: OpenedFrom,
@@ -167,7 +170,7 @@ impl Model {
     ) {
         let note = note.map(RunNote::migrated);
         self.session.pause();
-        self.texts.notes.clear();
+        self.feedback.notes.clear();
         // The address of another place also has the run that waits in the playground.
         if !matches!(from, OpenedFrom::Link(true)) {
             self.show_room();
@@ -197,16 +200,15 @@ impl Model {
         let is_late = || stopwatch.is_over(OPENING_BUDGET_MS);
         match being_opened.opening.advance(&is_late) {
             Ok(LoadProgress::GoesOn) => {
-                let is_due = now_ms == 0.0 || now_ms - self.pace.refreshed_ms >= REFRESH_MS;
+                let is_due = self.pace.shows_progress(now_ms, now_ms == 0.0);
                 if is_due {
-                    self.pace.refreshed_ms = now_ms;
-                    self.changed(Change::Status);
+                    self.changed(Changed::Status);
                 }
                 return is_due;
             }
             Ok(LoadProgress::Asks) => {
-                self.changed(Change::Status);
-                self.say_caption();
+                self.changed(Changed::Status);
+                self.say(self.pacer.shown().spoken());
             }
             Ok(LoadProgress::Opened(opened)) => {
                 if let Some(being_opened) = self.opening.take() {
@@ -238,7 +240,9 @@ impl Model {
                 if let Some(note) = note {
                     self.recall_run(note);
                 }
-                self.resume_run(self.stored_runs.open.clone());
+                self.features
+                    .stored_runs
+                    .resume(self.features.stored_runs.stored_at());
                 return self.pass_room(way, left, was_playing);
             }
             OpenedFrom::Sweep { room } => {
@@ -249,47 +253,53 @@ impl Model {
             }
             OpenedFrom::File(name) => {
                 self.open(opened, &format!("opened {name}"), None);
-                self.show_script_of_run(false);
-                if let Some(why) = self.screens.lesson.misspelt.take() {
+                self.lend(|features, cx| features.write.show_script_of_run(false, cx));
+                if let Some(why) = self.features.lesson.take_misspelt() {
                     self.add_note(&format!("this is no lesson yet: {why}"));
                 }
             }
             OpenedFrom::Stored(returning) => {
                 // A visitor who goes on with the first room of an earlier visit keeps the steps.
                 let keeps_path = self.is_only_greeting() && opened.scenario == Some(0);
-                let path = self.story.path.clone().filter(|_| keeps_path);
-                self.show_stored_run(opened, returning);
+                let path = self
+                    .features
+                    .first_minute
+                    .path()
+                    .cloned()
+                    .filter(|_| keeps_path);
+                opened.retitle(&returning.kept.title, &returning.kept.story);
+                self.open(opened, returning.what, returning.stored_at);
                 self.session.history.mark_as_own();
-                self.story.path = path;
-                self.story.pacer.interrupt();
-                self.changed(Change::Run);
+                self.features.first_minute.set_path(path);
+                self.pacer.interrupt();
+                self.changed(Changed::Run);
             }
             OpenedFrom::Link(false) => {
                 self.open(opened, "opened the link", None);
-                self.show_script_of_run(false);
+                self.lend(|features, cx| features.write.show_script_of_run(false, cx));
             }
             OpenedFrom::Link(true) => {
                 // An earlier run may be stored with the same link.
                 let stored_at = match &note {
                     Some(note) => note.stored_at.clone(),
-                    None => self.stored_at_of_address(),
+                    None => self.features.stored_runs.find(&self.navigation.link),
                 };
                 let is_own = stored_at.is_some() || self.env.visit() == Visit::Reload;
                 let sweep = opened.sweep.clone();
                 let noted = self
                     .run_notes
-                    .of_link(&self.address_link, self.navigation.room);
+                    .of_link(&self.navigation.link, self.navigation.room);
                 // The run that was there has only stood in for this one.
                 let stand_in = self.begin_opened(opened, "opened the link", stored_at);
-                self.rooms = noted.map_or(stand_in.rooms, |it| it.rooms);
+                self.undo.rooms = noted.map_or(stand_in.rooms, |it| it.rooms);
                 self.show_opened(sweep);
-                self.show_script_of_run(is_own);
+                self.lend(|features, cx| features.write.show_script_of_run(is_own, cx));
                 self.story.is_first_sight =
-                    !is_own && !self.mode.is_embedded && !self.stored_runs.has_others();
-                self.changed(Change::Status);
+                    !is_own && !self.mode.is_embedded && !self.features.stored_runs.has_others();
+                self.changed(Changed::Status);
                 if let Some(view) = self.mode.view {
                     self.show_view(view);
-                    self.changed(Change::Run);
+                    self.changed(Changed::Run);
                 }
                 if self.mode.is_playing {
                     self.play();
@@ -302,83 +312,41 @@ impl Model {
             self.recall_run(note);
         } else if let Some(viewpoint) = viewpoint {
             if viewpoint.is_greeted && self.session.scenario == Some(0) {
-                self.offer_path();
+                self.features
+                    .first_minute
+                    .offer(self.session.run(), &*self.env);
             }
             self.story.on_arrival = Some(Recalled::Viewpoint(Box::new(viewpoint)));
-            self.changed(Change::Run);
+            self.changed(Changed::Run);
         }
     }
 
     /// Reports that something was not opened.
     fn not_opened(&mut self, from: &OpenedFrom, written: String, why: &str) {
-        self.address_link = written;
-        self.changed(Change::Status);
+        self.navigation.link = written;
+        self.changed(Changed::Status);
         if !matches!(from, OpenedFrom::Link(_)) {
             return self.refuse(why.to_owned());
         }
         let why = short(why);
         let title = &self.session.title;
         let sentence = format!("{}; this is {title} instead", capital(&why));
-        self.bar.echo = Echo::Refused(why.into());
-        self.notify(Notice::Refusal(format!("{sentence}.")));
+        self.feedback.echo = Echo::Refused(why.into());
+        self.show_caption(Some(Notice::Refusal(format!("{sentence}."))));
         self.say(sentence);
-    }
-
-    /// Returns whether something is being opened without waiting for an answer.
-    pub(super) fn is_opening(&self) -> bool {
-        let opening = self.opening.as_ref();
-        opening.is_some_and(|being_opened| !being_opened.opening.asks())
     }
 
     /// Stops opening something and keeps the current run.
     pub(super) fn stop_opening(&mut self) {
         if let Some(being_opened) = self.opening.take() {
-            self.address_link = being_opened.written;
+            self.navigation.link = being_opened.written;
             let what = being_opened.opening.title();
             let title = &self.session.title;
             let sentence = format!("stopped opening {what}; this is still {title}");
-            self.bar.echo = Echo::Done(short(&sentence).into());
-            self.changed(Change::Run);
-            self.say_echo();
+            self.feedback.echo = Echo::Done(short(&sentence).into());
+            self.changed(Changed::Run);
+            self.say(self.feedback.echo.text());
         }
-    }
-
-    /// Lets a long operation, which has asked the user, continue without a limit.
-    pub(super) fn continue_without_limit(&mut self) {
-        match &mut self.opening {
-            Some(being_opened) => being_opened.opening.lift_limit(),
-            None => self.session.lift_limit(),
-        }
-        self.changed(Change::Status);
-    }
-
-    /// Describes the opening or the seek in progress, with a button to stop it.
-    pub(super) fn work_in_progress(&self) -> Option<Work> {
-        let (sentence, asks, stop) = if let Some(being_opened) = &self.opening {
-            let opening = &being_opened.opening;
-            let (doing, percent) = opening.progress();
-            let title = short(opening.title());
-            let sentence = format!("Opening {title}. {doing}: {percent}%.");
-            let stop = ("Stop opening", Action::Runs(RunAction::StopOpening));
-            (sentence, opening.asks(), stop)
-        } else {
-            let (what, percent) = self.session.progress()?;
-            let run = self.session.run();
-            let how_far = percent.map_or(String::new(), |percent| format!("{percent}%, "));
-            let events = counted(run.events(), "event");
-            let sentence = format!(
-                "{}: {how_far}{}, {events}.",
-                short(what),
-                seconds(run.now())
-            );
-            let stop = ("Stop here", Action::Time(TimeAction::Pause));
-            (sentence, self.session.asks(), stop)
-        };
-        Some(Work {
-            sentence,
-            asks,
-            stop,
-        })
     }
 
     /// Shows what was opened, as an action that *Undo* takes back. `stored_at` is its place in the browser's storage, if it is there
@@ -388,7 +356,7 @@ impl Model {
         let sweep = opened.sweep.clone();
         let left = self.begin_opened(opened, what, stored_at);
         if is_after_greeting {
-            self.rooms = left.rooms;
+            self.undo.rooms = left.rooms;
         } else {
             self.come_from(left);
         }
@@ -408,13 +376,13 @@ impl Model {
         let selected = opened.selected;
         let echo = format!("{what}: {}", opened.title);
         self.overlays.dialog = None;
-        self.flooding_room = None;
+        self.features.rules.forget_flooding_room();
         let left = self.begin(Session::opened(opened));
         self.navigation.waiting_link = None;
         let echo = self.session.done_message().map_or(echo, str::to_owned);
-        self.bar.echo = Echo::Routine(echo.into());
-        self.bar.last_line = None;
-        self.set_stored_at(stored_at);
+        self.feedback.echo = Echo::Routine(echo.into());
+        self.feedback.last_line = None;
+        self.features.stored_runs.set_open(stored_at);
         self.selection.node = selected.map(|port| self.session.run().directory().at_port(port));
         interrupted.unwrap_or(left)
     }
@@ -424,38 +392,54 @@ impl Model {
         let selected = self.selection.node.take();
         if self.session.is_seeking() {
             // Only the caption of the run's start has them.
-            self.texts.notes.extend_from_slice(&self.session.notes);
+            self.feedback.notes.extend_from_slice(&self.session.notes);
             // If it fails, the command bar says why.
             let _ = self.advance_briefly();
         }
-        self.changed(Change::Run);
+        self.changed(Changed::Run);
         self.select(selected.filter(|id| self.session.run().members().get(*id).is_some()));
         // An address can name an experiment together with the run that it is about.
         if self.route.experiment().is_some() {
             self.go(self.route.clone());
         }
         if let Some((sweep, until)) = sweep
-            && let Err(why) = self.sweep(sweep, until)
+            && let Err(why) =
+                self.lend(|features, cx| features.experiments.start_sweep(sweep, until, cx))
         {
             return self.add_note(&why);
         }
-        self.say_echo();
+        self.say(self.feedback.echo.text());
     }
+}
 
-    /// Opens a link to a question of Check, given without its beginning.
-    fn open_check_link(&mut self, link: &str) {
-        match Question::of_link_within(link) {
-            Ok((question, within)) => {
-                self.go(Place::Check);
-                self.act(Action::Safety(SafetyAction::Ask(question, within)));
-            }
-            Err(why) => self.refuse(why),
-        }
-    }
-
-    /// Checks the text of a file, if Check is in sight and the text is a configuration; returns whether it is.
-    fn check_file(&mut self, text: &str) -> bool {
-        self.place() == Place::Check
-            && self.with_screens(|screens, cx| screens.check.take_file(text, cx.env))
-    }
+/// Describes the opening or the seek in progress, with a button to stop it.
+pub(super) fn work_in_progress(
+    being_opened: Option<&BeingOpened>,
+    session: &Session,
+) -> Option<Work> {
+    let (sentence, asks, stop) = if let Some(being_opened) = being_opened {
+        let opening = &being_opened.opening;
+        let (doing, percent) = opening.progress();
+        let title = short(opening.title());
+        let sentence = format!("Opening {title}. {doing}: {percent}%.");
+        let stop = ("Stop opening", Action::Runs(RunAction::StopOpening));
+        (sentence, opening.asks(), stop)
+    } else {
+        let (what, percent) = session.progress()?;
+        let run = session.run();
+        let how_far = percent.map_or(String::new(), |percent| format!("{percent}%, "));
+        let events = counted(run.events(), "event");
+        let sentence = format!(
+            "{}: {how_far}{}, {events}.",
+            short(what),
+            seconds(run.now())
+        );
+        let stop = ("Stop here", Action::Time(TimeAction::Pause));
+        (sentence, session.asks(), stop)
+    };
+    Some(Work {
+        sentence,
+        asks,
+        stop,
+    })
 }

@@ -1,34 +1,70 @@
 //! Puts another run into the room: a scenario, another seed, or one that has waited.
 
 use super::Model;
-use super::changes::Change;
-use super::parked_run::ParkedRun;
 use crate::base::rng::Seed;
-use crate::command::Command;
-use crate::message::NodeId;
+use crate::base::text::printable;
 use crate::page::action::View;
+use crate::page::env::Effect;
+use crate::page::feature::Changed;
 use crate::page::feedback::echo::Echo;
-use crate::page::remake::begin_again::{
-    FITTED_MAX, FloodingRoom, fitted, showcase_with_own_options,
-};
-use crate::page::remake::{Remade, named};
-use crate::protocol::ProtocolConfig;
-use crate::protocol::guide::Entry;
-use crate::runs::loader::LoadedRun;
+use crate::page::room::view::RoomView;
+use crate::page::subject::story::Story;
+use crate::page::toolbar::action::RunAction;
+use crate::page::undo::parked_run::ParkedRun;
+use crate::runs::link::Extent;
 use crate::runs::session::Session;
-use crate::runs::showcase::Showcase;
 
 impl Model {
+    pub(super) fn act_on_runs(&mut self, action: RunAction) {
+        let mut refuse = |why: String| self.feedback.echo = Echo::Refused(why.into());
+        match action {
+            RunAction::Scenario(scenario) => self.choose_scenario(scenario),
+            RunAction::StartAfresh => self.start_afresh(),
+            RunAction::Seed(text) => match text.trim().parse() {
+                Ok(seed) => self.reseed(Seed(seed)),
+                Err(_) => refuse(format!("{text} is not a seed; a seed is a whole number")),
+            },
+            RunAction::FreshSeed => match self.env.fresh_seed() {
+                Some(seed) => self.reseed(seed),
+                None => refuse("this browser provides no random numbers; type a seed".to_owned()),
+            },
+
+            RunAction::Switch(id) => {
+                self.features.side_views.forget_event();
+                self.travel(|mover| mover.switch_run(id));
+            }
+            RunAction::Delete(id) => self.travel(|mover| mover.delete_run(id)),
+            RunAction::Rename(name) => {
+                self.session.history.rename(&printable(&name));
+                self.changed(Changed::Run);
+            }
+
+            RunAction::OpenKept => self.lend(|features, cx| features.stored_runs.open_last_run(cx)),
+            RunAction::BringBack(key) => {
+                self.lend(|features, cx| features.stored_runs.open_key(&key, cx));
+            }
+            RunAction::AskForFile => self.effects.push(Effect::AskForFile),
+            RunAction::StopOpening => self.stop_opening(),
+            RunAction::GoOn => {
+                match &mut self.opening {
+                    Some(being_opened) => being_opened.lift_limit(),
+                    None => self.session.lift_limit(),
+                }
+                self.changed(Changed::Status);
+            }
+        }
+    }
+
     /// Loads a scenario, at its first instant and paused. Returns the run that it replaces.
     pub(super) fn load(&mut self, scenario: usize, seed: Option<Seed>) -> Option<ParkedRun> {
         match Session::scenario(scenario, seed) {
             Ok(session) => {
-                self.texts.notes.clear();
-                self.flooding_room = None;
+                self.feedback.notes.clear();
+                self.features.rules.forget_flooding_room();
                 Some(self.begin(session))
             }
             Err(why) => {
-                self.bar.echo = Echo::Refused(why.into());
+                self.feedback.echo = Echo::Refused(why.into());
                 None
             }
         }
@@ -44,13 +80,15 @@ impl Model {
                 let path = left.path.clone();
                 self.come_from(left);
                 if let Some(path) = path {
-                    self.story.path = Some(path.moved_to(self.session.run()));
-                    self.changed(Change::Run);
+                    self.features
+                        .first_minute
+                        .set_path(Some(path.moved_to(self.session.run())));
+                    self.changed(Changed::Run);
                 }
             }
             None => {
                 let why = "an opened run keeps its own seed; choose a scenario to try another";
-                self.bar.echo = Echo::Refused(why.into());
+                self.feedback.echo = Echo::Refused(why.into());
             }
         }
     }
@@ -61,80 +99,17 @@ impl Model {
             return self.begin_instead(self.session.afresh());
         }
         let was_playing = self.session.is_meant_to_play();
-        self.bar.queue.clear();
+        self.queue.clear();
         self.reseed(self.session.seed());
         self.play_on_if(was_playing);
-        self.changed(Change::Run);
-    }
-
-    /// Starts a new run with the same people, in a room that suits a protocol. A room that was playing plays on.
-    pub(super) fn fit_room(&mut self, entry: Entry, config: ProtocolConfig) {
-        self.overlays.dialog = None;
-        if self.snapshot.nodes.len() > FITTED_MAX {
-            return self.apply(Command::Protocol(config));
-        }
-
-        let flooding =
-            FloodingRoom::of(&self.session.history, &self.snapshot).or(self.flooding_room.take());
-        let fitted = fitted(
-            &self.session.history,
-            &self.snapshot,
-            entry,
-            config,
-            flooding.as_ref(),
-        );
-        self.flooding_room = flooding;
-
-        let is_other_number = self.story.room.chosen_protocol == Some(entry);
-        let view = self.stage.view;
-        let wants_rules = self.story.wants_rules;
-        self.begin_remade(fitted);
-        self.bar.last_line = Some(Command::Protocol(config).to_string());
-        // The visitor is still at the rules, to try the next value.
-        if is_other_number {
-            self.show_view(view);
-            self.story.wants_rules = wants_rules;
-            self.changed(Change::Run);
-        }
-    }
-
-    /// Opens a protocol's scenario, or only its room if the visitor has chosen other options, of which its story would be false.
-    pub(super) fn show_protocol(&mut self, entry: Entry) {
-        let Some(file) = showcase_with_own_options(&self.session.history, entry) else {
-            return self.choose_scenario(Showcase::of(&entry).index);
-        };
-        self.overlays.dialog = None;
-        match Session::of_script(file, None, None) {
-            Ok(session) => self.begin_instead(session),
-            Err(why) => return self.refuse(why),
-        }
-        self.play();
-    }
-
-    /// Puts a run that was made from the open one in its place. The caption names what it could not keep.
-    pub(super) fn begin_remade(&mut self, remade: Remade) {
-        let (edits, set_up) = remade.authors(&self.session.history);
-        let mut session = match LoadedRun::own_recording(&remade.title, &remade.recording, set_up) {
-            Ok(run) => Session::opened(run),
-            Err(why) => return self.refuse(why),
-        };
-        session.story = vec![remade.story];
-        session.history.restore_edits(edits);
-        session.history.mark_as_own();
-
-        let left_out =
-            named(&remade.left_out).map(|names| format!("the new run could not keep {names}"));
-        session.notes = Vec::from_iter(left_out.clone());
-        self.begin_instead(session);
-        self.texts.notes.extend(left_out);
-        self.changed(Change::Run);
+        self.changed(Changed::Run);
     }
 
     /// Starts a run from which *Undo* returns to the present one. A room that was playing plays on.
-    fn begin_instead(&mut self, session: Session) {
+    pub(super) fn begin_instead(&mut self, session: Session) {
         let was_playing = self.session.is_meant_to_play();
-        self.bar.queue.clear();
-        self.texts.notes.clear();
+        self.queue.clear();
+        self.feedback.notes.clear();
         let left = self.begin(session);
         self.come_from(left);
         if self.session.is_seeking() {
@@ -142,7 +117,7 @@ impl Model {
             let _ = self.advance_briefly();
         }
         self.play_on_if(was_playing);
-        self.changed(Change::Run);
+        self.changed(Changed::Run);
     }
 
     /// Lets time pass, at the end of the seek if one is under way.
@@ -154,23 +129,28 @@ impl Model {
         }
     }
 
-    /// Returns whether the room differs from the one that *Start afresh* would bring.
-    pub(crate) fn can_start_afresh(&self) -> bool {
-        let history = &self.session.history;
-        !history.edits().is_empty() || self.session.scenario.is_some() && !history.is_untouched()
-    }
-
     /// Stores the run, and puts another session in its place without showing that.
     pub(super) fn replace_run(&mut self, session: Session) -> ParkedRun {
+        if self.outlasts_reload() && self.session.has_begun() {
+            let link = self.session.link(Extent::Moment, self.selection.node);
+            self.features
+                .stored_runs
+                .leave(&self.session, link, &*self.env);
+        }
+        self.note_room();
+        let note = self.run_note();
+        self.features.stored_runs.set_open(None);
+        self.features.first_minute.set_path(None);
+
         ParkedRun {
-            note: self.leave_run(),
-            rooms: std::mem::take(&mut self.rooms),
+            path: note.path.clone(),
+            note,
+            rooms: std::mem::take(&mut self.undo.rooms),
             session: std::mem::replace(&mut self.session, session),
             view: self.stage.view,
             selected: self.selection.node,
             subject: std::mem::take(&mut self.story.subject),
             is_greeting: self.is_greeting,
-            path: self.story.path.take(),
         }
     }
 
@@ -182,14 +162,14 @@ impl Model {
         self.session.playback.speed = speed;
         self.selection.node = parked.selected;
         self.is_greeting = parked.is_greeting;
-        self.story.path = parked.path;
+        self.features.first_minute.set_path(parked.path);
         self.show_view(parked.view);
 
         self.story.subject = parked.subject;
         self.story.subject.jump();
-        self.story.pacer.interrupt();
-        self.rooms = parked.rooms;
-        self.resume_run(parked.note.stored_at);
+        self.pacer.interrupt();
+        self.undo.rooms = parked.rooms;
+        self.features.stored_runs.resume(parked.note.stored_at);
         left
     }
 
@@ -199,28 +179,24 @@ impl Model {
         let speed = self.session.playback.speed;
         let left = self.replace_run(session);
         self.is_greeting = false;
-        self.screens.write.forget_run();
+
         self.session.playback.speed = speed;
         self.overlays.menu = None;
-        self.bar.offer = None;
-        self.bar.input.is_listed = false;
-        self.texts.is_task_done = false;
-        self.story.forget_run(true);
-        self.what_if.forget_run();
-        self.selection.range = None;
-        self.selection.cell = None;
-        self.selection.pointed = None;
-        self.selection.rumor_chosen_under = None;
-        self.charts.forget();
-        self.book = super::followed_book::FollowedBook::default();
-        self.lanes.forget();
-        self.lanes.is_span_chosen = false;
-        self.lanes.aspect = std::rc::Rc::default();
+
+        self.input.is_listed = false;
+        self.story = Story::default();
+        self.room = RoomView {
+            opening_count: self.room.opening_count + 1,
+            ..RoomView::default()
+        };
+        // A short seek leaves the last caption on the page.
+        self.pacer.interrupt();
+        self.selection.forget_run(self.session.run());
+        self.features.for_each(|feature| feature.forget_run());
         if is_another && !self.mode.is_embedded {
             self.show_view(View::Both);
         }
-        let is_there = |id: &NodeId| self.session.run().members().get(*id).is_some();
-        self.selection.node = self.selection.node.filter(is_there);
+
         self.arrive();
         left
     }
@@ -229,8 +205,8 @@ impl Model {
     pub(super) fn arrive(&mut self) {
         let title = &self.session.title;
         let seed = self.session.seed();
-        self.bar.echo = Echo::Routine(format!("{title}, with seed {seed}").into());
-        self.bar.last_line = None;
+        self.feedback.echo = Echo::Routine(format!("{title}, with seed {seed}").into());
+        self.feedback.last_line = None;
         let said = format!("{title}, from the start.");
         self.jumped();
         self.say(said);

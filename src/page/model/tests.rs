@@ -1,7 +1,9 @@
 //! Tests that drive the real model in a fake browser.
 
-use crate::page::action::{Action, RunAction, TimeAction};
+use crate::page::action::Action;
 use crate::page::caption::Caption;
+use crate::page::time::action::TimeAction;
+use crate::page::toolbar::action::RunAction;
 use crate::runs::scenario::SCENARIOS;
 use crate::simulation::Status;
 
@@ -14,6 +16,7 @@ mod caption_laws;
 pub(crate) mod caption_rules;
 mod captions;
 mod counts;
+mod features;
 mod figures;
 mod files;
 mod first_minute;

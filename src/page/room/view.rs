@@ -1,13 +1,12 @@
 //! What the room's components show beyond the snapshot of the run. They get it as a property.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::analysis::exchange::view::ExchangeView;
 use crate::analysis::highlight::Highlights;
+use crate::analysis::news::News;
 use crate::analysis::question::Verdict;
-use crate::analysis::snapshot::cards::CardViews;
-use crate::analysis::snapshot::{CutLinks, Snapshot, Status, keep_if_equal};
+use crate::analysis::snapshot::{CutLinks, Snapshot, Status};
 use crate::draw::labels::notes::NoteLine;
 use crate::message::NodeId;
 use crate::page::faults::lasting::LastingFault;
@@ -15,14 +14,12 @@ use crate::page::picture::notes::PersonFacts;
 use crate::page::picture::seat_plan::SeatPlan;
 use crate::page::picture::shade::Shade;
 use crate::page::picture::suspicions::Suspicion;
-use crate::page::rules::acting_rules::ActingRules;
-use crate::page::rules::rule_numbers::RuleNumbers;
-use crate::page::rules::switches::{Rule, Switches};
+use crate::page::rules::switches::Rule;
+use crate::page::rules::view::RulesView;
 use crate::page::subject::following::{Choice, Followed};
 use crate::page::subject::membership::Standing;
 use crate::page::things::ThingAction;
 use crate::page::things::person::Features;
-use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::Entry;
 
 /// The playground's state that cards and picture show. A lesson gets the default.
@@ -38,6 +35,8 @@ pub(crate) struct RoomView {
     pub opened_links: Option<&'static str>,
     /// The protocol spreads favourite books.
     pub has_books: bool,
+    /// The room is about a question, such as an average, and not about books.
+    pub has_question: bool,
     /// An exercise's own judge rules on the answers, so no figure may call them right or wrong.
     pub is_under_judge: bool,
     /// The user's choice of the news to follow.
@@ -56,34 +55,15 @@ pub(crate) struct RoomView {
     pub seats: Option<Rc<SeatPlan>>,
     /// The exchange that is followed.
     pub exchange: Option<Rc<ExchangeView>>,
-    /// The protocol whose rules the room is about; `None` for a script.
-    pub rules: Option<Entry>,
-    /// Its title and its rules, under the options with which it runs.
-    pub rules_title: &'static str,
-    pub rule_texts: Vec<&'static str>,
-    /// The switches of flooding's rules, in free play and in its own scenario.
-    pub switches: Option<Rc<Switches>>,
+    pub rules: RulesView,
+    /// The node whose details stand beside the editor.
+    pub node_beside_editor: Option<NodeId>,
     /// The protocol that the room was fitted to.
     pub chosen_protocol: Option<Entry>,
-    pub rules_fold: RulesFold,
-    /// The numbers that the user can change there.
-    pub numbers: Rc<RuleNumbers>,
     /// The room is about an exchange, whose labels need space.
     pub has_wide_picture: bool,
-    /// The rules that act at present, unless an exchange is followed.
-    pub acting_rules: ActingRules,
-    /// The numbers of the rules that have decided a puzzle.
-    pub lit_rules: Vec<u8>,
-    /// What the user has done to break the protocol, in the words of its scenario.
-    pub done_task: Option<&'static str>,
     /// The state of the members, in a scenario that is about them and not about books.
     pub standing: Option<Standing>,
-    /// The nodes with full cards in a large room.
-    pub full_card_nodes: Rc<Vec<NodeId>>,
-    /// The nodes whose rows all cards show where no table is whole, the first most urgently.
-    pub shared_rows: Rc<Vec<NodeId>>,
-    /// The user has asked for whole tables on all cards.
-    pub has_unfolded_tables: bool,
     /// The page is embedded in another one, without a toolbar.
     pub is_in_frame: bool,
     /// The user needs no invitation to click the picture.
@@ -95,8 +75,6 @@ pub(crate) struct RoomView {
     pub has_inspector: bool,
     /// The number of runs that were opened before this one. Dragged people go back to their seats when it changes.
     pub opening_count: u64,
-    /// The card that the user's latest command names.
-    pub named_card: Option<NamedCard>,
     /// The nodes whose names the picture shows even where others have no room.
     pub always_named_nodes: Rc<Vec<NodeId>>,
     /// The nodes that suspect another or think it dead.
@@ -110,35 +88,6 @@ pub(crate) struct RoomView {
     pub verdicts: Rc<Vec<Option<Verdict>>>,
 }
 
-/// How much of the rules is shown.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum RulesFold {
-    #[default]
-    Absent,
-    /// Only their heading.
-    Folded,
-    /// All of them, if that leaves the picture enough space.
-    OpenIfTheyFit,
-    Open,
-}
-
-/// The titles that the user has typed into the room's fields. They outlast the fields.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct TypedTitles {
-    /// The visitor's favourite, in the first minute.
-    pub first: String,
-    /// The favourites on cards that are not set yet.
-    pub favourites: BTreeMap<NodeId, String>,
-}
-
-/// A card that comes into view because a command names its node, or the user selects it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct NamedCard {
-    pub node: NodeId,
-    /// The number of the command in its run.
-    pub command: usize,
-}
-
 /// The meter's count of the nodes that are not dead, and of those among them that have heard of a book.
 pub(crate) struct HeardCount<'a> {
     pub heard: usize,
@@ -149,6 +98,12 @@ pub(crate) struct HeardCount<'a> {
 impl RoomView {
     pub(crate) fn is_puzzle(&self) -> bool {
         self.allowed_actions.is_some()
+    }
+
+    /// Returns the news whose messages stand out in the picture. In a puzzle all messages matter.
+    pub(crate) fn highlighted_news(&self) -> Option<News> {
+        let followed = self.followed_news.as_ref().filter(|_| !self.is_puzzle())?;
+        Some(followed.audience.news)
     }
 
     /// Returns whether the room is about a membership protocol that talks all the time, so that its partner stays in the background.
@@ -186,7 +141,7 @@ impl RoomView {
             .followed_news
             .as_ref()
             .is_some_and(|it| !it.audience.has(it.audience.origin));
-        let mut switches = self.switches.iter().flat_map(|it| &it.numbered);
+        let mut switches = self.rules.switches.iter().flat_map(|it| &it.numbered);
         is_old || switches.any(|switch| switch.rule == Rule::Version && !switch.is_on)
     }
 
@@ -196,29 +151,6 @@ impl RoomView {
             has_books: self.has_books,
             has_inspector: self.has_inspector,
         }
-    }
-
-    /// Copies the verdicts on all answers from the cards.
-    pub(crate) fn update_verdicts(&mut self, cards: &CardViews) {
-        let answers = cards.question().and_then(|view| view.answers.as_ref());
-        let verdicts = answers.map(|answers| answers.verdicts.clone());
-        keep_if_equal(&mut self.verdicts, verdicts.unwrap_or_default());
-    }
-
-    /// Sets the protocol whose rules the room is about.
-    pub(crate) fn set_rules(&mut self, entry: Option<Entry>, config: &ProtocolConfig) {
-        self.rules = entry;
-        self.rules_title = entry.map_or("", |entry| entry.title(config));
-        self.rule_texts = entry.map(|entry| entry.rules(config)).unwrap_or_default();
-    }
-
-    /// Returns the rules that have decided a puzzle, each with its number.
-    pub(crate) fn quoted_rules(&self) -> Vec<String> {
-        let lit = (1..)
-            .zip(&self.rule_texts)
-            .filter(|(number, _)| self.lit_rules.contains(number));
-        lit.map(|(number, rule)| format!("Rule {number}: {rule}"))
-            .collect()
     }
 
     /// Returns what the colour of the node at an index says.

@@ -17,7 +17,7 @@ const WORK_MAX: u64 = 40_000;
 
 /// The effect of a command on the ways of news.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Change {
+pub(crate) enum Impact {
     /// These nodes pass nothing on.
     Without(Vec<NodeId>),
     /// The first node's messages do not get straight to the second.
@@ -27,7 +27,7 @@ pub(crate) enum Change {
     Repair,
 }
 
-impl Change {
+impl Impact {
     /// Returns `None` for a command that leaves the ways as they are.
     pub(crate) fn of(run: &Simulation, command: &Command) -> Option<Self> {
         let meant = |nodes: &NodeRef| {
@@ -131,9 +131,9 @@ pub(crate) enum Fate {
 }
 
 impl Forecast {
-    /// Returns the forecast after the run's last command; `None` if that is no [`Change`], or if no node runs.
+    /// Returns the forecast after the run's last command; `None` if that is no [`Impact`], or if no node runs.
     pub(super) fn of(run: &Simulation) -> Option<Self> {
-        let change = Change::of(run, &run.commands().last()?.command)?;
+        let change = Impact::of(run, &run.commands().last()?.command)?;
         let origin = change.origin(run)?;
 
         let mut copy = run.clone();
@@ -152,7 +152,7 @@ impl Forecast {
 }
 
 /// Lets rounds pass until every running node has the origin's book; `None` if the bounds are reached first.
-fn rehearse(copy: &mut Simulation, origin: NodeId, change: &Change) -> Option<Fate> {
+fn rehearse(copy: &mut Simulation, origin: NodeId, change: &Impact) -> Option<Fate> {
     let work_max = copy.work() + WORK_MAX;
     for _ in 0..ROUNDS_MAX {
         let ran = copy.run_until(

@@ -10,7 +10,8 @@ use crate::base::time::Span;
 use crate::command;
 use crate::command::{Command, LinkRef};
 use crate::message::NodeId;
-use crate::page::action::{Action, MessageAction, RoomAction};
+use crate::page::action::Action;
+use crate::page::message_panel::action::MessagePanelAction;
 use crate::page::picture::implied_links::is_implied;
 
 /// The most messages that the menu of a link leads to.
@@ -324,7 +325,7 @@ fn message_actions(number: u64) -> Vec<ThingAction> {
             thing,
             Icon::Details,
             "Details",
-            Action::Room(RoomAction::Message(MessageAction::OpenNumber(number))),
+            Action::Message(MessagePanelAction::OpenNumber(number)),
         ),
     ]
 }

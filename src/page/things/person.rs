@@ -5,7 +5,9 @@ use crate::analysis::snapshot::{NodeView, Snapshot, Status};
 use crate::base::ratio::ClockDrift;
 use crate::base::time::Span;
 use crate::command::{Command, Flapping, Lie, Memory, Nemesis, NodeFault, Target};
-use crate::page::action::{Action, InspectorAction, RoomAction, SelectAction, Tab};
+use crate::page::action::{Action, SelectAction};
+use crate::page::inspector::action::{InspectorAction, Tab};
+use crate::page::subject::action::FollowAction;
 
 const RESTART_AT_ONE: &str = "Restart at version 1";
 
@@ -123,7 +125,7 @@ pub(super) fn actions(
         ));
     }
     if features.has_books {
-        let follow = Action::Room(RoomAction::Follow {
+        let follow = Action::Follow(FollowAction::Row {
             holder: id,
             origin: id,
         });

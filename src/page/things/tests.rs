@@ -6,8 +6,9 @@ use super::{Effect, Icon, Thing, ThingAction};
 use crate::analysis::snapshot::{CutLinks, Snapshotter, frame};
 use crate::draw::geometry::{Area, Spot};
 use crate::message::NodeId;
-use crate::page::action::{Action, RunAction};
+use crate::page::action::Action;
 use crate::page::picture::implied_links::implied_links;
+use crate::page::toolbar::action::RunAction;
 use crate::simulation::Simulation;
 use crate::test_support::{give, played};
 

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use super::answer;
 use super::luck::Runs;
 use super::pair::Pair;
 use super::premise::Premise;
 use super::questions::{Question, Variant};
 use super::shown::Sides;
 use super::sweep::{gauge_of, sweep_over};
-use super::{ShownRoom, Values, WhatIfView, answer};
 use crate::analysis::question::Phrase;
 use crate::base::english::{capital, counted};
 use crate::base::sort;
@@ -16,12 +16,15 @@ use crate::base::time::{elapsed, tenths};
 use crate::command::Command;
 use crate::experiments::sweep::Gauge;
 use crate::experiments::what_if::{Reading, SEEDS, SeedSeries};
-use crate::page::action::{Action, Axis, WhatIfAction};
+use crate::page::action::Action;
 use crate::page::caption::parts::{LineStyle, Look};
 use crate::page::caption::{Button, Caption};
 use crate::page::remake::named;
 use crate::page::remake::replay::Change;
 use crate::page::room::view::RoomView;
+use crate::page::what_if::action::{Axis, WhatIfAction};
+use crate::page::what_if::shown::ShownRoom;
+use crate::page::what_if::view::{Values, WhatIfView};
 use crate::runs::job::Job;
 use crate::runs::trial::Timetable;
 

@@ -7,7 +7,7 @@ use crate::base::english::{capital, counted, grouped};
 use crate::base::sort;
 use crate::base::time::{Span, elapsed};
 use crate::experiments::what_if::{Cost, Finding, Reading, SeedSeries};
-use crate::page::action::Axis;
+use crate::page::what_if::action::Axis;
 
 /// A pair of runs is unusual if its difference is that many times the typical one, or that many times less.
 const UNUSUAL_RATIO: f64 = 2.0;

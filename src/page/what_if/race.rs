@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use super::ShownRoom;
 use super::shown::room_view;
 use crate::analysis::book_trace::{BookTrace, Count};
 use crate::analysis::caption::settings::in_prose;
@@ -15,6 +14,7 @@ use crate::base::text::printable;
 use crate::base::time::{SimTime, elapsed};
 use crate::base::time_slice::in_slices;
 use crate::page::picture::animation::Animation;
+use crate::page::what_if::shown::ShownRoom;
 use crate::runs::trial::{Observer, Timetable, Trial};
 use crate::simulation::{BookCost, Simulation, Status};
 
@@ -59,6 +59,13 @@ impl Runner {
             snapshotter: Snapshotter::default(),
             animation: Animation::default(),
         }
+    }
+
+    fn is_being_set_up(&self) -> bool {
+        self.trial
+            .to_come()
+            .first()
+            .is_some_and(|next| next.moment.at == SimTime::ZERO)
     }
 
     /// Returns how many have heard, and in what time once all have. With `names_owner`: "Ada + 21 of 30".
@@ -157,8 +164,11 @@ impl Race {
         }
     }
 
-    /// Returns both rooms. `typed` has the commands of the rival, for a title if they change no setting.
+    /// Returns both rooms, once they are set up. `typed` has the commands of the rival, for a title if they change no setting.
     pub(crate) fn rooms(&mut self, typed: &str, names_owner: bool) -> Option<[ShownRoom; 2]> {
+        if self.runners.iter().any(Runner::is_being_set_up) {
+            return None;
+        }
         let [ours, theirs] = self
             .runners
             .each_mut()

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::analysis::measures::own::Focus;
 use crate::analysis::news::{Audience, News};
+use crate::analysis::question::Phrase;
 use crate::analysis::question::QuestionView;
 use crate::analysis::snapshot::{Frame, Snapshot, Snapshotter, frame_following};
 use crate::base::time::{SimTime, Span};
@@ -24,6 +25,17 @@ use crate::simulation::Simulation;
 const REPLAY_MS: f64 = 4_000.0;
 /// The rounds that a replay shows if the measure has no time.
 const REPLAYED_ROUNDS: u64 = 10;
+
+/// One of the two rooms.
+#[derive(Clone, PartialEq)]
+pub(crate) struct ShownRoom {
+    pub title: String,
+    pub snapshot: Rc<Snapshot>,
+    pub room: Rc<RoomView>,
+    pub animation: Animation,
+    pub result: Phrase,
+    pub cost: String,
+}
 
 /// One room.
 pub(crate) struct Side {

@@ -8,8 +8,8 @@ use crate::command::{Command, parse};
 use crate::experiments::sweep::Gauge;
 use crate::experiments::what_if::SEEDS;
 use crate::network::{LinkSetting, Loss};
-use crate::page::action::Axis;
 use crate::page::remake::replay::Change;
+use crate::page::what_if::action::Axis;
 
 /// Returns the sweep over all values of a question, as written after `sweep`; `None` if a sweep cannot vary or measure that.
 pub(crate) fn sweep_over(premise: &Premise, question: &Question) -> Option<String> {

@@ -13,7 +13,7 @@ use crate::base::time::{Span, elapsed};
 use crate::command::Command;
 use crate::experiments::what_if::{Cost, Finding, Measurement, Plan, Reading, SEEDS, SeedSeries};
 use crate::message::NodeId;
-use crate::page::action::Axis;
+use crate::page::what_if::action::Axis;
 use crate::protocol::guide::{Entry, entries};
 use crate::runs::job::JobSpec;
 use crate::runs::showcase::Showcase;

@@ -20,7 +20,7 @@ const FIRST_STEP: &str = "Your script sends nothing so far. First let on_timer s
 
 /// What is searched.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Subject {
+pub(crate) enum Searched {
     Script(String),
     /// A scenario, which has the protocol and its settings.
     Scenario(String),
@@ -127,7 +127,7 @@ pub(crate) struct BugHunt {
     case: Option<Rc<Case>>,
     answer: Option<Answer>,
     /// The subject of the latest search or replay.
-    subject: Option<Subject>,
+    subject: Option<Searched>,
     /// The number of searches of this subject, each with a seed of its own.
     searches: u64,
 }
@@ -195,19 +195,19 @@ impl BugHunt {
     }
 
     /// Starts a search. That of an unchanged subject goes on with other rooms, unless it has found something.
-    pub(crate) fn search(&mut self, subject: Subject) {
+    pub(crate) fn search(&mut self, subject: Searched) {
         let is_continued = self.subject.as_ref() == Some(&subject) && self.case.is_none();
         self.searches = if is_continued { self.searches + 1 } else { 1 };
         let seed = Seed(self.searches);
         let search = match &subject {
-            Subject::Script(code) => Search::of_script_with_settings(
+            Searched::Script(code) => Search::of_script_with_settings(
                 self.settings.as_deref(),
                 code,
                 self.faults,
                 DEFAULT_RUNS,
                 seed,
             ),
-            Subject::Scenario(text) => Search::of_scenario(text, self.faults, DEFAULT_RUNS, seed),
+            Searched::Scenario(text) => Search::of_scenario(text, self.faults, DEFAULT_RUNS, seed),
         };
         if let Ok(search) = &search {
             self.question = search.question();
@@ -217,7 +217,7 @@ impl BugHunt {
     }
 
     /// Chooses every kind of fault, and starts a search.
-    pub(crate) fn search_with_all_faults(&mut self, subject: Subject) {
+    pub(crate) fn search_with_all_faults(&mut self, subject: Searched) {
         self.faults = Faults::every_kind();
         self.search(subject);
     }
@@ -228,10 +228,10 @@ impl BugHunt {
         let text = case.bug.scenario_with_script(code);
         // The line of a mistake is that in the editor, not that in the scenario.
         let search = Search::compile_script(code).and_then(|_| Search::of_single_run(&text));
-        self.begin(search, Subject::Script(code.to_owned()), Some(text));
+        self.begin(search, Searched::Script(code.to_owned()), Some(text));
     }
 
-    fn begin(&mut self, search: Result<Search, String>, subject: Subject, replay: Option<String>) {
+    fn begin(&mut self, search: Result<Search, String>, subject: Searched, replay: Option<String>) {
         self.replayed = replay;
         self.sentence = None;
         self.job = None;
@@ -353,7 +353,7 @@ impl BugHunt {
     }
 
     fn is_unwritten(&self, tried: &Tried) -> bool {
-        let is_script = matches!(self.subject, Some(Subject::Script(_)));
+        let is_script = matches!(self.subject, Some(Searched::Script(_)));
         is_script && tried.messages == 0 && tried.vacuity() == Some(Vacuity::NoCriterion)
     }
 
@@ -388,7 +388,7 @@ impl BugHunt {
             sentences.position(|(detail, at)| detail.line == bug.line && *at == now)
         });
         let is_searched =
-            |code| matches!(&self.subject, Some(Subject::Script(searched)) if searched == code);
+            |code| matches!(&self.subject, Some(Searched::Script(searched)) if searched == code);
         HuntView {
             faults: self.faults.resolved(self.question),
             usual_faults: Faults::default().resolved(self.question),

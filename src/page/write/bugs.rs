@@ -1,14 +1,15 @@
 //! "Find a bug", in Write and in Experiments: its actions and its job.
 
-use crate::page::action::{BugAction, Place, View};
+use crate::page::action::{Place, View};
 use crate::page::env::Effect;
 use crate::page::experiments::pages::Experiment;
-use crate::page::feature::{Cx, Request};
+use crate::page::feature::{Changed, Cx, Request};
 use crate::page::route::Route;
 use crate::page::write::WriteScreen;
-use crate::page::write::bug_hunt::{BugHunt, Subject};
+use crate::page::write::action::BugAction;
+use crate::page::write::bug_hunt::{BugHunt, HuntView, Searched};
 use crate::page::write::protocol_script::ProtocolScript;
-use crate::page::write::request::WriteRequest;
+use crate::page::write::step::WriteStep;
 use crate::protocol::Dissemination;
 use crate::runs::history::RunId;
 use crate::runs::session::Session;
@@ -35,13 +36,27 @@ impl WriteScreen {
         has_search(route).then_some(&mut self.built_in_hunt)
     }
 
-    fn subject(&self, session: &Session) -> Subject {
+    pub(super) fn is_searching(&mut self, route: &Route) -> bool {
+        self.hunt(route).is_some_and(|hunt| hunt.is_running())
+    }
+
+    /// Returns what Write shows of its search, if that has the place of the task.
+    pub(crate) fn hunt_view(&self, session: &Session) -> Option<HuntView> {
+        let code = self.open.as_ref().map(|writing| writing.code());
+        Some(
+            self.hunt
+                .as_ref()?
+                .view(code, self.has_case(session).then(|| session.run().now())),
+        )
+    }
+
+    fn subject(&self, session: &Session) -> Searched {
         let built_in = self.built_in_hunt.protocol.checked_sub(1);
         match (&self.open, built_in) {
-            (Some(writing), _) => Subject::Script(writing.code().to_owned()),
-            (None, None) => Subject::Scenario(session.to_script()),
+            (Some(writing), _) => Searched::Script(writing.code().to_owned()),
+            (None, None) => Searched::Scenario(session.to_script()),
             (None, Some(at)) => {
-                Subject::Scenario(format!("protocol {}", Dissemination::ALL[at].name))
+                Searched::Scenario(format!("protocol {}", Dissemination::ALL[at].name))
             }
         }
     }
@@ -59,7 +74,7 @@ impl WriteScreen {
             let faults = self.drafts.protocol().map(ProtocolScript::faults);
             self.hunt = Some(BugHunt::with_faults(faults.unwrap_or_default()));
             // On a phone it is out of sight.
-            cx.effects.push(Effect::Focus("hunt".to_owned()));
+            cx.ask(Effect::Focus("hunt".to_owned()));
         }
         if matches!(
             action,
@@ -67,10 +82,10 @@ impl WriteScreen {
         ) {
             // Long work waits while the room plays.
             cx.ask(Request::Pause);
-            if action == BugAction::Search && self.shows_case(cx.route, cx.view, cx.session) {
-                cx.ask(WriteRequest::ShowRoom);
+            if action == BugAction::Search && self.shows_case(cx.route, cx.stage.view, cx.session) {
+                cx.ask(WriteStep::ShowRoom);
             }
-            cx.ask(Request::Refresh);
+            cx.changed(Changed::Run);
         }
 
         let subject = self.subject(cx.session);
@@ -83,7 +98,7 @@ impl WriteScreen {
         };
         hunt.settings = settings;
         match (action, subject) {
-            (BugAction::Again, Subject::Script(code)) => hunt.again(&code),
+            (BugAction::Again, Searched::Script(code)) => hunt.again(&code),
             (BugAction::Search | BugAction::Again, subject) => hunt.search(subject),
             (BugAction::SearchWithAllFaults, subject) => hunt.search_with_all_faults(subject),
             (BugAction::Cancel, _) => hunt.cancel(),
@@ -100,14 +115,14 @@ impl WriteScreen {
             (BugAction::Sentence(at), _) => {
                 hunt.sentence = Some(at);
                 if is_in_write {
-                    cx.ask(WriteRequest::ShowSentence(at));
+                    cx.ask(WriteStep::ShowSentence(at));
                 }
             }
-            (BugAction::Open, _) => cx.ask(WriteRequest::OpenCase),
+            (BugAction::Open, _) => cx.ask(WriteStep::OpenCase),
             (BugAction::Close, _) => {
                 self.hunt = None;
-                cx.ask(WriteRequest::ShowRoom);
-                cx.ask(Request::Refresh);
+                cx.ask(WriteStep::ShowRoom);
+                cx.changed(Changed::Run);
             }
         }
     }
@@ -120,7 +135,7 @@ impl WriteScreen {
 
         let has_new_case = hunt.work(|job| cx.env.advance_job(job, is_late));
         if has_new_case && cx.route.place() == Place::Write {
-            cx.ask(WriteRequest::OpenCase);
+            cx.ask(WriteStep::OpenCase);
         }
         !hunt.is_running()
     }

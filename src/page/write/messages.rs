@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use serde_json::{Value, json};
 
-use crate::protocol::script::{Change, Diagnostic, all_safe_changes, has_safe_advice};
+use crate::protocol::script::{Diagnostic, TextEdit, all_safe_changes, has_safe_advice};
 
 /// The marks that were made for one version of the code. The page asks for them whenever it draws.
 #[derive(Debug, Default)]
@@ -56,7 +56,7 @@ pub(crate) fn all_changes(text: &str) -> String {
     series(&all_safe_changes(text)).to_string()
 }
 
-fn series(changes: &[Change]) -> Value {
-    let to_json = |it: &Change| json!({ "from": it.utf16_offset, "old": it.old, "insert": it.new, "note": it.is_note });
+fn series(changes: &[TextEdit]) -> Value {
+    let to_json = |it: &TextEdit| json!({ "from": it.utf16_offset, "old": it.old, "insert": it.new, "note": it.is_note });
     changes.iter().map(to_json).collect()
 }

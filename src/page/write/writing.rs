@@ -9,7 +9,7 @@ use super::report::{self, CostChart, Problem, Report, ScrollRequest, rows};
 use crate::base::english::capital;
 use crate::base::time::seconds;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
-use crate::page::action::WriteAction;
+use crate::page::write::action::WriteAction;
 use crate::protocol::script::{Diagnostic, EXAMPLES, Program};
 use crate::teaching::exercise::grading::{FailureReport, GradedItem, Grading, Outcome, Scope};
 use crate::teaching::exercise::{BUILT_IN_EXERCISE, Exercise, ExerciseStep};

@@ -3,7 +3,7 @@
 //! The sentence of an error in a call goes into the log, and so into the fingerprint of the run. Such a sentence keeps its words;
 //! anything new is [added](super::Diagnostic::add) to it.
 
-pub(crate) use foreign_idioms::{Change, all_safe_changes, has_safe_advice};
+pub(crate) use foreign_idioms::{TextEdit, all_safe_changes, has_safe_advice};
 pub(super) use mistakes::{
     explain_parse_error, explain_runtime_error, introducer_clause, top_level_variable_mistake,
     unknown_functions,

@@ -14,7 +14,7 @@ use crate::protocol::script::{BUILT_IN_FIELDS, Token, Write};
 use crate::runs::room::Room;
 use crate::search::replay::SentMessage;
 use crate::search::source::{calls, computes, fields_of_this};
-use crate::search::what_if::Change;
+use crate::search::what_if::Variation;
 use crate::search::witness::{Wanted, Witness, has_mark};
 use crate::simulation::question::Judgement;
 
@@ -312,16 +312,16 @@ impl Explainer<'_> {
                     .clone()
                     .any(|it| it.kind == fact.kind && !is_at_witness(it));
             let is_cause = match &fact.kind {
-                FactKind::Condition(it) if helps(Change::ReverseOnce(*it)) => true,
+                FactKind::Condition(it) if helps(Variation::ReverseOnce(*it)) => true,
                 FactKind::Condition(it) => {
                     let is_cause = !is_left_to_holder
                         && reversed.insert(*it)
-                        && helps(Change::ReverseAlways(*it));
+                        && helps(Variation::ReverseAlways(*it));
                     always_reversed.extend(is_cause.then(|| fact.clone()));
                     is_cause
                 }
                 FactKind::Write(write) => {
-                    !near.contains(fact) && helps(Change::KeepField(&write.path[0]))
+                    !near.contains(fact) && helps(Variation::KeepField(&write.path[0]))
                 }
                 _ => false,
             };

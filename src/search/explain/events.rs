@@ -8,7 +8,7 @@ use crate::message::NodeId;
 use crate::protocol::script::Finding;
 use crate::runs::room::Room;
 use crate::search::replay::SentMessage;
-use crate::search::subject::Subject;
+use crate::search::subject::SearchSetup;
 use crate::search::tables::RowChange;
 use crate::simulation::invariants::Invariant;
 use crate::simulation::journal::EventKind;
@@ -49,7 +49,7 @@ impl Explainer<'_> {
         &mut self,
         rule_name: &str,
         at: SimTime,
-        subject: &Subject,
+        subject: &SearchSetup,
     ) -> String {
         let lead_up_clause = self.narrate_last_event(None);
         self.narrate_causes(at, subject);
@@ -63,7 +63,7 @@ impl Explainer<'_> {
     pub(super) fn explain_broken_script_invariant(
         &mut self,
         at: SimTime,
-        subject: &Subject,
+        subject: &SearchSetup,
     ) -> String {
         let finding = self.replay.room.broken_invariant();
         let lead_up_clause = self.narrate_last_event(finding.map(|finding| finding.node));
@@ -78,7 +78,7 @@ impl Explainer<'_> {
     }
 
     /// Narrates the last few other messages without which all rules would still hold at an instant.
-    fn narrate_causes(&mut self, at: SimTime, subject: &Subject) {
+    fn narrate_causes(&mut self, at: SimTime, subject: &SearchSetup) {
         let replay = self.replay;
         let is_unnarrated = |step: &usize| {
             let message = replay.arrived_in(&replay.steps[*step]);

@@ -6,13 +6,13 @@ use crate::search::case::{Case, CaseAction, Interception, NodeIndex, TimedAction
 use crate::search::faults::FaultKind;
 use crate::search::generator::{CaseBuilder, Draws, random_case};
 use crate::search::report::BugKind;
-use crate::search::subject::Subject;
+use crate::search::subject::SearchSetup;
 
 /// Returns a random case that may be smaller: a new one, or the best with random changes. `None` if it has become too long.
 pub(super) fn random_candidate(
     best: &Case,
     bug_kind: BugKind,
-    subject: &Subject,
+    subject: &SearchSetup,
     fault_kinds: &[FaultKind],
     draws: &mut Draws,
 ) -> Option<Case> {

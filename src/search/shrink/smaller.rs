@@ -10,7 +10,7 @@ use crate::runs::scenario::SEED;
 use crate::search::case::{
     Case, CaseAction, Interception, MessageFault, NodeIndex, TITLES, TimedAction, node_id,
 };
-use crate::search::subject::Subject;
+use crate::search::subject::SearchSetup;
 
 /// In a longer case there are too many pairs of actions to leave out.
 const ACTIONS_MAX_FOR_PAIRS: usize = 12;
@@ -65,7 +65,7 @@ pub(super) fn without_node(case: &Case, removed: NodeIndex) -> Case {
 }
 
 /// Returns cases with fewer nodes, simpler links, a joining node as one of the first, or without a line that sets up the room.
-pub(super) fn simpler_rooms(case: &Case, subject: &Subject) -> Vec<Case> {
+pub(super) fn simpler_rooms(case: &Case, subject: &SearchSetup) -> Vec<Case> {
     let mut cases = Vec::new();
     for node_count in [
         2,
@@ -422,7 +422,7 @@ fn smaller_faults(fault: MessageFault, round_ms: u64) -> Vec<MessageFault> {
 
 /// Returns cases without one of the user's settings. Its protocol stays, and so do the settings of a protocol in Rust, with which
 /// its test runs every scenario, and those of a script with a question, whose timeouts are made for the length of its rounds.
-pub(super) fn fewer_settings(case: &Case, subject: &Subject) -> Vec<Case> {
+pub(super) fn fewer_settings(case: &Case, subject: &SearchSetup) -> Vec<Case> {
     let is_needed = |setup_index: usize| {
         subject.new_rust_simulation.is_some()
             || subject.question.is_some()

@@ -1,6 +1,6 @@
 //! The end of a run: the decision whether the room has settled, or never will.
 
-use super::{Patience, Trial, is_delayed};
+use super::{Patience, SearchRun, is_delayed};
 use crate::base::time::SimTime;
 use crate::network::Flight;
 use crate::protocol::Question;
@@ -46,7 +46,7 @@ pub(super) struct WaitState {
     began_at: SimTime,
     /// The latest progress, or else that fault.
     last_progress: TrafficSample,
-    /// The highest value of [`Trial::progress`] so far.
+    /// The highest value of [`SearchRun::progress`] so far.
     best_progress: u64,
     suspicion: Option<SuspectedSymptom>,
     /// The end of the latest round in which a message was sent.
@@ -72,7 +72,7 @@ struct SuspectedSymptom {
     do_nodes_agree: bool,
 }
 
-impl Trial {
+impl SearchRun {
     /// Begins the wait for agreement anew, after a fault or a command.
     pub(super) fn restart_wait(&mut self) {
         self.wait_state = WaitState {

@@ -1,6 +1,6 @@
 //! The deadline of `--within`: the nodes have to be right in time after the last fault or request.
 
-use super::{Trial, is_delayed};
+use super::{SearchRun, is_delayed};
 use crate::base::time::SimTime;
 use crate::search::fairness::is_agreement_expected;
 use crate::search::report::BugKind;
@@ -18,7 +18,7 @@ pub(super) enum Overtime {
     Begun(Failure),
 }
 
-impl Trial {
+impl SearchRun {
     pub(in crate::search) fn allow_overtime(&mut self) {
         self.overtime = Overtime::Allowed;
     }

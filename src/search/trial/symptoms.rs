@@ -1,13 +1,13 @@
 //! The bugs that show in one event.
 
-use super::Trial;
+use super::SearchRun;
 use crate::network::Flight;
 use crate::search::tables::RowChange;
 use crate::search::verdict::{Failure, Symptom};
 use crate::simulation::invariants::Invariant;
 use crate::simulation::journal::{Entry, EventKind};
 
-impl Trial {
+impl SearchRun {
     /// Returns the earliest failure since the last slice; `state_failure` is one that was seen during the slice.
     pub(super) fn first_failure(&mut self, state_failure: Option<Failure>) -> Option<Failure> {
         let failures = [

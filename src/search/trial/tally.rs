@@ -1,6 +1,6 @@
 //! The count of what a run has tried.
 
-use super::Trial;
+use super::SearchRun;
 use crate::command::{Command, Memory, MessageAction, Scope};
 use crate::network::LinkSetting;
 use crate::protocol::script::Script;
@@ -9,7 +9,7 @@ use crate::search::faults::FaultKind;
 use crate::search::report::{ReachedLimit, Tried};
 use crate::search::verdict::Verdict;
 
-impl Trial {
+impl SearchRun {
     /// Returns what the run has tried.
     pub(in crate::search) fn count_tried(&self, verdict: &Verdict) -> Tried {
         let node_count = self.room.members().len() as u64;

@@ -13,7 +13,7 @@ use crate::base::rng::Seed;
 use crate::base::time::Span;
 use crate::command::{Statement, Until, parse, statements};
 use crate::node::Source;
-use crate::page::action::LessonAction;
+use crate::page::lesson::action::LessonAction;
 use crate::page::lesson::open::{Cue, OpenLesson};
 use crate::runs::session::Session;
 use crate::simulation::journal::Entry;

@@ -1,13 +1,13 @@
 //! Writes a setting that the configuration does not have yet, beside one that it has and in the same syntax.
 
-use super::{Change, Program, indentation, name_in};
+use super::{Amendment, Program, indentation, name_in};
 use crate::check::configuration::Configuration;
 use crate::check::configuration::names::{Name, before};
 use crate::check::configuration::values::Notation;
 use crate::check::document::{Entry, Form, HIDDEN};
 
 impl Configuration {
-    pub(super) fn addition(&self, lines: &[&str], name: Name, value: &str) -> Change {
+    pub(super) fn addition(&self, lines: &[&str], name: Name, value: &str) -> Amendment {
         let vendor = self.system.vendor;
         let path = vendor.path(self, name);
         let form = vendor.form(self);
@@ -17,13 +17,13 @@ impl Configuration {
         match form {
             _ if let Some(change) = placed.filter(|_| is_file) => change,
             Form::Code | Form::Call => Program::new(self, lines, name, value).statement(),
-            Form::Flag => Change::at_end(format!("--{}={value}", name.whole)),
-            _ => Change::at_end(self.nested(form, &path, value, "")),
+            Form::Flag => Amendment::at_end(format!("--{}={value}", name.whole)),
+            _ => Amendment::at_end(self.nested(form, &path, value, "")),
         }
     }
 
     /// Returns the change that adds a setting to the deepest of its sections that is there, or else beside a setting of the system.
-    fn beside_anchor(&self, lines: &[&str], name: Name, value: &str) -> Option<Change> {
+    fn beside_anchor(&self, lines: &[&str], name: Name, value: &str) -> Option<Amendment> {
         let path = self.system.vendor.path(self, name);
         let within = (1..path.len()).rev().find_map(|depth| {
             let outer = path[..depth].join(".");
@@ -49,18 +49,19 @@ impl Configuration {
         Some(match anchor.form {
             Form::Flag | Form::Environment => self.flag(lines, anchor, name, value),
             form if form.is_code() => return None,
-            Form::Xml => Change::above(anchor.line, nested(Form::Xml, start)),
+            Form::Xml => Amendment::above(anchor.line, nested(Form::Xml, start)),
             Form::Json if lead.trim().is_empty() => {
-                Change::above(anchor.line, nested(Form::Json, start) + ",")
+                Amendment::above(anchor.line, nested(Form::Json, start) + ",")
             }
-            form if lead.is_empty() && depth == 0 => Change::at_end(nested(form, "")),
-            form if lead.trim().is_empty() => Change::above(anchor.line, nested(form, start)),
+            form if lead.is_empty() && depth == 0 => Amendment::at_end(nested(form, "")),
+            form if lead.trim().is_empty() => Amendment::above(anchor.line, nested(form, start)),
             Form::Assigned | Form::Spaced if depth == 0 => return None,
             form => {
                 let new = nested(if form == Form::Yaml { Form::Json } else { form }, "");
                 let new = new.lines().map(str::trim).collect::<Vec<_>>().join(" ");
                 let quoted = lead.len()..at + anchor.name.len() + at - lead.len();
-                let change = Change::around(anchor.line, line, quoted, [&format!("{new}, "), ""]);
+                let change =
+                    Amendment::around(anchor.line, line, quoted, [&format!("{new}, "), ""]);
                 if self.is_shown(&anchor.name) {
                     change
                 } else {
@@ -71,14 +72,14 @@ impl Configuration {
     }
 
     /// Returns the change that fills a section of YAML that is written as `{}`. A second one of that name would be refused or lost.
-    fn in_empty_section(&self, lines: &[&str], path: &[&str], value: &str) -> Option<Change> {
+    fn in_empty_section(&self, lines: &[&str], path: &[&str], value: &str) -> Option<Amendment> {
         (0..path.len() - 1).rev().find_map(|depth| {
             let outer = path[..=depth].join(".");
             let empty = format!("{}: {{}}", path[depth]);
             let section = self.document.entries.iter().find(|it| it.path == outer)?;
             let old = lines.get(section.line - 1)?;
             let new = self.nested(Form::Yaml, &path[depth..], value, indentation(old));
-            (old.trim() == empty).then(|| Change::instead(section.line, old, new))
+            (old.trim() == empty).then(|| Amendment::instead(section.line, old, new))
         })
     }
 
@@ -139,7 +140,7 @@ impl Configuration {
     }
 
     /// Returns the change that adds a flag before another one.
-    fn flag(&self, lines: &[&str], anchor: &Entry, name: Name, value: &str) -> Change {
+    fn flag(&self, lines: &[&str], anchor: &Entry, name: Name, value: &str) -> Amendment {
         let line = lines.get(anchor.line - 1).copied().unwrap_or_default();
         let at = name_in(line, anchor).unwrap_or_default();
         let lead = line[..at].trim_end_matches(['-', 'D']);
@@ -158,12 +159,12 @@ impl Configuration {
         if outer.trim() == "-" {
             let mut elements = vec![format!("{lead}{}{quote}", words[0])];
             elements.extend(words.get(1).map(|value| format!("{outer}\"{value}\"")));
-            return Change::above(anchor.line, elements.join("\n"));
+            return Amendment::above(anchor.line, elements.join("\n"));
         }
         if lead.trim().is_empty() {
             let continues = anchor.line > 1 && lines[anchor.line - 2].ends_with('\\');
             let end = if continues { " \\" } else { "" };
-            return Change::above(anchor.line, format!("{lead}{}{end}", words.join(" ")));
+            return Amendment::above(anchor.line, format!("{lead}{}{end}", words.join(" ")));
         }
         // In a list like `["--a", "b"]`, each word has its own quotes.
         let is_listed = outer.trim_end().ends_with(['[', ',']) || outer.trim().is_empty();
@@ -171,7 +172,7 @@ impl Configuration {
         let gap = if is_listed { &comma } else { " " };
         let part = lead.len()..at + anchor.name.len();
         let new = words.join(gap) + gap;
-        let mut change = Change::around(anchor.line, line, part, [&new, ""]);
+        let mut change = Amendment::around(anchor.line, line, part, [&new, ""]);
         change.shown = words.join(" ");
         change.place = super::Destination::End;
         change

@@ -1,6 +1,6 @@
 //! The places in a program where the file of a system can add a setting.
 
-use super::{Change, indentation};
+use super::{Amendment, indentation};
 use crate::check::configuration::Configuration;
 use crate::check::configuration::names::Name;
 use crate::check::document::{Entry, Form, without_values};
@@ -24,7 +24,7 @@ impl<'a> Program<'a> {
         }
     }
 
-    pub(super) fn statement(&self) -> Change {
+    pub(super) fn statement(&self) -> Amendment {
         let statement = self.config.system.vendor.statement(self);
         statement.unwrap_or_else(|| self.assignment(&["Config::"]))
     }
@@ -40,10 +40,10 @@ impl<'a> Program<'a> {
     }
 
     /// Returns the change that puts a statement above the first line with one of the `uses` of the settings.
-    pub(crate) fn before(&self, uses: &[&str], statement: &str) -> Change {
+    pub(crate) fn before(&self, uses: &[&str], statement: &str) -> Amendment {
         match self.find(uses) {
             Some((at, _)) => self.above_statement(at, &[statement]),
-            None => Change::at_end(statement.to_owned()),
+            None => Amendment::at_end(statement.to_owned()),
         }
     }
 
@@ -52,7 +52,7 @@ impl<'a> Program<'a> {
         &self,
         opening: &str,
         statement: impl Fn(&str) -> String,
-    ) -> Option<Change> {
+    ) -> Option<Amendment> {
         let (at, line) = self.find(&[opening])?;
         let (_, rest) = line.split_once(opening)?;
         let is_closing =
@@ -88,16 +88,16 @@ impl<'a> Program<'a> {
     }
 
     /// Returns the change that puts new lines above the statement that has the line with this index.
-    fn above_statement(&self, at: usize, new: &[&str]) -> Change {
+    fn above_statement(&self, at: usize, new: &[&str]) -> Amendment {
         let start = self.statement_start(at);
         let line = self.lines[start];
         let new =
             Vec::from_iter(new.iter().map(|it| format!("{}{it}", indentation(line)))).join("\n");
 
         match start {
-            0 => Change::instead(1, line, format!("{new}\n{line}"))
+            0 => Amendment::instead(1, line, format!("{new}\n{line}"))
                 .hiding(line, &without_values(line)),
-            _ => Change::above(start + 1, new),
+            _ => Amendment::above(start + 1, new),
         }
     }
 
@@ -117,23 +117,23 @@ impl<'a> Program<'a> {
     }
 
     /// Returns the change that assigns the setting below the line with one of the `constructors`.
-    pub(crate) fn assignment(&self, constructors: &[&str]) -> Change {
+    pub(crate) fn assignment(&self, constructors: &[&str]) -> Amendment {
         if let Some(change) = self.with_new_variable(constructors) {
             return change;
         }
 
         let is_whole = |line: &str| !self.config.is_rust() || line.trim_end().ends_with(';');
         let Some((at, _)) = self.find(constructors).filter(|(_, line)| is_whole(line)) else {
-            return Change::at_end(self.assigned("config."));
+            return Amendment::at_end(self.assigned("config."));
         };
 
         let variable = self.variable(constructors).unwrap_or("config");
         let prefix = format!("{}{variable}.", indentation(self.lines[at]));
-        Change::above(at + 2, self.assigned(&prefix))
+        Amendment::above(at + 2, self.assigned(&prefix))
     }
 
     /// Returns the change that gives the settings a variable first, if a line has their constructor as an argument.
-    fn with_new_variable(&self, constructors: &[&str]) -> Option<Change> {
+    fn with_new_variable(&self, constructors: &[&str]) -> Option<Amendment> {
         let (at, _) = self.find(constructors)?;
         let line = self.lines[at];
         let name = constructors.iter().find_map(|it| line.find(it))?;
@@ -162,13 +162,13 @@ impl<'a> Program<'a> {
         }
 
         let new = format!("{start}{declaration}\n{start}{assignment}\n{head}settings{rest}");
-        let change = Change::instead(at + 1, line, new);
-        let hide = |change: Change, part: &str| change.hiding(part, &without_values(part));
+        let change = Amendment::instead(at + 1, line, new);
+        let hide = |change: Amendment, part: &str| change.hiding(part, &without_values(part));
         Some([head, call, rest].into_iter().fold(change, hide))
     }
 
     /// Returns the change that writes the setting in the way of another one that `fits`.
-    pub(crate) fn beside_sibling(&self, fits: impl Fn(&Entry) -> bool) -> Option<Change> {
+    pub(crate) fn beside_sibling(&self, fits: impl Fn(&Entry) -> bool) -> Option<Amendment> {
         let config = self.config;
         let mut understood = config.found.iter().filter(|it| it.is_understood());
         let (found, sibling) = understood.find_map(|found| {
@@ -180,25 +180,25 @@ impl<'a> Program<'a> {
         let start = indentation(line);
         if line.trim_start().starts_with(&format!("{}:", found.leaf)) {
             let field = format!("{start}{}", self.field());
-            return Some(Change::above(sibling.line, field));
+            return Some(Amendment::above(sibling.line, field));
         }
         // What stands before the shortest name belongs to the variable or the package.
         let prefix = sibling.name.strip_suffix(found.key.names[0])?;
         let below = sibling.line + usize::from(!line.ends_with('{'));
         let new = self.assigned(&format!("{start}{prefix}"));
-        Some(Change::above(below, new))
+        Some(Amendment::above(below, new))
     }
 
     /// Returns the change that makes a text the first thing after one of the `openers` of a builder or a literal.
-    pub(crate) fn inside(&self, openers: &[&str], text: &str) -> Option<Change> {
+    pub(crate) fn inside(&self, openers: &[&str], text: &str) -> Option<Amendment> {
         let (at, code) = self.find(openers)?;
         let opener = openers.iter().find(|it| code.contains(*it))?;
         let line = self.lines[at];
         if code.trim_end().ends_with(opener) {
             let indented = format!("{}    {text}", indentation(line));
-            return Some(Change::above(at + 2, indented));
+            return Some(Amendment::above(at + 2, indented));
         }
         let part = line.find(opener).map(|start| start..start + opener.len())?;
-        Some(Change::around(at + 1, line, part, ["", text]))
+        Some(Amendment::around(at + 1, line, part, ["", text]))
     }
 }

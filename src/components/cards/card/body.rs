@@ -7,9 +7,6 @@ use yew::prelude::*;
 use super::log::{CardLog, stop_scroll_key_propagation};
 use super::table::BooksTable;
 use super::{RoomCardProps, name_with_left_mark, status_line, waiting_text};
-use crate::analysis::snapshot::cards::{
-    CardView, PEERS, PeerGroup, Person, TABLE_ROWS_MAX, TableRow,
-};
 use crate::analysis::snapshot::{NodeView, Status};
 use crate::components::question::{RequestButton, card_answer};
 use crate::components::widgets::controls::{send_on_click, tab_index};
@@ -17,10 +14,13 @@ use crate::components::widgets::icons::status_word;
 use crate::draw::geometry::width_of;
 use crate::draw::people::colour_class;
 use crate::message::NodeId;
-use crate::page::action::{Action, RoomAction};
+use crate::page::action::Action;
+use crate::page::cards::action::CardsAction;
+use crate::page::cards::contents::{CardView, PEERS, PeerGroup, Person, TABLE_ROWS_MAX, TableRow};
 use crate::page::cards::excerpt::{Excerpt, named_peer_count};
 use crate::page::cards::geometry::card::{CardLines, StatusPlace};
 use crate::page::cards::geometry::table::TableColumns;
+use crate::page::inspector::action::InspectorAction;
 
 /// The parts of a full card. The card's height is fixed, so the log gets the lines that the other parts leave.
 pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: bool) -> Html {
@@ -121,7 +121,7 @@ fn peers_line(props: &RoomCardProps, content: &CardView, has_status: bool) -> Ht
                     class="whole-log inline"
                     tabindex="-1"
                     title={format!("The card has the newest event and the latest changes. Open the whole log of {}", node.name)}
-                    onclick={send_on_click(&props.dispatch, Action::Room(RoomAction::OpenLog(node.id)))}
+                    onclick={send_on_click(&props.dispatch, Action::Inspector(InspectorAction::OpenLog(node.id)))}
                 >
                     { "Log" }
                 </button>
@@ -204,7 +204,7 @@ fn ShortenedTable(props: &ShortenedTableProps) -> Html {
     // With a single row, a button that edits the favourite would be too close to the toggle, so there is none.
     // The node's menu has the same action.
     let can_edit = props.can_edit && (row_lines > 1 || !has_toggle);
-    let toggle = Action::Room(RoomAction::UnfoldTables(!is_unfolded));
+    let toggle = Action::Cards(CardsAction::UnfoldTables(!is_unfolded));
     html! {
         <>
             <div

@@ -6,8 +6,8 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::analysis::card_log::LogLine;
 use crate::analysis::highlight::Pointed;
-use crate::analysis::snapshot::cards::LogLine;
 use crate::components::widgets::controls::tab_index;
 use crate::components::widgets::floating::focus_first;
 use crate::components::widgets::handlers::{consume_event, open_message_action, state_setter};

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use super::name_with_left_mark;
 use crate::analysis::snapshot::Status;
-use crate::analysis::snapshot::cards::{RowState, TableRow};
 use crate::base::text::is_blank;
 use crate::components::things::favourite_field::FavouriteField;
 use crate::components::widgets::controls::{named_table_head, send_on_click, tab_index};
@@ -16,10 +15,14 @@ use crate::components::widgets::keys::key_of;
 use crate::components::widgets::lucide::{self, icon};
 use crate::draw::people::colour_class;
 use crate::message::NodeId;
-use crate::page::action::{Action, KnowledgeAction, RoomAction, SelectAction};
+use crate::page::action::{Action, SelectAction};
+use crate::page::cards::action::CardsAction;
+use crate::page::cards::contents::{RowState, TableRow};
 use crate::page::cards::geometry::table::TableColumns;
 use crate::page::cards::opinion::Opinion;
 use crate::page::cards::row_state::StateNote;
+use crate::page::room::action::RoomAction;
+use crate::page::subject::action::FollowAction;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct BooksTableProps {
@@ -228,7 +231,7 @@ fn row_style(
 fn title_cell(props: &BooksTableProps, row: &TableRow, title: String) -> Html {
     // Only the nodes in the room have colours; the book of another origin cannot be followed.
     let can_follow = row.person.id != props.holder && row.person.colour.is_some();
-    let follow = Action::Room(RoomAction::Follow {
+    let follow = Action::Follow(FollowAction::Row {
         holder: props.holder,
         origin: row.person.id,
     });
@@ -313,7 +316,7 @@ fn OwnFavourite(props: &OwnFavouriteProps) -> Html {
     let is_editing = use_state_eq(|| false);
     let on_type = props
         .dispatch
-        .reform(move |title| Action::Room(RoomAction::TypeFavourite(holder, title)));
+        .reform(move |title| Action::Cards(CardsAction::TypeFavourite(holder, title)));
     let dispatch = props.dispatch.clone();
     // The handlers below return the new value of `is_editing`.
     let set_editing = state_setter(&is_editing);
@@ -395,7 +398,7 @@ fn why_button(props: &BooksTableProps, row: &TableRow) -> Html {
             type="button"
             class="inline"
             aria-label={format!("{question} {} about {}", props.holder_name, row.person.name)}
-            onclick={send_on_click(&props.dispatch, Action::Knowledge(KnowledgeAction::Ask(props.holder, row.person.id)))}
+            onclick={send_on_click(&props.dispatch, Action::Select(SelectAction::Ask(props.holder, row.person.id)))}
         >
             { question }
         </button>

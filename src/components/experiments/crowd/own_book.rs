@@ -4,8 +4,9 @@ use yew::prelude::*;
 
 use crate::components::widgets::handlers::{field_value, send_on_submit};
 use crate::message::PAYLOAD_CHARS_MAX;
-use crate::page::action::{Action, PathAction};
-use crate::page::first_minute::path::{EXAMPLE_TITLE, action};
+use crate::page::action::Action;
+use crate::page::first_minute::action::PathAction;
+use crate::page::first_minute::path::EXAMPLE_TITLE;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct OwnBookFormProps {
@@ -17,7 +18,7 @@ pub(super) fn OwnBookForm(props: &OwnBookFormProps) -> Html {
     let input = use_node_ref();
     let field = input.clone();
     let onsubmit = send_on_submit(&props.dispatch, move || {
-        action(PathAction::Tell(field_value(&field)))
+        Action::Path(PathAction::Tell(field_value(&field)))
     });
     html! {
         <form class="own-book" {onsubmit}>

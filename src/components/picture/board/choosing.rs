@@ -19,10 +19,13 @@ use crate::components::widgets::popover::is_within;
 use crate::draw::geometry::{Area, Spot};
 use crate::draw::layout::untangle::NAME_HEIGHT;
 use crate::message::NodeId;
-use crate::page::action::{Action, MessageAction, RoomAction, SelectAction, TimeAction};
+use crate::page::action::{Action, SelectAction};
+use crate::page::message_panel::action::MessagePanelAction;
+use crate::page::picture::action::PictureAction;
 use crate::page::things::Thing;
 use crate::page::things::menu::Menu;
 use crate::page::things::reach::Anchor;
+use crate::page::time::action::TimeAction;
 
 /// The narrowest picture with the invitation to click, in CSS pixels at the default text size.
 const WIDTH_FOR_HINT_PX: f64 = 260.0;
@@ -106,7 +109,7 @@ impl InteractivePicture {
             ctx.props()
                 .picture_props
                 .dispatch
-                .emit(Action::Room(RoomAction::PictureClicked));
+                .emit(Action::Picture(PictureAction::Clicked));
         }
 
         if let Choosing::Picking { partners, .. } = &before {
@@ -124,10 +127,7 @@ impl InteractivePicture {
         if is_playground(ctx) || ctx.props().room_view.allowed_actions.is_some() {
             self.open_menu(ctx, thing, clicked_at);
         } else if let Thing::Message(number) = thing {
-            self.send(
-                ctx,
-                Action::Room(RoomAction::Message(MessageAction::OpenNumber(number))),
-            );
+            self.send(ctx, Action::Message(MessagePanelAction::OpenNumber(number)));
         }
 
         let has_moves = ctx
@@ -204,17 +204,17 @@ impl InteractivePicture {
             (picture.left() + place.x) as i32,
             (picture.top() + place.y) as i32,
         );
-        Some(Action::Room(RoomAction::Message(MessageAction::Open {
+        Some(Action::Message(MessagePanelAction::Open {
             numbers,
             at,
             width: MESSAGE_WIDTH_PX,
-        })))
+        }))
     }
 
     fn send(&mut self, ctx: &Context<Self>, action: Action) {
         let props = &ctx.props().picture_props;
         let action = match action {
-            Action::Room(RoomAction::Message(MessageAction::OpenNumber(number))) => {
+            Action::Message(MessagePanelAction::OpenNumber(number)) => {
                 self.open_message_action(ctx, number).unwrap_or(action)
             }
             other => other,
@@ -291,7 +291,7 @@ impl InteractivePicture {
             ctx.props()
                 .picture_props
                 .dispatch
-                .emit(Action::Room(RoomAction::Wait(does_wait)));
+                .emit(Action::Time(TimeAction::Wait(does_wait)));
         }
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{ROUND, Trial, WATCHED, kill_percent};
+use super::{LabRun, ROUND, WATCHED, kill_percent};
 use crate::base::stats::Estimate;
 use crate::command::{Command, NodeRef, Target};
 use crate::experiments::lab::Observation;
@@ -11,7 +11,7 @@ use crate::node::{Input, NodeEnv, Output};
 use crate::protocol::Belief;
 use crate::simulation::Status;
 
-impl Trial {
+impl LabRun {
     /// Returns the belief of one node about another.
     fn belief(&self, of: NodeId, about: NodeId) -> Option<&Belief> {
         let member = self.run.members().get(of)?;

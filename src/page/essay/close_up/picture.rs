@@ -11,7 +11,7 @@ use crate::draw::layout::figure::Plan;
 use crate::experiments::essay::SETTLED_AT;
 use crate::message::{Liveness, Packet};
 use crate::page::essay::passed;
-use crate::page::figure::{Figure, Link, Stroke, Subject, Target, Theme, Tone};
+use crate::page::figure::{Figure, FigureInputs, Link, Stroke, Target, Theme, Tone};
 use crate::protocol::{PacketMark, Reason, Verdict, kind};
 use crate::simulation::journal::EventKind;
 use crate::teaching::lesson::Count;
@@ -48,7 +48,7 @@ impl CloseUp {
         } else {
             Count::Heard
         };
-        let subject = Subject {
+        let subject = FigureInputs {
             theme: Theme {
                 about: name.as_deref(),
                 count: Some(count),

@@ -1,10 +1,12 @@
 //! Tests that walk the path through the first minute.
 
-use super::{Path, Step, action};
+use super::{Path, Step};
 use crate::analysis::news::{Audience, News};
 use crate::base::time::Span;
-use crate::page::action::{Action, PathAction, TimeAction};
+use crate::page::action::Action;
 use crate::page::caption::tests::Visit;
+use crate::page::first_minute::action::PathAction;
+use crate::page::time::action::TimeAction;
 use crate::test_support::cases;
 
 fn arrive() -> Visit {
@@ -15,7 +17,13 @@ fn arrive() -> Visit {
 }
 
 fn path(visit: &Visit) -> &Path {
-    visit.tab.model.story.path.as_ref().expect("a path")
+    visit
+        .tab
+        .model
+        .features
+        .first_minute
+        .path()
+        .expect("a path")
 }
 
 fn next_step(visit: &Visit) -> Option<Action> {
@@ -38,7 +46,7 @@ fn each_means_of_blocking_leads_on_to_sixty_people_and_the_crowd() {
             "Nobody is in charge. Everyone finds out. [Tell Ada]"
         );
 
-        visit.press(action(PathAction::Tell(" It; \"We\" ".to_owned())));
+        visit.press(Action::Path(PathAction::Tell(" It; \"We\" ".to_owned())));
         let spread = visit.wait(12);
         assert!(
             spread.starts_with("Ada now likes It; \"We\". Everyone has heard"),

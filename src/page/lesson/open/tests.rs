@@ -3,7 +3,7 @@ use crate::analysis::snapshot::titles::{Titles, ttl_titles};
 use crate::analysis::snapshot::{Snapshotter, frame};
 use crate::command::{Statement, parse, statements};
 use crate::draw::layout::figure::Plan;
-use crate::page::figure::{Figure, Stroke, Subject, Theme, Tone};
+use crate::page::figure::{Figure, FigureInputs, Stroke, Theme, Tone};
 use crate::page::lesson::thumbnail;
 use crate::page::lesson::worksheet::Worksheet;
 use crate::runs::session::Session;
@@ -64,7 +64,7 @@ impl Class {
     fn screen(&mut self) -> Screen {
         let run = self.session.run();
         let view = self.open.view(run);
-        let subject = Subject {
+        let subject = FigureInputs {
             theme: Theme::of(&self.open.lesson),
             show: &self.open.show(),
             caption: &view.text,

@@ -13,14 +13,15 @@ use crate::base::sort;
 use crate::base::time::tenths;
 use crate::draw::people::{WHOLE_TITLE_LETTERS, colours, shortened};
 use crate::message::{BookId, Liveness, Mass, NodeId, Packet};
-use crate::page::action::{Action, LessonAction};
+use crate::page::action::Action;
+use crate::page::lesson::action::LessonAction;
 use crate::page::picture::suspicions::Suspicion;
 use crate::page::subject::following::Followed;
 use crate::page::things::{Effect, Icon, Thing, ThingAction};
 use crate::protocol::{Layer, PacketMark, Source};
 use crate::simulation::{Simulation, Status};
 use crate::teaching::lesson::puzzle::goal::{PuzzleGoal, opinion};
-use crate::teaching::lesson::puzzle::moves::{Move, MoveKind, Subject};
+use crate::teaching::lesson::puzzle::moves::{Move, MoveKind, MoveTarget};
 use crate::teaching::lesson::puzzle::review::{
     deciding_layer, first_ttls, may_run_out, second_copy,
 };
@@ -227,10 +228,10 @@ impl OpenPuzzle {
         );
         for due in self.due_moves(&self.game) {
             match due.subject {
-                Subject::Person(node) => lit.nodes.push(node),
-                Subject::Pair(a, b) if run.can_tell(a, b) => lit.links.push((a, b)),
-                Subject::Pair(a, b) => lit.nodes.extend([a, b]),
-                Subject::Message { number, .. } => lit.messages.push(number),
+                MoveTarget::Person(node) => lit.nodes.push(node),
+                MoveTarget::Pair(a, b) if run.can_tell(a, b) => lit.links.push((a, b)),
+                MoveTarget::Pair(a, b) => lit.nodes.extend([a, b]),
+                MoveTarget::Message { number, .. } => lit.messages.push(number),
             }
         }
 
@@ -244,7 +245,7 @@ impl OpenPuzzle {
     /// Returns the words beside a person.
     fn note(&self, run: &Simulation, node: NodeId) -> Option<String> {
         let is_restart = |it: &Move| {
-            matches!(it.kind, MoveKind::Restart { .. }) && it.subject == Subject::Person(node)
+            matches!(it.kind, MoveKind::Restart { .. }) && it.subject == MoveTarget::Person(node)
         };
         let restart = || {
             self.game
@@ -321,12 +322,12 @@ impl OpenPuzzle {
     }
 
     /// Returns the copy that has won the puzzle, if the goal is that a person hears a book twice.
-    fn second_copy(&self) -> Option<Subject> {
+    fn second_copy(&self) -> Option<MoveTarget> {
         second_copy(&self.game).filter(|_| self.is_won())
     }
 
     /// Returns the labels that stay after the outcome: the moves, a second copy, and the TTLs along the way of the news.
-    pub(super) fn final_labels(&self) -> Vec<(Subject, String)> {
+    pub(super) fn final_labels(&self) -> Vec<(MoveTarget, String)> {
         let mut moves = self.game.moves().to_vec();
         // A message has one label: that of its last move.
         sort::sort_by_key(&mut moves, |it| (it.subject, Reverse(it.turn)));
@@ -428,23 +429,23 @@ impl OpenPuzzle {
     }
 }
 
-fn thing(subject: Subject) -> Thing {
+fn thing(subject: MoveTarget) -> Thing {
     match subject {
-        Subject::Person(node) => Thing::Person(node),
-        Subject::Pair(a, b) => Thing::link(a, b),
-        Subject::Message { number, .. } => Thing::Message(number),
+        MoveTarget::Person(node) => Thing::Person(node),
+        MoveTarget::Pair(a, b) => Thing::link(a, b),
+        MoveTarget::Message { number, .. } => Thing::Message(number),
     }
 }
 
 /// Returns the messages that slow people have not yet read, each with its place in the queue.
-fn queued(run: &Simulation) -> Vec<(Subject, String)> {
+fn queued(run: &Simulation) -> Vec<(MoveTarget, String)> {
     let lines = run
         .members()
         .ids()
         .iter()
         .flat_map(|id| (1..).zip(run.network().line(*id)));
     let labels = lines.filter_map(|(place, flight): (u32, _)| {
-        let subject = Subject::Message {
+        let subject = MoveTarget::Message {
             number: flight.number,
             from: flight.from?,
             to: flight.to,
@@ -455,8 +456,8 @@ fn queued(run: &Simulation) -> Vec<(Subject, String)> {
 }
 
 /// Returns a dot in the middle of the way of a message.
-fn marker(run: &Simulation, subject: Subject) -> Option<Dot> {
-    let Subject::Message { number, from, to } = subject else {
+fn marker(run: &Simulation, subject: MoveTarget) -> Option<Dot> {
+    let MoveTarget::Message { number, from, to } = subject else {
         return None;
     };
     let from = run.members().place(from)?;

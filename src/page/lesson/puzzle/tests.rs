@@ -5,7 +5,7 @@ use super::*;
 use crate::analysis::snapshot::frame;
 use crate::base::rng::mix;
 use crate::message::Liveness;
-use crate::page::action::LessonAction::{Back, Finish, Hint, Next};
+use crate::page::lesson::action::LessonAction::{Back, Finish, Hint, Next};
 use crate::page::route::Address;
 use crate::simulation::Goal;
 use crate::simulation::journal::{Entry, EventKind};

@@ -4,12 +4,12 @@ use super::{OpenPuzzle, Source};
 use crate::base::english::{capital, listed, whole};
 use crate::base::time::{SimTime, tenths};
 use crate::message::{Liveness, NodeId};
-use crate::page::action::LessonAction;
+use crate::page::lesson::action::LessonAction;
 use crate::protocol::Layer;
 use crate::teaching::lesson::FAILURE_LESSONS;
 use crate::teaching::lesson::built_in::named_in_line;
 use crate::teaching::lesson::puzzle::goal::opinion;
-use crate::teaching::lesson::puzzle::moves::{Move, MoveKind, Subject};
+use crate::teaching::lesson::puzzle::moves::{Move, MoveKind, MoveTarget};
 use crate::teaching::lesson::puzzle::review::{deciding_layer, names};
 use crate::teaching::lesson::puzzle::solver::Solver;
 
@@ -238,7 +238,7 @@ impl OpenPuzzle {
                 .map(|same| {
                     let run = self.game.run();
                     if let [_, _, ..] = same
-                        && let Subject::Message { from, to, .. } = same[0].subject
+                        && let MoveTarget::Message { from, to, .. } = same[0].subject
                     {
                         return format!(
                             "{} messages from {} to {}",

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::name;
 use crate::analysis::narration::Narrator;
-use crate::analysis::snapshot::Change;
+use crate::analysis::snapshot::Difference;
 use crate::base::english::{capital, counted, listed};
 use crate::base::text::printable;
 use crate::base::time::SimTime;
@@ -252,7 +252,7 @@ impl<'a> Arrival<'a> {
     }
 
     /// Returns the receiver's state before and after, where it differs. The row of a single rumor is always there.
-    pub(super) fn changes(&self) -> Vec<Change> {
+    pub(super) fn changes(&self) -> Vec<Difference> {
         let directory = self.after.directory();
         let origin = self.packet.rumor().map(|rumor| rumor.origin);
         let row = |origin: NodeId| {
@@ -280,20 +280,20 @@ impl<'a> Arrival<'a> {
         origin
             .map(row)
             .into_iter()
-            .chain(others.filter(Change::is_change))
+            .chain(others.filter(Difference::is_change))
             .collect()
     }
 
-    fn change(&self, what: String, value: impl Fn(&Node) -> Option<String>) -> Change {
+    fn change(&self, what: String, value: impl Fn(&Node) -> Option<String>) -> Difference {
         let [before, after] = self.nodes.map(|node| value(node).unwrap_or_default());
-        Change {
+        Difference {
             what,
             before,
             after,
         }
     }
 
-    fn opinions(&self) -> Vec<Change> {
+    fn opinions(&self) -> Vec<Difference> {
         let views = self
             .nodes
             .iter()
@@ -312,7 +312,7 @@ impl<'a> Arrival<'a> {
         members.into_iter().map(opinion).collect()
     }
 
-    fn peers(&self) -> Vec<Change> {
+    fn peers(&self) -> Vec<Difference> {
         let peers: BTreeSet<NodeId> = self
             .nodes
             .iter()
@@ -330,7 +330,7 @@ impl<'a> Arrival<'a> {
     }
 
     /// Returns the fields of a script's `this`, and the entries of those that are maps. Books and peers have rows of their own.
-    fn variables(&self) -> Vec<Change> {
+    fn variables(&self) -> Vec<Difference> {
         let [before, after] = self.nodes.map(|node| node.dissemination().variables());
         let keys = |before: &Value, after: &Value| -> BTreeSet<String> {
             let maps = [before, after].into_iter().filter_map(Value::as_object);
@@ -344,7 +344,7 @@ impl<'a> Arrival<'a> {
                     brief(value, VALUE_CHARS_MAX)
                 }
             };
-            Change {
+            Difference {
                 what: printable(&what).into_owned(),
                 before: text(before),
                 after: text(after),
@@ -375,7 +375,7 @@ impl<'a> Arrival<'a> {
     }
 
     /// Returns the share of the total that the receiver holds, if its protocol averages.
-    fn guess(&self) -> Change {
+    fn guess(&self) -> Difference {
         self.change("Its share".to_owned(), |node| {
             let Mass { sum, weight } = node.dissemination().mass()?;
             Some(format!("sum {}, weight {}", units(sum), units(weight)))

@@ -5,14 +5,17 @@ use std::rc::Rc;
 
 use crate::base::rng::{Seed, mix};
 use crate::base::time::SimTime;
-use crate::page::action::{Action, BarAction};
-use crate::page::caption::Caption;
+use crate::page::action::Action;
+use crate::page::caption::{Caption, viewpoint_for_others};
+use crate::page::command_bar::action::BarAction;
 use crate::page::env::{Device, Effect, Env, Location, Visit};
 use crate::page::feedback::echo::Echo;
 use crate::page::keyboard::keys::Focus;
-use crate::page::model::keyboard::{KeyMeaning, KeyPress};
+use crate::page::keyboard::{KeyMeaning, KeyPress};
+use crate::page::model::settling::forget_run_left_for_reload;
 use crate::page::model::{Event, Model};
 use crate::runs::job::AnyJob;
+use crate::runs::link::Extent;
 use crate::runs::loader::LoadedRun;
 use crate::runs::scheduled_run::ScheduledRun;
 use crate::runs::session::Session;
@@ -129,12 +132,12 @@ pub(super) struct Rendering {
 impl Rendering {
     pub(super) fn of(model: &Model) -> Self {
         Self {
-            title: model.title(),
+            title: model.route.title(&model.session),
             now: model.snapshot.now,
             caption: model.caption(),
-            lesson: model.screens.lesson.view.text.clone(),
-            echo: model.bar.echo.clone(),
-            asks_before_leaving: model.has_something_to_lose(),
+            lesson: model.features.lesson.view().text.clone(),
+            echo: model.feedback.echo.clone(),
+            asks_before_leaving: model.features.has_something_to_lose(),
         }
     }
 }
@@ -198,6 +201,16 @@ impl Tab {
         self.rest();
     }
 
+    /// Returns the address that *Share* would show.
+    pub(super) fn shared_address(&self, extent: Extent) -> String {
+        let model = &self.model;
+        let viewpoint = || model.with_facts(None, viewpoint_for_others);
+        model
+            .sharing()
+            .data(extent, &model.env.location().base, viewpoint)
+            .address
+    }
+
     /// Presses a key that has an action, such as `PageDown`.
     pub(super) fn press(&mut self, key: &str) {
         let press = KeyPress {
@@ -210,7 +223,7 @@ impl Tab {
             alt_graph: false,
             focus: Focus::Page,
         };
-        let Some(KeyMeaning::Act(action)) = self.model.key(&press) else {
+        let Some(KeyMeaning::Act(action)) = self.model.keyboard().key(&press) else {
             panic!("{key} does nothing");
         };
         self.act(action);
@@ -219,7 +232,7 @@ impl Tab {
     /// Gives commands, and returns why they were refused, if they were.
     pub(crate) fn try_to_give(&mut self, lines: &str) -> Option<String> {
         self.act(Action::Bar(BarAction::Enter(lines.to_owned())));
-        self.model.bar.echo.refused().map(str::to_owned)
+        self.model.feedback.echo.refused().map(str::to_owned)
     }
 
     pub(crate) fn give(&mut self, lines: &str) {
@@ -247,7 +260,13 @@ impl Tab {
     fn rest(&mut self) {
         for _ in 0..BUSY_FRAMES_MAX {
             let session = &self.model.session;
-            if !self.model.is_opening() && (!session.is_seeking() || session.asks()) {
+            if !self
+                .model
+                .opening
+                .as_ref()
+                .is_some_and(|it| it.is_loading())
+                && (!session.is_seeking() || session.asks())
+            {
                 return;
             }
             self.frame();
@@ -279,7 +298,7 @@ impl Tab {
 
         // And then visibilitychange and pageshow.
         self.send(Event::Settle);
-        self.model.forget_run_left_for_reload();
+        forget_run_left_for_reload(&*self.model.env);
     }
 
     /// Presses Back, and returns whether there was an entry to go to.

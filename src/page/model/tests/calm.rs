@@ -2,11 +2,13 @@
 
 use super::{Tab, UNDO, open};
 use crate::page::action::tests::pressed;
-use crate::page::action::{
-    Action, BarAction, FaultAction, RoomAction, StageAction, TimeAction, View,
-};
+use crate::page::action::{Action, StageAction, View};
+use crate::page::command_bar::action::BarAction;
+use crate::page::faults::action::FaultAction;
 use crate::page::feedback::echo::Echo;
-use crate::page::room::view::RulesFold;
+use crate::page::rules::action::RulesAction;
+use crate::page::rules::view::RulesFold;
+use crate::page::time::action::TimeAction;
 
 fn click(tab: &mut Tab, line: &str) {
     tab.act(pressed(line));
@@ -14,7 +16,6 @@ fn click(tab: &mut Tab, line: &str) {
 
 fn chips(tab: &Tab) -> Vec<String> {
     tab.model
-        .story
         .room
         .faults
         .iter()
@@ -38,7 +39,7 @@ fn each_lasting_fault_has_a_chip_that_ends_it_alone() {
         click(&mut tab, line);
         assert_eq!(chips(&tab), [label]);
 
-        let end = tab.model.story.room.faults[0].end.clone();
+        let end = tab.model.room.faults[0].end.clone();
         click(&mut tab, "duplicate 5%");
         tab.act(end);
         assert_eq!(chips(&tab), ["Duplicate 5%"], "{line}");
@@ -55,7 +56,7 @@ fn only_a_latency_that_the_visitor_has_chosen_is_a_fault() {
 
     click(&mut tab, "latency 3s");
     click(&mut tab, "latency 10ms");
-    assert_eq!(tab.model.story.room.faults[0].end.to_string(), "latency 2s");
+    assert_eq!(tab.model.room.faults[0].end.to_string(), "latency 2s");
     click(&mut tab, "latency 2s");
     assert_eq!(chips(&tab), [""; 0]);
 }
@@ -65,7 +66,7 @@ fn repair_everything_ends_every_fault_in_one_step() {
     let mut tab = open("?explore");
     let before = tab.model.snapshot.clone();
     tab.act(Action::Faults(FaultAction::RepairEverything));
-    assert!(tab.model.bar.echo.refused().is_some());
+    assert!(tab.model.feedback.echo.refused().is_some());
 
     for line in [
         "latency 3s",
@@ -116,7 +117,7 @@ fn many_nodes_in_a_shape_get_the_ttl_that_they_need() {
 
 #[test]
 fn the_rules_fold_where_the_picture_needs_the_space_or_is_hidden() {
-    let fold = |tab: &Tab| tab.model.story.room.rules_fold;
+    let fold = |tab: &Tab| tab.model.room.rules.fold;
     let mut tab = open("?explore");
     assert_eq!(fold(&tab), RulesFold::OpenIfTheyFit);
     tab.act(Action::Stage(StageAction::Present));
@@ -126,7 +127,7 @@ fn the_rules_fold_where_the_picture_needs_the_space_or_is_hidden() {
     assert_eq!(fold(&tab), RulesFold::Folded);
 
     tab.act(Action::Stage(StageAction::View(View::Cards)));
-    tab.act(Action::Room(RoomAction::ShowRules(true)));
+    tab.act(Action::Rules(RulesAction::Show(true)));
     assert_eq!(
         (fold(&tab), tab.model.stage.view),
         (RulesFold::Open, View::Both)
@@ -141,16 +142,16 @@ fn the_rules_fold_where_the_picture_needs_the_space_or_is_hidden() {
 fn a_click_shows_its_command_and_draws_attention_only_if_there_is_more_to_say() {
     let mut tab = open("?explore");
     click(&mut tab, "kill grace");
-    assert_eq!(tab.model.bar.last_line.as_deref(), Some("kill grace"));
-    assert!(matches!(tab.model.bar.echo, Echo::Routine(_)));
+    assert_eq!(tab.model.feedback.last_line.as_deref(), Some("kill grace"));
+    assert!(matches!(tab.model.feedback.echo, Echo::Routine(_)));
 
     click(&mut tab, "kill grace");
     click(&mut tab, "thaw nobody");
-    assert_eq!(tab.model.bar.last_line.as_deref(), Some("kill grace"));
+    assert_eq!(tab.model.feedback.last_line.as_deref(), Some("kill grace"));
 
     click(&mut tab, "new 30");
     assert!(
-        matches!(tab.model.bar.echo, Echo::Done(_)),
+        matches!(tab.model.feedback.echo, Echo::Done(_)),
         "the TTL has risen"
     );
 }
@@ -161,7 +162,10 @@ fn previews_and_errors_are_announced() {
     for line in ["kill grace", "kil grace"] {
         tab.act(Action::Bar(BarAction::Type(line.to_owned())));
         assert!(
-            tab.model.texts.spoken.contains(&*tab.model.bar.echo.text()),
+            tab.model
+                .feedback
+                .spoken
+                .contains(&*tab.model.feedback.echo.text()),
             "{line}"
         );
     }
@@ -172,7 +176,6 @@ fn only_the_first_rumor_of_the_home_page_is_slowed_down() {
     let seconds = |tab: &Tab| tab.model.session.run().now().as_micros() as f64 / 1e6;
     let heard = |tab: &Tab| {
         tab.model
-            .story
             .room
             .followed_news
             .as_ref()
@@ -219,10 +222,10 @@ fn a_playing_room_is_announced_once_and_not_from_behind_what_if() {
             tab.frame();
         }
         tab.act(Action::Time(TimeAction::Play));
-        let mut spoken = vec![tab.model.texts.spoken.clone()];
+        let mut spoken = vec![tab.model.feedback.spoken.clone()];
         for _ in 0..100 {
             tab.wait(200);
-            spoken.push(tab.model.texts.spoken.clone());
+            spoken.push(tab.model.feedback.spoken.clone());
         }
         spoken.dedup();
         spoken.split_off(1)

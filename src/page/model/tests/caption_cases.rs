@@ -6,8 +6,11 @@ use super::caption_rules::{FORGED, take};
 use super::{open, printed};
 use crate::analysis::why::why;
 use crate::message::NodeId;
+use crate::page::action::Action;
 use crate::page::action::tests::pressed;
-use crate::page::action::{Action, FaultAction, RoomAction, TimeAction};
+use crate::page::faults::action::FaultAction;
+use crate::page::subject::action::FollowAction;
+use crate::page::time::action::TimeAction;
 use crate::runs::link::Extent;
 use crate::test_support::played;
 
@@ -252,10 +255,7 @@ fn the_picture_counts_those_that_have_forgotten_the_dead() {
     );
     assert_says(&tab, &["4 of 4 think Ada is dead"], &[]);
     assert_eq!(
-        tab.model
-            .story
-            .room
-            .doubt_counts(&tab.model.snapshot.doubts, 0),
+        tab.model.room.doubt_counts(&tab.model.snapshot.doubts, 0),
         [0, 4]
     );
 }
@@ -331,7 +331,7 @@ fn a_link_from_the_first_minute_has_the_same_subject_and_greets_a_first_visitor(
 
 #[test]
 fn a_viewpoint_that_does_not_fit_is_ignored() {
-    let address = |tab: &Tab| tab.model.share(Extent::Moment).address;
+    let address = |tab: &Tab| tab.shared_address(Extent::Moment);
     let seen = address(&in_ring(&["book grace Kim", "run 1s"]));
     let other = address(&in_ring(&["kill ada", "run 2s"]));
     let parameter =
@@ -342,7 +342,7 @@ fn a_viewpoint_that_does_not_fit_is_ignored() {
     for query in [parameter, "?seen=", "?seen=%%%", "?seen=e30"] {
         let tab = Browser::default().open(&format!("{query}{link}"));
         assert_eq!(
-            (said(&tab), tab.model.bar.echo.refused()),
+            (said(&tab), tab.model.feedback.echo.refused()),
             (plain.clone(), None),
             "{query}"
         );
@@ -423,8 +423,11 @@ fn a_protocol_that_has_not_begun_has_no_answers() {
         assert_says(&tab, &["has not begun"], &["0.0", "new favourite"]);
         assert_eq!(
             tab.model
-                .snapshotter
-                .cards()
+                .features
+                .cards
+                .view()
+                .contents
+                .clone()
                 .question()
                 .expect("a question")
                 .meter
@@ -575,7 +578,7 @@ fn dared(steps: &[&str]) -> Tab {
 }
 
 fn dared_in(mut tab: Tab, steps: &[&str]) -> Tab {
-    tab.act(Action::Room(RoomAction::Dare {
+    tab.act(Action::Follow(FollowAction::Dare {
         origin: NodeId(8001),
         outsider: NodeId(8004),
     }));

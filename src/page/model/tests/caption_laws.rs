@@ -9,9 +9,10 @@ use super::browser::{Browser, Tab};
 use super::player::{Move, Player};
 use super::printed;
 use crate::command::{Command, command_of, statements};
-use crate::page::action::{Action, RoomAction};
+use crate::page::action::Action;
 use crate::page::caption::parts::{HEADLINE_WORDS_MAX, LINE_WORDS_MAX};
 use crate::page::model::Model;
+use crate::page::room::action::RoomAction;
 use crate::protocol::guide::{Entry, entries};
 use crate::runs::link::Extent;
 use crate::simulation::Simulation;
@@ -52,7 +53,7 @@ fn visit(protocol: Entry, seed: u64) -> (Vec<String>, BTreeSet<&'static str>) {
         let chosen = player.choose();
         let before = player.tab.model.caption();
         let command_count = player.tab.model.session.run().commands().len();
-        let refusal_before = player.tab.model.bar.echo.refused().map(str::to_owned);
+        let refusal_before = player.tab.model.feedback.echo.refused().map(str::to_owned);
         player.make(&chosen);
 
         let model = &player.tab.model;
@@ -62,7 +63,7 @@ fn visit(protocol: Entry, seed: u64) -> (Vec<String>, BTreeSet<&'static str>) {
             && model.session.run().commands().len() > command_count;
         let has_pressed = chosen == Move::Accept && before.button.is_some();
         let is_refused = model
-            .bar
+            .feedback
             .echo
             .refused()
             .is_some_and(|why| Some(why) != refusal_before.as_deref());
@@ -221,7 +222,8 @@ fn is_button_accepted(model: &Model) -> bool {
             &crate::command::one_line(commands),
         ),
         Some(Action::Room(RoomAction::TryTask)) => model
-            .open_task()
+            .story
+            .open_task(&model.session)
             .is_some_and(|(_, line)| accepts(&mut model.session.run().clone(), line)),
         _ => true,
     }
@@ -259,6 +261,6 @@ pub(super) fn difference_elsewhere(tab: &mut Tab) -> Option<String> {
 
 /// Opens the link to this moment in another browser.
 pub(super) fn guest_of(tab: &Tab) -> Tab {
-    let address = tab.model.share(Extent::Moment).address;
+    let address = tab.shared_address(Extent::Moment);
     Browser::default().open(&address[address.find(['?', '#']).expect("a link")..])
 }

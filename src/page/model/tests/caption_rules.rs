@@ -8,9 +8,13 @@ use super::caption_laws::{VISITS, guest_of, is_short};
 use super::write::judged;
 use super::{open, printed};
 use crate::analysis::exchange::Target;
-use crate::page::action::{Action, BarAction, RoomAction, TimeAction, WriteAction};
+use crate::page::action::Action;
+use crate::page::command_bar::action::BarAction;
 use crate::page::first_minute::path::Step;
 use crate::page::model::Event;
+use crate::page::subject::action::FollowAction;
+use crate::page::time::action::TimeAction;
+use crate::page::write::action::WriteAction;
 
 pub(super) const FORGED: &str = r#"send grace {"uuid":"x","address":"127.0.0.1","port":8001,"version":9,"ttl":4,"payload":"Kim"}"#;
 const SILENT: &str = "script quiet \"fn on_timer() { }\"";
@@ -149,7 +153,7 @@ pub(super) fn take(tab: &mut Tab, step: &str, look: &mut dyn FnMut(&Tab)) {
         ("back", "") => drop(tab.back()),
         ("follow", "the book") => {
             let ids = tab.model.session.run().members().ids();
-            tab.act(Action::Room(RoomAction::Follow {
+            tab.act(Action::Follow(FollowAction::Row {
                 holder: ids[1],
                 origin: ids[0],
             }));

@@ -2,8 +2,11 @@
 
 use super::browser::Tab;
 use super::{caption, open};
-use crate::page::action::{Action, RoomAction, TimeAction, WriteAction};
+use crate::page::action::Action;
 use crate::page::first_minute::path::Step;
+use crate::page::room::action::RoomAction;
+use crate::page::time::action::TimeAction;
+use crate::page::write::action::WriteAction;
 use crate::test_support::played;
 
 const LEADER: &str = include_str!("../../../../tests/protocols/leader.rhai");
@@ -57,7 +60,15 @@ fn the_ending_of_the_first_minute_outlasts_a_reload_and_leads_to_an_empty_room()
     tab.reload();
     tab.back();
 
-    let offer = tab.model.story.pacer.shown().other_button.clone();
+    let offer = tab.model.pacer.shown().other_button.clone();
     tab.act(offer.expect("an ending").action);
-    assert!(tab.model.snapshot.nodes.is_empty() && tab.model.path_in_sight().is_none());
+    assert!(
+        tab.model.snapshot.nodes.is_empty()
+            && tab
+                .model
+                .features
+                .first_minute
+                .path_in_sight(&tab.model.route, tab.model.mode)
+                .is_none()
+    );
 }

@@ -2,8 +2,8 @@
 
 use super::browser::Tab;
 use super::caption;
-use crate::analysis::snapshot::cards::TableRow;
 use crate::message::NodeId;
+use crate::page::cards::contents::TableRow;
 use crate::protocol::Mark;
 use crate::test_support::played;
 
@@ -13,11 +13,11 @@ fn nodes_without_an_opinion_do_not_think_a_node_dead() {
         include_str!("../../../../tests/released/output/16dc17a/runs/phi-counts-strangers.txt");
     let tab = Tab::with_room(played(lines));
 
-    let cards = tab.model.snapshotter.cards();
+    let cards = tab.model.features.cards.view().contents.clone();
     let meter = &cards.question().expect("a question").meter;
     assert_eq!(meter.to_string(), "2 of 4 think Edsger is dead");
 
-    let doubters = Vec::from_iter(tab.model.story.room.suspicions.iter().map(|it| it.from));
+    let doubters = Vec::from_iter(tab.model.room.suspicions.iter().map(|it| it.from));
     assert_eq!(doubters, [1, 3]);
 
     let caption = caption(&tab);
@@ -36,7 +36,7 @@ fn a_newcomer_does_not_still_tell_rumors_whose_ttl_is_spent() {
     );
     let tab = Tab::with_room(played(lines));
 
-    let cards = tab.model.snapshotter.cards();
+    let cards = tab.model.features.cards.view().contents.clone();
     let rows = &cards.get(NodeId(8006)).expect("the newcomer's card").table;
     let has_stopped = |row: &TableRow| matches!(row.mark, Some((_, Mark::Tries { left: 0, .. })));
     assert!(rows.iter().all(has_stopped), "{rows:?}");

@@ -3,14 +3,16 @@
 use super::browser::Tab;
 use super::open;
 use crate::experiments::sweep::Gauge;
-use crate::page::action::{Action, ContestAction, FaultAction, SweepAction, View};
+use crate::page::action::{Action, View};
+use crate::page::experiments::action::{ContestAction, SweepAction};
 use crate::page::experiments::pages::Experiment;
+use crate::page::faults::action::FaultAction;
 
 fn sweep(tab: &mut Tab, action: SweepAction) -> String {
     tab.act(Action::Sweep(action));
     tab.wait(5_000);
 
-    let job = tab.model.screens.experiments.sweeping();
+    let job = tab.model.features.experiments.sweeping();
     job.and_then(|job| job.conclusion(Gauge::TIME))
         .expect("a finished sweep")
 }
@@ -51,23 +53,22 @@ fn experiments_name_a_split_and_run_without_it() {
         tab.act(action);
         while tab
             .model
-            .screens
+            .features
             .experiments
-            .contest
-            .as_ref()
+            .contest()
             .is_some_and(|job| !job.is_over())
         {
             tab.wait(100);
         }
 
-        let job = tab.model.screens.experiments.contest.as_ref();
+        let job = tab.model.features.experiments.contest();
         let conclusion = job.and_then(|job| job.work.conclusion()).expect(words);
         assert!(conclusion.contains(words), "{conclusion}");
     }
     assert_eq!(tab.model.session.run().commands(), commands);
 
     // Under flooding, each of the five books has a fifth of the messages.
-    let comparison = &tab.model.screens.experiments.contest.as_ref().unwrap().work;
+    let comparison = &tab.model.features.experiments.contest().unwrap().work;
     let flooding = comparison.cost(0).unwrap();
     assert_eq!(
         flooding
@@ -91,7 +92,7 @@ fn an_experiment_without_the_split_is_shared_without_it() {
     sweep(&mut tab, begin());
     let conclusion = sweep(&mut tab, SweepAction::WithoutFaults);
 
-    let address = tab.model.share(crate::runs::link::Extent::Commands).address;
+    let address = tab.shared_address(crate::runs::link::Extent::Commands);
     let mut other = open(&address[address.find('#').expect("a link")..]);
     assert_eq!(sweep(&mut other, SweepAction::Run(true)), conclusion);
 }

@@ -29,7 +29,7 @@ fn a_guessed_encoding_is_named_for_every_kind_of_file() {
                 "?explore"
             });
             tab.send(Event::Read(name.to_owned(), Ok(bytes)));
-            let notes = tab.model.texts.notes.concat() + &tab.model.session.notes.concat();
+            let notes = tab.model.feedback.notes.concat() + &tab.model.session.notes.concat();
             assert_eq!(
                 notes.contains("read as windows-1252"),
                 is_guess,

@@ -2,16 +2,23 @@
 
 use super::browser::{BASE, Browser, Tab};
 use super::{UNDO, caption, open, scenario};
-use crate::page::action::{Action, Dialog, LessonAction, PathAction, Place, RunAction};
-use crate::page::first_minute::path::{self, Step};
+use crate::page::action::{Action, Dialog, Place};
+use crate::page::first_minute::action::PathAction;
+use crate::page::first_minute::path::Step;
+use crate::page::lesson::action::LessonAction;
+use crate::page::toolbar::action::RunAction;
 use crate::runs::link::Extent;
 
 fn tell(title: &str) -> Action {
-    path::action(PathAction::Tell(title.to_owned()))
+    Action::Path(PathAction::Tell(title.to_owned()))
 }
 
 fn step(tab: &Tab) -> Option<Step> {
-    tab.model.path_in_sight().map(|path| path.step)
+    tab.model
+        .features
+        .first_minute
+        .path_in_sight(&tab.model.route, tab.model.mode)
+        .map(|path| path.step)
 }
 
 #[test]
@@ -28,7 +35,10 @@ fn a_reload_keeps_the_steps_and_the_task_of_the_first_minute() {
         "{}",
         caption(&tab)
     );
-    assert_eq!(tab.model.story.path.unwrap().title(), "Kim");
+    assert_eq!(
+        tab.model.features.first_minute.path().unwrap().title(),
+        "Kim"
+    );
 }
 
 #[test]
@@ -52,8 +62,13 @@ fn the_crowd_keeps_the_visitors_book_in_its_address() {
     tab.act(Step::Crowd.action());
 
     assert!(tab.back() && tab.forward());
-    assert_eq!(tab.model.crowd_book(), Some(TITLE));
-    assert!(tab.model.is_on_last_step());
+    assert_eq!(tab.model.route.crowd_book(), Some(TITLE));
+    assert!(
+        tab.model
+            .features
+            .first_minute
+            .is_on_last_step(&tab.model.route)
+    );
 
     tab.act(Action::Dialog(Some(Dialog::Share(Extent::Moment))));
     let mut guest = open(
@@ -64,14 +79,18 @@ fn the_crowd_keeps_the_visitors_book_in_its_address() {
             .strip_prefix(BASE)
             .unwrap(),
     );
-    assert_eq!(guest.model.crowd_book(), Some(TITLE));
+    assert_eq!(guest.model.route.crowd_book(), Some(TITLE));
     assert!(
-        !guest.model.is_on_last_step(),
+        !guest
+            .model
+            .features
+            .first_minute
+            .is_on_last_step(&guest.model.route),
         "a guest has not taken the other steps"
     );
 
     guest.act(tell(" Kim "));
-    assert_eq!(guest.model.crowd_book(), Some("Kim"));
+    assert_eq!(guest.model.route.crowd_book(), Some("Kim"));
 }
 
 #[test]
@@ -86,12 +105,12 @@ fn it_belongs_to_the_bare_address_stays_closed_and_help_brings_it_back() {
 
     tab.act(Step::Grow.action());
     tab.act(Step::Block.action());
-    tab.act(path::action(PathAction::Close));
+    tab.act(Action::Path(PathAction::Close));
     tab.act(UNDO);
     assert_eq!((step(&tab), step(&browser.open(""))), (None, None));
 
     tab.act(scenario("fifty-people"));
-    tab.act(path::action(PathAction::Open));
+    tab.act(Action::Path(PathAction::Open));
     assert_eq!(
         (step(&tab), tab.model.snapshot.nodes.len()),
         (Some(Step::Spread), 5)
@@ -129,7 +148,7 @@ fn a_reload_goes_on_following_the_visitors_book() {
     tab.wait(2_000);
 
     tab.reload();
-    let followed = tab.model.story.room.followed_news.as_ref();
+    let followed = tab.model.room.followed_news.as_ref();
     assert_eq!(followed.map(|it| &*it.audience.title), Some("Kim"));
 }
 

@@ -7,12 +7,15 @@ use crate::analysis::joining::add_node_command;
 use crate::analysis::snapshot::Status;
 use crate::base::time::Span;
 use crate::page::action::tests::pressed;
-use crate::page::action::{Action, RoomAction, RulesAction, StageAction, TimeAction, View};
+use crate::page::action::{Action, StageAction, View};
 use crate::page::faults::lasting::{open_end, repair_commands};
 use crate::page::model::Event;
 use crate::page::remake::begin_again::{FITTED_MAX, fitted_config};
-use crate::page::room::view::RulesFold;
+use crate::page::rules::action::RulesAction;
 use crate::page::rules::rule_numbers::RulePiece;
+use crate::page::rules::suited_protocol;
+use crate::page::rules::view::RulesFold;
+use crate::page::time::action::TimeAction;
 use crate::protocol::guide::{Entry, entries};
 use crate::runs::link::Extent;
 use crate::runs::showcase::Timing;
@@ -28,7 +31,12 @@ pub(super) fn choose(tab: &mut Tab, entry: Entry) {
         entry,
         fitted_config(entry, tab.model.snapshot.nodes.len()).into(),
     )));
-    assert_eq!(tab.model.bar.echo.refused(), None, "{}", entry.about.name);
+    assert_eq!(
+        tab.model.feedback.echo.refused(),
+        None,
+        "{}",
+        entry.about.name
+    );
 }
 
 pub(super) fn click(tab: &mut Tab, line: &str) {
@@ -60,7 +68,6 @@ fn links(tab: &Tab) -> BTreeSet<(usize, usize)> {
 
 fn chips(tab: &Tab) -> BTreeSet<String> {
     tab.model
-        .story
         .room
         .faults
         .iter()
@@ -94,9 +101,9 @@ fn every_protocol_works_in_rooms_of_all_sizes_after_another_and_with_a_dead_node
 
             choose(&mut tab, entry);
             assert_eq!(people(&tab), were, "{name}");
-            assert_eq!(tab.model.suited_protocol(), Some(entry), "{name}");
+            assert_eq!(suited_protocol(&tab.model.session), Some(entry), "{name}");
             assert!(
-                entry.guide.rules.is_empty() || tab.model.story.room.rules == Some(entry),
+                entry.guide.rules.is_empty() || tab.model.room.rules.entry == Some(entry),
                 "{name}"
             );
             let run = tab.model.session.run();
@@ -184,14 +191,14 @@ fn lasting_faults_come_along_and_undo_returns_to_the_old_run() {
         ("flooding", now)
     );
     tab.act(Action::Time(TimeAction::Redo));
-    assert_eq!(tab.model.suited_protocol(), Some(named("swim")));
+    assert_eq!(suited_protocol(&tab.model.session), Some(named("swim")));
 }
 
 #[test]
 fn undo_returns_even_to_an_untouched_room() {
     let mut tab = open("");
     choose(&mut tab, named("gossipsub"));
-    assert!(tab.model.strip.can_undo);
+    assert!(tab.model.features.time.strip().can_undo);
     assert!(tab.model.session.playback.is_playing);
     let caption = tab.model.caption();
     assert!(
@@ -202,7 +209,13 @@ fn undo_returns_even_to_an_untouched_room() {
     );
 
     tab.act(UNDO);
-    assert!(tab.model.path_in_sight().is_some());
+    assert!(
+        tab.model
+            .features
+            .first_minute
+            .path_in_sight(&tab.model.route, tab.model.mode)
+            .is_some()
+    );
 }
 
 #[test]
@@ -238,7 +251,7 @@ fn the_chosen_protocol_of_a_pair_survives_a_reload_and_a_link() {
         let guest = open(&tab.hash());
         tab.reload();
         for tab in [&tab, &guest] {
-            assert_eq!(tab.model.story.room.rules, Some(named(name)));
+            assert_eq!(tab.model.room.rules.entry, Some(named(name)));
         }
     }
 }
@@ -249,14 +262,14 @@ fn a_number_for_news_starts_afresh_and_one_for_members_changes_the_running_room(
         let mut tab = open("?explore");
         choose(&mut tab, named(name));
         tab.give("run 3s");
-        let numbers = tab.model.story.room.numbers.clone();
+        let numbers = tab.model.room.rules.numbers.clone();
         let RulePiece::Number(number) = &numbers.rules[0].1[1] else {
             panic!("{numbers:?}")
         };
 
         assert_ne!(number.current, number.values[0].value);
         tab.act(number.values[0].action.clone());
-        let RulePiece::Number(changed) = &tab.model.story.room.numbers.rules[0].1[1] else {
+        let RulePiece::Number(changed) = &tab.model.room.rules.numbers.rules[0].1[1] else {
             panic!()
         };
         assert_eq!(
@@ -332,7 +345,7 @@ fn a_chosen_latency_keeps_its_chip_under_flooding_and_ends_for_good() {
         );
     }
 
-    let end = tab.model.story.room.faults[0].end.clone();
+    let end = tab.model.room.faults[0].end.clone();
     tab.act(end);
     choose(&mut tab, named("flooding"));
     assert_eq!((chips(&tab).len(), latency(&tab)), (0, own));
@@ -357,7 +370,7 @@ fn a_room_that_has_grown_has_no_numbers_of_its_own_to_show() {
     choose(&mut tab, named("infect-and-die"));
     tab.give("new 3");
     tab.act(Action::Rules(RulesAction::ShowMe(named("infect-and-die"))));
-    assert!(tab.model.showcase().is_some());
+    assert!(tab.model.session.showcase().is_some());
 }
 
 #[test]
@@ -375,13 +388,13 @@ fn another_number_leaves_the_view_and_the_rules_as_they_are() {
     let mut tab = open("?explore");
     choose(&mut tab, named("gossipsub"));
     tab.act(Action::Stage(StageAction::View(View::Picture)));
-    tab.act(Action::Room(RoomAction::ShowRules(true)));
-    let RulePiece::Number(number) = tab.model.story.room.numbers.rules[0].1[1].clone() else {
+    tab.act(Action::Rules(RulesAction::Show(true)));
+    let RulePiece::Number(number) = tab.model.room.rules.numbers.rules[0].1[1].clone() else {
         panic!()
     };
 
     tab.act(number.values[0].action.clone());
-    let look = |tab: &Tab| (tab.model.stage.view, tab.model.story.room.rules_fold);
+    let look = |tab: &Tab| (tab.model.stage.view, tab.model.room.rules.fold);
     assert_eq!(look(&tab), (View::Picture, RulesFold::Open));
     choose(&mut tab, named("swim"));
     assert_eq!(look(&tab), (View::Both, RulesFold::OpenIfTheyFit));
@@ -414,13 +427,13 @@ fn a_fit_says_how_to_get_back_and_undo_names_no_other_run() {
     let mut tab = open("?explore");
     tab.give("kill grace");
     choose(&mut tab, named("swim"));
-    let echo = tab.model.bar.echo.text().to_string();
+    let echo = tab.model.feedback.echo.text().to_string();
     assert!(echo.contains("Undo brings back the previous run"), "{echo}");
 
     // An untouched scenario is not stored, so the stored run before is not the one that Undo brings back.
     tab.act(super::scenario("tell-a-few"));
     choose(&mut tab, named("swim"));
-    assert!(tab.model.strip.can_undo);
+    assert!(tab.model.features.time.strip().can_undo);
 }
 
 #[test]
@@ -429,5 +442,5 @@ fn a_chosen_latency_has_the_first_chip() {
     for line in ["loss 20%", "isolate ada", "latency 1s"] {
         click(&mut tab, line);
     }
-    assert_eq!(tab.model.story.room.faults[0].label, "Latency 1s");
+    assert_eq!(tab.model.room.faults[0].label, "Latency 1s");
 }

@@ -8,10 +8,14 @@ use crate::analysis::diagnosis::missing;
 use crate::analysis::joining::add_node_command;
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::page::action::tests::pressed;
-use crate::page::action::{Action, Dialog, FaultAction, Place, RoomAction, RunAction, WriteAction};
+use crate::page::action::{Action, Dialog, Place};
 use crate::page::caption::Caption;
+use crate::page::faults::action::FaultAction;
 use crate::page::first_minute::path::Step;
+use crate::page::room::action::RoomAction;
 use crate::page::subject::forecast::Fate;
+use crate::page::toolbar::action::RunAction;
+use crate::page::write::action::WriteAction;
 use crate::protocol::Membership;
 use crate::runs::link::Extent;
 use crate::simulation::Status;
@@ -29,7 +33,7 @@ fn add_node(tab: &mut Tab) {
 }
 
 fn story(tab: &Tab) -> &Caption {
-    tab.model.story.pacer.shown()
+    tab.model.pacer.shown()
 }
 
 /// Presses the caption's button, which has this label, and lets its effect come.
@@ -202,7 +206,6 @@ fn a_link_that_cannot_carry_a_message_is_no_way_of_the_book() {
         let mut tab = settled();
         let has_way = |tab: &Tab| {
             tab.model
-                .story
                 .room
                 .followed_news
                 .as_ref()
@@ -230,14 +233,17 @@ fn the_first_minute_steps_back_and_returns_with_its_step() {
 fn start_afresh_brings_the_first_room_and_undo_the_changed_one() {
     for address in ["", "#new 5"] {
         let mut tab = open(address);
-        assert!(!tab.model.can_start_afresh());
+        assert!(!tab.model.session.can_start_afresh());
         tab.give("run 3s; new 2; run 3s");
-        assert!(tab.model.can_start_afresh());
+        assert!(tab.model.session.can_start_afresh());
 
         tab.act(Action::Runs(RunAction::StartAfresh));
         tab.give("run 10s");
         assert_eq!(
-            (tab.model.snapshot.nodes.len(), tab.model.can_start_afresh()),
+            (
+                tab.model.snapshot.nodes.len(),
+                tab.model.session.can_start_afresh()
+            ),
             (5, false),
             "{address}"
         );
@@ -250,7 +256,10 @@ fn start_afresh_brings_the_first_room_and_undo_the_changed_one() {
 fn a_room_that_was_built_is_shared_at_this_moment() {
     let mut tab = settled();
     add_node(&mut tab);
-    assert_eq!(tab.model.share_dialog(), Dialog::Share(Extent::Moment));
+    assert_eq!(
+        tab.model.sharing().usual_dialog(),
+        Dialog::Share(Extent::Moment)
+    );
 }
 
 #[test]

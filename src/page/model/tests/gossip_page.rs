@@ -28,7 +28,7 @@ fn each_figure_opens_the_run_that_it_plays() {
             "{name}"
         );
         if topic != Topic::Swim {
-            let room = &tab.model.story.room;
+            let room = &tab.model.room;
             let audience = &room.followed_news.as_ref().expect(name).audience;
             assert_eq!(
                 (&*audience.title, audience.heard),
@@ -57,7 +57,6 @@ fn each_room_of_the_race_opens_with_its_result() {
         tab.give(&format!("run {LENGTH}"));
         let audience = &tab
             .model
-            .story
             .room
             .followed_news
             .as_ref()
@@ -83,7 +82,6 @@ fn a_close_up_opens_with_the_readers_faults() {
     tab.give("run 20s");
     let audience = &tab
         .model
-        .story
         .room
         .followed_news
         .as_ref()

@@ -5,14 +5,18 @@ use std::collections::BTreeSet;
 use super::fits::{choose, click, named};
 use super::{Tab, UNDO, caption, open};
 use crate::analysis::joining::add_node_command;
-use crate::analysis::snapshot::cards::CardView;
 use crate::base::time::SimTime;
-use crate::page::action::{Action, FaultAction, RoomAction, RulesAction, StageAction, View};
+use crate::page::action::{Action, StageAction, View};
 use crate::page::caption::Button;
+use crate::page::cards::contents::CardView;
 use crate::page::cards::geometry::table::TableColumns;
 use crate::page::cards::row_state::StateNote;
+use crate::page::faults::action::FaultAction;
 use crate::page::model::Event;
+use crate::page::rules::action::RulesAction;
 use crate::page::rules::rule_numbers::RulePiece;
+use crate::page::rules::suited_protocol;
+use crate::page::subject::action::FollowAction;
 use crate::protocol::guide::{Entry, Purpose, entries};
 use crate::protocol::{Layer, Question};
 use crate::simulation::journal::note::Note;
@@ -38,7 +42,7 @@ fn add_node(tab: &mut Tab) {
 }
 
 fn cards(tab: &Tab) -> Vec<CardView> {
-    let cards = tab.model.snapshotter.cards();
+    let cards = tab.model.features.cards.view().contents.clone();
     cards.contents().map(|card| (**card).clone()).collect()
 }
 
@@ -70,7 +74,7 @@ fn offer(tab: &Tab) -> Button {
 
 /// Chooses a value of an option, in a rule or under *More*.
 fn set(tab: &mut Tab, label: &str, words: &str) {
-    let numbers = tab.model.story.room.numbers.clone();
+    let numbers = tab.model.room.rules.numbers.clone();
     let in_rules = numbers
         .rules
         .iter()
@@ -169,7 +173,7 @@ fn routine_rules_stay_marked_and_a_rare_one_lights_up() {
         let mut seen = [BTreeSet::new(), BTreeSet::new()];
         for _ in 0..40 {
             tab.give("run 500ms");
-            let acting = &tab.model.story.room.acting_rules;
+            let acting = &tab.model.room.rules.acting;
             seen[0].extend(acting.busy.iter().copied());
             seen[1].extend(acting.lit.iter().copied());
         }
@@ -348,7 +352,7 @@ fn every_option_can_be_changed_in_a_rule_or_under_more() {
     for entry in entries() {
         let mut tab = open("?explore");
         choose(&mut tab, entry);
-        let numbers = &tab.model.story.room.numbers;
+        let numbers = &tab.model.room.rules.numbers;
         let in_rules = numbers
             .rules
             .iter()
@@ -393,7 +397,7 @@ fn show_me_keeps_the_visitors_numbers() {
         (
             snapshot.choice.option(entry.layer, 0).1,
             snapshot.nodes.len(),
-            tab.model.showcase().is_some(),
+            tab.model.session.showcase().is_some(),
         )
     };
     assert_eq!(shown(&mut settled(entry)), (4, 16, true));
@@ -401,7 +405,7 @@ fn show_me_keeps_the_visitors_numbers() {
     let mut tab = settled(entry);
     set(&mut tab, "Fanout", "2");
     assert_eq!(shown(&mut tab), (2, 16, false));
-    assert_eq!(tab.model.suited_protocol(), Some(entry));
+    assert_eq!(suited_protocol(&tab.model.session), Some(entry));
     tab.act(UNDO);
     assert_eq!(tab.model.snapshot.nodes.len(), 5);
 }
@@ -411,7 +415,7 @@ fn every_scenario_opens_with_other_numbers() {
     for entry in entries().filter(|entry| !entry.about.options.is_empty()) {
         let mut tab = open("?explore");
         choose(&mut tab, entry);
-        let numbers = tab.model.story.room.numbers.clone();
+        let numbers = tab.model.room.rules.numbers.clone();
         let Some(number) = numbers.more[1..]
             .iter()
             .flat_map(|option| &option.fields)
@@ -435,7 +439,7 @@ fn every_scenario_opens_with_other_numbers() {
             "{}",
             entry.about.name
         );
-        assert_eq!(tab.model.story.room.chosen_protocol, Some(entry));
+        assert_eq!(tab.model.room.chosen_protocol, Some(entry));
     }
 }
 
@@ -444,7 +448,7 @@ fn assert_replay(tab: &mut Tab, entry: Entry) {
     let name = entry.about.name;
     let offer = offer(tab);
     assert!(
-        matches!(offer.action, Action::Room(RoomAction::Watch(_))),
+        matches!(offer.action, Action::Follow(FollowAction::Watch(_))),
         "{name}: {}",
         caption(tab)
     );
@@ -602,7 +606,7 @@ fn the_caption_names_every_option_that_is_changed() {
     for entry in entries().filter(|entry| entry.layer == Layer::Membership) {
         let mut tab = open("?explore");
         choose(&mut tab, entry);
-        let numbers = tab.model.story.room.numbers.clone();
+        let numbers = tab.model.room.rules.numbers.clone();
         for number in numbers
             .more
             .iter()
@@ -641,7 +645,7 @@ fn an_overlay_that_has_fallen_apart_is_drawn_so_and_offered_a_book() {
 
     let run = tab.model.session.run();
     let ids = run.members().ids();
-    let followed = tab.model.story.room.followed_news.as_ref().unwrap();
+    let followed = tab.model.room.followed_news.as_ref().unwrap();
     assert!(followed.ways.len() < followed.audience.ways().count());
     assert!(
         followed

@@ -2,7 +2,7 @@
 
 use super::open;
 use crate::page::keyboard::keys::Focus;
-use crate::page::model::keyboard::{KeyMeaning, KeyPress};
+use crate::page::keyboard::{KeyMeaning, KeyPress};
 
 #[test]
 fn a_letter_goes_to_the_command_bar_only_where_nothing_else_takes_it() {
@@ -25,7 +25,10 @@ fn a_letter_goes_to_the_command_bar_only_where_nothing_else_takes_it() {
             focus,
         };
 
-        let is_typed = matches!(tab.model.key(&press), Some(KeyMeaning::Type { .. }));
+        let is_typed = matches!(
+            tab.model.keyboard().key(&press),
+            Some(KeyMeaning::Type { .. })
+        );
         assert_eq!(is_typed, goes_to_bar, "{address} {focus:?} {has_shortcuts}");
     }
 }

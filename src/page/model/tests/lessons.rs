@@ -2,7 +2,8 @@
 
 use super::browser::Tab;
 use super::open;
-use crate::page::action::{Action, LessonAction, Place, View};
+use crate::page::action::{Action, Place, View};
+use crate::page::lesson::action::LessonAction;
 use crate::page::model::Event;
 use crate::teaching::lesson::LESSONS;
 
@@ -66,7 +67,7 @@ fn a_try_is_not_compared_with_a_run_that_had_other_commands_too() {
             4,
         );
 
-        let view = &tab.model.screens.lesson.view;
+        let view = tab.model.features.lesson.view();
         assert_eq!((&*view.text, view.before.as_deref()), ("Tried.", before));
     }
 }
@@ -80,7 +81,7 @@ fn an_exercise_with_a_command_that_never_runs_is_refused() {
 
     assert!(
         tab.model
-            .bar
+            .feedback
             .echo
             .text()
             .contains("at 9s kill 8001 cannot take effect")
@@ -109,7 +110,7 @@ fn each_kind_of_file_opens_in_its_place() {
         tab.wait(1_000);
 
         assert_eq!(
-            (tab.model.place(), tab.model.bar.echo.refused()),
+            (tab.model.route.place(), tab.model.feedback.echo.refused()),
             (place, None),
             "{name}"
         );
@@ -120,7 +121,7 @@ fn each_kind_of_file_opens_in_its_place() {
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn each_lesson_ends_alike_from_its_start_and_from_the_next_part() {
     let shown = |tab: &Tab| {
-        let view = &tab.model.screens.lesson.view;
+        let view = tab.model.features.lesson.view();
         (view.text.clone(), view.count.clone(), view.before.clone())
     };
 
@@ -158,7 +159,7 @@ fn a_sweep_from_a_protocol_of_a_plan_keeps_that_room() {
     tab.give("sweep loss 0%, seeds 1");
 
     assert_eq!(
-        (tab.model.place(), &tab.model.session.title),
+        (tab.model.route.place(), &tab.model.session.title),
         (Place::Experiments, &title)
     );
 }

@@ -2,12 +2,14 @@
 
 use super::browser::Browser;
 use super::{open, scenario, status};
-use crate::page::action::{
-    Action, Dialog, HomeworkAction, LessonAction, MessageAction, Place, RoomAction, StageAction,
-    TimeAction, View,
-};
+use crate::page::action::{Action, Dialog, Place, StageAction, View};
+use crate::page::homework::action::HomeworkAction;
+use crate::page::lesson::action::LessonAction;
 use crate::page::lesson::progress;
+use crate::page::message_panel::action::MessagePanelAction;
+use crate::page::subject::action::FollowAction;
 use crate::page::subject::following::Choice;
+use crate::page::time::action::TimeAction;
 use crate::runs::link::Extent;
 use crate::simulation::Status;
 
@@ -20,14 +22,15 @@ fn a_message_closes_with_its_screen() {
     let mut tab = open("?check");
     tab.act(Action::Go(Place::Playground));
     tab.give("run 5s");
-    tab.act(Action::Room(RoomAction::Message(
-        MessageAction::OpenNumber(1),
-    )));
-    assert!(tab.model.overlays.message.is_some());
+    tab.act(Action::Message(MessagePanelAction::OpenNumber(1)));
+    assert!(tab.model.features.message_panel.open().is_some());
 
     tab.back();
     assert_eq!(
-        (tab.model.place(), tab.model.overlays.message.is_some()),
+        (
+            tab.model.route.place(),
+            tab.model.features.message_panel.open().is_some()
+        ),
         (Place::Check, false)
     );
 }
@@ -40,14 +43,14 @@ fn a_tab_keeps_its_student_and_their_room() {
     first.act(name("Ann"));
     let mut second = browser.open(HOMEWORK);
     second.act(Action::Homework(HomeworkAction::Play(0)));
-    let room = second.model.puzzle_room().unwrap();
+    let room = second.model.features.lesson.puzzle_room().unwrap();
 
     first.act(name("Cyd"));
     second.reload();
     assert_eq!(
         (
-            &*second.model.screens.homework.typed_name,
-            second.model.puzzle_room()
+            &*second.model.features.homework.typed_name(),
+            second.model.features.lesson.puzzle_room()
         ),
         ("Ann", Some(room))
     );
@@ -73,16 +76,16 @@ fn a_room_that_was_left_at_once_keeps_its_last_command() {
 fn back_follows_the_book_that_was_followed() {
     let mut tab = open("?explore");
     let grace = tab.model.snapshot.nodes[1].id;
-    tab.act(Action::Room(RoomAction::Follow {
+    tab.act(Action::Follow(FollowAction::Row {
         holder: grace,
         origin: grace,
     }));
-    let followed = tab.model.story.room.follow_choice;
+    let followed = tab.model.room.follow_choice;
     assert!(matches!(followed, Choice::News(_)));
 
     tab.act(scenario("fifty-people"));
     tab.back();
-    assert_eq!(tab.model.story.room.follow_choice, followed);
+    assert_eq!(tab.model.room.follow_choice, followed);
 }
 
 #[test]
@@ -112,7 +115,7 @@ fn the_run_waits_behind_a_lesson_that_was_reloaded() {
     tab.reload();
     tab.back();
     assert_eq!(
-        (tab.model.place(), status(&tab, 8003)),
+        (tab.model.route.place(), status(&tab, 8003)),
         (Place::Playground, Status::Dead)
     );
     tab.forward();
@@ -221,16 +224,16 @@ fn a_lesson_that_is_left_for_the_playground_keeps_its_room_also_after_a_reload()
 fn the_moves_of_a_puzzle_outlast_a_reload_and_a_visit_to_the_list() {
     let mut tab = open("?lesson=shortcut");
     tab.act(Action::Lesson(LessonAction::Move(0)));
-    let made = tab.model.screens.lesson.puzzle_view.clone();
+    let made = tab.model.features.lesson.puzzle_view().clone();
     assert!(made.can_undo);
 
     tab.reload();
-    assert_eq!(tab.model.screens.lesson.puzzle_view, made);
+    assert_eq!(tab.model.features.lesson.puzzle_view(), &made);
     tab.act(Action::Go(Place::Learn));
     tab.back();
-    assert_eq!(tab.model.screens.lesson.puzzle_view, made);
+    assert_eq!(tab.model.features.lesson.puzzle_view(), &made);
     tab.act(Action::Time(TimeAction::Undo));
-    assert!(!tab.model.screens.lesson.puzzle_view.can_undo);
+    assert!(!tab.model.features.lesson.puzzle_view().can_undo);
 }
 
 #[test]
@@ -239,12 +242,12 @@ fn moves_that_were_only_watched_earn_nothing() {
     let mut tab = browser.open("?lesson=narrow&moves=1.8006_1.8007");
     tab.act(Action::Lesson(LessonAction::Next));
     tab.wait(30_000);
-    assert!(tab.model.screens.lesson.puzzle_view.is_won);
+    assert!(tab.model.features.lesson.puzzle_view().is_won);
 
     tab.act(Action::Go(Place::Learn));
     assert_eq!(progress::finished(&browser.storage), [""]);
     tab.back();
-    assert!(!tab.model.screens.lesson.puzzle_view.is_won);
+    assert!(!tab.model.features.lesson.puzzle_view().is_won);
 }
 
 #[test]
@@ -295,22 +298,22 @@ fn a_try_in_a_lesson_is_compared_with_the_number_at_the_answer() {
     tab.act(Action::Lesson(LessonAction::Guess(0)));
     for _ in 0..10 {
         tab.wait(30_000);
-        if tab.model.screens.lesson.view.tries.is_empty() {
+        if tab.model.features.lesson.view().tries.is_empty() {
             tab.act(Action::Lesson(LessonAction::Next));
         }
     }
     let (number, _) = tab
         .model
-        .screens
+        .features
         .lesson
-        .view
+        .view()
         .count
         .clone()
         .expect("a number");
 
     tab.act(Action::Lesson(LessonAction::Try(0)));
     tab.wait(30_000);
-    assert_eq!(tab.model.screens.lesson.view.before, Some(number));
+    assert_eq!(tab.model.features.lesson.view().before, Some(number));
 }
 
 #[test]

@@ -7,18 +7,34 @@ use crate::check::safety::{Conditions, Fault, Question};
 use crate::check::systems::SYSTEMS;
 use crate::message::NodeId;
 use crate::page::action::{
-    Action, BarAction, Dialog, Display, DraftAction, DraftsAction, FaultAction, FileKind,
-    FormAction, HomeworkAction, InspectorAction, LessonAction, MenuAt, MessageAction, PathAction,
-    Place, RoomAction, RulesAction, RunAction, SafetyAction, SelectAction, ShareAction,
-    StageAction, SweepAction, Tab, TimeAction, View, WriteAction,
+    Action, Dialog, Display, MenuAt, Place, SelectAction, StageAction, View,
 };
+use crate::page::cards::action::CardsAction;
+use crate::page::check::action::SafetyAction;
+use crate::page::command_bar::action::BarAction;
+use crate::page::experiments::action::SweepAction;
 use crate::page::experiments::pages::Experiment;
-use crate::page::first_minute::path::{self, Step};
+use crate::page::faults::action::FaultAction;
+use crate::page::first_minute::action::PathAction;
+use crate::page::first_minute::path::Step;
+use crate::page::homework::action::HomeworkAction;
+use crate::page::inspector::action::{DraftAction, InspectorAction, Tab};
+use crate::page::lesson::action::LessonAction;
+use crate::page::message_panel::action::MessagePanelAction;
 use crate::page::model::Model;
+use crate::page::node_form::action::FormAction;
 use crate::page::remake::begin_again::fitted_config;
+use crate::page::room::action::RoomAction;
 use crate::page::route::Route;
+use crate::page::rules::action::RulesAction;
+use crate::page::rules::suited_protocol;
+use crate::page::share::action::{FileKind, ShareAction};
+use crate::page::subject::action::FollowAction;
 use crate::page::things::menu::Menu;
 use crate::page::things::{Effect, ThingAction};
+use crate::page::time::action::TimeAction;
+use crate::page::toolbar::action::RunAction;
+use crate::page::write::action::{DraftsAction, WriteAction};
 use crate::protocol::guide::entries;
 use crate::runs::link::Extent;
 use crate::runs::showcase::Showcase;
@@ -56,7 +72,11 @@ pub(super) fn buttons(model: &Model) -> Vec<Vec<Action>> {
     }
 
     let places = Place::ALL.map(Action::Go).to_vec();
-    let dialogs = [model.share_dialog(), Dialog::Help(None), Dialog::Display];
+    let dialogs = [
+        model.sharing().usual_dialog(),
+        Dialog::Help(None),
+        Dialog::Display,
+    ];
     let dialogs = dialogs
         .into_iter()
         .chain(model.mode.is_presenting.then_some(Dialog::Code));
@@ -65,7 +85,13 @@ pub(super) fn buttons(model: &Model) -> Vec<Vec<Action>> {
         Action::Stage(StageAction::Present),
         Action::Stage(StageAction::Present),
     ]);
-    header.extend(model.way_back().map(|(_, action)| action));
+    header.extend(
+        model
+            .features
+            .lesson
+            .way_back(&model.route)
+            .map(|(_, action)| action),
+    );
 
     let mut groups = vec![places, header];
     if let Some(plan) = model.route.plan() {
@@ -75,7 +101,7 @@ pub(super) fn buttons(model: &Model) -> Vec<Vec<Action>> {
     if model.route.has_lesson() {
         // Lessons take many presses.
         groups.extend(std::iter::repeat_n(of_lesson(model), 6));
-    } else if model.place().has_room() {
+    } else if model.route.place().has_room() {
         groups.extend([
             of_caption(model),
             of_caption(model),
@@ -98,30 +124,35 @@ pub(super) fn typings(model: &Model) -> Vec<Vec<Action>> {
         return groups;
     }
 
-    if model.place().has_room() {
+    if model.route.place().has_room() {
         let lines = LINES.map(|line| Action::Bar(BarAction::Enter(line.to_owned())));
         groups.extend([lines.to_vec(), lines.to_vec()]);
         groups.push(vec![
             Action::Bar(BarAction::Type("book ada Half a ti".to_owned())),
-            Action::Room(RoomAction::Form(FormAction::Name("tod".to_owned()))),
+            Action::Form(FormAction::Name("tod".to_owned())),
             Action::Inspector(InspectorAction::Draft(DraftAction::Write(
                 "{\"ttl\":".to_owned(),
             ))),
-            Action::Room(RoomAction::TypeFavourite(
+            Action::Cards(CardsAction::TypeFavourite(
                 NodeId(8001),
                 Some("Em".to_owned()),
             )),
             Action::Runs(RunAction::Seed("7".to_owned())),
         ]);
     }
-    if model.path_in_sight().is_some() {
+    if model
+        .features
+        .first_minute
+        .path_in_sight(&model.route, model.mode)
+        .is_some()
+    {
         groups.push(
             [PathAction::Type, PathAction::Tell]
-                .map(|action| path::action(action("Kim & <b>#1".to_owned())))
+                .map(|action| Action::Path(action("Kim & <b>#1".to_owned())))
                 .to_vec(),
         );
     }
-    if model.place() == Place::Write {
+    if model.route.place() == Place::Write {
         let codes = [
             "fn on_timer() { 1 }",
             "fn on_timer() { 2 }",
@@ -133,7 +164,7 @@ pub(super) fn typings(model: &Model) -> Vec<Vec<Action>> {
                 .to_vec(),
         );
     }
-    if model.place() == Place::Check {
+    if model.route.place() == Place::Check {
         groups.push(vec![question(""), question("no configuration {")]);
     }
     if matches!(model.route, Route::Homework(_, None)) {
@@ -148,10 +179,10 @@ pub(super) fn typings(model: &Model) -> Vec<Vec<Action>> {
 
 /// Returns a move that wins the open puzzle by itself, unless the visitor has begun to play or is watching moves.
 pub(super) fn winning_move(model: &Model) -> Option<LessonAction> {
-    let lesson = &model.screens.lesson;
-    let puzzle = lesson.puzzle.as_ref()?;
+    let lesson = &model.features.lesson;
+    let puzzle = lesson.puzzle()?;
     if model.overlays.dialog.is_some()
-        || lesson.puzzle_view.can_undo
+        || lesson.puzzle_view().can_undo
         || puzzle.play_so_far().is_none()
     {
         return None;
@@ -170,14 +201,14 @@ fn of_dialog(model: &Model, dialog: Dialog) -> Vec<Action> {
     let display = model.appearance.display;
 
     match dialog {
-        Dialog::Share(_) | Dialog::Code if model.own_solution().is_some() => {
+        Dialog::Share(_) | Dialog::Code if model.sharing().solution.is_some() => {
             vec![
                 copy,
                 share(Extent::Commands),
                 Action::Dialog(Some(Dialog::Code)),
             ]
         }
-        Dialog::Share(_) if model.place().has_room() => vec![
+        Dialog::Share(_) if model.route.place().has_room() => vec![
             copy,
             share(Extent::Setup),
             share(Extent::Moment),
@@ -185,7 +216,7 @@ fn of_dialog(model: &Model, dialog: Dialog) -> Vec<Action> {
             Action::Share(ShareAction::Download(FileKind::Scenario)),
         ],
         Dialog::Share(_) | Dialog::Code => vec![copy],
-        Dialog::Help(None) => vec![all_commands, path::action(PathAction::Open)],
+        Dialog::Help(None) => vec![all_commands, Action::Path(PathAction::Open)],
         Dialog::Help(Some(_)) => vec![all_commands],
         Dialog::Display => vec![
             Action::Stage(StageAction::Display(Display {
@@ -204,7 +235,7 @@ fn of_dialog(model: &Model, dialog: Dialog) -> Vec<Action> {
 
 fn of_protocols(model: &Model) -> Vec<Action> {
     let mut actions = vec![Action::Go(Place::Write)];
-    let others = entries().filter(|entry| Some(*entry) != model.suited_protocol());
+    let others = entries().filter(|entry| Some(*entry) != suited_protocol(&model.session));
     actions.extend(others.map(|entry| {
         let config = fitted_config(entry, model.snapshot.nodes.len());
         Action::Rules(RulesAction::Fit(entry, config.into()))
@@ -221,7 +252,7 @@ fn of_check(model: &Model) -> Vec<Action> {
         .iter()
         .filter_map(|system| system.info.example.as_ref());
     let mut actions: Vec<_> = examples.map(|example| question(example.text)).collect();
-    let Some(job) = &model.screens.check.page.job else {
+    let Some(job) = &model.features.check.page().job else {
         return actions;
     };
 
@@ -255,27 +286,22 @@ pub(super) fn question(text: &str) -> Action {
 }
 
 fn of_lesson(model: &Model) -> Vec<Action> {
-    let lesson = &model.screens.lesson;
+    let lesson = &model.features.lesson;
     let mut actions = vec![LessonAction::Next, LessonAction::Next];
     let mut moves = Vec::new();
 
-    if lesson.puzzle.is_some() {
-        let view = &lesson.puzzle_view;
+    if lesson.puzzle().is_some() {
+        let view = lesson.puzzle_view();
         actions.extend(view.can_undo.then_some(LessonAction::Back));
         actions.extend(view.can_begin_again.then_some(LessonAction::Again));
         actions.extend(view.hint_label.map(|_| LessonAction::Hint));
         actions.extend(view.other_button.clone().map(|(_, action)| action));
-        let allowed = model
-            .story
-            .room
-            .allowed_actions
-            .iter()
-            .flat_map(|all| all.iter());
+        let allowed = model.room.allowed_actions.iter().flat_map(|all| all.iter());
         moves.extend(allowed.flat_map(sent_by).take(6));
     } else {
-        actions.extend(lesson.view.can_go_back.then_some(LessonAction::Back));
-        actions.extend((0..lesson.view.guesses.len()).map(LessonAction::Guess));
-        actions.extend((0..lesson.view.tries.len()).map(LessonAction::Try));
+        actions.extend(lesson.view().can_go_back.then_some(LessonAction::Back));
+        actions.extend((0..lesson.view().guesses.len()).map(LessonAction::Guess));
+        actions.extend((0..lesson.view().tries.len()).map(LessonAction::Try));
         actions.push(LessonAction::Leave);
     }
     actions
@@ -286,16 +312,23 @@ fn of_lesson(model: &Model) -> Vec<Action> {
 }
 
 fn of_caption(model: &Model) -> Vec<Action> {
-    let caption = model.story.pacer.shown();
+    let caption = model.pacer.shown();
     let offers = caption.button.iter().chain(&caption.other_button);
     let mut actions = Vec::from_iter(offers.map(|offer| offer.action.clone()));
     actions.extend(
         model
-            .last_run_offer
+            .features
+            .stored_runs
+            .offer()
             .as_ref()
             .map(|_| Action::Runs(RunAction::OpenKept)),
     );
-    if model.path_in_sight().is_some() {
+    if model
+        .features
+        .first_minute
+        .path_in_sight(&model.route, model.mode)
+        .is_some()
+    {
         actions.extend(Step::ALL.map(Step::action));
     }
     if model.route.plan().is_some() {
@@ -305,7 +338,7 @@ fn of_caption(model: &Model) -> Vec<Action> {
 }
 
 fn of_time(model: &Model) -> Vec<Action> {
-    let strip = &model.strip;
+    let strip = model.features.time.strip();
     let mut actions = vec![
         TimeAction::Toggle,
         TimeAction::SeekLive,
@@ -324,7 +357,7 @@ fn of_room(model: &Model) -> Vec<Action> {
         [View::Both, View::Matrix, View::Lanes, View::Tree]
             .map(|it| Action::Stage(StageAction::View(it))),
     );
-    actions.extend([PathAction::Open, PathAction::Close].map(path::action));
+    actions.extend([PathAction::Open, PathAction::Close].map(Action::Path));
     actions.push(Action::Dialog(Some(Dialog::Share(Extent::Commands))));
     actions.push(Action::from(add_node_command(&model.snapshot)));
     actions.extend((model.snapshot.nodes.len() > 1).then_some(Action::Faults(FaultAction::Split)));
@@ -332,18 +365,20 @@ fn of_room(model: &Model) -> Vec<Action> {
     if model.route == Place::Playground.into() {
         actions.extend(
             model
+                .session
                 .can_start_afresh()
                 .then_some(Action::Runs(RunAction::StartAfresh)),
         );
-        let has_faults = !model.story.room.faults.is_empty();
+        let has_faults = !model.room.faults.is_empty();
         actions.extend(has_faults.then_some(Action::Faults(FaultAction::RepairEverything)));
     }
     actions.extend([Some(Dialog::Protocol); 2].map(Action::Dialog));
-    let switches = model.story.room.switches.iter().flat_map(|it| &it.numbered);
+    let switches = model.room.rules.switches.iter().flat_map(|it| &it.numbered);
     actions.extend(switches.map(|switch| Action::from(switch.command.clone())));
     actions.extend(
         model
-            .has_inspector()
+            .mode
+            .has_inspector(model.route.place())
             .then_some(Action::Inspector(InspectorAction::Tab(Tab::Log))),
     );
     actions
@@ -372,7 +407,7 @@ fn of_nodes(model: &Model) -> Vec<Action> {
             x: 0.0,
             y: 0.0,
         }))));
-        actions.push(Action::Room(RoomAction::Follow {
+        actions.push(Action::Follow(FollowAction::Row {
             holder: node,
             origin: node,
         }));
@@ -382,17 +417,17 @@ fn of_nodes(model: &Model) -> Vec<Action> {
     let open_message = frame
         .dots
         .first()
-        .map(|dot| Action::Room(RoomAction::Message(MessageAction::OpenNumber(dot.number))));
+        .map(|dot| Action::Message(MessagePanelAction::OpenNumber(dot.number)));
     actions.extend(open_message.iter().cycle().take(4).cloned());
     actions
 }
 
 fn of_editor(model: &Model) -> Vec<Action> {
-    let Some(writing) = &model.screens.write.open else {
+    let Some(writing) = &model.features.write.writing() else {
         return Vec::new();
     };
 
-    let drafts = (0..model.screens.write.drafts.view().names.len()).map(DraftsAction::Choose);
+    let drafts = (0..model.features.write.drafts().view().names.len()).map(DraftsAction::Choose);
     let mut actions: Vec<WriteAction> = drafts.map(WriteAction::Drafts).collect();
     actions.push(WriteAction::Example(0));
     actions.extend(
@@ -427,7 +462,7 @@ fn of_place(model: &Model) -> Vec<Action> {
             Action::Experiment(Experiment::Bugs),
             Action::Sweep(SweepAction::Begin("loss 0%, 20%, seeds 1".to_owned())),
         ],
-        Route::Homework(_, None) if model.screens.homework.student().is_some() => {
+        Route::Homework(_, None) if model.features.homework.student().is_some() => {
             let actions = [
                 HomeworkAction::Play(0),
                 HomeworkAction::Play(1),
@@ -437,7 +472,9 @@ fn of_place(model: &Model) -> Vec<Action> {
             actions.map(Action::Homework).to_vec()
         }
         Route::Marking(_) => vec![Action::Homework(HomeworkAction::List)],
-        _ if model.is_on_last_step() => Step::ALL.map(Step::action).to_vec(),
+        _ if model.features.first_minute.is_on_last_step(&model.route) => {
+            Step::ALL.map(Step::action).to_vec()
+        }
         _ => Vec::new(),
     }
 }

@@ -2,7 +2,9 @@
 
 use super::browser::Tab;
 use super::{UNDO, open};
-use crate::page::action::{Action, SelectAction, StageAction, TimeAction, View};
+use crate::page::action::{Action, SelectAction, StageAction, View};
+use crate::page::subject::action::FollowAction;
+use crate::page::time::action::TimeAction;
 
 /// Returns a room in which Kim has spread at about 12 s, and whose log no longer has that.
 fn long_after_kim(settings: &str, view: View) -> Tab {
@@ -17,7 +19,14 @@ fn long_after_kim(settings: &str, view: View) -> Tab {
 }
 
 fn finish_replays(tab: &mut Tab) {
-    while tab.model.charts.retold.is_some() {
+    while tab
+        .model
+        .features
+        .side_views
+        .trace()
+        .replay_percent
+        .is_some()
+    {
         tab.frame();
     }
 }
@@ -36,7 +45,7 @@ fn a_chart_that_is_opened_late_equals_one_that_was_opened_early() {
         for action in [
             Action::Stage(StageAction::View(View::Tree)),
             Action::Stage(StageAction::View(View::Curves)),
-            Action::Room(crate::page::action::RoomAction::FollowAll),
+            Action::Follow(FollowAction::All),
         ] {
             for tab in [&mut early, &mut late] {
                 tab.act(action.clone());
@@ -45,12 +54,14 @@ fn a_chart_that_is_opened_late_equals_one_that_was_opened_early() {
                 }
             }
             assert_eq!(
-                late.model.charts.tree, early.model.charts.tree,
+                late.model.features.side_views.messages().tree_view().tree,
+                early.model.features.side_views.messages().tree_view().tree,
                 "{settings}"
             );
             if action != Action::Stage(StageAction::View(View::Tree)) {
                 assert_eq!(
-                    late.model.charts.curves, early.model.charts.curves,
+                    late.model.features.side_views.spread().view().curves,
+                    early.model.features.side_views.spread().view().curves,
                     "{settings}: {action:?}"
                 );
             }
@@ -64,10 +75,29 @@ fn a_playing_room_shows_no_tree_until_it_has_the_true_one() {
     let mut tab = long_after_kim("set ttl 12", View::Both);
     tab.act(Action::Time(TimeAction::Play));
     tab.act(Action::Stage(StageAction::View(View::Tree)));
-    assert!(tab.model.charts.tree.nodes.is_empty());
+    assert!(
+        tab.model
+            .features
+            .side_views
+            .messages()
+            .tree_view()
+            .tree
+            .nodes
+            .is_empty()
+    );
 
     finish_replays(&mut tab);
-    let seconds = tab.model.charts.tree.nodes[0].at.as_micros() / 1_000_000;
+    let seconds = tab
+        .model
+        .features
+        .side_views
+        .messages()
+        .tree_view()
+        .tree
+        .nodes[0]
+        .at
+        .as_micros()
+        / 1_000_000;
     assert!((10..=12).contains(&seconds), "{seconds}");
 }
 
@@ -81,7 +111,7 @@ fn cards_keep_the_arrival_of_the_followed_book_through_undo() {
         crate::message::NodeId(8003),
     ))));
 
-    let cards = tab.model.snapshotter.cards();
+    let cards = tab.model.features.cards.view().contents.clone();
     let card = cards.get(crate::message::NodeId(8003)).unwrap();
     let line = card
         .log

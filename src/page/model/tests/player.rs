@@ -3,9 +3,12 @@
 use super::browser::Tab;
 use super::{UNDO, open};
 use crate::base::rng::{Purpose, Seed, Stream};
+use crate::page::action::Action;
 use crate::page::action::tests::pressed;
-use crate::page::action::{Action, FaultAction, RoomAction, TimeAction};
+use crate::page::faults::action::FaultAction;
+use crate::page::room::action::RoomAction;
 use crate::page::rules::switches::Rule;
+use crate::page::time::action::TimeAction;
 use crate::protocol::guide::Entry;
 use crate::simulation::Status;
 

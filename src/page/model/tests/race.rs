@@ -4,9 +4,10 @@ use super::browser::Tab;
 use super::what_if::{act, ask, finish, rooms, titles, view};
 use super::{caption, open};
 use crate::base::time::SimTime;
-use crate::page::action::{
-    Action, LessonAction, Place, StageAction, TimeAction, View, WhatIfAction,
-};
+use crate::page::action::{Action, Place, StageAction, View};
+use crate::page::lesson::action::LessonAction;
+use crate::page::time::action::TimeAction;
+use crate::page::what_if::action::WhatIfAction;
 use crate::simulation::Status;
 
 fn typed(before: &str, change: &str) -> Tab {
@@ -253,6 +254,11 @@ fn the_room_before_a_kept_change_can_be_asked_about() {
 #[test]
 fn the_lesson_races_at_every_stop_and_leaves_its_room_to_the_playground() {
     let mut tab = open("?lesson=race");
+    assert!(
+        tab.model.features.what_if.view().is_none(),
+        "the rival still lacks its protocol"
+    );
+    finish(&mut tab);
     assert_eq!(titles(&tab), ["Push", "Pull"]);
 
     // Each stop takes one press to play on, and one to skip ahead.
@@ -275,7 +281,7 @@ fn the_lesson_races_at_every_stop_and_leaves_its_room_to_the_playground() {
     tab.act(Action::Lesson(LessonAction::Leave));
     finish(&mut tab);
     assert_eq!(
-        (tab.model.place(), tab.model.stage.view),
+        (tab.model.route.place(), tab.model.stage.view),
         (Place::Playground, View::Compare)
     );
     assert!(titles(&tab)[1].contains("pull"), "{:?}", titles(&tab));

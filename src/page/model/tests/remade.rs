@@ -7,7 +7,10 @@ use super::what_if::{act, ask, finish, rooms, titles, view};
 use super::{UNDO, caption, open, status};
 use crate::base::time::SimTime;
 use crate::command::Command;
-use crate::page::action::{Action, SweepAction, TimeAction, WhatIfAction};
+use crate::page::action::Action;
+use crate::page::experiments::action::SweepAction;
+use crate::page::time::action::TimeAction;
+use crate::page::what_if::action::WhatIfAction;
 use crate::runs::link::Extent;
 use crate::simulation::Status;
 
@@ -52,13 +55,13 @@ fn after_a_reload_the_first_undo_takes_back_a_kept_change() {
     let before = tab.model.session.run().fingerprint();
     keep(&mut tab, "loss 30%");
     assert!(has(&tab, "loss 30%"));
-    assert_eq!(tab.model.bar.last_line.as_deref(), Some("loss 30%"));
+    assert_eq!(tab.model.feedback.last_line.as_deref(), Some("loss 30%"));
 
     tab.reload();
     tab.act(UNDO);
     assert_eq!(tab.model.session.run().fingerprint(), before);
     tab.act(UNDO);
-    assert_eq!(&*tab.model.bar.echo.text(), "undid kill grace");
+    assert_eq!(&*tab.model.feedback.echo.text(), "undid kill grace");
 }
 
 #[test]
@@ -97,7 +100,7 @@ fn each_undo_goes_back_by_one_protocol() {
         assert_eq!(chosen(&tab), Some(name));
         tab.act(UNDO);
     }
-    assert!(chosen(&tab).is_none() && !tab.model.strip.can_undo);
+    assert!(chosen(&tab).is_none() && !tab.model.features.time.strip().can_undo);
 }
 
 #[test]
@@ -127,7 +130,7 @@ fn a_fault_goes_together_with_its_repair() {
         assert_eq!(
             (
                 tab.model.snapshot.now.to_string(),
-                tab.model.bar.echo.refused()
+                tab.model.feedback.echo.refused()
             ),
             ("35s".to_owned(), None)
         );
@@ -251,7 +254,13 @@ fn back_from_a_run_of_a_sweep_finds_its_results() {
     assert!(has(&tab, "set ttl 1"));
 
     assert!(tab.back());
-    assert!(tab.model.sweep_in_sight().is_some());
+    assert!(
+        tab.model
+            .features
+            .experiments
+            .sweep_in_sight(&tab.model.route)
+            .is_some()
+    );
     assert_eq!((recording(&tab), has(&tab, "set ttl 1")), (room, false));
     assert!(tab.forward() && has(&tab, "set ttl 1"));
 }
@@ -264,7 +273,7 @@ fn a_moment_of_the_home_page_has_its_headline_in_another_browser() {
             tab.frame();
         }
         tab.act(Action::Time(TimeAction::Pause));
-        let address = tab.model.share(Extent::Moment).address;
+        let address = tab.shared_address(Extent::Moment);
 
         let other = Browser::default().open(&address[address.find(['?', '#']).unwrap()..]);
         let seen = |tab: &Tab| {

@@ -5,7 +5,9 @@ use super::fits::choose;
 use super::undo::REDO;
 use super::{UNDO, open};
 use crate::base::rng::{Purpose, Seed, Stream};
-use crate::page::action::{Action, RunAction, WhatIfAction};
+use crate::page::action::Action;
+use crate::page::toolbar::action::RunAction;
+use crate::page::what_if::action::WhatIfAction;
 use crate::protocol::guide::{Entry, entries};
 use crate::runs::trial::{Timetable, Trial};
 use crate::test_support::cases;
@@ -24,18 +26,18 @@ fn keep(tab: &mut Tab, change: &str) {
     tab.act(Action::WhatIf(WhatIfAction::Type(change.to_owned())));
     while tab
         .model
+        .features
         .what_if
-        .view
-        .as_ref()
+        .view()
         .is_some_and(|view| view.rooms.is_none())
     {
         tab.frame();
     }
     if tab
         .model
+        .features
         .what_if
-        .view
-        .as_ref()
+        .view()
         .is_some_and(|view| view.refusal.is_none())
     {
         super::what_if::act(tab, WhatIfAction::Keep);
@@ -144,7 +146,7 @@ fn a_visit_can_be_replayed_and_undone_under_every_protocol() {
             }
 
             let mut passed = vec![timetable(&tab)];
-            while tab.model.strip.can_undo {
+            while tab.model.features.time.strip().can_undo {
                 tab.act(UNDO);
                 if passed.len() % 3 == 0 {
                     tab.reload();

@@ -3,14 +3,16 @@
 use super::browser::Tab;
 use super::{UNDO, caption, open};
 use crate::analysis::news::News;
-use crate::analysis::snapshot::cards::RowState;
 use crate::base::time::Span;
 use crate::command::Command;
 use crate::message::NodeId;
-use crate::page::action::{Action, RulesAction, TimeAction};
+use crate::page::action::Action;
 use crate::page::caption::Caption;
-use crate::page::room::view::RulesFold;
+use crate::page::cards::contents::RowState;
+use crate::page::rules::action::RulesAction;
 use crate::page::rules::switches::{Rule, Switch};
+use crate::page::rules::view::RulesFold;
+use crate::page::time::action::TimeAction;
 use crate::simulation::recording::TimedCommand;
 use crate::simulation::{Simulation, Status};
 use crate::test_support::{cases, played};
@@ -24,11 +26,11 @@ fn settled() -> Tab {
 }
 
 fn story(tab: &Tab) -> &Caption {
-    tab.model.story.pacer.shown()
+    tab.model.pacer.shown()
 }
 
 fn switch(tab: &Tab, rule: Rule) -> &Switch {
-    let switches = tab.model.story.room.switches.as_ref().unwrap();
+    let switches = tab.model.room.rules.switches.as_ref().unwrap();
     switches
         .numbered
         .iter()
@@ -84,11 +86,11 @@ fn each_rule_has_its_case_on_the_home_page_and_undo_takes_that_back_whole() {
         flip(&mut tab, rule);
         let count = tab.model.session.run().commands().len();
         press_and_watch(&mut tab);
-        let room = &tab.model.story.room;
+        let room = &tab.model.room;
         assert_eq!(
             (
                 &*room.followed_news.as_ref().unwrap().audience.title,
-                room.rules_fold
+                room.rules.fold
             ),
             ("Solaris", RulesFold::OpenIfTheyFit)
         );
@@ -269,7 +271,7 @@ fn a_room_without_the_case_has_no_button_and_another_protocol_no_switch() {
         "set gossip 1s"
     );
     tab.give("protocol rumor");
-    assert_eq!(tab.model.story.room.switches, None);
+    assert_eq!(tab.model.room.rules.switches, None);
 }
 
 #[test]
@@ -316,7 +318,7 @@ fn redo_brings_back_the_repair_of_a_storm_and_its_time() {
 
         tab.act(Action::Time(TimeAction::Redo));
         let run = tab.model.session.run();
-        assert_eq!(tab.model.bar.echo.refused(), None);
+        assert_eq!(tab.model.feedback.echo.refused(), None);
         assert_eq!((run.now(), run.summary()), (calm.now(), calm.summary()));
     }
 }
@@ -401,7 +403,7 @@ fn the_log_keeps_the_refusal_of_an_old_book() {
     assert_says(&tab, "Dune came late, and nobody believed it");
 
     tab.give("run 20s");
-    let cards = tab.model.snapshotter.cards();
+    let cards = tab.model.features.cards.view().contents.clone();
     let log = &cards.card(NodeId(8002)).unwrap().content.log;
     assert!(log.iter().any(|line| line.outcome == "old: v1, has v2"));
 }
@@ -471,8 +473,11 @@ fn two_books_of_a_stranger_with_one_version_are_marked() {
     let mut tab = settled();
     let is_disputed = |tab: &Tab| {
         tab.model
-            .snapshotter
-            .cards()
+            .features
+            .cards
+            .view()
+            .contents
+            .clone()
             .contents()
             .all(|card| card.table[5].state == RowState::Disputed)
     };

@@ -4,7 +4,11 @@ use super::browser::{BASE, Browser, Tab};
 use super::{UNDO, caption, open, scenario, status};
 use crate::base::time::SimTime;
 use crate::page::action::tests::pressed;
-use crate::page::action::{Action, BarAction, Dialog, LessonAction, RunAction, TimeAction};
+use crate::page::action::{Action, Dialog};
+use crate::page::command_bar::action::BarAction;
+use crate::page::lesson::action::LessonAction;
+use crate::page::time::action::TimeAction;
+use crate::page::toolbar::action::RunAction;
 use crate::runs::history::MarkKind;
 use crate::runs::link::Extent;
 use crate::runs::storage::PREFIX;
@@ -12,7 +16,7 @@ use crate::runs::storage::backend::Storage as _;
 use crate::simulation::Status;
 
 fn echo(tab: &Tab) -> String {
-    tab.model.bar.echo.text().to_string()
+    tab.model.feedback.echo.text().to_string()
 }
 
 fn link(tab: &Tab) -> String {
@@ -89,9 +93,13 @@ fn undo_brings_the_previous_run_back_also_after_a_reload() {
     tab.give("run 1s");
     let (key, _) = tab
         .model
+        .features
         .stored_runs
-        .others()
+        .view()
+        .kept
+        .iter()
         .find(|(_, label)| label == "First rumor, 9.0 s")
+        .cloned()
         .unwrap();
     tab.act(Action::Runs(RunAction::BringBack(key)));
     assert_eq!(link(&tab), own);
@@ -132,7 +140,15 @@ fn a_stored_run_offers_no_task_that_its_room_would_refuse() {
 
         let mut second = browser.open("?explore");
         second.act(Action::Runs(RunAction::OpenKept));
-        assert_eq!(second.model.open_task().is_some(), is_offered, "{line}");
+        assert_eq!(
+            second
+                .model
+                .story
+                .open_task(&second.model.session)
+                .is_some(),
+            is_offered,
+            "{line}"
+        );
     }
 }
 
@@ -145,13 +161,16 @@ fn a_damaged_stored_run_is_reported_and_deleted() {
         .unwrap();
 
     let tab = browser.open("");
-    let refusal = tab.model.bar.echo.refused().unwrap();
+    let refusal = tab.model.feedback.echo.refused().unwrap();
     assert!(
         refusal.starts_with("the last run stored in this browser cannot be opened: ")
             && refusal.ends_with("; it was deleted")
     );
     assert_eq!(
-        (browser.storage.get(PREFIX), &tab.model.last_run_offer),
+        (
+            browser.storage.get(PREFIX),
+            &tab.model.features.stored_runs.offer()
+        ),
         (None, &None)
     );
     assert!(caption(&tab).starts_with("Nobody is in charge."));
@@ -171,8 +190,25 @@ fn the_link_has_the_sweep_that_is_on_the_screen() {
             .strip_prefix(BASE)
             .unwrap(),
     );
-    assert!(guest.model.sweep_in_sight().is_some());
-    assert_eq!(guest.model.sweep_in_sight(), tab.model.sweep_in_sight());
+    assert!(
+        guest
+            .model
+            .features
+            .experiments
+            .sweep_in_sight(&guest.model.route)
+            .is_some()
+    );
+    assert_eq!(
+        guest
+            .model
+            .features
+            .experiments
+            .sweep_in_sight(&guest.model.route),
+        tab.model
+            .features
+            .experiments
+            .sweep_in_sight(&tab.model.route)
+    );
 }
 
 #[test]
@@ -318,10 +354,15 @@ fn undo_lets_the_room_play_on_and_shows_no_other_run() {
         for action in [UNDO, Action::Time(TimeAction::Redo), UNDO] {
             tab.act(action);
             assert_eq!(tab.model.session.playback.is_playing, plays);
-            assert!(["", "A"].contains(&&*tab.model.strip.run) && !echo(&tab).contains("run "));
+            assert!(
+                ["", "A"].contains(&&*tab.model.features.time.strip().run)
+                    && !echo(&tab).contains("run ")
+            );
             assert!(
                 tab.model
-                    .strip
+                    .features
+                    .time
+                    .strip()
                     .marks
                     .iter()
                     .all(|mark| mark.kind != MarkKind::Fork)
@@ -340,7 +381,7 @@ fn undo_keeps_the_bookmarks() {
         tab.give(command);
         tab.act(UNDO);
 
-        let marks = tab.model.strip.marks.iter();
+        let marks = tab.model.features.time.strip().marks.iter();
         assert_eq!(
             marks.filter(|mark| mark.kind == MarkKind::Bookmark).count(),
             1,
@@ -373,7 +414,7 @@ fn one_press_introduces_at_most_twenty_nodes() {
         tab.give(&format!("new n{port}:{port}"));
     }
 
-    let story = tab.model.story.pacer.shown();
+    let story = tab.model.pacer.shown();
     let offer = story.button.clone().expect("a button");
     assert_eq!(offer.label, "Let 20 of them join through N81");
     tab.act(offer.action);
@@ -389,15 +430,15 @@ fn undo_of_a_command_in_the_past_returns_to_the_run_that_was_left() {
     ))));
     tab.give("kill grace");
     tab.give("freeze ada");
-    assert_eq!(tab.model.strip.run, "B");
+    assert_eq!(tab.model.features.time.strip().run, "B");
 
     tab.act(UNDO);
     assert_eq!(
-        (status(&tab, 8002), &*tab.model.strip.run),
+        (status(&tab, 8002), &*tab.model.features.time.strip().run),
         (Status::Dead, "B")
     );
     tab.act(UNDO);
-    let strip = &tab.model.strip;
+    let strip = tab.model.features.time.strip();
     assert_eq!((&*strip.run, strip.live_at.as_micros()), ("A", 80_000_000));
     assert_eq!(tab.model.session.run().now().as_micros(), 4_000_000);
 
@@ -410,7 +451,11 @@ fn after_the_owners_command_enter_takes_the_join_and_typing_replaces_it() {
     let enter = |tab: &mut Tab, line: &str| {
         tab.act(Action::Bar(BarAction::Type(line.to_owned())));
         tab.act(Action::Bar(BarAction::Submit));
-        tab.model.offered_line().map(str::to_owned)
+        tab.model
+            .features
+            .command_bar
+            .offered_line(&tab.model.session)
+            .map(str::to_owned)
     };
     let mut tab = open("?scenario=empty-room");
     assert_eq!(enter(&mut tab, "watercooler new jimmy:81"), None);

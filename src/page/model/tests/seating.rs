@@ -10,14 +10,16 @@ use crate::base::rng::mix;
 use crate::draw::bodies::Bodies;
 use crate::draw::geometry::{Size, Spot};
 use crate::draw::layout::untangle::{Pair, crossings, movement};
-use crate::page::action::{Action, FaultAction, RunAction};
+use crate::page::action::Action;
+use crate::page::faults::action::FaultAction;
+use crate::page::toolbar::action::RunAction;
 use crate::test_support::cases;
 
 const SIZE: Size = (560.0, 440.0);
 
 fn picture(tab: &Tab) -> Bodies {
     let snapshot = &tab.model.snapshot;
-    let plan = tab.model.story.room.seats.as_ref().unwrap();
+    let plan = tab.model.room.seats.as_ref().unwrap();
     let ids = tab.model.session.run().members().ids();
     let seating = if snapshot.sides.is_empty() {
         plan.seated(ids, SIZE, 1.0, false)
@@ -175,7 +177,7 @@ fn a_label_that_most_people_would_carry_is_in_the_legend() {
             tab.give(line);
         }
 
-        let room = &tab.model.story.room;
+        let room = &tab.model.room;
         let lines = room.note_lines(&tab.model.snapshot, &Highlights::default());
         assert_eq!(
             lines

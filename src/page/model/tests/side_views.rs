@@ -10,13 +10,17 @@ use crate::analysis::lanes::subject::SUBJECT;
 use crate::analysis::lanes::{EventStep, MessageOutcome, Plan, Zoom};
 use crate::base::time::SimTime;
 use crate::draw::svg::Shape;
-use crate::page::action::{Action, LanesAction, RoomAction, SpreadAction, StageAction, View};
+use crate::page::action::{Action, StageAction, View};
+use crate::page::messages::action::MessagesAction;
+use crate::page::side_views::room_facts::RoomFacts;
+use crate::page::spread::action::SpreadAction;
 use crate::page::spread::book_chart;
 use crate::page::spread::book_curve::BookCurve;
+use crate::page::subject::action::FollowAction;
 
 fn show(tab: &mut Tab, view: View) {
     tab.act(Action::Stage(StageAction::View(view)));
-    while tab.model.book.is_replaying() {
+    while tab.model.features.side_views.trace().book.is_replaying() {
         tab.frame();
     }
 }
@@ -27,10 +31,10 @@ pub(super) fn words(tab: &Tab) -> Vec<String> {
 
 /// Returns the words in a diagram of a width, whose lanes have a height.
 fn words_within(tab: &Tab, width: f64, lane: f64) -> Vec<String> {
-    let lanes = &tab.model.lanes;
+    let lanes = tab.model.features.side_views.messages().view();
     let shapes = lanes
         .annotations
-        .words(&lanes.seen, Plan { width, lane }, 1.0);
+        .words(&lanes.lanes, Plan { width, lane }, 1.0);
     shapes
         .into_iter()
         .filter_map(|shape| match shape {
@@ -80,7 +84,7 @@ fn the_views_count_as_the_meter_does() {
             1 + seed % 5 * 3
         ));
         let origin = crate::message::NodeId(8001);
-        tab.act(Action::Room(RoomAction::Follow {
+        tab.act(Action::Follow(FollowAction::Row {
             holder: origin,
             origin,
         }));
@@ -89,15 +93,23 @@ fn the_views_count_as_the_meter_does() {
         for _ in 0..4 {
             tab.give("run 1730ms");
             let model = &tab.model;
-            let audience = &model
-                .story
-                .room
-                .followed_news
+            let audience = &model.room.followed_news.as_ref().expect(&room).audience;
+            let bill = model
+                .features
+                .side_views
+                .spread()
+                .view()
+                .bill
                 .as_ref()
-                .expect(&room)
-                .audience;
-            let bill = model.book.bill.as_ref().expect(&room);
-            let trace = model.book.trace.as_ref().expect(&room);
+                .expect(&room);
+            let trace = model
+                .features
+                .side_views
+                .trace()
+                .book
+                .trace
+                .as_ref()
+                .expect(&room);
             let drawn = |is_it: fn(Fate) -> bool| {
                 trace.carriers.iter().filter(|it| is_it(it.fate)).count() as u64
             };
@@ -107,11 +119,7 @@ fn the_views_count_as_the_meter_does() {
                 (audience.heard, audience.alive),
                 "{room}"
             );
-            assert_eq!(
-                Some(bill.messages),
-                model.story.room.followed_messages,
-                "{room}"
-            );
+            assert_eq!(Some(bill.messages), model.room.followed_messages, "{room}");
             assert_eq!(
                 bill.senders.iter().map(|it| it.2).sum::<u64>(),
                 bill.messages,
@@ -152,7 +160,7 @@ fn the_views_count_as_the_meter_does() {
 fn knowledge_has_the_title_of_an_old_book() {
     let mut tab = after_a_loss_and_a_freeze();
     show(&mut tab, View::Matrix);
-    let matrix = &tab.model.knowledge.matrix;
+    let matrix = &tab.model.features.knowledge.view().matrix;
     let titles = matrix
         .rows
         .iter()
@@ -186,9 +194,19 @@ fn messages_tells_the_spread_and_stays_there() {
     }
 
     tab.give("thaw barbara; run 10s");
-    let spread = tab.model.lanes.seen.clone();
+    let spread = tab
+        .model
+        .features
+        .side_views
+        .messages()
+        .view()
+        .lanes
+        .clone();
     tab.give("run 60s");
-    assert_eq!(tab.model.lanes.seen.lines, spread.lines);
+    assert_eq!(
+        tab.model.features.side_views.messages().view().lanes.lines,
+        spread.lines
+    );
     assert_eq!(
         spread
             .lines
@@ -197,29 +215,52 @@ fn messages_tells_the_spread_and_stays_there() {
             .count(),
         4
     );
-    let barbara = tab.model.lanes.annotations.description(&spread.lanes[3], 3);
+    let barbara = tab
+        .model
+        .features
+        .side_views
+        .messages()
+        .view()
+        .annotations
+        .description(&spread.lanes[3], 3);
     assert!(
         barbara.starts_with("heard of Kim from edsger at 17.0 s, shown as frozen"),
         "{barbara}"
     );
 
-    tab.act(Action::Lanes(LanesAction::Step(EventStep::Next)));
+    tab.act(Action::Messages(MessagesAction::Step(EventStep::Next)));
     assert!(
         tab.model
+            .features
+            .side_views
+            .messages()
+            .view()
             .lanes
-            .seen
             .event
             .as_ref()
             .unwrap()
             .sentence
             .contains("Kim")
     );
-    tab.act(Action::Lanes(LanesAction::OtherTalk(true)));
-    assert!(tab.model.lanes.seen.lines.len() > spread.lines.len());
-    tab.act(Action::Lanes(LanesAction::Span(0)));
-    assert!(tab.model.lanes.seen.from > spread.until);
-    tab.act(Action::Lanes(LanesAction::FitSubject));
-    assert_eq!(tab.model.lanes.seen.from, spread.from);
+    tab.act(Action::Messages(MessagesAction::OtherTalk(true)));
+    assert!(
+        tab.model
+            .features
+            .side_views
+            .messages()
+            .view()
+            .lanes
+            .lines
+            .len()
+            > spread.lines.len()
+    );
+    tab.act(Action::Messages(MessagesAction::Span(0)));
+    assert!(tab.model.features.side_views.messages().view().lanes.from > spread.until);
+    tab.act(Action::Messages(MessagesAction::FitSubject));
+    assert_eq!(
+        tab.model.features.side_views.messages().view().lanes.from,
+        spread.from
+    );
 }
 
 #[test]
@@ -227,23 +268,35 @@ fn the_views_follow_a_book_until_a_wave_or_everything_is_chosen() {
     let mut tab = open("?explore");
     tab.give("run 60s");
     show(&mut tab, View::Lanes);
-    assert!(tab.model.story.room.followed_news.is_some());
-    assert_eq!(tab.model.lanes.emphasized, Some(SUBJECT));
+    assert!(tab.model.room.followed_news.is_some());
+    assert_eq!(
+        tab.model.features.side_views.messages().view().following,
+        Some(SUBJECT)
+    );
 
-    let (wave, _) = tab.model.charts.offered[0];
-    tab.act(Action::Room(RoomAction::FollowRumor(Some(wave))));
+    let (wave, _) = tab.model.features.side_views.trace().offered[0];
+    tab.act(Action::FollowWave(Some(wave)));
     assert!(
         tab.model
+            .features
+            .side_views
+            .messages()
+            .view()
             .lanes
-            .seen
             .lines
             .iter()
             .any(|line| line.rumor == Some(wave))
     );
-    tab.act(Action::Room(RoomAction::FollowLatest));
-    assert_eq!(tab.model.lanes.emphasized, Some(SUBJECT));
-    tab.act(Action::Room(RoomAction::FollowAll));
-    assert_eq!(tab.model.lanes.emphasized, None);
+    tab.act(Action::Follow(FollowAction::Latest));
+    assert_eq!(
+        tab.model.features.side_views.messages().view().following,
+        Some(SUBJECT)
+    );
+    tab.act(Action::Follow(FollowAction::All));
+    assert_eq!(
+        tab.model.features.side_views.messages().view().following,
+        None
+    );
 }
 
 #[test]
@@ -251,16 +304,21 @@ fn the_views_mark_the_hearers_of_the_book_unless_they_show_one_wave() {
     let mut tab = after_a_loss_and_a_freeze();
     let marks_in = |tab: &mut Tab, view| {
         show(tab, view);
-        let room = tab.model.side_views(&tab.model.story.room).room;
+        let room = RoomFacts::of(
+            &tab.model.snapshot,
+            &tab.model.room,
+            tab.model.features.side_views.trace(),
+            view,
+        );
         (room.owner.map(|id| id.0), room.hearers.len())
     };
-    assert_eq!(marks_in(&mut tab, View::Both), (None, 0));
+
     let of_book = marks_in(&mut tab, View::Lanes);
-    let followed = tab.model.story.room.followed_news.clone().unwrap();
+    let followed = tab.model.room.followed_news.clone().unwrap();
     assert_eq!(of_book, (Some(8001), followed.audience.heard));
 
-    let (wave, _) = tab.model.charts.offered[0];
-    tab.act(Action::Room(RoomAction::FollowRumor(Some(wave))));
+    let (wave, _) = tab.model.features.side_views.trace().offered[0];
+    tab.act(Action::FollowWave(Some(wave)));
     assert_eq!(marks_in(&mut tab, View::Lanes), (None, 0));
     assert_eq!(marks_in(&mut tab, View::Matrix), of_book);
 }
@@ -305,20 +363,35 @@ fn the_arrows_of_an_exchange_have_their_words() {
 fn the_curve_names_people_and_actions() {
     let mut tab = after_a_loss_and_a_freeze();
     show(&mut tab, View::Curves);
-    let words = tab.model.book.curve.as_ref().unwrap().in_words();
+    let words = tab
+        .model
+        .features
+        .side_views
+        .spread()
+        .view()
+        .curve
+        .as_ref()
+        .unwrap()
+        .in_words();
     assert!(
         words.contains("At 12.0 s you froze barbara.") && words.contains("edsger has it"),
         "{words}"
     );
     assert_eq!(
-        &*tab.model.book.missing,
+        &*tab.model.features.side_views.spread().view().missing,
         "Without it now: barbara (frozen) and leslie."
     );
     tab.give("new 6");
     assert!(
-        tab.model.book.missing.ends_with(" and 5 others."),
+        tab.model
+            .features
+            .side_views
+            .spread()
+            .view()
+            .missing
+            .ends_with(" and 5 others."),
         "{}",
-        tab.model.book.missing
+        tab.model.features.side_views.spread().view().missing
     );
 }
 
@@ -348,7 +421,15 @@ fn other_seeds_are_shown_from_the_pick_until_all_have_heard() {
     assert_eq!(points[0], (picked_at, [200_000; 3]));
     assert_eq!(points.last().unwrap().1, [1_000_000; 3]);
     assert_eq!(curve.from, picked_at);
-    let bill = tab.model.book.bill.as_ref().unwrap();
+    let bill = tab
+        .model
+        .features
+        .side_views
+        .spread()
+        .view()
+        .bill
+        .as_ref()
+        .unwrap();
     assert!(bill.scope().ends_with("all had heard"));
 }
 
@@ -368,8 +449,27 @@ fn with_other_seeds(tab: &mut Tab) -> (Rc<BookCurve>, Rc<Band>) {
     while tab.model.is_working() {
         tab.frame();
     }
-    let curve = tab.model.book.curve.clone().unwrap();
-    (curve, tab.model.charts.curves.band.clone().unwrap())
+    let curve = tab
+        .model
+        .features
+        .side_views
+        .spread()
+        .view()
+        .curve
+        .clone()
+        .unwrap();
+    (
+        curve,
+        tab.model
+            .features
+            .side_views
+            .spread()
+            .view()
+            .curves
+            .band
+            .clone()
+            .unwrap(),
+    )
 }
 
 #[test]
@@ -378,7 +478,7 @@ fn other_seeds_count_no_more_nodes_than_were_alive() {
     let mut tab = open("?explore");
     tab.give("run 20s; book ada Kim; run 8s; new 5; run 12s");
     let ada = crate::message::NodeId(8001);
-    tab.act(Action::Room(RoomAction::Follow {
+    tab.act(Action::Follow(FollowAction::Row {
         holder: ada,
         origin: ada,
     }));
@@ -390,7 +490,10 @@ fn other_seeds_count_no_more_nodes_than_were_alive() {
     assert_eq!(before_growth.unwrap().1, [5; 3]);
     assert!(
         tab.model
-            .book
+            .features
+            .side_views
+            .spread()
+            .view()
             .bill
             .as_ref()
             .unwrap()
@@ -405,7 +508,15 @@ fn the_other_seeds_say_whether_it_was_luck() {
     let mut tab = open("?explore");
     tab.give("run 20s; partition ada,grace | edsger,barbara,leslie; book ada Kim; run 15s");
     show(&mut tab, View::Curves);
-    let curve = tab.model.book.curve.clone().unwrap();
+    let curve = tab
+        .model
+        .features
+        .side_views
+        .spread()
+        .view()
+        .curve
+        .clone()
+        .unwrap();
     let at = SimTime::from_micros(30_000_000);
     let heard = curve.count_at(at).unwrap().heard;
     assert_eq!(heard, 2);
@@ -434,13 +545,32 @@ fn the_table_of_messages_stays_within_its_range() {
     let mut tab = open("?explore");
     tab.give("run 20s; protocol anti-entropy; book ada Kim; run 30s");
     show(&mut tab, View::Lanes);
-    assert!(tab.model.lanes.seen.told.is_empty());
-    tab.act(Action::Lanes(LanesAction::Table(true)));
-    assert!(tab.model.lanes.seen.told.len() >= 4);
+    assert!(
+        tab.model
+            .features
+            .side_views
+            .messages()
+            .view()
+            .lanes
+            .told
+            .is_empty()
+    );
+    tab.act(Action::Messages(MessagesAction::Table(true)));
+    assert!(
+        tab.model
+            .features
+            .side_views
+            .messages()
+            .view()
+            .lanes
+            .told
+            .len()
+            >= 4
+    );
     for _ in 0..4 {
-        let lanes = &tab.model.lanes.seen;
+        let lanes = &tab.model.features.side_views.messages().view().lanes;
         assert!(lanes.told.iter().all(|event| event.at <= lanes.until));
-        tab.act(Action::Lanes(LanesAction::Zoom(Zoom::In(None))));
+        tab.act(Action::Messages(MessagesAction::Zoom(Zoom::In(None))));
     }
 }
 
@@ -449,7 +579,15 @@ fn the_curve_says_who_has_lost_the_book_and_when_fewer_are_alive() {
     let mut tab = open("?explore");
     tab.give("run 10s; book ada Kim; run 10s; kill leslie; run 1s; restart leslie blank; kill grace; run 200ms");
     show(&mut tab, View::Curves);
-    let curve = tab.model.book.curve.as_ref().unwrap();
+    let curve = tab
+        .model
+        .features
+        .side_views
+        .spread()
+        .view()
+        .curve
+        .as_ref()
+        .unwrap();
     assert!(
         curve
             .in_words()
@@ -464,10 +602,13 @@ fn the_curve_says_who_has_lost_the_book_and_when_fewer_are_alive() {
     );
 
     show(&mut tab, View::Matrix);
-    assert_eq!(tab.model.knowledge.matrix.rows[1].flaws(), "dead");
+    assert_eq!(
+        tab.model.features.knowledge.view().matrix.rows[1].flaws(),
+        "dead"
+    );
     show(&mut tab, View::Tree);
     assert_eq!(
-        &*tab.model.book.missing,
+        &*tab.model.features.side_views.spread().view().missing,
         "Without it now: leslie. Dead, and not counted: grace."
     );
 }
@@ -493,7 +634,13 @@ fn a_spread_that_the_log_has_dropped_is_replayed() {
             tab.give("run 20s");
         }
         show(&mut tab, View::Lanes);
-        tab.model.lanes.seen.clone()
+        tab.model
+            .features
+            .side_views
+            .messages()
+            .view()
+            .lanes
+            .clone()
     });
     assert_eq!(early, late);
     assert_eq!(
@@ -511,22 +658,34 @@ fn the_tree_has_nobody_who_got_only_an_altered_copy() {
     let mut tab = open("?explore");
     tab.give("run 10s; lie grace version; book ada Kim; run 8s; book ada Ivanhoe; run 12s");
     show(&mut tab, View::Tree);
-    let audience = &tab
-        .model
-        .story
-        .room
-        .followed_news
-        .as_ref()
-        .unwrap()
-        .audience;
+    let audience = &tab.model.room.followed_news.as_ref().unwrap().audience;
     assert!(!audience.is_complete());
     assert_eq!(
-        tab.model.book.tree.as_ref().unwrap().nodes.len(),
+        tab.model
+            .features
+            .side_views
+            .messages()
+            .tree_view()
+            .of_book
+            .as_ref()
+            .unwrap()
+            .0
+            .nodes
+            .len(),
         audience.heard
     );
 
     show(&mut tab, View::Lanes);
-    assert!(tab.model.lanes.annotations.omissions.contains("altered"));
+    assert!(
+        tab.model
+            .features
+            .side_views
+            .messages()
+            .view()
+            .annotations
+            .omissions
+            .contains("altered")
+    );
     assert!(words(&tab).contains(&"does not accept it".to_owned()));
 }
 
@@ -534,7 +693,7 @@ fn the_tree_has_nobody_who_got_only_an_altered_copy() {
 fn the_caption_counts_from_the_last_change_as_the_measures_do() {
     let mut tab = open("?explore");
     tab.give("run 10s; book ada Kim; run 20s");
-    tab.act(Action::Room(RoomAction::FollowAll));
+    tab.act(Action::Follow(FollowAction::All));
     assert!(
         super::caption(&tab).contains("It took 5.0 s"),
         "{}",

@@ -2,22 +2,25 @@
 
 use super::browser::Tab;
 use super::{caption, open};
-use crate::page::action::{
-    Action, BarAction, PathAction, RoomAction, SelectAction, StageAction, TimeAction,
-};
+use crate::page::action::{Action, SelectAction, StageAction};
+use crate::page::command_bar::action::BarAction;
 use crate::page::env::Effect;
+use crate::page::first_minute::action::PathAction;
 use crate::page::first_minute::path;
 use crate::page::model::Event;
+use crate::page::room::action::RoomAction;
+use crate::page::subject::action::FollowAction;
+use crate::page::time::action::TimeAction;
 use crate::test_support::commands_in;
 
 /// Returns the book that the picture follows, and the number of filled discs.
 fn pictured(tab: &Tab) -> Option<(&str, usize)> {
-    let audience = &tab.model.story.room.followed_news.as_ref()?.audience;
+    let audience = &tab.model.room.followed_news.as_ref()?.audience;
     Some((&audience.title, audience.heard))
 }
 
 fn offer(tab: &Tab) -> (String, Action) {
-    let story = tab.model.story.pacer.shown();
+    let story = tab.model.pacer.shown();
     let offer = story.button.clone().expect("an offer");
     (offer.label, offer.action)
 }
@@ -76,7 +79,7 @@ fn the_users_choice_of_news_lasts_until_the_next_favourite() {
     let mut tab = open("?explore");
     tab.give("run 20s; book grace Kim");
 
-    tab.act(Action::Room(RoomAction::FollowAll));
+    tab.act(Action::Follow(FollowAction::All));
     assert_eq!(pictured(&tab), None);
 
     tab.give("book ada Emma");
@@ -119,7 +122,7 @@ fn the_caption_names_a_switch_of_protocol_when_it_happens() {
 
 #[test]
 fn the_caption_says_when_forgotten_ids_cost_messages() {
-    let aside = |tab: &Tab| tab.model.story.pacer.shown().second_line.clone();
+    let aside = |tab: &Tab| tab.model.pacer.shown().second_line.clone();
 
     for (line, is_costly) in [
         ("set forget 1ms", true),
@@ -172,10 +175,10 @@ fn on_the_stage_the_command_bar_closes_after_a_command_that_worked() {
     let mut tab = open("?present=1");
     tab.act(Action::Select(SelectAction::Focus("command-input")));
     enter(&mut tab, "frieze ada");
-    assert!(tab.model.bar.is_open);
+    assert!(tab.model.features.command_bar.is_open());
 
     enter(&mut tab, "freeze ada");
-    assert!(!tab.model.bar.is_open);
+    assert!(!tab.model.features.command_bar.is_open());
 }
 
 #[test]
@@ -193,9 +196,9 @@ fn a_node_without_peers_is_announced_and_then_introduced() {
             "watercooler new jimmy:81".to_owned(),
         )));
         assert!(
-            tab.model.bar.echo.text().contains("join ada"),
+            tab.model.feedback.echo.text().contains("join ada"),
             "{}",
-            tab.model.bar.echo.text()
+            tab.model.feedback.echo.text()
         );
 
         tab.act(Action::Bar(BarAction::Submit));
@@ -225,7 +228,7 @@ fn a_repair_gives_nobody_the_book_of_another() {
     let mut tab = open("");
     tab.give("new jimmy:81 join ada; book jimmy Kim; kill jimmy");
 
-    tab.act(path::action(PathAction::Again));
+    tab.act(Action::Path(PathAction::Again));
     assert_eq!(
         [favourite(&tab, "ada"), favourite(&tab, "jimmy")],
         ["Dune", "Kim"]
@@ -240,7 +243,7 @@ fn the_third_step_compares_its_hops_with_those_of_the_small_room() {
     tab.act(path::Step::Grow.action());
     tab.wait(16_000);
 
-    let story = tab.model.story.pacer.shown();
+    let story = tab.model.pacer.shown();
     assert!(
         story
             .headline()
@@ -255,7 +258,7 @@ fn the_third_step_compares_its_hops_with_those_of_the_small_room() {
 fn a_ttl_of_one_is_one_link() {
     let mut tab = open("?explore");
     tab.give("set ttl 1");
-    let echo = tab.model.bar.echo.text();
+    let echo = tab.model.feedback.echo.text();
     assert!(
         echo.contains("1 link") && !echo.contains("1 links"),
         "{echo}"
@@ -305,7 +308,7 @@ fn the_premise_outlasts_the_start_and_the_timetable_but_not_a_command() {
 #[test]
 fn a_newcomer_in_the_first_minute_is_followed() {
     let mut tab = open("");
-    tab.act(path::action(PathAction::Tell("Kim".to_owned())));
+    tab.act(Action::Path(PathAction::Tell("Kim".to_owned())));
     tab.give("new momo book Momo join ada");
 
     assert!(
@@ -320,10 +323,10 @@ fn a_newcomer_in_the_first_minute_is_followed() {
 fn a_finished_exchange_stays_until_the_caption_is_about_another_book() {
     let mut tab = open("?scenario=a-tree-from-a-flood");
     tab.give("run to 2500ms");
-    assert!(tab.model.story.room.exchange.is_some());
+    assert!(tab.model.room.exchange.is_some());
 
     tab.give("run to 12100ms");
-    assert!(tab.model.story.room.exchange.is_none());
+    assert!(tab.model.room.exchange.is_none());
     assert_eq!(pictured(&tab), Some(("Solaris", 1)));
 }
 
@@ -336,9 +339,9 @@ fn the_card_beside_an_exchange_is_of_the_node_that_acts_unless_one_is_selected()
     tab.give("run 4s; new 20");
 
     let edsger = tab.model.snapshot.nodes[2].id;
-    assert_ne!(*tab.model.story.room.full_card_nodes, [edsger]);
+    assert_ne!(*tab.model.features.cards.view().full_card_nodes, [edsger]);
     tab.act(Action::Select(SelectAction::Node(Some(edsger))));
-    assert_eq!(*tab.model.story.room.full_card_nodes, [edsger]);
+    assert_eq!(*tab.model.features.cards.view().full_card_nodes, [edsger]);
 
     tab.act(super::scenario("lossy-room"));
     assert_eq!(

@@ -4,29 +4,31 @@ use super::browser::Tab;
 use super::visitor::checklist::Checklist;
 use super::visitor::oracle;
 use super::{UNDO, caption, open, scenario};
-use crate::analysis::snapshot::cards::RowState;
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::message::NodeId;
 use crate::page::action::tests::pressed;
-use crate::page::action::{Action, RoomAction, StageAction, TimeAction};
+use crate::page::action::{Action, StageAction};
 use crate::page::caption::parts::Look;
+use crate::page::cards::contents::RowState;
 use crate::page::first_minute::path::Step;
+use crate::page::subject::action::FollowAction;
+use crate::page::time::action::TimeAction;
 use crate::test_support::played;
 
 /// Returns the owner of the book that the room is about, after checking that caption, picture and cards agree.
 fn subject(tab: &Tab) -> Option<u16> {
     let model = &tab.model;
-    let pictured = model.story.room.followed_news.as_ref();
+    let pictured = model.room.followed_news.as_ref();
     let origin = pictured.map(|followed| followed.audience.news.origin);
 
-    let story = model.story.pacer.shown();
+    let story = model.pacer.shown();
     assert_eq!(
         story.topic.map(|news| news.origin),
         origin,
         "{}",
         caption(tab)
     );
-    for card in model.snapshotter.cards().contents() {
+    for card in model.features.cards.view().contents.clone().contents() {
         let lit = card.table.iter().find(|row| row.is_followed);
         assert_eq!(lit.map(|row| row.person.id), origin);
     }
@@ -35,7 +37,7 @@ fn subject(tab: &Tab) -> Option<u16> {
 
 fn press(tab: &mut Tab, line: &str) {
     tab.act(pressed(line));
-    assert_eq!(tab.model.bar.echo.refused(), None);
+    assert_eq!(tab.model.feedback.echo.refused(), None);
 }
 
 fn playing(address: &str) -> Tab {
@@ -89,7 +91,6 @@ fn each_newcomer_brings_the_subject_and_undo_takes_it_back() {
 
         let pictured = |tab: &Tab| {
             tab.model
-                .story
                 .room
                 .followed_news
                 .as_ref()?
@@ -111,7 +112,16 @@ fn under_a_failure_detector_a_death_takes_the_book_out_and_a_new_favourite_bring
         let mut tab = playing(address);
         tab.give("latency 100ms; set gossip 1s; protocol flooding over swim; book grace Kim");
         tab.wait(9_000);
-        let has_doubt = |tab: &Tab| tab.model.snapshotter.cards().question().is_some();
+        let has_doubt = |tab: &Tab| {
+            tab.model
+                .features
+                .cards
+                .view()
+                .contents
+                .clone()
+                .question()
+                .is_some()
+        };
 
         press(&mut tab, "kill barbara");
         tab.wait(5_000);
@@ -123,7 +133,7 @@ fn under_a_failure_detector_a_death_takes_the_book_out_and_a_new_favourite_bring
             (Some(8001), false),
             "{address}"
         );
-        assert_eq!(*tab.model.story.room.suspicions, []);
+        assert_eq!(*tab.model.room.suspicions, []);
     }
 }
 
@@ -131,7 +141,7 @@ fn under_a_failure_detector_a_death_takes_the_book_out_and_a_new_favourite_bring
 fn a_choice_holds_until_the_next_news_and_outlasts_a_reload() {
     let mut tab = playing("?explore");
     tab.wait(9_000);
-    tab.act(Action::Room(RoomAction::FollowAll));
+    tab.act(Action::Follow(FollowAction::All));
     press(&mut tab, "freeze grace");
     assert_eq!(subject(&tab), None);
 
@@ -147,7 +157,7 @@ fn a_choice_holds_until_the_next_news_and_outlasts_a_reload() {
 fn a_protocol_that_does_not_suit_the_timing_offers_a_button() {
     let mut tab = playing("?explore");
     press(&mut tab, "protocol anti-entropy");
-    let offer = |tab: &Tab| tab.model.story.pacer.shown().button.clone();
+    let offer = |tab: &Tab| tab.model.pacer.shown().button.clone();
 
     let adjust = offer(&tab).expect("a button");
     assert_eq!(adjust.label, "Adjust the timing");
@@ -168,7 +178,7 @@ fn the_first_row_that_shortened_tables_share_is_the_subjects() {
     ] {
         press(&mut tab, line);
         assert_eq!(
-            tab.model.story.room.shared_rows[0].port(),
+            tab.model.features.cards.view().shared_rows[0].port(),
             Some(port),
             "{line}"
         );
@@ -219,18 +229,8 @@ fn after_any_actions_the_story_holds_and_only_an_action_changes_its_subject() {
             }
             given.push(line);
 
-            let pictured = |tab: &Tab| {
-                Some(
-                    tab.model
-                        .story
-                        .room
-                        .followed_news
-                        .as_ref()?
-                        .audience
-                        .news
-                        .origin,
-                )
-            };
+            let pictured =
+                |tab: &Tab| Some(tab.model.room.followed_news.as_ref()?.audience.news.origin);
             let before = pictured(&tab);
             let at_once = oracle::check(&tab.model, list);
             tab.wait(14_000);
@@ -273,7 +273,7 @@ fn an_action_gets_the_same_sentence_whether_the_room_plays_or_not() {
 
 #[test]
 fn the_result_counts_from_the_pick_and_tells_why_messages_still_fly() {
-    let aside = |tab: &Tab| tab.model.story.pacer.shown().second_line.clone();
+    let aside = |tab: &Tab| tab.model.pacer.shown().second_line.clone();
     for (protocol, result, goes_on) in [
         ("flooding", "It took 3.2 s and 1 hop.", true),
         ("mail", "It took 0.2 s and 1 hop.", false),
@@ -288,7 +288,7 @@ fn the_result_counts_from_the_pick_and_tells_why_messages_still_fly() {
 
         assert!(caption(&tab).ends_with(result), "{}", caption(&tab));
         assert_eq!(aside(&tab).contains("still fly"), goes_on, "{protocol}");
-        let messages = tab.model.story.room.followed_messages.expect("a count");
+        let messages = tab.model.room.followed_messages.expect("a count");
         assert!(
             (2..tab.model.snapshot.summary.sent).contains(&messages),
             "{messages}"
@@ -308,7 +308,7 @@ fn a_long_wait_for_a_peer_is_not_blamed_on_a_round() {
     ] {
         tab.give(line);
     }
-    tab.act(Action::Room(RoomAction::Follow {
+    tab.act(Action::Follow(FollowAction::Row {
         holder: NodeId(82),
         origin: NodeId(81),
     }));
@@ -342,8 +342,11 @@ fn another_title_with_the_same_version_is_not_the_arrival_of_the_followed_book()
     tab.give("set gossip 1s; new ada:81; new tod:82; link ada tod; book ada Emma; run 3s");
     let arrival = |tab: &Tab| {
         tab.model
-            .snapshotter
-            .cards()
+            .features
+            .cards
+            .view()
+            .contents
+            .clone()
             .get(NodeId(82))
             .expect("a card")
             .news_line
@@ -362,7 +365,7 @@ fn a_book_in_a_scripts_own_format_gets_no_count_of_hops_and_no_endless_countdown
     let room = format!("set gossip 4s; set topology line\nscript mine\n```\n{code}\n```\nnew 4");
     let mut tab = Tab::with_room(played(&room));
     tab.give("book 8001 Kim");
-    assert!(tab.model.story.room.countdown.is_some());
+    assert!(tab.model.room.countdown.is_some());
 
     tab.give("run 30s");
     let text = caption(&tab);
@@ -370,7 +373,7 @@ fn a_book_in_a_scripts_own_format_gets_no_count_of_hops_and_no_endless_countdown
         text.contains("Everyone has heard. It took") && !text.contains("hop"),
         "{text}"
     );
-    assert_eq!(tab.model.story.room.countdown, None);
+    assert_eq!(tab.model.room.countdown, None);
 }
 
 #[test]
@@ -384,12 +387,9 @@ fn a_quick_spread_is_told_in_milliseconds() {
 fn the_dare_marks_its_outsider_and_names_only_those_who_can_tell() {
     let mut tab = playing("");
     tab.act(Step::Block.action());
-    let story = |tab: &Tab| tab.model.story.pacer.shown().clone();
+    let story = |tab: &Tab| tab.model.pacer.shown().clone();
     assert_eq!(story(&tab).look, Look::Outlined);
-    assert_eq!(
-        tab.model.story.room.outsider.and_then(NodeId::port),
-        Some(8004)
-    );
+    assert_eq!(tab.model.room.outsider.and_then(NodeId::port), Some(8004));
 
     press(&mut tab, "freeze leslie");
     assert_eq!(
@@ -413,10 +413,9 @@ fn a_scenarios_command_does_not_stop_the_count_of_the_visitors_book() {
 
     while tab.model.snapshot.now.as_micros() < 13_000_000 {
         tab.wait(500);
-        let story = tab.model.story.pacer.shown();
+        let story = tab.model.pacer.shown();
         let count = tab
             .model
-            .story
             .room
             .heard_count(&tab.model.snapshot)
             .expect("a book");
@@ -450,7 +449,7 @@ fn after_a_switch_to_push_sum_chart_and_caption_are_true_from_the_start() {
     tab.wait(3_000);
 
     assert!(caption(&tab).contains("true average"), "{}", caption(&tab));
-    let cards = tab.model.snapshotter.cards();
+    let cards = tab.model.features.cards.view().contents.clone();
     let answers = cards.question().and_then(|view| view.answers.as_ref());
     let history = &answers.expect("an average").history;
     assert!(
@@ -467,11 +466,11 @@ fn the_cards_call_a_followed_book_old_even_if_its_owner_is_dead() {
     tab.give("book leslie Hamlet");
     tab.give("kill leslie; run 9s");
 
-    let cards = tab.model.snapshotter.cards();
+    let cards = tab.model.features.cards.view().contents.clone();
     let table = &cards.get(NodeId(8001)).expect("a card").table;
     let row = table.iter().find(|row| row.is_followed).expect("a row");
     assert_eq!(row.state, RowState::Old);
-    assert_eq!(tab.model.story.room.followed_messages, Some(0));
+    assert_eq!(tab.model.room.followed_messages, Some(0));
 }
 
 #[test]
@@ -483,7 +482,7 @@ fn the_first_screen_gives_way_to_a_choice_and_keeps_its_book_on_the_stage() {
 
     let mut tab = playing("");
     let edsger = NodeId(8003);
-    tab.act(Action::Room(RoomAction::Follow {
+    tab.act(Action::Follow(FollowAction::Row {
         holder: edsger,
         origin: edsger,
     }));

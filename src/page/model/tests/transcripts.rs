@@ -7,9 +7,11 @@ use super::browser::Tab;
 use super::{open, printed, scenario};
 use crate::base::english::percent;
 use crate::base::time::{SimTime, tenths};
-use crate::page::action::{Action, TimeAction};
+use crate::page::action::Action;
+use crate::page::caption::scene::task_button;
 use crate::page::first_minute::path::Step;
 use crate::page::model::Model;
+use crate::page::time::action::TimeAction;
 use crate::protocol::guide::entries;
 use crate::runs::scenario::{SCENARIOS, Scenario};
 use crate::test_support::played;
@@ -42,8 +44,8 @@ impl Reading {
 }
 
 fn meter(model: &Model) -> String {
-    let room = &model.story.room;
-    if let Some(question) = model.snapshotter.cards().question() {
+    let room = &model.room;
+    if let Some(question) = model.features.cards.view().contents.clone().question() {
         question.meter.to_string()
     } else if let Some(standing) = &room.standing {
         format!("{} {}", standing.figures, standing.counted)
@@ -99,7 +101,7 @@ impl Transcript {
 
     /// Notes what the visitor has done, and what the page says then.
     fn note(&mut self, step: &str) {
-        assert_eq!(self.tab.model.bar.echo.refused(), None, "{step}");
+        assert_eq!(self.tab.model.feedback.echo.refused(), None, "{step}");
         self.lines.push(format!("\n> {step}"));
         self.latest = Reading::default();
         self.read();
@@ -111,7 +113,7 @@ impl Transcript {
     }
 
     fn accept_offer(&mut self) {
-        let story = self.tab.model.story.pacer.shown();
+        let story = self.tab.model.pacer.shown();
         let offer = story.button.clone().expect("an offer");
         self.press(&offer.label, offer.action);
     }
@@ -159,7 +161,8 @@ fn play(room: &Scenario) -> Transcript {
     visit.press(&room.title(), scenario(room.slug));
     visit.watch(played(room.text).now().as_micros() / 1_000_000 + 6);
 
-    if let Some(task) = visit.tab.model.task_button() {
+    let model = &visit.tab.model;
+    if let Some(task) = task_button(&model.story, &model.session) {
         visit.press(&task.label, task.action);
         visit.watch(25);
     } else {

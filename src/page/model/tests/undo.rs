@@ -4,9 +4,13 @@ use super::browser::Tab;
 use super::{UNDO, open};
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::base::time::{SimTime, Span};
+use crate::page::action::Action;
 use crate::page::action::tests::pressed;
-use crate::page::action::{Action, BarAction, RunAction, TimeAction};
+use crate::page::command_bar::action::BarAction;
 use crate::page::model::Event;
+use crate::page::time::action::TimeAction;
+use crate::page::toolbar::action::RunAction;
+use crate::page::undo::notes::{RoomNote, RunNotes};
 use crate::test_support::cases;
 
 pub(super) const REDO: Action = Action::Time(TimeAction::Redo);
@@ -51,9 +55,12 @@ fn undo_takes_back_the_last_action_wherever_the_timeline_stands() {
     drag(&mut tab, 10_000);
     tab.act(UNDO);
 
-    assert_eq!(&*tab.model.bar.echo.text(), "undid kill grace");
+    assert_eq!(&*tab.model.feedback.echo.text(), "undid kill grace");
     assert_eq!(recording(&tab), ["5s freeze ada"]);
-    let times = [tab.model.snapshot.now, tab.model.strip.live_at];
+    let times = [
+        tab.model.snapshot.now,
+        tab.model.features.time.strip().live_at,
+    ];
     assert_eq!(times.map(|at| at.to_string()), ["10s", "20s"]);
     assert_eq!(tab.model.session.history.runs().len(), 1);
 }
@@ -147,7 +154,7 @@ fn undo_and_redo_walk_a_plain_list_of_recordings() {
                 }
                 "reload" => tab.reload(),
                 "drag" => {
-                    let seconds = tab.model.strip.live_at.as_micros() / 1_000_000;
+                    let seconds = tab.model.features.time.strip().live_at.as_micros() / 1_000_000;
                     drag(&mut tab, 1_000 * draw(2, seconds + 1));
                 }
                 _ => {
@@ -164,7 +171,7 @@ fn undo_and_redo_walk_a_plain_list_of_recordings() {
             }
             steps.push(format!("{line} -> {}", tab.model.snapshot.now));
             assert_eq!(recording(&tab), list[at], "seed {seed}: {steps:?}");
-            let strip = &tab.model.strip;
+            let strip = tab.model.features.time.strip();
             assert_eq!(
                 (strip.can_undo, strip.can_redo),
                 (at > 0, at + 1 < list.len()),
@@ -199,7 +206,7 @@ fn start_afresh_is_undone_with_its_forks_and_redone_with_what_followed() {
     tab.act(UNDO);
     tab.act(UNDO);
     assert_eq!(tab.model.session.history.runs().len(), 2);
-    assert!(tab.model.strip.can_redo);
+    assert!(tab.model.features.time.strip().can_redo);
 
     tab.act(redo.clone());
     tab.act(redo);
@@ -208,7 +215,7 @@ fn start_afresh_is_undone_with_its_forks_and_redone_with_what_followed() {
     tab.act(UNDO);
     tab.act(UNDO);
     tab.give("kill grace");
-    assert!(!tab.model.strip.can_redo);
+    assert!(!tab.model.features.time.strip().can_redo);
 }
 
 #[test]
@@ -270,13 +277,13 @@ fn the_rest_of_a_line_neither_joins_another_action_nor_vanishes_in_silence() {
     tab.act(pressed("freeze grace"));
     for name in ["kill ada", "freeze grace", "freeze leslie"] {
         tab.act(UNDO);
-        assert_eq!(*tab.model.bar.echo.text(), format!("undid {name}"));
+        assert_eq!(*tab.model.feedback.echo.text(), format!("undid {name}"));
     }
 
     let mut tab = amid_a_line();
     tab.act(UNDO);
     assert_eq!(
-        &*tab.model.bar.echo.text(),
+        &*tab.model.feedback.echo.text(),
         "undid freeze leslie; skipped what was still waiting: kill ada"
     );
 
@@ -284,7 +291,13 @@ fn the_rest_of_a_line_neither_joins_another_action_nor_vanishes_in_silence() {
     tab.send(Event::Act(Action::Bar(BarAction::Enter(
         "kill grace".to_owned(),
     ))));
-    assert!(tab.model.bar.echo.text().ends_with("waiting: kill ada"));
+    assert!(
+        tab.model
+            .feedback
+            .echo
+            .text()
+            .ends_with("waiting: kill ada")
+    );
 }
 
 #[test]
@@ -314,7 +327,7 @@ fn undo_keeps_the_length_of_a_run_in_which_a_plan_now_fails() {
     let mut tab = after(&["at 10s kill jimmy", "new jimmy", "run 60s"]);
     tab.act(UNDO);
 
-    let echo = tab.model.bar.echo.text();
+    let echo = tab.model.feedback.echo.text();
     assert!(
         echo.contains("undid new jimmy") && echo.contains("kill jimmy failed"),
         "{echo}"
@@ -352,11 +365,11 @@ fn a_scenario_goes_on_if_the_visitor_has_done_its_command_already() {
         tab.give(&format!("run 25s; {lines}"));
         tab.act(Action::Time(TimeAction::Play));
         tab.wait(7_000);
-        assert_eq!(tab.model.bar.echo.refused(), None);
+        assert_eq!(tab.model.feedback.echo.refused(), None);
         assert!(tab.model.session.playback.is_playing);
 
         tab.reload();
-        assert_eq!(tab.model.bar.echo.refused(), None);
+        assert_eq!(tab.model.feedback.echo.refused(), None);
     }
 
     let mut tab = open("?scenario=the-deleted-book");
@@ -364,7 +377,7 @@ fn a_scenario_goes_on_if_the_visitor_has_done_its_command_already() {
     tab.act(UNDO);
     assert_eq!(recording(&tab).last().unwrap(), "30s restart 8012");
     tab.act(REDO);
-    assert_eq!(tab.model.bar.echo.refused(), None);
+    assert_eq!(tab.model.feedback.echo.refused(), None);
     assert!(tab.try_to_give("at 40s restart 8012; run 10s").is_some());
 }
 
@@ -375,4 +388,48 @@ fn a_scenario_says_so_if_it_has_to_skip_its_split() {
         .try_to_give("run 1s; remove 8003; run 15s")
         .expect("a report");
     assert!(why.contains("partition"), "{why}");
+}
+
+#[test]
+fn notes_of_the_second_version_lead_undo_and_redo_to_their_rooms() {
+    let mut tab = open("?explore");
+    let notes: Vec<RoomNote> = serde_json::from_str(include_str!(
+        "../../../../tests/data/links/run-notes-2.json"
+    ))
+    .expect("notes");
+    let storage = tab.model.env.tab_storage();
+    storage
+        .set(
+            "watercooler.run-notes.2",
+            &serde_json::to_string(&notes).expect("text"),
+        )
+        .expect("room");
+    tab.model.undo.rooms = RunNotes::read(&*storage)
+        .of_room(notes[0].number)
+        .expect("a note")
+        .rooms;
+
+    tab.give("redo");
+    assert_eq!(tab.model.session.run().choice().about().name, "plumtree");
+    for _ in 0..3 {
+        tab.give("undo");
+    }
+    assert_eq!(&*tab.model.feedback.echo.text(), "undid kill grace");
+}
+
+#[test]
+fn the_batch_of_an_older_note_is_undone_together() {
+    let mut tab = open("?explore");
+    tab.give("kill ada");
+    tab.give("kill grace; kill edsger");
+    let until = tab.model.session.run().commands().len();
+    let link = tab.model.run_note().link;
+    let older = serde_json::json!({"link": link, "stored_at": null, "set_up": 0, "batch": [until, 2], "view": "Both"});
+    tab.model
+        .recall_run(serde_json::from_value(older).expect("a note"));
+
+    for left in [until - 2, until - 3] {
+        tab.give("undo");
+        assert_eq!(tab.model.session.run().commands().len(), left);
+    }
 }

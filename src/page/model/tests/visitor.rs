@@ -1,22 +1,27 @@
 //! A visitor with a few tabs, and what has to hold after each of their steps.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::browser::{Browser, Rendering, Tab};
 use super::offers::{buttons, typings, winning_move};
 use crate::base::rng::Stream;
 use crate::command::Moment;
-use crate::page::action::{
-    Action, BarAction, DraftAction, FormAction, InspectorAction, LessonAction, PathAction, Place,
-    RoomAction, RunAction, View, WriteAction,
-};
+use crate::message::NodeId;
+use crate::page::action::{Action, Place, View};
 use crate::page::caption::parts::Kind;
+use crate::page::cards::action::CardsAction;
+use crate::page::command_bar::action::BarAction;
+use crate::page::first_minute::action::PathAction;
 use crate::page::first_minute::path;
 use crate::page::homework::wins::is_of_win;
+use crate::page::inspector::action::{DraftAction, InspectorAction};
+use crate::page::lesson::action::LessonAction;
 use crate::page::model::Model;
-use crate::page::model::run_notes::RunNote;
-use crate::page::room::view::TypedTitles;
+use crate::page::node_form::action::FormAction;
 use crate::page::route::Route;
+use crate::page::toolbar::action::RunAction;
+use crate::page::undo::notes::RunNote;
+use crate::page::write::action::WriteAction;
 use crate::protocol::Question;
 use crate::runs::link::{Extent, Link};
 use crate::runs::storage::PREFIX;
@@ -256,18 +261,18 @@ fn is_free_play(model: &Model) -> bool {
 
 fn press(tab: &mut Tab, action: &Action, list: &mut Checklist) -> Result<(), Fault> {
     let failed_plans = |model: &Model| model.session.history.current().refused().len();
-    let before = tab.model.bar.echo.clone();
+    let before = tab.model.feedback.echo.clone();
     let failed_before = failed_plans(&tab.model);
-    let was_in_write = tab.model.place() == Place::Write;
+    let was_in_write = tab.model.route.place() == Place::Write;
 
     tab.act(action.clone());
 
     let model = &tab.model;
-    let has_left_write = was_in_write && model.place() != Place::Write;
+    let has_left_write = was_in_write && model.route.place() != Place::Write;
     let unsaved = model
-        .screens
+        .features
         .write
-        .drafts
+        .drafts()
         .unsaved_names()
         .filter(|_| has_left_write);
     let is_excused = |refusal: &str| {
@@ -280,7 +285,7 @@ fn press(tab: &mut Tab, action: &Action, list: &mut Checklist) -> Result<(), Fau
         is_old || warns_of_draft || failed_plans(model) > failed_before
     };
     let refusal = model
-        .bar
+        .feedback
         .echo
         .refused()
         .filter(|refusal| !is_excused(refusal));
@@ -298,7 +303,7 @@ fn win(tab: &mut Tab, list: &mut Checklist) -> Result<(), Fault> {
 
 fn reload(tab: &mut Tab, shared: Shared, list: &mut Checklist) -> Result<(), Fault> {
     let before = Sight::of(&tab.model);
-    let has_unstored_draft = tab.model.has_something_to_lose();
+    let has_unstored_draft = tab.model.features.has_something_to_lose();
 
     tab.reload();
     let after = Sight::of(&tab.model);
@@ -362,25 +367,31 @@ fn leave_and_return(tab: &mut Tab, list: &mut Checklist) -> Result<(), Fault> {
 /// A solved puzzle has a win, and that of a homework is stored or guarded.
 fn check_win(model: &Model, list: &mut Checklist) -> Result<(), Fault> {
     let solution = model
-        .screens
+        .features
         .lesson
-        .puzzle
-        .as_ref()
+        .puzzle()
         .and_then(|puzzle| puzzle.solution());
-    let Some(room) = model.puzzle_room().filter(|_| solution.is_some()) else {
+    let Some(room) = model
+        .features
+        .lesson
+        .puzzle_room()
+        .filter(|_| solution.is_some())
+    else {
         return Ok(());
     };
 
-    let homework = &model.screens.homework;
-    let student = model.screens.homework.student();
+    let homework = &model.features.homework;
+    let student = model.features.homework.student();
     let owner = model.route.homework().zip(student.as_ref());
     list.same(
         "a solved puzzle has a win",
         solution,
-        homework.wins.get(&*model.env.shared_storage(), owner, room),
+        homework
+            .wins()
+            .get(&*model.env.shared_storage(), owner, room),
     )?;
     if owner.is_some() {
-        let is_safe = homework.wins.are_all_stored() || model.has_something_to_lose();
+        let is_safe = homework.wins().are_all_stored() || model.features.has_something_to_lose();
         list.same("a homework's win is stored or guarded", true, is_safe)?;
     }
     Ok(())
@@ -401,7 +412,7 @@ fn check_draft(model: &Model, step: &Step, list: &mut Checklist) -> Result<(), F
     list.same(
         "no draft is lost",
         true,
-        is_stored || model.has_something_to_lose(),
+        is_stored || model.features.has_something_to_lose(),
     )
 }
 
@@ -426,23 +437,22 @@ impl Sight {
     fn of(model: &Model) -> Self {
         let begins_again = model.route.is_guided() || model.is_only_greeting();
         let puzzle = model
-            .screens
+            .features
             .lesson
-            .puzzle
-            .as_ref()
+            .puzzle()
             .filter(|puzzle| !puzzle.is_solved());
         let edits = model.session.history.edits();
         let titles =
             |rooms: &[RunNote]| Vec::from_iter(rooms.iter().map(|room| room.title.clone()));
         let list = [
-            titles(&model.rooms.earlier),
+            titles(&model.undo.rooms.earlier),
             edits
                 .done
                 .iter()
                 .map(|edit| edit.label().to_owned())
                 .collect(),
             vec![String::new(); edits.undone.len()],
-            titles(&model.rooms.later),
+            titles(&model.undo.rooms.later),
         ];
         let undo = list
             .iter()
@@ -457,8 +467,9 @@ impl Sight {
             },
             run: (!begins_again).then(|| link_of(model)),
             step: model
-                .story
-                .path
+                .features
+                .first_minute
+                .path()
                 .as_ref()
                 .map(|path| path.step)
                 .filter(|_| !model.route.is_guided()),
@@ -466,16 +477,15 @@ impl Sight {
             student: model
                 .route
                 .homework()
-                .map(|_| model.screens.homework.typed_name.clone()),
+                .map(|_| model.features.homework.typed_name().to_owned()),
             moves: puzzle.and_then(|puzzle| puzzle.play_so_far()),
             undo: undo.filter(|_| !model.route.is_guided()),
             code: model
-                .screens
+                .features
                 .write
-                .open
-                .as_ref()
+                .writing()
                 .map(|writing| writing.code().to_owned())
-                .filter(|_| model.screens.write.drafts.view().is_stored),
+                .filter(|_| model.features.write.drafts().view().is_stored),
         }
     }
 }
@@ -493,16 +503,23 @@ struct Typed {
     line: String,
     name: String,
     message: String,
-    titles: TypedTitles,
+    first_title: String,
+    titles: BTreeMap<NodeId, String>,
 }
 
 impl Typed {
     fn of(model: &Model) -> Self {
         Self {
-            line: model.bar.text.clone(),
-            name: model.stage.form.draft.name.clone(),
-            titles: (*model.stage.typed_titles).clone(),
-            message: model.send_panel.draft.text.to_string(),
+            line: model.features.command_bar.text().to_owned(),
+            name: model
+                .features
+                .node_form
+                .view()
+                .map(|view| view.draft.name.clone())
+                .unwrap_or_default(),
+            first_title: model.features.first_minute.typed_title().to_owned(),
+            titles: (*model.features.cards.view().typed_titles).clone(),
+            message: model.features.inspector.view().draft.text.to_string(),
         }
     }
 
@@ -514,13 +531,13 @@ impl Typed {
 
         match action.clone() {
             Action::Bar(BarAction::Type(line) | BarAction::Fill(line)) => self.line = line,
-            Action::Room(RoomAction::Form(FormAction::Name(name))) => self.name = name,
+            Action::Form(FormAction::Name(name)) => self.name = name,
             Action::Inspector(InspectorAction::Draft(DraftAction::Write(message))) => {
                 self.message = message;
             }
-            Action::Room(RoomAction::Path(PathAction::Type(title))) => self.titles.first = title,
-            Action::Room(RoomAction::TypeFavourite(node, Some(title))) => {
-                drop(self.titles.favourites.insert(node, title));
+            Action::Path(PathAction::Type(title)) => self.first_title = title,
+            Action::Cards(CardsAction::TypeFavourite(node, Some(title))) => {
+                drop(self.titles.insert(node, title));
             }
             _ => {}
         }

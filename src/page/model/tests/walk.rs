@@ -13,10 +13,16 @@ use crate::base::sort;
 use crate::base::time::SimTime;
 use crate::message::NodeId;
 use crate::page::action::tests::pressed;
-use crate::page::action::{
-    Action, BarAction, Dialog, Display, HomeworkAction, LessonAction, PathAction, Place,
-    RoomAction, RunAction, StageAction, TimeAction, View, WriteAction,
-};
+use crate::page::action::{Action, Dialog, Display, Place, StageAction, View};
+use crate::page::command_bar::action::BarAction;
+use crate::page::first_minute::action::PathAction;
+use crate::page::homework::action::HomeworkAction;
+use crate::page::lesson::action::LessonAction;
+use crate::page::room::action::RoomAction;
+use crate::page::subject::action::FollowAction;
+use crate::page::time::action::TimeAction;
+use crate::page::toolbar::action::RunAction;
+use crate::page::write::action::WriteAction;
 use crate::test_support::cases;
 
 const STEPS_PER_VISIT: u64 = 40;
@@ -255,9 +261,9 @@ fn visits_that_once_failed_keep_every_promise() {
         ],
         vec![
             Open(""),
-            Press(Action::Room(RoomAction::Path(PathAction::Step(1)))),
+            Press(Action::Path(PathAction::Step(1))),
             Press(Action::Room(RoomAction::NewFavourite(NodeId(8001)))),
-            Press(Action::Room(RoomAction::Follow {
+            Press(Action::Follow(FollowAction::Row {
                 holder: NodeId(8005),
                 origin: NodeId(8005),
             })),
@@ -274,7 +280,7 @@ fn visits_that_once_failed_keep_every_promise() {
             Open(HOMEWORK),
             go(Place::Playground),
             try_task.clone(),
-            Press(Action::Room(RoomAction::Follow {
+            Press(Action::Follow(FollowAction::Row {
                 holder: NodeId(8005),
                 origin: NodeId(8005),
             })),
@@ -290,7 +296,7 @@ fn visits_that_once_failed_keep_every_promise() {
         ],
         vec![
             Open(""),
-            Press(Action::Room(RoomAction::Path(PathAction::Step(2)))),
+            Press(Action::Path(PathAction::Step(2))),
             to_start(),
             Reload,
             Step::Type(Action::Runs(RunAction::Seed("7".to_owned()))),

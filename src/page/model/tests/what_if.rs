@@ -4,8 +4,13 @@ use super::fits::{choose, named};
 use super::{Tab, UNDO, caption, open};
 use crate::analysis::measures::MeasureId;
 use crate::experiments::sweep::Gauge;
-use crate::page::action::{Action, Axis, StageAction, SweepAction, TimeAction, View, WhatIfAction};
-use crate::page::what_if::{ShownRoom, WhatIfView};
+use crate::page::action::{Action, StageAction, View};
+use crate::page::experiments::action::SweepAction;
+use crate::page::rules::suited_protocol;
+use crate::page::time::action::TimeAction;
+use crate::page::what_if::action::{Axis, WhatIfAction};
+use crate::page::what_if::shown::ShownRoom;
+use crate::page::what_if::view::WhatIfView;
 
 const TELL_A_FEW: &str = "?scenario=tell-a-few&view=compare";
 
@@ -28,7 +33,7 @@ fn answered(address: &str) -> Tab {
 
 #[track_caller]
 pub(super) fn view(tab: &Tab) -> &WhatIfView {
-    tab.model.what_if.view.as_ref().expect("a question")
+    tab.model.features.what_if.view().expect("a question")
 }
 
 #[track_caller]
@@ -69,7 +74,7 @@ fn the_address_opens_an_answered_question_and_changes_nothing() {
         ),
         (None, 1)
     );
-    assert!(!tab.model.strip.can_undo);
+    assert!(!tab.model.features.time.strip().can_undo);
 }
 
 #[test]
@@ -93,7 +98,9 @@ fn the_question_follows_the_room_but_not_its_clock() {
     assert!(view(&tab).remarks[0].contains("picks a new book in both rooms"));
 
     tab.give("stop");
-    assert!(caption(&tab).contains("needs two nodes") && tab.model.what_if.view.is_none());
+    assert!(
+        caption(&tab).contains("needs two nodes") && tab.model.features.what_if.view().is_none()
+    );
 }
 
 #[test]
@@ -138,7 +145,7 @@ fn a_kept_change_is_the_visitors_room_until_undo() {
         "the added book is not kept"
     );
     assert_eq!(
-        (tab.model.stage.view, tab.model.suited_protocol()),
+        (tab.model.stage.view, suited_protocol(&tab.model.session)),
         (View::Both, Some(named("infect-and-die")))
     );
 
@@ -156,7 +163,6 @@ fn a_dot_opens_as_the_run_that_it_stands_for() {
 
         let followed = tab
             .model
-            .story
             .room
             .followed_news
             .as_ref()
@@ -206,7 +212,7 @@ fn both_pictures_replay_from_the_event_to_the_result() {
 
 fn conclusion(tab: &mut Tab) -> String {
     finish(tab);
-    let sweep = &tab.model.screens.experiments.sweep;
+    let sweep = &tab.model.features.experiments.sweep();
     sweep
         .job
         .as_ref()
@@ -247,7 +253,7 @@ fn a_sweep_opens_on_the_rooms_own_measure() {
     tab.act(Action::Sweep(SweepAction::Begin(
         "loss 0%,10%, seeds 2".to_owned(),
     )));
-    assert_eq!(tab.model.screens.experiments.sweep.outcome, Gauge::TIME);
+    assert_eq!(tab.model.features.experiments.sweep().outcome, Gauge::TIME);
 }
 
 #[test]
@@ -260,7 +266,7 @@ fn a_sweep_of_a_question_opens_on_the_measure_of_its_chart() {
     act(&mut tab, WhatIfAction::Show(Axis::Time));
     tab.act(Action::WhatIf(WhatIfAction::Sweep));
     assert_eq!(
-        tab.model.screens.experiments.sweep.outcome,
+        tab.model.features.experiments.sweep().outcome,
         Gauge::Measure(MeasureId::TimeToAgree as usize)
     );
 }
@@ -269,7 +275,14 @@ fn a_sweep_of_a_question_opens_on_the_measure_of_its_chart() {
 fn a_sweep_says_why_it_cannot_vary_the_size() {
     let mut tab = open("?explore");
     tab.act(Action::Sweep(SweepAction::Begin("n 5,10".to_owned())));
-    let trouble = tab.model.screens.experiments.sweep.trouble.clone().unwrap();
+    let trouble = tab
+        .model
+        .features
+        .experiments
+        .sweep()
+        .trouble
+        .clone()
+        .unwrap();
     assert!(
         trouble.starts_with("n cannot be varied in this room"),
         "{trouble}"

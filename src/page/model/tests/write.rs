@@ -3,8 +3,9 @@
 use super::browser::Tab;
 use super::{caption, open};
 use crate::message::NodeId;
-use crate::page::action::{Action, BugAction, Place, WriteAction};
+use crate::page::action::{Action, Place};
 use crate::page::model::Event;
+use crate::page::write::action::{BugAction, WriteAction};
 
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
@@ -15,9 +16,9 @@ fn a_bug_that_the_search_finds_opens_in_the_room() {
     tab.act(Action::Write(WriteAction::Bugs(BugAction::Search)));
     tab.wait(1_200_000);
 
-    let write = &tab.model.screens.write;
-    let hunt = write.hunt.as_ref().expect("a search");
-    assert!(hunt.case().is_some(), "{:?}", hunt.view(None, None));
+    let write = &tab.model.features.write;
+    let hunt = write.hunt_view(&tab.model.session).expect("a search");
+    assert!(hunt.case.is_some(), "{hunt:?}");
     assert!(write.has_case(&tab.model.session));
     assert_eq!(tab.model.snapshot.nodes.len(), 2);
 }
@@ -25,9 +26,9 @@ fn a_bug_that_the_search_finds_opens_in_the_room() {
 #[test]
 fn copying_another_link_says_nothing_about_the_exercise() {
     let mut tab = open("?write");
-    let before = tab.model.bar.echo.text().to_string();
+    let before = tab.model.feedback.echo.text().to_string();
     tab.send(Event::Copied(true));
-    assert_eq!(tab.model.bar.echo.text().to_string(), before);
+    assert_eq!(tab.model.feedback.echo.text().to_string(), before);
 }
 
 /// Opens an exercise whose judge has this body, with a script by which no two nodes agree.
@@ -51,13 +52,13 @@ fn under_a_judge_the_room_shows_answers_without_a_verdict_or_a_search() {
     for place in [Place::Write, Place::Playground] {
         tab.act(Action::Go(place));
         tab.wait(1_000);
-        let cards = tab.model.snapshotter.cards();
+        let cards = tab.model.features.cards.view().contents.clone();
         assert_eq!(
             cards.question().expect("a question").meter.to_string(),
             "3 answers"
         );
         assert!(caption(&tab).contains("judge rules"), "{}", caption(&tab));
-        assert!(tab.model.story.room.verdicts.iter().all(Option::is_none));
+        assert!(tab.model.room.verdicts.iter().all(Option::is_none));
 
         let answer = cards
             .contents()
@@ -69,10 +70,22 @@ fn under_a_judge_the_room_shows_answers_without_a_verdict_or_a_search() {
 
     tab.reload();
     tab.wait(1_000);
-    assert!(tab.model.is_under_judge());
+    assert!(
+        tab.model
+            .features
+            .write
+            .is_under_judge(tab.model.session.run())
+    );
 
     tab.act(Action::Write(WriteAction::Bugs(BugAction::Search)));
-    assert!(tab.model.screens.write.hunt.is_none() && tab.model.bar.echo.refused().is_some());
+    assert!(
+        tab.model
+            .features
+            .write
+            .hunt_view(&tab.model.session)
+            .is_none()
+            && tab.model.feedback.echo.refused().is_some()
+    );
 }
 
 #[test]
@@ -87,7 +100,7 @@ fn show_me_opens_at_the_sentence_of_the_judge_and_selects_only_its_node() {
             tab.model.caption().headline(),
             "When the time is over: Too few."
         );
-        let panel = tab.model.inspector.panel.detail.as_ref();
+        let panel = tab.model.features.write.node();
         assert_eq!(tab.model.selection.node, selected);
         assert_eq!(panel.map(|node| node.id), selected);
 
@@ -104,10 +117,9 @@ fn a_judge_that_tests_for_an_impossible_value_gives_no_result() {
     tab.wait(5_000);
     let rows = tab
         .model
-        .screens
+        .features
         .write
-        .open
-        .as_ref()
+        .writing()
         .expect("the editor")
         .report()
         .rows;
@@ -125,7 +137,7 @@ fn a_judge_that_tests_for_an_impossible_value_gives_no_result() {
 fn a_search_of_the_playgrounds_protocol_is_forgotten_when_its_page_opens_again() {
     let mut tab = open("?experiments=bugs");
     let is_searching = |tab: &mut Tab| {
-        let hunt = tab.model.screens.write.hunt(&tab.model.route);
+        let hunt = tab.model.features.write.hunt(&tab.model.route);
         hunt.expect("the page has a search").is_running()
     };
     tab.send(Event::Act(Action::Write(WriteAction::Bugs(

@@ -24,7 +24,7 @@ fn finish(hunt: &mut BugHunt) -> bool {
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_case_is_found_and_run_again_until_it_is_mended() {
     let mut hunt = BugHunt::default();
-    hunt.search(Subject::Script(FAILS.to_owned()));
+    hunt.search(Searched::Script(FAILS.to_owned()));
     assert!(hunt.view(None, None).progress.is_some());
     assert!(finish(&mut hunt));
     let view = hunt.view(Some(FAILS), None);
@@ -54,7 +54,7 @@ fn a_case_is_found_and_run_again_until_it_is_mended() {
 fn a_cancelled_search_gives_no_verdict_and_the_next_one_tries_other_rooms() {
     let mut hunt = BugHunt::default();
     for searches in [1, 2] {
-        hunt.search(Subject::Script(TELLS.to_owned()));
+        hunt.search(Searched::Script(TELLS.to_owned()));
         hunt.cancel();
         let view = hunt.view(None, None);
         assert_eq!(view.answer.map(|it| it.ending), Some(Ending::Cancelled));
@@ -66,13 +66,13 @@ fn a_cancelled_search_gives_no_verdict_and_the_next_one_tries_other_rooms() {
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_search_that_is_cancelled_while_it_shrinks_is_repeated_with_the_same_rooms() {
     let mut hunt = BugHunt::default();
-    hunt.search(Subject::Script(FAILS.to_owned()));
+    hunt.search(Searched::Script(FAILS.to_owned()));
     hunt.cancel();
-    hunt.search(Subject::Script(FAILS.to_owned()));
+    hunt.search(Searched::Script(FAILS.to_owned()));
     hunt.work(|job| job.go_on(&|| false));
     assert!(hunt.job.as_ref().is_some_and(|job| job.work.is_shrinking()));
     hunt.cancel();
-    hunt.search(Subject::Script(FAILS.to_owned()));
+    hunt.search(Searched::Script(FAILS.to_owned()));
     assert_eq!(hunt.searches, 2);
 }
 
@@ -87,7 +87,7 @@ fn a_pass_offers_the_faults_that_were_not_tried() {
         Some("Not tried: amnesia, crash, join and lag.")
     );
 
-    hunt.search_with_all_faults(Subject::Script(TELLS.to_owned()));
+    hunt.search_with_all_faults(Searched::Script(TELLS.to_owned()));
     assert!(hunt.is_running());
     hunt.answer = passed();
     assert_eq!(hunt.view(None, None).untried_faults(), None);
@@ -97,7 +97,7 @@ fn a_pass_offers_the_faults_that_were_not_tried() {
 fn a_pass_holds_only_for_its_code_and_its_faults() {
     let mut hunt = BugHunt {
         answer: Some(Ending::NoBug.with(Vec::new())),
-        subject: Some(Subject::Script(TELLS.to_owned())),
+        subject: Some(Searched::Script(TELLS.to_owned())),
         ..BugHunt::default()
     };
     assert!(
@@ -114,7 +114,7 @@ fn a_pass_holds_only_for_its_code_and_its_faults() {
 fn a_pass_comes_while_the_search_goes_on_and_is_taken_back_by_a_bug() {
     for code in [TELLS, FAILS] {
         let mut hunt = BugHunt::default();
-        hunt.search(Subject::Script(code.to_owned()));
+        hunt.search(Searched::Script(code.to_owned()));
         let mut passes_after = |runs| {
             hunt.work(|job| job.work.tried.runs = runs);
             hunt.view(Some(code), None).has_passed()
@@ -137,7 +137,7 @@ fn a_pass_comes_while_the_search_goes_on_and_is_taken_back_by_a_bug() {
 fn a_script_with_a_question_passes_with_the_faults_of_that_question() {
     let code = include_str!("../../../../tests/protocols/alive/heartbeats.rhai");
     let mut hunt = BugHunt::default();
-    hunt.search(Subject::Script(code.to_owned()));
+    hunt.search(Searched::Script(code.to_owned()));
     hunt.answer = Some(Ending::NoBug.with(Vec::new()));
     let view = hunt.view(Some(code), None);
     assert!(view.has_passed() && view.faults.has("crash") && !view.faults.has("restart"));

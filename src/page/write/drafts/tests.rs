@@ -1,5 +1,5 @@
 use super::*;
-use crate::page::action::WriteAction;
+use crate::page::write::action::WriteAction;
 use crate::runs::storage::backend::tests::Memory;
 use crate::teaching::exercise::BUILT_IN_EXERCISE;
 

@@ -18,7 +18,7 @@ use matcher::Match;
 use types::{Type, type_before};
 
 pub(crate) use advice::{all_safe_changes, has_safe_advice};
-pub(crate) use change::Change;
+pub(crate) use change::TextEdit;
 pub(super) use structure::is_literal_brace;
 
 mod advice;

@@ -51,7 +51,7 @@ pub(crate) struct Allowance {
 
 /// The thing that a move is made on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Subject {
+pub(crate) enum MoveTarget {
     Person(NodeId),
     /// Two people, the smaller id first.
     Pair(NodeId, NodeId),
@@ -67,7 +67,7 @@ pub(crate) struct Move {
     /// The index of its turn.
     pub turn: usize,
     pub kind: MoveKind,
-    pub subject: Subject,
+    pub subject: MoveTarget,
 }
 
 impl Allowance {
@@ -109,10 +109,10 @@ impl Allowance {
     pub(crate) fn object(&self, run: &Simulation, Move { kind, subject, .. }: Move) -> String {
         let [from, to] = subject.ends().map(|id| capital(&run.directory().label(id)));
         let thing = match subject {
-            Subject::Person(_) => from,
-            Subject::Pair(..) if kind == MoveKind::Link => format!("{from} and {to}"),
-            Subject::Pair(..) => format!("the link between {from} and {to}"),
-            Subject::Message { .. } => format!("the message from {from} to {to}"),
+            MoveTarget::Person(_) => from,
+            MoveTarget::Pair(..) if kind == MoveKind::Link => format!("{from} and {to}"),
+            MoveTarget::Pair(..) => format!("the link between {from} and {to}"),
+            MoveTarget::Message { .. } => format!("the message from {from} to {to}"),
         };
 
         if self.shares_verb(kind) {
@@ -130,7 +130,7 @@ impl Allowance {
     }
 }
 
-impl Subject {
+impl MoveTarget {
     /// Returns the people at its two ends; a person is at both.
     pub(crate) fn ends(self) -> [NodeId; 2] {
         match self {
@@ -174,18 +174,18 @@ impl MoveKind {
     }
 
     /// Returns the things on which it has an effect now, in order.
-    pub(super) fn subjects(self, run: &Simulation) -> Vec<Subject> {
+    pub(super) fn subjects(self, run: &Simulation) -> Vec<MoveTarget> {
         let ids = run.members().ids();
         let pairs = ids
             .iter()
             .flat_map(|a| ids.iter().map(move |b| (*a, *b)))
             .filter(|(a, b)| a < b);
         let are_linked = |(a, b): &(NodeId, NodeId)| run.can_tell(*a, *b) || run.can_tell(*b, *a);
-        let pair = |(a, b)| Subject::Pair(a, b);
+        let pair = |(a, b)| MoveTarget::Pair(a, b);
 
-        let mut subjects: Vec<Subject> = match self {
+        let mut subjects: Vec<MoveTarget> = match self {
             Self::Freeze | Self::Kill | Self::Restart { .. } => {
-                ids.iter().copied().map(Subject::Person).collect()
+                ids.iter().copied().map(MoveTarget::Person).collect()
             }
             Self::Cut => pairs
                 .filter(are_linked)
@@ -203,7 +203,7 @@ impl MoveKind {
                     .filter(|flight| !flight.waits());
                 moving
                     .filter_map(|flight| {
-                        Some(Subject::Message {
+                        Some(MoveTarget::Message {
                             number: flight.number,
                             from: flight.from?,
                             to: flight.to,
@@ -223,15 +223,15 @@ impl MoveKind {
     }
 
     /// Returns the commands that make it; none if it cannot be made on such a thing.
-    pub(super) fn commands(self, run: &Simulation, subject: Subject) -> Vec<Command> {
+    pub(super) fn commands(self, run: &Simulation, subject: MoveTarget) -> Vec<Command> {
         let [from, to] = subject
             .ends()
             .map(|id| NodeRef::Name(run.directory().label(id).to_string()));
 
         match (self, subject) {
-            (Self::Freeze, Subject::Person(_)) => vec![Command::Freeze(Target::Node(from))],
-            (Self::Kill, Subject::Person(_)) => vec![Command::Kill(Target::Node(from))],
-            (Self::Restart { has_amnesia }, Subject::Person(id)) => {
+            (Self::Freeze, MoveTarget::Person(_)) => vec![Command::Freeze(Target::Node(from))],
+            (Self::Kill, MoveTarget::Person(_)) => vec![Command::Kill(Target::Node(from))],
+            (Self::Restart { has_amnesia }, MoveTarget::Person(id)) => {
                 let memory = if has_amnesia {
                     Memory::Amnesia
                 } else {
@@ -249,22 +249,22 @@ impl MoveKind {
                     }])
                     .collect()
             }
-            (Self::Cut, Subject::Pair(..)) => vec![Command::Cut(LinkRef {
+            (Self::Cut, MoveTarget::Pair(..)) => vec![Command::Cut(LinkRef {
                 from,
                 to,
                 both_ways: true,
             })],
-            (Self::Heal, Subject::Pair(..)) => vec![Command::Heal(Some(LinkRef {
+            (Self::Heal, MoveTarget::Pair(..)) => vec![Command::Heal(Some(LinkRef {
                 from,
                 to,
                 both_ways: true,
             }))],
-            (Self::Link, Subject::Pair(..)) => vec![Command::Link(from, to)],
-            (Self::Drop, Subject::Message { number, .. }) => vec![Command::Message {
+            (Self::Link, MoveTarget::Pair(..)) => vec![Command::Link(from, to)],
+            (Self::Drop, MoveTarget::Message { number, .. }) => vec![Command::Message {
                 number,
                 action: MessageAction::Drop,
             }],
-            (Self::Delay(span), Subject::Message { number, .. }) => vec![Command::Message {
+            (Self::Delay(span), MoveTarget::Message { number, .. }) => vec![Command::Message {
                 number,
                 action: MessageAction::Delay(span),
             }],

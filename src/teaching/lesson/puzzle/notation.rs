@@ -1,7 +1,7 @@
 //! The moves of a play as a text, for addresses and homework: `1.8006_1.8007`.
 
 use super::game::Game;
-use super::moves::{Allowance, Move, MoveKind, Subject};
+use super::moves::{Allowance, Move, MoveKind, MoveTarget};
 
 /// Returns the moves of a play.
 pub(crate) fn write(game: &Game) -> String {
@@ -40,9 +40,9 @@ fn written(
 ) -> String {
     let turn = turn + 1;
     let place = match subject {
-        Subject::Person(node) => format!("{turn}.{}", node.0),
-        Subject::Pair(a, b) => format!("{turn}.{}-{}", a.0, b.0),
-        Subject::Message { number, .. } => format!("{turn}.{number}"),
+        MoveTarget::Person(node) => format!("{turn}.{}", node.0),
+        MoveTarget::Pair(a, b) => format!("{turn}.{}-{}", a.0, b.0),
+        MoveTarget::Message { number, .. } => format!("{turn}.{number}"),
     };
 
     match kind {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::game::{Game, Outcome};
 use super::goal::{PuzzleGoal, living};
-use super::moves::{Move, MoveKind, Subject};
+use super::moves::{Move, MoveKind, MoveTarget};
 use crate::analysis::diagnosis::{Lack, Wording, diagnose};
 use crate::base::english::{capital, listed, whole};
 use crate::base::time::{SimTime, tenths};
@@ -60,12 +60,12 @@ pub(crate) fn may_run_out(run: &Simulation, ttl: u8, hops: u32) -> bool {
 }
 
 /// Returns the message that first brought each person the book of the goal, with its TTL, if that [may run out](may_run_out).
-pub(crate) fn first_ttls(game: &Game) -> Vec<(Subject, u8)> {
+pub(crate) fn first_ttls(game: &Game) -> Vec<(MoveTarget, u8)> {
     let run = game.run();
     let first_ttl = |&to: &NodeId| {
         let (entry, message) = first_hearing(run, to, game.goal().book(run)?)?;
         let transit = entry.what.arrival()?;
-        let subject = Subject::Message {
+        let subject = MoveTarget::Message {
             number: transit.number,
             from: transit.from?,
             to,
@@ -77,7 +77,7 @@ pub(crate) fn first_ttls(game: &Game) -> Vec<(Subject, u8)> {
 }
 
 /// Returns the message that a person took for new although it was the second with the book, if that is the goal.
-pub(crate) fn second_copy(game: &Game) -> Option<Subject> {
+pub(crate) fn second_copy(game: &Game) -> Option<MoveTarget> {
     let run = game.run();
     let goal @ PuzzleGoal::HearsTwice { .. } = game.goal() else {
         return None;
@@ -96,7 +96,7 @@ pub(crate) fn second_copy(game: &Game) -> Option<Subject> {
     let mut copies =
         hearings(run, goal.book(run)?).filter(|(entry, _)| entry.node == to && is_new(entry));
     let transit = copies.nth(1)?.0.what.arrival()?;
-    Some(Subject::Message {
+    Some(MoveTarget::Message {
         number: transit.number,
         from: transit.from?,
         to,
@@ -484,7 +484,7 @@ impl Review {
                 .what
                 .undelivered()
                 .filter(|(transit, packet)| transit.to == who && has_book(packet))?;
-            let subject = Subject::Message {
+            let subject = MoveTarget::Message {
                 number: transit.number,
                 from: transit.from?,
                 to: who,

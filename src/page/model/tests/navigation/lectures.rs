@@ -1,10 +1,12 @@
 //! Tests of lectures from files, and of the remote in a plan.
 
-use crate::page::action::{Action, Dialog, LessonAction, Place, RunAction, StageAction};
+use crate::page::action::{Action, Dialog, Place, StageAction};
+use crate::page::lesson::action::LessonAction;
 use crate::page::model::Event;
 use crate::page::model::tests::browser::{BASE, Tab};
 use crate::page::model::tests::{UNDO, caption, open, status};
 use crate::page::route::Route;
+use crate::page::toolbar::action::RunAction;
 use crate::simulation::Status;
 use crate::teaching::lesson::lint::describe_problems;
 
@@ -33,7 +35,7 @@ fn page_down_gives_the_lecture_of_a_file() {
     let mut titles = Vec::new();
     while let Some(plan) = tab.model.route.plan() {
         titles.push(plan.part().title());
-        assert!(titles.len() < 100 && tab.model.bar.echo.refused().is_none());
+        assert!(titles.len() < 100 && tab.model.feedback.echo.refused().is_none());
         tab.press("PageDown");
     }
     titles.dedup();
@@ -63,7 +65,7 @@ fn every_part_shares_the_whole_file_and_outlasts_a_reload_and_back() {
         tab.act(Action::Lesson(LessonAction::Open(index)));
         tab.wait(1_000);
         let route = tab.model.route.clone();
-        let dialog = tab.model.share_dialog();
+        let dialog = tab.model.sharing().usual_dialog();
         assert_eq!(guest_of(&mut tab, dialog).model.route, first, "{index}");
 
         tab.reload();
@@ -143,7 +145,7 @@ fn page_up_takes_back_the_press_that_has_left_a_lesson() {
         let screen = |tab: &Tab| {
             (
                 tab.model.snapshot.now,
-                tab.model.screens.lesson.view.clone(),
+                tab.model.features.lesson.view().clone(),
             )
         };
         let mut last = screen(&tab);
@@ -205,7 +207,7 @@ fn a_lecture_that_is_shared_under_present_opens_there() {
     for (query, is_presenting) in [("?present=1", true), ("?learn", false)] {
         let mut tab = open(query);
         drop_file(&mut tab, LECTURE);
-        let dialog = tab.model.share_dialog();
+        let dialog = tab.model.sharing().usual_dialog();
 
         assert_eq!(
             guest_of(&mut tab, dialog).model.mode.is_presenting,
@@ -228,9 +230,9 @@ fn a_race_has_the_total_of_its_picture() {
         tab.press("PageDown");
         let rooms = tab
             .model
+            .features
             .what_if
-            .view
-            .as_ref()
+            .view()
             .and_then(|view| view.rooms.as_ref());
         counts.extend(rooms.map(|rooms| rooms[1].result.strong.clone()));
     }

@@ -131,13 +131,13 @@ pub(super) fn panel_of(model: &Model) -> Option<&'static str> {
         Some(Dialog::Display) => Some("Display"),
         Some(Dialog::Protocol) => Some("the choice of protocol"),
         None if model.overlays.menu.is_some() => Some("a node's menu"),
-        None => model.overlays.message.as_ref().map(|_| "a message"),
+        None => model.features.message_panel.open().map(|_| "a message"),
     }
 }
 
 fn screen_of(model: &Model) -> &'static str {
     match model.route {
-        Route::Place(Place::Check) if model.screens.check.page.job.is_some() => {
+        Route::Place(Place::Check) if model.features.check.page().job.is_some() => {
             "an answer of Check"
         }
         Route::Place(place) => place.label(),

@@ -10,7 +10,7 @@ use crate::page::subject::following::Followed;
 use crate::simulation::{Simulation, Status};
 
 pub(crate) fn check(model: &Model, list: &mut Checklist) -> Result<(), Fault> {
-    let room = &model.story.room;
+    let room = &model.room;
     // An exchange and a comparison have stories of their own, and a seek shows only its progress.
     let is_playground = model.route == Place::Playground.into()
         && model.stage.view != View::Compare
@@ -19,7 +19,7 @@ pub(crate) fn check(model: &Model, list: &mut Checklist) -> Result<(), Fault> {
     if !is_playground {
         return Ok(());
     }
-    let story = model.story.pacer.shown();
+    let story = model.pacer.shown();
 
     // The picture, the legend and the meter read the same field.
     let followed = room.followed_news.as_deref();
@@ -32,7 +32,7 @@ pub(crate) fn check(model: &Model, list: &mut Checklist) -> Result<(), Fault> {
         )?;
     }
     // While time passes, a card is updated only if it is in sight.
-    let cards = model.snapshotter.cards();
+    let cards = model.features.cards.view().contents.clone();
     for card in cards.contents().filter(|_| !cards.is_playing) {
         let subject_row = card.table.iter().find(|row| Some(row.person.id) == subject);
         let lit_row = card.table.iter().find(|row| row.is_followed);
@@ -66,7 +66,7 @@ pub(crate) fn check_recovery(tab: &mut Tab, list: &mut Checklist) -> Result<(), 
     }
 
     let run = tab.model.session.run();
-    let story = tab.model.story.pacer.shown();
+    let story = tab.model.pacer.shown();
     let said = format!("{} {}", story.headline(), story.second_line).to_lowercase();
     let is_explained = lacks.iter().any(|&(node, origin)| {
         let diagnosis = diagnose(run, Lack::Rumor(origin));

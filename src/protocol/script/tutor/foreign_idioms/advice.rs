@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::change::Change;
+use super::change::TextEdit;
 use super::conditions::holds;
 use super::matcher::Match;
 use super::notes;
@@ -26,7 +26,7 @@ pub(crate) struct Advice {
     /// Its sentence: prose and code in turn, prose first. It is empty unless the mistake is about an idiom.
     pub(crate) parts: Vec<String>,
     /// One change for each place, or none if there is no safe replacement. Each applies to the result of those before it.
-    pub(crate) changes: Vec<Change>,
+    pub(crate) changes: Vec<TextEdit>,
 }
 
 impl Diagnostic {
@@ -73,7 +73,7 @@ pub(crate) fn has_safe_advice(source: &str, beside: Option<&Diagnostic>) -> bool
 }
 
 /// Returns the changes that follow all safe advice for a script, also beyond a mistake that has none.
-pub(crate) fn all_safe_changes(source: &str) -> Vec<Change> {
+pub(crate) fn all_safe_changes(source: &str) -> Vec<TextEdit> {
     if source.len() > SOURCE_BYTES_MAX {
         return Vec::new();
     }
@@ -97,7 +97,7 @@ pub(crate) fn all_safe_changes(source: &str) -> Vec<Change> {
 }
 
 /// Follows some rows once each, in all their safe places.
-fn follow_rows(text: &mut String, is_due: impl Fn(&Row) -> bool) -> Vec<Change> {
+fn follow_rows(text: &mut String, is_due: impl Fn(&Row) -> bool) -> Vec<TextEdit> {
     let mut changes = Vec::new();
     let mut first_row = 0;
     while let Some((row, starts)) = next_places(text, first_row, &is_due) {
@@ -175,7 +175,7 @@ fn is_first_choice(found: &Match<'_>, rivals: &[&'static Row]) -> bool {
 }
 
 /// Replaces a row's idiom at some tokens. It goes backwards, so that inner idioms come before outer ones, and indices stay valid.
-fn change(text: &mut String, row: &'static Row, starts: &[usize]) -> Vec<Change> {
+fn change(text: &mut String, row: &'static Row, starts: &[usize]) -> Vec<TextEdit> {
     let mut changes = Vec::new();
     for &start in starts.iter().rev() {
         let tokens = Tokens::new(text);
@@ -184,10 +184,10 @@ fn change(text: &mut String, row: &'static Row, starts: &[usize]) -> Vec<Change>
         else {
             continue;
         };
-        changes.push(Change {
+        changes.push(TextEdit {
             #[cfg(all(test, not(target_arch = "wasm32")))]
             row_index: row.index,
-            ..Change::make(text, range, new)
+            ..TextEdit::make(text, range, new)
         });
     }
     changes

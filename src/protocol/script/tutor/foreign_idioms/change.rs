@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 /// A replacement in the text of a script.
-pub(crate) struct Change {
+pub(crate) struct TextEdit {
     /// As JavaScript counts.
     pub(crate) utf16_offset: usize,
     pub(crate) old: String,
@@ -14,7 +14,7 @@ pub(crate) struct Change {
     pub(super) row_index: usize,
 }
 
-impl Change {
+impl TextEdit {
     /// Replaces some bytes of a text.
     pub(super) fn make(text: &mut String, range: Range<usize>, new: String) -> Self {
         let utf16_offset = text[..range.start].encode_utf16().count();

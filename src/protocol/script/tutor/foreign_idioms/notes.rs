@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::change::Change;
+use super::change::TextEdit;
 use super::matcher::Match;
 use super::sharing::shared_change;
 use super::structure::{function_body, functions, language_keyword};
@@ -19,7 +19,7 @@ const SHARED_CHANGE: &str =
     "lists and maps are copied here, so this change shows under one name only";
 
 /// Adds the notes for the functions that were translated between `original` and `text`. Returns the changes.
-pub(super) fn add(original: &str, text: &mut String) -> Vec<Change> {
+pub(super) fn add(original: &str, text: &mut String) -> Vec<TextEdit> {
     let mut changes = Vec::new();
     for (offset, remark) in find(original, text).into_iter().rev() {
         let (above, line) = text.split_at(offset);
@@ -35,9 +35,9 @@ pub(super) fn add(original: &str, text: &mut String) -> Vec<Change> {
 
         let indentation = &line[..line.len() - line.trim_start().len()];
         let new = format!("{indentation}{note}\n");
-        changes.push(Change {
+        changes.push(TextEdit {
             is_note: true,
-            ..Change::make(text, offset..offset, new)
+            ..TextEdit::make(text, offset..offset, new)
         });
     }
     changes

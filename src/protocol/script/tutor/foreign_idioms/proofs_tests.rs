@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use super::table::ROWS;
 use super::tests::changed;
 use crate::protocol::script::values::to_json;
-use crate::protocol::script::{CallState, Change, Diagnostic, Program, all_safe_changes, json};
+use crate::protocol::script::{CallState, Diagnostic, Program, TextEdit, all_safe_changes, json};
 
 /// The values of both languages. The keys of the map are out of order.
 const VALUES: [&str; 13] = [
@@ -232,7 +232,7 @@ fn run(source: &str) -> Result<Value, Diagnostic> {
 }
 
 /// Presses a button until it is gone. Returns the script, and the rows that it has applied.
-fn mend(source: &str, changes_of: fn(&str) -> Vec<Change>) -> (String, Vec<usize>) {
+fn mend(source: &str, changes_of: fn(&str) -> Vec<TextEdit>) -> (String, Vec<usize>) {
     let mut source = source.to_owned();
     let mut rows = Vec::new();
     loop {
@@ -246,7 +246,7 @@ fn mend(source: &str, changes_of: fn(&str) -> Vec<Change>) -> (String, Vec<usize
     }
 }
 
-fn changes_of_first_message(source: &str) -> Vec<Change> {
+fn changes_of_first_message(source: &str) -> Vec<TextEdit> {
     run(source)
         .err()
         .map_or(Vec::new(), |mistake| mistake.advice(source).changes)

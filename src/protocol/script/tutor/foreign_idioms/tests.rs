@@ -4,7 +4,7 @@ use rhai::{Dynamic, Map};
 
 use crate::protocol::script::language::SOURCE_BYTES_MAX;
 use crate::protocol::script::{
-    CallState, Change, Diagnostic, EXAMPLES, Program, Tokens, all_safe_changes, has_safe_advice,
+    CallState, Diagnostic, EXAMPLES, Program, TextEdit, Tokens, all_safe_changes, has_safe_advice,
 };
 
 /// A line is one of these:
@@ -42,7 +42,7 @@ fn script_with_line(line: &str) -> String {
 }
 
 /// Returns a script after some changes, if there are any.
-pub(super) fn changed(source: &str, changes: &[Change]) -> Option<String> {
+pub(super) fn changed(source: &str, changes: &[TextEdit]) -> Option<String> {
     let mut text: Vec<u16> = source.encode_utf16().collect();
     for change in changes {
         let end = change.utf16_offset + change.old.encode_utf16().count();

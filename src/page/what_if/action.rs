@@ -1,0 +1,41 @@
+//! The actions of the view *What if*.
+
+use crate::runs::history::RunId;
+
+/// An action of the view *What if*.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum WhatIfAction {
+    Open,
+    /// Opens the view with the question about the number in the rules that has this label.
+    AskAbout(&'static str),
+    /// Asks the question at an index.
+    Ask(usize),
+    /// Asks about its variant at an index.
+    Choose(usize),
+    /// Opens the view with the question about these typed commands.
+    Type(String),
+    Show(Axis),
+    /// Stops the work, or goes on with it.
+    Run(bool),
+    Replay,
+    /// Opens the run with this number in the series.
+    OpenDot(u64),
+    /// Makes the changed room the visitor's own.
+    Keep,
+    /// Starts a sweep over the question's values.
+    Sweep,
+    /// Compares the open run with another.
+    Compare(RunId),
+}
+
+/// What the height of a dot in *What if* stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Axis {
+    Reached,
+    Error,
+    Time,
+    FalseVerdicts,
+    Spread,
+    Messages,
+    Bytes,
+}
