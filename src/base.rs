@@ -1,5 +1,6 @@
 //! The base layer: time, random numbers, ratios, names and text. It knows nothing about gossip protocols.
 
+pub(crate) mod axis;
 pub(crate) mod comment;
 pub(crate) mod csv;
 pub(crate) mod encoding;

@@ -10,6 +10,7 @@ use crate::analysis::measures::Values;
 use crate::analysis::prediction::{Prediction, TheoryKind};
 use crate::analysis::snapshot::seconds;
 use crate::analysis::spread::{RumorCost, Rumors};
+use crate::base::axis::round_step;
 use crate::base::english::{counted, percent};
 use crate::base::time::{SimTime, Span};
 use crate::base::{csv, sort};
@@ -341,19 +342,6 @@ fn line_at(points: &[(SimTime, f64)], instant: SimTime) -> Option<f64> {
     Some(before.1 + (next.1 - before.1) * along)
 }
 
-/// Returns the smallest of 1, 2, 5, 10, 20, … that is at least this large.
-pub(crate) fn nice(least: u64) -> u64 {
-    let mut unit = 1;
-    loop {
-        for factor in [1, 2, 5] {
-            if unit * factor >= least {
-                return unit * factor;
-            }
-        }
-        unit *= 10;
-    }
-}
-
 /// Returns the period of a bar between two instants, with its name: one or several rounds if there are enough, otherwise a round number
 /// of milliseconds or seconds.
 pub(crate) fn stretch(from: SimTime, until: SimTime, round: Span) -> (Span, String) {
@@ -361,7 +349,7 @@ pub(crate) fn stretch(from: SimTime, until: SimTime, round: Span) -> (Span, Stri
     let round = round.as_micros().max(1);
     // At the very beginning the length is unknown; rounds are the likely choice.
     if whole == 0 || whole >= 6 * round {
-        let rounds = nice(whole.div_ceil(round * BARS_MAX).max(1));
+        let rounds = round_step(whole.div_ceil(round * BARS_MAX).max(1));
         let words = if rounds == 1 {
             "round".to_owned()
         } else {
@@ -369,7 +357,7 @@ pub(crate) fn stretch(from: SimTime, until: SimTime, round: Span) -> (Span, Stri
         };
         return (Span::from_micros(rounds * round), words);
     }
-    let per = Span::from_micros(nice((whole / BARS_MAX).max(1)));
+    let per = Span::from_micros(round_step((whole / BARS_MAX).max(1)));
     (per, per.to_string())
 }
 

@@ -3,9 +3,10 @@
 //! There is no chart library, because little is needed: two linear scales, steps of 1, 2 and 5, and a path for each curve. Bars differ by
 //! pattern as well as colour: news is solid, repeats are striped, losses are hatched.
 
-use crate::analysis::curves::{Curves, LOADS_MAX, Ranking, nice};
+use crate::analysis::curves::{Curves, LOADS_MAX, Ranking};
 use crate::analysis::lanes::ticks;
 use crate::analysis::prediction::TheoryKind;
+use crate::base::axis::round_step;
 use crate::base::english::percent;
 use crate::base::time::{SimTime, tick_label};
 use crate::draw::geometry::{px, segment, width_of};
@@ -162,7 +163,7 @@ impl Plot {
 
     /// Returns a grid of round numbers that reaches `most`, and the number at its top.
     fn count_grid(&self, most: u64) -> (Vec<Shape>, f64) {
-        let step = nice(most.div_ceil(3));
+        let step = round_step(most.div_ceil(3));
         let top = (most.div_ceil(step).max(1) * step) as f64;
         (self.grid(step, top), top)
     }

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use super::{BARS_MAX, nice};
+use super::BARS_MAX;
+use crate::base::axis::round_step;
 use crate::base::{csv, sort};
 use crate::message::NodeId;
 use crate::simulation::Simulation;
@@ -76,7 +77,7 @@ impl Ranking {
         let wide = if most < BARS_MAX {
             1
         } else {
-            nice(most / BINS_MAX + 1)
+            round_step(most / BINS_MAX + 1)
         };
         let mut bins: Vec<Bin> = (0..=most / wide)
             .map(|i| Bin {

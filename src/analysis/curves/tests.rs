@@ -82,10 +82,6 @@ fn a_bar_is_a_number_of_rounds_or_a_round_number_of_milliseconds() {
         let count = periods(at(0), at(millis), per).count() as u64;
         assert!(count <= BARS_MAX, "{count} bars of {per} in {millis} ms");
     }
-    assert_eq!(
-        [0, 1, 3, 6, 11, 200, 201].map(nice),
-        [1, 1, 5, 10, 20, 200, 500]
-    );
 }
 
 /// Five nodes in a ring: two hear it after one link and two after two, and each of these twice.

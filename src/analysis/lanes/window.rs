@@ -1,5 +1,6 @@
 //! The range of time in the diagram: a span up to now, the whole run, or a selected range; zooming and scrolling.
 
+use crate::base::axis::round_step;
 use crate::base::time::{SimTime, Span};
 
 /// A range of a run, its ends included.
@@ -89,16 +90,7 @@ fn inside(from: SimTime, width: u64, live_at: SimTime) -> Option<Range> {
 /// Returns round instants in a range, at most about `most` of them.
 pub(crate) fn ticks(from: SimTime, until: SimTime, most: u64) -> Vec<SimTime> {
     let whole = until.since(from).as_micros();
-    let mut step = 1_000;
-    let mut factors = [2, 5, 10].into_iter().cycle();
-    let mut base = 1_000;
-    while whole / step > most.max(1) {
-        let factor = factors.next().unwrap_or(10);
-        step = base * factor;
-        if factor == 10 {
-            base = step;
-        }
-    }
+    let step = round_step((whole / (most.max(1) + 1) + 1).max(1_000));
     let first = from.as_micros().div_ceil(step) * step;
     let mut ticks = Vec::new();
     let mut at = first;

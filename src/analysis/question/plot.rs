@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::base::axis::round_steps;
 use crate::base::time::SimTime;
 use crate::draw::geometry::px;
 use crate::message::NodeId;
@@ -52,9 +53,7 @@ impl Plot {
             .flat_map(|sample| sample.range.into_iter().flatten().chain(sample.truth));
         let low = numbers.clone().reduce(f64::min)?;
         let high = numbers.reduce(f64::max)?;
-        let mut steps = (0..u64::MAX.ilog10())
-            .flat_map(|zeros| [1, 2, 5].map(|digit| digit * 10_u64.pow(zeros)));
-        let step = steps.find(|step| *step as f64 * GRID_MAX >= high - low)?;
+        let step = round_steps().find(|step| *step as f64 * GRID_MAX >= high - low)?;
         let lowest = low.max(0.0) as u64 / step * step;
         let highest = (high.ceil() as u64).div_ceil(step) * step;
         let highest = highest.max(lowest + step);

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::{CellIndex, KnowledgeProps, TopicTexts, cell_nodes, on_matrix_key};
 use crate::analysis::highlight::Pointed;
 use crate::analysis::snapshot::Status;
+use crate::base::axis::round_step;
 use crate::base::sort;
 use crate::components::widgets::controls::{number_row, paragraph};
 use crate::components::widgets::handlers::{send_if_some, state_setter};
@@ -265,11 +266,8 @@ fn ranking(matrix: &Matrix) -> Html {
 
 /// Returns the number of rows between two numbers on the edge of the drawing; `None` if not even one interval fits.
 fn tick_interval(node_count: usize, cell_px: f64) -> Option<usize> {
-    let intervals = [10, 20, 50, 100, 200, 500, 1_000];
-    let smallest_fitting = intervals
-        .into_iter()
-        .find(|interval| *interval as f64 * cell_px >= TICK_SPACING_MIN_PX);
-    smallest_fitting.filter(|interval| *interval <= node_count)
+    let interval = round_step((TICK_SPACING_MIN_PX / cell_px).ceil().max(10.0) as u64);
+    (interval <= node_count as u64).then_some(interval as usize)
 }
 
 /// The row and column numbers on the left and upper edge.

@@ -1,8 +1,9 @@
 //! Charts about failure detection: detection times, suspicion levels, false alarms.
 
 use super::{Caption, Plot, patterned, stacked};
-use crate::analysis::curves::{Curves, nice};
+use crate::analysis::curves::Curves;
 use crate::analysis::detection::{Stage, by_when, span};
+use crate::base::axis::round_step;
 use crate::base::csv;
 use crate::base::time::{SimTime, Span, seconds};
 use crate::draw::svg::Shape;
@@ -95,7 +96,7 @@ pub(super) fn doubt(curves: &Curves, plot: &Plot) -> Vec<Shape> {
         return Vec::new();
     };
     let doubt = &doubted.doubt;
-    let step = nice((doubt.threshold / 2.0).ceil().max(1.0) as u64);
+    let step = round_step((doubt.threshold / 2.0).ceil().max(1.0) as u64);
     let top = doubt.threshold * 1.5;
     let mut shapes = plot.grid(step, top);
     for (from, until) in &doubted.gone {

@@ -1,7 +1,7 @@
 //! The plot of a sweep's results over the one setting that varies.
 
 use super::{Plot, label_width};
-use crate::analysis::curves::nice;
+use crate::base::axis::round_step;
 use crate::base::time::{SimTime, Span};
 use crate::draw::svg::Shape;
 
@@ -30,7 +30,7 @@ pub(crate) fn up_to(
     let place = |at: usize| SimTime::ZERO + Span::from_secs(at as u64);
     let mut plot = Plot::new(size, 0.0, SimTime::ZERO, place(tried.len().max(2) - 1));
     // Steps are whole millionths, so that they can be round numbers.
-    let step = nice(((most * 1e6 / 3.0).ceil() as u64).max(1)) as f64 / 1e6;
+    let step = round_step(((most * 1e6 / 3.0).ceil() as u64).max(1)) as f64 / 1e6;
     let rows = (most / step).ceil().max(1.0);
     // Long numbers push the axis to the right.
     let more = (label_width(&write(rows * step)) + 6.0 - plot.left).max(0.0);

@@ -1,7 +1,8 @@
 //! The chart of how many have heard of a book, with their names and the visitor's actions.
 
 use super::book_curve::BookCurve;
-use crate::analysis::curves::{Curves, nice};
+use crate::analysis::curves::Curves;
+use crate::base::axis::round_step;
 use crate::base::english::grouped;
 use crate::base::time::{SimTime, elapsed, tenths};
 use crate::draw::geometry::{Area, Size, Spot, px};
@@ -148,7 +149,7 @@ pub(crate) fn has_room_for_actions(curve: &BookCurve, height: f64) -> bool {
 /// Returns the lines at round numbers of nodes, and at the most that were alive.
 fn grid(plot: &Plot, most_alive: usize, is_anyone_missing: bool) -> Vec<Shape> {
     let px_per_node = plot.height / most_alive as f64;
-    let step = nice((GRID_PX / px_per_node).ceil() as u64) as usize;
+    let step = round_step((GRID_PX / px_per_node).ceil() as u64) as usize;
     let mut shapes = Vec::new();
     let top = if is_anyone_missing {
         grouped(most_alive as u64)

@@ -1,5 +1,6 @@
 //! The answer of `check` for people.
 
+use crate::base::axis::round_steps;
 use crate::base::english::capital;
 use crate::base::text::printable;
 use crate::check::answer::{Advice, Answer, Curve, Pool, Verdict, chance};
@@ -153,9 +154,8 @@ fn chances(pool: &Pool) -> String {
     let (Some((start, _)), Some((end, _))) = (pool.curve.get(1), pool.curve.last()) else {
         return String::new();
     };
-    let steps = (0..9).flat_map(|power| [1, 2, 5].map(|step| step * 10_u64.pow(power)));
-    let mut steps = steps.map(|hundredths| hundredths as f64 / 100.0);
-    let step = steps
+    let step = round_steps()
+        .map(|hundredths| hundredths as f64 / 100.0)
         .find(|step| (end - start) / step <= COLUMNS - 2.0)
         .unwrap_or(*end);
     let columns = (start / step).floor() as u64..=(end / step).ceil() as u64;
