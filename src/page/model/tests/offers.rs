@@ -2,6 +2,7 @@
 
 use super::scenario;
 use crate::analysis::joining::add_node_command;
+use crate::analysis::lanes::{EventStep, LaneOrder, Zoom};
 use crate::base::time::SimTime;
 use crate::check::safety::{Conditions, Fault, Question};
 use crate::check::systems::SYSTEMS;
@@ -10,6 +11,7 @@ use crate::page::action::{
     Action, Dialog, Display, MenuAt, Place, SelectAction, StageAction, View,
 };
 use crate::page::cards::action::CardsAction;
+use crate::page::chart::tree::Across;
 use crate::page::check::action::SafetyAction;
 use crate::page::command_bar::action::BarAction;
 use crate::page::experiments::action::SweepAction;
@@ -19,8 +21,11 @@ use crate::page::first_minute::action::PathAction;
 use crate::page::first_minute::path::Step;
 use crate::page::homework::action::HomeworkAction;
 use crate::page::inspector::action::{DraftAction, InspectorAction, Tab};
+use crate::page::knowledge::action::KnowledgeAction;
+use crate::page::knowledge::matrix::{RowOrder, Topic};
 use crate::page::lesson::action::LessonAction;
 use crate::page::message_panel::action::MessagePanelAction;
+use crate::page::messages::action::MessagesAction;
 use crate::page::model::Model;
 use crate::page::node_form::action::FormAction;
 use crate::page::remake::begin_again::fitted_config;
@@ -29,6 +34,7 @@ use crate::page::route::Route;
 use crate::page::rules::action::RulesAction;
 use crate::page::rules::suited_protocol;
 use crate::page::share::action::{FileKind, ShareAction};
+use crate::page::spread::action::SpreadAction;
 use crate::page::subject::action::FollowAction;
 use crate::page::things::menu::Menu;
 use crate::page::things::{Effect, ThingAction};
@@ -107,6 +113,7 @@ pub(super) fn buttons(model: &Model) -> Vec<Vec<Action>> {
             of_caption(model),
             of_time(model),
             of_room(model),
+            of_view(model),
             of_nodes(model),
             of_editor(model),
         ]);
@@ -354,8 +361,14 @@ fn of_time(model: &Model) -> Vec<Action> {
 fn of_room(model: &Model) -> Vec<Action> {
     let mut actions = SCENARIO_SLUGS.map(scenario).to_vec();
     actions.extend(
-        [View::Both, View::Matrix, View::Lanes, View::Tree]
-            .map(|it| Action::Stage(StageAction::View(it))),
+        [
+            View::Both,
+            View::Matrix,
+            View::Lanes,
+            View::Tree,
+            View::Curves,
+        ]
+        .map(|it| Action::Stage(StageAction::View(it))),
     );
     actions.extend([PathAction::Open, PathAction::Close].map(Action::Path));
     actions.push(Action::Dialog(Some(Dialog::Share(Extent::Commands))));
@@ -382,6 +395,37 @@ fn of_room(model: &Model) -> Vec<Action> {
             .then_some(Action::Inspector(InspectorAction::Tab(Tab::Log))),
     );
     actions
+}
+
+/// The controls of the view beside the room that is open.
+fn of_view(model: &Model) -> Vec<Action> {
+    match model.stage.view {
+        View::Matrix => [
+            KnowledgeAction::Order(RowOrder::Lag),
+            KnowledgeAction::Order(RowOrder::Created),
+            KnowledgeAction::Topic(Topic::Favourites),
+            KnowledgeAction::Topic(Topic::Views),
+        ]
+        .map(Action::Knowledge)
+        .to_vec(),
+        View::Lanes => [
+            MessagesAction::Order(LaneOrder::Heard),
+            MessagesAction::Zoom(Zoom::In(None)),
+            MessagesAction::Zoom(Zoom::Earlier),
+            MessagesAction::Step(EventStep::Previous),
+            MessagesAction::Table(true),
+            MessagesAction::OtherTalk(true),
+            MessagesAction::FitSubject,
+        ]
+        .map(Action::Messages)
+        .to_vec(),
+        View::Tree => vec![Action::Messages(MessagesAction::Across(Across::Time))],
+        View::Curves => [true, false]
+            .map(SpreadAction::OtherSeeds)
+            .map(Action::Spread)
+            .to_vec(),
+        View::Both | View::Cards | View::Picture | View::Compare => Vec::new(),
+    }
 }
 
 /// The menus of the first and the last node, a book to follow, and a message.
