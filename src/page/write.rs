@@ -271,9 +271,8 @@ impl WriteScreen {
                 script.map(|script| drafts.open_script(script.name(), script.source()))
             }
             DraftsAction::Download => {
-                let (name, code) = drafts.file();
+                let (name, text) = drafts.file();
                 let (name, media_type) = script_download(name, &cx.env.location().base);
-                let text = code.to_owned();
                 return cx.ask(Effect::Download {
                     name,
                     media_type,
@@ -392,6 +391,15 @@ impl WriteScreen {
             let writing = self.drafts.open_last();
             self.parked = writing.has_judge().then(|| Box::new(writing));
         }
+    }
+
+    /// Lets the editor open with the built-in exercise, whatever was written last.
+    pub(crate) fn turn_to_exercise(&mut self) {
+        self.hunt = None;
+        self.parked = self
+            .drafts
+            .open_assignment(Assignment::BUILT_IN)
+            .map(Box::new);
     }
 
     /// Puts what is written aside. Returns a warning if it could not be saved.

@@ -175,6 +175,10 @@ pub(super) fn explain_failure(subject: &SearchSetup, plan: &Plan, failure: &Fail
             .collect(),
         at,
         port,
+        origin: explainer
+            .relevant_news
+            .last()
+            .and_then(|news| news.origin.port()),
         entry: step.and_then(|step| Some(step.entries.first()?.0)),
         until,
         line: explainer.blamed_line,

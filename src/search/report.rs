@@ -118,6 +118,9 @@ pub struct Bug {
     pub(crate) at: SimTime,
     /// The port of its node.
     pub(crate) port: u16,
+    /// The port of the node whose favourite the explanation is about, if it is about one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) origin: Option<u16>,
     /// The number of its entry in the log.
     pub(crate) entry: Option<u64>,
     /// The time up to which a diagram shows all that the sentences tell.

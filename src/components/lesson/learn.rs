@@ -10,7 +10,7 @@ use crate::components::widgets::deferred::use_deferred;
 use crate::components::widgets::help::{has_manual, manual_link};
 use crate::components::widgets::lucide::{self, icon};
 use crate::components::widgets::sentence::sentence;
-use crate::page::action::{Action, Place};
+use crate::page::action::Action;
 use crate::page::experiments::pages::Experiment;
 use crate::page::lesson::action::LessonAction;
 use crate::page::lesson::open::Series;
@@ -199,7 +199,8 @@ fn exercise_tile(dispatch: &Callback<Action>, finished_slugs: &[String]) -> Html
         is_done: is_done(EXERCISE, finished_slugs),
         ..Tile::plain(&Part::Write.title(), "Five steps to your own protocol")
     };
-    tile.into_list_item(dispatch, Action::Go(Place::Write))
+    let open_action = DraftsAction::Assignment(Assignment::BUILT_IN);
+    tile.into_list_item(dispatch, Action::Write(WriteAction::Drafts(open_action)))
 }
 
 /// The tiles of the challenges. Each opens in Write.

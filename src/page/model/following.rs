@@ -24,6 +24,7 @@ impl Model {
                 News::in_table(run, holder, origin).map(Choice::News)
             }
             FollowAction::Latest | FollowAction::LeaveExchange => Some(Choice::Automatic),
+            FollowAction::BookOf(origin) => Some(Choice::BookOf(origin)),
             FollowAction::All => Some(Choice::Everything),
             FollowAction::Dare { origin, outsider } => {
                 subject.dare(run, origin, outsider);

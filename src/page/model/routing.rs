@@ -95,6 +95,9 @@ impl Model {
 
         let place = self.route.place();
         if place == Place::Write {
+            if self.route.plan().is_some() {
+                self.features.write.turn_to_exercise();
+            }
             self.grant(WriteStep::OpenEditor.into());
         }
         if self.route.shows_playground_run() && take(&mut self.navigation.plays_on) {

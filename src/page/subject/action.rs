@@ -8,6 +8,8 @@ use crate::message::NodeId;
 pub(crate) enum FollowAction {
     /// Follows a book.
     News(News),
+    /// Follows the favourite of a node, whichever that is by now.
+    BookOf(NodeId),
     /// Accepts the dare to keep a node's next favourite from another.
     Dare {
         /// The node whose favourite it is.

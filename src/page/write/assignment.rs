@@ -62,7 +62,8 @@ impl From<Assignment> for Stored {
 }
 
 impl Assignment {
-    /// The position of the first challenge in the [`menu`](Self::menu).
+    /// The positions of the built-in exercise and of the first challenge in the [`menu`](Self::menu).
+    pub(crate) const BUILT_IN: usize = 0;
     pub(crate) const FIRST_CHALLENGE: usize = 1;
 
     /// Returns those that the page offers.

@@ -567,9 +567,18 @@ impl Drafts {
         self.refusal = self.shared.keys(PREFIX).err().or(self.refusal);
     }
 
-    /// Returns the name of the open draft as a file, and its code.
-    pub(crate) fn file(&self) -> (String, &str) {
-        let draft = &self.open.draft;
+    /// Returns the name of the open draft as a file, and its code. If another tab has changed the draft, that is the saved code.
+    pub(crate) fn file(&mut self) -> (String, String) {
+        let is_behind = !self.open.is_unsaved && self.has_unseen_code(&self.open);
+        let saved = self.stored(&self.open.draft.key()).filter(|_| is_behind);
+        if let Some(saved) = &saved {
+            self.notice = Some(format!(
+                "Another tab has changed “{}”. The download has that newer text; reload to see it here.",
+                saved.name
+            ));
+        }
+
+        let draft = saved.unwrap_or_else(|| self.open.draft.clone());
         let name = draft
             .name
             .to_lowercase()
@@ -578,8 +587,8 @@ impl Drafts {
         let words = name.split(|c: char| !c.is_alphanumeric() && c != '_');
         let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
         match words.join("-") {
-            stem if stem.is_empty() => (format!("protocol{ENDING}"), &draft.code),
-            stem => (stem + ENDING, &draft.code),
+            stem if stem.is_empty() => (format!("protocol{ENDING}"), draft.code),
+            stem => (stem + ENDING, draft.code),
         }
     }
 

@@ -9,6 +9,7 @@ use crate::page::action::{Action, Place, SelectAction, View};
 use crate::page::env::Effect;
 use crate::page::feature::{Changed, Cx, Request};
 use crate::page::feedback::echo::Echo;
+use crate::page::subject::action::FollowAction;
 use crate::page::write::bug_hunt::BugHunt;
 use crate::page::write::step::{Arrival, WriteStep};
 use crate::page::write::writing::Writing;
@@ -255,6 +256,7 @@ impl WriteScreen {
             }
             (Arrival::Node(missed), Some(node)) => {
                 if let Some(origin) = missed {
+                    cx.act(Action::Follow(FollowAction::BookOf(origin)));
                     cx.act(Action::Select(SelectAction::Ask(node, origin)));
                 }
                 cx.ask(WriteStep::Trace(Some(Pointed::Node(node))));
@@ -313,6 +315,9 @@ impl WriteScreen {
         open_run(run, title, arrival, cx);
         if case.fixed_scenario.is_some() {
             cx.ask(Request::Seek(case.bug.until));
+        }
+        if let Some(port) = case.bug.origin {
+            cx.act(Action::Follow(FollowAction::BookOf(port.into())));
         }
         cx.show_view(View::Lanes);
         cx.ask(WriteStep::NoteCase((case.lanes.from, case.lanes.until)));

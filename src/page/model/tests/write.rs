@@ -4,8 +4,10 @@ use super::browser::Tab;
 use super::{caption, open};
 use crate::message::NodeId;
 use crate::page::action::{Action, Place};
+use crate::page::lesson::action::LessonAction;
 use crate::page::model::Event;
-use crate::page::write::action::{BugAction, WriteAction};
+use crate::page::write::action::{BugAction, DraftsAction, WriteAction};
+use crate::page::write::assignment::Assignment;
 
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
@@ -21,6 +23,16 @@ fn a_bug_that_the_search_finds_opens_in_the_room() {
     assert!(hunt.case.is_some(), "{hunt:?}");
     assert!(write.has_case(&tab.model.session));
     assert_eq!(tab.model.snapshot.nodes.len(), 2);
+    let followed = tab
+        .model
+        .room
+        .followed_news
+        .as_ref()
+        .expect("the book of the case");
+    assert_eq!(
+        followed.audience.news.origin.port(),
+        hunt.case.unwrap().bug.origin
+    );
 }
 
 #[test]
@@ -148,4 +160,70 @@ fn a_search_of_the_playgrounds_protocol_is_forgotten_when_its_page_opens_again()
     tab.act(Action::Go(Place::Playground));
     tab.back();
     assert!(!is_searching(&mut tab));
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn show_me_follows_the_book_that_the_hint_is_about() {
+    let code = include_str!("../../../../protocols/flooding.rhai").replace("ttl: 8", "ttl: 2");
+    let mut tab = open("?write");
+    for action in [
+        WriteAction::Step(4),
+        WriteAction::Edit(code),
+        WriteAction::Try,
+    ] {
+        tab.act(Action::Write(action));
+    }
+    tab.wait(120_000);
+
+    let writing = tab.model.features.write.writing().expect("the editor");
+    let has_missed = |room: &usize| {
+        writing.fault_in_room(*room).is_some_and(|(_, fault)| {
+            fault
+                .run
+                .as_ref()
+                .is_some_and(|run| run.missed_origin.is_some())
+        })
+    };
+    let room = (0..19)
+        .find(has_missed)
+        .expect("a room with a missing book");
+    tab.act(Action::Write(WriteAction::Show(room)));
+    tab.wait(5_000);
+
+    let (node, origin) = tab.model.selection.cell.expect("the question of the hint");
+    let audience = &tab
+        .model
+        .room
+        .followed_news
+        .as_ref()
+        .expect("a book")
+        .audience;
+    assert_eq!(audience.news.origin, origin);
+    assert!(
+        !audience.has(
+            tab.model
+                .session
+                .run()
+                .members()
+                .place(node)
+                .expect("a member")
+        )
+    );
+}
+
+#[test]
+fn the_part_write_of_a_plan_is_the_five_steps_whatever_was_written_last() {
+    let mut tab = open("?lesson=write,race");
+    tab.act(Action::Write(WriteAction::Drafts(
+        DraftsAction::Assignment(Assignment::FIRST_CHALLENGE),
+    )));
+    for part in [1, 0] {
+        tab.act(Action::Lesson(LessonAction::Open(part)));
+    }
+    assert_eq!(tab.model.route.place(), Place::Write);
+    assert_eq!(
+        tab.model.features.write.drafts().view().assignment,
+        Assignment::BuiltIn
+    );
 }

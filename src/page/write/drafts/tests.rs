@@ -203,14 +203,38 @@ fn a_denied_storage_is_reported_before_anything_is_typed() {
 }
 
 #[test]
+fn a_download_has_what_another_tab_has_saved_and_says_so() {
+    let shared = Memory::default();
+    let mut first = Tab::new(&shared);
+    first.write("// old");
+    assert_eq!(
+        (first.drafts.file().1, first.drafts.view().notice),
+        ("// old".into(), None)
+    );
+
+    Tab::new(&shared).write("// new");
+    assert_eq!(first.drafts.file().1, "// new");
+    assert!(
+        first
+            .drafts
+            .view()
+            .notice
+            .is_some_and(|notice| notice.starts_with("Another tab has changed"))
+    );
+}
+
+#[test]
 fn a_file_becomes_a_new_draft_and_comes_back_as_a_file() {
     let mut tab = Tab::new(&Memory::default());
     tab.write("// mine");
-    assert_eq!(tab.drafts.file(), ("my-protocol.rhai".into(), "// mine"));
+    assert_eq!(
+        tab.drafts.file(),
+        ("my-protocol.rhai".into(), "// mine".into())
+    );
     for code in ["// first", "// second", "// second"] {
         tab.writing = tab.drafts.open_file("a.rhai", code).expect("it is small");
     }
-    assert_eq!(tab.drafts.file(), ("a-2.rhai".into(), "// second"));
+    assert_eq!(tab.drafts.file(), ("a-2.rhai".into(), "// second".into()));
     let large = tab.drafts.open_file("b.rhai", &" ".repeat(200_001));
     assert!(large.is_err_and(|why| why.starts_with("b.rhai is larger than 200 kB")));
     tab.reload();

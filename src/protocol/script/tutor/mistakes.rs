@@ -488,6 +488,12 @@ impl<'a> ErrorSite<'a> {
             }
             _ if is_field() => format!("; did you mean this.{name}?"),
             "=" => format!(": write let {name} = instead of {name} ="),
+            _ if let Some(call) = CALL_EXAMPLES
+                .iter()
+                .find(|call| call.split('(').next() == Some(name)) =>
+            {
+                format!(": that is a function, so write {call}")
+            }
             _ if tokens.top_level_names("fn").any(|token| token.text == name) => {
                 format!(" yet: write Fn(\"{name}\") instead of {name}")
             }

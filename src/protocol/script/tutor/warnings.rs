@@ -4,6 +4,7 @@
 use super::foreign_idioms;
 use super::lost_changes::{gets_other_items, lost_change_warning};
 use crate::message::Place;
+use crate::protocol::script::language::BUILT_IN_FIELDS;
 use crate::protocol::script::language::{HOOKS, ON_REQUEST};
 use crate::protocol::script::mistake::{Diagnostic, SCRIPT_START};
 use crate::protocol::script::tokens::{Token, Tokens};
@@ -158,6 +159,17 @@ impl MissingValue {
         tokens: &Tokens<'a>,
     ) -> Option<&'a str> {
         let Self::Field(name) = self else { return None };
+        // `book` is a field of a row, but `this.book` is a slip for `this.books`.
+        let is_unset_on_this = tokens.find_all(&["this", ".", name]).count() > 0
+            && tokens.find_all(&["this", ".", name, "="]).count() == 0;
+        if is_unset_on_this
+            && let Some(field) = BUILT_IN_FIELDS
+                .into_iter()
+                .find(|field| field.strip_suffix('s') == Some(name))
+        {
+            return Some(field);
+        }
+
         let is_assigned = |index: &usize| match tokens.text(index + 1) {
             "=" => tokens.text_before(*index) == ".",
             next => next == ":",
