@@ -52,10 +52,10 @@ export const settled = (page) => becomes(() => page.locator(".picture.settling")
 
 const text = async (locator) => (await locator.innerText()).replace(/\s+/g, " ").trim();
 
-/** Returns the headline of the caption, and its second line unless that is optional. */
+/** Returns the headline of the caption, and its second line unless that is optional or the introduction. */
 export async function caption(page) {
   await page.locator(".caption p").waitFor({ state: "attached" });
-  const lines = await page.locator(".caption :is(p, .caption-aside:not(.optional))").allInnerTexts();
+  const lines = await page.locator(".caption :is(p, .caption-aside:not(.optional, .introduction))").allInnerTexts();
   return lines.join(" ").replace(/\s+/g, " ").trim();
 }
 export const echo = (page) => text(page.locator("#echo"));

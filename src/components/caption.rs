@@ -78,19 +78,28 @@ pub(crate) fn caption_with(dispatch: &Callback<Action>, caption: &Caption, butto
     }
 }
 
+/// The line that says what the page is. What follows its term's sentence is left out where space is short.
+fn introduction(text: &str, term: &'static str) -> Html {
+    let (before, after) = text
+        .split_once(term)
+        .expect("BUG: an introduction has its term");
+    let (end, rest) = after.split_at(after.find(". ").map_or(after.len(), |stop| stop + 1));
+    html! {
+        <div class="caption-aside introduction">
+            { before }
+            if has_manual() { { manual_link("manual-gossip.html", term) } } else { { term } }
+            { end }
+            <span class="optional">{ rest }</span>
+        </div>
+    }
+}
+
 fn second_line(dispatch: &Callback<Action>, caption: &Caption) -> Html {
     let text = &caption.second_line;
     match caption.line_style.clone() {
         LineStyle::Plain => html! { <div class="caption-aside">{ prose(text) }</div> },
-        LineStyle::Introduction(term)
-            if has_manual()
-                && let Some((before, after)) = text.split_once(term) =>
-        {
-            html! {
-                <div class="caption-aside optional">{ before }{ manual_link("manual-gossip.html", term) }{ after }</div>
-            }
-        }
-        LineStyle::Optional | LineStyle::Introduction(_) => {
+        LineStyle::Introduction(term) => introduction(text, term),
+        LineStyle::Optional => {
             html! { <div class="caption-aside optional">{ prose(text) }</div> }
         }
         LineStyle::WithLink(Button { label, action }) => html! {

@@ -11,7 +11,7 @@ pub(crate) struct FittedProps {
     pub children: Html,
 }
 
-/// A box whose text first drops its child of the class `optional`, and then scrolls.
+/// A box whose text first drops its part of the class `optional`, and then scrolls.
 #[component]
 pub(crate) fn Fitted(props: &FittedProps) -> Html {
     let frame = use_node_ref();
@@ -45,7 +45,7 @@ fn fit(frame: &HtmlElement, content: &HtmlElement) {
     };
 
     let _ = frame.remove_attribute("tabindex");
-    if !fits("block") && !fits("none") {
+    if !fits("initial") && !fits("none") {
         frame.set_tab_index(0);
     }
 }

@@ -237,7 +237,7 @@ pub(crate) enum LineStyle {
     Plain,
     /// It is left out where space is short.
     Optional,
-    /// The same, and these words in it link to *How gossip works*.
+    /// These words in it link to *How gossip works*. The sentences after theirs are left out where space is short.
     Introduction(&'static str),
     /// It ends with a link.
     WithLink(Button),

@@ -150,9 +150,17 @@ fn keyed_item(props: &CardLogProps, line: &Rc<LogLine>) -> Html {
     let is_open = props
         .open_message
         .is_some_and(|number| line.messages.contains(&number));
-    let words = [&line.partner, &line.content, &line.outcome].map(|words| width_of(words));
-    let is_tight = words.iter().sum::<f64>() + AROUND_WORDS > props.line_width;
-    html! { <LogItem key={key_of(line.id())} dispatch={&props.dispatch} {line} {is_open} {is_tight} /> }
+    let [partner, content, outcome] =
+        [&line.partner, &line.content, &line.outcome].map(|words| width_of(words));
+    let spare = props.line_width - AROUND_WORDS - partner - content;
+    let is_tight = spare < outcome;
+    // The arrow of an outgoing line says "sent", so that word goes first.
+    let is_crowded = if line.is_outgoing {
+        spare < 0.0
+    } else {
+        is_tight
+    };
+    html! { <LogItem key={key_of(line.id())} dispatch={&props.dispatch} {line} {is_open} {is_tight} {is_crowded} /> }
 }
 
 /// Moves the focus among the lines that have messages. From the list itself, the arrow keys and Enter lead to the latest line.
@@ -183,6 +191,8 @@ struct LogItemProps {
     is_open: bool,
     /// It has no room for all its words. The style sheet decides which of them go.
     is_tight: bool,
+    /// That is so even without an outcome that the arrow implies.
+    is_crowded: bool,
 }
 
 /// Returns the columns of a line: its time, its partner with its content, and its outcome.
@@ -228,6 +238,7 @@ fn LogItem(props: &LogItemProps) -> Html {
         format!("tone-{}", line.tone.name()),
         props.is_open.then_some("open"),
         props.is_tight.then_some("tight"),
+        props.is_crowded.then_some("crowded"),
         line.is_outgoing.then_some("outgoing")
     );
     html! {
