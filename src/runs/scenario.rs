@@ -97,10 +97,16 @@ pub(crate) const SCENARIOS: &[Scenario] = scenarios! {
 
 /// Former texts of built-in scenarios. Links refer to them, so when the commands of a scenario change, its old text is kept here (as
 /// `scenarios/former/SLUG-EDITION.txt`).
-pub(crate) const FORMER: &[Scenario] = &[Scenario {
-    slug: "empty-room",
-    text: include_str!("../../scenarios/former/empty-room-373b9115.txt"),
-}];
+pub(crate) const FORMER: &[Scenario] = &[
+    Scenario {
+        slug: "empty-room",
+        text: include_str!("../../scenarios/former/empty-room-373b9115.txt"),
+    },
+    Scenario {
+        slug: "the-florida-assignment",
+        text: include_str!("../../scenarios/former/the-florida-assignment-a2bcd39e.txt"),
+    },
+];
 
 /// The built-in scenarios that links can refer to.
 #[derive(Clone, Copy, Debug)]

@@ -13,7 +13,7 @@ use crate::base::time::{SimTime, Span};
 use crate::command::Moment;
 use crate::runs::link::{Extent, Link, VERSION};
 use crate::runs::loader::LoadedRun;
-use crate::runs::scenario::{SCENARIOS, ScenarioFile};
+use crate::runs::scenario::{FORMER, SCENARIOS, ScenarioFile};
 use crate::runs::scheduled_run::ScheduledRun;
 use crate::simulation::recording::Recording;
 use crate::simulation::{Goal, Simulation};
@@ -297,7 +297,7 @@ fn links_of_every_version_open_the_same_runs_as_before() {
 }
 
 #[test]
-fn links_to_scenarios_lead_to_the_current_ones() {
+fn links_to_scenarios_lead_to_the_editions_that_they_were_made_with() {
     for line in include_str!("../../tests/data/scenario-links.txt").lines() {
         // A link to the start of a scenario follows its name.
         let Some((name, link)) = line.split_once(' ') else {
@@ -310,7 +310,10 @@ fn links_to_scenarios_lead_to_the_current_ones() {
         };
 
         let link = Link::decode(link).unwrap_or_else(|e| panic!("{name}: {e}"));
-        let scenario = SCENARIOS.iter().find(|scenario| scenario.slug == name);
+        let scenario = FORMER
+            .iter()
+            .chain(SCENARIOS)
+            .find(|scenario| scenario.slug == name);
         // The released link to the empty room names no scenario, and so keeps its fast network.
         let with_set_up = scenario.filter(|scenario| scenario.slug != "empty-room");
         assert_eq!(link.scenario.as_ref(), with_set_up, "{name}");
